@@ -27,7 +27,7 @@ struct pager {
     bool is_last;        /* no page follows the current one */
 
     struct answer page;      /* the current page, with its `items` */
-    size_t next_item;        /* of pager_next_item, in the current page */
+    size_t next_item;        /* position of pager_next_item in the current page */
     enum conclave_code code; /* the reason why the list ended early, or OK */
 
     struct source *source;

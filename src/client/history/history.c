@@ -31,7 +31,7 @@ struct check {
     struct history *history;
     struct client_probe *probe;
     struct known_cluster cluster;
-    struct known remembered, receipt; /* what the node's tree must continue */
+    struct known remembered, receipt; /* checkpoints that the node's tree must extend */
     struct node_tree tree;
     struct known now;                 /* the node's checkpoint, if it was needed */
     const struct known *contradicted; /* NULL: none */

@@ -20,7 +20,7 @@
 #include "common/base/assert.h"
 
 struct history_options {
-    const char *root; /* has a directory for each cluster; copied. NULL: nothing is stored */
+    const char *root; /* parent of a directory for each cluster; copied. NULL: nothing is stored */
     const uint8_t *chair_key; /* as for audit_receipt_open_with */
     /* Reports a problem that does not stop the command. Called by the thread of the client. */
     void (*warn)(void *context, const char *message);
@@ -38,7 +38,7 @@ void history_close(struct history *history);
  * several threads may share a history, which must outlive them. */
 void history_guard(struct history *history, struct conclave_client *client);
 
-/* Does the same with a history that the client owns. Fails as history_open does. */
+/* Like history_guard, but with a history that the client owns. Fails as history_open does. */
 enum conclave_code history_guard_own(const struct history_options *options,
                                      struct conclave_client *client) MUST_USE;
 

@@ -54,8 +54,8 @@ struct ballot_body {
 /* Appends the body as a map. A failure, also one of `fill_answer`, is stored in out->status. */
 void ballot_body_write(const struct ballot_body *ballot, struct buffer *out);
 
-/* Does the same without the header of the map, for callers that write the header themselves.
- * Returns the number of fields. */
+/* Like ballot_body_write, but without the header of the map, for callers that write the header
+ * themselves. Returns the number of fields. */
 uint32_t ballot_body_write_fields(const struct ballot_body *ballot, struct buffer *out) MUST_USE;
 
 #endif

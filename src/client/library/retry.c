@@ -24,7 +24,7 @@
 #define PROOFS_MOST      2u /* a node that lags may accept a revoked key until it reads */
 #define BACKOFF_MOST_MS  1000u
 
-/* What the loop has seen so far. */
+/* The results of the attempts so far. */
 struct seen {
     bool taken;                 /* a node may have the request, without a final answer */
     enum conclave_code refused; /* code of the last temporary refusal; OK: none */

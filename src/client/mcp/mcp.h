@@ -145,7 +145,7 @@ void mcp_server_free(struct mcp_server *server);
 /* Processes one message of the client, without its line feed. Ignores an empty line. */
 void mcp_server_receive(struct mcp_server *server, struct slice line);
 
-/* Takes a part of a message that is longer than MCP_LINE_BYTES. Its last part goes to
+/* Receives a part of a message that is longer than MCP_LINE_BYTES. Its last part goes to
  * mcp_server_receive, which refuses the message. */
 void mcp_server_receive_part(struct mcp_server *server, struct slice part);
 

@@ -159,8 +159,8 @@ static void pong(struct mcp_server *server, const struct mcp_request *request)
 /* The methods, and the generations of the protocol that have them. */
 static const struct {
     const char *name;
-    bool alone;   /* in revision 2026-07-28, which is stateless */
-    bool earlier; /* in the earlier revisions, which begin with `initialize` */
+    bool alone;   /* allowed in revision 2026-07-28, which is stateless */
+    bool earlier; /* allowed in the earlier revisions, which begin with `initialize` */
     void (*run)(struct mcp_server *server, const struct mcp_request *request);
 } methods[] = {
     {"server/discover", true, false, discover},

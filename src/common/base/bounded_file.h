@@ -42,7 +42,7 @@ struct bounded_file {
     struct buffer *contents;
     size_t limit, size; /* `size` counts the bytes in `contents` and in `rest` */
     bool is_regular;
-    FILE *rest; /* has the bytes that are not in memory: `file`, a temporary file, or NULL */
+    FILE *rest; /* source of the bytes that are not in memory: `file`, a temporary file, or NULL */
     off_t rest_offset;
     enum conclave_code status; /* the first failure */
 };

@@ -19,8 +19,8 @@
  * denies access to it, and the command that gives access; the text is then in `text`. */
 const char *file_owner_why(const char *path, int error, char text[FILE_OWNER_TEXT_BYTES]);
 
-/* Does the same for EACCES, with a command that changes the directory `tree` and everything in
- * it. */
+/* Like file_owner_why for EACCES, but suggests a command that changes the directory `tree` and
+ * everything in it. */
 const char *file_owner_why_in(const char *tree, const char *path, char text[FILE_OWNER_TEXT_BYTES]);
 
 /* Classifies an errno of opening a file. Returns CONFIG if trying again does not help, because the

@@ -43,8 +43,8 @@ struct log_repeats {
 bool log_repeats_count(struct log_repeats *repeats, const char *message, uint64_t subject,
                        uint64_t now_ms, uint64_t *repeated);
 
-/* Does the same for the process's own table and clock. Any thread may call it. `repeated` becomes a
- * log field, with the type LOGGER_FIELD_END if no line was left out. */
+/* Like log_repeats_count, with the process's own table and clock. Any thread may call it.
+ * `repeated` becomes a log field, with the type LOGGER_FIELD_END if no line was left out. */
 bool log_repeat_due(const char *message, uint64_t subject, struct logger_field *repeated);
 
 /* Returns a subject made of a number and a text, such as a node and a reason. */

@@ -36,7 +36,7 @@ static inline void rate_charge(struct rate_bucket *bucket, const struct rate_lim
     bucket->full_at = (bucket->full_at > now ? bucket->full_at : now) + cost;
 }
 
-/* Returns tokens taken before. */
+/* Puts tokens that were taken earlier back into the bucket. */
 static inline void rate_refund(struct rate_bucket *bucket, const struct rate_limit *limit,
                                uint32_t tokens)
 {

@@ -35,7 +35,7 @@ void bounds_close(struct bounds *bounds)
     bounds->depth -= bounds->depth > 0;
 }
 
-/* Takes a byte outside of strings. An item is counted at its first byte, which in a map is that of
+/* Scans a byte outside of strings. An item is counted at its first byte, which in a map is that of
  * its key. */
 static void scan_structure(struct bounds *bounds, uint8_t byte)
 {

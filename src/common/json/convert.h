@@ -14,7 +14,7 @@
 /* Returns a new reference, or NULL if there is no memory. */
 json_t *convert_to_json(const msgpack_object *object);
 
-/* Does the same for packed bytes. Returns NULL also if they are malformed. */
+/* Like convert_to_json, for packed bytes. Returns NULL also if they are malformed. */
 json_t *convert_packed_to_json(struct slice packed);
 
 /* Appends `value` as MessagePack. Returns false, with the reason in `what`, for a real number and

@@ -33,7 +33,7 @@
 #define DISK_START_BYTES 8u
 #define DISK_STARTS      16u
 
-/* What a node shows when it connects. */
+/* The disk identity that a node presents when it connects. */
 struct disk_shown {
     uint8_t id[DISK_ID_BYTES];
     uint64_t generation; /* of this start; the first is 1 */
@@ -48,7 +48,7 @@ struct disk_shown {
     uint64_t votes_after;
 };
 
-/* What is stored about a node's disk. */
+/* The stored identity of a node's disk. */
 struct disk_known {
     uint8_t id[DISK_ID_BYTES];
     uint64_t generation;

@@ -195,7 +195,8 @@ static enum conclave_code check_voters(struct change *change, const struct node_
                : CONCLAVE_OK;
 }
 
-/* Takes the given addresses. A missing address stays the same. */
+/* Checks the addresses in the command, and copies them to `node`. An address that the command omits
+ * stays unchanged. */
 static enum conclave_code copy_addresses(struct change *change, struct node_record *node)
 {
     struct machine_context *context = change->context;

@@ -9,7 +9,7 @@ struct machine_overview {
     uint64_t members, proposals, polls;
     uint64_t ballots;         /* ever accepted, including revotes */
     uint64_t commands;        /* ever decided */
-    uint64_t refused;         /* of `commands` */
+    uint64_t refused;         /* how many of `commands` were refused */
     uint64_t voters_replaced; /* voters that standbys have ever replaced (replacement.h) */
     uint64_t auto_replace_s;
 

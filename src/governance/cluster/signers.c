@@ -315,8 +315,8 @@ void signers_write_key_internal_command(struct buffer *buffer, uint64_t node_id,
     codec_write_bytes(buffer, slice_of(proof, AUTH_SIGNATURE_BYTES));
 }
 
-/* Refuses a key that the node cannot take. Returns only a code, because an internal command has no
- * reply. */
+/* Refuses a key if the node is unknown or has one already, or if another node has this key. Returns
+ * only a code, because an internal command has no reply. */
 static enum conclave_code check_key(struct machine_context *context, uint64_t id, struct slice key)
 {
     struct node_list list;

@@ -26,7 +26,7 @@
     FIELD(U64, changed_ms)
 RECORD_FUNCTIONS(meeting, MEETING_FIELDS)
 
-/* What follows in a record of MEETING_VERSION_LOCAL. */
+/* The additional fields in a record of MEETING_VERSION_LOCAL. */
 struct local_times {
     struct meeting_zone zone;
     uint64_t local_ms;

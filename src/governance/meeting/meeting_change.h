@@ -1,4 +1,5 @@
-/* What the commands that change a meeting share. Only files in this folder include this header. */
+/* Code shared by the commands that change a meeting. Only files in this folder include this
+ * header. */
 #ifndef GOVERNANCE_MEETING_CHANGE_H
 #define GOVERNANCE_MEETING_CHANGE_H
 

@@ -115,7 +115,7 @@ static enum conclave_code check_review(struct check *check)
     return CONCLAVE_OK;
 }
 
-/* Refuses an explicit veto that the question does not take, that the member may not cast, or that
+/* Refuses an explicit veto that the question does not allow, that the member may not cast, or that
  * is not justified. `wrong_answer` is the refusal if no veto fits the member's answer, otherwise
  * REFUSAL_NONE. */
 static enum conclave_code check_explicit_veto(struct check *check, enum refusal_reason wrong_answer)

@@ -132,7 +132,7 @@ struct poll {
     bool settled;
     uint32_t roll_changes; /* changes while the poll was open; POLL_CHANGES_ALL: all of its roll */
     uint32_t voters;       /* members with a valid ballot */
-    uint64_t cast_heads;   /* of `voters`: members of the electorate */
+    uint64_t cast_heads;   /* how many of `voters` are in the electorate */
     uint64_t cast_weight;  /* the weight of `cast_heads` */
     struct poll_count counts[LIMIT_QUESTIONS];
     struct poll_sums *sums;      /* one for each question with options */

@@ -8,8 +8,8 @@
  * only failures (store_failed). */
 enum conclave_code poll_close_due(struct machine_context *context, struct slice id) MUST_USE;
 
-/* Takes the place of a closing that was set aside: the poll is never due again. Does not load or
- * save the poll, because the fault may be there. Returns only failures. */
+/* Runs instead of a closing that was set aside, and ensures that the poll is never due again. Does
+ * not load or save the poll, because the fault may be there. Returns only failures. */
 enum conclave_code poll_let_wait(struct machine_context *context, struct slice id) MUST_USE;
 
 #endif

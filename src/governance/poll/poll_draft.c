@@ -83,7 +83,7 @@ static enum conclave_code attach_policy(struct machine_context *context, struct 
     return CONCLAVE_OK;
 }
 
-/* Refuses a proposal whose stage does not allow a vote. Takes the question's title and revision
+/* Refuses a proposal whose stage does not allow a vote. Copies the question's title and revision
  * from the proposal. */
 static enum conclave_code attach_proposal(struct machine_context *context,
                                           struct poll_question *question)

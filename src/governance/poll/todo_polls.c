@@ -88,7 +88,8 @@ static enum conclave_code add_poll(const struct todo *todo, struct open_polls *p
     const struct poll *poll = polls->poll;
     bool waits;
     if (todo->now_ms > poll->closes_at_ms) {
-        return CONCLAVE_OK; /* it takes no ballots, but stays open if its closing was set aside */
+        /* the poll accepts no ballots, but stays open if its closing was set aside */
+        return CONCLAVE_OK;
     }
     enum conclave_code code = open_polls_waits(polls, &waits);
     if (code == CONCLAVE_OK && waits) {

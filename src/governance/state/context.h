@@ -37,16 +37,16 @@ struct machine_head {
     uint32_t active_chairs;
     uint64_t ballots;         /* accepted, including revotes */
     uint64_t commands;        /* decided */
-    uint64_t refused;         /* of `commands` */
+    uint64_t refused;         /* how many of `commands` were refused */
     uint64_t replies_dropped; /* removed from the table of replies */
     /* From STATE_VERSION_3 on: */
     uint64_t internal_commands;         /* applied or ignored */
-    uint64_t internal_commands_ignored; /* of `internal_commands`: invalid or outdated */
+    uint64_t internal_commands_ignored; /* how many of them were invalid or outdated */
     /* From STATE_VERSION_4 on. Under earlier versions log time is `stamp_ms`. */
     uint64_t stamp_ms;                  /* the latest timestamp of a batch; never decreases */
     uint64_t offset_ms;                 /* set by cluster.time; never decreases */
-    uint8_t epoch[MACHINE_EPOCH_BYTES]; /* end of every nonce that needs it (epoch_until_ms) */
-    uint64_t epoch_until_ms; /* latest not_after for which the nonce needs the epoch; 0: none */
+    uint8_t epoch[MACHINE_EPOCH_BYTES]; /* suffix that nonces need after a cluster.time (epoch.h) */
+    uint64_t epoch_until_ms; /* commands that expire by this time need that suffix; 0: none do */
     uint64_t member_changes; /* changes of members that can affect a roll */
     /* From STATE_VERSION_5 on: */
     bool checks_ballots; /* `ballot_checks` is `every_node`, not `receiver` */

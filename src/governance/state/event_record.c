@@ -20,7 +20,7 @@ static void begin_event(struct event_list *list)
     size_t size = list->stored.size;
     if (size - list->records[list->last_record].offset >= EVENT_RECORD_BYTES) {
         list->last_record++;
-        ASSERT(list->last_record < EVENT_RECORDS_MAX); /* by the limit of `stored` */
+        ASSERT(list->last_record < EVENT_RECORDS_MAX); /* follows from the size limit of `stored` */
         list->records[list->last_record] = (struct event_start){size, list->count};
         list->poll_size = 0;
     }

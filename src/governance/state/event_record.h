@@ -39,7 +39,7 @@ struct event_list {
     uint32_t last_record; /* the record BATCH is 0 */
     size_t poll_offset;   /* place of the last ballot's poll in `stored` */
     size_t poll_size;     /* 0: there was no ballot yet */
-    uint32_t ballots;     /* of the last ballot */
+    uint32_t ballots;     /* the field `ballots` of the last ballot's event */
 };
 
 void event_list_add(struct event_list *list, struct slice packed);

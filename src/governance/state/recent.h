@@ -27,7 +27,7 @@ struct recent_item {
     uint32_t group; /* 0: only in the whole list */
     bool ended;
     uint64_t time_ms;
-    uint32_t number; /* of items with the same time, the highest number comes first */
+    uint32_t number; /* breaks ties: among items with the same time, the highest comes first */
     struct slice id; /* may be empty if `number` identifies the item */
 };
 

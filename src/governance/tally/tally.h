@@ -154,7 +154,8 @@ enum tally_outcome {
     TALLY_TIED /* seats depend on a tie that no declared rule resolves */
 };
 
-/* Returns whether the outcome decides the question. Otherwise the next vote on it begins anew. */
+/* Returns whether the outcome decides the question. Otherwise the next vote on it starts from
+ * scratch. */
 static inline bool tally_decides(enum tally_outcome outcome)
 {
     return outcome != TALLY_NO_QUORUM && outcome != TALLY_CANCELLED && outcome != TALLY_TIED;

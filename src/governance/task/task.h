@@ -28,7 +28,7 @@ enum task_status {
 /* How many tasks are about a subject. */
 struct task_counts {
     uint32_t tasks;
-    uint32_t unfinished; /* of `tasks` */
+    uint32_t unfinished; /* how many of `tasks` are unfinished */
 };
 
 /* Counts the tasks of a subject, such as "proposal/P-001" (state/subject.h). Reads one record,

@@ -1,5 +1,5 @@
-/* What tasks are about: a decision, a proposal or a meeting. Only files in this folder include this
- * header. */
+/* The subject of a task: a decision, a proposal or a meeting. Only files in this folder include
+ * this header. */
 #ifndef GOVERNANCE_TASK_SUBJECT_H
 #define GOVERNANCE_TASK_SUBJECT_H
 
@@ -11,8 +11,9 @@ struct task_proposals {
     char ids[LIMIT_OPTIONS][LIMIT_ID_BYTES + 1];
 };
 
-/* Finds the proposals for which the tasks of a subject count: the proposal itself, that of the
- * decision's question, or those of the options that won. There are none for meetings. */
+/* Finds the proposals to which the tasks on `subject` belong. For a proposal, this is the proposal
+ * itself. For a decision, it is the proposal of its question, or the proposals of the winning
+ * options. A meeting has none. */
 enum conclave_code task_subject_proposals(struct kv_transaction *transaction,
                                           const struct subject *subject,
                                           struct task_proposals *proposals) MUST_USE;

@@ -9,7 +9,7 @@
 struct step_counts {
     uint64_t concerns;   /* open ones on the proposal */
     uint64_t tasks;      /* on the proposal, and on the decision that accepted it */
-    uint64_t unfinished; /* of `tasks` */
+    uint64_t unfinished; /* how many of `tasks` are unfinished */
 };
 
 /* Counts the concerns and tasks of a proposal, without a scan. */

@@ -37,7 +37,7 @@ enum step_kind {
 enum step_late {
     LATE_REMIND = 1,
     LATE_ESCALATE, /* chairs see the proposal in their to-do list */
-    LATE_RETURN,   /* to its author, for a revision */
+    LATE_RETURN,   /* the proposal returns to its author, for a revision */
     LATE_NEXT      /* the next step begins */
 };
 
@@ -56,14 +56,14 @@ struct track_step {
     /* Only in a review. */
     struct slice by; /* the class or role of the reviewers */
     uint32_t approvals;
-    uint32_t objections; /* one more returns the proposal */
+    uint32_t objections; /* objections allowed; one more returns the proposal to its author */
     bool keep_reviews;   /* reviews count for later revisions too */
 
     uint64_t at_least_ms; /* discussion: its least time */
     uint64_t report_ms;   /* work: time between two reports; 0: none */
 
     /* Only in a vote. */
-    struct slice policy; /* for the categories that `policies` does not have */
+    struct slice policy; /* default for categories that are not in `policies` */
     uint32_t policy_count;
     struct step_policy policies[LIMIT_STEP_POLICIES];
     struct labels classes;     /* who votes; empty: all active members */

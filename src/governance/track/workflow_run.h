@@ -34,7 +34,7 @@ enum step_end {
     END_DONE,
     END_LATE,
     END_RETURNED,
-    END_REVISED, /* a revision began the step anew */
+    END_REVISED, /* a revision restarted the step */
     END_REJECTED,
     END_MOVED, /* a chair moved the proposal */
     END_WITHDRAWN,

@@ -248,7 +248,7 @@ static enum conclave_code begin_review(struct workflow *workflow, const struct t
     return code;
 }
 
-/* Begins a step. `again` is true if a revision begins the same step anew. */
+/* Begins a step. `again` is true if a revision restarts the same step. */
 static enum conclave_code begin_step(struct workflow *workflow, uint32_t to, bool again)
 {
     struct workflow_run *run = &workflow->run;

@@ -52,8 +52,8 @@ struct applying {
     struct kv_digest digest;
     struct parts parts;
     struct guard_failure assertion;
-    uint64_t warrant_index; /* of its last warrant; 0: none */
-    bool buggy;             /* it has failed, and the store is not the cause */
+    uint64_t warrant_index; /* index of the entry's last warrant; 0: none */
+    bool buggy;             /* applying has failed, and the store is not the cause */
     bool emptied;           /* an entry was set aside as a whole */
     uint64_t term;          /* of that entry */
 

@@ -133,7 +133,8 @@ struct replica {
 
     uint64_t progress_ms; /* when this node next sends its log position (known_progress.c) */
     struct contact contacts[LIMIT_NODES];
-    struct node_runs runs[LIMIT_NODES]; /* of connected nodes */
+    /* the state machine version that each connected node supports */
+    struct node_runs runs[LIMIT_NODES];
     struct members members;
     struct reconciler reconciler;
     struct replacement replacement;

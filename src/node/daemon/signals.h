@@ -31,8 +31,8 @@ void signals_delay_hangup(void);
  * any other thread is started. Returns IO if no descriptor is free. */
 enum conclave_code signals_open(void) MUST_USE;
 
-/* Lets the thread handle the signals. On SIGTERM or SIGINT it logs `message` and ends the process
- * with `status`. Another call changes both. */
+/* Lets a background thread handle the signals while no event loop runs. On SIGTERM or SIGINT it
+ * logs `message` and ends the process with `status`. Another call changes both. */
 void signals_install(const char *message, int status);
 
 /* Lets an event loop handle the signals. Sends a SIGHUP again that the thread received, because the

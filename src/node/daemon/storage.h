@@ -15,7 +15,7 @@ struct storage {
     struct kv *kv;
     struct replica_identity identity;
     struct genesis_file genesis; /* without nodes, if the node joined and its log is empty */
-    bool joined;                 /* by a ticket, which follows */
+    bool joined;                 /* the node joined with `ticket` */
     struct join_ticket ticket;
     struct node_file node_file; /* what the node knows about itself without its log */
     bool node_file_known;

@@ -149,7 +149,7 @@ static bool sector_sequence(struct slice bytes, uint64_t id, uint64_t offset, ui
 /* Number of sectors by state, where the frame `sequence` is expected. */
 struct sectors {
     unsigned of_frame, older, unreadable;
-    bool damaged; /* or belongs to a later frame */
+    bool damaged; /* a sector is corrupt, or belongs to a later frame */
 };
 
 static struct sectors count_sectors(struct slice bytes, uint64_t id, uint64_t offset, uint64_t size,

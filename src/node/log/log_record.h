@@ -52,7 +52,8 @@ enum conclave_code log_record_read(struct slice stored, uint64_t index, struct l
 enum conclave_code log_record_read_head(struct slice stored, uint64_t index,
                                         struct log_record *record) MUST_USE;
 
-/* Does the same for an entry. Returns CORRUPT also if the type is not that of an entry. */
+/* Like log_record_read_head, for an entry. Returns CORRUPT also if the type is not that of an
+ * entry. */
 enum conclave_code log_record_read_entry(struct slice stored, uint64_t index,
                                          struct log_entry *entry) MUST_USE;
 

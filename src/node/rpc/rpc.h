@@ -96,9 +96,10 @@ struct rpc_limits {
     uint64_t idle_ms;         /* after this time without a request, a connection may be closed */
     uint64_t silent_ms;       /* the same for a connection that never sent a request */
     uint64_t message_ms;      /* longest time from a message's first byte to its last */
-    /* Work for clients in one turn, after which the node does other work. */
+    /* Time spent on clients in one iteration of the event loop, after which the node does other
+     * work. */
     uint64_t turn_us;
-    uint32_t connections; /* at once; 0: LIMIT_CONNECTIONS, the maximum */
+    uint32_t connections; /* most connections at once; 0: LIMIT_CONNECTIONS, the maximum */
 };
 
 /* Returns the limits of limits.h, with these rates (0: no limit) and this idle time. */
@@ -121,7 +122,7 @@ struct rpc_config {
 };
 
 /* Opens the RPC server. Errors: NO_MEMORY. The config is copied. What it points to must outlive the
- * api. */
+ * server. */
 enum conclave_code rpc_open(const struct rpc_config *config, struct rpc **rpc) MUST_USE;
 
 /* Frees everything. Open requests get no answer. Every verification must have returned, or never

@@ -72,7 +72,7 @@ struct rpc_connection {
     uint64_t held_until_us;
     uint64_t active_ms;   /* time of opening, or of the last complete message */
     uint64_t message_ms;  /* when the incomplete message began */
-    size_t input_counted; /* this connection's share of api->input_bytes */
+    size_t input_counted; /* this connection's share of rpc->input_bytes */
     size_t queue_bytes;   /* total size of the requests below */
     struct rpc_connection *held_next;
     struct rpc_connection *idle_next, *idle_previous; /* list, the longest idle first */

@@ -88,7 +88,7 @@ static void refuse_late(struct rpc_request *request)
     answer_refuse(request, &error);
 }
 
-/* Answers a request that failed before the replica took the command or the read. */
+/* Answers a request that failed before the replica accepted the command or the read. */
 void submit_failed(struct rpc_request *request, enum conclave_code code)
 {
     ASSERT(code != CONCLAVE_OK);

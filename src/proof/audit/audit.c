@@ -372,7 +372,8 @@ static enum conclave_code process_commands(struct audit *audit, const struct aud
         if (code != CONCLAVE_OK) {
             return code;
         }
-        ASSERT(audit->key_checks[i].key_count == 0); /* audit_check_signature has taken it */
+        /* audit_check_signature has consumed the check */
+        ASSERT(audit->key_checks[i].key_count == 0);
     }
     return CONCLAVE_OK;
 }

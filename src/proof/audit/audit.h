@@ -95,7 +95,8 @@ struct audit_signature {
     uint64_t index;
     uint32_t position;
     uint32_t key_count;
-    uint8_t keys[LIMIT_KEYS_IN_FORCE][AUTH_PUBLIC_KEY_BYTES]; /* the author's at that place */
+    /* the author's keys at this point in the log */
+    uint8_t keys[LIMIT_KEYS_IN_FORCE][AUTH_PUBLIC_KEY_BYTES];
     uint8_t signature[AUTH_SIGNATURE_BYTES];
     struct slice envelope;
     struct slice kind, author; /* parts of `envelope` */
@@ -125,7 +126,7 @@ struct audit_options {
     /* An empty store for the replayed state and the auditor's notes. The caller closes it after the
      * audit. NULL: memory. */
     struct kv *store;
-    struct paged *heap; /* for its records of members, polls and the like; NULL: memory */
+    struct paged *heap; /* allocator of the auditor's records; NULL: ordinary memory */
     bool proof_only;    /* give no second opinion, and take the keys from the replayed state */
 };
 
@@ -180,9 +181,10 @@ const struct audit_poll *audit_poll(const struct audit *audit, struct slice id);
 const struct audit_matter *audit_matter(const struct audit *audit, struct slice poll,
                                         struct slice question);
 
-/* Verify a checkpoint by the cluster's id and the links beside it, without the log. audit_founders
- * starts with the nodes of genesis, audit_follow applies one link, and audit_signed verifies the
- * note with the resulting keys. Errors: NOT_PROVEN with the fault set; NO_MEMORY. */
+/* These three verify a checkpoint without the log. They need only the cluster's id and the signed
+ * changes of the signer set ("links") that came with the checkpoint. audit_founders starts with the
+ * nodes of genesis, audit_follow applies one link, and audit_signed verifies the note with the
+ * resulting keys. Errors: NOT_PROVEN with the fault set; NO_MEMORY. */
 void audit_founders(const struct audit *audit, struct audit_signers *signers);
 enum conclave_code audit_follow(struct audit *audit, struct audit_signers *signers,
                                 struct slice link) MUST_USE;
@@ -192,7 +194,7 @@ enum conclave_code audit_signed(struct audit *audit, const struct audit_signers 
 const struct audit_fault *audit_fault(const struct audit *audit);
 void audit_summary(const struct audit *audit, struct audit_summary *summary);
 
-/* Does the same without computing the root, so that it is cheap enough for each entry. */
+/* Like audit_summary, but does not compute the root, so it is cheap enough for each entry. */
 void audit_totals(const struct audit *audit, struct audit_summary *summary);
 
 #endif

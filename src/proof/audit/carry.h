@@ -11,7 +11,7 @@ enum audit_scope {
     AUDIT_SCOPE_ALL,
     AUDIT_SCOPE_CATEGORY,
     AUDIT_SCOPE_POLL,
-    AUDIT_SCOPE_NONE /* no delegation, but the head of a member's list */
+    AUDIT_SCOPE_NONE /* marks the head of a member's list, which is not a delegation */
 };
 
 /* The delegation of one member for one scope. */
@@ -27,7 +27,7 @@ struct audit_delegation {
 };
 
 struct audit_delegations {
-    struct paged *heap;          /* has the records; NULL: ordinary memory */
+    struct paged *heap;          /* allocator of the records; NULL: ordinary memory */
     struct audit_index by_scope; /* by member, scope and id */
     struct audit_delegation *first;
 };

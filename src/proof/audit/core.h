@@ -16,7 +16,7 @@ struct audit_replayed {
     struct audit_person member; /* the result of the last audit_member */
     struct buffer keys;         /* its keys */
     bool within_entry;          /* the commands of the last replayed entry are being checked */
-    struct buffer new_keys;     /* the keys that the accepted ones have named so far */
+    struct buffer new_keys;     /* the keys that the entry's accepted commands have named so far */
     char chair_role[1][LIMIT_LABEL_BYTES + 1];
 };
 

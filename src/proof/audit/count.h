@@ -63,7 +63,7 @@ struct audit_roll {
     struct audit_voter *voters; /* sorted by member number */
     size_t count;
     bool carried_in_quorum; /* votes carried by delegates count for the quorum */
-    struct paged *heap;     /* has the voters and their ballots; NULL: ordinary memory */
+    struct paged *heap;     /* allocator of the voters and their ballots; NULL: ordinary memory */
 };
 
 /* Returns the voter at a place of the roll. Loops use it, because it keeps the resident limit. */

@@ -50,7 +50,7 @@ struct audit_matter {
 };
 
 struct audit_links {
-    struct paged *heap; /* has the records; NULL: ordinary memory */
+    struct paged *heap; /* allocator of the records; NULL: ordinary memory */
     struct audit_index by_id;
     struct audit_index by_proposal; /* the latest question on each proposal */
     struct audit_matter *first;
@@ -59,8 +59,8 @@ struct audit_links {
     uint64_t rules; /* current state machine version */
 };
 
-/* Returns false if the next vote on the question begins anew: after "no_quorum", "cancelled" and
- * "tied". */
+/* Returns false if the next vote on the question starts from scratch: after "no_quorum",
+ * "cancelled" and "tied". */
 bool audit_links_decides(const char *outcome);
 
 /* Returns the outcome for the proposal of one option. If another option was chosen, this is "tied":

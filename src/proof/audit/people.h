@@ -36,7 +36,7 @@ struct audit_person {
 };
 
 struct audit_people {
-    struct paged *heap;        /* has the records; NULL: ordinary memory */
+    struct paged *heap;        /* allocator of the records; NULL: ordinary memory */
     struct audit_person **all; /* indexed by number */
     size_t count, capacity;
     struct audit_index by_id;

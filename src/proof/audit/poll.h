@@ -66,8 +66,8 @@ struct audit_poll {
 };
 
 struct audit_polls {
-    struct kv *store;   /* has rolls, ballots and counts (notes.h) */
-    struct paged *heap; /* has the polls; the same as the members' */
+    struct kv *store;   /* stores rolls, ballots and counts (notes.h) */
+    struct paged *heap; /* allocator of the polls, shared with the members */
     const struct audit_people *people;
     size_t sheet_bytes; /* memory for the answers of a poll while it is counted */
     struct audit_index by_id;

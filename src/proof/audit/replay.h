@@ -50,17 +50,17 @@ struct audit_workflows {
  * the export says `bad_signature`. If a key of the author has ended and the export shows the
  * command as accepted, the state machine only names the keys that it would try. */
 struct audit_key_check {
-    bool accepted;      /* by the export; set before the replay */
+    bool accepted;      /* the export says so; set before the replay */
     bool disputed;      /* the export says `bad_signature`; set before the replay */
-    bool forged;        /* by the replay: no key of the author signed the command */
-    bool repeated;      /* by the replay: the command is a copy of an earlier one */
-    uint32_t key_count; /* 0: the state machine has left no check to the auditor */
+    bool forged;        /* set by the replay: no key of the author signed the command */
+    bool repeated;      /* set by the replay: the command is a copy of an earlier one */
+    uint32_t key_count; /* number of `keys` that the auditor must try; 0: nothing to check */
     uint8_t keys[LIMIT_KEYS_IN_FORCE][AUTH_PUBLIC_KEY_BYTES];
 };
 
 struct audit_replay {
-    struct kv *kv;  /* has the state */
-    struct kv *own; /* the same if the replay has opened it, or NULL */
+    struct kv *kv;  /* stores the replayed state */
+    struct kv *own; /* equals `kv` if the replay opened it and must close it; else NULL */
     /* Not owned; one for each command of the entry. NULL: the state machine runs its checks. */
     struct audit_key_check *key_checks;
     /* Results of the last entry. */
@@ -68,7 +68,7 @@ struct audit_replay {
     enum conclave_code codes[LIMIT_BATCH_COMMANDS];
     uint64_t entry_ms;  /* log time of the entry */
     uint64_t time_ms;   /* log time after the entry */
-    struct parts parts; /* has those that are set aside, by warrants that the replay has checked */
+    struct parts parts; /* the parts that verified warrants have set aside */
     struct audit_opened opened;
     struct audit_workflows workflows;
 

@@ -14,7 +14,7 @@
 
 /* The reviews that count in a proposal's present step (reviews.c). */
 struct audit_reviews {
-    uint32_t round; /* rises whenever the count begins anew */
+    uint32_t round; /* increases whenever the count of reviews restarts */
     uint32_t approvals, objections;
     bool last_objects; /* the latest review is an objection */
 };
@@ -101,7 +101,7 @@ struct audit_rights {
     const struct audit_people *people;
     const struct audit_polls *polls;
     const struct audit_links *links;
-    struct paged *heap; /* has the records below; the same as the members' */
+    struct paged *heap; /* allocator of the records below, shared with the members */
     struct audit_index proposals;
     struct audit_authorship *first_proposal;
     struct audit_authorship *first_application;

@@ -230,7 +230,7 @@ struct loading {
     const struct audit_poll *poll;
     unsigned questions, contests; /* on the sheet */
     size_t ballots, ballots_max;
-    size_t place; /* on the roll, of the last ballot's author */
+    size_t place; /* position on the roll of the last ballot's author */
 };
 
 /* Chooses the questions of the sheet: the first one, and those after it that fit. */

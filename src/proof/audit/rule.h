@@ -67,7 +67,7 @@ struct audit_policy {
 
 /* The newest version of each policy. */
 struct audit_policies {
-    struct paged *heap; /* has `all`; NULL: ordinary memory */
+    struct paged *heap; /* allocator of `all`; NULL: ordinary memory */
     struct audit_policy *all;
     size_t count, capacity;
 };

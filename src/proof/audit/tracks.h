@@ -12,7 +12,7 @@
 
 /* The known tracks. A struct of zeros has only the presets. */
 struct audit_tracks {
-    struct paged *heap; /* has the records; NULL: ordinary memory */
+    struct paged *heap; /* allocator of the records; NULL: ordinary memory */
     struct audit_index by_id;
     struct audit_track *first;
 };

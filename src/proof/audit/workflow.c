@@ -111,7 +111,7 @@ enum conclave_code audit_record_submit(struct audit *audit, const struct audit_p
     if (audit->links.rules < RULES_TRACKS ||
         (value_get(envelope->body, "track") == NULL &&
          value_bytes(value_get(envelope->body, "category")).size == 0)) {
-        return CONCLAVE_OK; /* it is on the track `direct` */
+        return CONCLAVE_OK; /* the proposal is on the track `direct` */
     }
     enum conclave_code code =
         find_track(audit, value_bytes(value_get(envelope->body, "id")), &track);

@@ -118,7 +118,7 @@ static enum conclave_code begin_step(struct audit *audit, struct audit_authorshi
     return CONCLAVE_OK;
 }
 
-/* Takes the next report, which is about this proposal, and updates the workflow run. */
+/* Consumes the next report, which is about this proposal, and updates the workflow run. */
 static enum conclave_code follow(struct audit *audit, struct audit_authorship *proposal)
 {
     struct audit_workflows *workflows = &audit->replay.workflows;
@@ -179,7 +179,7 @@ static enum conclave_code refute(struct audit *audit)
     return fault(audit, proposal, obstacle == NULL ? "ended without a reason" : obstacle);
 }
 
-/* Takes the next report, which must say that the proposal's step ended as `end`. */
+/* Consumes the next report, which must say that the proposal's step ended as `end`. */
 static enum conclave_code expect(struct audit *audit, struct audit_authorship *proposal,
                                  const char *end)
 {

@@ -48,7 +48,7 @@ enum conclave_code backup_file_seal(FILE *file) MUST_USE;
 enum conclave_code backup_file_check(const char *path, uint8_t sha256[BACKUP_SHA256_BYTES],
                                      struct codec_error *error) MUST_USE;
 
-/* Does the same for a file whose first line has another schema. */
+/* Like backup_file_check, for a file whose first line has another schema. */
 enum conclave_code backup_file_check_as(const char *path, const char *schema,
                                         uint8_t sha256[BACKUP_SHA256_BYTES],
                                         struct codec_error *error) MUST_USE;

@@ -88,7 +88,7 @@ struct edges {
     uint64_t size_bytes;
 };
 
-/* Parses the last line of the first `*size` bytes, and takes it from `size`. */
+/* Parses the last line of the first `*size` bytes, and subtracts its length from `*size`. */
 static json_t *consume_last_line(const char *text, size_t *size)
 {
     const char *newline = *size < 2 ? NULL : memrchr(text, '\n', *size - 1);

@@ -37,8 +37,8 @@ bool backup_is_incremental(const char *path);
 enum conclave_code backup_parts_open(struct backup_parts *parts, const char *path,
                                      struct codec_error *error) MUST_USE;
 
-/* Does the same for a directory that gets another part. It may have no parts yet, and may lack the
- * file `latest`. */
+/* Like backup_parts_open, for a directory that gets another part. It may have no parts yet, and may
+ * lack the file `latest`. */
 enum conclave_code backup_parts_continue(struct backup_parts *parts, const char *directory,
                                          struct codec_error *error) MUST_USE;
 

@@ -36,7 +36,7 @@ enum conclave_code backup_source_open(struct backup_source *source, const char *
  * failure, because it uses errno. */
 const char *backup_source_failure(const struct backup_source *source);
 
-/* Does what backup_file_check does, for a backup of either kind. The checksum of an incremental
+/* Like backup_file_check, for a full or an incremental backup. The checksum of an incremental
  * backup is that of its last part, which depends on all others. */
 enum conclave_code backup_source_check(const char *path, uint8_t sha256[BACKUP_SHA256_BYTES],
                                        struct codec_error *error) MUST_USE;

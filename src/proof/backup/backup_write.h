@@ -11,12 +11,13 @@
  * reference to `object` (NULL: out of memory). */
 enum conclave_code backup_write_object(FILE *file, const char *name, json_t *object) MUST_USE;
 
-/* Does the same for a map. An "entry" also gets the decoded contents of its commands. They are
- * converted one at a time, because JSON values can take 200 times the memory of their bytes. */
+/* Like backup_write_object, for a MessagePack map. An "entry" also gets the decoded contents of its
+ * commands. They are converted one at a time, because JSON values can take 200 times the memory of
+ * their bytes. */
 enum conclave_code backup_write_map(FILE *file, const char *name, const msgpack_object *map)
     MUST_USE;
 
-/* Does the same for a packed map. Returns BAD_REQUEST if it is invalid. */
+/* Like backup_write_map, for a packed map. Returns BAD_REQUEST if it is invalid. */
 enum conclave_code backup_write_line(FILE *file, const char *name, struct slice packed) MUST_USE;
 
 /* Returns the value of a key in a map, or NULL. `map` may be NULL, or of another type. */

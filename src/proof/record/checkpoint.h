@@ -37,7 +37,7 @@ void checkpoint_origin(const uint8_t cluster_id[CHECKPOINT_CLUSTER_BYTES],
 void checkpoint_node_name(const uint8_t cluster_id[CHECKPOINT_CLUSTER_BYTES], uint64_t node_id,
                           char name[CHECKPOINT_NODE_NAME_BYTES]);
 
-/* Appends the three lines. */
+/* Appends the text of a checkpoint: origin, size and root, one on each line. */
 void checkpoint_write(struct buffer *buffer, const char *origin, uint64_t size,
                       const struct merkle_hash *root);
 

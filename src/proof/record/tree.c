@@ -108,7 +108,8 @@ static void append_leaf(struct tree_append *append)
     append_hash(append, &leaf);
 }
 
-/* Records what the entry's value has about a command, apart from the nodes of the tree. */
+/* Records the kind of a command's leaf and the hash of its reply. They are stored with the entry,
+ * beside the nodes of the tree. */
 static void note_command(struct tree_append *append, const struct leaf *leaf)
 {
     ASSERT(leaf->kind == LEAF_COMMAND || leaf->kind == LEAF_COPY);

@@ -57,7 +57,7 @@ void tree_append_internal_commands(struct tree_append *append,
  * is the whole reply. */
 void tree_append_command(struct tree_append *append, const struct leaf *leaf, struct slice reply);
 
-/* Does the same for a caller that has written and hashed the complete leaf itself. */
+/* Like tree_append_command, for a caller that has written and hashed the complete leaf itself. */
 void tree_append_hashed_command(struct tree_append *append, const struct leaf *leaf,
                                 const struct merkle_hash *hash);
 

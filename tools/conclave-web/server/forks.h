@@ -11,7 +11,7 @@
  * history_open does. */
 enum conclave_code forks_open(struct gateway *gateway, const char *state_dir) MUST_USE;
 
-/* Call it after upstream_close. */
+/* Frees `forks`. Call it after upstream_close. */
 void forks_close(struct forks *forks);
 
 struct history *forks_history(const struct forks *forks);

@@ -37,7 +37,8 @@
 #define LIMIT_WEB_ACCESS_MS 10000u
 /* What a wrong signature costs its client's address, in requests. */
 #define LIMIT_WEB_COST_WRONG 10u
-/* The same if a node had to check it, because the gateway may not ask for members' keys. */
+/* The cost of a wrong signature that a node had to check, because the gateway may not ask for
+ * members' keys. */
 #define LIMIT_WEB_COST_PASSED 200u
 /* The longest validity of a bearer token. */
 #define LIMIT_WEB_TOKEN_MS (15u * 60u * 1000u)

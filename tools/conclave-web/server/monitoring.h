@@ -23,7 +23,7 @@ bool monitoring_is_check(const char *path);
 void monitoring_answer_check(const struct monitoring *monitoring, struct http_request *request,
                              bool with_cause);
 
-/* Call it after upstream_close. NULL is allowed. */
+/* Frees `monitoring`. Call it after upstream_close. NULL is allowed. */
 void monitoring_close(struct monitoring *monitoring);
 
 #endif

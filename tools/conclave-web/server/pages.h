@@ -26,7 +26,7 @@ struct pages;
 /* Prepares the pages for a gateway below the path `root` ("": none). Returns NO_MEMORY or OK. */
 enum conclave_code pages_open(const char *root, struct pages **pages) MUST_USE;
 
-/* Call it after http_close. NULL is allowed. */
+/* Frees `pages`. Call it after http_close. NULL is allowed. */
 void pages_close(struct pages *pages);
 
 /* Answers a GET request for a page or a file. */

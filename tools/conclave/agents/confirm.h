@@ -18,7 +18,7 @@ struct confirm_words {
     const char *title; /* of the yes/no field */
     const char *description;
     const char *nothing; /* begins the errors, such as "nothing was cast" */
-    const char *command; /* by which a person can do the same at the command line */
+    const char *command; /* the equivalent command line, for a person */
 };
 
 /* Returns whether a person must confirm ballots and delegations (agent.confirm). */

@@ -25,7 +25,7 @@ bool origin_set(struct agent *agent, struct answer poll, struct draft *draft,
     struct draft_by by = {.model = ""};
     if (id == NULL ||
         !convert_hex_parse(answer_text(poll, "asked"), by.question, sizeof by.question)) {
-        return id != NULL; /* polls from before state machine version 4 take no `by` */
+        return id != NULL; /* polls from before state machine version 4 do not accept `by` */
     }
     struct answer member =
         agent_ask_fresh(agent, result, "member.get", PARAMS(param_text("id", id)));

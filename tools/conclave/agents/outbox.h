@@ -75,13 +75,14 @@ bool outbox_begin(struct agent *agent, struct outbox_call *call, const char *top
                   const char *about, const struct param *fields, struct mcp_result *result)
     MUST_USE;
 
-/* Does steps 1 and 2. If the call repeats the last command, returns its reply. The reply is missing
- * if a new command must be signed, and after a failure, which sets `result` to the error. */
+/* Settles the slot's last command, and checks for a repeated call (steps 1 and 2 above). If the
+ * call repeats the last command, returns its reply. The reply is missing if a new command must be
+ * signed, and after a failure, which sets `result` to the error. */
 struct answer outbox_repeat(struct agent *agent, struct outbox_call *call,
                             struct mcp_result *result) MUST_USE;
 
-/* Does all steps. Returns the cluster's reply. It is missing after a failure, which sets `result`
- * to the error. */
+/* Signs and sends the command unless the call is a repeat (steps 1 to 3 above). Returns the
+ * cluster's reply. It is missing after a failure, which sets `result` to the error. */
 struct answer outbox_send(struct agent *agent, struct outbox_call *call, struct mcp_result *result)
     MUST_USE;
 

@@ -295,7 +295,8 @@ static uint64_t ballot_changed(struct agent *agent, const struct outbox_call *ca
     return answer_u64(ask_ballot(agent, answer_text(call->body, "poll"), result), "time");
 }
 
-/* Does steps 3 to 5. Returns the cluster's reply if the ballot was accepted. */
+/* Checks, confirms, signs and sends the ballot (steps 3 to 5 above). Returns the cluster's reply if
+ * the ballot was accepted. */
 static struct answer cast(struct agent *agent, const struct mcp_call *call, struct answer poll,
                           const struct draft *draft, struct outbox_call *sent,
                           struct mcp_result *result)

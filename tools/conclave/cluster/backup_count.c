@@ -19,7 +19,8 @@ enum set {
     SET_CLOSED
 };
 
-/* The value of a text in these sets. The other fields say what an accepted command counts for. */
+/* The value stored with each item of these sets. It records how the item was counted, so that
+ * on_repeat can subtract a repeated one. */
 struct mark {
     uint8_t set;
     uint8_t kind; /* position in `kinds` */

@@ -112,7 +112,7 @@ static struct answer ask_meeting(struct cli *cli)
     return cli_ask(cli, "meeting.get", PARAMS(param_text("id", args_word(&cli->args, 0))));
 }
 
-/* Does the same, but ignores --stale and reports no failure. */
+/* Like ask_meeting, but ignores --stale and reports no failure. */
 static struct answer try_meeting(struct cli *cli)
 {
     return cli_ask(cli, "meeting.get", PARAMS(param_text("id", args_word(&cli->args, 0))),

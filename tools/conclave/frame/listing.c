@@ -10,7 +10,7 @@
 #define FIRST_PAGE_ITEMS 100u
 #define FIRST_ROWS_BYTES 16384u
 
-/* What the options ask for. */
+/* The filters that the command's options select. */
 struct wishes {
     uint64_t since_ms; /* 0: no limit */
     bool is_cut;       /* the default limit of short lists applies */

@@ -81,8 +81,8 @@ int session_decode_text(struct cli *cli, const char *name, struct buffer *conten
 int session_read_file(struct cli *cli, const char *path, size_t limit, struct buffer *contents)
     MUST_USE;
 
-/* Does the same, but first lets `check` read pieces of the file, with little memory. If `check`
- * returns false, stops and leaves `contents` incomplete. The caller then reports why. */
+/* Like session_read_file, but first lets `check` read pieces of the file, with little memory. If
+ * `check` returns false, stops and leaves `contents` incomplete. The caller then reports why. */
 typedef bool session_file_check(struct bounded_file *input, void *context);
 int session_check_file(struct cli *cli, const char *path, size_t limit, struct buffer *contents,
                        session_file_check *check, void *context) MUST_USE;

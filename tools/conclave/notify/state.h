@@ -60,7 +60,7 @@ int state_keep_undelivered(struct cli *cli, const struct state *state, const jso
  * belongs to cli->scope. It is missing after a failure, which sets cli->status. */
 struct answer state_undelivered(struct cli *cli, const struct state *state) MUST_USE;
 
-/* Likewise reads the messages that wait for their next attempt: [{message, retry: ms}]. */
+/* Reads the messages that wait for their next attempt: [{message, retry: ms}]. */
 struct answer state_waiting(struct cli *cli, const struct state *state) MUST_USE;
 
 /* Deletes an undelivered message after it was delivered. Returns 0 or the exit status. */

@@ -24,7 +24,7 @@ int key_read_public(struct cli *cli, const char *text, uint8_t key[AUTH_PUBLIC_K
 /* Returns a public key as "ed25519:...". */
 const char *key_public_text(struct scope *scope, const uint8_t key[AUTH_PUBLIC_KEY_BYTES]);
 
-/* Does the same for the field `key` of an answer. Returns "" if the field is not a key. */
+/* Like key_public_text, for the field `key` of an answer. Returns "" if the field is not a key. */
 const char *key_answer_text(struct answer owner);
 
 /* Returns whether the field `key` of an answer is this public key. */

@@ -25,7 +25,7 @@ struct export
     struct export_pace pace;
 
     /* The polls that the written entries may have ended (export_decisions.h). */
-    bool all_polls; /* they are not collected, and all decisions are read */
+    bool all_polls; /* `polls` is not collected, and all decisions are read */
     struct buffer polls;
 };
 

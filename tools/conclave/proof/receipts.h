@@ -67,7 +67,7 @@ struct receipts_result {
 void receipts_keep(struct cli *cli, const char *poll, struct answer reply,
                    struct receipts_result *result);
 
-/* Does the same for a ballot whose signed bytes are `command`. */
+/* Like receipts_keep, for a ballot whose signed bytes are `command`. */
 void receipts_keep_command(struct cli *cli, const char *poll, struct slice command,
                            struct answer reply, struct receipts_result *result);
 

@@ -9,7 +9,8 @@
 struct verify_input {
     struct backup_source source;
     struct buffer bytes;
-    size_t start, searched; /* of the next line in `bytes`; it has no newline before `searched` */
+    /* the next line begins at `start` in `bytes`, and has no newline before `searched` */
+    size_t start, searched;
     bool ended;
     int cause; /* errno of a failed read */
 };

@@ -35,8 +35,8 @@ struct verify {
     struct verify_signatures *signatures;
     enum verify_expected expected;
     struct audit *audit;
-    const struct verify_fault *dispute; /* of the first reading; if set, only the proof is run */
-    struct verify_fault *fault;         /* of this reading; verify_export prints it */
+    const struct verify_fault *dispute; /* fault of the first pass; if set, only the proof is run */
+    struct verify_fault *fault;         /* fault of this pass; verify_export prints it */
     bool backup;
     json_t *head, *checkpoint; /* the parsed lines; NULL: missing */
     uint64_t last_term, last_stamp_ms;

@@ -10,7 +10,7 @@
 #include "frame/session.h"
 #include "client/report/timezone.h"
 
-#define ANSWERS_SHOWN 8u /* of one question; --json has all */
+#define ANSWERS_SHOWN 8u /* most answers shown for one question; --json has all */
 
 /* --- The facts --- */
 

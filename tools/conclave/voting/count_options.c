@@ -1,4 +1,4 @@
-/* See count_draw.h. */
+/* Prints the count of a question with several options. See count_draw.h. */
 #include <inttypes.h>
 #include <string.h>
 

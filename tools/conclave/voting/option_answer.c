@@ -113,7 +113,8 @@ static json_t *parse_value(const struct option_names *names, const struct answer
                                answer_text(*rule, "max")));
 }
 
-/* Parses "fox:7,owl:3", or reviews if `rule` is NULL. */
+/* Parses pairs of option and score, such as "fox:7,owl:3". If `rule` is NULL, the values are an
+ * expert's reviews instead of scores. */
 static json_t *parse_pairs(const struct option_names *names, const struct answer *rule,
                            const char *text)
 {

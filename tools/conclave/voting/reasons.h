@@ -15,8 +15,8 @@
 
 struct reasons {
     struct cli *cli;
-    struct answer poll;      /* of poll.get; its scope owns all other answers and texts */
-    struct answer ballots;   /* of ballot.list */
+    struct answer poll;      /* answer of poll.get; its scope owns all other answers and texts */
+    struct answer ballots;   /* answer of ballot.list */
     size_t proposals_left;   /* how many proposals may still be read */
     bool is_hint;            /* only hints are needed, so a query may take a second at most */
     bool asked;              /* the poll and the ballots were asked for */

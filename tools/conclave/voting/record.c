@@ -12,7 +12,7 @@
 #include "voting/option_answer.h"
 #include "voting/record_blocks.h"
 
-#define REASON_BYTES 500u /* of a longer reason only the beginning */
+#define REASON_BYTES 500u /* a longer reason is cut to this size */
 #define REASONS_MAX  20u
 #define DECIDERS_MAX 50u
 

@@ -11,7 +11,7 @@
 struct vote_words {
     struct cli *cli;
     struct draft *draft;
-    struct answer poll; /* of poll.get; missing until it is read */
+    struct answer poll; /* answer of poll.get; missing until it is read */
     json_t *warnings;   /* owned (warnings.h) */
 };
 

@@ -30,7 +30,7 @@ bool past_read_poll(struct past_poll *poll, struct source *source, struct scope 
 bool past_read(struct past *past, struct source *source, struct scope *scope, const char *id,
                uint64_t since_ms) MUST_USE;
 
-/* Does the same for a `past` whose first poll was read already. */
+/* Like past_read, for a `past` whose first poll was read already. */
 bool past_read_earlier(struct past *past, struct source *source, struct scope *scope,
                        uint64_t since_ms) MUST_USE;
 

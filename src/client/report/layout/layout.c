@@ -10,7 +10,7 @@
 
 /* --- Decisions --- */
 
-#define STAGES_BYTES 816u /* of the stages of an stv count; later stages are left out */
+#define STAGES_BYTES 816u /* size limit for the stages of an stv count; later ones are left out */
 
 static enum layout_tone tone_of(const char *outcome)
 {

@@ -540,7 +540,7 @@ void checkpoint_offered(struct replica *replica, uint64_t node_id, struct slice 
     checkpoints->offered_by = node_id;
 }
 
-/* Takes over the offered final checkpoint once the tree has reached its size. */
+/* Adopts the offered final checkpoint once the tree has reached its size. */
 static void adopt_offered(struct replica *replica)
 {
     struct checkpoints *checkpoints = &replica->checkpoints;

@@ -59,8 +59,8 @@ void checkpoint_spread_run(struct replica *replica)
     }
 }
 
-/* Records the newest final checkpoint of a node, and sends it a newer one if there is one. If all
- * places are taken, it replaces the node with the oldest checkpoint, which then gets the newest one
+/* Records the newest final checkpoint of a node, and sends it a newer one if there is one. If the
+ * table is full, it replaces the node with the oldest checkpoint, which then gets the newest one
  * again. */
 void checkpoint_held(struct replica *replica, uint64_t node_id, uint64_t size)
 {

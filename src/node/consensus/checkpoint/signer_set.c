@@ -134,7 +134,7 @@ static void send_key(struct replica *replica, bool on_record)
     buffer_close(&text);
 }
 
-/* Remembers the key that a node sent. If all places are taken, it replaces a node that has left. */
+/* Remembers the key that a node sent. If the table is full, it replaces a node that has left. */
 static void remember_key(struct replica *replica, uint64_t node_id, struct slice key)
 {
     struct signer *place = NULL;

@@ -50,7 +50,7 @@ struct failed_query {
 
 struct halt {
     struct replica_halt at; /* entry 0: this node is not halted */
-    uint64_t suspect_index; /* has failed once, and is tried again alone; 0: none */
+    uint64_t suspect_index; /* an entry that failed once, and is retried alone; 0: none */
     uint64_t rebuilt_index; /* the state was rebuilt because of a halt at this entry */
     uint64_t quiet_index;   /* watchers already have the events before this entry */
     uint64_t report_ms;     /* when the next report is due */
@@ -67,7 +67,7 @@ struct halt {
     struct endorsing endorsing;
     struct failed_query failed_queries[HALT_FAILED_QUERIES];
     uint64_t failed_query_count;
-    /* What the present query has met: a log entry that does not match its checksum, or a failed
+    /* Faults during the present query: a log entry that does not match its checksum, or a failed
      * assertion. */
     bool log_damaged;
     struct guard_failure assertion;

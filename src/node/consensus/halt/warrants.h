@@ -11,7 +11,7 @@
 #define WARRANTS_AMENDED_BYTES (KV_VALUE_BYTES / 2u)
 
 struct found_warrant {
-    uint64_t index; /* of the entry that has it */
+    uint64_t index; /* index of the entry that contains the warrant */
     uint64_t entry; /* the earlier entry that it names */
     struct part part;
     size_t size;

@@ -3,7 +3,7 @@
 #include "node/consensus/core.h"
 #include "governance/cluster/node.h"
 
-/* What the state knows about a node and its token. */
+/* The state's record of a node and its join token. */
 struct token_check {
     bool loaded, removed, has_token, matches;
 };

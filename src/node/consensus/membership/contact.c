@@ -16,8 +16,8 @@ static size_t find(const struct replica *replica, uint64_t node_id)
     return place;
 }
 
-/* Returns the contact of a node. If all places are taken, a new node replaces the one that has been
- * silent for longest. */
+/* Returns the contact of a node. If the table is full, a new node replaces the one whose last
+ * contact is oldest. */
 static struct contact *find_or_add(struct replica *replica, uint64_t node_id)
 {
     size_t place = find(replica, node_id);

@@ -18,7 +18,7 @@ void contact_record(struct replica *replica, uint64_t node_id);
 
 /* Records that a node has reported a lost log, so its replica is not running. Its other messages do
  * not count as contact for the next three seconds, because they may have been delayed. A leader
- * that relied on its vote could take the vote of another node, and lose its majority. */
+ * that relied on its vote could demote another voter, and lose its majority. */
 void contact_lost_log(struct replica *replica, uint64_t node_id);
 
 /* Returns true if the node sent a message in the last `within_ms`. */

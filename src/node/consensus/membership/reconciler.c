@@ -1,4 +1,4 @@
-/* Brings the configuration to the wanted one. See the header. */
+/* Changes the Raft configuration until it matches the wanted nodes. See the header. */
 #include "node/consensus/membership/reconciler.h"
 
 #include "common/base/log_repeat.h"

@@ -157,11 +157,11 @@ static bool plan_removal(const struct node_list *list,
     return true;
 }
 
-/* Plans to take the vote of a node that is down and is to lose it. This comes before any other
- * change: while the vote counts, a majority needs more nodes, and if the node never learned that it
- * votes, no other change is possible (M3, membership.c). A replaced node stays as a standby until
- * its successor votes. It keeps its vote while the successor fetches the log, because it may return
- * meanwhile. */
+/* Plans to demote a voter that is down and is no longer wanted as a voter. This comes before any
+ * other change: while the vote counts, a majority needs more nodes, and if the node never learned
+ * that it votes, no other change is possible (M3, membership.c). A replaced node stays as a standby
+ * until its successor votes. It keeps its vote while the successor fetches the log, because it may
+ * return meanwhile. */
 static bool plan_failed(const struct node_list *list,
                         const struct raft_configuration *configuration,
                         const struct node_record *node, const struct reconciler_view *view,

@@ -77,9 +77,9 @@ static bool vote_is_lost(const struct node_record *node,
             replacement_of(replacement, node->replaces).silent_ms >= after_ms);
 }
 
-/* Finds the voter that has been silent for longest. Returns false while a node that is up is about
- * to get its vote. A node that is not in the configuration yet does not count: it may have to wait
- * for another one to leave (reconciler_plan.c). */
+/* Finds the voter that has been unreachable for longest. Returns false while a node that is up is
+ * about to get its vote. A node that is not in the configuration yet does not count: it may have to
+ * wait for another one to leave (reconciler_plan.c). */
 static bool find_failed(const struct node_list *list,
                         const struct raft_configuration *configuration, uint64_t self,
                         uint64_t after_ms, const struct replacement_view *view,

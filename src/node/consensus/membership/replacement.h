@@ -23,7 +23,7 @@
 
 struct node_list;
 
-/* How long a node has been silent or up. */
+/* How long a node has been unreachable, or reachable. */
 struct replacement_node {
     uint64_t node_id;
     uint64_t silent_ms; /* time without any contact */

@@ -59,8 +59,8 @@ struct clocks {
     uint64_t transfer_target_id; /* target of the last attempt */
 };
 
-/* Schedules a request to the node at once. If all places are taken, the node replaces the one that
- * has been silent for longest. */
+/* Schedules a request to the node at once. If the table is full, the node replaces the one that has
+ * not answered for longest. */
 void clocks_expect(struct clocks *clocks, uint64_t node_id);
 
 /* Records the answer of a node: its clock showed `time_ms` at some moment between the request and

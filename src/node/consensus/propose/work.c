@@ -10,8 +10,8 @@
 /* Time of meeting.call, which counts up to LIMIT_MEETINGS meetings, and of delegation.set. This one
  * reads up to LIMIT_DELEGATIONS delegations, and reads them again if it removes some. */
 #define CALL_US 100u
-/* members of a new roll per microsecond; reading them takes less, but their bytes need disk
- * space */
+/* members added to a new roll per microsecond; reading is faster, but the figure allows for the
+ * disk space that they need */
 #define MEMBERS_A_US     2u
 #define BALLOTS_A_US     2u   /* ballots and delegations read per microsecond when a poll closes */
 #define TRACK_POLL_BYTES 100u /* size of a poll.open for the vote of a track */

@@ -186,8 +186,8 @@ struct message_signers {
 };
 
 struct message_halted {
-    uint64_t entry;         /* at which the sender is halted; 0: it goes on */
-    uint64_t scanned_index; /* it knows the warrants up to this entry */
+    uint64_t entry;         /* the entry at which the sender is halted; 0: it is not halted */
+    uint64_t scanned_index; /* the sender knows all warrants up to this entry */
 };
 
 struct message_endorsement {

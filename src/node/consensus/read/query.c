@@ -185,8 +185,8 @@ struct log_read_params {
 static const struct codec_field log_read_fields[] = {
     {"from", CODEC_U64, true, offsetof(struct log_read_params, from), 1, 0},
     {"limit", CODEC_U64, false, offsetof(struct log_read_params, limit), 1, LIMIT_PAGE_ITEMS},
-    {"stale", CODEC_ANY, false, 0, 0, 0},      /* used by the API */
-    {"timeout_ms", CODEC_ANY, false, 0, 0, 0}, /* used by the API */
+    {"stale", CODEC_ANY, false, 0, 0, 0},      /* used by the RPC server */
+    {"timeout_ms", CODEC_ANY, false, 0, 0, 0}, /* used by the RPC server */
 };
 
 static enum conclave_code fill_page(struct replica *replica, struct page *page,
@@ -230,7 +230,7 @@ static void write_page(const struct replica *replica, const struct page *page,
     codec_write_u64(answer, applied_index);
 }
 
-/* Decodes the parameters. `stale` and `timeout_ms` are used by the API, not here. */
+/* Decodes the parameters. `stale` and `timeout_ms` are used by the RPC server, not here. */
 static enum conclave_code decode_params(const msgpack_object *object,
                                         struct log_read_params *params, struct codec_error *error)
 {

@@ -17,7 +17,7 @@ struct signature_ahead {
     struct {
         uint64_t index;
         uint32_t commands;
-    } started[AHEAD_ENTRIES]; /* by index: a ring */
+    } started[AHEAD_ENTRIES]; /* a ring, addressed by log index */
     struct job_list jobs;
     uint64_t applied_index; /* when checks were last started */
 };

@@ -30,7 +30,7 @@ struct signature_blame {
     struct blame_culprit culprits[LIMIT_NODES];
     struct {
         uint64_t term, leader_id;
-    } leaders[BLAME_TERMS]; /* by term: a ring */
+    } leaders[BLAME_TERMS]; /* a ring, addressed by term */
     /* The place of the last forgery in the log. An entry can be applied more than once. */
     uint64_t index;
     uint32_t position;
@@ -45,7 +45,7 @@ void blame_entry(struct replica *replica, uint64_t index, uint64_t term,
                  const struct machine_decided *decided);
 
 /* Returns true if the node's messages must be dropped, and do not count as contact. A final
- * checkpoint is still taken from it, because that has the signatures of a majority. */
+ * checkpoint is still accepted from it, because that has the signatures of a majority. */
 bool blame_ignores(const struct replica *replica, uint64_t node_id);
 
 /* Handles a node that has signed another root than this node has. Returns true, and ignores the

@@ -16,7 +16,8 @@ struct signature_checked {
     uint64_t next_index, next_size;
 };
 
-/* Takes over what the host has saved. Call it after the state was loaded. */
+/* Restores the host's saved record of which entries were checked. Call it after the state was
+ * loaded. */
 void checked_open(struct replica *replica);
 
 /* Advances to the entries that the final checkpoint covers. */

@@ -25,7 +25,7 @@ struct access_question;
 
 struct access_token {
     uint8_t digest[AUTH_SHA256_BYTES];
-    uint8_t key[AUTH_PUBLIC_KEY_BYTES]; /* that has signed it */
+    uint8_t key[AUTH_PUBLIC_KEY_BYTES]; /* the key that signed the token */
 };
 
 struct access {
@@ -52,11 +52,11 @@ bool access_reader(const struct http_request *request, char member[CONCLAVE_MEMB
 /* Returns the rule for documents and events, which all readers may read. */
 const struct role_rule *access_readers(void);
 
-/* Prepares the check of a signature by a member, with what the gateway knows. */
+/* Fills `signer` with the member's cached keys, to prepare a signature check. */
 void access_prepare(const struct access *access, struct slice member, struct signer *signer);
 
-/* Remembers what the check has shown. `generation` is that in which it was prepared. Returns false
- * if there is no memory. */
+/* Caches the result of a signature check. `generation` is the one in which `signer` was prepared.
+ * Returns false if there is no memory. */
 bool access_learn(struct access *access, const struct signer *signer, uint64_t generation);
 
 /* Notes that a member or the settings may have changed. */

@@ -19,9 +19,9 @@ struct command {
     struct http_request *request;
     struct slice envelope, cluster; /* parts of the command */
     const uint8_t *signature;       /* the same; NULL: nodes refuse it for another reason */
-    uint64_t generation;            /* of what `signer` knows */
+    uint64_t generation;            /* the access generation in which `signer` was prepared */
     struct signer signer;
-    bool passed; /* to the cluster */
+    bool passed; /* the command was passed to the cluster */
 };
 
 /* Finds the parts of a command, and prepares the check of its signature. */

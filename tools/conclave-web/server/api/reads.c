@@ -274,7 +274,8 @@ static void done(struct upstream_job *job)
         read_free(read);
         return;
     }
-    /* The remaining requests arrived later, and need a later state. The next answer shows it. */
+    /* The remaining requests arrived while this read was running, and need a newer state. The read
+     * that starts now is new enough for all of them. */
     for (struct waiter *waiter = read->waiters; waiter != NULL; waiter = waiter->next) {
         waiter->needed = 0;
     }

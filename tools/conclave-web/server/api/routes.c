@@ -11,7 +11,8 @@
 #include "common/codec/writer.h"
 #include "common/json/convert.h"
 
-/* Takes the part up to the next slash from `path`. Returns false at the end. */
+/* Sets `part` to the text up to the next slash, and advances `path` past it. Returns false at the
+ * end. */
 static bool next_part(const char **path, struct slice *part)
 {
     if (*path == NULL) {

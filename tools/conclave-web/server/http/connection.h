@@ -42,7 +42,7 @@ struct connection {
     int socket; /* -1 until the stream has a socket */
     bool heard; /* the client has sent something */
     bool begun; /* the first bytes of the present request have been examined */
-    bool head;  /* they are those of a HEAD request */
+    bool head;  /* the present request is a HEAD request */
     bool proxy; /* the peer is a trusted proxy */
     struct http_address peer;
     struct quota_entry *quota; /* the quota that counts this connection, or NULL */

@@ -19,7 +19,7 @@ static enum conclave_code refuse(char problem[HTTP_PROBLEM_BYTES], const char *f
     return CONCLAVE_CONFIG;
 }
 
-/* Takes the server's certificate and the chain behind it, as SSL_CTX_use_certificate_chain_file
+/* Loads the server's certificate and the chain behind it, as SSL_CTX_use_certificate_chain_file
  * does. That function has no limit of size. */
 static bool use_chain(SSL_CTX *tls, FILE *file)
 {

@@ -49,11 +49,12 @@ struct list {
     struct message *first, *last;
 };
 
-/* What the thread passes to the event loop. */
+/* The data that the thread passes to the event loop. */
 struct delivery {
     struct list list;
-    uint64_t index;  /* all messages up to this index were passed; 0: nothing is new */
-    uint64_t begins; /* the feed has begun anew, with the messages from this index on; 0: no */
+    uint64_t index; /* all messages up to this index were passed; 0: nothing is new */
+    /* the feed has restarted with the messages from this index on; 0: no restart */
+    uint64_t begins;
     struct conclave_failure failure;
 };
 
@@ -119,8 +120,8 @@ static void add_message(void *context, uint64_t index, struct slice text)
     list_join(&feed->made, &one);
 }
 
-/* Passes the new messages to the event loop. If `begins` is not 0, the feed has begun anew
- * there. */
+/* Passes the new messages to the event loop. If `begins` is not 0, the feed has restarted at that
+ * index. */
 static void pass(struct feed *feed, uint64_t begins)
 {
     struct delivery *delivery = &feed->delivery;
@@ -225,8 +226,8 @@ static void wait_for_event(struct feed *feed, uint64_t read_ms)
     feed->watching = code == CONCLAVE_OK || code == CONCLAVE_UNKNOWN_OUTCOME;
 }
 
-/* Checks whether the watched node announces events in time. If it does not, the feed watches a node
- * anew, and reads more often. */
+/* Checks whether the watched node announces events in time. If it does not, the feed starts a new
+ * watch, and reads more often. */
 static void judge_watch(struct feed *feed, bool found)
 {
     if (found && feed->announced) {

@@ -19,7 +19,7 @@ struct feed;
 /* Called on the event loop for each new message. */
 typedef void feed_listener(void *context, uint64_t index, struct slice message);
 
-/* Takes a message. Returns false to get no further ones. */
+/* Receives a message. Returns false to get no further ones. */
 typedef bool feed_reader(void *context, uint64_t index, struct slice message);
 
 enum feed_state {
