@@ -163,7 +163,7 @@ static struct answer make_head(const struct facts *facts)
                                  param_json("summary", json_null())));
 }
 
-/* Reads what `facts` lacks, and adds all other fields to a report. Returns false if a query
+/* Queries the remaining facts, and adds all other fields to a report. Returns false if a query
  * failed. */
 static bool add_body(struct facts *facts, struct answer report)
 {

@@ -26,13 +26,13 @@ struct tree_meta {
 /* Writes both pages for an empty file with this page size. Errors: IO, DISK_FULL. */
 enum conclave_code tree_meta_make(int file, uint32_t page_bytes) MUST_USE;
 
-/* Reads both pages. Returns CORRUPT if one is invalid, or their page sizes differ. Other errors:
- * IO. */
+/* Reads LMDB's two meta pages. Returns CORRUPT if one is invalid, or their page sizes differ. Other
+ * errors: IO. */
 enum conclave_code tree_meta_load(int file, struct tree_meta metas[2]) MUST_USE;
 
-/* Finds the page that LMDB will use. Nobody may write to the file. Returns CORRUPT if their
- * transactions are not consecutive, or a page does not belong to its transaction. Other errors: IO,
- * NO_MEMORY. */
+/* Finds the meta page that LMDB will use. Nobody may write to the file. Returns CORRUPT if the
+ * transactions of the two pages are not consecutive, or a page does not belong to its transaction.
+ * Other errors: IO, NO_MEMORY. */
 enum conclave_code tree_meta_find_newest(int file, const struct tree_meta metas[2],
                                          const struct tree_meta **newest) MUST_USE;
 

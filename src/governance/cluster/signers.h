@@ -54,9 +54,10 @@ void signers_write_key_internal_command(struct buffer *buffer, uint64_t node_id,
                                         const uint8_t key[NODE_KEY_BYTES],
                                         const uint8_t proof[AUTH_SIGNATURE_BYTES]);
 
-/* Apply the two internal commands. A key is refused with UNKNOWN_NODE, with BAD_VALUE if the node
- * has a key or another node has this one, or with BAD_SIGNATURE. A set is refused with BAD_VALUE if
- * it is not the next one, or with BAD_SIGNATURE if too few nodes have signed it. */
+/* Apply the internal commands that announce a node's key and the next signer set. A key is refused
+ * with UNKNOWN_NODE, with BAD_VALUE if the node has a key or another node has this one, or with
+ * BAD_SIGNATURE. A set is refused with BAD_VALUE if it is not the next one, or with BAD_SIGNATURE
+ * if too few nodes have signed it. */
 enum conclave_code signers_apply_key(struct machine_context *context,
                                      const struct internal_command *internal_command) MUST_USE;
 enum conclave_code signers_apply_set(struct machine_context *context,

@@ -5,7 +5,7 @@
  * command early can put its epoch into an earlier command, which can then take effect twice.
  *
  * From version 5 on, epochs are big-endian numbers that begin with the bytes ff ff, and count
- * upwards. Nobody can be kept from foreseeing them. But the state machine recognises a nonce with a
+ * upwards. So anybody can predict them. But the state machine recognises a nonce with a
  * future epoch, and never drops the reply to its command (replies.h). One in 65,536 random nonces
  * looks like that, which costs only the space for its reply. */
 #ifndef GOVERNANCE_EPOCH_H

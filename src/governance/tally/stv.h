@@ -17,7 +17,7 @@
 struct stv_papers {
     uint32_t options; /* of the contest */
     uint32_t count, capacity;
-    contest_index *orders; /* `options` for each paper: the options, best first, then STV_END */
+    contest_index *orders; /* `options` slots for each paper: its ranking, then STV_END */
     uint64_t *weights;
 };
 #define STV_END ((contest_index)-1)

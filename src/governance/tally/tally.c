@@ -142,7 +142,7 @@ void tally_carry(struct tally *carried, const struct tally_answer *answer, uint6
     }
 }
 
-/* Returns the sum of both parts. */
+/* Returns the sum of the direct votes and those that delegates carried. */
 static struct tally whole_of(const struct tally_parts *parts)
 {
     struct tally whole = *parts->cast;

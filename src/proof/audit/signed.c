@@ -43,7 +43,7 @@ enum conclave_code audit_expect_link(struct audit *audit, struct slice bytes)
     struct signers_link link;
     struct codec_error error;
     if (audit->summary.entries == 0) {
-        audit->note_linked = true; /* ignore it, because the log itself has it */
+        audit->note_linked = true; /* ignore the link, because the log itself has it */
         return CONCLAVE_OK;
     }
     enum conclave_code code =

@@ -34,7 +34,7 @@ struct joining {
     struct backup_hash part_hash, joined_hash;
     char *text; /* the last line that was read; has room for BACKUP_LINE_BYTES_MAX */
     size_t size;
-    char made[4096];      /* a line that no part has */
+    char made[4096];      /* a generated line of the joined backup: first line, end or checksum */
     struct slice pending; /* the rest of the line that is being passed on */
 };
 

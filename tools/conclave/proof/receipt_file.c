@@ -12,7 +12,7 @@
 
 #define FIRST_LINE "c2sp.org/tlog-proof"
 
-/* What an existing file has, compared with the new receipt. */
+/* How the contents of an existing file compare with the new receipt. */
 enum former {
     FORMER_OTHER,    /* another receipt, one without the command, or no valid receipt */
     FORMER_SAME,     /* a receipt that proves as much */

@@ -126,7 +126,7 @@ static void print_option(const struct bars *bars, const char *id)
     count_end(&line);
 }
 
-/* Prints what the line means, below it. */
+/* Prints the label of the threshold line below the bars: "5 of 9 needed". */
 static void print_line(const struct bars *bars)
 {
     struct count_line line = {.output = bars->output};

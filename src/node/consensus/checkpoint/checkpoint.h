@@ -142,7 +142,8 @@ void checkpoint_nodes_of(struct checkpoint_nodes *nodes,
 /* Replaces the signers. */
 void checkpoint_adopt_signers(struct replica *replica, const struct signer_set *set);
 
-/* Does the work that is possible after entries were applied. */
+/* Advances the checkpoints after entries were applied: adopts an offered final checkpoint, answers
+ * requests to cosign, and makes the next checkpoint if it is due. */
 void checkpoint_run(struct replica *replica);
 
 /* Handles the end of host->keep. */

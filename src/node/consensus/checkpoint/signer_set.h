@@ -60,7 +60,8 @@ struct signing {
 void signing_open(struct signing *signing);
 void signing_close(struct signing *signing);
 
-/* Does the work that is possible after entries were applied. */
+/* Advances the signer set after entries were applied: adopts the set in force, announces this
+ * node's key if needed, and on the leader works towards the wanted set. */
 void signing_run(struct replica *replica);
 
 /* Handle the messages of other nodes. */

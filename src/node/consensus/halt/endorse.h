@@ -23,7 +23,7 @@
 /* Returns true if the command is a cluster.set-aside, which a halted node accepts. */
 bool endorse_is_wanted(struct slice command);
 
-/* Does the leader's work. */
+/* On a halted leader, collects endorsements for a waiting cluster.set-aside. */
 void endorse_run(struct replica *replica);
 
 /* Handles the request for an endorsement, or the answer. */

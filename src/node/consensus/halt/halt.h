@@ -73,7 +73,8 @@ struct halt {
     struct guard_failure assertion;
 };
 
-/* Loads what the state and the saved bytes know. Errors: those of the store. */
+/* Loads this node's saved promise (endorse.h), and the last amended entry from the state. Errors:
+ * those of the store. */
 enum conclave_code halt_open(struct replica *replica, struct kv_transaction *transaction) MUST_USE;
 
 /* Describes a bug by its failed assertion, or else by its error. */

@@ -111,7 +111,7 @@ static enum conclave_code change_configuration(const struct replica *replica, ui
     return CONCLAVE_OK;
 }
 
-/* Proposes a single entry, in an append of its own (J), and takes ownership of its buffer. */
+/* Proposes a single entry, in an append of its own, and takes ownership of its buffer. */
 static enum conclave_code submit_entry(struct replica *replica, enum raft_entry_type type,
                                        struct raft_buffer buffer)
 {

@@ -29,7 +29,7 @@ void election_peer_lost(struct replica *replica, uint64_t node_id);
 /* Handles a message from any node. One from the leader cancels the early election. */
 void election_contact(struct replica *replica, uint64_t node_id);
 
-/* Starts an attempt when it is due. */
+/* Starts an attempt at the early election when one is due. */
 void election_tick(struct replica *replica);
 
 /* Returns when the next attempt is due; UINT64_MAX if there is none. */

@@ -96,7 +96,7 @@ void blame_entry(struct replica *replica, uint64_t index, uint64_t term,
     }
     uint64_t leader_id = blame->leaders[term % BLAME_TERMS].leader_id;
     name(replica, leader_id);
-    /* Ignoring serves only to depose it. The vote of a former leader may be needed. */
+    /* Ignore the node only while it leads, to depose it. A former leader's vote may be needed. */
     if (term == raft_current_term(&replica->raft) || leader_id == replica->leader_id) {
         ignore(replica, leader_id);
     }

@@ -1,4 +1,4 @@
-/* Has the signatures of commands checked before the state machine needs the results.
+/* Gets the signatures of commands verified before the state machine needs the results.
  *
  * The happy path is: the node that receives a command checks it (node/rpc/author.h) -> the leader
  * checks it before it proposes it (forwarded.h) -> the other nodes check it while they write its
@@ -34,7 +34,7 @@ struct signatures {
 enum conclave_code signatures_open(struct replica *replica) MUST_USE;
 void signatures_close(struct replica *replica);
 
-/* Does the work that is possible after entries were applied. */
+/* Notifies checked.h, ahead.h and forwarded.h that entries were applied. */
 void signatures_applied(struct replica *replica);
 
 /* Answers the state machine's question about a command of the entry `index` (machine_sink.vouch).

@@ -256,7 +256,7 @@ static void done(struct upstream_job *job)
         } else if (!checked || signer->result == SIGNER_CURRENT) {
             api_handle_again(gateway, waiter->request);
         } else {
-            if (waiter->next == NULL) { /* it has caused the check, and the others only waited */
+            if (waiter->next == NULL) { /* this request caused the check; the others only waited */
                 http_charge(gateway->http, waiter->request, LIMIT_WEB_COST_WRONG);
             }
             (void)refuse_signature(waiter->request);

@@ -69,9 +69,10 @@ static bool is_for_cluster(const struct command *command)
 
 /* Returns whether the cluster gets the command. Otherwise the job has the reason.
  *
- * A node charges the connection for wrong signatures, and so the next voters who use it. So the
- * gateway checks them first. It passes on what a node refuses before it looks at the signature, and
- * what it cannot judge because it may not ask for members' keys. */
+ * A node rate-limits a connection that sends wrong signatures, which would delay the next voters on
+ * that connection. So the gateway checks signatures first. It passes a command on unchecked if a
+ * node refuses it before looking at the signature, or if the gateway may not query members' keys.
+ */
 static bool check_signature(struct command *command, struct conclave_client *client)
 {
     struct signer *signer = &command->signer;
