@@ -88,7 +88,8 @@ enum conclave_code audit_member(struct audit *audit, struct slice id, struct aud
 void audit_replayed_open(struct audit_replayed *replayed);
 void audit_replayed_close(struct audit_replayed *replayed);
 
-/* Notes the effects of a command on which the proof depends, if there is no second opinion. */
+/* Records the few effects of a command that the proof needs: new keys, signer sets, the number of
+ * ballots, and changes of log time. Used if the auditor keeps no records of its own. */
 enum conclave_code audit_replayed_apply(const struct audit_case *command) MUST_USE;
 
 /* Counts the decisions in the replayed state. */

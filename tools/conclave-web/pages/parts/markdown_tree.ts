@@ -257,8 +257,8 @@ function textOf(shown: unknown): string {
 }
 
 /**
- * Returns the least width of each column. Tables never scroll, so a column gets room for its
- * longest word only if all columns can.
+ * Returns the minimum width of each column: that of its longest word. Tables never scroll, so all
+ * widths shrink in proportion if together they do not fit.
  * @param rows the elements of each cell
  */
 function widthsOf(rows: ComponentChildren[][]) {
