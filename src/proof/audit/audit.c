@@ -378,7 +378,7 @@ static enum conclave_code process_commands(struct audit *audit, const struct aud
     return CONCLAVE_OK;
 }
 
-/* Refuses commands outside of batches, where no node looks for them. */
+/* Refuses commands in an entry that is not a batch, because nodes never apply those. */
 static enum conclave_code check_content(struct audit *audit, const struct audit_entry *entry)
 {
     uint32_t items = entry->command_count + entry->close_count + entry->internal_count;

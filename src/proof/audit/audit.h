@@ -90,7 +90,7 @@ struct audit_summary {
     struct merkle_hash root;  /* of the tree */
 };
 
-/* The check of a command's signature. It is valid if one of the keys made it. */
+/* A deferred check of a command's signature. It passes if one of `keys` verifies the signature. */
 struct audit_signature {
     uint64_t index;
     uint32_t position;
@@ -103,9 +103,9 @@ struct audit_signature {
 };
 
 /* Takes over the checks of signatures, for example to run them on other threads. The auditor
- * chooses the keys, and continues as if the signature were valid. So no result of the audit holds,
- * not even a fault, until audit_signature_valid has passed all checks so far. If it has not, the
- * result is that of audit_signature_fault for the first one that failed. */
+ * chooses the keys, and continues as if the signature were valid. So every result of the audit,
+ * even a fault, is provisional until all checks so far have passed audit_signature_valid. If one
+ * fails, call audit_signature_fault for the first failure. */
 struct audit_checker {
     void *context;
     /* `signature` is valid during the call. NULL: the auditor checks each signature at once. */
@@ -117,7 +117,8 @@ void audit_set_checker(struct audit *audit, struct audit_checker checker);
 /* Runs a deferred check. Any thread may call this. */
 bool audit_signature_valid(const struct audit_signature *signature) MUST_USE;
 
-/* Makes a failed check the fault of the audit, in place of any later one. Returns NOT_PROVEN. */
+/* Records a failed signature check as the audit's fault, and replaces any fault later in the log.
+ * Returns NOT_PROVEN. */
 enum conclave_code audit_signature_fault(struct audit *audit,
                                          const struct audit_signature *signature);
 
@@ -135,10 +136,10 @@ enum conclave_code audit_open_with(const struct audit_options *options, struct a
     MUST_USE;
 void audit_close(struct audit *audit);
 
-/* Set what the tree of the log must agree with. Call them before the first entry. audit_expect_note
- * takes a final checkpoint that came with the log; its signatures are verified with the keys in
- * genesis. audit_expect_proven takes leaves and roots proven by receipts. Errors: NO_MEMORY,
- * TOO_LARGE, LIMIT_REACHED. */
+/* These functions add signed data that the log's Merkle tree must match. Call them before the first
+ * entry. audit_expect_note takes a final checkpoint that came with the log; its signatures are
+ * verified with the keys in genesis. audit_expect_proven takes leaves and roots proven by receipts.
+ * Errors: NO_MEMORY, TOO_LARGE, LIMIT_REACHED. */
 enum conclave_code audit_expect_note(struct audit *audit, struct slice note) MUST_USE;
 enum conclave_code audit_expect_proven(struct audit *audit, const struct audit_expected *expected)
     MUST_USE;
@@ -154,8 +155,8 @@ enum conclave_code audit_entry(struct audit *audit, const struct audit_entry *en
 enum conclave_code audit_decision(struct audit *audit, const struct audit_published *published)
     MUST_USE;
 
-/* Checks a final checkpoint of a longer log, and the proof that this log is its beginning. Call it
- * after the last entry. */
+/* Checks a final checkpoint of a longer log, and the consistency proof that the audited log is a
+ * prefix of that log. Call it after the last entry. */
 enum conclave_code audit_covered(struct audit *audit, struct slice note,
                                  const struct merkle_proof *proof) MUST_USE;
 

@@ -32,7 +32,7 @@ struct audit_delegations {
     struct audit_delegation *first;
 };
 
-/* Frees the delegations. A struct of zeros has none. */
+/* Frees the delegations. A zeroed struct is allowed. */
 void audit_delegations_close(struct audit_delegations *delegations);
 
 /* Apply the body of an accepted delegation.set or delegation.end. Errors: BAD_REQUEST if the

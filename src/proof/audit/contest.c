@@ -53,8 +53,8 @@ static void add_gates(const struct audit_contest *contest, const struct audit_ma
     }
 }
 
-/* Returns the ballot of a voter who is for all options, or against all. A ranking against them has
- * `none` in the first place, and all options share the next rank. */
+/* Returns the assumed ballot of an absent voter who supports all options, or opposes all. A ranking
+ * against them has `none` in the first place, and all options share the next rank. */
 static struct audit_marks marks_of_rest(const struct audit_rule *rule,
                                         const struct audit_contest *contest,
                                         const struct audit_voter *voter, unsigned question,

@@ -44,7 +44,8 @@ struct audit_stage {
 /* The result of a question with several options. Figures by option are weights. */
 struct audit_result {
     struct audit_figures figures;
-    /* By method: approvals; sums of scores; ballots that rank the option; first places. */
+    /* Depends on the method: approvals, sums of scores, ballots that rank the option, or first
+     * places. */
     uint64_t votes[LIMIT_OPTIONS];
     uint64_t carried[LIMIT_OPTIONS]; /* the part of `votes` that delegates carried */
     uint64_t vetoes[LIMIT_OPTIONS], approvals[LIMIT_OPTIONS], objections[LIMIT_OPTIONS]; /* heads */

@@ -96,10 +96,10 @@ enum conclave_code audit_replayed_apply(const struct audit_case *command) MUST_U
 enum conclave_code audit_replayed_count(const struct audit *audit, uint64_t *decided) MUST_USE;
 
 /* Checks that a key of the person signed the command at this position of the present entry, or
- * defers the check (signature.c). Accepts keys that have ended only if `ended` is set. If the
- * state machine has left its check to the auditor, the key must also be one of those it named. If
- * `signer` is not NULL, checks at once and returns the key there. Of a command that was refused as
- * a forgery it checks that no key signed it. */
+ * defers the check (signature.c). Accepts keys that have ended only if `ended` is set. If the state
+ * machine has left its check to the auditor, the key must also be one of those it named. If
+ * `signer` is not NULL, checks at once and returns the key there. If the command was refused as a
+ * forgery, checks instead that no key signed it. */
 enum conclave_code audit_check_signature(struct audit *audit, uint32_t position,
                                          const struct envelope *envelope,
                                          const struct audit_person *person, bool ended,

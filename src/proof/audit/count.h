@@ -52,7 +52,7 @@ struct audit_voter {
     uint64_t weight;
     uint64_t vetoer; /* bit q: in the veto class of question q */
     uint64_t expert; /* bit q: expert in the domain of question q */
-    /* Of the valid ballot, one for each question; NULL without a ballot. */
+    /* The answers in the voter's valid ballot, one for each question; NULL without a ballot. */
     struct audit_answer *answers;
     struct audit_marks *marks; /* of the valid ballot, one for each question with options */
     /* The voter whose ballot also counts for this one, or NULL. Set when the poll closes. */
@@ -66,7 +66,8 @@ struct audit_roll {
     struct paged *heap;     /* allocator of the voters and their ballots; NULL: ordinary memory */
 };
 
-/* Returns the voter at a place of the roll. Loops use it, because it keeps the resident limit. */
+/* Returns the voter at a place of the roll. Loops use it, because it enforces the limit on resident
+ * memory (common/base/resident.h). */
 static inline struct audit_voter *audit_roll_at(const struct audit_roll *roll, size_t place)
 {
     if (roll->heap != NULL) {

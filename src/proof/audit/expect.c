@@ -1,4 +1,5 @@
-/* Implements the expectations. They are sorted, because there are few of them for many leaves. */
+/* Implements the expectations. They are kept sorted, because each of many leaves is looked up among
+ * few expectations. */
 #include "proof/audit/expect.h"
 
 #include <string.h>

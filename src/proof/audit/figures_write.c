@@ -252,7 +252,7 @@ static void write_carried(const struct writing *writing)
     }
 }
 
-/* A member who voted for others. */
+/* A delegate whose ballot also counted for absent members. */
 struct carrier {
     uint32_t member;
     uint64_t carried[2]; /* heads and weight */
@@ -271,8 +271,8 @@ static int compare_carriers(const void *left, const void *right)
     return one->member < other->member ? -1 : one->member > other->member;
 }
 
-/* Moves those who carried a vote to the front, and sorts them. `carriers` has an item for each
- * voter. Returns their number. */
+/* Moves the delegates who carried a vote to the front, and sorts them. `carriers` has an item for
+ * each voter. Returns their number. */
 static uint32_t sort_carriers(const struct audit_roll *roll, struct carrier *carriers)
 {
     uint32_t count = 0;

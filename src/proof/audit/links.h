@@ -67,7 +67,7 @@ bool audit_links_decides(const char *outcome);
  * the proposal returns to its earlier stage. */
 const char *audit_links_outcome(const struct audit_question *question, uint32_t option);
 
-/* Frees the links. A struct of zeros has none. */
+/* Frees the links. A zeroed struct is allowed. */
 void audit_links_close(struct audit_links *links);
 
 /* Updates the state machine version from an accepted genesis or cluster.upgrade. Ignores other

@@ -1,5 +1,5 @@
 /* The second opinion: passes entries and commands to the auditor's own records of members, rights,
- * polls and steps, which object if the state machine has decided otherwise. */
+ * polls and steps, which report a fault if the state machine has decided otherwise. */
 #include "proof/audit/core.h"
 #include "proof/audit/replaced.h"
 

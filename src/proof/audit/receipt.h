@@ -55,7 +55,8 @@ struct audit_receipt {
 /* Verifies everything that needs no server: the form, genesis, signatures and inclusion, and that
  * command and reply belong to the leaf. `cluster_id` (16 bytes) is the expected cluster, or NULL to
  * accept the one in genesis. `chair_key` is as above. Errors: NOT_PROVEN with `error` set;
- * NO_MEMORY. After success, audit_receipt_close frees, and `text` must outlive the struct. */
+ * NO_MEMORY. After success, free the struct with audit_receipt_close; `text` must outlive the
+ * struct. */
 enum conclave_code audit_receipt_open_with(struct audit_receipt *proven, struct slice text,
                                            const uint8_t *cluster_id, const uint8_t *chair_key,
                                            struct codec_error *error) MUST_USE;

@@ -209,7 +209,8 @@ static void on_event(void *context, struct slice event)
 
 /* --- Entries --- */
 
-/* Takes over the checks that must pass if the export is right (struct audit_key_check). */
+/* Defers to the auditor the signature checks that must pass if the export is right (struct
+ * audit_key_check). */
 static bool vouch(void *context, const struct machine_signature *signature)
 {
     const struct replaying *replaying = context;

@@ -82,7 +82,7 @@ enum conclave_code audit_member(struct audit *audit, struct slice id, struct aud
     }
     codec_tree_close(&tree);
     buffer_close(&answer);
-    /* A member without keys is admitted by a later command of this entry. */
+    /* If the member has no keys yet, a later command of this entry admits them. */
     bool found = code == CONCLAVE_OK && audit->replayed.member.key_count > 0;
     *person = found ? &audit->replayed.member : NULL;
     return audit_is_failure(code) ? code : CONCLAVE_OK;

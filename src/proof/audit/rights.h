@@ -27,7 +27,7 @@ enum audit_workflow_run_state {
     AUDIT_RUN_OVER /* done or withdrawn */
 };
 
-/* The way of a proposal along its track (workflow_run.c). */
+/* The progress of a proposal along its track (workflow_run.c). */
 struct audit_workflow_run {
     enum audit_workflow_run_state state;
     char track[LIMIT_ID_BYTES + 1];

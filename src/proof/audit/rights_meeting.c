@@ -1,7 +1,7 @@
 /* Checks commands about meetings. meeting_series.h calculates their times. */
 #include "proof/audit/rights.h"
 
-/* Later times count as this one, so that no calculation overflows. */
+/* Later times are clamped to this value, so that no calculation overflows. */
 #define TIME_MAX_MS (INT64_C(1) << 62)
 #define RULES_ZONES 5u /* first state machine version with zones and single occurrences */
 
@@ -105,8 +105,8 @@ static enum conclave_code go_on(const struct audit_action *action, const struct 
                : CONCLAVE_OK;
 }
 
-/* Gives `series` the exceptions of `was` that it has days for. `old_day` is its first day in the
- * zone of `was`. */
+/* Copies the exceptions of the earlier series `was` to `series`, if they fall on its days.
+ * `old_day` is the first day of `series` in the zone of `was`. */
 static enum conclave_code carry_exceptions(const struct audit_action *action,
                                            const struct audit_series *was, int64_t old_day,
                                            struct audit_series *series)

@@ -224,7 +224,7 @@ enum conclave_code audit_roll_answers(const struct audit_polls *polls,
 
 /* --- Sheets --- */
 
-/* A sheet while it is loaded. */
+/* The state of loading a sheet (roll.h). */
 struct loading {
     struct audit_sheet *sheet;
     const struct audit_poll *poll;

@@ -1,5 +1,6 @@
-/* The rolls and ballots of the auditor's polls. They are notes (notes.h), and are loaded onto a
- * sheet while a poll is counted. All functions can return NO_MEMORY and the errors of the store. */
+/* The rolls and ballots of the auditor's polls. They are kept in the auditor's store (notes.h). To
+ * count a poll, they are loaded into an array, called a sheet. All functions can return NO_MEMORY
+ * and the errors of the store. */
 #ifndef AUDIT_ROLL_H
 #define AUDIT_ROLL_H
 

@@ -37,8 +37,8 @@ static bool passes_check(const struct audit_key_check *check, const struct audit
     return named || check->key_count == 0;
 }
 
-/* Copies the keys that may have signed. Returns false if they are too many, which needs keys that
- * have ended. */
+/* Copies the keys that may have signed. Returns false if there are too many, which can happen only
+ * if keys that have ended are included. */
 static bool copy_keys(struct audit_signature *signature, const struct audit_person *person,
                       bool ended, const struct audit_key_check *check)
 {
@@ -54,7 +54,8 @@ static bool copy_keys(struct audit_signature *signature, const struct audit_pers
     return true;
 }
 
-/* Confirms a refusal as a forgery: no key that the author has or had may have signed. */
+/* Confirms that a command refused as a forgery is one: no present or former key of the author
+ * verifies it. */
 static enum conclave_code confirm_forgery(struct audit *audit,
                                           const struct audit_signature *signature,
                                           const struct audit_person *person)

@@ -39,7 +39,7 @@ static inline uint32_t value_count(const msgpack_object *array)
 }
 
 /* Returns a number, or `otherwise` if it is absent. 2^64-1 counts as absent, because state machine
- * versions before 5 take it so in a body. Later versions refuse it. */
+ * versions before 5 treat it as absent in a command's body. Later versions refuse it. */
 static inline uint64_t value_u64(const msgpack_object *value, uint64_t otherwise)
 {
     bool given = value != NULL && value->type == MSGPACK_OBJECT_POSITIVE_INTEGER &&

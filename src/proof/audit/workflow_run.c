@@ -78,7 +78,7 @@ static enum conclave_code find_track(struct audit *audit, struct audit_authorshi
     return code;
 }
 
-/* Handles the report that the step `report->step` began. If a revision begins a review anew, the
+/* Handles the report that the step `report->step` began. If a revision restarts a review, the
  * earlier reviews can still count. */
 static enum conclave_code begin_step(struct audit *audit, struct audit_authorship *proposal,
                                      const struct audit_ended_step *report)
@@ -164,7 +164,8 @@ static const char *find_obstacle(const struct audit_authorship *proposal, uint64
     UNREACHABLE("kind of step");
 }
 
-/* Reports as a fault that nothing in the log explains the next report. */
+/* Reports a fault, because nothing in the log explains the next step change that the state machine
+ * reported. */
 static enum conclave_code refute(struct audit *audit)
 {
     const struct audit_workflows *workflows = &audit->replay.workflows;
