@@ -5,6 +5,16 @@
  * commands and authors, and draft.h writes their bodies. At the end records.c reads the whole
  * state, and backup.c verifies the export and restores the backup.
  *
+ * The seed chooses the state machine version: 4, the latest, or upgrades in between. Some histories
+ * continue after a restore, and some have ids of the greatest length. Some commands and queries
+ * have one value at or beyond its limit (edges.h). Each command is drafted several times and
+ * decided on trial. The generator prefers a draft that is accepted, or refused for a new reason.
+ * cluster.set-aside is never accepted, because no history halts.
+ *
+ * A replica starts on the restored log, and must reach the same root. The logs have no checkpoints,
+ * and their signatures are those of the simulator. The generator must find each of its seeded bugs
+ * in cmake/Mutants.cmake, which are faults that a release had.
+ *
  * Each history has a process of its own. So a fault ends the process with a message, and so does a
  * failed assertion of the product.
  */

@@ -1,6 +1,12 @@
 // The people of a run: voters and a chair. Each does one thing at a time, on a connection that is
-// replaced when a node fails. Everything they do is written to the history, one JSON object a line
-// (docs/internals/HACKING.md).
+// replaced when a node fails. Everything they do is written to the history, one JSON object a line:
+//
+//   client             who did it
+//   op                 a command (cast, admit, open, close) or a read (ballot, tally, decision); its arguments are further fields
+//   invoked, returned  microseconds since the start of the run
+//   outcome            ok, refused or error (both with `code`), or unknown
+//   index              the log index of the reply, or of the state that was read
+//   value              the answer of a read, or null if there is no such thing
 //
 // A command is sent again, byte for byte, to any node, until it is answered or its time is over. In
 // that case its outcome is `unknown`. A read without an answer has no outcome and is left out.
