@@ -26,8 +26,9 @@
 #define COLLECT_MS    10u /* longest time that a follower waits for more entries */
 #define EVENT_BYTES   (64u * 1024u * 1024u)
 
-/* The decision of a command that waits here, reported once the transaction is committed. Reporting
- * it earlier would save a single client 0.1 ms, but need two notions of the applied index. */
+/* The decision of a command that is pending on this node. It is reported once the transaction is
+ * committed. Reporting it earlier would save a single client 0.1 ms, but need two notions of the
+ * applied index. */
 struct decision {
     struct decision *next;
     struct pending_record *record;
@@ -55,7 +56,7 @@ struct applying {
     uint64_t warrant_index; /* index of the entry's last warrant; 0: none */
     bool buggy;             /* applying has failed, and the store is not the cause */
     bool emptied;           /* an entry was set aside as a whole */
-    uint64_t term;          /* of that entry */
+    uint64_t term;          /* term of the entry being applied */
 
     struct decision *first;
     struct decision **last;
@@ -112,7 +113,8 @@ static enum conclave_code add_leaf(struct applying *applying, const struct machi
     return CONCLAVE_OK;
 }
 
-/* Stores the decision of a command that waits here, until the transaction is committed. */
+/* Stores the decision of a command that is pending on this node, until the transaction is
+ * committed. */
 static enum conclave_code note_decision(struct applying *applying, struct slice command,
                                         struct slice reply)
 {
@@ -393,7 +395,8 @@ static void send_events(struct replica *replica, const struct buffer *events)
     }
 }
 
-/* Reports the decisions if the transaction was `committed`. Otherwise their commands wait on. */
+/* Reports the decisions if the transaction was `committed`. Otherwise their commands stay
+ * pending. */
 static void end_decisions(struct applying *applying, bool committed)
 {
     while (applying->first != NULL) {
@@ -424,7 +427,7 @@ static void step_configuration(struct replica *replica)
     driver_must_step(replica, &event, "the raft core refused a committed configuration");
 }
 
-/* Handles an error of a store at this entry. */
+/* Handles a failure to apply the entry `index` that is not caused by a bug. */
 static void fail_at(struct replica *replica, enum conclave_code code, uint64_t index)
 {
     if (code == CONCLAVE_DISK_FULL ||
@@ -463,11 +466,13 @@ static void apply_some(struct replica *replica, uint64_t last_index, unsigned en
     }
     end_decisions(&applying, rv == CONCLAVE_OK);
     if (replica->halt.at.place.entry != 0) {
-        /* The commands of peers never expire here, and may leave no room for the chair's. */
+        /* Commands forwarded by peers never expire here. They could fill the table, and keep out
+         * the chair's cluster.set-aside. */
         pending_drop_remote(&replica->pending);
     }
     if (rv == CONCLAVE_OK && applying.emptied) {
-        /* Its commands would wait for ever. Peers send theirs again while their clients wait. */
+        /* The commands of an entry that was set aside get no decision, so submit them again. Peers
+         * resend theirs while their clients wait. */
         pending_requeue(&replica->pending);
         pending_drop_remote(&replica->pending);
     }
@@ -511,8 +516,8 @@ uint64_t apply_deadline_ms(const struct replica *replica)
     return replica->collect_ms == 0 ? UINT64_MAX : replica->collect_ms;
 }
 
-/* Returns the last entry that may be applied, of the committed ones up to `last_index`. None may be
- * before all of them have been searched for warrants. */
+/* Returns the last entry that may be applied, at most `last_index`. No entry is applied until all
+ * committed entries up to `last_index` have been searched for warrants. */
 static uint64_t look_ahead(struct replica *replica, uint64_t last_index)
 {
     const struct halt *halt = &replica->halt;

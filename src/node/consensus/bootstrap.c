@@ -211,8 +211,8 @@ out:
     return rv;
 }
 
-/* Checks that the log is empty, or has only what an interrupted bootstrap wrote before the
- * identity. */
+/* Checks that the log is empty, or has only the entries of a bootstrap that was interrupted before
+ * it saved the identity. */
 static enum conclave_code check_empty(struct log *log, struct codec_error *error)
 {
     struct replica_identity identity;

@@ -90,7 +90,7 @@ struct replica {
     uint64_t commit_index;      /* M7: the highest commit index seen so far */
     uint64_t core_commit_index; /* the commit index that the core last reported */
     uint64_t ready_index;       /* leader: serves requests once this entry is committed */
-    uint64_t term_index;        /* leader: first entry of its term, existing or next */
+    uint64_t term_index; /* leader: index of its term's first entry, even if not written yet */
     struct cache cache;
     struct writer writer;
 
@@ -154,8 +154,7 @@ struct replica {
  * the failure. */
 void replica_fail(struct replica *replica, enum conclave_code code, const char *what);
 
-/* Returns a text for `what` if entries cannot be applied, or a state cannot be read, because of
- * this error. */
+/* Returns the `what` of replica_fail for an error in applying entries or reading the state. */
 const char *replica_reason(enum conclave_code code);
 
 /* Quarantines this node, because its Merkle tree differs from the cluster's. */

@@ -20,8 +20,8 @@
 
 struct disk_space {
     bool full;       /* the disk counts as full; checked once for each event */
-    bool state_full; /* the state could not reserve the space that it should have */
-    bool held;       /* no committed entry is applied, because that space is missing */
+    bool state_full; /* the state could not reserve its disk space */
+    bool held;       /* applying is paused, because the state lacks disk space */
     bool written;    /* a write of the log has ended while the replica was suspended */
     unsigned state_wait_ms, vote_wait_ms, write_wait_ms, transfer_wait_ms;
     uint64_t state_ms, vote_ms, write_ms; /* time of the next attempt; 0: none is needed */

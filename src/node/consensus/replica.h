@@ -149,16 +149,16 @@ struct replica_checked {
 struct replica_place {
     uint64_t entry; /* 0: none */
     struct part part;
-    uint64_t warrant_index; /* of the last warrant for the entry that was known then; 0: none */
+    uint64_t warrant_index; /* entry with the last known warrant for `entry`; 0: none */
 };
 
 struct replica_crash {
     struct replica_place place;
-    bool again; /* the crash before it was in the same entry */
+    bool again; /* the previous crash was in the same entry */
 };
 
-/* Gets the place that the calling thread is applying. Returns false if there is none, or if the
- * store is at work. A signal handler may call this. */
+/* Gets the entry and part that the calling thread is applying. Returns false if there is none, or
+ * during a call to the store. A signal handler may call this. */
 bool replica_applying(struct replica_place *place);
 
 #define REPLICA_CAUSE_BYTES 64u
@@ -216,7 +216,7 @@ enum conclave_code replica_join(struct log *log, const uint8_t cluster_id[16], u
                                 const struct random *random, struct codec_error *error) MUST_USE;
 
 /* Initialises an empty log for a node that has lost its own (lost_log.h). Works like replica_join,
- * but uses the disk id that belongs to `token`, and saves what keeps the new disk from
+ * but uses the disk id that belongs to `token`, and saves two limits that keep the new disk from
  * contradicting the lost one. The node rejects leaders of terms before `term`, in which its vote
  * counts as given to `leader_id`, and it votes for nobody before its log has the entry
  * `votes_after`. The caller may repeat the call until it returns OK. */
@@ -277,9 +277,9 @@ void replica_close(struct replica *replica);
 void replica_tick(struct replica *replica);
 uint64_t replica_deadline_ms(const struct replica *replica);
 
-/* Ends an iteration of the host's event loop: handles at once what the events of that iteration
- * left to do, above all the submitted commands. A host that always keeps the deadline need not call
- * it. */
+/* Ends an iteration of the host's event loop: does at once the work that the events of that
+ * iteration have left, above all the submitted commands. A host that always keeps the deadline need
+ * not call it. */
 void replica_end_iteration(struct replica *replica);
 
 /* Handles a message from a peer that the network layer has authenticated. Malformed messages are
@@ -316,16 +316,16 @@ void replica_kept(struct replica *replica, enum conclave_code code);
 void replica_log_read_run(struct replica_log_read *reading);
 void replica_log_read_done(struct replica *replica);
 
-/* Returns a verification that was given to host->verify. The replica must not be closed while a
- * thread works on one. */
+/* Hands a finished verification (host->verify) back to the replica. The replica must not be closed
+ * while a thread works on one. */
 void replica_verified(struct replica *replica, struct auth_verification *verification);
 
 /* Reports a signature that the host has verified for a client, so that the replica does not verify
  * it again. */
 void replica_note_signature(struct replica *replica, const struct auth_verification *verification);
 
-/* Returns what the host should save now and then, and pass to the next replica_open. Losing it only
- * slows down a rebuild of the state. */
+/* Returns the record of checked entries. The host should save it periodically, and pass it to the
+ * next replica_open. Losing it only slows down a rebuild of the state. */
 const struct replica_checked *replica_checked(const struct replica *replica);
 
 /* Submits a command whose form and signature were checked. The bytes are copied. `token` is chosen
@@ -349,7 +349,7 @@ enum conclave_code replica_read(struct replica *replica, uint64_t token, uint64_
 enum conclave_code replica_await_final(struct replica *replica, uint64_t size, uint64_t token,
                                        uint64_t timeout_ms) MUST_USE;
 
-/* Waits in the same way for the leaf that the parameters of record.receipt name, after
+/* Waits like replica_await_final for the leaf that the parameters of record.receipt name, after
  * replica_query has returned NOT_FINAL for it. For wrong parameters it returns the same errors as
  * replica_query, with `error` set. */
 enum conclave_code replica_await_receipt(struct replica *replica, const msgpack_object *params,

@@ -85,7 +85,7 @@ out:
     return rv;
 }
 
-/* Checks that the state is a result of this log. If the state is valid but is not, the log has lost
+/* Checks that the state was built from this log. If a valid state was not, the log has lost
  * committed entries: it was truncated, or restored from a copy. The error is INTERNAL, not CORRUPT,
  * because the state is the only evidence of the loss: a node that rebuilt its state would take part
  * without those entries. */
@@ -195,7 +195,7 @@ static enum conclave_code give_start(struct replica *replica, const struct state
 /* Starts a new term if this node is the only voter. The core makes an only voter leader again in
  * the term that it has. But before a crash the node may have sent entries to its standbys that it
  * has lost itself. If it then wrote other entries with the same index and term, the standbys would
- * take them for the ones they have. A new term prevents that. */
+ * mistake them for the ones they have. A new term prevents that. */
 static enum conclave_code renew_term(struct replica *replica, struct slice configuration,
                                      struct log_vote *vote)
 {
@@ -208,7 +208,8 @@ static enum conclave_code renew_term(struct replica *replica, struct slice confi
         return rv;
     }
     if (log_last_index(replica->config.log) < replica->votes_after) {
-        /* The end of this log is old: when the node lost its log, there were other voters. */
+        /* This incomplete log ends in an old configuration: the cluster had other voters when the
+         * node lost its log. */
         LOG_ERROR("the log that this node is fetching ends where it was the only voter: fetching "
                   "it from the beginning");
         return CONCLAVE_CORRUPT;

@@ -164,7 +164,7 @@ enum conclave_code state_configure(struct state *state, uint64_t index, struct s
             uint64_t since_index = voter_since(state, server->id, index);
             if (moves && since_index == state->configuration_index &&
                 since_index > REPLICA_BOOTSTRAP_ENTRIES) {
-                since_index = index; /* it may not have received the previous one (membership.c) */
+                since_index = index; /* the voter may have missed the previous configuration */
             }
             voters[count++] = (struct state_voter){server->id, since_index};
         }

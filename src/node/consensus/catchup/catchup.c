@@ -10,18 +10,18 @@
 
 #define ANSWER_MS 1000u  /* time limit for a chunk; the source may serve other nodes first */
 #define FIRST_MS  500u   /* time limit for the first chunk of a source, which may be down */
-#define LEADER_MS 2000u  /* how long the leader is the source after another one did not answer */
+#define LEADER_MS 2000u  /* how long to fetch from the leader after a source timed out */
 #define AVOID_MS  10000u /* how long an unresponsive source is skipped */
-#define LATER_MS  5000u  /* how long a source is skipped that has no more entries than this node */
+#define LATER_MS  5000u  /* how long to skip a source that has no newer entries */
 #define RETRY_MS  50u    /* interval of attempts while there is no leader */
 #define ALONE_MS  5000u  /* time without a leader after which catch-up ends */
-#define HOLD_MS   1000u  /* how long the leader sends no entries after a request */
-#define RENEW_MS  250u   /* interval at which that request is repeated */
+#define HOLD_MS   1000u  /* how long the leader sends no entries after a hold request */
+#define RENEW_MS  250u   /* interval at which the hold request is repeated */
 #define QUIET_MS  5000u  /* pause after no source could serve this node */
 #define WINDOW_MS 2000u  /* period over which rates are measured */
 
-/* Catch-up ends when less than this part of `behind_entries` is missing. The leader sends the
- * rest. */
+/* Catch-up ends when fewer than `behind_entries` / NEAR_SHARE entries are missing. The leader sends
+ * the rest. */
 #define NEAR_SHARE 8u
 
 void catchup_open(struct catchup *catchup)
@@ -354,7 +354,7 @@ static void catch_up(struct replica *replica)
     } else if (is_reached(replica, replica->leader_id) && !is_ahead(replica, replica->leader_id)) {
         give_up(replica);
     } else {
-        /* the leader's appends do not arrive either */
+        /* no node can serve, not even the leader: try again soon */
         catchup->ask_ms = replica->now_ms + RETRY_MS;
     }
 }
@@ -377,7 +377,8 @@ uint64_t catchup_deadline_ms(const struct replica *replica)
     const struct catchup *catchup = &replica->catchup;
     uint64_t deadline_ms = catchup_serve_deadline_ms(replica);
     if (catchup->active) {
-        /* The end of a write is an event of its own, and disk_space.c checks the disk. */
+        /* Waiting for the disk needs no timer: the end of a write is an event, and disk_space.c
+         * retries a full disk. */
         bool waits = catchup->asked_index == 0 && !may_request_more(replica);
         uint64_t own_ms = waits || catchup->hold_ms < catchup->ask_ms ? catchup->hold_ms
                                                                       : catchup->ask_ms;
@@ -435,9 +436,9 @@ void catchup_answered(struct replica *replica, uint64_t node_id, struct message 
         avoid(replica, node_id, LATER_MS);
         return;
     }
-    /* Reject chunks from a node in a later term: only what was committed in this node's term or
-     * before is certain to be in the log of its leader. This node may learn of the later term only
-     * after long, so it uses another source until then. */
+    /* Reject chunks from a node in a later term: only entries committed in this node's term or
+     * before are certain to be in the log of its leader. This node may not learn of the later term
+     * for a long time, so it uses another source until then. */
     if (chunk->term > raft_current_term(&replica->raft)) {
         replica->messages_dropped++;
         avoid_until(replica, node_id, AVOID_MS, chunk->term);

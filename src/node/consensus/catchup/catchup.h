@@ -40,7 +40,8 @@
 #include "node/consensus/raft/message.h"
 #include "node/consensus/replica.h"
 
-/* A node that is not used as a source until a time has passed, or until this node is in a term. */
+/* A node that is not used as a source until a deadline has passed, or until this node has reached
+ * that node's term. */
 struct catchup_avoided {
     uint64_t node_id; /* 0: free */
     uint64_t until_ms;
@@ -80,12 +81,12 @@ struct catchup {
     uint64_t source_id;    /* present or last source; 0: none yet */
     uint64_t asked_index;  /* first entry of the pending request; 0: no request is pending */
     uint64_t ask_ms;       /* time of the next request, or deadline of the pending one */
-    uint64_t hold_ms;      /* time of the next request to the leader to send no entries */
-    uint64_t looked_ms;    /* time of the last run */
-    uint64_t write_index;  /* must be stored before the next chunk is requested */
+    uint64_t hold_ms;      /* when to ask the leader again to send no entries */
+    uint64_t looked_ms;    /* when the catch-up last ran, to detect a pause of this node */
+    uint64_t write_index;  /* entry that must be stored before the next chunk is requested */
     bool served;           /* the source has sent at least one chunk */
     uint64_t end_index;    /* last entry received by catch-up; 0: none */
-    /* until then the leader is the source, because another one did not answer */
+    /* the leader is the source until this time, because another source did not answer */
     uint64_t leader_ms;
     /* the log may end with other entries than the source's: request from the commit index on */
     bool from_commit;
@@ -100,12 +101,12 @@ struct catchup {
     /* --- Sender --- */
     struct catchup_asking asking[LIMIT_NODES];
     unsigned asking_count;
-    uint64_t serve_ms; /* the rate limit allows no chunk before */
-    /* last commit index, and when it was reached or no entry was waiting */
+    uint64_t serve_ms; /* earliest time of the next chunk, by the rate limit */
+    /* the commit index, and when it last advanced or no entry was uncommitted */
     uint64_t commit_index, commit_ms;
     /* time and size of the log when its growth was last measured */
     uint64_t grown_ms, grown_bytes;
-    uint64_t growth_bytes_a_second; /* growth in the period before that */
+    uint64_t growth_bytes_a_second; /* growth of the log in the last measured period */
     struct replica_log_read reading;
 
     /* --- Leader --- */

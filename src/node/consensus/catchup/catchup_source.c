@@ -125,7 +125,8 @@ static void begin(struct replica *replica)
     reading->chunk = (struct message_catchup_chunk){.term = raft_current_term(&replica->raft),
                                                     .first_index = next.ask.first_index,
                                                     .commit_index = known_index};
-    /* Answer without entries if not even the one before them is committed here. */
+    /* Answer without entries if this node has not even committed the entry before the first
+     * requested one. */
     if (next.ask.first_index > last_index + 1) {
         message_write_catchup_body(&reading->body, &reading->chunk, slice_of(NULL, 0));
         reading->code = reading->body.status;
@@ -151,7 +152,7 @@ void catchup_read_done(struct replica *replica)
         return;
     }
     if (reading->code != CONCLAVE_OK) {
-        /* The peer asks another node. */
+        /* Send no answer: the peer will ask another node. */
         LOG_REPEATING(LOGGER_WARN, reading->node_id, "cannot read a chunk of the log for a peer",
                       FIELD_U64("peer", reading->node_id),
                       FIELD_U64("index", reading->chunk.first_index),
@@ -195,8 +196,8 @@ static void watch_growth(struct replica *replica)
     }
 }
 
-/* Returns true if no entry is being committed. Catch-up then needs no rate limit, because it delays
- * no vote. */
+/* Returns true if the commit index has been stalled for an election timeout. Catch-up then needs no
+ * rate limit, because it delays no ballot. */
 static bool is_stuck(const struct replica *replica)
 {
     return has_uncommitted(replica) &&

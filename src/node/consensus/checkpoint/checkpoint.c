@@ -15,7 +15,7 @@
 
 /* how long a proposal waits for a majority before a newer one replaces it */
 #define PATIENCE_MS 5000u
-#define STUCK_MS    15000u /* time without a new final checkpoint after which it counts as stuck */
+#define STUCK_MS    15000u /* time without a final checkpoint until checkpoint_stuck reports it */
 #define TEXT_BYTES  (CHECKPOINT_ORIGIN_BYTES + 128u)
 
 /* --- Helpers --- */
@@ -109,7 +109,8 @@ static bool check_signed(struct replica *replica)
 }
 
 /* Compares the roots saved before the restart with the tree, once the tree has reached their sizes
- * again: the last root that this node signed, and the one that it differed from. */
+ * again: the last root that this node signed, and the other node's root that caused a
+ * quarantine. */
 static void check_kept(struct replica *replica)
 {
     struct checkpoints *checkpoints = &replica->checkpoints;
@@ -242,7 +243,9 @@ static void become_final(struct replica *replica, const struct checkpoint_claim 
     checkpoints->final_note = kept;
     checkpoint_pace_finished(replica, claim->size - checkpoints->final.size);
     checkpoints->final = *claim;
-    if (checkpoints->signed_excused) { /* after a restart, this checkpoint would hide the excuse */
+    /* Withdraw the signed root now. After a restart, this final checkpoint would keep
+     * checkpoint_amending from excusing it again. */
+    if (checkpoints->signed_excused) {
         checkpoints->signed_last.root = (struct merkle_hash){{0}};
     }
     checkpoints->patient_ms = replica->now_ms;
@@ -312,7 +315,8 @@ static void make(struct replica *replica)
     if (replica->now_ms < checkpoint_due_ms(replica) || checkpoints->keeping) {
         return;
     }
-    /* Another node may have made a later final checkpoint. Nobody would then cosign this one. */
+    /* Repeat the request only while the proposal is ahead of the final checkpoint. Nobody cosigns
+     * it once another node has made a later checkpoint final. */
     if (proposal->active && proposal->size > checkpoints->final.size &&
         replica->now_ms - proposal->made_ms < PATIENCE_MS) {
         checkpoint_pace_began(replica);
@@ -472,7 +476,7 @@ static bool read_size(struct slice bytes, uint64_t *size)
            note_read_number(line, size);
 }
 
-/* Verifies an offered checkpoint. */
+/* Returns true if an offered checkpoint is final, and sets `claim` to its size and root. */
 static bool is_final(const struct checkpoints *checkpoints, struct slice bytes,
                      struct checkpoint_claim *claim)
 {
@@ -529,8 +533,8 @@ void checkpoint_offered(struct replica *replica, uint64_t node_id, struct slice 
         return;
     }
     if (checkpoints->offered.size > checkpoints->final.size) {
-        /* Keep the earlier offer, because a node that lags would never reach the newest one. It
-         * gets the newest one again when it confirms the earlier one. */
+        /* Keep the earlier offer, because a node that lags would never reach the newest one. This
+         * node is offered the newest checkpoint again when it confirms the earlier one. */
         return;
     }
     buffer_clear(&checkpoints->offered_note);
@@ -570,7 +574,7 @@ static void note_growth(struct replica *replica)
 {
     struct checkpoints *checkpoints = &replica->checkpoints;
     if (replica->state.applied_index + LIMIT_UNCOMMITTED_ENTRIES < replica->commit_index) {
-        /* this state lags: a final checkpoint may be ahead of it */
+        /* The state lags far behind, so checkpoints do not count as stuck yet. */
         checkpoints->patient_ms = replica->now_ms;
     }
     if (!has_grown(replica)) {

@@ -17,8 +17,8 @@
  * - The signed root cannot be saved: the signature is not sent, and the node tries again after a
  *   second.
  * - The roots differ: this node is quarantined (replica_quarantine), and stays so while its tree
- *   differs. Soon after a forged command only a final checkpoint does that (signature/blame.h).
- */
+ *   differs. Soon after a forged command, only a final checkpoint causes a quarantine
+ *   (signature/blame.h). */
 #ifndef CONSENSUS_CHECKPOINT_H
 #define CONSENSUS_CHECKPOINT_H
 
@@ -85,7 +85,8 @@ struct checkpoints {
 
     struct checkpoint_claim signed_last;
     bool signed_checked; /* compared with the tree since the start */
-    /* it may be a root over an entry that was amended afterwards, and so differ from the tree */
+    /* the last signed root may cover an entry that was amended later, and so differ from the
+     * tree */
     bool signed_excused;
     struct checkpoint_promise promise;
     struct checkpoint_claim final;
@@ -94,12 +95,12 @@ struct checkpoints {
     struct checkpoint_claim own, other; /* two roots of the same size */
 
     bool keeping;    /* host->keep is in progress */
-    bool keep_again; /* there is something new to save after that */
+    bool keep_again; /* new data must be saved when host->keep has ended */
 
-    struct checkpoint_claim asked; /* request of the leader, waits for the state */
+    struct checkpoint_claim asked; /* a request to cosign; waits until the tree has its size */
     uint64_t asked_by;
     uint64_t asked_ms;          /* time of the last request */
-    struct buffer offered_note; /* a received final checkpoint that waits for the state */
+    struct buffer offered_note; /* a received final checkpoint; waits for the tree to grow */
     struct checkpoint_claim offered;
     uint64_t offered_by;
     struct checkpoint_answer answer;
@@ -149,8 +150,8 @@ void checkpoint_run(struct replica *replica);
 /* Handles the end of host->keep. */
 void checkpoint_kept(struct replica *replica, enum conclave_code code);
 
-/* Answer the waiters whose checkpoint is final now; then those whose deadlines have passed; or all
- * of them, as if their deadlines had passed. */
+/* checkpoint_serve answers the waiters whose checkpoint is final, checkpoint_expire those whose
+ * deadlines have passed, and checkpoint_give_up all of them, as if their deadlines had passed. */
 void checkpoint_serve(struct replica *replica);
 void checkpoint_expire(struct replica *replica);
 void checkpoint_give_up(struct replica *replica);

@@ -389,7 +389,7 @@ enum conclave_code checkpoint_open(struct replica *replica)
     }
     uint64_t index = replica->founded_index == 0 ? GENESIS_LOG_INDEX : replica->founded_index;
     if (log_last_index(replica->config.log) < index) {
-        return CONCLAVE_OK; /* this node joins: checkpoint_run does it when the entry has arrived */
+        return CONCLAVE_OK; /* a joining node: checkpoint_run retries when the entry has arrived */
     }
     rv = read_entry(replica->config.log, index, &founding);
     if (rv != CONCLAVE_OK || checkpoints->awaits_restore) {

@@ -4,15 +4,15 @@
 
 #include "node/consensus/core.h"
 
-/* Gives the bytes to host->keep, at once or when the present call has ended. */
+/* Passes the checkpoint state to host->keep, at once or when the save in progress has ended. */
 void checkpoint_keep(struct replica *replica);
 
 /* Loads the saved bytes. Returns CONFIG if they are corrupt or belong to another cluster;
  * NO_MEMORY. */
 enum conclave_code checkpoint_load_kept(struct replica *replica, struct slice bytes) MUST_USE;
 
-/* The saved sizes and roots, for programs without a replica. checkpoint_read_kept returns CONFIG as
- * above, or NO_MEMORY. */
+/* The saved sizes and roots, for programs without a replica. checkpoint_read_kept returns CONFIG
+ * like checkpoint_load_kept, or NO_MEMORY. */
 struct checkpoint_facts {
     struct checkpoint_claim signed_last, final; /* size 0: none */
     bool diverged;
@@ -29,7 +29,7 @@ enum conclave_code checkpoint_read_kept(const uint8_t cluster_id[CHECKPOINT_CLUS
 bool checkpoint_final_is_ahead(const struct replica *replica);
 
 /* Returns true for a signed root that was replaced by zeros, because it covered an entry that was
- * amended afterwards. Such a root can never become final. Its size still limits what is signed. */
+ * amended afterwards. Such a root can never become final. The node still signs no smaller tree. */
 bool checkpoint_is_withdrawn(const struct checkpoint_claim *claim);
 
 /* Promises not to apply the next entry unless this part is set aside. Returns true once the promise
@@ -40,11 +40,12 @@ bool checkpoint_promise(struct replica *replica, uint64_t entry, struct part par
 /* Ends the promise, because the warrant is committed or a final checkpoint covers the entry. */
 void checkpoint_end_promise(struct replica *replica);
 
-/* Loads the promise at the start. A node that fetches its log loads the rest only later. Errors:
- * NO_MEMORY. */
+/* Loads only the promise, at the start. A node that fetches its log loads the other saved data
+ * later. Errors: NO_MEMORY. */
 enum conclave_code checkpoint_load_promise(struct replica *replica) MUST_USE;
 
-/* Report that the state was emptied, and that the entry after `tree_size` leaves is amended. */
+/* checkpoint_forget_tree reports that the state was emptied. checkpoint_amending reports that the
+ * entry after `tree_size` leaves is amended. */
 void checkpoint_forget_tree(struct replica *replica);
 void checkpoint_amending(struct replica *replica, uint64_t tree_size);
 

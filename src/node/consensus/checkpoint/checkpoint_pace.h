@@ -19,8 +19,8 @@ struct checkpoint_pace {
     uint64_t wanted_size; /* a client of some node has waited for a checkpoint of this size */
     uint64_t sought_size; /* this node has asked for the commit index to reach this size */
     uint64_t last_ms;     /* when this node last made or repeated a checkpoint */
-    uint64_t next_ms;     /* when it may do so again */
-    uint64_t hurried_ms;  /* the same, while a client waits */
+    uint64_t next_ms;     /* earliest time of the next checkpoint or repetition */
+    uint64_t hurried_ms;  /* replaces `next_ms` while a client waits */
 };
 
 /* Records that this node makes or repeats a checkpoint now. */
@@ -33,7 +33,7 @@ void checkpoint_pace_finished(struct replica *replica, uint64_t new_leaves);
  * signers. */
 void checkpoint_pace_hurry(struct replica *replica, uint64_t size);
 
-/* Handles that message of another node. */
+/* Handles another node's message that a client waits for a checkpoint of `size` leaves. */
 void checkpoint_pace_wanted(struct replica *replica, uint64_t size);
 
 /* While a client waits, asks for the commit index if this node's tree is smaller than that of a

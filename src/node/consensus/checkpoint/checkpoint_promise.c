@@ -20,7 +20,7 @@ bool checkpoint_promise(struct replica *replica, uint64_t entry, struct part par
     struct checkpoints *checkpoints = &replica->checkpoints;
     struct checkpoint_promise *promise = &checkpoints->promise;
     ASSERT(entry == replica->state.applied_index + 1);
-    /* Without nodes, the saved bytes are not loaded yet. */
+    /* No signers are known until the saved checkpoint state is loaded. */
     if (checkpoints->nodes.count == 0 || checkpoints->signed_last.size > replica->tree.size ||
         promise->entry > entry || (promise->entry == entry && !part_equal(promise->part, part))) {
         return false;

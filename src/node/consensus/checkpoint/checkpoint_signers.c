@@ -59,9 +59,9 @@ void checkpoint_adopt_signers(struct replica *replica, const struct signer_set *
 }
 
 /* Returns when this node makes a checkpoint instead of the leader; 0: now. If the leader is not a
- * signer, the signers take turns. If it is one but requests no signatures, because it has lost its
- * key, they start one turn later. If there is nothing new to sign, the node that made the last
- * checkpoint sends it again to nodes that lack it. */
+ * signer, the signers take turns. If the leader is a signer but has lost its key, and so requests
+ * no signatures, the others start one turn later. If there is nothing new to sign, the node that
+ * made the last checkpoint sends it again to nodes that lack it. */
 static uint64_t turn_ms(const struct replica *replica)
 {
     const struct checkpoints *checkpoints = &replica->checkpoints;

@@ -4,13 +4,13 @@
 
 #include "node/consensus/core.h"
 
-/* Forgets which nodes have confirmed it, so all get it again. */
+/* Forgets all confirmations, so that every node gets the newest final checkpoint again. */
 void checkpoint_spread_reset(struct checkpoints *checkpoints);
 
 /* Returns true if a node of the cluster has not confirmed the newest final checkpoint. */
 bool checkpoint_spread_lacking(const struct replica *replica);
 
-/* Sends the newest final checkpoint to these nodes. */
+/* Sends the newest final checkpoint to the nodes that have not confirmed it. */
 void checkpoint_spread_run(struct replica *replica);
 
 /* Sends the newest final checkpoint to one node. */

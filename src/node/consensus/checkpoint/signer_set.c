@@ -12,11 +12,11 @@
 #include "governance/cluster/signers.h"
 
 #define PERIOD_MS 250u
-/* how long the leader waits for more endorsements than a majority: more make shorter chains */
+/* how long the leader waits for endorsements beyond a majority, which shorten the chain of links */
 #define PATIENCE_MS 500u
 /* longest time that new voters and departing nodes wait for the next set */
 #define VOTE_MS 5000u
-/* a wait without a request for this long has ended; the next request starts a new one */
+/* the wait for the next set starts anew if has_waited was not called for this long */
 #define VOTE_GAP_MS 1000u
 
 void signing_open(struct signing *signing)
@@ -503,7 +503,7 @@ bool signing_may_leave(struct replica *replica, uint64_t node_id)
 
 /* --- Links --- */
 
-/* Sets `final` to whether the checkpoint is final by this set. */
+/* Sets `final` to whether a majority of this set has signed the checkpoint. */
 static enum conclave_code is_final_by(const uint8_t *cluster_id, const struct note *note,
                                       const struct signer_set *set, bool *final)
 {
@@ -516,7 +516,7 @@ static enum conclave_code is_final_by(const uint8_t *cluster_id, const struct no
     return code == CONCLAVE_NO_MEMORY ? code : CONCLAVE_OK;
 }
 
-/* Finds the last set by which the checkpoint is final. */
+/* Finds the last signer set of which a majority has signed the checkpoint. */
 static enum conclave_code find_number(struct kv_transaction *transaction, const uint8_t *cluster_id,
                                       struct slice bytes, uint64_t *number)
 {

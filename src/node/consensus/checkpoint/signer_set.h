@@ -70,9 +70,9 @@ void signing_receive_key(struct replica *replica, uint64_t node_id,
 void signing_received(struct replica *replica, uint64_t node_id,
                       const struct message_signers *signers);
 
-/* Returns true if the node's key does not prevent it from getting its vote. Its predecessor leaves
- * the cluster then, and if too many signers have left, the rest cannot endorse another set. Delays
- * a vote by a few seconds at most. */
+/* Returns true if a standby may get its vote as far as its signing key is concerned. The voter that
+ * it replaces then leaves the cluster, and if too many signers have left, the rest cannot endorse
+ * another set. Delays a promotion by a few seconds at most. */
 bool signing_may_vote(struct replica *replica, uint64_t node_id);
 
 /* Returns true if a node that is up may leave the cluster. A signer should first endorse the next
@@ -82,8 +82,8 @@ bool signing_may_leave(struct replica *replica, uint64_t node_id);
 /* Returns how many nodes of the set in force are in the cluster. */
 unsigned signing_present(const struct replica *replica);
 
-/* Finds the links from genesis to the set by which this checkpoint is final. Returns NOT_FINAL if
- * the state knows no such set; NO_MEMORY; CORRUPT; store errors. */
+/* Finds the links from genesis to the signer set that made this checkpoint final. Returns NOT_FINAL
+ * if the state knows no such set; NO_MEMORY; CORRUPT; store errors. */
 enum conclave_code signing_links_of(struct kv_transaction *transaction, const uint8_t *cluster_id,
                                     struct slice note, struct signing_links *links) MUST_USE;
 

@@ -35,8 +35,8 @@ static enum conclave_code check_state(struct replica *replica, const struct warr
     return rv;
 }
 
-/* Reads a command for a halted node. Returns false, with the reason in `why`, if the node cannot
- * agree to it. */
+/* Decodes and checks a cluster.set-aside on a halted node. Returns false, with the reason in `why`,
+ * if the node cannot endorse it. */
 static bool check(struct replica *replica, struct slice command, struct warrant *warrant,
                   struct set_aside_signers *signers, char why[MESSAGE_SENTENCE_BYTES])
 {
@@ -67,7 +67,8 @@ static bool endorse(struct replica *replica, const struct warrant *warrant,
 {
     const struct replica_signer *signer = replica->config.signer;
     uint8_t statement[WARRANT_STATEMENT_BYTES];
-    /* A promise that no majority can share would only keep this node from going on. */
+    /* Promise only if a majority is halted here too. Otherwise the promise would just keep this
+     * node from applying the entry. */
     if (signer == NULL || !halt_is_shared(replica) ||
         !checkpoint_promise(replica, warrant->entry, warrant->part)) {
         return false;
@@ -96,7 +97,8 @@ static void refuse_command(struct replica *replica, struct pending_record *recor
                     slice_of_text(why));
     pending_record_free(record);
     replica->halt.endorsing = (struct endorsing){0};
-    replica->work_pending = true; /* any member can put such commands before a chair's */
+    /* Go on at once, because any member can queue invalid commands ahead of a chair's. */
+    replica->work_pending = true;
 }
 
 /* Stores an endorsement in place of the node's earlier one. */

@@ -6,15 +6,14 @@
  * then signs -> with a majority of the signers, the leader proposes an entry with the warrant and
  * the command.
  *
- * A final checkpoint needs a majority of the signers too. So one of them would have to both sign a
- * root that covers the entry and endorse the command, and it does neither after the other. A
+ * A final checkpoint needs a majority of the signers too. So some signer would have to both sign a
+ * root that covers the entry and endorse the command, which no signer does, in either order. A
  * command with a receipt therefore cannot be set aside.
  *
  * The failure modes are:
  * - A message is lost, or a promise is not durable yet: the leader asks again.
  * - The leader is lost: the command goes to the next one, which collects endorsements anew.
- * - Too few signers agree: the command is refused after some seconds. The promises stay.
- */
+ * - Too few signers agree: the command is refused after some seconds. The promises stay. */
 #ifndef CONSENSUS_ENDORSE_H
 #define CONSENSUS_ENDORSE_H
 

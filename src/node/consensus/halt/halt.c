@@ -11,7 +11,8 @@
 #include "node/consensus/membership/membership.h"
 #include "node/consensus/propose/upgrade.h"
 
-/* Returns how long a report counts, and how long a leader stays on the minority's side. */
+/* Returns how long a halt report stays valid, and how long a leader in the minority waits before it
+ * transfers leadership. */
 static uint64_t patience_ms(const struct replica *replica)
 {
     return 2u * (uint64_t)replica->config.election_ms;
@@ -28,7 +29,8 @@ enum conclave_code halt_open(struct replica *replica, struct kv_transaction *tra
     if (rv != CONCLAVE_OK || halt->amended_index == 0) {
         return rv;
     }
-    /* The node may have stopped before it withdrew a root over the original entry. */
+    /* The node may have stopped before it withdrew a signed root that covers the unamended
+     * entry. */
     struct tree_entry amended;
     rv = tree_entry_of_index(transaction, halt->amended_index, &amended);
     if (rv == CONCLAVE_OK) {
@@ -75,7 +77,8 @@ static uint64_t halted_at(const struct replica *replica, uint64_t node_id)
     const struct halt *halt = &replica->halt;
     for (size_t i = 0; i < LIMIT_NODES; i++) {
         const struct halt_report *report = &halt->reports[i];
-        /* A node that has not found the newest warrant yet is about to go on. */
+        /* A node that has not found the newest warrant yet does not count: it is about to
+         * resume. */
         if (report->node_id == node_id && replica->now_ms < report->until_ms &&
             report->halted.scanned_index >= halt->warrant_index) {
             return report->halted.entry;
@@ -291,13 +294,13 @@ void halt_rebuild(struct replica *replica, uint64_t index)
     }
     replica->state = (struct state){0};
     replica->tree = (struct merkle_tree){0};
-    /* A leader must not act on the state before it is as new as it was. */
+    /* A leader must not act on the state until the rebuild has reached the present commit index. */
     if (replica->ready_index < replica->commit_index) {
         replica->ready_index = replica->commit_index;
     }
     replica->signing.links_size = 0;
     replica->signatures.ahead.index = 0;
-    replica->signatures.checked.next_index = 0; /* these two describe the old tree */
+    replica->signatures.checked.next_index = 0; /* next_index and next_size describe the old tree */
     replica->signatures.checked.next_size = 0;
     checkpoint_forget_tree(replica);
     warrants_close(&halt->warrants);
@@ -309,7 +312,7 @@ void halt_rebuild(struct replica *replica, uint64_t index)
 }
 
 /* Reacts to a final checkpoint beyond this node's tree: a majority has applied the entry. It may be
- * the amended entry, so a warrant that is about to be found goes first. */
+ * the amended entry, so this waits if a warrant is about to be found. */
 static void follow_checkpoint(struct replica *replica)
 {
     struct halt *halt = &replica->halt;

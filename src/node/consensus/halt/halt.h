@@ -59,10 +59,10 @@ struct halt {
     uint64_t reported_ms; /* the latest `until_ms` of the reports */
 
     /* --- lookahead.c --- */
-    uint64_t scanned_index;   /* `warrants` has those of the committed entries up to here */
+    uint64_t scanned_index;   /* last committed entry that was searched for warrants */
     struct warrants warrants; /* found since the start */
     uint64_t amended_index;   /* last amended entry; 0: none */
-    uint64_t warrant_index;   /* entry with its last warrant */
+    uint64_t warrant_index;   /* entry that contains the last warrant for `amended_index` */
 
     struct endorsing endorsing;
     struct failed_query failed_queries[HALT_FAILED_QUERIES];

@@ -115,7 +115,7 @@ bool lookahead_has_valid(struct replica *replica, uint64_t entry, struct part pa
 bool lookahead_expects(struct replica *replica)
 {
     if (lost_log_withholds_vote(replica)) {
-        return true; /* the entries that it has lost may have one */
+        return true; /* the entries that this node has lost may contain a warrant */
     }
     struct warrants warrants = {0};
     struct scanning scanning = {.warrants = &warrants, .index = replica->halt.scanned_index};

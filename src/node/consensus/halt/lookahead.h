@@ -19,11 +19,11 @@ bool lookahead_has_valid(struct replica *replica, uint64_t entry, struct part pa
 
 /* Returns true if an entry that is not scanned yet has a warrant, or may have one because it was
  * lost and is not fetched yet. The state may be about to be rebuilt then, so the node must not sign
- * its tree, nor judge others by it. */
+ * its tree, nor compare other nodes' roots with it. */
 bool lookahead_expects(struct replica *replica);
 
 /* Returns true if this node leads, and knows that the other node lacks the newest warrant. That
- * node gets no checkpoints yet, because it would take them for a contradiction. */
+ * node gets no checkpoints yet, because their roots would differ from its own. */
 bool lookahead_lacks(struct replica *replica, uint64_t node_id);
 
 #endif

@@ -1,7 +1,7 @@
 /* See store_watch.h. */
 #include "node/consensus/halt/store_watch.h"
 
-/* Marks the beginning of a call of the store. Returns the failure before it. */
+/* Marks the beginning of a call to the store. Returns the previous value of `failure`. */
 static enum conclave_code enter(struct store_watch *watch)
 {
     enum conclave_code before = watch->failure;

@@ -20,8 +20,8 @@ struct store_watch {
 /* Wraps `inner`, which is not owned. Call commit and abort on `inner`, never on the wrapper. */
 void store_watch_open(struct store_watch *watch, struct kv_transaction *inner);
 
-/* Returns true if `code`, the result of work in this transaction, shows a bug: it is an error, but
- * none of the store, of memory or of a missing archive. */
+/* Returns true if `code`, the result of work in this transaction, shows a bug: an error that is not
+ * caused by the store, a lack of memory or a missing archive. */
 bool store_watch_blames_code(const struct store_watch *watch, enum conclave_code code);
 
 #endif

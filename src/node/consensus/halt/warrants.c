@@ -5,8 +5,8 @@
 #include "common/codec/envelope.h"
 #include "governance/cluster/set_aside.h"
 
-/* Only an entry up to this size can have a warrant for an earlier one: it has one command, and one
- * internal command. */
+/* Largest size of an entry that contains a warrant. Such an entry has one command and one internal
+ * command. */
 #define CARRIER_BYTES (2u * LIMIT_NOTICE_BYTES)
 
 void warrants_close(struct warrants *warrants)
@@ -39,7 +39,7 @@ enum conclave_code warrants_find(void *context, uint64_t index, const struct log
 {
     struct batch batch;
     struct slice bytes;
-    /* Every entry comes here, so search the text before decoding. */
+    /* This runs for every entry, so search the bytes before decoding them. */
     if (entry->type != LOG_ENTRY_COMMAND || entry->data.size == 0 ||
         entry->data.size > CARRIER_BYTES ||
         memmem(entry->data.data, entry->data.size, SET_ASIDE_KIND, strlen(SET_ASIDE_KIND)) ==

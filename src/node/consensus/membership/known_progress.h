@@ -1,5 +1,5 @@
-/* Records the least that each node's log must contain. When a disk was restored from an old
- * snapshot, the other nodes recognise that by it at the node's next start (common/net/disk.h).
+/* Records a lower bound for each node's term and log. With it, the other nodes detect at a node's
+ * next start that its disk was restored from an old snapshot (common/net/disk.h).
  *
  * Every PROGRESS_PERIOD_MS each node sends the others its term and the last committed entry that it
  * has stored. The leader also knows this of its followers from their acknowledgements, and a

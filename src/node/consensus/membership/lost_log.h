@@ -48,9 +48,9 @@ struct lost_log_report {
     uint64_t reported_ms;
     unsigned count; /* reports received while this node led */
     bool has_token; /* the state has the token */
-    bool removed;   /* the node has been in no configuration since then */
+    bool removed;   /* the node has left the configuration since its report */
     bool logged;    /* the report was logged */
-    /* the log says that the state machine version has no internal commands */
+    /* it was logged that the state machine version has no internal commands */
     bool logged_version;
     /* term of this node when it received the reports; a new term starts the count again */
     uint64_t term;

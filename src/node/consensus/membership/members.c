@@ -58,7 +58,7 @@ static bool is_reported(const struct replica *replica)
         (applied && !members->applied)) {
         return false;
     }
-    /* A node that is only wanted can be removed without a change of the configuration. */
+    /* A node that the state wants but the configuration lacks can be removed by a command alone. */
     if (members->count > raft->configuration.n &&
         members->state_index != replica->state.applied_index) {
         return false;

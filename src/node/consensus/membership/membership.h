@@ -15,7 +15,7 @@ struct replica;
 enum conclave_code membership_change(struct replica *replica, uint64_t node_id, const char *address,
                                      int role) MUST_USE;
 
-/* Transfers leadership to this node, or to the one with the most complete log if `node_id` is 0. */
+/* Transfers leadership to `node_id`, or to the voter with the most complete log if it is 0. */
 void membership_transfer(struct replica *replica, uint64_t node_id);
 
 /* Returns the next reachable voter after `last_id`, in the order of the configuration, or 0.

@@ -35,8 +35,8 @@ static enum lost_log_stage lost_log(void *context, uint64_t node_id)
     return lost_log_stage(context, node_id);
 }
 
-/* Returns true if a standby may get its vote. Its predecessor leaves the cluster at once then, so
- * the standby's signatures of checkpoints must count before. */
+/* Returns true if a standby may get its vote. The voter that it replaces then leaves the cluster at
+ * once, so the standby must be able to sign checkpoints first. */
 static bool may_get_vote(void *context, uint64_t node_id)
 {
     return membership_may_vote(context, node_id) && signing_may_vote(context, node_id);
@@ -68,7 +68,8 @@ static enum conclave_code plan_replacement(struct replica *replica,
 }
 
 /* Compares the configuration with what the state wants. Plans a replacement only if there is no
- * other step, or if all others must wait for an unaware voter. */
+ * other step, or if all others must wait for a voter that may not know of its vote
+ * (membership_unaware). */
 static enum conclave_code plan_step(struct replica *replica, struct reconciler_step *step,
                                     struct replacement_step *replacement)
 {

@@ -38,7 +38,7 @@ struct reconciler_step {
 /* What the leader knows about the other nodes. */
 struct reconciler_view {
     void *context;
-    uint64_t lead_after; /* requests for a certain leader count if decided after this entry */
+    uint64_t lead_after; /* requests for a specific leader count only after this entry */
     bool (*has_log)(void *context, uint64_t node_id); /* whether a standby may get its vote */
     bool (*is_up)(void *context, uint64_t node_id);
     enum lost_log_stage (*lost_log)(void *context, uint64_t node_id);

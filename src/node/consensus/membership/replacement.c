@@ -63,8 +63,8 @@ static bool majority_is_up(const struct raft_configuration *configuration,
     return 2 * up > configuration_voters(configuration);
 }
 
-/* Returns true if the loss of this node costs a vote: it is a voter, or it was to replace one that
- * is not there either. */
+/* Returns true if the loss of this node costs a vote: it is a voter, or it was to replace a voter
+ * that is unavailable too. */
 static bool vote_is_lost(const struct node_record *node,
                          const struct raft_configuration *configuration, uint64_t after_ms,
                          const struct replacement *replacement)

@@ -7,14 +7,12 @@
  *
  * The happy path is: a voter is silent for the configured time -> the leader proposes an internal
  * command that names the voter, and the standby that has been up for longest -> when the command is
- * applied, the wanted roles of both have changed -> the reconciler first takes the vote of the
- * failed node, then gives the standby its vote. In this order a majority never needs more nodes
- * than before.
+ * applied, the wanted roles of both have changed -> the reconciler first demotes the failed voter,
+ * then promotes the standby. In this order a majority never needs more nodes than before.
  *
  * No replacement happens if no standby is eligible, if no majority of the voters is up, while the
  * reconciler can take another step first, or while a new voter is about to get its vote. A standby
- * that fails before it gets its vote is replaced like a voter.
- */
+ * that fails before it gets its vote is replaced like a voter. */
 #ifndef CONSENSUS_REPLACEMENT_H
 #define CONSENSUS_REPLACEMENT_H
 

@@ -161,7 +161,7 @@ static struct collected collect(struct replica *replica)
         bool asks = record->approval != UPGRADE_APPROVAL_NONE && upgrade_writes(replica);
         if (!fits(collected.count + 1, bytes, us) || (asks && !record->approved) ||
             (capped && record->work != WORK_SMALL)) {
-            break; /* upgrade_run and batch_applied continue after the last two cases */
+            break; /* upgrade_run resumes after an approval, batch_applied after the cap */
         }
         replica->batch_items[collected.count++] = slice_of(record->bytes, record->size);
         collected.work_us = us;
@@ -186,17 +186,17 @@ static void mark_proposed(struct replica *replica, uint32_t count)
     }
 }
 
-/* Returns how many closings or timers an entry may have. Once anything has been set aside, they are
- * so few that each can be set aside too. Otherwise the whole entry would be, and they would all be
- * due again. */
+/* Returns how many poll closings or timers an entry may have. After any set-aside the limit is so
+ * low that each can be set aside singly. Otherwise the whole entry would have to be set aside, and
+ * all of them would be due again. */
 static uint32_t due_most(bool after_halt, uint32_t usual)
 {
     const uint32_t few = PARTS_ASIDE_MOST / 2; /* leaves room for faulty commands */
     return after_halt && usual > few ? few : usual;
 }
 
-/* Finds what is due by the batch's log time: polls to close, or timers to run. If there are polls
- * to close, timers wait for the next entry, because each of the two can use up the time limit of an
+/* Finds the polls to close, or the timers to run, at the batch's log time. If there are polls to
+ * close, timers wait for the next entry, because each of the two can use up the time limit of an
  * entry. */
 static enum conclave_code find_due(struct replica *replica, struct kv_transaction *transaction,
                                    struct batch_parts *parts, struct slice *closes,

@@ -17,8 +17,8 @@ bool batch_capped(struct replica *replica);
 /* Returns the timestamp that a batch would get now. */
 uint64_t batch_stamp_ms(const struct replica *replica);
 
-/* Proposes the waiting commands if this node leads, writes nothing, and an entry is worthwhile
- * now. */
+/* Proposes the waiting commands if this node leads, no log write is in progress, and an entry is
+ * worthwhile now. */
 void batch_propose(struct replica *replica);
 
 /* Adds an internal command to the next batch of this node (governance/internal_command.h, packed;

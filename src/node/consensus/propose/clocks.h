@@ -88,7 +88,8 @@ struct clocks_view clocks_look(const struct clocks *clocks, uint64_t now_ms, uin
 
 struct clocks_view clocks_view(const struct replica *replica);
 
-/* Returns the time that this node would give an entry: its own clock, within the bound. */
+/* Returns the time that this node would give an entry: its own clock, kept within
+ * LIMIT_CLOCK_OFFSET_MS of the cluster's time. */
 uint64_t clocks_now(const struct replica *replica);
 
 /* Starts the measurements again when this node becomes leader. The other clocks may have been set
@@ -100,8 +101,8 @@ void clocks_lead(struct replica *replica);
  * answered. After a second it uses the answers from before its election. */
 bool clocks_awaited(const struct replica *replica);
 
-/* Returns true if this node's clock differs from the cluster's time by more than the bound, and
- * another voter's clock is right. */
+/* Returns true if this node's clock differs from the cluster's time by more than
+ * LIMIT_CLOCK_OFFSET_MS, and another voter's clock is right. */
 bool clocks_should_yield(const struct replica *replica);
 
 /* Handle a request for this node's time, and an answer. */

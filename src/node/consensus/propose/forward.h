@@ -36,8 +36,9 @@ void forward_refuse_forged(struct replica *replica, uint64_t node_id,
 void forward_decided(struct replica *replica, const struct pending_record *record,
                      struct slice reply);
 
-/* Reports in the same way that a command was refused and is not in the log (NOT_SUPPORTED, with an
- * explanation; DISK_FULL), or that its outcome is unknown (UNKNOWN_OUTCOME). */
+/* Reports to everyone who waits for a command that a command was refused and is not in the log
+ * (NOT_SUPPORTED, with an explanation; DISK_FULL), or that its outcome is unknown
+ * (UNKNOWN_OUTCOME). */
 void forward_refused(struct replica *replica, const struct pending_record *record,
                      enum conclave_code code, struct slice sentence);
 

@@ -54,7 +54,7 @@ void upgrade_record(struct replica *replica, uint64_t node_id, uint32_t version)
         }
         place = place == NULL && runs->node_id == 0 ? runs : place;
     }
-    /* Without a place there are more nodes than a configuration can have: ignore this one. */
+    /* The table is full only with more nodes than a configuration can have: ignore this node. */
     if (place != NULL) {
         *place = (struct node_runs){.node_id = version == 0 ? 0 : node_id, .version = version};
     }
@@ -180,13 +180,13 @@ bool upgrade_writes(const struct replica *replica)
     return upgrade_runs(replica, replica->config.node_id) >= STATE_VERSION_3;
 }
 
-/* Checks that log time is only set back to the cluster's time. */
+/* Checks that the time of a cluster.time command is close to the cluster's time. */
 static void check_time(const struct replica *replica, uint64_t wanted_ms, struct hindrance *why)
 {
     uint64_t time_ms = clocks_view(replica).time_ms;
     uint64_t off_ms = wanted_ms > time_ms ? wanted_ms - time_ms : time_ms - wanted_ms;
     if (replica->state_version >= STATE_VERSION_4 &&
-        off_ms > LIMIT_TIME_SET_MS) { /* earlier versions refuse it in the state machine */
+        off_ms > LIMIT_TIME_SET_MS) { /* before version 4, the state machine refuses the command */
         add_text(why,
                  "log time can only be set to the cluster's time: that is %llu by the clocks of "
                  "its nodes, and not %llu",

@@ -35,8 +35,8 @@ uint32_t upgrade_runs(const struct replica *replica, uint64_t node_id);
  * just a command of an unknown kind. */
 bool upgrade_writes(const struct replica *replica);
 
-/* Approves or refuses the waiting commands that need it. Does nothing on other nodes than the
- * leader. */
+/* Approves or refuses the waiting commands that need approval. Does nothing unless this node
+ * leads. */
 void upgrade_run(struct replica *replica);
 
 #endif

@@ -7,15 +7,15 @@
 #define ROLL_CHANGE_US 5u /* records a change of a member in one roll */
 #define OPEN_US        50u
 #define CLOSE_US       400u
-/* Time of meeting.call, which counts up to LIMIT_MEETINGS meetings, and of delegation.set. This one
- * reads up to LIMIT_DELEGATIONS delegations, and reads them again if it removes some. */
+/* Time of meeting.call, which counts up to LIMIT_MEETINGS meetings, and of delegation.set. The
+ * latter reads up to LIMIT_DELEGATIONS delegations, and reads them again if it removes some. */
 #define CALL_US 100u
 /* members added to a new roll per microsecond; reading is faster, but the figure allows for the
  * disk space that they need */
 #define MEMBERS_A_US     2u
 #define BALLOTS_A_US     2u   /* ballots and delegations read per microsecond when a poll closes */
-#define TRACK_POLL_BYTES 100u /* size of a poll.open for the vote of a track */
-#define POLICIES_BYTE_US 2u   /* a question of 27 bytes copies a policy of up to 4 KiB */
+#define TRACK_POLL_BYTES 100u /* size of the poll.open of a track's voting step */
+#define POLICIES_BYTE_US 2u   /* per byte: a 27-byte question copies a policy of up to 4 KiB */
 
 enum work_kind work_kind(struct slice kind)
 {

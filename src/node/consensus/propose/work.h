@@ -11,8 +11,8 @@
 #include "common/base/slice.h"
 #include "governance/machine.h"
 
-/* Limit for entries that take longer than half of LIMIT_ENTRY_WORK_US and are not applied yet. What
- * they write must fit the space that is left on a disk when it counts as full (disk_space.h). */
+/* Maximum number of unapplied entries that take longer than half of LIMIT_ENTRY_WORK_US. Their
+ * writes must fit the space that is left on a disk when it counts as full (disk_space.h). */
 #define WORK_LONG_ENTRIES 4u
 
 #define WORK_CLOSES_MOST 50u /* polls that one entry may close */

@@ -44,7 +44,7 @@ enum conclave_code configuration_is_sole_voter(struct slice bytes, uint64_t node
     MUST_USE;
 
 /* Replaces the core's configuration for a single step, where the core would act otherwise than Raft
- * requires. The temporary configuration differs from the real one only in this node's part. The
+ * requires. The temporary configuration differs from the real one only in this node's role. The
  * step must not change the configuration: it must be neither an append nor the submission of a
  * configuration. */
 struct configuration_loan {

@@ -10,7 +10,7 @@
 /* M6: shortest interval between two timeouts. The core can repeatedly ask for a time that has
  * passed. */
 #define TIMER_FLOOR_MS 5u
-/* A timeout that is later than this part of the election timeout shows that this node was
+/* A timeout that is late by more than the election timeout / LATE_PART shows that this node was
  * delayed. */
 #define LATE_PART 3u
 
@@ -31,7 +31,7 @@ enum conclave_code driver_code(int error)
     case RAFT_CORRUPT:
     case RAFT_MALFORMED:
         return CONCLAVE_CORRUPT;
-    case RAFT_SHUTDOWN: /* another node denies a committed entry: this log has nothing to rebuild */
+    case RAFT_SHUTDOWN: /* a peer denies a committed entry; not CORRUPT, a rebuild cannot help */
     default:
         return CONCLAVE_INTERNAL;
     }
@@ -145,8 +145,8 @@ static void arm_timer(struct replica *replica)
  * need a vote that it cannot give them (Ongaro, section 4.2.2, figure 4.6).
  *
  * Its own vote must not count, but the core counts it, and also counts one voter more than there
- * are. That still takes a majority of the real voters if their number is odd. If it is even, they
- * do not need this node: a majority of them is also one by the former configuration. */
+ * are. Winning still requires a majority of the real voters if their number is odd. If it is even,
+ * they do not need this node: a majority of them is also a majority of the former configuration. */
 static bool stands_without_vote(const struct replica *replica)
 {
     const struct raft *raft = &replica->raft;
@@ -160,8 +160,8 @@ static bool is_append(const struct raft_event *event)
     return event->type == RAFT_RECEIVE && event->receive.message->type == RAFT_APPEND_ENTRIES;
 }
 
-/* Performs the step. If Raft requires another part of this node than the core gives it, the
- * configuration is replaced for this step (R, S). */
+/* Performs the step. If Raft requires this node to act in another role than the core gives it, the
+ * configuration is replaced for this step (faults R and S). */
 static int step_core(struct replica *replica, struct raft_event *event, struct raft_update *update)
 {
     struct raft *raft = &replica->raft;
@@ -202,7 +202,7 @@ int driver_step(struct replica *replica, struct raft_event *event)
     }
     ASSERT((update.flags & RAFT_UPDATE_SNAPSHOT) == 0); /* M5: snapshots are never received */
     if ((update.flags & (RAFT_UPDATE_CURRENT_TERM | RAFT_UPDATE_VOTED_FOR)) != 0) {
-        driver_save_vote(replica); /* if this fails, no message leaves any more: replica_send */
+        driver_save_vote(replica); /* if this fails, replica_send sends no more messages */
     }
     if ((update.flags & RAFT_UPDATE_ENTRIES) != 0) {
         if (phase_allows(replica, PHASE_STEPS)) {

@@ -267,7 +267,7 @@ static void dispatch(struct replica *replica, uint64_t node_id, struct message *
         break;
     case MESSAGE_TIMEOUT_NOW:
         if (replica->disk_space.full) {
-            break; /* the sender could not transfer leadership back */
+            break; /* refuse leadership: the sender could not transfer it back */
         }
         step_message(replica, node_id, &message->raft);
         break;

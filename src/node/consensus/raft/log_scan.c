@@ -3,8 +3,8 @@
 
 #include "common/base/logger.h"
 
-/* Number of entry headers checked before the listed entries. Damage is best found before the node
- * takes part in the cluster. In a longer log the scrub finds it. */
+/* Number of entry headers that are checked before the first entry given to the core. Damage is best
+ * found before the node takes part in the cluster. The scrub checks the older entries. */
 #define HEADS_CHECKED 256u
 
 void log_scan_init(struct log_scan *log_scan)

@@ -6,7 +6,7 @@
 #include "node/consensus/core.h"
 #include "node/consensus/raft/driver.h"
 
-/* Size limit of a write. It always takes at least one entry. */
+/* Size limit of a write. A write always has at least one entry, however large. */
 #define WRITE_BYTES (16u * 1024u * 1024u)
 
 void writer_init(struct writer *writer, uint64_t next_index)

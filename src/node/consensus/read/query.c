@@ -63,8 +63,8 @@ static void write_commands(struct buffer *buffer, const struct batch *batch,
     }
 }
 
-/* Writes the field even if there are none: it shows that the batch format can have internal
- * commands. */
+/* Writes the field `notices`, even if the batch has no internal commands: its presence shows that
+ * the batch format supports them. */
 static void write_internal_commands(struct buffer *buffer, const struct batch *batch)
 {
     codec_write_text(buffer, "notices");
@@ -278,7 +278,7 @@ static enum conclave_code read_log(struct replica *replica, struct kv_transactio
 
 /* --- Answering. A query changes nothing, so a bug in it need not stop the node. --- */
 
-/* A failed assertion leaks memory, so a query may have only so many. */
+/* Limit of failed assertions for each query method, because each one leaks memory. */
 #define ASSERTIONS_MOST 100u
 
 struct answering {
@@ -318,7 +318,7 @@ static enum conclave_code answer_query(void *context)
                          answering->answer, answering->error);
 }
 
-/* Returns the query's count of failed assertions, or the free place for it. */
+/* Returns the method's record of failed assertions, or a free slot for it. */
 static struct failed_query *find_failed(struct halt *halt, struct slice method)
 {
     struct failed_query *failed = halt->failed_queries;

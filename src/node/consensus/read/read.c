@@ -266,7 +266,7 @@ static bool answer_peer(struct replica *replica, struct read_request *request)
     return true;
 }
 
-/* Gives the reads of the finished round or request their index. */
+/* Assigns the read index to the reads of the finished round or request. */
 static void index_asked(struct replica *replica, uint64_t index)
 {
     struct reads *reads = &replica->reads;

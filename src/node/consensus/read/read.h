@@ -25,7 +25,7 @@
 struct read_request {
     struct read_request *next;
     uint64_t node_id; /* 0: a token of this node's host; else a request of this peer */
-    uint64_t token;   /* for a peer: its number of the request */
+    uint64_t token;   /* for a peer: the number that it gave its request */
     uint64_t deadline_ms;
     uint64_t index; /* may be served when this entry is applied */
 };

@@ -19,7 +19,7 @@ struct signature_ahead {
         uint32_t commands;
     } started[AHEAD_ENTRIES]; /* a ring, addressed by log index */
     struct job_list jobs;
-    uint64_t applied_index; /* when checks were last started */
+    uint64_t applied_index; /* applied index when checks were last started */
 };
 
 /* Starts the checks of new entries, and collects those that have ended. */

@@ -7,7 +7,7 @@
 #include "node/consensus/core.h"
 #include "node/consensus/read/command_reader.h"
 
-#define NAMED_MS (24u * 3600u * 1000u) /* how long a node is named after its last forgery */
+#define NAMED_MS (24u * 3600u * 1000u) /* how long a node's last forgery is reported */
 
 /* Election timeouts for which a node is ignored: enough to elect another leader. It is not ignored
  * for good, because it may be repaired, and then be needed for a majority. */
@@ -112,7 +112,7 @@ bool blame_ignores(const struct replica *replica, uint64_t node_id)
 }
 
 /* Finds out whether a command that was refused BAD_SIGNATURE is a forgery. The code alone is not
- * enough, because every member can get it by a wrong proof for a new key. */
+ * enough, because any member can cause it by sending a wrong proof for a new key. */
 static enum conclave_code confirm(struct command_reader *reader, struct kv_transaction *transaction,
                                   uint64_t index, uint32_t position, bool *forged)
 {
@@ -176,7 +176,7 @@ bool blame_explains_root(struct replica *replica, uint64_t node_id)
     }
     if (rv != CONCLAVE_OK) {
         replica_fail(replica, rv, "cannot search the last entries for a forgery");
-        return true; /* without a quarantine, because the cause is not known */
+        return true; /* the cause is unknown, so do not quarantine this node */
     }
     if (found) {
         ignore(replica, node_id);

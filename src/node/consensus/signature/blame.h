@@ -1,16 +1,15 @@
-/* Names the nodes that have sent forged commands, in the log, the metrics and the status. This is
- * the word of one node, and no proof for outsiders.
+/* Blames the nodes that have sent forged commands, in the log, the metrics and the status. This is
+ * one node's claim, and no proof for outsiders.
  *
- * The leader names a node that forwards a forgery (forwarded.h). All nodes name the leader in whose
- * entry they find one. If it still leads, they ignore its messages for some election timeouts. To
- * Raft these are lost messages, so it elects another leader.
+ * The leader blames a node that forwards a forgery (forwarded.h). All nodes blame the leader whose
+ * entry contains a forgery. If it still leads, they ignore its messages for some election timeouts.
+ * To Raft these are lost messages, so it elects another leader.
  *
  * That leader may have accepted the forgery. Its Merkle tree then differs, and its next checkpoint
- * would quarantine the honest nodes. It can ask for one later too, as long as it is not quarantined
- * itself. So a node that is asked to sign another root ignores the asker instead, if it has named
- * the asker or the recent entries have a forgery. A final checkpoint then quarantines the node that
- * differs from the majority.
- */
+ * would quarantine the honest nodes. It can also request cosignatures later, as long as it is not
+ * quarantined itself. So a node that is asked to sign a root other than its own ignores the
+ * requester instead, if it has blamed the requester or the recent entries have a forgery. A final
+ * checkpoint then quarantines the node that differs from the majority. */
 #ifndef CONSENSUS_SIGNATURE_BLAME_H
 #define CONSENSUS_SIGNATURE_BLAME_H
 
@@ -22,7 +21,7 @@
 struct blame_culprit {
     uint64_t node_id; /* 0: free */
     uint64_t forgeries;
-    uint64_t last_ms; /* time of the last one (monotonic) */
+    uint64_t last_ms; /* time of the last forgery (monotonic) */
     uint64_t ignored_until_ms;
 };
 
@@ -39,7 +38,7 @@ struct signature_blame {
 /* Records the leader of a term. */
 void blame_note_leader(struct replica *replica, uint64_t term, uint64_t leader_id);
 
-/* Name the sender of a forwarded forgery, or the leader that proposed the entry `index`. */
+/* Blame the sender of a forwarded forgery, or the leader that proposed the entry `index`. */
 void blame_sender(struct replica *replica, uint64_t node_id, struct slice author);
 void blame_entry(struct replica *replica, uint64_t index, uint64_t term,
                  const struct machine_decided *decided);

@@ -19,7 +19,7 @@ static struct replica_range join(struct replica_range a, struct replica_range b)
                                   .last = a.last > b.last ? a.last : b.last};
 }
 
-/* Makes room for another range by joining the two neighbours that give the shortest one. */
+/* Frees a slot by merging the two adjacent ranges whose union is shortest. */
 static void join_closest(struct replica_checked *saved)
 {
     unsigned best = 0;

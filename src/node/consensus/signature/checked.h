@@ -26,7 +26,7 @@ void checked_run(struct replica *replica);
 /* Records that a rebuild must check these entries again. */
 void checked_except(struct signature_checked *checked, uint64_t first_index, uint64_t last_index);
 
-/* Returns true if an applied entry has a forgery, or if this node no longer knows that. */
+/* Returns true if an applied entry has a forgery, or if the result of its check was lost. */
 bool checked_suspects(const struct signature_checked *checked, uint64_t index);
 
 /* Returns true if the entry is known to have no forgery. */

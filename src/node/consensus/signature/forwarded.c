@@ -112,7 +112,8 @@ void forwarded_run(struct replica *replica)
         }
         memory_free(job);
     }
-    /* Only one, because it is checked on the event loop. forwarded_applied schedules the next. */
+    /* Judge only one doubtful command, because that runs on the event loop. forwarded_applied
+     * schedules the next. */
     if (phase_allows(replica, PHASE_STEPS) && doubtful_is_due(replica)) {
         job = job_list_pop(&forwarded->doubtful);
         if (is_current(replica, job)) {

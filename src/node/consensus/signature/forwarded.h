@@ -3,9 +3,8 @@
  *
  * The happy path is: forwarded_check -> the host checks the signature -> forward_accept, in the
  * order of arrival. A command that no key in force has signed is doubtful, because this node may
- * lag behind the sender. It waits until the entries that the log had then are applied. If no key
- * that its author has or had signed it, it is refused and its sender is named.
- */
+ * lag behind the sender. It waits until the entries that the log had then are applied. If it was
+ * signed by no present or former key of its author, it is refused and its sender is blamed. */
 #ifndef CONSENSUS_SIGNATURE_FORWARDED_H
 #define CONSENSUS_SIGNATURE_FORWARDED_H
 
@@ -21,8 +20,8 @@ struct signature_forwarded {
  * machine is certain not to check it either. */
 bool forwarded_needs_check(const struct replica *replica, struct slice command);
 
-/* Starts the check. Returns BUSY if too many commands wait for theirs, or NO_MEMORY. After an error
- * of the store the replica has failed. */
+/* Starts the check. Returns BUSY if too many commands are waiting for a check, or NO_MEMORY. After
+ * an error of the store the replica has failed. */
 enum conclave_code forwarded_check(struct replica *replica, uint64_t node_id,
                                    const struct message_forward *forward) MUST_USE;
 

@@ -10,7 +10,7 @@
 enum job_state {
     JOB_RUNNING, /* the host has it, so it must not be freed */
     JOB_PASSED,  /* the signature is valid, or the state machine will not look at it */
-    JOB_FAILED   /* no key in force made it, or the author is unknown */
+    JOB_FAILED   /* no key in force signed the command, or the author is unknown */
 };
 
 struct signature_job {

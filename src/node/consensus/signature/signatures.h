@@ -10,8 +10,7 @@
  * The failure modes are:
  * - A result is missing, because it was dropped, memory ran out, or the key was added just before:
  *   the state machine checks on the event loop. That costs time, but changes no decision.
- * - A node forwards or proposes a forgery: it is named (blame.h).
- */
+ * - A node forwards or proposes a forgery: it is blamed (blame.h). */
 #ifndef CONSENSUS_SIGNATURES_H
 #define CONSENSUS_SIGNATURES_H
 
@@ -37,8 +36,8 @@ void signatures_close(struct replica *replica);
 /* Notifies checked.h, ahead.h and forwarded.h that entries were applied. */
 void signatures_applied(struct replica *replica);
 
-/* Answers the state machine's question about a command of the entry `index` (machine_sink.vouch).
- */
+/* Returns true if the signature of a command in the entry `index` is known to be valid, so the
+ * state machine need not check it (machine_sink.vouch). */
 bool signatures_vouch(struct replica *replica, uint64_t index,
                       const struct machine_signature *signature);
 
