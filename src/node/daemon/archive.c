@@ -55,7 +55,7 @@ struct archiving {
     struct replica_identity identity;
     uint64_t applied_index;
     uint64_t covered_index; /* the last entry that a final checkpoint covers */
-    uint64_t allowed;       /* the log allows archiving the entries before this */
+    uint64_t allowed;       /* cluster.archive allows archiving before this index */
     uint32_t rules;
     struct log_archive archive;
     bool noted; /* an earlier run began this archive */

@@ -24,8 +24,9 @@ struct certificates_warnings {
 
 enum certificates_time {
     CERTIFICATES_VALID_NOW,
-    /* For the start. A node with an expired certificate, or a clock that is not set yet, keeps
-     * running, reports the reason, and recovers without a restart. */
+    /* Accepts any validity period; used at the start. A node with an expired certificate, or a
+     * clock that is not set yet, keeps running, reports the reason, and recovers without a
+     * restart. */
     CERTIFICATES_ANY_TIME
 };
 

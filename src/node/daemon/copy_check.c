@@ -154,7 +154,7 @@ static enum conclave_code give_log_up(const struct offline *offline, struct sett
     struct node_file node_file;
     enum conclave_code code = node_file_read(offline->path, &node_file, error);
     if (code == CONCLAVE_OK && node_file.log != NODE_FILE_LOG_WHOLE) {
-        return CONCLAVE_OK; /* that was done before */
+        return CONCLAVE_OK; /* the log is already recorded as lost */
     }
     if (code == CONCLAVE_NOT_FOUND || (code == CONCLAVE_OK && !log_replace_possible(&node_file))) {
         settings_error_set(error,

@@ -11,7 +11,7 @@
 #include "common/base/logger.h"
 #include "node/daemon/data_dir.h"
 
-/* Not SIGBUS, which means that the disk of a mapped file has failed. */
+/* SIGBUS is left out, because it means that the disk of a mapped file has failed. */
 static const int crash_signals[] = {SIGSEGV, SIGABRT, SIGFPE, SIGILL};
 #define SIGNAL_COUNT (sizeof crash_signals / sizeof crash_signals[0])
 

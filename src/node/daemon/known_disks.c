@@ -24,7 +24,7 @@
     (sizeof HEADING + KNOWN_DISKS_MAX * LINE_BYTES_MAX + sizeof "sha256 " + SUM_HEX)
 
 struct entry {
-    struct peers_disk disk;   /* on the disk, if `there` */
+    struct peers_disk disk;   /* as stored in the file, if `there` is set */
     struct peers_disk wanted; /* to be written */
     bool there, changed, writing;
 };

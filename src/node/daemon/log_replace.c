@@ -168,8 +168,8 @@ static enum conclave_code sync_directory(const char *path, struct settings_error
     return code;
 }
 
-/* Moves the damaged log away, at most once. A repeated call finds the directory `aside`, and
- * returns. */
+/* Moves the damaged log away, at most once. A repeated call finds that the target directory exists,
+ * and returns. */
 static enum conclave_code move_away(const char *data_dir, const struct data_dir *paths,
                                     const struct node_file *node_file, struct settings_error *error)
 {
@@ -180,7 +180,7 @@ static enum conclave_code move_away(const char *data_dir, const struct data_dir 
     if (code != CONCLAVE_OK || access(moved, F_OK) == 0) {
         return code;
     }
-    /* The directory `aside` marks this step as done. It is empty if the damaged log is not kept. */
+    /* The directory `moved` marks this step as done. It is empty if the damaged log is not kept. */
     if (has_space(paths->log)) {
         if (rename(paths->log, moved) != 0) {
             return refuse(error, paths->log);
@@ -246,7 +246,7 @@ enum conclave_code log_replace_make(const char *data_dir, const struct data_dir 
         return CONCLAVE_OK;
     }
     log_close(log);
-    /* The new log was never used, so remove what a crash has left of it. */
+    /* The new log was never used, so remove any remains of an interrupted attempt. */
     code = remove_directory(paths->log, error);
     if (code == CONCLAVE_OK && state_trust_wipe(paths->state, &wiped) != CONCLAVE_OK) {
         code = refuse(error, paths->state);

@@ -77,7 +77,7 @@ static void host_roles_changed(void *context, const struct replica_node_role *ro
         memcpy(nodes[i].address, roles[i].address, sizeof nodes[i].address);
     }
     /* Ignore old configurations without this node. A new node reads the log from its beginning, and
-     * these do not say which nodes exist now. */
+     * old configurations do not say which nodes exist now. */
     if (own && node->phase < NODE_PHASE_CLOSING) {
         node_set_peers(node, nodes, count);
     }

@@ -58,7 +58,7 @@ static unsigned add_guests(const struct node *node, struct join_node kept[LIMIT_
     return count;
 }
 
-/* Stores the nodes of the cluster outside the log. If the log is lost, this node reports that to
+/* Stores the nodes of the cluster outside the log, so that this node can report a lost log to
  * them. */
 void node_keep_nodes(struct node *node, const struct peers_node *nodes, unsigned count)
 {

@@ -76,7 +76,7 @@ struct node {
     bool refused;                /* other nodes refuse this node; logged */
     bool disk_full, disk_hangs;  /* conditions that were last logged */
     struct data_file log_file, state_file;
-    bool files_lost;           /* one of them was deleted or replaced */
+    bool files_lost;           /* `log_file` or `state_file` was deleted or replaced */
     uint64_t files_checked_ms; /* event-loop time */
     struct replica_host replica_host;
     struct rpc_host rpc_host;
@@ -109,7 +109,7 @@ void node_check_refused(struct node *node);
  * ones that they have announced. */
 void node_set_peers(struct node *node, const struct peers_node *nodes, unsigned count);
 
-/* Record how long the logs of other nodes are. node_logged is a function of replica_host.
+/* Record the log positions of other nodes. node_logged implements replica_host.logged.
  * node_keep_logs saves the changes, and is called in each iteration of the event loop. */
 void node_logged(void *context, uint64_t node_id, uint64_t term, uint64_t index);
 void node_keep_logs(struct node *node);
@@ -134,12 +134,13 @@ void node_complain(const struct node *node, const char *message, const char *rea
 /* Reports node->error after a failed start. Returns the exit status. */
 enum node_status node_report(const struct node *node, enum conclave_code code);
 
-/* Stores the nodes of the cluster outside the log. If the log is lost, this node reports that to
+/* Stores the nodes of the cluster outside the log, so that this node can report a lost log to
  * them. */
 void node_keep_nodes(struct node *node, const struct peers_node *nodes, unsigned count);
 
 /* After CORRUPT, finds out whether the log or the state is damaged, and records that for the next
- * opening. That one rebuilds a damaged state. It treats a log that no peer can repair as lost. */
+ * opening. The next opening rebuilds a damaged state. It treats a log that no peer can repair as
+ * lost. */
 void node_judge_damage(struct node *node, enum conclave_code code);
 
 /* Called after a damaged log entry was repaired (replica_host). */
@@ -151,7 +152,7 @@ void node_tell_disk(struct node *node);
 
 enum conclave_code node_open_scrub(struct node *node) MUST_USE;
 
-/* How often a process opens its storage, including retries after a lost log. */
+/* Maximum number of times that a process opens its storage, including retries after a lost log. */
 #define NODE_OPEN_TIMES 4u
 
 /* Opens the storage. If the log is lost, first waits until the other nodes have removed this node

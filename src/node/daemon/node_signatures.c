@@ -41,7 +41,8 @@ void node_verify_for_replica(void *context, struct auth_verification *verificati
 static void run_replica_verifier(struct node *node)
 {
     while (verifier_run(node->replica_verifier)) {
-        /* A single signature was verified at once, and its author may have another key. */
+        /* A single signature was verified directly. If it failed, the author's next key is queued
+         * now. */
     }
 }
 

@@ -23,7 +23,7 @@ static enum conclave_code refuse(const struct config *config, const union net_ad
                                                       : net_address_why(address, error_number));
         return code == CONCLAVE_UNAUTHORISED ? CONCLAVE_CONFIG : code;
     }
-    /* If this node already runs, report that and not the port that it uses. */
+    /* If this node is already running, report that instead of the port in use. */
     code = data_dir_open(settings_text(&config->settings, SETTING_DATA_DIR), &data_dir, &why);
     if (code == CONCLAVE_BUSY) {
         *error = why;

@@ -109,7 +109,7 @@ enum conclave_code new_addresses_save(const char *data_dir, const struct new_add
 
 /* --- Addresses --- */
 
-/* Returns the place of a node, or the count if it has none. */
+/* Returns the index of a node in `addresses`, or their count if it is not there. */
 static unsigned find(const struct new_addresses *addresses, uint64_t node_id)
 {
     unsigned place = 0;

@@ -243,7 +243,8 @@ enum conclave_code recover_record_read(struct recover_record *record, struct set
         record->decided_index = survivor->applied_index < record->last_index
                                     ? survivor->applied_index
                                     : record->last_index;
-        /* Warrants count also beyond `last_index`. The replay reports what cannot be read. */
+        /* Search the whole log, because warrants after `last_index` count too. The replay reports
+         * unreadable entries. */
         code = log_read(survivor->log, 1, survivor->last_index, warrants_find, &reading.warrants);
         if (code != CONCLAVE_NO_MEMORY) {
             code = log_read(survivor->log, 1, record->last_index, replay_entry, &reading);

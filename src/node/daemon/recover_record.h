@@ -48,7 +48,7 @@ struct recover_record {
 enum conclave_code recover_record_read(struct recover_record *record, struct settings_error *error)
     MUST_USE;
 
-/* Returns true if more is known to have been decided than this log has. `what` gets the
+/* Returns true if this log lacks entries that are known to have been decided. `what` gets the
  * evidence. */
 bool recover_record_lacks(const struct recover_record *record, char what[RECOVER_LINE_BYTES]);
 

@@ -275,8 +275,8 @@ static void read_state(struct recover_survivor *survivor)
     kv_close(kv);
 }
 
-/* Reads one of the two copies of the file (mirrored_file.h). Returns NOT_FOUND, IO, NO_MEMORY or an
- * error of checkpoint_read_kept. */
+/* Reads one of the two copies of the file `checkpoint` (mirrored_file.h). Returns NOT_FOUND, IO,
+ * NO_MEMORY or an error of checkpoint_read_kept. */
 static enum conclave_code read_kept_copy(struct recover_survivor *survivor, const char *path)
 {
     int file = open(path, O_RDONLY | O_CLOEXEC);

@@ -91,8 +91,8 @@ static bool find_other(const char *path, const char *const *expected, char *name
     return found;
 }
 
-/* Checks that the directory is empty. Files of an earlier node would be taken for those of the new
- * one. */
+/* Checks that the directory is empty. Files of an earlier node would be mistaken for those of the
+ * new one. */
 static enum conclave_code check_empty(const struct config *config, const struct storage *storage,
                                       struct settings_error *error)
 {

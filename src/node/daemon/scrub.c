@@ -9,7 +9,7 @@
 #include "common/base/logger.h"
 #include "common/base/memory.h"
 
-/* Not the lowest priority, because a killed process ends only with its last thread. */
+/* Not the lowest priority, because a starved thread would delay the exit of a killed process. */
 #define NICENESS      10
 #define CHUNK_ENTRIES 256u
 #define AGAIN_MS      1000u /* delay after an incomplete round */

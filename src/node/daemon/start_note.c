@@ -96,8 +96,8 @@ static bool make_directory(const struct start_note *note, const char *data_dir)
     return synced && file_owner_follow(AT_FDCWD, note->directory, data_dir);
 }
 
-/* Warns if this start could have founded the cluster. Other starts report at a lower level, because
- * their configuration does not have the danger. */
+/* Logs that the note cannot be written. It is a warning only with --bootstrap, because only that
+ * option can found the cluster a second time. */
 static void report_failure(const struct config *config, const char *path, const char *reason)
 {
     if (config->bootstrap != NULL) {

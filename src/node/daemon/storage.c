@@ -176,9 +176,9 @@ static enum conclave_code join(const struct config *config, struct storage *stor
     return replica_identity(storage->log, &storage->identity);
 }
 
-/* A service may name the same ticket at every start. But a log that was made in the place of a lost
- * one has a token of its own, which is in the file `seat`. That file also has the nodes that there
- * were last. They come first until the log itself says who is there (members_report). */
+/* Merges the file `seat` into the ticket, which may be outdated because a service passes the same
+ * one at every start. A log that replaces a lost one has its own token, which is in that file. The
+ * file's nodes take precedence while the log is empty or incomplete (members_report). */
 static void use_last_known_nodes(struct storage *storage)
 {
     struct join_ticket *ticket = &storage->ticket;
@@ -380,7 +380,7 @@ enum conclave_code storage_set_nodes(struct storage *storage, const char *data_d
     ASSERT(storage != NULL && count <= LIMIT_NODES);
     struct join_ticket *ticket = &storage->node_file.ticket;
     if (count == 0) {
-        return CONCLAVE_OK; /* keep the former nodes, which may be able to help */
+        return CONCLAVE_OK; /* keep the former nodes as contacts */
     }
     storage->node_file_known = true;
     bool same = ticket->node_count == count;

@@ -2,8 +2,8 @@
  * passing work to a thread and back takes almost as long. So the event loop verifies a single
  * signature itself.
  *
- * The threads keep normal priority, because they limit the throughput: with nice 5 a node took 12 %
- * fewer ballots. */
+ * The threads keep normal priority, because they limit the throughput: with nice 5 a node processed
+ * 12 % fewer ballots. */
 #include "node/daemon/verifier.h"
 
 #include "common/base/memory.h"

@@ -193,8 +193,8 @@ static enum MHD_Result send_answer(struct monitoring_server *http,
     if (response == NULL) {
         return MHD_NO;
     }
-    /* Close the connection after each request. Its age then is that of the request, and limits
-     * it. */
+    /* Close the connection after each request, so that the limit on its age also limits the
+     * request. */
     enum MHD_Result rv =
         MHD_add_response_header(response, MHD_HTTP_HEADER_CONNECTION, "close") == MHD_YES &&
                 MHD_add_response_header(response, MHD_HTTP_HEADER_CONTENT_TYPE, content_type) ==
