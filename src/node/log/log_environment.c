@@ -165,7 +165,7 @@ static bool is_ended(const struct log_environment *environment)
 }
 
 /* Restores a meta page after a failed commit. LMDB has restored only its transaction number. If the
- * page has another number, a later commit has written it meanwhile, and it stays. */
+ * page has another number, a later commit has written it meanwhile, and it is left unchanged. */
 static void restore_meta(int file, off_t at, const uint8_t former[META_BYTES])
 {
     uint8_t now[META_BYTES];

@@ -20,8 +20,8 @@
 #define PAGE_BYTES_MAX 65536u
 #define PAGE_FLAG_META 0x08u
 
-/* The most pages missing at the end of a file. LMDB may assign page numbers without writing the
- * pages, and reuses those numbers. */
+/* Maximum number of pages that may be missing at the end of a valid file. LMDB may assign page
+ * numbers without writing the pages, and reuses those numbers. */
 #define UNWRITTEN_PAGES 4096u
 
 /* The checked fields of a meta page, with their offsets on a 64-bit machine. */

@@ -4,7 +4,7 @@
 #include "common/base/logger.h"
 #include "common/base/memory.h"
 
-#define FRAME_SHARE      2u /* a frame uses at most this fraction of the space */
+#define FRAME_SHARE      2u /* a frame uses at most 1 / FRAME_SHARE of the file */
 #define FRAME_BYTES_MIN  ((size_t)16 * LOG_FRAME_BLOCK_BYTES)
 #define FRAME_KEEP_BYTES ((size_t)1024 * 1024)
 
@@ -421,7 +421,8 @@ static void journal_close(struct log *log)
     ASSERT(rv == 0);
     if (!is_poisoned(journal)) {
         journal_lock(journal);
-        /* After a failure the frames are still in the file, and the mark says so. */
+        /* After a failure the frames are still in the file, and the mark in LMDB still points to
+         * them. */
         if (journal_drain_once(journal, false) != CONCLAVE_OK) {
             LOG_WARN("cannot move the journal's entries to LMDB: the next start does it");
         }

@@ -21,9 +21,9 @@
 enum conclave_code log_lmdb_open(const char *directory, size_t map_bytes, struct log **log)
     MUST_USE;
 
-/* For the journal (log_journal.h): does the same as log_append, but with entries as stored records,
- * and also stores the mark, in one durable transaction. Without records, no entries are removed
- * either. `opening`: may use the space reserved for votes. */
+/* For the journal (log_journal.h): works like log_append, but with entries as stored records, and
+ * also stores the mark, in one durable transaction. Without records, no entries are removed either.
+ * `opening`: may use the space reserved for votes. */
 enum conclave_code log_lmdb_drain(struct log *log, uint64_t first_index,
                                   const struct slice *records, size_t record_count,
                                   const struct log_mark *mark, bool opening) MUST_USE;

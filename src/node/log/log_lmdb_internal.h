@@ -40,13 +40,13 @@ static inline MDB_val log_lmdb_val(struct slice slice)
     return (MDB_val){.mv_size = slice.size, .mv_data = (void *)(uintptr_t)slice.data};
 }
 
-/* Stores a record. Returns 0 or an error of LMDB, like the next function. */
+/* Stores a record. Returns 0 or an error of LMDB. */
 int log_lmdb_put_record(MDB_txn *txn, MDB_dbi database, MDB_val key, uint64_t index,
                         const struct log_record *record, unsigned flags);
 
 /* Stores the number of this commit, and the index up to which the log is known to be committed. The
  * number detects a valid page of an earlier commit that LMDB reaches through a damaged pointer.
- * This needs no extra page, because every commit writes the root. */
+ * This needs no extra page, because every commit writes the root. Returns 0 or an error of LMDB. */
 int log_lmdb_put_commit(struct log_lmdb *lmdb, MDB_txn *txn);
 
 /* The work of one write, within its transaction. It is repeated if the map had to grow. */

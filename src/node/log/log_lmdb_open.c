@@ -111,7 +111,7 @@ static int check_meta(MDB_txn *txn, MDB_dbi meta)
 }
 
 /* Opens the databases. Creates them only in a new environment, so that a log that lost them is not
- * taken for an empty one. */
+ * mistaken for an empty one. */
 static int open_databases_within(struct log_lmdb *lmdb, MDB_txn *txn, uint64_t last_commit,
                                  uint64_t *last_index)
 {
