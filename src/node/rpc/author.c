@@ -74,7 +74,7 @@ static void verify_with(struct rpc_request *request, const uint8_t key[AUTH_PUBL
     rpc->host->verify(rpc->host->context, verification);
 }
 
-/* Returns the entry of `last_signers` for this author: the place of the key that signed last. */
+/* Returns this author's entry of `last_signers`: the index of the key that signed last. */
 static uint8_t *last_signer(const struct rpc_request *request)
 {
     uint32_t number;
@@ -82,13 +82,13 @@ static uint8_t *last_signer(const struct rpc_request *request)
     return &request->rpc->last_signers[number % STATE_LAST_SIGNERS];
 }
 
-/* Returns the place of the key in force that is tried as number n, counted from 0. */
+/* Returns the index, among the keys in force, of the key for attempt n (from 0). */
 static unsigned place_of(const struct rpc_request *request, unsigned n)
 {
     return n == 0 ? request->first_tried : n == request->first_tried ? 0 : n;
 }
 
-/* Returns the key in force that is tried as number n. */
+/* Returns the key in force for attempt n (from 0). */
 static const uint8_t *key_in_force(const struct rpc_request *request, unsigned n)
 {
     unsigned place = place_of(request, n);
@@ -138,7 +138,7 @@ static void look_up(struct rpc_request *request)
     } else if (rv != CONCLAVE_OK) {
         request->method->failed(request, rv);
     } else if (tried && request->keys.key_index == tried_index) {
-        no_key_verifies(request); /* the same keys as before, of which none has verified */
+        no_key_verifies(request); /* the keys are unchanged, and none verified the signature */
     } else {
         request->keys_found = true;
         request->keys_tried = 0;

@@ -123,7 +123,7 @@ void query_final(struct rpc_request *request)
 {
     ASSERT(request != NULL && request->stage == REQUEST_FINAL);
     if (request->outcome == CONCLAVE_OK || request->outcome == CONCLAVE_NOT_FINAL) {
-        answer_now(request); /* the answer says if something is missing */
+        answer_now(request); /* the query itself reports NOT_FINAL */
     } else {
         answer_refuse_code(request, request->outcome, "");
     }

@@ -8,8 +8,8 @@
 #include "common/base/memory.h"
 
 /* The token buckets of members: a set-associative table with a fixed size. If a set is full, the
- * fullest bucket is dropped, because that forgives its member the least. The key is the member's
- * number, so a new public key gets no new buckets. */
+ * fullest bucket is dropped, because its member gains the fewest tokens from a new one. The key is
+ * the member's number, so a new public key gets no new buckets. */
 #define MEMBER_SETS 4096u
 #define MEMBER_WAYS 4u
 

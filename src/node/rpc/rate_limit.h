@@ -50,8 +50,8 @@ void rate_limit_close(struct rpc *rpc);
 
 /* --- Rates --- */
 
-/* Takes a token for the request. If there is none, answers the request, holds its connection, and
- * returns false. */
+/* Charges the connection one token for the request. If there is none, answers the request, holds
+ * its connection, and returns false. */
 bool rate_limit_admit(struct rpc_request *request) MUST_USE;
 
 /* Charges a faulty request this many tokens more. The balance may become negative. */
@@ -60,7 +60,7 @@ void rate_limit_charge(struct rpc_request *request, uint32_t tokens);
 /* Charges for the size of the answer, and for the work on it since `since_us`. */
 void rate_limit_charge_answer(struct rpc_request *request, size_t answer_bytes, uint64_t since_us);
 
-/* Charges the author of a command with a valid signature, and returns the connection's token. If
+/* Charges the author of a command with a valid signature, and refunds the connection's token. If
  * the author has no token left, answers the request and returns false. */
 bool rate_limit_admit_member(struct rpc_request *request) MUST_USE;
 
@@ -95,7 +95,7 @@ void rate_limit_forget(struct rpc *rpc, struct rpc_connection *connection);
 
 /* --- Idle connections --- */
 
-/* rate_limit_enter registers an opened connection, and returns BUSY if there is no place.
+/* rate_limit_enter registers an opened connection, and returns BUSY at the limit of connections.
  * rate_limit_leave removes a connection that is closing or closed. */
 enum conclave_code rate_limit_enter(struct rpc *rpc, struct rpc_connection *connection) MUST_USE;
 void rate_limit_leave(struct rpc *rpc, struct rpc_connection *connection);

@@ -7,7 +7,7 @@
 
 #define SWEEP_MS          1000u
 #define INPUT_USUAL_BYTES 65536u
-/* Connections beyond the limit that may be open while others are closing for them. */
+/* Number of connections by which the limit may be exceeded while evicted ones are still closing. */
 #define CLOSING_MOST        48u
 #define LOOKED_AT_FOR_SPACE 64u
 

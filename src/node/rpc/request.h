@@ -15,8 +15,8 @@ void request_resume(struct rpc_request *request);
 /* Returns the method with this name, or NULL. */
 const struct rpc_method *request_method(struct slice name);
 
-/* Refuses a request that needs other nodes if they refuse this node (rpc_security), and returns
- * false. Such a request would get no answer. */
+/* Returns true if the other nodes accept this node (rpc_security). Otherwise refuses the request,
+ * which needs them and would get no answer, and returns false. */
 bool request_check_part(struct rpc_request *request) MUST_USE;
 
 /* Decodes the parameters that all waiting methods share, and sets the deadline. If they are wrong,

@@ -56,7 +56,7 @@ struct rpc_health {
 struct rpc_security {
     bool encrypted;
     uint64_t certificate_ends_ms, ca_ends_ms; /* only if encrypted */
-    /* Reason why other nodes refuse this one, or ""; valid as long as `reason` above. */
+    /* Reason why other nodes refuse this one, or ""; valid as long as rpc_peer.reason. */
     const char *refusal;
 };
 
@@ -94,7 +94,7 @@ struct rpc_limits {
     struct rate_limit member; /* commands of one member; chairs are exempt */
     struct rate_limit disk;   /* bytes that the commands of one member need; chairs are exempt */
     uint64_t idle_ms;         /* after this time without a request, a connection may be closed */
-    uint64_t silent_ms;       /* the same for a connection that never sent a request */
+    uint64_t silent_ms;       /* like `idle_ms`, for a connection that never sent a request */
     uint64_t message_ms;      /* longest time from a message's first byte to its last */
     /* Time spent on clients in one iteration of the event loop, after which the node does other
      * work. */
@@ -139,7 +139,7 @@ void rpc_connection_received(struct rpc *rpc, uint64_t connection_id, struct sli
 /* Removes a connection. Call this exactly once for every connection, whoever closed it. */
 void rpc_connection_closed(struct rpc *rpc, uint64_t connection_id);
 
-/* Returns a verified signature. Only queues it. */
+/* Hands a finished verification back to the RPC server, which only queues it. */
 void rpc_verified(struct rpc *rpc, struct auth_verification *verification);
 
 /* Forward the calls of the replica's host functions. Only queue the results. */

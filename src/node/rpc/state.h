@@ -123,7 +123,7 @@ struct rpc_request {
     struct machine_author keys; /* of the author, from the last lookup */
     bool keys_found;            /* the lookup found keys, which are being tried */
     unsigned keys_tried;        /* number of keys tried after the first */
-    unsigned first_tried;       /* place of the first key among those in force */
+    unsigned first_tried;       /* index of the key in force that is tried first */
     unsigned checks_more; /* the most signature checks that a node needs for the command, minus 1 */
     bool author_read;     /* the last lookup followed a linearizable read */
 
@@ -182,7 +182,7 @@ struct rpc {
     const struct rpc_method *ruled_method; /* the last checked method, and its rule */
     const struct role_rule *rule;
 
-    /* For authors with several keys: the place of the key in force that signed last. It is tried
+    /* For authors with several keys: the index of the key in force that signed last. It is tried
      * first. The oldest key of the author selects the entry. Authors may share an entry, which only
      * costs time. */
     uint8_t last_signers[STATE_LAST_SIGNERS];

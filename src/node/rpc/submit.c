@@ -5,10 +5,10 @@
  * the command's place in the log. A command refused here is not in the log.
  *
  * The commands of two kinds of author are screened first (machine_screen): authors who are not
- * active members, and authors who have used much of their share of the disk. So the former cannot
- * store what their status rules out. And nobody can use up the share of another member by sending
- * copies of that member's commands, which everybody can read in the log.
- */
+ * active members, and authors who have used much of their share of the disk. So inactive members
+ * cannot fill the log with commands that their status forbids. And nobody can use up the share of
+ * another member by sending copies of that member's commands, which everybody can read in the
+ * log. */
 #include "node/rpc/submit.h"
 
 #include <inttypes.h>
@@ -96,7 +96,7 @@ void submit_failed(struct rpc_request *request, enum conclave_code code)
     if (code == CONCLAVE_DISK_FULL) {
         view_disk_full(request->rpc, &error, "the command is not in the log");
     } else if (code == CONCLAVE_HALTED) {
-        /* An earlier try may be in the log. It may even be the cause. */
+        /* An earlier attempt may be in the log, and may even have caused the halt. */
         view_halted(request->rpc, &error, "they accept no command");
     } else {
         answer_error_set(&error, code, "%s; the command is not in the log: send it again",
@@ -151,8 +151,9 @@ static void answer_reply(struct rpc_request *request, struct slice reply)
     refuse_unknown_outcome(request, "the node had no memory for the reply");
 }
 
-/* Answers a command signed with an expired key. New commands are refused, but a repeated command
- * gets its stored reply. This node has it, because it has already applied the key's end. */
+/* Answers a command signed with a key that is no longer in force. New commands are refused, but a
+ * repeated command gets its stored reply. This node has that reply, because it has already applied
+ * the later command that ended the key. */
 static void answer_old_key(struct rpc_request *request)
 {
     struct rpc *rpc = request->rpc;

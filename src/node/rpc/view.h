@@ -12,12 +12,12 @@ const uint8_t *view_cluster_id(struct rpc *rpc);
  * the cluster. The text is valid until the host is asked again. */
 const char *view_refusal(const struct rpc *rpc);
 
-/* view_wrong_cluster sets the error for a `cluster` that is not this node's: "<subject> cluster
- * <hex>, this node serves <hex>". */
-/* view_disk_full sets the error for a full disk, of this node or of the leader. `what` is the
- * consequence, for example "the command is not in the log". */
+/* Sets the error for a full disk, of this node or of the leader. `what` is the consequence, for
+ * example "the command is not in the log". */
 void view_disk_full(struct rpc *rpc, struct answer_error *error, const char *what);
 
+/* Sets the error for a `cluster` that is not this node's: "<subject> cluster <hex>, this node
+ * serves <hex>". */
 void view_wrong_cluster(struct rpc *rpc, struct answer_error *error, const char *subject,
                         struct slice cluster);
 
