@@ -13,7 +13,7 @@
 #include "files/tree.h"
 
 #define LIST_FILE_BYTES  (256u * 1024u * 1024u)
-#define LIST_VALUE_BYTES (8u * 1024u * 1024u) /* in CSV: of a row */
+#define LIST_VALUE_BYTES (8u * 1024u * 1024u) /* of one value; in CSV, of one row */
 #define LIST_ENTRIES_MAX LIMIT_MEMBERS
 #define LIST_VALUES_MAX  (20u * LIST_ENTRIES_MAX) /* in JSON */
 /* YAML has lower limits, so that libyaml reaches any of them within a second. */

@@ -8,7 +8,7 @@
 #include "frame/cli.h"
 #include "files/tree.h"
 
-#define MAP_FILE_BYTES  LIMIT_FRAME_BYTES /* also the limit of what its aliases repeat */
+#define MAP_FILE_BYTES  LIMIT_FRAME_BYTES /* also limits the expanded size of aliases */
 #define MAP_FILE_VALUES 100000u
 
 struct map_file {
@@ -34,7 +34,8 @@ void map_file_point(const struct cli *cli, const json_t *value, const char *key)
 /* Points at the first number with a fraction or exponent. */
 void map_file_point_at_real(const struct cli *cli);
 
-/* Changes the quoted text "true" or "false" to a boolean, as releases do. `map` may be NULL. */
+/* Changes the quoted text "true" or "false" to a boolean, because earlier releases accept it. `map`
+ * may be NULL. */
 void map_file_flag(json_t *map, const char *key);
 
 /* map_file_line.c: returns the line of an error, or 0. `reply` is the cluster's, or NULL. */

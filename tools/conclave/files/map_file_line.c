@@ -14,8 +14,8 @@
 #include "common/schema/parts.h"
 
 enum points {
-    POINTS_LEAST = 1,  /* decides between otherwise equal values */
-    POINTS_WORD = 4,   /* the key is a word of the sentence */
+    POINTS_LEAST = 1,  /* breaks ties between values */
+    POINTS_WORD = 4,   /* the key occurs in the error message */
     POINTS_MISFIT = 4, /* the value has the fault that the reason names */
     POINTS_VALUE = 6,
     POINTS_FIELD = 8,
@@ -28,7 +28,7 @@ struct search {
     struct answer refusal;      /* the cluster's reply; may be missing */
     const char *reason, *field; /* `field` is "veto.class", or "" */
     size_t step;                /* from 1: the number of the step that has the field; 0: none */
-    const char *sentence;       /* "": its words say nothing about the file */
+    const char *sentence;       /* the error message; "": it does not help the search */
     unsigned points, line;      /* of the best value so far */
 };
 
@@ -187,7 +187,8 @@ static bool is_scope(const struct search *search, const struct place *place)
 
 /* --- The walk --- */
 
-/* Offers a list or map as a whole. `fields` describes a map, or is NULL. */
+/* Scores a whole list or map as a candidate for the error's line. `fields` describes a map, or is
+ * NULL. */
 static void offer_whole(struct search *search, const struct place *place,
                         const struct schema_field *fields)
 {

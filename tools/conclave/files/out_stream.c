@@ -8,7 +8,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-/* The most unsynced data. An fsync of a node on the same disk may have to wait for this much. */
+/* The limit of unsynced data. An fsync of a node on the same disk may have to wait for this
+ * much. */
 #define SYNC_BYTES (1024u * 1024u)
 /* A replaced file is freed in steps of this size. */
 #define FREE_BYTES (4 * 1024 * 1024)
@@ -81,8 +82,8 @@ static ssize_t on_write(void *context, const char *bytes, size_t size)
 }
 
 /* Frees a replaced file in steps, and closes it. Freeing hundreds of megabytes at once stalls the
- * file system. The first fsync makes it durable that the file has lost its name. The kernel grants
- * the lease only if no other process has the file open. */
+ * file system. The first fsync makes the removal of the file's name durable. The kernel grants the
+ * lease only if no other process has the file open. */
 static void free_replaced(int fd)
 {
     struct stat file;

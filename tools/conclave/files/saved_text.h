@@ -35,7 +35,7 @@ bool saved_text_decode(struct buffer *contents, struct saved_text_problem *probl
 json_t *saved_text_json_within(struct buffer *contents, const struct bounds_limits *limits,
                                struct saved_text_problem *problem) MUST_USE;
 
-/* Does the same for a file that is small enough to need only the limit of depth. */
+/* Like saved_text_json_within, but limits only the depth. For small files. */
 json_t *saved_text_json(struct buffer *contents, struct saved_text_problem *problem) MUST_USE;
 
 #endif

@@ -117,7 +117,7 @@ bool tree_is_named_yaml(const char *file);
 
 struct tree_limits {
     struct bounds_limits bounds;
-    size_t alias_bytes; /* of all that aliases repeat: the texts, and 8 bytes for each value */
+    size_t alias_bytes; /* total size of expanded aliases: their texts, plus 8 bytes a value */
 };
 
 /* Parses YAML in UTF-8 into an empty tree. Returns false after a problem. */

@@ -113,7 +113,8 @@ static bool count_start(struct yaml_events *events)
     return is_value;
 }
 
-/* Adds a finished value to the list or map that it is in, and gives the anchor its extent. */
+/* Adds the size of a finished value to the list or map that it is in. Also stores the size for the
+ * value's anchor, if it has one. */
 static void count_end(struct yaml_events *events, struct yaml_extent value)
 {
     struct yaml_extent *outer = &events->levels[events->bounds.depth].extent;
@@ -146,7 +147,7 @@ static bool count_collection(struct yaml_events *events, bool is_map, const yaml
         return false;
     }
     if (!count_start(events)) {
-        bounds_value(&events->bounds); /* as a key, it could hold any number of other keys */
+        bounds_value(&events->bounds); /* count it even as a key, because it can nest more keys */
     }
     bounds_open(&events->bounds);
     events->levels[events->bounds.depth] =

@@ -113,7 +113,8 @@ void yaml_syntax_check_question_marks(struct slice text, struct problems *proble
     yaml_parser_set_input_string(&parser, text.data, text.size);
     size_t mark_end = SIZE_MAX; /* where the last question mark before a key ends */
     while (yaml_parser_scan(&parser, &token) != 0 && token.type != YAML_NO_TOKEN) {
-        /* The token of a key without a question mark is empty, like some that end a block. */
+        /* Skip empty tokens. libyaml emits them for a key without a question mark, and at the end
+         * of some blocks. */
         bool is_empty = token.end_mark.index == token.start_mark.index;
         if (token.start_mark.index == mark_end && !is_empty) {
             problems_add(problems, (unsigned)token.start_mark.line + 1,

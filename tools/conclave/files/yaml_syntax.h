@@ -1,4 +1,5 @@
-/* Explains the syntax errors of libyaml, and refuses text that it reads otherwise than YAML 1.2. */
+/* Explains the syntax errors of libyaml, and refuses text that it reads differently from YAML
+ * 1.2. */
 #ifndef CONCLAVE_YAML_SYNTAX_H
 #define CONCLAVE_YAML_SYNTAX_H
 

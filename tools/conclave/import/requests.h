@@ -9,7 +9,7 @@
 struct answer import_lookup(struct cli *cli, struct scope *scope, const char *method,
                             const struct param *params) MUST_USE;
 
-/* Does the same for an object with an id. The answer belongs to cli->scope. */
+/* Like import_lookup, with `id` as the only parameter. The answer belongs to cli->scope. */
 struct answer import_lookup_id(struct cli *cli, const char *method, const char *id) MUST_USE;
 
 /* Returns whether a poll was imported from files with this hash. A cancelled poll does not count,

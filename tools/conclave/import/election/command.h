@@ -11,7 +11,7 @@ int election_import_run(struct cli *cli);
 struct election_import {
     struct cli *cli;
     struct recount recount;
-    struct answer question;   /* the count, as the query `tally` has it */
+    struct answer question;   /* the count, in the format of the query `tally` */
     struct answer understood; /* see understood_report */
     /* The names of the files, and the options that change how ballots are read. */
     char source[LIMIT_TITLE_BYTES + 1];

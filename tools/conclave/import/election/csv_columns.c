@@ -141,7 +141,7 @@ static bool select_named_columns(struct csv_table *table)
             "them. If each cell is one candidate, give --ranks %zu",
             contest->first->shown, csv_column_number(table, contest->first));
     }
-    /* The labels of different questions may be equal. */
+    /* Columns of different questions may have equal labels. Use their full names in that case. */
     bool is_grid = true;
     for (size_t i = 0; i < table->count; i++) {
         const struct csv_column *column = &table->columns[i];
@@ -222,8 +222,8 @@ static int fit_of(const struct csv_contest *contest, const char *wanted)
     return is_all || strcasecmp(name, wanted) == 0 ? 2 : 1;
 }
 
-/* If the table has a ranking, drops checkboxes and grids without ranks as other questions of the
- * form, unless their names ask for a vote. */
+/* If the table has a ranking, drops the contests made of checkboxes or of grids without ranks,
+ * because they are probably other questions of the form. Keeps those whose names ask for a vote. */
 static void drop_other_questions(struct csv_table *table)
 {
     bool has_ranking = false;

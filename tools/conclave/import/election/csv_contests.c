@@ -487,8 +487,8 @@ static void find_candidates(struct csv_table *table)
     }
 }
 
-/* Returns the words with which a question for an approval begins, or nothing: "Do you approve" of
- * "Do you approve of Ann?", or "Should we" of "Should we buy a boat?". */
+/* Returns the opening words of a yes/no question, or an empty slice: "Do you approve" of "Do you
+ * approve of Ann?", or "Should we" of "Should we buy a boat?". */
 static struct slice opening_of(const struct csv_column *column)
 {
     struct slice rest = slice_of_text(column->name);

@@ -90,8 +90,8 @@ static bool is_usual(uint64_t have, uint64_t of)
     return have > 1 && 10 * have >= 9 * of;
 }
 
-/* Returns whether a candidate's column may really be another question. `with_ranks` is the number
- * of columns that have a number above 1. */
+/* Returns whether a column that was read as a candidate may be an unrelated question of the form.
+ * `with_ranks` is the number of columns that have a number above 1. */
 static bool doubt_candidate(struct csv_table *table, const struct csv_column *column,
                             size_t with_ranks)
 {

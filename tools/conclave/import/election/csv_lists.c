@@ -23,7 +23,7 @@ static json_int_t add_to(json_t *item, const char *key, uint64_t more)
     return sum;
 }
 
-/* Records the item that follows `item` in a cell, or "" if different items do. */
+/* Records that `key` follows `item` in a cell. Records "" if another item followed it before. */
 static void set_next(json_t *item, const char *key)
 {
     const char *next = json_string_value(json_object_get(item, "next"));

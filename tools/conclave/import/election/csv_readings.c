@@ -285,7 +285,7 @@ bool csv_readings_check(struct csv_table *table)
     return good && (contest->role != CSV_CANDIDATE || check_cells(table));
 }
 
-/* Returns whether the name of a column of the ballots could be one of its cells. */
+/* Returns whether a column's name looks like a vote, which suggests that the header is a ballot. */
 static bool is_like_cell(struct csv_table *table, const struct csv_column *column)
 {
     struct slice name = slice_of_text(column->name);

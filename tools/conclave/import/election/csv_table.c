@@ -250,7 +250,7 @@ static bool is_header_again(const struct csv_table *table, const struct csv_row 
         if (strncmp(name, table->columns[i].name, size + (size + 5 < sizeof name)) != 0) {
             return false;
         }
-        /* Below the header "1,2,3", such a row is a ballot. */
+        /* Require a real name, because a row "1,2,3" below the header "1,2,3" is a ballot. */
         enum csv_cell_kind kind = csv_cell_read(slice_of_text(name)).kind;
         has_name = has_name || kind == CSV_TEXT || (kind == CSV_ORDINAL && size > sizeof "10th");
     }

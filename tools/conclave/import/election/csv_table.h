@@ -20,7 +20,7 @@
 
 #include "import/election/csv_options.h"
 
-#define CSV_VALUES_MAX   256u /* different cells that are kept of a column */
+#define CSV_VALUES_MAX   256u /* distinct cell values that are kept for a column */
 #define CSV_KNOWN_MAX    512u
 #define CSV_SHOWN_BYTES  128u
 #define CSV_SAMPLE_BYTES 48u
@@ -34,16 +34,16 @@ struct csv_column {
     struct slice question, label; /* parts of `name`; outside a grid "" and the whole name */
     unsigned hints;               /* enum csv_hint */
     struct csv_rank_name rank_name;
-    bool is_sure_rank; /* by its name, and no option chooses other columns */
+    bool is_sure_rank; /* the name shows a rank, and no option chooses other columns */
 
     /* From the cells. */
     uint64_t cells[CSV_CELL_KINDS], filled;
     uint32_t lowest, highest, previous; /* of the numbers, ranks and approvals */
     bool is_serial;                     /* it numbers the rows: each cell is one more */
-    struct bag values;                  /* different cells that are not empty, and their numbers */
+    struct bag values;                  /* distinct non-empty cells, with their counts */
 
-    /* More different names: during the survey those of candidates that do not fit in `values`, and
-     * later those of voters. */
+    /* A set of distinct names. During the survey it holds the candidates that do not fit in
+     * `values`. Later it holds voters, to find second responses (csv_void.c). */
     struct bag seen;
 
     /* How the column is used. */
@@ -54,8 +54,8 @@ struct csv_column {
 
     /* For csv_doubts.c: numbers of ballots. */
     uint64_t ties;          /* whose only tie includes this column */
-    uint64_t shared, alone; /* on which its rank is not the last, and is tied; is not tied */
-    uint64_t spans, splits; /* with ranks on both sides of its left edge; with a 1 on both */
+    uint64_t shared, alone; /* its rank is tied, or not tied; last ranks are not counted */
+    uint64_t spans, splits; /* with ranks, or with a 1, on both sides of its left edge */
 
     /* For csv_void.c: the number of rows that may be void by this column, and the first such
      * row. */
@@ -98,8 +98,8 @@ struct csv_table {
     struct csv_contest *contests; /* at most three for each column, including discarded ones */
     size_t contest_count;
     struct csv_contest *chosen;
-    /* Numbers of ballots: with a mark, with two marks at one rank, with two at the first rank, with
-     * none at the first rank, with a candidate twice. */
+    /* Numbers of ballots, in the order of the fields: with any mark; with two marks at one rank;
+     * with two marks at the first rank; without a first rank; with a candidate marked twice. */
     uint64_t marked, tied, tied_first, without_first, repeating;
     uint32_t note_line; /* of a last row that may be a note instead of a ballot; 0: none */
 

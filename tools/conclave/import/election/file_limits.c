@@ -66,7 +66,8 @@ static bool refuse_record(const struct file_limits *limits)
 
 /* --- Lines and rows --- */
 
-/* A quote opens only at the beginning of a field, or directly after the quote that closed it. */
+/* Returns the state after `byte`. A quote character starts quoted text only at the beginning of a
+ * field, or directly after a closing quote. */
 static inline enum row_state row_after(enum row_state state, uint8_t byte)
 {
     if (state == ROW_QUOTED) {

@@ -22,7 +22,7 @@ struct abif {
     json_t *tokens;                   /* a token or name -> its candidate */
     uint32_t declared, declared_line; /* the number of ballots in the metadata */
     uint64_t counted;
-    bool has_order, has_equals; /* a ballot has a ranking; a ballot approves several */
+    bool has_order, has_equals; /* some ballot has a ranking; some ballot approves several */
 };
 
 /* The candidates of a ballot as it lists them. */
@@ -355,7 +355,8 @@ static bool read_ballot(struct abif *abif)
 
 /* --- The file --- */
 
-/* Reads either the ballots or all other lines. Returns false after adding a problem. */
+/* Reads the lines with ballots if `ballots` is set, else all other lines. Returns false after
+ * adding a problem. */
 static bool read_lines(struct abif *abif, struct scan start, bool ballots)
 {
     bool good = true;

@@ -39,7 +39,7 @@ struct survey {
     uint32_t with_zero, without_zero; /* lines that end with 0, and lines that do not */
     uint32_t with_id;
     uint32_t shared;                     /* a line with several ballots */
-    uint32_t beginning_lines, following; /* counts of ballots that begin a line; that do not */
+    uint32_t beginning_lines, following; /* ballots that begin a line, and other ballots */
     bool all_begin_with_one;             /* the number after each id is 1 */
     uint32_t not_ranks; /* a line whose first number after the id is no first preference */
 };

@@ -133,7 +133,8 @@ static const char *name_of_poll(const void *context, size_t i)
     return ((const struct recording *)context)->id;
 }
 
-/* Accepts what an interrupted run has submitted. open_poll checks the members' weights. */
+/* Treats a command that an interrupted run has already submitted as a success. open_poll checks the
+ * members' weights. */
 static int accept_repeated(void *context, size_t i)
 {
     (void)context;

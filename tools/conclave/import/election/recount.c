@@ -4,7 +4,8 @@
 #include "common/base/memory.h"
 #include "governance/tally/stv.h"
 
-/* Adds up the papers (recount.h), and collects them for a single transferable vote. */
+/* Adds up the distinct ballots (`papers` in recount.h), and collects them for a count by single
+ * transferable vote. */
 static enum conclave_code add_papers(const struct recount *recount, struct recount_result *counted,
                                      struct stv_papers *papers)
 {

@@ -39,9 +39,9 @@ struct recount {
     char title[LIMIT_TITLE_BYTES + 1];
     struct contest contest;                        /* points to rules.rule */
     struct recount_option options[CONTEST_PLACES]; /* `none` is the last one */
-    /* The different ballots after the rules were applied, each with its number as weight. A key has
-     * the `values` of a struct contest_answer, up to the last ranked option. It is empty for a
-     * ballot without a ranking. */
+    /* The distinct ballots after the rules were applied, called papers. A paper's weight is the
+     * number of such ballots. Its key is the `values` of a struct contest_answer, up to the last
+     * ranked option. The key is empty for a ballot without a ranking. */
     struct bag papers;
     uint64_t weight;
     /* Numbers of ballots with an overvote, with a gap that ended them, with a candidate ranked

@@ -10,7 +10,7 @@ _Static_assert(CONTEST_PLACES <= RESULT_IDS_MAX, "the report shows every candida
 struct writing {
     const struct recount *recount;
     const struct recount_result *counted;
-    contest_set all; /* options */
+    contest_set all; /* the set of all options */
 };
 
 static json_t *number(uint64_t value)

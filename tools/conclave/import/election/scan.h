@@ -60,7 +60,8 @@ bool scan_has_only(struct slice text, const char *bytes);
  * false for any other line, without a problem. */
 bool scan_alternative(struct slice line, uint32_t *number, struct slice *name) MUST_USE;
 
-/* Adds `count` candidates without names. Earlier files must have had as many. */
+/* Adds `count` candidates without names. Fails if an earlier file had another number of
+ * candidates. */
 bool scan_candidates(const struct scan *scan, uint32_t count) MUST_USE;
 
 /* Names a candidate, counted from 0. Earlier files must have had the same name for it. */

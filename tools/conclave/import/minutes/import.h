@@ -90,8 +90,8 @@ int import_cast_ballots(struct import *import) MUST_USE;
 int import_load_key(struct import *import, const char *member, bool make, struct auth_key *key)
     MUST_USE;
 
-/* Prints the report. Returns the exit status, which is 1 if any problem is not answered by an
- * option. */
+/* Prints the report. Returns the exit status, which is 1 if a problem remains that neither --skip
+ * nor --map resolves. */
 int import_report(struct import *import) MUST_USE;
 
 /* Prints the report as text (import_print.c). */

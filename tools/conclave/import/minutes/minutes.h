@@ -24,14 +24,14 @@
 
 #define MINUTES_PATH_BYTES 4096u
 #define MINUTES_FILE_BYTES (1024u * 1024u) /* the largest file that is read */
-#define MINUTES_ID_BYTES   31u /* of minutes and their proposals: two make an id of the cluster */
+#define MINUTES_ID_BYTES   31u /* of minutes or a proposal; both together form a cluster-side id */
 #define MINUTES_ITEMS      50000u /* of a list in a file */
 #define MINUTES_BALLOTS    10000u
 
 /* The jansson flags for a proposal's text in the cluster. */
 #define MINUTES_PROPOSAL_FORMAT (JSON_INDENT(2) | JSON_PRESERVE_ORDER)
 
-/* An option by which the user answers a problem. */
+/* A --skip or --map option, with which the user resolves a problem. */
 struct minutes_option {
     const char *text; /* "NAME" to skip, "NAME=VALUE" to map */
     bool map;
@@ -89,7 +89,7 @@ struct minutes {
     json_t *chain;       /* report of every block: [{index, model, status, why: [text]}] */
     json_t *published;   /* results.json: [{question: index or -1, id, status, entry}] */
     json_t *problems;    /* [{file, line?, column?, position?, text, name, skipped}] */
-    json_t *notes;       /* [{file, text}]: remarks that need no answer */
+    json_t *notes;       /* [{file, text}]: remarks that need no action */
     json_t *mapped;      /* [{from, to, what, files: [file]}]: ids that were changed */
     json_t *not_on_poll; /* answers to unknown questions: [{model, question, answer}] */
     size_t unread;       /* number of problems that are not skipped */

@@ -78,8 +78,8 @@ static enum conclave_code read_ids(struct reading *reading)
     return CONCLAVE_OK;
 }
 
-/* Records an answer to an unknown question. If the ballot has no answer to `missing`, this may be
- * that answer, so it is also a problem. */
+/* Records an answer to an unknown question. `missing` is a question that the ballot leaves out, or
+ * NULL. If there is one, also reports a problem, because the answer may be meant for it. */
 static void add_unknown_answer(struct reading *reading, const json_t *answer, const char *id,
                                const char *missing)
 {
@@ -88,7 +88,8 @@ static void add_unknown_answer(struct reading *reading, const json_t *answer, co
     char *text = written(answer);
     name_answer(reading, id, name);
     int like = minutes_question_like(minutes, id);
-    if (missing == NULL && like >= 0) { /* every question has an answer, this one has two */
+    /* no question is left out, so this may be a second answer */
+    if (missing == NULL && like >= 0) {
         minutes_add_problem(minutes, reading->ballot->file, name, NULL,
                             "%s answers %s, and also %s, which may be the same: leave one out",
                             reading->ballot->name, id, minutes->questions[like].id);

@@ -45,8 +45,8 @@ static bool is_template(const char *file)
     return strcasestr(file, "template") != NULL;
 }
 
-/* Returns the length of an id without an ending that names another ballot of the same voter:
- * "bob-revised", "bob-round-2". */
+/* Returns the length of an id without a suffix that marks another ballot of the same voter, as in
+ * "bob-revised" or "bob-round-2". */
 static size_t size_without_edition(const char *id)
 {
     static const char *const words[] = {"-revised",  "-corrected", "-correction", "-final",
@@ -73,8 +73,9 @@ static bool is_same_voter(const struct minutes_ballot *left, const struct minute
             strncasecmp(left->voter, right->voter, left->voter_size) == 0);
 }
 
-/* Returns whether this is the voter's only ballot, and reports a problem otherwise. `chosen`: the
- * id is from --map, so a similar id is another voter's, unless only its letter case differs. */
+/* Returns whether this is the voter's only ballot, and reports a problem otherwise. `chosen` means
+ * that the id is from --map. A similar id then counts as another voter, unless it differs only in
+ * letter case. */
 static bool is_only_one(struct minutes *minutes, const struct minutes_ballot *ballot, bool chosen)
 {
     for (size_t i = 0; i < minutes->ballot_count; i++) {

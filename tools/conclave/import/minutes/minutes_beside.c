@@ -62,7 +62,8 @@ bool minutes_has_answers(const struct minutes *minutes, const json_t *value)
     return json_is_object(value) && holds_answer(minutes, value);
 }
 
-/* Returns whether a map says something else about the questions: "confidence": {"P-1": 8}. */
+/* Returns whether a map has remarks on the questions instead of answers: "confidence": {"P-1":
+ * 8}. */
 static bool is_remark(const char *key, const json_t *value)
 {
     return json_is_object(value) && minutes_field(value, ids) == NULL &&
@@ -105,7 +106,8 @@ static bool differs(const json_t *value, const struct minutes_answer *parsed,
     return choice > MINUTES_LEFT_OUT && (choice != parsed->choice || score != parsed->score);
 }
 
-/* Returns whether a value beside the answer says that the answer does not count unchanged. */
+/* Returns whether a value beside the answer changes how it counts: an objection, an abstention, a
+ * weight other than 1, or another scale. */
 static bool denies(const char *key, const json_t *value, const struct minutes_answer *parsed,
                    enum minutes_method method)
 {

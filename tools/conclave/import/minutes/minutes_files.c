@@ -42,8 +42,8 @@ static bool is_repeated(const struct minutes *minutes, struct minutes_share shar
     return found;
 }
 
-/* Returns whether a key beside a count is the share of the votes, not of the votes that are needed:
- * {"yes": 2, "no": 1, "majority": "67%"}. */
+/* Returns whether the key "majority" reports a result instead of a threshold, because it stands
+ * beside a count: {"yes": 2, "no": 1, "majority": "67%"}. */
 static bool is_result(const json_t *object, const char *key)
 {
     return minutes_key_is(key, "majority") &&
@@ -110,7 +110,7 @@ static const char *find_voter(const struct minutes *minutes, const json_t *value
     json_object_foreach((json_t *)value, key, item)
     {
         if (model != NULL && minutes_has_answers(minutes, item)) {
-            voter = model; /* beside a single answer it may be the proposal's author */
+            voter = model; /* only beside nested answers; otherwise it may name an author */
         }
         found = found == NULL ? find_voter(minutes, item, depth - 1) : found;
     }

@@ -4,7 +4,7 @@
 
 #include "import/minutes/minutes.h"
 
-/* Adds a note about a file, which needs no answer by the user. */
+/* Adds a note about a file. Unlike a problem, a note needs no action by the user. */
 void minutes_note(struct minutes *minutes, const char *file, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 

@@ -198,7 +198,7 @@ const json_t *minutes_published_figure(const json_t *entry, bool *percent)
     if (figure == NULL) {
         figure = minutes_field(entry, "percentage|percent|approval_rate");
     }
-    if (figure == NULL) { /* last, because beside a percentage they may count the voters */
+    if (figure == NULL) { /* try these keys last: beside a percentage they may count voters */
         *percent = false;
         figure = minutes_field(entry,
                                "yes|for|votes_for|yes_votes|in_favor|in_favour|total|votes|support|"

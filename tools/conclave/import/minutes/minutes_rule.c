@@ -158,8 +158,8 @@ static const char *text_like(const json_t *value, const char *key)
     return found;
 }
 
-/* Reports a threshold for an unknown question or category. It is a problem if it may be for all
- * questions, or if the name resembles a category of these minutes, else a note. */
+/* Reports a threshold for an unknown question or category. It is a problem if it may apply to all
+ * questions, or if the name resembles a category of these minutes. Otherwise it is a note. */
 static void pass_over(struct rules *rules, const struct rule *rule, const json_t *value)
 {
     struct minutes *minutes = rules->minutes;
@@ -414,7 +414,8 @@ static void read_nested(struct rules *rules, const char *file, const char *above
                 snprintf(prefix, sizeof prefix, "%.60s%.60s/", above, key);
             }
             read_unknown(rules, file, prefix, inner, NULL, NULL);
-            if (!minutes_key_has(key, "statistic|stats|summary")) { /* the highest score given */
+            /* In statistics, a maximum is the highest score that was given, not the scale. */
+            if (!minutes_key_has(key, "statistic|stats|summary")) {
                 read_scale(rules, file, prefix, inner);
             }
             read_nested(rules, file, prefix, inner, NULL);
