@@ -91,8 +91,8 @@ void agent_read_error(struct agent *agent, struct mcp_result *result)
     FILE *errors = cli->output.error;
     (void)fflush(errors);
     if (agent->errors_size == 0 && cli->identify_status != 0) {
-        /* The key file could not be loaded when a node first required a proof of identity. This
-         * error was printed only then, so print it again. */
+        /* Loading the key file failed when a node first required a proof of identity. That error
+         * was printed only once, so load the key again to repeat it. */
         (void)!session_load_key(cli);
         (void)fflush(errors);
     }

@@ -44,7 +44,7 @@ struct agent {
     struct cli *cli;
     bool is_read_only; /* offers no tools that sign commands */
     const char *polls; /* the pattern of visible polls, such as "minutes-*"; NULL: all polls */
-    const char *model_version; /* of the model that the agent is; NULL: unknown */
+    const char *model_version; /* the version of the agent's AI model; NULL: unknown */
     enum agent_confirm confirm;
     uint32_t signs_per_minute; /* at most AGENT_SIGNS_MAX */
     struct rate_bucket bucket; /* limits the rate of signed commands */
@@ -54,7 +54,8 @@ struct agent {
     size_t errors_size;
 };
 
-/* A tool of the agent. Its arguments are fields of a query or command, and sometimes others. */
+/* A tool of the agent. Its arguments are fields of a query or command. `add_arguments` can add
+ * further ones. */
 struct agent_tool {
     const char *name;
     const char *title;
@@ -93,7 +94,7 @@ void agent_finish(struct agent *agent, struct mcp_result *result);
 
 struct agent_source {
     struct agent *agent;
-    struct mcp_result *result; /* gets the failures; NULL: they are ignored */
+    struct mcp_result *result; /* receives errors; NULL: they are ignored */
     struct source source;
 };
 

@@ -88,7 +88,8 @@ json_t *arguments_short_schema(const struct agent_tool *tool)
         (void)json_object_del(schema, "required");
     }
     if (json_object_size(json_object_get(schema, "properties")) > 0) {
-        /* The model does not need it, because the errors of arguments_check list the arguments. */
+        /* Leave this keyword out, because the errors of arguments_check list the valid
+         * arguments. */
         (void)json_object_del(schema, "additionalProperties");
     }
     return schema;

@@ -17,7 +17,7 @@
 struct confirm_words {
     const char *title; /* of the yes/no field */
     const char *description;
-    const char *nothing; /* begins the errors, such as "nothing was cast" */
+    const char *nothing; /* start of error messages, such as "nothing was cast" */
     const char *command; /* the equivalent command line, for a person */
 };
 

@@ -25,7 +25,7 @@ struct answer contributing_proposal(struct agent *agent, const struct outbox_cal
                            PARAMS(param_text("id", answer_text(call->body, "id"))));
 }
 
-/* Return the newest state of the comment or task whose number `from` has at `path`. */
+/* Query the newest state of a comment or task. Its number is at `path` in `from`. */
 static struct answer ask_comment(struct agent *agent, struct answer from, const char *path,
                                  struct mcp_result *result)
 {

@@ -175,7 +175,7 @@ static bool confirm(const struct agent *agent, const struct mcp_call *call, stru
                            scope_json(poll.scope, state), result);
 }
 
-/* Does the checks of a new delegation. */
+/* Checks the poll and the delegate of a new delegation, and lets a person confirm it. */
 static bool check(struct agent *agent, const struct mcp_call *call, struct mcp_result *result)
 {
     const char *id = convert_text(call->arguments, "poll");

@@ -53,7 +53,7 @@ typedef bool outbox_check(struct agent *agent, const struct outbox_call *call,
 struct outbox_call {
     /* The caller sets these fields. */
     const char *kind;        /* of the command, such as "ballot.cast" */
-    const char *context;     /* compared like the contents, but not sent; NULL: none */
+    const char *context;     /* part of the check for repeats, but not sent; NULL: none */
     outbox_stands *stands;   /* NULL: sign a new command after an accepted one */
     outbox_changed *changed; /* NULL: the command replaces nothing */
     outbox_check *check;     /* NULL: no check before signing */

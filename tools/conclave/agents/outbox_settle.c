@@ -84,8 +84,8 @@ enum outbox_settled outbox_settle(struct agent *agent, struct outbox_entry *entr
         return outbox_withdraw(agent, entry, result) ? ask_reply(agent, entry, code, result)
                                                      : OUTBOX_UNKNOWN;
     }
-    /* Any other reply with a refusal is final, with one exception: `expired` can hide an earlier
-     * reply, because the cluster checks the expiry before it looks for that. */
+    /* Any other refusal in a reply is final, except `expired`: the cluster checks the expiry before
+     * it looks for a stored reply, so an earlier attempt may have succeeded. */
     if (reply.size > 0 && code != CONCLAVE_EXPIRED) {
         return OUTBOX_NOTHING;
     }

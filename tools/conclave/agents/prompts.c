@@ -38,7 +38,7 @@ static void set_messages(struct mcp_result *result, const struct mcp_prompt *pro
 
 /* --- Data --- */
 
-/* Runs a tool that queries the cluster, and takes the reference to `arguments`. Returns the tool's
+/* Runs a tool that queries the cluster, and takes ownership of `arguments`. Returns the tool's
  * result. It is missing if this or an earlier step has failed, which sets `result` to the error. */
 static struct answer read_with(struct agent *agent, const char *name, json_t *arguments,
                                struct mcp_result *result)

@@ -30,7 +30,8 @@ struct answer reading_voter(struct agent *agent, const char *poll, uint64_t inde
                             struct mcp_result *result) MUST_USE;
 
 /* Returns whether the poll is open and the agent has not voted. In this case the tools hide the
- * votes of others, so that the agent forms its own opinion. `voter` is that of reading_voter. */
+ * votes of others, so that the agent forms its own opinion. `voter` is the result of
+ * reading_voter. */
 bool reading_is_undecided(struct answer poll, struct answer voter);
 
 /* Returns the member who wrote a text of a proposal. This can be a former author, because proposals
@@ -57,7 +58,7 @@ bool reading_add_discussion(struct agent *agent, json_t *shown, const char *on, 
 /* A query that returns a list in pages. */
 struct reading_list {
     const char *method;
-    const char *cursor; /* the field of an item that the query takes as `after` */
+    const char *cursor; /* the field of an item to pass as `after` for the next page */
     /* Converts an item of the cluster's answer for the agent. Returns NULL to leave it out. */
     json_t *(*show)(struct agent *agent, struct answer item, uint64_t index);
     bool is_newest_first;

@@ -46,8 +46,8 @@ static json_t *show_ballot(struct agent *agent, struct answer ballot, uint64_t i
     return shown;
 }
 
-/* Returns whether the agent may read the ballots of others: it has voted, or sets `count`. If not,
- * sets `result` to an error that explains this. */
+/* Returns whether the agent may read the ballots of others: it has voted, or passes the argument
+ * `count`. If not, sets `result` to an error that explains this. */
 static bool may_read_others(struct agent *agent, const struct mcp_call *call,
                             struct mcp_result *result)
 {

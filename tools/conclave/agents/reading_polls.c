@@ -47,7 +47,7 @@ void reading_poll_list(struct agent *agent, const struct agent_tool *tool,
 struct view {
     struct agent *agent;
     struct answer poll;  /* the result of shown_read */
-    unsigned part;       /* its number (shown.h) */
+    unsigned part;       /* the part's number (shown.h) */
     bool counts;         /* show the votes so far */
     struct answer voter; /* the result of reading_voter */
 };
@@ -101,8 +101,8 @@ static void add_rule(json_t *shown, struct answer question)
     }
 }
 
-/* Adds the figures of a question with several options: the votes for each of them or their order,
- * and which lead. */
+/* Adds the figures of a question with several options: the votes for each option or their ranking,
+ * and the leading options. */
 static void add_figures(json_t *count, struct answer result)
 {
     static const char *const names[] = {"approvals", "sums", "first"};

@@ -138,7 +138,7 @@ static json_t *show_item(struct agent *agent, const struct todo_way *way, struct
 {
     json_t *shown = json_pack("{s:s}", "do", words_todo_advice(item));
     const char *subject = answer_format(item, way->titled == NULL ? "{on}" : way->titled);
-    if (subject[0] != '\0') { /* otherwise no member wrote the title */
+    if (subject[0] != '\0') { /* without a subject, no member wrote the title */
         reading_add_title(agent, shown, item, subject, index);
     }
     quote_times(shown, item, "due");
@@ -147,7 +147,8 @@ static json_t *show_item(struct agent *agent, const struct todo_way *way, struct
     return shown;
 }
 
-/* Reads the member's list. `limit` 0 is the default, with which it has all votes. */
+/* Queries the member's to-do list. With `limit` 0 the node uses its default limit, and includes all
+ * open votes. */
 static struct answer ask(struct agent *agent, const char *member, uint64_t limit,
                          struct mcp_result *result)
 {
@@ -198,7 +199,8 @@ void reading_todo(struct agent *agent, const struct agent_tool *tool, const stru
         return;
     }
     struct answer todo = ask(agent, member, 0, result);
-    /* Only the node knows who caused each item. So it chooses a fair part of a long list. */
+    /* Let the node shorten a long list. Only the node knows which member caused each item, so only
+     * it can give each member a fair share of the places. */
     size_t limit = todo_count_votes(answer_at(todo, "items")) + TODO_ITEMS_MAX;
     bool is_long = answer_count(todo, "items") > limit && limit < LIMIT_PAGE_ITEMS;
     struct answer fair = is_long ? ask(agent, member, limit, result)

@@ -46,7 +46,7 @@ unsigned shown_part_after(struct answer poll, const char *name);
 /* Returns the hash of the part with this number. */
 const char *shown_part_name(struct answer poll, unsigned part);
 
-/* The questions of a poll, each followed by its options, one after the other. */
+/* An iterator over the questions of a poll, each followed by its options. */
 struct shown_walk {
     struct answer poll;
     size_t question; /* number of the next item's question */

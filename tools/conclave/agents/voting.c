@@ -47,7 +47,8 @@ static void add_delegate(json_t *properties, json_t *required)
 /* --- Checks --- */
 
 /* Sets the result to an error: a reason does not follow the policy. Includes the policy's rules for
- * reasons. These can contain headings, which are texts of a member and become quotes. */
+ * reasons. The headings that these rules require were written by a member, so they become
+ * quotes. */
 static void fail_reason(const struct draft_answer *answer, const struct rationale *rationale,
                         const char *problem, struct mcp_result *result)
 {
