@@ -61,8 +61,8 @@ const char *args_nth(const struct args *args, const char *name, size_t i);
 const char *args_word(const struct args *args, size_t i);
 
 /* Returns the index in `words` of the i-th argument that is not an option, or SIZE_MAX if there are
- * fewer. It finds the command's names before the command's own options are known: it skips the
- * options in `global` and `others` with their values. */
+ * fewer. Skips the options in `tables` and their values. Used to find the command's names before
+ * the command's own options are known. */
 size_t args_find_word(char *const *words, size_t count, size_t i,
                       const struct args_option *const *tables, size_t table_count);
 

@@ -86,7 +86,7 @@ static size_t find_kind(const struct backup_counts *counts, const char *name)
 /* Returns the position of a kind, and adds the kind if it is new. */
 static uint8_t add_kind(struct backup_counts *counts, const char *name, bool accepted)
 {
-    /* Refused commands leave room for the kinds that the cluster knows. */
+    /* Refused commands may fill only half of the table, to leave space for valid kinds. */
     size_t room = accepted ? BACKUP_KINDS_MAX - 1 : BACKUP_KINDS_MAX / 2;
     name = name[0] != '\0' && strlen(name) <= LIMIT_ID_BYTES ? name : "(not readable)";
     size_t i = find_kind(counts, name);

@@ -10,7 +10,8 @@
 #include "common/base/assert.h"
 #include "common/json/bounds.h"
 
-/* Refused commands can have any kind. Further kinds are counted together. */
+/* Limits the kinds that are counted separately, because a refused command can have any text as its
+ * kind. All further kinds share one counter. */
 #define BACKUP_KINDS_MAX 256u
 
 struct backup_kind {
@@ -20,7 +21,7 @@ struct backup_kind {
 
 /* An accepted command that was sent again counts only in `commands` and `copies`. */
 struct backup_counts {
-    json_t *head; /* the first line, or NULL; the caller has the reference */
+    json_t *head; /* the first line, or NULL; the caller must release it */
     uint64_t entries, commands, copies, refused;
     uint64_t ballots, revotes, vetoes, imported;
     uint64_t members, revoked, polls, closed, decisions;

@@ -1,4 +1,4 @@
-/* conclave backup inspect: shows what a backup has. Verifies only the checksum. */
+/* conclave backup inspect: summarises the contents of a backup. Verifies only the checksum. */
 #include <errno.h>
 #include <inttypes.h>
 #include <string.h>

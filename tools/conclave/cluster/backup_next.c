@@ -42,7 +42,8 @@ static int lock_directory(struct cli *cli, struct backup_next *next, const char 
         return cli_error(cli, CONCLAVE_IO, "", "the directory %s cannot be made or opened: %s",
                          directory, strerror(errno));
     }
-    /* Some file systems cannot lock a directory. A part never replaces another one anyway. */
+    /* Ignore other errors: some file systems cannot lock a directory. Even without the lock, a new
+     * part never overwrites an existing one. */
     if (flock(next->lock, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) {
         return cli_error(cli, CONCLAVE_BUSY, "wait until it has finished",
                          "another process is writing a backup to %s", directory);
@@ -113,7 +114,8 @@ static int ask_root(struct cli *cli, uint64_t leaves, char root[ROOT_TEXT_BYTES]
                            conclave_code_text(code));
 }
 
-/* Checks that the log up to the end of the earlier parts has their leaves, and no others. */
+/* Checks that the cluster's log, up to the last entry of the earlier parts, has exactly the leaves
+ * of those parts. */
 static int check_leaves(struct cli *cli, const struct backup_next *next)
 {
     char root[ROOT_TEXT_BYTES];
@@ -171,7 +173,7 @@ int backup_next_check(struct cli *cli, const struct backup_next *next, struct an
 
 /* --- Lines --- */
 
-/* Adds the members of `more` to `line`. Takes the reference to `more`. */
+/* Adds the fields of `more` to `line`. Takes ownership of `more`. */
 static int add_members(struct cli *cli, json_t *line, json_t *more)
 {
     return json_object_update_new(line, more) == 0 ? 0 : cli_no_memory(cli);

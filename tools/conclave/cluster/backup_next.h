@@ -25,10 +25,11 @@ int backup_next_open(struct cli *cli, struct backup_next *next, const char *dire
 int backup_next_check(struct cli *cli, const struct backup_next *next, struct answer cluster)
     MUST_USE;
 
-/* Adds the fields that link a part to the one before it to the first line. */
+/* Adds the part's number and the previous part's hash to `head`, the first line. */
 int backup_next_link(struct cli *cli, const struct backup_next *next, json_t *head) MUST_USE;
 
-/* Adds what backup_next_check needs next time to the end line. `leaves` counts all parts. */
+/* Adds the size and root of the Merkle tree to the end line, for backup_next_check in the next run.
+ * `leaves` is the number of leaves in all parts. */
 int backup_next_mark_end(struct cli *cli, uint64_t leaves, json_t *end) MUST_USE;
 
 /* Records the written part as the newest one. */

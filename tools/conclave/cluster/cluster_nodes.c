@@ -244,9 +244,9 @@ int cluster_parse_id(struct cli *cli, size_t word, uint64_t *id)
 }
 
 /* Checks that a majority of the voters would be up without this node. On entry, `force` says
- * whether the user gave --force. On return it says whether the command must be sent with `force`. A
- * node without a vote needs it, because the state may still count the node among the wanted voters.
- * Of two voters neither can be removed, whatever the state counts. */
+ * whether the user gave --force. On return it says whether the command must be sent with `force`.
+ * That is necessary for a node without a vote, because the state may still count the node among the
+ * wanted voters. Removing one of only two voters is always refused. */
 static int check_quorum(struct cli *cli, uint64_t id, const char *what, bool *force)
 {
     struct cluster_view view;
@@ -474,7 +474,8 @@ static int add(struct cli *cli, struct joining *joining, const char *role, uint6
     if (status == 0) {
         cluster_start_print(cli, ticket, joining->path);
     } else if (status != conclave_code_exit_status(CONCLAVE_UNKNOWN_OUTCOME)) {
-        /* the command was refused; after an unknown outcome the ticket may be needed */
+        /* The command was refused, so delete the ticket. After an unknown outcome it is kept,
+         * because the node may have been added. */
         (void)unlink(joining->path);
     }
     return status;

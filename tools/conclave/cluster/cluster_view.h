@@ -15,7 +15,7 @@ int cluster_view_ask(struct cli *cli, struct cluster_view *view, bool patiently)
 const char *cluster_view_lag_text(struct scope *scope, const struct cluster_view *view,
                                   size_t place);
 
-/* Prints the reasons that were truncated in a column of this width, below the table. */
+/* Prints in full, below the table, the reasons that a column of this width has truncated. */
 void cluster_view_print_reasons(const struct output *output, const struct cluster_view *view,
                                 size_t width);
 

@@ -60,8 +60,8 @@ static int check_empty(struct cli *cli, const struct init *init)
                                      init->out, found);
 }
 
-/* Copies the first line's information from `conclaved recover`. It is not signed, so it can only
- * add to what the checkpoint proves (see mark_end). */
+/* Copies the recovery details that `conclaved recover` wrote into the backup's first line. They are
+ * not signed, so mark_end corrects them by what the checkpoint proves. */
 static void copy_recovery(struct genesis_former *former, struct answer head)
 {
     struct answer recovery = answer_at(head, "recovery");
@@ -139,8 +139,8 @@ static int check_chair(struct cli *cli, struct audit *audit)
     }
 }
 
-/* Refuses a backup that the auditor's second opinion disputes, unless the chair has named the
- * entry. */
+/* Refuses a backup that the auditor's second opinion disputes, unless --despite-entry names the
+ * disputed entry. */
 static int check_dispute(struct cli *cli, struct restoring *restoring,
                          const struct verify_fault *dispute)
 {
@@ -158,7 +158,7 @@ static int check_dispute(struct cli *cli, struct restoring *restoring,
                      dispute->index, dispute->text);
 }
 
-/* Decides the command as the nodes will. */
+/* Applies the restore command in the auditor, to check that the nodes will accept it. */
 static int try_command(struct cli *cli, struct audit *audit, const struct init *init)
 {
     const struct audit_command command = {.bytes = buffer_slice(&init->command),

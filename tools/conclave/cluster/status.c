@@ -30,7 +30,8 @@ static bool endpoints_are_nodes(const struct cli *cli, const struct cluster_view
     return same;
 }
 
-/* Warns if a cluster that could have every node check the signatures of ballots does not. */
+/* Warns if the cluster could have every node check the signatures of ballots, but is not configured
+ * to. */
 static void print_ballot_checks(const struct output *output, const struct cluster_view *view)
 {
     struct answer status = cluster_view_leader_status(view);
@@ -48,7 +49,7 @@ static int run_status(struct cli *cli)
                                 .deadline_ms = client_now_ms() + cli->timeout_ms};
     int status = cluster_view_find(cli, &view);
     if (status == 0 && view.named) {
-        /* Lend the view the command's client if it fits, which saves a TLS handshake. */
+        /* Reuse the command's client if its endpoints are the nodes. This saves a TLS handshake. */
         view.client = endpoints_are_nodes(cli, &view) ? cli->client : NULL;
         status = cluster_view_ask(cli, &view, true);
     }

@@ -109,7 +109,7 @@ struct top_rates top_rates_of(const struct top_counts *before, const struct top_
         return rates;
     }
     uint64_t passed_ms = after->at_ms - before->at_ms;
-    /* A node that lags may report less than in the round before. */
+    /* Skip the rates if a counter went down, which happens when a lagging node answers. */
     if (after->ballots >= before->ballots && after->commands >= before->commands) {
         rates.known = true;
         rates.ballots_x10 = (after->ballots - before->ballots) * 10000 / passed_ms;

@@ -19,7 +19,8 @@ struct discussion {
  * no comments. */
 void discussion_print(struct cli *cli, const char *kind, const char *id);
 
-/* Prints such a field for a poll of poll.get, and for each proposal that it asks about. */
+/* Like discussion_print, for a poll (the answer of poll.get) and each proposal that it asks
+ * about. */
 void discussion_print_poll(struct cli *cli, struct answer poll);
 
 /* Completes the name of a subject that can have tasks, and points `*name` to the result.

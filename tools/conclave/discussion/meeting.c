@@ -160,7 +160,8 @@ static void print_changes(const struct output *output, struct answer agenda, con
 {
     answer_foreach (topic, agenda, "") {
         const char *text = answer_text(topic, "");
-        /* A word with a digit looks like an id, so the user should know that it became a text. */
+        /* A word with a digit looks like an id, so tell the user that it was stored as plain text,
+         * not as a reference. */
         bool is_id = strpbrk(text, "0123456789") != NULL && strpbrk(text, " /") == NULL;
         output_print(output, OUTPUT_PLAIN, "%3zu. ", topic_index + 1);
         output_safe(output, OUTPUT_PLAIN, text);
@@ -326,7 +327,7 @@ static void print_meeting(struct cli *cli, struct answer meeting, uint64_t now_m
     output_field(output, "called", answer_format(meeting, "{time:time} by {author}"));
 }
 
-/* Prints all but the notes. */
+/* Prints the meeting without its notes. */
 static void print_head(struct cli *cli, struct answer meeting, bool has_notes)
 {
     const struct output *output = &cli->output;

@@ -78,7 +78,8 @@ uint64_t meeting_previous(struct answer meeting, uint64_t next_ms)
     if (answer_at(meeting, "previous").json != NULL) {
         return answer_u64(meeting, "previous");
     }
-    /* Releases that do not answer `previous` have neither time zones nor exceptions. */
+    /* The answer lacks `previous`. Releases without that field have neither time zones nor
+     * exceptions, so the time can be computed here. */
     if (next_ms <= first_ms) {
         return 0;
     }
@@ -134,7 +135,7 @@ static void add_topic(struct agenda *agenda, enum section_number section, struct
     if (json_object_get(agenda->known, topic) != NULL) {
         return;
     }
-    if (section != DECISIONS) { /* there can be many, and no later item repeats one */
+    if (section != DECISIONS) { /* decisions can be many, and do not recur in later items */
         (void)json_object_set_new(agenda->known, topic, json_true());
     }
     if (agenda->subject_count++ < LIMIT_AGENDA) {
@@ -142,8 +143,8 @@ static void add_topic(struct agenda *agenda, enum section_number section, struct
     }
 }
 
-/* Appends the texts that the meeting's agenda has already to the topics. Removes the last
- * references if there is no room. Returns the number of subjects that are left out. */
+/* Appends the free-text topics of the meeting's current agenda to `topics`. Drops the last
+ * references if the agenda would be too long. Returns the number of subjects that are left out. */
 static uint64_t finish_topics(struct agenda *agenda)
 {
     size_t references = json_array_size(agenda->topics);
@@ -216,8 +217,8 @@ static void print_head(struct agenda *agenda)
 
 /* --- The sections --- */
 
-/* Returns whether an item belongs on the agenda. A proposal does only if its step is late or cannot
- * go on. All items of the other lists do. */
+/* Returns whether an item belongs on the agenda. A proposal does only if its step is late or stuck.
+ * Items of the other sections always do. */
 static bool is_topic(enum section_number section, struct answer item)
 {
     return section != STEPS || ((answer_is(item, "step.state", "active") ||

@@ -18,7 +18,7 @@
 
 #define DAY_S        INT64_C(86400)
 #define YEARS        64 /* two changes a year fill LIMIT_ZONE_CHANGES */
-#define YEARS_BEFORE 10 /* the most of these years that lie in the past */
+#define YEARS_BEFORE 10 /* at most this many of YEARS are in the past */
 #define LETTERS      "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"
 #define IANA_BYTES   LETTERS "0123456789/_+-"
 #define NO_NAME      "Local"
@@ -122,8 +122,9 @@ static void find_name(struct zone *zone)
 
 /* --- The typed time --- */
 
-/* Parses a time with the present offset as if it never changed. So a local time keeps its digits,
- * also one that clocks skip, and `until->ms` becomes that local time. */
+/* Parses a time as if the current UTC offset never changed. So a local time keeps its digits, even
+ * if daylight saving time skips it. For a local time, `until->ms` is the wall-clock time, not
+ * UTC. */
 static bool parse_digits(const char *text, uint64_t now_ms, struct until *until)
 {
     char fixed[48];
@@ -140,8 +141,8 @@ static bool parse_digits(const char *text, uint64_t now_ms, struct until *until)
     return valid;
 }
 
-/* Sets the beginning from a local time, by RFC 5545 (3.3.5): if clocks show it twice or never, it
- * is read with the offset before their change. */
+/* Sets the meeting's start from a local time, by RFC 5545 (3.3.5): a time that occurs twice or is
+ * skipped at a change of the UTC offset is read with the offset before that change. */
 static void set_from_local(struct cli *cli, const char *text, uint64_t local_ms,
                            struct meeting_clock *clock)
 {
@@ -201,7 +202,7 @@ static int ask_version(struct cli *cli, struct meeting_clock *clock)
                : 0;
 }
 
-/* Reads the time and the zone while that zone is the one of this process. */
+/* Reads --at and the zone's offsets. The process must already be switched to the meeting's zone. */
 static int read_in_zone(struct cli *cli, uint64_t first_ms, struct meeting_clock *clock)
 {
     const char *text = args_text(&cli->args, "at");

@@ -13,7 +13,7 @@ struct meeting_clock {
     uint64_t at_ms;    /* the time in --at; 0: none */
     uint64_t local_ms; /* the typed local time, if clocks skip it; else 0 */
     bool is_local;     /* --at is a local time */
-    bool has_zones;    /* the state machine version has zones; not asked for UTC */
+    bool has_zones;    /* the cluster supports zones; not queried for UTC */
     struct zone zone;
 };
 

@@ -85,8 +85,8 @@ void meeting_exceptions_print(struct cli *cli, struct answer meeting, uint64_t n
     }
 }
 
-/* Returns whether the meeting still has an exception. In another zone its day and its regular time
- * can differ, but by less than the week between two occurrences. */
+/* Returns whether the meeting still has the exception `wanted`. A change of zone can shift its day
+ * and its regular time, so times within half a week count as the same occurrence. */
 static bool has_exception(struct answer meeting, struct answer wanted)
 {
     answer_foreach (exception, meeting, "exceptions") {

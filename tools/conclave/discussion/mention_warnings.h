@@ -1,4 +1,4 @@
-/* Warns about the mentions in a comment that reach nobody. */
+/* Warns about @mentions in a comment that will notify nobody. */
 #ifndef CONCLAVE_MENTION_WARNINGS_H
 #define CONCLAVE_MENTION_WARNINGS_H
 

@@ -150,7 +150,7 @@ static void report_json(struct cli *cli, enum conclave_code code, const char *me
     output_json(&on_error, "error", object);
 }
 
-/* Prints an error. Its texts are in buffers of a fixed size, so that it works without memory. */
+/* Prints an error. Uses buffers of a fixed size, so that it works when memory has run out. */
 static int report(struct cli *cli, enum conclave_code code, const char *message, const char *hint,
                   const json_t *reply)
 {

@@ -6,7 +6,8 @@
 #include "arguments/past.h"
 
 /* The first page is small, so that the first line comes soon even if the items are large. If its
- * rows are short, they wait for the second page, because more rows give better widths. */
+ * rows are short, they are printed with the second page, because more rows give better column
+ * widths. */
 #define FIRST_PAGE_ITEMS 100u
 #define FIRST_ROWS_BYTES 16384u
 

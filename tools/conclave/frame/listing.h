@@ -30,7 +30,7 @@ struct listing {
     const char *nothing; /* printed instead of a table without rows */
     const struct listing_column *columns;
     void *context;                        /* for `text` of the columns */
-    bool (*is_shown)(struct answer item); /* NULL: all are. --limit counts only these */
+    bool (*is_shown)(struct answer item); /* a filter, applied before --limit; NULL: none */
     /* Whether the command has LISTING_OPTIONS. A terminal then gets LISTING_SHORT_ITEMS by
      * default. */
     bool is_short;

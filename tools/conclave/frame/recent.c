@@ -73,7 +73,8 @@ static bool select_best(const struct recent_sorter *sorter, struct selection *se
     return sorter->pager->is_last && sorter->pager->code == CONCLAVE_OK;
 }
 
-/* Returns the selected items as a page, or NULL if memory runs out. Continues after them. */
+/* Returns the selected items as a page, or NULL if memory runs out. Moves the sorter's cursor past
+ * them. */
 static json_t *make_page(struct recent_sorter *sorter, const struct selection *selection)
 {
     json_t *index = answer_at(sorter->pager->page, "index").json;

@@ -199,7 +199,7 @@ static void report_failure(void *context, enum conclave_code code, const char *p
     }
 }
 
-/* The frame reports a failure of the output when the command ends. */
+/* Does not report a write error, because cli_main does so when the command ends. */
 static bool flush_output(void *context)
 {
     struct cli *cli = context;
@@ -352,7 +352,7 @@ struct answer cli_submit(struct cli *cli, const char *kind, const struct param *
     body_init(&body);
     buffer_init(&packed, LIMIT_FRAME_BYTES);
     params_write(fields, &body);
-    /* A failed scope has given "" for a text, which must not be signed. */
+    /* If the scope ran out of memory, a text in the body may be "" by mistake. Do not sign it. */
     int status = cli->scope.failed ? cli_no_memory(cli) : finish_body(cli, &body, &packed);
     status = status == 0 ? session_load_key(cli) : status;
     cli->status = status == 0 ? session_connect(cli) : status;

@@ -11,8 +11,8 @@ enum concerned {
     EVERYBODY
 };
 
-/* Whom an event concerns, by the prefix of its type. The first match counts. All other events
- * concern everybody, because a poll or a review may be for all members. */
+/* The members that an event concerns, by the prefix of its type. The first match counts. All other
+ * events concern everybody, because a poll or a review may be for all members. */
 static const struct {
     const char *prefix;
     enum concerned concerned;
@@ -49,14 +49,13 @@ static enum concerned classify(struct answer event)
     return EVERYBODY;
 }
 
-/* Adds the field `author` in the answer to a query. `params` has the parameter, and is freed.
- * Returns false if the query failed. */
+/* Appends `id` to the array `ids`. Returns false if memory runs out. */
 static bool add_id(struct answer ids, const char *id)
 {
     return json_array_append_new(ids.json, json_string(id)) == 0;
 }
 
-/* Adds the field `author` in the answer to a query. Returns false if the query failed. */
+/* Sends a query, and appends the `author` of its answer to `ids`. Returns false on failure. */
 static bool add_author(struct cli *cli, const char *method, struct param param, struct answer ids)
 {
     struct answer answer =

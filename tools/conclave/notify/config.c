@@ -27,7 +27,7 @@ struct reading {
     const char *problem; /* if it is set, the rest of the file is skipped */
 };
 
-/* Keeps the first problem. `about` is the key or the name that has it, or "". */
+/* Records a problem, unless there is one already. `about` is the faulty key or name, or "". */
 static void refuse(struct reading *reading, const char *what, const char *about)
 {
     if (reading->problem == NULL) {
@@ -90,8 +90,8 @@ static void begin_section(struct reading *reading, const char *line)
     }
 }
 
-/* Reads a line for inih, in place of fgets. Removes leading blanks, because inih would take the
- * line for a continuation of the previous one. */
+/* Reads a line for inih, in place of fgets. Removes leading blanks, because inih would treat the
+ * line as a continuation of the previous one. */
 static char *read_line(char *line, int size, void *stream)
 {
     struct reading *reading = stream;

@@ -58,7 +58,7 @@ void delegate_add(struct cli *cli, const char *member, struct answer items)
         cli_ask(cli, "delegation.list",
                 PARAMS(param_text("member", member), param_number("limit", LIMIT_PAGE_ITEMS)),
                 .scope = items.scope, .is_fresh = true, .is_quiet = true);
-    /* With more delegations than a page has, a narrower one could be missing. */
+    /* Add nothing if the delegations exceed one page, because a narrower one could be missing. */
     if (answer_count(page, "items") == 0 || answer_has(page, "more")) {
         return;
     }

@@ -1,6 +1,5 @@
-/* Tells members whose ballot counts for them if they do not vote (docs/reference/SEMANTICS.md,
- * "Delegation").
- */
+/* Tells a member which delegate's ballot counts if the member does not vote
+ * (docs/reference/SEMANTICS.md, "Delegation"). */
 #ifndef NOTIFY_DELEGATE_H
 #define NOTIFY_DELEGATE_H
 

@@ -18,7 +18,7 @@
 #include "frame/session.h"
 
 #define NEWS_RETRY_MS 60000u /* the longest wait of a message with new items */
-#define NEWS_ATTEMPTS 6u     /* new items lower the number of attempts to this */
+#define NEWS_ATTEMPTS 6u     /* new items cap the count of failed attempts at this */
 
 uint64_t delivery_now_ms(const struct delivery *delivery)
 {
@@ -159,8 +159,8 @@ static bool still_waits(const struct served *member, struct answer answer)
     return answer_has(answer, "more");
 }
 
-/* Adds the items of the stored message that still wait to `items`, unless it has them already.
- * Returns false if there is no memory. */
+/* Copies to `items` each item of the stored message that is still on the to-do list, without
+ * duplicates. Returns false if there is no memory. */
 static bool join_stored(const struct served *member, struct answer answer, struct answer items)
 {
     answer_foreach (sent, answer_borrow(answer.scope, member->stored.message), "data.items") {
@@ -197,7 +197,7 @@ static bool renew_message(struct delivery *delivery, struct served *member, stru
     return true;
 }
 
-/* Plans the next message. Stores it, and what the member was told, if they changed. */
+/* Plans the next message. Stores the message and the record of notified items, if they changed. */
 static int plan_next(struct delivery *delivery, struct served *member, struct answer answer)
 {
     struct state_member *stored = &member->stored;

@@ -19,10 +19,10 @@ const char *message_id(const json_t *message);
 const char *message_member(const json_t *message);
 const json_t *message_items(const json_t *message);
 
-/* Returns at most `items_max` items as text for people, with up to three lines for each. Votes get
- * these places first, and a last line names the polls of those that got none. Deadlines
- * are in the time zone of hours_use_zone. text_safe (common/codec/text.h) removes what could
- * control a terminal, and line breaks in titles become spaces. */
+/* Returns at most `items_max` items as text for people, with up to three lines for each. Votes have
+ * priority, and a last line names the polls of the votes that did not fit. Deadlines are in the
+ * time zone of hours_use_zone. text_safe (common/codec/text.h) removes what could control a
+ * terminal, and line breaks in titles become spaces. */
 const char *message_text(struct answer message, size_t items_max);
 
 /* Returns a mail (RFC 5322) with the text in base64. The headers are ASCII and contain no text of

@@ -9,11 +9,12 @@
 #include "notify/undelivered.h"
 #include "voting/todo.h"
 
-/* The options with the settings of the member whose key is used, by enum recipient_key. */
+/* The options that configure notifications for the user's own member, indexed by enum
+ * recipient_key. */
 static const char *const setting_options[RECIPIENT_KEYS] = {
     "command", "mail", "webhook", "secret", "quiet-hours", "digest", "zone"};
 
-/* Returns the name of the first such option that the user gave, or NULL. */
+/* Returns the name of the first option in setting_options that the user gave, or NULL. */
 static const char *find_setting(const struct cli *cli)
 {
     for (size_t i = 0; i < RECIPIENT_KEYS; i++) {

@@ -72,8 +72,8 @@ static bool plan_item(struct planning *planning, struct answer item, const struc
 {
     struct plan *plan = planning->plan;
     const char *key = answer_format(item, "{kind} {on} {id}");
-    /* A meeting is known by the time of its next occurrence. So each occurrence is a new item, and
-     * a meeting that was moved is one too. */
+    /* For a meeting, `since` is the time of its next occurrence. So each occurrence counts as a new
+     * item, and so does a meeting that was moved. */
     bool is_meeting = answer_is(item, "kind", "meeting");
     uint64_t since_ms = answer_u64(item, is_meeting ? "due" : "since");
     struct answer former = answer_field(answer_borrow(item.scope, told->items), key);

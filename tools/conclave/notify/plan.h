@@ -12,8 +12,8 @@
 #include "client/answer/answer.h"
 #include "notify/recipient.h"
 
-/* What a member was told. `items` has for each item of the list, by "KIND ON ID", the array
- * [since, time when it was last told]. For a meeting, `since` is when it begins. */
+/* The items that a member was notified of. `items` maps "KIND ON ID" to the array [since, time of
+ * the last notification]. For a meeting, `since` is when it begins. */
 struct plan_told {
     json_t *items;
     uint64_t digest_ms; /* time of the last digest; 0: none yet */

@@ -31,9 +31,9 @@ bool send_same_server(const struct recipient *a, const struct recipient *b);
 enum send_outcome send_http_outcome(unsigned status);
 
 /* Returns how long to wait after the failed attempt number `attempt`, from 1. The pause doubles
- * each time, from 10 s to 6 h, and `random` shortens it by up to a half. But it is at least
- * `wait_ms`, of which a day counts at most. Returns 0 after the last attempt, about three days
- * after the first. */
+ * each time, from 10 s to 6 h, and `random` shortens it by up to a half. It is at least `wait_ms`,
+ * which is capped at one day. Returns 0 after the last attempt, about three days after the
+ * first. */
 uint64_t send_retry_ms(unsigned attempt, uint64_t wait_ms, uint64_t random);
 
 #endif

@@ -159,7 +159,7 @@ static int handle_events(struct service *service, uint64_t wait_ms)
     return cli_failure(service->delivery.cli, NULL);
 }
 
-/* Stores the place, if all events before it are handled. */
+/* Stores the position in the event stream, if all events before it are handled. */
 static int store_place(struct service *service)
 {
     struct delivery *delivery = &service->delivery;
@@ -272,8 +272,8 @@ static int follow(struct service *service)
 
 /* --- Start --- */
 
-/* Finds out which cluster answers, reads the place, and starts to follow. Tries again until a node
- * answers, unless `once`. */
+/* Finds out which cluster answers, reads the stored position, and starts to follow the events.
+ * Tries again until a node answers, unless `once` is set. */
 static int begin(struct service *service, bool once)
 {
     struct delivery *delivery = &service->delivery;
@@ -353,8 +353,8 @@ static int compare_members(const void *first, const void *second)
     return compare_id(((const struct served *)first)->recipient->member, second);
 }
 
-/* Gives a recipient the id as the cluster spells it, unless another recipient has this id. Returns
- * 0, or the exit status if the stored state of the member cannot be read. */
+/* Changes a recipient's id to its spelling in the cluster, unless another recipient has that id.
+ * Returns 0, or the exit status if the stored state of the member cannot be read. */
 static int resolve_id(struct delivery *delivery, struct served *member, struct recipient *recipient)
 {
     struct cli *cli = delivery->cli;

@@ -37,8 +37,8 @@ int state_find(struct cli *cli, struct state *state) MUST_USE;
 int state_open(struct cli *cli, struct state *state) MUST_USE;
 void state_close(struct state *state);
 
-/* Reads the place. It has index 0 if there is none yet. Refuses the files of another cluster.
- * Returns 0 or the exit status. */
+/* Reads the stored position in the event stream. It has index 0 if there is none yet. Refuses the
+ * files of another cluster. Returns 0 or the exit status. */
 int state_read_place(struct cli *cli, const struct state *state, const char *cluster,
                      struct conclave_place *place) MUST_USE;
 int state_write_place(struct cli *cli, const struct state *state, const char *cluster,

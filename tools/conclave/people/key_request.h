@@ -30,7 +30,7 @@ const char *key_request_text(struct scope *scope, const struct key_request *requ
  * there is none. Does not verify the proof. */
 const char *key_request_read(struct key_request *request, const char *text) MUST_USE;
 
-/* Signs the statement with which the new key proves its possession. Errors: NO_MEMORY. */
+/* Signs the statement that proves possession of the new key. Errors: NO_MEMORY. */
 enum conclave_code key_request_sign(struct key_request *request, const struct auth_key *key,
                                     const uint8_t cluster[AUTH_CLUSTER_ID_BYTES]) MUST_USE;
 

@@ -281,7 +281,7 @@ static int run_list(struct cli *cli)
     return listing_show(cli, &listing, NULL);
 }
 
-/* Prints the member's keys, also ended ones, except the key that has the line "public key". */
+/* Prints the member's keys, including ended ones, except the key that is shown as "public key". */
 static void print_other_keys(const struct output *output, struct answer member)
 {
     answer_foreach (key, member, "keys") {

@@ -16,7 +16,7 @@ const struct args_option member_clean_up_options[] = {
     ARGS_END};
 
 /* The steps, in their order. A proposal can only be withdrawn after its poll has ended. Dropping a
- * task or hiding a concern could move it to its vote, so these steps come last. */
+ * task or hiding a concern could advance a proposal to its vote, so these steps come last. */
 enum step {
     POLLS,
     PROPOSALS,
@@ -111,7 +111,7 @@ static int check_task(struct clean_up *work, struct answer task)
                : 0;
 }
 
-/* Passes each item of a list with this flag to `check`. */
+/* Queries a list with the parameter `flag` set, and calls `check` for each item. */
 static int find_in_list(struct clean_up *work, const char *method, const char *flag,
                         const char *cursor, int (*check)(struct clean_up *, struct answer))
 {

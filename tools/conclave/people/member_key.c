@@ -75,7 +75,7 @@ static int read_keys(struct cli *cli, struct rotation *rotation)
     return status != 0 ? status : read_new(cli, rotation);
 }
 
-/* Signs the statement with which the new key proves its possession. */
+/* Signs the statement that proves possession of the new key. */
 static int sign_proof(struct cli *cli, const struct rotation *rotation,
                       uint8_t proof[AUTH_SIGNATURE_BYTES])
 {
@@ -102,7 +102,7 @@ static int sign_proof(struct cli *cli, const struct rotation *rotation,
     return status;
 }
 
-/* Returns whether the cluster accepts the new key already. Asks by proving a session with it. */
+/* Returns whether the cluster accepts the new key already, by authenticating a session with it. */
 static bool new_key_holds(struct cli *cli, const struct rotation *rotation)
 {
     struct conclave_client *client = NULL;

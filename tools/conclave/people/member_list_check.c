@@ -60,7 +60,7 @@ struct checking {
     struct person person;
     uint32_t line; /* line of the current value */
     struct buffer classes, roles;
-    json_t *free_roles; /* {role: true}: roles with a warning already */
+    json_t *free_roles; /* {role: true}: roles that were already warned about */
     bool wrong;
 };
 

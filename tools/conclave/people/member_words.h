@@ -22,11 +22,11 @@ struct member_word {
 struct member_word member_words_kind(struct scope *scope, struct slice text);
 struct member_word member_words_role(struct scope *scope, struct slice text);
 
-/* Every valid label is a known class. */
+/* Parses a class. Any valid label is accepted without a remark. */
 struct member_word member_words_class(struct scope *scope, struct slice text);
 
-/* Parses a role to remove, for which every valid label is known. If `stored`, the array of the
- * member's roles, has the role exactly as typed, keeps that spelling, because earlier releases
+/* Parses a role to remove. Any valid label is accepted without a remark. If `stored`, the array of
+ * the member's roles, has the role exactly as typed, keeps that spelling, because earlier releases
  * stored roles such as "CHAIR". Otherwise normalises it as member_words_role does. */
 struct member_word member_words_removed_role(struct answer stored, struct slice text);
 

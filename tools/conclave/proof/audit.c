@@ -36,7 +36,7 @@ struct auditing {
     json_t *list;
     struct scope scope; /* owns the answers and texts about one receipt */
     struct builder why; /* what is wrong with that receipt */
-    int status;         /* the exit status if no node answers any more; 0: no error */
+    int status;         /* the exit status after all nodes stopped answering; 0: no error */
 };
 
 static bool fault(struct auditing *auditing, const char *format, ...)

@@ -18,7 +18,7 @@
 #include "frame/commands.h"
 #include "proof/export_decisions.h"
 
-/* Writes the first line, and passes it on at once. */
+/* Writes the first line, and flushes it. */
 static int write_head(struct export *export)
 {
     struct answer cluster = cli_ask(export->cli, "cluster.get");

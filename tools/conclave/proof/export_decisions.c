@@ -109,7 +109,7 @@ static int drop_later_links(struct cli *cli, const struct export *export, json_t
 
 /* --- Lines --- */
 
-/* Writes a decision if one of the written entries made it. Takes the reference. */
+/* Writes a decision if one of the written entries made it. Takes ownership of `decision`. */
 static int write_decision(struct export *export, json_t *decision)
 {
     uint64_t index = convert_u64(decision, "index");

@@ -8,7 +8,8 @@
 
 #include "proof/export_lines.h"
 
-/* The memory for the ids of about 60,000 polls. An export that ends more reads all decisions. */
+/* Enough memory for the ids of about 60,000 polls. If more polls end in the exported entries, all
+ * decisions are read. */
 #define EXPORT_POLLS_BYTES (4u * 1024u * 1024u)
 
 /* Remembers the polls that an entry of log.read may have ended. */

@@ -21,7 +21,7 @@ struct export
     uint64_t leaves; /* number of leaves in the written entries */
     bool covered;    /* a final checkpoint covers the last entry (export_until_covered) */
 
-    bool paced; /* it slows down while members vote */
+    bool paced; /* slow down while members vote (export_pace.h) */
     struct export_pace pace;
 
     /* The polls that the written entries may have ended (export_decisions.h). */
@@ -37,10 +37,10 @@ void export_close(struct export *export);
 
 /* These functions return 0, or the exit status of an error that they have reported. */
 
-/* Writes the line conclave.<name>.v1. Takes the reference to `object` (NULL: out of memory). */
+/* Writes the line conclave.<name>.v1. Takes ownership of `object` (NULL: out of memory). */
 int export_line(struct export *export, const char *name, json_t *object) MUST_USE;
 
-/* Passes the written lines on, and reports a write error. */
+/* Flushes the written lines, and reports a write error. */
 int export_flush(struct export *export) MUST_USE;
 
 /* Writes conclave.checkpoint.v1, with what the nodes have signed, before the entries.
@@ -56,15 +56,15 @@ int export_until_covered(struct export *export) MUST_USE;
 /* Writes the entries up to `to` or the end of the log, and shows the progress. */
 int export_entries(struct export *export) MUST_USE;
 
-/* Returns the members of conclave.end.v1, or NULL. */
+/* Returns the fields of the end line (conclave.end.v1) as an object, or NULL. */
 json_t *export_counts(const struct export *export);
 
 /* Finds the log entry that has a leaf. Sets `index` to 0 if the log has no such leaf yet. */
 int export_find_entry(struct cli *cli, uint64_t leaf_number, uint64_t *index) MUST_USE;
 
-/* Asks for the receipt of the last of `size` leaves, because the nodes then make a checkpoint at
- * once, and not within a second. Usually one covers these leaves afterwards. A missing receipt is
- * no error. */
+/* Makes the nodes sign a checkpoint now instead of within a second, by asking for the receipt of
+ * the last of `size` leaves. That checkpoint usually covers these leaves. A missing receipt is no
+ * error. */
 int export_hurry_checkpoint(struct cli *cli, uint64_t size) MUST_USE;
 
 /* One answer to a list query. It stays packed, unlike a page of pager.h, because converting

@@ -1,4 +1,4 @@
-/* See the header. */
+/* See export_pace.h. */
 #include "proof/export_pace.h"
 
 #include <conclave/limits.h>
@@ -6,7 +6,7 @@
 #include "common/base/assert.h"
 
 #define SLOW_MS         1000u
-#define SLOW_PAGE_BYTES 32000u /* takes a node much less than a millisecond */
+#define SLOW_PAGE_BYTES 32000u /* a node reads this in much less than a millisecond */
 #define SLOW_BYTES_A_MS 4000u
 
 void export_pace_init(struct export_pace *pace)

@@ -47,8 +47,8 @@ static size_t enter(struct readable_difference *difference, const char *format, 
     return size;
 }
 
-/* Compares the members of `side` in its order, except those that `compared` has, which were
- * compared already. */
+/* Compares `shown` and `derived` for each key of `side`, in its order. Skips the keys of
+ * `compared`, because they were compared already. */
 static bool members_differ(const json_t *side, const json_t *compared, const json_t *shown,
                            const json_t *derived, struct readable_difference *difference)
 {

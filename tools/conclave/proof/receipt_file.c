@@ -15,7 +15,7 @@
 /* How the contents of an existing file compare with the new receipt. */
 enum former {
     FORMER_OTHER,    /* another receipt, one without the command, or no valid receipt */
-    FORMER_SAME,     /* a receipt that proves as much */
+    FORMER_SAME,     /* a receipt that proves at least as much */
     FORMER_CONFLICT, /* a receipt with another leaf at the same place */
 };
 

@@ -15,11 +15,12 @@ struct receipt_file {
     const uint8_t *chair_key; /* to verify the receipt in an existing file */
 };
 
-/* For the directory of receipts. An existing file stays. Unless it proves the same, the receipt
- * gets another name, which is then in result->path. */
+/* Writes the receipt into the directory of receipts. Never replaces an existing file: unless that
+ * file proves the same, the new receipt gets another name, which is then in result->path. */
 void receipt_file_keep(const struct receipt_file *file, struct receipts_result *result);
 
-/* For a path that the user has chosen. If another receipt is there, it gets another name. */
+/* Writes the receipt to a path that the user has chosen. If another receipt is there, that one gets
+ * another name. */
 void receipt_file_put(const struct receipt_file *file, struct receipts_result *result);
 
 #endif

@@ -26,8 +26,8 @@
 
 /* --- Directories --- */
 
-/* Finds ROOT. Returns false with the reason in `root` if there is none, or "" if receipts are
- * off. */
+/* Finds the root directory of receipts (ROOT in receipts.h). Returns false if there is none. `root`
+ * then has the reason, or "" if receipts are off. */
 static bool find_root(char root[CLI_PATH_BYTES])
 {
     const char *given = getenv("CONCLAVE_RECEIPTS");
@@ -442,8 +442,8 @@ size_t receipts_catch_up(struct cli *cli, const uint8_t cluster_id[AUTH_CLUSTER_
                              .deadline_ms = clock_monotonic_ms(&clock_system) + wait_ms,
                              .each = each,
                              .context = context};
-    /* Without the directory nothing is pending. Errors in reading it appear when it is written
-     * to. */
+    /* Without the directory nothing is pending. Ignore read errors, because the next write to the
+     * directory reports them. */
     if (receipts_directory(cluster_id, directory) != CONCLAVE_OK ||
         kept_directory_each(directory, RECEIPTS_PENDING_SUFFIX, catch_one_up, &up) != CONCLAVE_OK) {
         return 0;

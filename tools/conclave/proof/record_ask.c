@@ -89,7 +89,8 @@ static int read_genesis_at(struct cli *cli, uint64_t index, struct audit_signers
 }
 
 /* Finds the log entry at which the cluster was restored from a backup; 0: it was not restored. The
- * nodes' answer is not trusted, because the cluster's id proves the genesis there. */
+ * nodes' answer need not be trusted, because the genesis at that entry is checked against the
+ * cluster's id. */
 static int restored_at(struct cli *cli, uint64_t *index)
 {
     struct answer cluster = cli_ask(cli, "cluster.get");
@@ -274,7 +275,8 @@ enum conclave_code record_prove(struct cli *cli, uint64_t leaf, uint64_t from, u
             code = CONCLAVE_INTERNAL;
         }
         scope_clear(&scope);
-        /* Another node, whose log is longer, may have answered before. */
+        /* Retry after NOT_FOUND: the tree size may be from a node with a longer log than this
+         * one. */
         if (code != CONCLAVE_NOT_FOUND || clock_monotonic_ms(&clock_system) >= give_up_ms) {
             return code;
         }

@@ -33,7 +33,7 @@
 
 #define HINT "compare the file with another node's export, and with receipts of voters"
 
-/* Ends this reading with a fault at the entry `index`, or at no entry if that is 0. */
+/* Ends this pass over the file with a fault at the entry `index`, or at no entry if that is 0. */
 __attribute__((format(printf, 4, 5))) static int refuse(struct verify *verify,
                                                         enum conclave_code code, uint64_t index,
                                                         const char *format, ...)
@@ -143,8 +143,8 @@ void verify_doubt(struct verify *verify, const char *format, ...)
 
 /* --- Lines --- */
 
-/* Parses a line. Only commands, also refused ones, and the decisions that follow from them may have
- * NUL characters in their texts. These lines are compared as a whole. */
+/* Parses a line. NUL characters are allowed only in the texts of commands, including refused ones,
+ * and of the decisions that follow from them. Those lines are compared as a whole. */
 static json_t *parse_line(const char *text, size_t size, json_error_t *error)
 {
     json_t *json = json_loadb(text, size, JSON_REJECT_DUPLICATES, error);

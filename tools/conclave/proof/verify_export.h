@@ -16,7 +16,7 @@
 /* A reason not to accept a file. */
 struct verify_fault {
     enum conclave_code code; /* OK: there is none */
-    bool of_form;            /* a line is invalid, whatever the auditor thinks */
+    bool of_form;            /* a line is malformed, regardless of the auditor */
     uint64_t index;          /* the log entry; the last one that was read, if none is to blame */
     char text[CLI_PATH_BYTES + AUDIT_FAULT_BYTES];
 };

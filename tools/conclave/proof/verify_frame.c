@@ -19,7 +19,7 @@ static int read_head(struct verify *verify, const json_t *json)
     if (convert_u64(json, "from") != 1) {
         return verify_bad_line(verify, "the export does not begin with the first log entry");
     }
-    /* Neither member is signed, but removing only one of them is detected. */
+    /* Neither `from_state` nor `recovery` is signed, but detect if only `recovery` was removed. */
     return strcmp(convert_text(json, "from_state"), "recovered") != 0 ||
                    json_is_object(json_object_get(json, "recovery"))
                ? 0

@@ -35,8 +35,8 @@ static enum conclave_code read_more(struct verify_input *input)
     if (to == NULL) {
         return input->bytes.status;
     }
-    /* The lines before a failure come first. So its reason is kept until they have been returned.
-     */
+    /* After a read error, the lines before it are still returned first. So keep its errno until
+     * then. */
     size_t size = ferror(file) ? 0 : fread(to, 1, READ_BYTES, file);
     if (ferror(file) && input->cause == 0) {
         input->cause = errno;

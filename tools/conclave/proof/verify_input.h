@@ -5,7 +5,7 @@
 #include "proof/backup/backup_source.h"
 #include "common/base/buffer.h"
 
-/* Several times the longest line that an export can have. */
+/* A line reader. Its buffer is limited to BACKUP_LINE_BYTES_MAX and one more read. */
 struct verify_input {
     struct backup_source source;
     struct buffer bytes;

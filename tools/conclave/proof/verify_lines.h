@@ -56,9 +56,9 @@ struct verify {
 
 /* Each of these returns 0, or reports the error and returns the exit status. */
 
-/* Waits for the checks of signatures so far, and reports a wrong one, or a failure of the temporary
- * file. Either comes before whatever was found after it. So the functions that report errors call
- * this first. */
+/* Waits for the signature checks so far. Reports a wrong signature, or a failure of the temporary
+ * file. These take precedence over errors that were found later, so the functions that report
+ * errors call this first. */
 int verify_settle(struct verify *verify) MUST_USE;
 
 int verify_out_of_memory(struct verify *verify) MUST_USE;
@@ -67,8 +67,8 @@ int verify_bad_line(struct verify *verify, const char *what) MUST_USE;
 /* Reports the fault that the auditor found, if `code` is not OK. */
 int verify_conclude(struct verify *verify, enum conclave_code code) MUST_USE;
 
-/* Compares a line with the values derived from signed bytes. Takes the reference to `derived`
- * (NULL: out of memory). `index` is the line's log index, or 0. */
+/* Compares a line with the values derived from signed bytes. Takes ownership of `derived` (NULL:
+ * out of memory). `index` is the line's log index, or 0. */
 int verify_compare(struct verify *verify, uint64_t index, const json_t *shown, json_t *derived)
     MUST_USE;
 

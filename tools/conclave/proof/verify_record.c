@@ -82,8 +82,8 @@ static int check_unsigned(struct verify *verify, const json_t *json, const char 
     return check_term(verify, decimal_parse_u64(convert_text(json, "term"), &term) ? term : 0);
 }
 
-/* Records a timestamp that is earlier than one before it. Log time is the latest timestamp, so no
- * signature depends on this one. */
+/* Records a doubt if an entry's timestamp is lower than an earlier entry's. Log time is the highest
+ * timestamp so far, so no signature covers the lower one. */
 static void check_stamp(struct verify *verify, const struct audit_entry *entry)
 {
     if (entry->batch && entry->time_ms < verify->last_stamp_ms) {
@@ -216,9 +216,9 @@ static const char *proposal_of(const json_t *decision)
     return convert_text(json_object_get(decision, "tally"), "proposal");
 }
 
-/* Removes a link from the derived decision that the export does not have, if it is from another
- * matter. State machine version 3 made such links. Nodes do not show them after the upgrade to
- * version 4, which may be later than the export's last entry. */
+/* Removes `superseded_by` from the derived decision if the export lacks this link and it leads to
+ * another matter. State machine version 3 made such links. Nodes do not show them after the upgrade
+ * to version 4, which may be later than the export's last entry. */
 static void drop_foreign_link(struct verify *verify, const json_t *json, json_t *derived)
 {
     if (derived == NULL || !convert_is_null(json, "superseded_by") ||

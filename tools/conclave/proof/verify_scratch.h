@@ -22,7 +22,7 @@ void verify_scratch_close(struct verify_scratch *scratch);
 /* Returns the first failure of the files, or OK. */
 enum conclave_code verify_scratch_failure(const struct verify_scratch *scratch) MUST_USE;
 
-/* Prints that failure. Returns the exit status. */
+/* Prints the failure that verify_scratch_failure returns. Returns the exit status. */
 int verify_scratch_error(const struct verify_scratch *scratch, struct cli *cli) MUST_USE;
 
 #endif

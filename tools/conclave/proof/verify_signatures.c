@@ -21,7 +21,7 @@ struct job {
     size_t count;
     uint8_t envelopes[LIMIT_COMMAND_BYTES];
     size_t envelopes_size;
-    const struct audit_signature *failed; /* the first one, or NULL */
+    const struct audit_signature *failed; /* the job's first failed check, or NULL */
     bool done;
 };
 
@@ -30,7 +30,7 @@ struct verify_signatures {
     size_t ring_size;
     pthread_t threads[THREADS_MAX];
     unsigned thread_count;
-    uint64_t collected; /* earlier jobs have passed */
+    uint64_t collected; /* all jobs before this number have passed */
     /* The first failure. No further job is filled then, so it stays in the ring. */
     const struct audit_signature *failed;
 
@@ -83,8 +83,8 @@ static void *run_thread(void *context)
 
 /* --- The calling thread --- */
 
-/* Hands the present job to the threads. Then collects results, and helps with the jobs, until at
- * most `open_max` of them are open or one has failed. */
+/* Queues the current job for the threads. Then collects results, and runs jobs itself, until at
+ * most `open_max` jobs are uncollected or one has failed. */
 static void submit(struct verify_signatures *signatures, size_t open_max)
 {
     succeed(pthread_mutex_lock(&signatures->mutex));

@@ -166,7 +166,7 @@ static int parse_genesis(struct cli *cli, struct witness_state *state, const cha
                                : cli_error(cli, CONCLAVE_CONFIG, "", "%s: %s", path, error.text);
 }
 
-/* Gets the genesis from the nodes at the first start. The cluster's id proves it. */
+/* Gets the genesis from the nodes at the first start, and checks it against the cluster's id. */
 static int fetch_genesis(struct cli *cli, struct witness_state *state, const char *path)
 {
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];

@@ -59,7 +59,7 @@ static int run_put(struct cli *cli)
         map_file_close(cli, &file);
         return status;
     }
-    /* Accept the output of `policy show --json`, which has the policy in a member. */
+    /* Accept the output of `policy show --json`, which has the policy in the field `policy`. */
     json_t *inner = json_object_get(file.value, "policy");
     json_t *policy = json_is_object(inner) ? inner : file.value;
     convert_restore_integers(policy, text_keys);

@@ -186,7 +186,7 @@ static int check_total(struct drafts *drafts, const char *path, uint64_t bytes)
                      path, bounded_file_size_text(LIST_FILE_BYTES, size));
 }
 
-/* Returns the size of a file, or 0 if it is unknown or the file will be refused by itself. */
+/* Returns the size of a file, or 0 if it is unknown or the file alone is too large. */
 static uint64_t size_of(const char *path)
 {
     struct stat about;

@@ -37,8 +37,8 @@ static int compare_ids(const void *left, const void *right)
                   (*(struct draft *const *)right)->about.id);
 }
 
-/* Marks the draft of an existing proposal. Warns if its text or title differs, because the command
- * does not change proposals. */
+/* Marks the draft of an existing proposal as submitted. Warns if its text or title differs, because
+ * the command does not change proposals. */
 static void compare_proposal(struct submission *submission, struct answer proposal)
 {
     struct draft wanted;

@@ -59,7 +59,8 @@ void proposal_replaces_add(struct proposal_replaces *replaces, const char *text,
     }
 }
 
-/* Reads the list in a Markdown file. The other fields are set, so that only this one is read. */
+/* Reads the list `replaces` from a Markdown file. The other fields get placeholders, so that the
+ * parser skips them. */
 static void read_front_matter(struct slice text, struct proposal_replaces *replaces,
                               struct problems *problems)
 {
@@ -70,7 +71,7 @@ static void read_front_matter(struct slice text, struct proposal_replaces *repla
     if (replaces->wrong) {
         *problems = others;
     } else {
-        problems_close(&others); /* the text itself need not be valid */
+        problems_close(&others); /* ignore problems in the other fields */
     }
 }
 

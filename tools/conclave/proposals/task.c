@@ -1,4 +1,4 @@
-/* conclave task: adds, changes and shows tasks, which carry decisions and proposals out. */
+/* conclave task: adds, changes and shows tasks, the action items of decisions and proposals. */
 #include <string.h>
 #include <strings.h>
 #include <unistd.h>

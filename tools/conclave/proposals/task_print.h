@@ -16,10 +16,11 @@ bool task_add_to_decision(struct cli *cli, struct answer decision);
  * earlier release. */
 struct answer task_list_all(struct cli *cli) MUST_USE;
 
-/* Like task_add_to_decision, but takes the tasks from the result of task_list_all. */
+/* Like task_add_to_decision, but uses the result of task_list_all instead of a query. */
 void task_add_listed(struct answer tasks, struct answer decision);
 
-/* Prints the tasks in such an answer after an empty line. Prints nothing if there are none. */
+/* Prints an empty line and the field `tasks` of a proposal or decision. Prints nothing if there are
+ * no tasks. */
 void task_print_of(const struct output *output, struct answer answer);
 
 /* The table of tasks. Its context points to a bool: whether to show the subject of each task. */

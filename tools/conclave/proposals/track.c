@@ -51,7 +51,7 @@ static int run_put(struct cli *cli)
         map_file_close(cli, &file);
         return status;
     }
-    /* Accept the output of `track show --json`, which has the track in a member. */
+    /* Accept the output of `track show --json`, which has the track in the field `track`. */
     json_t *inner = json_object_get(file.value, "track");
     json_t *track = json_is_object(inner) ? inner : file.value;
     size_t i;

@@ -47,8 +47,8 @@ void output_start(struct output *output);
 /* Returns the line width for prose: the terminal's width, within limits. */
 size_t output_prose_width(const struct output *output);
 
-/* Writes the results so far. Returns false if they cannot be written, for example because their
- * reader has ended. The command can then stop: the frame reports the failure. */
+/* Flushes the results so far. Returns false if they cannot be written, for example because of a
+ * closed pipe. The command can then stop, and cli_main reports the failure. */
 bool output_flush(const struct output *output) MUST_USE;
 
 /* Prints to the results in a style, like printf. Text from the cluster must already be escaped
@@ -80,8 +80,8 @@ void output_field(const struct output *output, const char *name, const char *val
 void output_bar(const struct output *output, uint64_t have, uint64_t of, size_t columns,
                 enum output_style style);
 
-/* Prints an object with "schema": "conclave.<schema>.v1" as its first member. Takes the reference.
- * `compact` prints it on one line, for streams of objects. */
+/* Prints an object with "schema": "conclave.<schema>.v1" as its first field. Takes ownership of
+ * `object`. output_json_line prints it on one line, for streams of objects. */
 void output_json(const struct output *output, const char *schema, json_t *object);
 void output_json_line(const struct output *output, const char *schema, json_t *object);
 
@@ -113,7 +113,7 @@ struct output_table {
     size_t cell_count, cell_capacity;
     size_t text_bytes;                         /* of all cells so far */
     size_t widest[OUTPUT_COLUMNS_MAX];         /* width of the widest cell so far */
-    size_t widest_word[OUTPUT_COLUMNS_MAX];    /* the same for the words of a column that wraps */
+    size_t widest_word[OUTPUT_COLUMNS_MAX];    /* width of the widest word, if the column wraps */
     size_t printed_widths[OUTPUT_COLUMNS_MAX]; /* of the printed rows; 0: the column is left out */
     bool has_printed;
     bool failed; /* out of memory */

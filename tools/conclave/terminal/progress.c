@@ -42,7 +42,7 @@ static void draw(const struct progress *progress, uint64_t done, uint64_t count)
         snprintf(figures, sizeof figures, "%s%" PRIu64 " %s%s%s%s", percent, count, progress->items,
                  left[0] == '\0' ? "" : ", ", left, left[0] == '\0' ? "" : " left");
     }
-    /* A line that wraps cannot be overwritten, so a narrow terminal gets less. */
+    /* A line that wraps cannot be overwritten, so leave parts out on a narrow terminal. */
     size_t taken = strlen(progress->action) + 3;
     size_t free_columns = line.width == 0      ? sizeof figures
                           : line.width > taken ? line.width - taken

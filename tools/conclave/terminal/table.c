@@ -283,7 +283,7 @@ static void print_header(const struct output_table *table, const struct output *
     output_print(output, OUTPUT_PLAIN, "\n");
 }
 
-/* Returns whether a column stands elsewhere with these widths than in the printed rows. */
+/* Returns whether these widths would shift a column relative to the rows printed so far. */
 static bool has_moved(const struct output_table *table, const size_t *widths)
 {
     size_t last = table->column_count - 1;

@@ -41,7 +41,7 @@ struct draft {
     size_t answer_count;
     struct draft_by by;
     const char *problem; /* the error message */
-    /* After an error of draft_read_json: the object that has it, and its key or NULL. */
+    /* After an error of draft_read_json: the faulty object, and the faulty key in it or NULL. */
     const json_t *problem_in;
     const char *problem_key;
 };

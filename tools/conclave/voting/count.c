@@ -26,7 +26,7 @@ enum output_style count_outcome_style(const char *outcome)
 }
 
 /* Prints the number of voters and their weight, or one number if both are equal because each voter
- * has the weight 1. `carried` are those for whom a delegate voted. */
+ * has the weight 1. `carried` counts the voters for whom a delegate voted. */
 static void print_amount(const struct output *output, struct answer voters, struct answer carried)
 {
     const struct answer parts[] = {voters, carried};

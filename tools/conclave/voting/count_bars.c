@@ -93,7 +93,8 @@ static void put_run(struct count_line *line, enum output_style style, const char
     line->column += count;
 }
 
-/* Prints a bar that reaches the line only if the option has the needed votes. */
+/* Prints an option's bar. The bar reaches the threshold line only if the option has the needed
+ * votes. */
 static void put_bar(const struct bars *bars, struct count_line *line, uint64_t votes,
                     enum output_style style)
 {

@@ -94,7 +94,8 @@ static void print_turnout(const struct output *output, struct answer tally)
 {
     uint64_t by_delegates = answer_u64(tally, "carried.scored.0") +
                             answer_u64(tally, "carried.abstain.0");
-    /* A recount has no policy. It has one voter for all equal ballots, so weights count ballots. */
+    /* A recount has no policy. In a recount, one voter stands for each set of equal ballots, so the
+     * weight is the number of ballots. */
     bool is_recount = answer_is(tally, "policy", "");
     uint64_t abstained = answer_u64(tally, is_recount ? "abstain.1" : "abstain.0");
     uint64_t left_out = answer_u64(tally, "left_out");

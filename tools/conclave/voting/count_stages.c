@@ -109,7 +109,8 @@ static void print_heads(const struct stages *stages, const struct column *column
     count_end(&line);
 }
 
-/* Prints a row for votes that no option has. Leaves it out if there were none at any stage. */
+/* Prints a row for votes that count for no option. Leaves it out if there were none at any
+ * stage. */
 static void print_rest(const struct stages *stages, const struct column *columns, size_t count,
                        const char *name, const char *key)
 {

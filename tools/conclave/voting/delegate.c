@@ -38,7 +38,8 @@ static const char *end_of(struct answer delegation, void *context)
     return answer_u64(delegation, "until") > 0 ? answer_format(delegation, "{until:time}") : "";
 }
 
-/* One table has the rows of both lists. */
+/* The user's own delegations and the received ones are printed in one table, so both sets of
+ * columns have the same headers. */
 static const struct listing_column own_columns[] = {
     {"WHO", OUTPUT_LEFT, .template = "you"},
     {"DELEGATE", OUTPUT_LEFT, .template = "{to|nobody}"},

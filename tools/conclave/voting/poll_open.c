@@ -52,7 +52,7 @@ static int read_closing(struct cli *cli, json_t *poll, struct until *end)
     const char *open_for = args_text(&cli->args, "for");
     const char *until = args_text(&cli->args, "until");
     uint64_t ms;
-    if (open_for == NULL && until == NULL) { /* a file may have them too */
+    if (open_for == NULL && until == NULL) { /* fall back to the fields in the file */
         open_for = json_string_value(json_object_get(poll, "for"));
         until = json_string_value(json_object_get(poll, "until"));
         map_file_point(cli, open_for == NULL && until == NULL ? NULL : poll,
@@ -212,7 +212,7 @@ static void check_titles(struct cli *cli, const char *id, json_t **warnings)
     option_titles_check(poll, warnings);
 }
 
-/* Opens the poll of the open file, if there is one, and of the command line. */
+/* Opens the poll that the command line and the file, if there is one, describe. */
 static int open_poll(struct cli *cli)
 {
     const char *id = args_word(&cli->args, 0);

@@ -51,8 +51,8 @@ const char *reasons_hint(struct scope *scope, const struct reason_measures *meas
 int reasons_tell(struct cli *cli, const struct draft *draft, struct answer poll, const char **hints)
     MUST_USE;
 
-/* Runs vote --check, which shows the measures of all reasons without sending the ballot. Takes the
- * reference to `warnings` (warnings.h). Returns the exit status. */
+/* Runs vote --check, which shows the measures of all reasons without sending the ballot. Takes
+ * ownership of `warnings` (warnings.h). Returns the exit status. */
 int reasons_check(struct cli *cli, const struct draft *draft, json_t *warnings) MUST_USE;
 
 #endif

@@ -311,7 +311,7 @@ const char *record_name(struct scope *scope, const char *decision)
 {
     struct builder name = builder_begin(scope);
     for (const char *at = decision; *at != '\0'; at++) {
-        /* No id has a "~" or ",", and file names on Windows have no ":". */
+        /* Replace "/" and ":", which Windows forbids in file names, by signs that no id has. */
         builder_add_slice(&name, slice_of(*at == '/' ? "~" : *at == ':' ? "," : at, 1));
     }
     builder_add(&name, ".md");

@@ -17,7 +17,7 @@ void block_code(cmark_node *parent, const char *text);
 
 void block_heading(cmark_node *document, int level, const char *text);
 
-/* Adds a list, and returns it. The second function returns the paragraph of a new item. */
+/* block_list adds a list and returns it. block_item adds an item and returns its paragraph. */
 cmark_node *block_list(cmark_node *document);
 cmark_node *block_item(cmark_node *list);
 

@@ -18,7 +18,8 @@ struct records {
     const char *directory;
     uint64_t index;      /* log index of the first answer of an export */
     struct answer tasks; /* of all decisions, for an export (task_list_all) */
-    /* The questions of a poll follow each other, so its ballots are kept until the next poll. */
+    /* The decisions of a poll come one after another, so its ballots are cached until the next
+     * poll. */
     struct scope poll_scope;
     const char *poll; /* NULL: none yet */
     struct answer ballots;

@@ -17,9 +17,9 @@ struct answer todo_ask(struct cli *cli, struct scope *scope, const char *member,
 void todo_print_list(const struct cli *cli, const char *member, struct answer answer, bool own,
                      uint64_t now_ms);
 
-/* Tells the user in one line at the end of another command what waits for them. Does so only on a
- * terminal, and prints nothing if that takes more than a moment or needs a passphrase.
- * `says_nothing`: also say that nothing waits. */
+/* Prints a one-line summary of the user's to-do list at the end of another command. Does so only on
+ * a terminal, and prints nothing if the query is slow or needs a passphrase. With `says_nothing`,
+ * also prints a line for an empty list. */
 void todo_tell(struct cli *cli, bool says_nothing);
 
 #endif

@@ -55,8 +55,8 @@ static bool is_over(const struct cli *cli, const struct following *following)
 
 /* --- The list --- */
 
-/* Returns the items of an answer in the same order, by the keys with which the next answer finds
- * them again. */
+/* Returns the items of an answer as an object, in the same order. The keys identify the items
+ * across answers. */
 static struct answer by_key(struct answer answer)
 {
     struct answer items = answer_own(answer.scope, json_object());
@@ -193,8 +193,8 @@ static void print_first(struct cli *cli, struct following *following, struct ans
 
 /* --- Reading --- */
 
-/* Returns whether an event can have changed the list. Other people's ballots change only that of a
- * chair, who sees missing quorums. */
+/* Returns whether an event can have changed the list. Ballots of other members change only a
+ * chair's list, which shows missing quorums. */
 static bool can_change(const struct following *following, struct answer event)
 {
     static const char *const others[] = {"archive.", "cluster.", "leader.", "node.",

@@ -27,7 +27,8 @@ static int read_file(struct cli *cli, struct map_file *file, struct draft *draft
     if (path == NULL) {
         return 0;
     }
-    /* A ballot is JSON unless its name says YAML, so that a program's mistake is never a vote. */
+    /* Parse the file as YAML only if its name says so. Otherwise a program's malformed JSON could
+     * be valid YAML and be cast as a vote. */
     static const char *const text_keys[] = {"poll", "q", "a", "why", "review", "by", NULL};
     int status = map_file_open(cli, file, path, tree_is_named_yaml(path) ? text_keys : NULL);
     if (status == 0 && !draft_read_json(draft, file->value)) {
@@ -257,7 +258,7 @@ static int submit(struct cli *cli, const struct vote_words *words, bool has_hint
     return reply->json == NULL ? cli->status : 0;
 }
 
-/* Runs vote --check. Takes the reference to `warnings`. */
+/* Runs vote --check. Takes ownership of `warnings`. */
 static int check(struct cli *cli, const struct draft *draft, json_t *warnings)
 {
     if (draft->answer_count == 0) {

@@ -169,8 +169,8 @@ static bool ask_again(struct prompt *prompt, struct reasons *reasons, const stru
     return prompt_confirm(prompt, "  change it in your editor? [y/N]: ", again);
 }
 
-/* Asks for the rationale until it is valid. `justifies`: the rationale makes the score a veto, so
- * it is allowed even if the policy takes no other rationales. */
+/* Asks for the rationale until it is valid. `justifies` means that the rationale makes the score a
+ * veto, so it is allowed even if the policy accepts no other rationales. */
 static enum vote_ask_result ask_why(struct prompt *prompt, struct answer question,
                                     struct reasons *reasons, struct draft *draft,
                                     struct draft_answer *answer, bool justifies)

@@ -9,9 +9,9 @@
  * nothing without these options. Returns 0, or the exit status. */
 int vote_by_read(struct vote_words *words) MUST_USE;
 
-/* Returns an exit status after an error message if the voter is a model, the draft does not say
- * which one, and a question requires it. So a model learns of it before it answers. The poll must
- * have been read. */
+/* Fails if the voter is a model, a question requires `by`, and the draft has none. So a model
+ * learns of the requirement before it answers. The poll must have been read. Returns 0, or the exit
+ * status. */
 int vote_by_check(const struct vote_words *words) MUST_USE;
 
 #endif
