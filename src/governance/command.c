@@ -61,9 +61,9 @@ static const struct handler {
 #undef HANDLER
 };
 
-/* Returns whether the state machine version in force has this kind. Otherwise it is refused like a
- * kind that no release knows, so that all releases decide alike. Version 2 has cluster.upgrade in
- * batches that programs of version 2 cannot read. */
+/* Returns whether the state machine version in force has this kind of command. A later kind is
+ * refused as unknown, so that all releases decide alike. As an exception, cluster.upgrade is known
+ * in batches that releases with only version 2 cannot read. */
 static bool is_known(const struct machine_context *context, const struct command *command)
 {
     return MUTANT(later_kind_known) || command->schema->since <= context->head.state_version ||
@@ -159,7 +159,8 @@ static enum conclave_code load_author(struct machine_context *context, struct co
 static enum conclave_code decide(struct machine_context *context, struct command *command)
 {
     const struct envelope *envelope = command->envelope;
-    /* Not head.time_ms: after a cluster.time in this batch, the command would outlive its reply. */
+    /* Uses the current offset, not head.time_ms. Otherwise a command that follows a cluster.time in
+     * this batch could stay valid after its reply is dropped. */
     uint64_t now_ms = context->head.stamp_ms - context->head.offset_ms;
     if (envelope->not_after_ms > now_ms + LIMIT_NOT_AFTER_AHEAD_MS) {
         return refuse(context, REFUSAL_NOT_AFTER_TOO_FAR, .time = envelope->not_after_ms,
@@ -177,7 +178,8 @@ static enum conclave_code decide(struct machine_context *context, struct command
         command->rule = &command->schema->rule;
         bool known = is_known(context, command);
         if (!known && slice_is_text(envelope->kind, SET_ASIDE_KIND)) {
-            /* After a warrant, every program that can follow the log knows this kind. */
+            /* Once a part has been set aside, only programs that know this kind can follow the
+             * log. */
             enum conclave_code code = set_aside_any(context->transaction, &known);
             if (code != CONCLAVE_OK) {
                 return code;

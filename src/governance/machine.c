@@ -1,5 +1,5 @@
-/* The entry points of the state machine: machine_apply, and what admission, batching and the clock
- * need to know of the state. See machine.h. */
+/* The entry points of the state machine: machine_apply, and the functions by which admission,
+ * batching and the clock read the state. See machine.h. */
 #include "governance/machine.h"
 
 #include "common/auth/auth.h"

@@ -75,8 +75,8 @@ struct machine_sink {
     /* Called for each event that subscribers receive: a packed map (docs/reference/PROTOCOL.md,
      * "Events"). */
     void (*event)(void *context, struct slice event);
-    /* Returns true if the signature passes the check, because the caller knows that or takes the
-     * check over. After false the state machine checks by itself. May be NULL. */
+    /* Returns true if the caller knows that the signature is valid, or will verify it itself. If it
+     * returns false, the state machine verifies the signature. May be NULL. */
     bool (*vouch)(void *context, const struct machine_signature *signature);
     /* Receives the parts that are set aside and, after a failure, the part that has failed. Must
      * begin as zeros. May be NULL. */
@@ -136,8 +136,8 @@ struct machine_author {
 enum conclave_code machine_author(struct kv_transaction *transaction, struct slice author,
                                   struct machine_author *out) MUST_USE;
 
-/* Finds out which key of its author signed a command, by trying all that the author ever had. An
- * author who is no member has none. */
+/* Finds out which key of its author signed a command, by trying every key that the author ever had.
+ * An author who is not a member has no keys. */
 enum machine_signer {
     MACHINE_SIGNER_NONE,
     MACHINE_SIGNER_ENDED,
@@ -154,8 +154,8 @@ enum conclave_code machine_reply(struct kv_transaction *transaction, struct slic
     MUST_USE;
 
 /* Finds out whether a command with a valid signature needs a log entry (screen.c). If not, appends
- * its answer to `reply`: the stored reply to a copy, or a refusal with the index 0. Otherwise
- * `reply` is unchanged. Returns OK in both cases, or an error of the store. */
+ * its answer to `reply`: the stored reply if the command is a duplicate, or a refusal with the
+ * index 0. Otherwise `reply` is unchanged. Returns OK in both cases, or an error of the store. */
 enum conclave_code machine_screen(struct kv_transaction *transaction, struct slice command,
                                   struct buffer *reply) MUST_USE;
 

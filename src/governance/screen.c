@@ -1,9 +1,10 @@
 /* Finds commands that need no log entry, because the present state already determines their answer.
  * See machine_screen.
  *
- * These are copies of decided commands, commands that the checks before the handler refuse without
- * a stored reply (command.c), and from state machine version 5 on those that the author's status
- * rules out. Nothing is written. A command that passes is still decided at its place in the log. */
+ * These are duplicates of decided commands, commands that the checks before the handler refuse
+ * without a stored reply (command.c), and from state machine version 5 on those that the author's
+ * status rules out. Nothing is written. A command that passes is still decided at its place in the
+ * log. */
 #include "common/base/sha256.h"
 #include "common/base/state_version.h"
 #include "governance/cluster/cluster.h"
@@ -41,7 +42,8 @@ static enum conclave_code check_roll(struct machine_context *context, const stru
                                       : code;
 }
 
-/* Refuses what an author who is not an active member may not send. */
+/* Refuses the command if its author is not an active member, and the author's status rules it
+ * out. */
 static enum conclave_code check_status(struct machine_context *context,
                                        const struct command *command)
 {
@@ -68,7 +70,7 @@ static enum conclave_code check_status(struct machine_context *context,
                   .kind = envelope->kind, .member = envelope->author);
 }
 
-/* Returns a refusal, or OK. If the command is a copy, `first` then has its reply. */
+/* Returns a refusal, or OK. If the command is a duplicate, sets `first` to its stored reply. */
 static enum conclave_code check(struct machine_context *context, const struct envelope *envelope,
                                 struct stored_reply *first)
 {

@@ -1,7 +1,7 @@
 /* The internal command "timers": timers are due (state/timer.h).
  *
- * The leader proposes it when log time is past the next timer. It has the largest number of timers
- * to run, so that the leader limits the work of an entry (node/consensus/propose/work.h). Every
+ * The leader proposes it when log time is past the next timer. It says how many timers may run at
+ * most, so that the leader can limit the work of an entry (node/consensus/propose/work.h). Every
  * node finds the timers in its own state. If none is due, the command is outdated and has no
  * effect.
  */

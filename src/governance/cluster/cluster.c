@@ -88,8 +88,7 @@ enum conclave_code cluster_save(struct machine_context *context,
     return store_put(context->transaction, &key, record);
 }
 
-/* Packs the nodes again, so that the record has only [id, peer address, client address, key] of
- * each. */
+/* Checks the nodes in `array`, and packs each as [id, peer address, client address, key]. */
 static enum conclave_code pack_nodes(struct machine_context *context, const msgpack_object *array,
                                      struct buffer *packed)
 {

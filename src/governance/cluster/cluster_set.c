@@ -65,7 +65,8 @@ static enum conclave_code send_event(struct machine_context *context)
                                : code;
 }
 
-/* The setting has an event of its own, because version 4 has frozen that of the others. */
+/* Sets `ballot_checks`. It has its own event, because the event of the other settings is frozen in
+ * state machine version 4. */
 static enum conclave_code set_ballot_checks(struct machine_context *context, struct slice name)
 {
     const struct checks_changed_event event = {.ballot_checks = name};

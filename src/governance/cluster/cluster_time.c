@@ -8,7 +8,7 @@
  * When log time goes back, expired commands would become valid again, although their replies have
  * been dropped. So each cluster.time begins an epoch. If the not_after of a command is so early
  * that the command may be older than the epoch, its nonce must end with the epoch. state/epoch.h
- * deals with older commands whose authors foresaw it.
+ * deals with older commands whose authors predicted the epoch.
  */
 #include "common/base/mutant.h"
 #include "governance/cluster/cluster.h"

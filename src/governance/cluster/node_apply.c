@@ -104,8 +104,8 @@ static enum conclave_code check_new(struct change *change, const struct node_rec
     return check_addresses(change, node);
 }
 
-/* Marks the replaced node as removed. The leader removes it only after the new node has its
- * vote. */
+/* Marks the replaced node as removed. The leader removes it only after the new node has become a
+ * voter. */
 static enum conclave_code remove_replaced(struct change *change, uint64_t replaces)
 {
     struct node_record old = {0};
@@ -140,9 +140,8 @@ static enum conclave_code read_new(struct change *change, struct node_record *no
     return check_new(change, node);
 }
 
-/* Refuses a replaced node that does not exist, or is the only voter. The new node gets its vote
- * first. Then there would be two voters, and the old one could not be removed, because two is the
- * minimum. */
+/* Refuses to replace a node that does not exist, or that is the only voter. The new node becomes a
+ * voter first. The old node could then not be removed, because two voters must not become one. */
 static enum conclave_code check_replaced(struct change *change, uint64_t replaces)
 {
     struct node_record old = {0};
@@ -250,7 +249,7 @@ enum conclave_code node_apply_update(struct machine_context *context, const stru
         {"force", CODEC_BOOL, false, offsetof(struct node_body, force), 0, 0},
         {"spare", CODEC_BOOL, false, offsetof(struct node_body, spare), 0, 0}, /* STATE_VERSION_3 */
         {"peer", CODEC_STRING, false, offsetof(struct node_body, peer), 0, 0}, /* STATE_VERSION_4 */
-        {"client", CODEC_STRING, false, offsetof(struct node_body, client), 0, 0}, /* likewise */
+        {"client", CODEC_STRING, false, offsetof(struct node_body, client), 0, 0}, /* version 4 */
     };
     size_t field_count = rules >= STATE_VERSION_4 ? 6 : rules >= STATE_VERSION_3 ? 4 : 3;
     struct change change;

@@ -1,4 +1,4 @@
-/* cluster.get and request. */
+/* The queries `cluster.get` and `request`. */
 #include "common/codec/reply.h"
 #include "governance/cluster/cluster.h"
 #include "governance/cluster/node.h"

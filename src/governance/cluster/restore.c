@@ -171,7 +171,7 @@ enum conclave_code restore_apply(struct machine_context *context, struct command
     }
     if (genesis.former.recovered && context->batch_version < BATCH_WITH_INTERNAL_COMMANDS) {
         /* Older releases can read this batch, and refuse the field as unknown. All releases must
-         * decide alike, so do the same. */
+         * decide alike, so this release refuses it too. */
         return refuse(context, REFUSAL_FIELD_UNKNOWN, .field = slice_of_text("recovery"));
     }
     code = check_former(context, &genesis.former);

@@ -78,8 +78,8 @@ enum conclave_code set_aside_check(struct kv_transaction *transaction, struct sl
     return store_failed(code) ? code : CONCLAVE_NOT_FOUND;
 }
 
-/* Adds the warrant's part to `parts` if the warrant is valid for the entry `index`, and the part is
- * new. Returns OK then, and sets `warrant`. Otherwise returns NOT_FOUND or a failure. */
+/* If the warrant is valid for the entry `index` and names a new part, adds the part to `parts`,
+ * sets `warrant` and returns OK. Otherwise returns NOT_FOUND or a failure. */
 static enum conclave_code add_warrant(struct kv_transaction *transaction, uint64_t index,
                                       struct slice bytes, struct parts *parts,
                                       struct warrant *warrant)
@@ -154,7 +154,7 @@ static void write_amended(struct buffer *amended, const struct batch *batch,
 }
 
 /* Writes a batch that has only the warrants. It repeats the latest timestamp, because the entry's
- * own may be the fault. */
+ * own timestamp may have caused the halt. */
 static enum conclave_code write_emptied(struct kv_transaction *transaction, struct buffer *amended,
                                         struct amendment *amendment)
 {
@@ -248,7 +248,8 @@ enum conclave_code set_aside_begin(struct machine_context *context, const struct
     return CONCLAVE_OK;
 }
 
-/* The command itself changes nothing. Its reply tells the chair whether it was used. */
+/* Applies cluster.set-aside, which changes no state. The reply tells the chair whether this
+ * command's warrant has set the part aside. */
 enum conclave_code set_aside_apply(struct machine_context *context, const struct command *command)
 {
     struct cluster_set_aside_body body = {0};

@@ -43,8 +43,9 @@ enum conclave_code set_aside_any(struct kv_transaction *transaction, bool *any) 
 
 /* Amends the entry `index`, whose batch is `data`. The transaction has the state before the entry.
  * `warrants` are those from later committed entries, in the order of the log. Warrants that are
- * invalid, name another entry or repeat a part are left out. If none is left, `amended` stays
- * empty. If one names the whole entry, only the warrants stay in it. Returns only failures. */
+ * invalid, name another entry or repeat a part are left out. If no warrant is left, `amended` stays
+ * empty. If a warrant names the whole entry, `amended` contains only the warrants. Returns only
+ * failures. */
 enum conclave_code set_aside_amend(struct kv_transaction *transaction, uint64_t index,
                                    struct slice data, const struct slice *warrants, size_t count,
                                    struct buffer *amended) MUST_USE;

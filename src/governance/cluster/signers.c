@@ -403,7 +403,7 @@ enum conclave_code signers_apply_set(struct machine_context *context,
                                : code;
 }
 
-/* Refuses a set that is not the wanted one. */
+/* Refuses a signer set that differs from the result of signers_wanted. */
 static enum conclave_code check_wanted(struct machine_context *context,
                                        const struct signer_set *set)
 {

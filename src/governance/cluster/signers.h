@@ -26,9 +26,8 @@ enum conclave_code signers_load(struct kv_transaction *transaction, struct signe
 /* Loads only the number of the set in force. */
 enum conclave_code signers_number(struct kv_transaction *transaction, uint64_t *number) MUST_USE;
 
-/* Computes the wanted set. Its number is one more than that of the set in force. It has every
- * wanted voter. If a voter's key is not known yet, it has the node that this voter replaces
- * instead. */
+/* Computes the wanted signer set, whose number follows that of the set in force. It contains every
+ * wanted voter. A voter whose key is not known yet is represented by the node that it replaces. */
 enum conclave_code signers_wanted(struct kv_transaction *transaction, struct signer_set *set)
     MUST_USE;
 

@@ -18,7 +18,7 @@ void delegation_scope_text(const struct delegation_scope *scope, char text[DELEG
                         (int)scope->id.size, (const char *)scope->id.data);
     ASSERT(size > 0 && (size_t)size < DELEGATION_SCOPE_BYTES);
     for (char *letter = text; scope->kind == DELEGATION_CATEGORY && *letter != '\0'; letter++) {
-        *letter = (char)slice_lower_case((uint8_t)*letter); /* as in the keys */
+        *letter = (char)slice_lower_case((uint8_t)*letter); /* lower case, as in the keys */
     }
 }
 

@@ -33,7 +33,8 @@ struct delegation {
 #define DELEGATION_SCOPE_BYTES (sizeof "category/" + LIMIT_ID_BYTES)
 void delegation_scope_text(const struct delegation_scope *scope, char text[DELEGATION_SCOPE_BYTES]);
 
-/* Parses such a text. Returns false if it is malformed. The scope's id points into the text. */
+/* Parses "all", "category/NAME" or "poll/ID". Returns false for any other text. The scope's id
+ * points into the text. */
 bool delegation_scope_parse(struct slice text, struct delegation_scope *scope) MUST_USE;
 
 /* Returns whether the delegation is in force at this log time. */

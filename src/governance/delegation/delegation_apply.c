@@ -63,8 +63,9 @@ static enum conclave_code emit(struct machine_context *context, const struct com
     return event_emit(context, "delegation.changed", &event);
 }
 
-/* Refuses a change if a poll under `prefix` in DUE is past its deadline. With `waiting` the prefix
- * has the due time, and otherwise the keys begin with it. */
+/* Refuses a change if a poll under `prefix` in the index DUE is past its deadline. With `waiting`,
+ * the prefix ends with POLL_DUE_NEVER and all its polls are checked. Otherwise only the polls that
+ * are due by now are checked. */
 static enum conclave_code check_due(struct machine_context *context, const struct key *prefix,
                                     bool waiting)
 {
@@ -81,7 +82,7 @@ static enum conclave_code check_due(struct machine_context *context, const struc
         if (code != CONCLAVE_OK) {
             return code;
         }
-        /* Otherwise the poll is due because it is settled. */
+        /* A poll that is due before its deadline is settled, and does not prevent the change. */
         if (now_ms > poll->closes_at_ms && !MUTANT(delegation_after_deadline)) {
             return refuse(context, REFUSAL_DELEGATION_LATE, .poll = poll->id);
         }

@@ -12,7 +12,7 @@ struct listing {
     enum key_space space;
     uint32_t member;
     uint64_t now_ms;
-    struct buffer place; /* of the latest delegation that was read: "MEMBER/SCOPE" */
+    struct buffer place; /* "MEMBER/SCOPE" of the last delegation that was read */
 };
 
 static void set_place(struct listing *listing, struct slice member,

@@ -20,7 +20,7 @@ struct comment {
     struct slice on; /* the reference of its subject */
     struct slice author;
     uint64_t reply_to;     /* 0: none */
-    struct slice voter;    /* the voter whose reasons it answers; empty: none */
+    struct slice voter;    /* the voter whose rationale it answers; empty: none */
     struct slice mentions; /* member numbers, 4 bytes each, in the order of the text */
     uint64_t place;        /* its place in the thread, from 1 */
     uint64_t index;
@@ -105,6 +105,6 @@ enum conclave_code thread_save(struct machine_context *context, const struct sub
 #define OPEN_KIND      0xffu
 #define OPEN_ADDRESSED 0x100u /* a question that mentions somebody */
 #define OPEN_ANSWERED  0x200u /* a question that its subject's owner has answered */
-#define OPEN_UNLISTED  0x400u /* beyond the share of its author: it does not wait for the owner */
+#define OPEN_UNLISTED  0x400u /* exceeds its author's share: not in the owner's to-do list */
 
 #endif

@@ -12,8 +12,8 @@ enum change {
     CHANGE_REOPEN
 };
 
-/* Refuses a change that does nothing. Only questions and concerns can be resolved and reopened, and
- * only by their author or a chair. */
+/* Refuses a change that has no effect. Only questions and concerns can be resolved and reopened,
+ * and only by their author or a chair. */
 static enum conclave_code check_change(struct machine_context *context,
                                        const struct command *command, const struct comment *comment,
                                        enum change change)

@@ -25,8 +25,8 @@ bool mentioned_has(struct slice mentions, uint32_t member);
 enum conclave_code mentioned_look_up(struct kv_transaction *transaction, struct slice name,
                                      bool any_case, struct member_spellings *found) MUST_USE;
 
-/* Finds the members whom the text of a comment mentions, except the author of the comment. `voter`,
- * whose reasons the comment answers (empty: none), counts as mentioned. */
+/* Finds the members whom the text of a comment mentions, except the author of the comment. `voter`
+ * is the member whose rationale the comment answers, or empty. This member counts as mentioned. */
 enum conclave_code mentioned_find(struct machine_context *context, struct slice text,
                                   struct slice voter, uint32_t author, struct mentioned *mentioned)
     MUST_USE;

@@ -9,7 +9,7 @@
 #include "common/base/assert.h"
 
 #define FENCE_LEAST  3u
-#define FENCE_INDENT 3u  /* more spaces do not open a fence */
+#define FENCE_INDENT 3u  /* a fence may be indented by at most this many spaces */
 #define RUN_BYTES    64u /* longer runs of backticks are plain text */
 
 struct finder {
@@ -71,8 +71,8 @@ static size_t fence_at(const struct finder *finder, size_t at, size_t end, size_
     return size < FENCE_LEAST ? 0 : size;
 }
 
-/* Returns whether the line opens a fence. Text after backticks may not have more of them, because
- * that is a code span. */
+/* Returns whether the line opens a code fence. A line with more backticks after the opening ones is
+ * a code span, not a fence. */
 static bool opens_fence(const struct finder *finder, size_t at, size_t end)
 {
     size_t after;

@@ -292,8 +292,8 @@ static enum conclave_code begin_scan(const struct query *query, const struct sub
     if (code != CONCLAVE_OK) {
         return code;
     }
-    /* The scan starts after this place in the thread. THREAD_OPEN has no places, so a scan of open
-     * comments starts after the comment that is there. */
+    /* The scan starts after the thread position `before`. The index THREAD_OPEN is sorted by
+     * comment number, so for open comments the position is converted to a number. */
     uint64_t before = place - 1;
     if (params->open && before > 0) {
         struct comment comment;

@@ -13,8 +13,8 @@ static void skip_subject(struct scan *scan, const struct subject *subject)
 {
     struct key key;
     thread_key(&key, KEY_THREAD_OPEN, subject);
-    /* In the index, a 0 follows this id, and another character follows if an id begins with this
-     * one and is longer. The 1 sorts between them. */
+    /* In the index, this id is followed by a zero byte, and a longer id continues with a character.
+     * A byte 1 sorts between the two. */
     key_u8(&key, 1);
     scan_after(scan, &key);
 }

@@ -16,7 +16,7 @@ struct source {
     const struct todo *todo;
     struct thread_about about;
     char on[SUBJECT_BYTES + 1]; /* the subject of `about` */
-    size_t loaded;              /* comments of the current index */
+    size_t loaded;              /* number of comments read from the current index */
 };
 
 /* Loads the title of the comment's subject, unless the last comment had the same one. */

@@ -10,8 +10,8 @@ static void add(struct buffer *sentence, const char *text)
     buffer_append(sentence, text, strlen(text));
 }
 
-/* Appends why a name that fits these members reaches nobody. Appends nothing if it reaches a
- * member, or names the author. */
+/* Appends the reason why a name that matches the members in `found` mentions nobody. Appends
+ * nothing if the name mentions a member, or is the author's. */
 static enum conclave_code add_cause(struct kv_transaction *transaction,
                                     const struct comment *comment,
                                     const struct member_spellings *found, struct buffer *cause)
@@ -65,7 +65,7 @@ static bool is_repeated(const struct slice *names, size_t place)
     return false;
 }
 
-/* Finds the first name after `last`, which is the last name that counts. */
+/* Finds the first name beyond LIMIT_MENTIONS. `last` is the last name within this limit. */
 static bool find_surplus(struct slice text, struct slice last, struct slice *surplus)
 {
     struct slice names[LIMIT_MENTIONS];

@@ -5,7 +5,8 @@
 
 #include "governance/discussion/comment.h"
 
-/* Writes an array with one sentence for each such name in `text`, the comment's latest text. */
+/* Writes an array with one warning for each name in `text` that reaches nobody. `text` is the
+ * comment's latest text. */
 enum conclave_code unreached_write(struct kv_transaction *transaction,
                                    const struct comment *comment, struct slice text,
                                    struct buffer *packed) MUST_USE;

@@ -86,8 +86,8 @@ static enum conclave_code find_number(struct machine_context *context, struct sl
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
-/* Counts the item in the share that the comment's author has of the member's to-do list. If this
- * share is full, sets `full` instead. */
+/* Counts the item towards the quota (share) that the comment's author has in the member's to-do
+ * list. If the quota is used up, sets `full` instead. */
 static enum conclave_code charge_share(struct machine_context *context,
                                        const struct comment *comment, uint32_t member,
                                        const struct share_item *item, bool *full)
@@ -293,8 +293,8 @@ static uint32_t open_value(const struct comment *comment, struct slice mentions)
     return comment->kind | (addressed ? OPEN_ADDRESSED : 0);
 }
 
-/* Writes the THREAD_OPEN key. A comment that waits for the owner of its subject needs a place in
- * the share of its author. */
+/* Writes the THREAD_OPEN key. A comment that waits for the owner of its subject counts towards its
+ * author's share. If the share is full, the comment gets the flag OPEN_UNLISTED. */
 static enum conclave_code put_open(struct machine_context *context, const struct comment *comment,
                                    uint32_t value)
 {

@@ -1,4 +1,4 @@
-/* Indexes of the members for whom a comment waits. The to-do list reads them.
+/* Indexes for the to-do list. A comment "waits for" a member while it is on that member's list.
  *
  * - A comment waits for the members that it mentions (key space COMMENT_WAITING). A question waits
  *   until they reply to it. Any other comment waits until they comment on the same subject.

@@ -10,7 +10,7 @@
 /* The most entries that one page reads. Many entries may have no events. */
 #define PAGE_ENTRIES 4096u
 
-/* The first event that is not on the page. */
+/* The place of the first event after the page. */
 struct place {
     uint64_t index;
     uint64_t position;

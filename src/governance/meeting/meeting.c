@@ -4,7 +4,7 @@
 #include "common/base/mutant.h"
 #include "governance/state/recent.h"
 
-/* A meeting with a zone or with exceptions has the later versions, and only such a meeting. */
+/* The _LOCAL versions are written only for meetings that have a zone or exceptions. */
 #define MEETING_VERSION              1u
 #define MEETING_VERSION_LOCAL        2u
 #define MEETING_COMING_VERSION       1u
@@ -39,8 +39,9 @@ struct local_times {
     FIELD(SLICE, exceptions)
 RECORD_FUNCTIONS(local_times, LOCAL_FIELDS)
 
-/* The value in the index. It has the times of the meeting, so that a scan need not read the whole
- * record. MEETING_COMING_VERSION_LOCAL has nothing, because zones and exceptions are large. */
+/* The value in the index MEETING_COMING: the times of the meeting, so that a scan need not read the
+ * whole record. MEETING_COMING_VERSION_LOCAL omits the times, because zones and exceptions are
+ * large. */
 #define TIMES_FIELDS(FIELD) \
     FIELD(U64, at_ms)       \
     FIELD(U64, for_ms)      \
@@ -174,8 +175,8 @@ static enum conclave_code put_coming(struct machine_context *context, const stru
     return store_put(context->transaction, &key, record);
 }
 
-/* Sorts a meeting by its end, or by the time of its cancellation. The flag `ended` is the same for
- * all meetings, because a meeting ends without a command. */
+/* Returns the meeting's item in the index RECENT, sorted by its end or by the time of its
+ * cancellation. The flag `ended` is never set, because no command marks the end of a meeting. */
 static struct recent_item recent_item_of(const struct meeting *meeting)
 {
     bool is_called = meeting->status == MEETING_CALLED;

@@ -7,7 +7,7 @@
 #include "governance/state/subject.h"
 #include "common/schema/meeting.h"
 
-/* The memory of the slices in a meeting that a command makes. */
+/* The buffers into which the slices of a new or changed meeting point. */
 struct drafting {
     struct buffer copy; /* the record before the change */
     struct buffer agenda, offsets, exceptions;
@@ -29,7 +29,8 @@ static void drafting_close(struct drafting *drafting)
     buffer_close(&drafting->copy);
 }
 
-/* Decodes the body of meeting.call or meeting.update. Its `local` must be SCHEMA_ABSENT. */
+/* Decodes the body of meeting.call or meeting.update. The caller has preset the body's `local` to
+ * SCHEMA_ABSENT. */
 static enum conclave_code decode(struct machine_context *context, const struct command *command,
                                  void *body)
 {
@@ -106,8 +107,9 @@ static enum conclave_code set_first(struct machine_context *context, uint64_t at
         return is_given ? refuse(context, REFUSAL_MEETING_LOCAL) : CONCLAVE_OK;
     }
     times->local_ms = is_given ? local_ms : meeting_zone_to_local(&times->zone, at_ms);
-    /* Only a single meeting may begin when clocks show a time for the second time. From the second
-     * day of 1970 on, no offset leads to a time before 1970. */
+    /* When clocks go back, a local time occurs twice. Only a meeting that does not repeat may begin
+     * at the later of the two. The local time must be after the first day of 1970, so that no
+     * offset leads to a time before 1970. */
     bool agrees = meeting_zone_to_utc(&times->zone, times->local_ms) == at_ms ||
                   (times->repeat == MEETING_ONCE && !is_given);
     return agrees && times->local_ms >= MEETING_DAY_MS
@@ -227,9 +229,10 @@ enum conclave_code meeting_load_coming(struct machine_context *context, struct s
     return CONCLAVE_OK;
 }
 
-/* Returns the regular day with which `times` goes on from `was`. Another repetition counts from the
- * occurrence that begins next, but skips no unchanged one. Another zone counts from the first
- * regular day whose occurrence is neither cancelled nor over, so that all later exceptions stay. */
+/* Returns the regular day from which the new `times` continue the old ones, `was`. If the
+ * repetition changes, this is the day of the occurrence that begins next, or of an earlier
+ * unchanged occurrence that is not over. If only the zone changes, it is the first day whose
+ * occurrence is neither cancelled nor over, so that all later exceptions are kept. */
 static uint64_t day_to_come(const struct meeting_times *was, const struct meeting_times *times,
                             uint64_t now_ms)
 {
@@ -244,8 +247,9 @@ static uint64_t day_to_come(const struct meeting_times *was, const struct meetin
     return occurrence.day;
 }
 
-/* Sets the first occurrence of `times` for a command without `at`. Another repetition or another
- * zone begins with the occurrence to come. Renewed offsets of the same zone keep the local time. */
+/* Sets the first occurrence of `times` for a command without `at`. If the repetition or the zone
+ * changes, the series restarts with the next occurrence. If only the offsets of the zone are
+ * updated, the local time stays the same. */
 static enum conclave_code continue_from(struct machine_context *context,
                                         const struct meeting_times *was, bool has_zone,
                                         struct meeting_times *times)
@@ -265,7 +269,8 @@ static enum conclave_code continue_from(struct machine_context *context,
         at_ms = meeting_regular(was, day);
         local_ms = meeting_regular_local(was, day);
     }
-    /* The local time cannot describe the second of two times that clocks show. */
+    /* A local time that occurs twice means the earlier instant, so it cannot stand for the later
+     * one. */
     if (!is_same_zone || !meeting_zone_given(&was->zone) ||
         meeting_zone_to_utc(&was->zone, local_ms) != at_ms) {
         return set_first(context, at_ms, SCHEMA_ABSENT, times);

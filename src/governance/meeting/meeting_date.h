@@ -26,7 +26,7 @@ unsigned meeting_day_of_month(uint64_t time_ms);
 /* Parses a date in exactly the form "2027-01-14", from 1970 on. */
 bool meeting_date_parse(struct slice text, uint64_t *days) MUST_USE;
 
-/* Writes a date in that form to `text`, and returns it. */
+/* Writes a date such as "2027-01-14" to `text`, and returns it. */
 struct slice meeting_date_text(uint64_t days, char text[MEETING_DATE_BYTES]);
 
 #endif

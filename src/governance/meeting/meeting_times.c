@@ -60,8 +60,9 @@ uint64_t meeting_regular(const struct meeting_times *times, uint64_t day)
 /* Returns the first regular day whose regular beginning is after `time_ms`. */
 static uint64_t day_after(const struct meeting_times *times, uint64_t time_ms)
 {
-    /* A local day differs by at most one from the day in UTC. So only the first regular day from
-     * the day before can begin too early, because the following one is at least a week later. */
+    /* A local day differs by at most one from the day in UTC. So the search starts one day earlier.
+     * Only its first result can be too early, because the next regular day is at least a week
+     * later. */
     uint64_t utc_day = time_ms / MEETING_DAY_MS;
     uint64_t day = day_from(times, utc_day == 0 ? 0 : utc_day - 1u);
     return meeting_regular(times, day) > time_ms ? day : day_from(times, day + 1u);

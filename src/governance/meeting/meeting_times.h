@@ -31,7 +31,8 @@ struct meeting_times {
     uint8_t repeat;  /* enum meeting_repeat */
     /* From STATE_VERSION_5 on: */
     struct meeting_zone zone;
-    /* `at_ms` as a local time; 0 without a zone. It is stored, because clocks may skip it. */
+    /* `at_ms` as a local time; 0 without a zone. It is stored, because this local time may fall
+     * into a daylight saving gap. */
     uint64_t local_ms;
     struct slice exceptions; /* in the order of their days; see meeting_exception_write */
 };
@@ -72,8 +73,8 @@ bool meeting_next(const struct meeting_times *times, uint64_t now_ms, uint64_t *
 /* Returns the beginning of the last occurrence before `time_ms` that is not cancelled, or 0. */
 uint64_t meeting_before(const struct meeting_times *times, uint64_t time_ms);
 
-/* Returns the first occurrence from `day` on that has not ended, also a cancelled one. The meeting
- * must repeat. */
+/* Returns the first occurrence from `day` on that has not ended, even if it is cancelled. The
+ * meeting must repeat. */
 struct meeting_occurrence meeting_coming_from(const struct meeting_times *times, uint64_t day,
                                               uint64_t now_ms);
 

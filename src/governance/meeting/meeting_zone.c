@@ -39,8 +39,8 @@ static uint64_t shift(uint64_t time_ms, int64_t by_s)
     return by_s >= 0 ? time_ms + by_ms : time_ms > by_ms ? time_ms - by_ms : 0;
 }
 
-/* Returns the first local time that is read with the offset of a period: the end of the gap or of
- * the repeated times at its beginning. */
+/* Returns the first local time to which the offset of a period applies. This is the end of the
+ * local times that are skipped or repeated when the period begins. */
 static uint64_t begin_local_ms(const struct meeting_zone *zone, size_t period)
 {
     int64_t before_s = offset_s(zone, period - 1);

@@ -29,7 +29,7 @@ enum conclave_code meeting_zone_parse(struct machine_context *context, const msg
 /* Returns whether a stored zone has a size that the functions below can read. */
 bool meeting_zone_valid(const struct meeting_zone *zone);
 
-/* Writes the zone as commands have it, or nil for no zone. */
+/* Writes the zone in the form of a command's field `zone`, or nil for no zone. */
 void meeting_zone_write(const struct meeting_zone *zone, struct buffer *buffer);
 
 /* Convert between UTC and local time. Results before 1970 become 0. As in RFC 5545 (3.3.5), a local

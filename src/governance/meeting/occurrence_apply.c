@@ -4,7 +4,7 @@
 #include "governance/state/events.h"
 #include "common/schema/meeting.h"
 
-/* Sets all of `wanted` from the command, but its beginning only if it is moved. */
+/* Fills `wanted` from the command. Its beginning is valid only if the occurrence is moved. */
 static enum conclave_code parse_wanted(struct machine_context *context,
                                        const struct meeting_set_occurrence_body *body,
                                        struct meeting_occurrence *wanted)
@@ -51,9 +51,9 @@ static enum conclave_code check_wanted(struct machine_context *context,
                : CONCLAVE_OK;
 }
 
-/* Sets `day` to that of the exception which makes way for `wanted`: its own day, or if the list is
- * full, the oldest one in the past. An exception is in the past only if its regular time is too,
- * because without it the occurrence would come back. */
+/* Sets `day` to the day of the exception that `wanted` replaces. This is the day of `wanted`, or if
+ * the list is full, the day of the oldest past exception. An exception counts as past only if its
+ * regular time has passed too, because dropping it would otherwise restore the occurrence. */
 static enum conclave_code find_replaced(struct machine_context *context,
                                         const struct meeting *meeting,
                                         const struct meeting_occurrence *wanted, uint64_t *day)

@@ -43,7 +43,7 @@ static enum conclave_code fill_member(struct machine_context *context,
     if (code == CONCLAVE_OK && body->status.data != NULL) {
         int status = member_status_from_name(body->status);
         bool later = status > MEMBER_REVOKED && context->head.state_version < STATE_VERSION_4;
-        if (status == 0 || later || status == MEMBER_REVOKED) { /* only member.revoke sets this */
+        if (status == 0 || later || status == MEMBER_REVOKED) { /* only member.revoke revokes */
             return refuse(context, REFUSAL_MEMBER_STATUS, .value = body->status);
         }
         member->status = (enum member_status)status;
@@ -187,7 +187,7 @@ static enum conclave_code update_member(struct machine_context *context,
     return code == CONCLAVE_OK ? member_replace(context, before, &after) : code;
 }
 
-/* Reads the body of member.update as state machine versions 2 and 3 have it. */
+/* Reads the body of member.update with the fields of state machine versions 2 and 3. */
 static enum conclave_code decode_first_update(struct machine_context *context,
                                               const struct command *command,
                                               struct member_body *body)

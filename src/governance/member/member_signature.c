@@ -57,9 +57,9 @@ static enum conclave_code load_ended(struct kv_transaction *transaction,
     return CONCLAVE_OK;
 }
 
-/* Tries the keys in force, then the keys that have ended. An honest node accepts a key only if it
- * has not seen its end yet. So the latest ends come first, or a member with many keys could stall
- * all nodes. */
+/* Tries the keys in force, then the ended keys, the most recently ended first. An honest node
+ * accepts an ended key only while it lags behind, so such a key has ended recently. In another
+ * order, a member with many keys could stall all nodes. */
 static enum conclave_code find_signer(struct kv_transaction *transaction,
                                       const struct signatory *author,
                                       const struct envelope *envelope, enum machine_signer *signer)

@@ -10,14 +10,16 @@
  *   the same time. So the end of a key takes effect between two commands, even in the same batch.
  *
  * Each check first asks the sink, which may know the result (struct machine_sink). Otherwise it
- * runs here. So what a node has checked ahead changes the time that this takes, but never a result.
+ * runs here. So signatures that a node has verified in advance save time, but never change a
+ * result.
  */
 #ifndef GOVERNANCE_MEMBER_SIGNATURE_H
 #define GOVERNANCE_MEMBER_SIGNATURE_H
 
 #include "governance/state/context.h"
 
-/* Refuses a forgery with BAD_SIGNATURE. Accepts every command that the rule does not cover. */
+/* Refuses a forgery with BAD_SIGNATURE. Accepts exempt ballots, and all commands before state
+ * machine version 5. */
 enum conclave_code member_signature_check(struct machine_context *context, struct command *command)
     MUST_USE;
 

@@ -281,7 +281,8 @@ static enum conclave_code parse_conduct(struct machine_context *context,
     return CONCLAVE_OK;
 }
 
-/* The parser has refused every other fault that tally_rule_valid can find. */
+/* Refuses a rule that tally_rule_valid has rejected. The fault is the trigger score or the order of
+ * the veto shares, because the parser has refused all others. */
 static enum conclave_code refuse_rule(struct machine_context *context,
                                       const struct tally_rule *rule)
 {

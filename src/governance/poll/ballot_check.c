@@ -116,8 +116,8 @@ static enum conclave_code check_review(struct check *check)
 }
 
 /* Refuses an explicit veto that the question does not allow, that the member may not cast, or that
- * is not justified. `wrong_answer` is the refusal if no veto fits the member's answer, otherwise
- * REFUSAL_NONE. */
+ * is not justified. `wrong_answer` is the refusal to use if the member's answer rules out a veto,
+ * otherwise REFUSAL_NONE. */
 static enum conclave_code check_explicit_veto(struct check *check, enum refusal_reason wrong_answer)
 {
     const struct policy *policy = &check->question->policy;

@@ -31,7 +31,7 @@ static struct slice id_of(const struct options_check *check, uint32_t place)
                : poll_options(check->poll, check->question)[place].id;
 }
 
-/* Gives an option a rank, which must be its only one. */
+/* Sets the rank of an option. Refuses an option that is ranked twice. */
 static enum conclave_code set_rank(const struct options_check *check, const msgpack_object *value,
                                    uint16_t rank)
 {

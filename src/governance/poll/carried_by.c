@@ -8,7 +8,8 @@
 #define CHUNK_VOTERS       1024u
 #define VOTER_BYTES        8u /* member, and its delegate or the reason why it has none */
 
-/* Member numbers above this are reasons (enum carry_result). */
+/* In place of a delegate's number, a value above this is the reason why the vote was lost (enum
+ * carry_result). */
 #define FIRST_REASON (UINT32_MAX - CARRY_RESULTS)
 _Static_assert(LIMIT_MEMBERS < FIRST_REASON, "reasons and member numbers differ");
 

@@ -14,7 +14,7 @@ struct counting {
     struct ballot ballot;
 };
 
-/* Counts a ballot for the voters that it carries. */
+/* Counts a delegate's ballot for the absent voters who delegated to them. */
 static void carry_ballot(struct poll *poll, const struct closing_line *line,
                          const struct ballot *ballot)
 {

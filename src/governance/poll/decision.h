@@ -13,8 +13,9 @@ struct decision {
     uint64_t time_ms;
     struct tally_verdict verdict;
     struct slice text; /* the arithmetic as it was stored; answers use decision_write_text */
-    /* For a question with options: the options with a seat by the count alone. They win if the
-     * outcome is passed. `figures` has the rest of the result (contest_record.h). */
+    /* For a question with options: the options that the count elects, before quorum, vetoes and
+     * reviews are checked. They win if the outcome is passed. `figures` has the rest of the result
+     * (contest_record.h). */
     uint8_t leader_count;
     uint8_t leaders[LIMIT_OPTIONS];
     struct slice figures;

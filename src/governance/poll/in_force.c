@@ -86,8 +86,8 @@ static enum conclave_code set_accepted(struct machine_context *context, struct s
     return code == CONCLAVE_OK ? in_force_add(context, id) : code;
 }
 
-/* Handles a vote on an accepted proposal that did not pass. Only imported minutes can revoke the
- * acceptance, because they correct earlier ones. */
+/* Handles a failed vote on a proposal that was accepted earlier. Only imported minutes can revoke
+ * the acceptance, because they correct earlier minutes. */
 static enum conclave_code not_accepted(struct machine_context *context, struct slice id,
                                        struct slice by)
 {
@@ -144,8 +144,8 @@ enum conclave_code in_force_decided(struct machine_context *context, const struc
                   : not_accepted(context, question->proposal, id);
 }
 
-/* Sets `holds` if the winner has no proposal, or one that this decision accepted and that was not
- * replaced. */
+/* Sets `holds` if the winning option is still in force: it has no proposal, or this decision
+ * accepted its proposal and no other proposal has replaced it. */
 static enum conclave_code winner_holds(struct machine_context *context,
                                        const struct poll_option *option, struct slice decision,
                                        bool *holds)

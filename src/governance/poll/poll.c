@@ -7,9 +7,9 @@
 #include "governance/poll/tally_record.h"
 
 /* Versions of the stored records. POLL: 2 adds the roll, which polls may share, 3 the options,
- * delegations and the hash of what is asked. PROGRESS: 2 adds the number of roll changes, 3 the
- * chair who ended the poll early. Each record is written in the earliest version that can hold it.
- */
+ * delegations and the hash of the questions. PROGRESS: 2 adds the number of roll changes, 3 the
+ * chair who ended the poll early. Each record is written in the earliest version that can hold
+ * it. */
 #define POLL_VERSION     3u
 #define PROGRESS_VERSION 3u
 

@@ -130,7 +130,7 @@ struct poll {
     struct slice ended_by; /* the chair who closed or cancelled it early; otherwise empty */
     uint64_t due_ms;       /* for an open poll: a batch at this log time or later closes it */
     bool settled;
-    uint32_t roll_changes; /* changes while the poll was open; POLL_CHANGES_ALL: all of its roll */
+    uint32_t roll_changes; /* number of changes while open; POLL_CHANGES_ALL: every change */
     uint32_t voters;       /* members with a valid ballot */
     uint64_t cast_heads;   /* how many of `voters` are in the electorate */
     uint64_t cast_weight;  /* the weight of `cast_heads` */
@@ -187,8 +187,8 @@ enum conclave_code poll_hold(struct machine_context *context, struct slice id, s
  * settled, and when it is due. */
 enum conclave_code poll_flush(struct machine_context *context) MUST_USE;
 
-/* Return the roll of one question in sums, and the members who can still answer it. Those are the
- * members without a ballot, so poll_question_outstanding is only valid for polls without
+/* Return the totals of one question's roll, and of the members who can still answer it. The latter
+ * are the members without a ballot, so poll_question_outstanding is only valid for polls without
  * revotes. */
 struct tally_roll poll_question_roll(const struct poll *poll, uint32_t question);
 struct tally_outstanding poll_question_outstanding(const struct poll *poll, uint32_t question);

@@ -181,7 +181,7 @@ enum conclave_code poll_clear_sums(struct poll *poll)
     return CONCLAVE_OK;
 }
 
-/* Where figures are written to, or read from. The other one is NULL. */
+/* The destination or the source of figures. Exactly one of the two pointers is set. */
 struct figure_record {
     struct buffer *written;
     struct decoder *read;

@@ -10,7 +10,7 @@
 void poll_encode_options(struct buffer *buffer, const struct poll *poll);
 void poll_decode_options(struct decoder *decoder, struct poll *poll);
 
-/* Sets the fields of poll_decode_options to zeros, for polls without them. */
+/* Zeroes the fields that poll_decode_options reads, for a record without them. */
 void poll_clear_options(struct poll *poll);
 
 /* Provides empty sums for all questions with options. Returns NO_MEMORY on failure. */

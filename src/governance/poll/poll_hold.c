@@ -195,7 +195,8 @@ enum conclave_code poll_flush(struct machine_context *context)
     if (!context->poll->held || !context->poll->dirty) {
         return CONCLAVE_OK;
     }
-    /* If earlier commands made the changes, a failure belongs to the last of them. */
+    /* If earlier commands changed the poll, a failure to save it is attributed to the last of
+     * them. */
     const struct part current = parts->current;
     if (!parts->uses_poll && parts->unsaved.kind == PART_COMMAND) {
         parts->current = parts->unsaved;

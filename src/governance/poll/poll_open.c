@@ -80,7 +80,7 @@ static enum conclave_code parse_question(struct machine_context *context, const 
         {"title", CODEC_STRING, false, offsetof(struct poll_draft_question, title), 0, 0},
         {"policy", CODEC_STRING, true, offsetof(struct poll_draft_question, policy), 0, 0},
         {"supersedes", CODEC_STRING, false, offsetof(struct poll_draft_question, supersedes), 0, 0},
-        /* The last four are new in version 4. */
+        /* The last four fields are new in version 4. */
         {"options", CODEC_ARRAY, false, offsetof(struct poll_draft_question, options), 0, 0},
         {"winners", CODEC_U64, false, offsetof(struct poll_draft_question, winners), 0, 0},
         {"none", CODEC_STRING, false, offsetof(struct poll_draft_question, none), 0, 0},
@@ -172,7 +172,7 @@ static enum conclave_code parse_poll(struct machine_context *context, const stru
         {"open_for_ms", CODEC_U64, false, offsetof(struct open_body, open_for_ms), 0, 0},
         {"classes", CODEC_ARRAY, false, offsetof(struct open_body, classes), 0, 0},
         {"imported", CODEC_MAP, false, offsetof(struct open_body, imported), 0, 0},
-        /* The last two are new in version 4. */
+        /* The last two fields are new in version 4. */
         {"category", CODEC_STRING, false, offsetof(struct open_body, category), 0, 0},
         {"delegation", CODEC_MAP, false, offsetof(struct open_body, delegation), 0, 0},
     };

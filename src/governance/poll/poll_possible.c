@@ -6,7 +6,7 @@
 #include "governance/state/labels.h"
 
 /* Checks the policies again, because those from before state machine version 4 were not checked
- * when they were put. */
+ * when they were stored. */
 static enum conclave_code check_policies(struct machine_context *context, const struct poll *poll)
 {
     enum conclave_code code = CONCLAVE_OK;

@@ -9,7 +9,7 @@
 #include "governance/poll/poll_possible.h"
 #include "governance/poll/replace.h"
 
-#define ID_TRIES 1000u /* polls of one proposal with ids of this form */
+#define ID_TRIES 1000u /* limit for N in the poll id PROPOSAL-vote-N */
 
 /* Finds the first free id of the form PROPOSAL-vote, PROPOSAL-vote-2 and so on. The end of a long
  * proposal id is left out. */

@@ -13,10 +13,10 @@ struct poll_request {
     struct slice policy;
     uint64_t open_for_ms;
     const struct labels *classes; /* who may vote; NULL or empty: all active members */
-    struct slice category;        /* the poll's; left out unless it is a valid label */
+    struct slice category;        /* category of the poll; ignored unless it is a valid label */
     uint32_t delegation_steps;    /* 0: delegations do not count */
     bool delegation_quorum;
-    bool by_chair; /* a chair asks for it, so it may take a place that is reserved for chairs */
+    bool by_chair; /* requested by a chair: may use a poll slot that is reserved for chairs */
 };
 
 /* Opens the poll. Sets `id` to the poll's id, which is made from the proposal's id.

@@ -10,8 +10,8 @@
  * `proposal` and `proposal_revision`. Returns false at the end. */
 bool poll_next_subject(const struct poll *poll, uint32_t *next, struct poll_question *question);
 
-/* Iterates in the same way over the proposals of one question's options. `option` is 0 at first.
- * After each call, `option` - 1 is the index of the option with this proposal. */
+/* Iterates like poll_next_subject over the proposals of one question's options. `option` is 0 at
+ * first. After each call, `option` - 1 is the index of the option with this proposal. */
 bool poll_next_option(const struct poll *poll, const struct poll_question *asked, uint32_t *option,
                       struct poll_question *question);
 

@@ -45,8 +45,9 @@ static enum conclave_code write_changes(const struct query *query, struct buffer
     return CONCLAVE_OK;
 }
 
-/* Removes a link to a question about another proposal. State machine versions 2 and 3 allowed such
- * links. From version 4 on the decision is in force again. */
+/* Clears `superseded_by` if it names a question about another proposal. State machine versions 2
+ * and 3 allowed such links. From version 4 on they do not count, so the decision is in force
+ * again. */
 static enum conclave_code drop_link_from_elsewhere(const struct query *query, struct slice proposal,
                                                    struct supersede_links *links)
 {

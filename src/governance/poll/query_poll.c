@@ -122,7 +122,7 @@ struct poll_items {
     struct poll *poll;
     struct buffer seen; /* id of the current poll */
     uint64_t since_ms;  /* only polls that are open or ended at this time or later */
-    uint64_t until_ms;  /* and before this time */
+    uint64_t until_ms;  /* only polls that are open or ended before this time */
     int state;          /* only polls in this state; 0: all */
     uint32_t member;    /* only polls with this member on their roll; 0: all */
     uint32_t roll;      /* the roll in which the member was looked up; 0: none */

@@ -142,7 +142,7 @@ enum conclave_code replace_claim(struct machine_context *context, const struct p
         struct slice decision = slice_of_text(standing.decision);
         code = supersede_load(context->transaction, decision, &links);
         if (code == CONCLAVE_OK) {
-            links.superseded_by = slice_of("", 0); /* removes a link from another matter */
+            links.superseded_by = slice_of("", 0); /* clears an old link from another matter */
             links.claimed_by = supersede_id(poll->id, question->id, bytes);
             code = supersede_save(context, decision, &links);
         }

@@ -39,9 +39,10 @@ static enum conclave_code shared_key(struct machine_context *context, const stru
     return record->status;
 }
 
-/* The first fields of a shared roll. The heads of each class and domain follow. */
+/* The first fields of a ROLL_SHARED record. The member counts of each veto class and domain
+ * follow. */
 struct shared_roll {
-    uint64_t member_changes; /* the state's counter when the roll was frozen */
+    uint64_t member_changes; /* head.member_changes when the roll was frozen */
     uint32_t roll;
     uint64_t heads;
     uint64_t weight;

@@ -167,7 +167,7 @@ enum conclave_code supersede_is_about(struct kv_transaction *transaction, struct
 
 /* --- Opening --- */
 
-/* Refuses an id that names no decided question. */
+/* Refuses an id that does not name a decided question. */
 static enum conclave_code check_decided(struct machine_context *context, struct slice id)
 {
     struct slice poll;
@@ -208,7 +208,7 @@ static enum conclave_code refuse_superseded(struct machine_context *context, str
     return refuse(context, REFUSAL_SUPERSEDED_ALREADY, .decision = id, .other = by);
 }
 
-/* Refuses a decision that tried to supersede another one and failed. */
+/* Refuses to supersede a decision that was itself a failed attempt to supersede another one. */
 static enum conclave_code check_took_over(struct machine_context *context, struct slice id,
                                           const struct decided *old)
 {
@@ -229,8 +229,8 @@ static enum conclave_code check_took_over(struct machine_context *context, struc
     return refuse(context, REFUSAL_SUPERSEDES_NOT_PASSED, .decision = id, .other = old->supersedes);
 }
 
-/* Refuses a decision that did not give the proposal its present stage. Only decisions from before
- * state machine version 4 can differ from it. */
+/* Refuses to supersede a decision whose outcome does not match the proposal's present stage. This
+ * can happen only with decisions from before state machine version 4. */
 static enum conclave_code check_stage(struct machine_context *context, struct slice id,
                                       const struct decided *old)
 {
@@ -249,9 +249,9 @@ static enum conclave_code check_stage(struct machine_context *context, struct sl
                   .state = slice_of_text(proposal_stage_name(proposal.stage)), .decision = id);
 }
 
-/* Refuses a decision that a question on the same matter has superseded, or that an open poll may
- * supersede. A link from another matter does not count. State machine versions 2 and 3 allowed such
- * links. */
+/* Refuses to supersede a decision that a question on the same matter has superseded, or that an
+ * open poll may supersede. A link from another matter does not count. State machine versions 2 and
+ * 3 allowed such links. */
 static enum conclave_code check_free(struct machine_context *context, struct slice id,
                                      const struct decided *old)
 {
@@ -271,7 +271,7 @@ static enum conclave_code check_free(struct machine_context *context, struct sli
     return code == CONCLAVE_OK && same ? refuse_superseded(context, id, links.superseded_by) : code;
 }
 
-/* Refuses a decision that is not the one in force on the question's matter. */
+/* Refuses to supersede a decision that is not the one in force on the question's matter. */
 static enum conclave_code check_in_force(struct machine_context *context, struct slice id,
                                          const struct poll_question *question,
                                          const struct decided *old)

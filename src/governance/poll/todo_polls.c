@@ -15,8 +15,8 @@ static uint64_t warn_from_ms(const struct poll *poll)
     return poll->closes_at_ms - (poll->closes_at_ms - poll->opened_at_ms) / 4;
 }
 
-/* Finds the questions without a quorum. Returns their number, and sets `first` and its `missing`
- * answers or weight. */
+/* Returns the number of questions without a quorum. Sets `first` to the first of them, and
+ * `missing` to the answers or weight that it lacks. */
 static uint32_t count_short(const struct poll *poll, uint32_t *first, uint64_t *missing)
 {
     uint32_t count = 0;

@@ -262,7 +262,7 @@ enum proposal_stage proposal_stage_after(enum tally_outcome outcome)
 }
 
 /* Returns the proposal's stage after a vote. An earlier decision stays in force, unless the vote
- * passed or `corrects` it. In state machine versions 2 and 3 every outcome that has a stage
+ * passed or `corrects` it. In state machine versions 2 and 3 every outcome that leads to a stage
  * replaces the earlier decision. */
 static enum proposal_stage stage_voted(const struct machine_context *context,
                                        enum proposal_stage before, enum tally_outcome outcome,

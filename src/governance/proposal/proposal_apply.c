@@ -297,7 +297,7 @@ enum conclave_code proposal_apply_withdraw(struct machine_context *context,
     return code;
 }
 
-/* Finds the member who becomes the author. `record` owns what `member` points into. */
+/* Finds the member who becomes the author. The slices of `member` point into `record`. */
 static enum conclave_code load_new_author(struct machine_context *context, struct slice id,
                                           struct buffer *record, struct member *member)
 {

@@ -92,8 +92,8 @@ static enum conclave_code write_history(const struct query *query, const struct 
     return CONCLAVE_OK;
 }
 
-/* Loads revision `number`, or the newest if 0, and shows the proposal with its title, category and
- * hash. */
+/* Loads revision `number`, or the newest if 0, and copies its title, category and hash to
+ * `proposal`. */
 static enum conclave_code load_shown(const struct query *query, uint64_t number,
                                      struct proposal *proposal, struct proposal_revision *revision)
 {
@@ -153,7 +153,7 @@ struct proposal_items {
     struct slice search; /* only proposals with this text; empty: all */
     bool underway;       /* only proposals that are underway */
     uint64_t since_ms;   /* only proposals that were submitted at this time or later */
-    uint64_t until_ms;   /* and before this time */
+    uint64_t until_ms;   /* only proposals that were submitted before this time */
 };
 
 static bool has_text(struct slice text, struct slice wanted)

@@ -7,7 +7,7 @@
 
 #define STANDING_PAIRS 2u
 
-/* Writes `replaces` of a revision. It is empty if `proposal` is. */
+/* Writes the pair `replaces` of a revision. The list is empty if `proposal` is empty. */
 enum conclave_code query_write_replaces(const struct query *query, struct buffer *buffer,
                                         struct slice proposal, uint32_t revision) MUST_USE;
 

@@ -30,7 +30,7 @@ static enum conclave_code check_slice(struct machine_context *context,
     case SCHEMA_BYTES:
         return check_prose(context, field, value);
     default:
-        /* The handler checks words, and whether ids exist. */
+        /* The handler checks enumerated values, and whether ids exist. */
         return CONCLAVE_OK;
     }
 }

@@ -7,7 +7,8 @@
 /* Decodes and checks the body. `body` is the struct of the command's description, such as `struct
  * proposal_withdraw_body`. Refuses a malformed body with BAD_REQUEST, as schema_decode does.
  * Refuses an invalid new id, and a value that is too short, too long or out of range, with
- * BAD_VALUE and the field's name. The handler checks words, existing ids and labels. */
+ * BAD_VALUE and the field's name. The handler checks enumerated values, labels, and whether ids
+ * exist. */
 enum conclave_code body_decode(struct machine_context *context, const struct command *command,
                                void *body) MUST_USE;
 

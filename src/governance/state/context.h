@@ -72,7 +72,7 @@ struct machine_context {
     struct buffer result; /* of the current command, packed; empty means an empty map */
     struct buffer reply;
     struct buffer event;
-    size_t ballot_head_bytes; /* `event` begins with the head of a ballot.in; 0: it does not */
+    size_t ballot_head_bytes; /* size of the ballot.in head that `event` begins with; 0: none */
     struct event_list events; /* of this batch */
     struct buffer record;     /* for building a record; every function may overwrite it */
     struct buffer replies;    /* keys that this batch added to the table of replies */

@@ -15,9 +15,9 @@ static uint64_t epoch_number(const uint8_t epoch[MACHINE_EPOCH_BYTES])
     return load_be64(bytes);
 }
 
-/* Draws the first epoch from the lower half of the range, so that 2^31 more can follow. It depends
- * on the timestamp, because commands that were decided before an upgrade to version 5 have lost
- * their replies, and must not be able to name it. */
+/* Derives the first epoch from a hash, in the lower half of the range, so that 2^31 more can
+ * follow. The hash covers the timestamp to make the epoch unpredictable: commands from before an
+ * upgrade to version 5 may have lost their replies, so their nonces must not end with it. */
 static uint64_t draw_first(const struct machine_context *context)
 {
     uint8_t stamp[sizeof(uint64_t)];
@@ -50,7 +50,7 @@ bool epoch_is_foreseen(const struct machine_head *head, const struct envelope *e
     if (named < EPOCH_FIRST || head->state_version < STATE_VERSION_5) {
         return false;
     }
-    /* A cluster.time can name the epoch that it has just begun itself. */
+    /* The nonce of a cluster.time can end with the epoch that this same command has just begun. */
     uint64_t present = epoch_number(head->epoch);
     return named > present || (named == present && slice_is_text(envelope->kind, "cluster.time"));
 }

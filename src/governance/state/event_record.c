@@ -5,7 +5,7 @@
 enum event_form {
     FORM_PACKED = 0, /* size u32, the packed event */
     FORM_BALLOT = 1, /* poll, member u32, ballot u32, ballots u32 */
-    /* The poll is that of the last ballot. */
+    /* The next two forms omit the poll, which is that of the previous ballot. */
     FORM_NEXT_BALLOT = 2, /* member u32; its first ballot, so `ballots` is greater by 1 */
     FORM_REVOTE = 3       /* member u32, ballot u32; `ballots` is the same */
 };

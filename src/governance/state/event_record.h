@@ -17,7 +17,7 @@
 /* The event `ballot.in`. */
 struct event_ballot {
     struct slice poll;
-    struct slice member;    /* no data in a stored event */
+    struct slice member;    /* the member's id; not set in a stored event */
     uint32_t member_number; /* not in the packed event */
     uint32_t ballot;        /* number of the member's ballots in this poll */
     uint32_t ballots;       /* number of members with a ballot in this poll */
@@ -59,7 +59,7 @@ struct event_reader {
 
 struct stored_event {
     uint32_t position;
-    struct slice packed; /* no data: the event is `ballot` */
+    struct slice packed; /* the packed event; no data: the event is in `ballot` */
     struct event_ballot ballot;
 };
 

@@ -183,7 +183,7 @@ enum conclave_code event_poll_opened(struct machine_context *context, struct sli
     return event_emit(context, "poll.opened", &event);
 }
 
-/* Appends a key that is packed already, because nearly all events are ballots. */
+/* Appends a map key in its packed form. This saves time, because nearly all events are ballots. */
 #define PACKED_KEY(event_, head_, key_) buffer_append((event_), head_ key_, sizeof(head_ key_) - 1)
 
 static void write_ballot(struct buffer *event, uint32_t position, const struct event_ballot *ballot)

@@ -64,8 +64,8 @@
  *   TRACK           id, 0, version u32          one version of a track           track_store.c
  *   TRACK_CATEGORY  category in lower case      id of the track that lists it    track_store.c
  *   RUN             proposal u32                where it is on its track         workflow_run.c
- *   RUN_LIST    list u8, see workflow_run.c      empty                            workflow_run.c
- *   RUN_OPEN    id of a proposal            empty; its track has not ended   workflow_run.c
+ *   RUN_LIST        list u8, see workflow_run.c empty                            workflow_run.c
+ *   RUN_OPEN        id of a proposal            empty; its track has not ended   workflow_run.c
  *   STEP            proposal u32, number u32    a step that has ended            workflow_run.c
  *   REVIEW          proposal, round, member u32 a review, place of its reason    review.c
  *   FORMER_AUTHOR   proposal u32, member u32    empty                            authors.c

@@ -113,7 +113,7 @@ enum conclave_code labels_apply(struct machine_context *context, struct slice me
     if (change->add != NULL && change->remove != NULL) {
         code = check_apart(context, change, count_max);
     }
-    /* Remove first, so that a full set can take the new labels. */
+    /* Remove labels first, so that a full set has room for the new ones. */
     if (code == CONCLAVE_OK && change->remove != NULL) {
         code = remove_labels(context, member, change, count_max, labels);
     }

@@ -5,8 +5,8 @@
 
 #include "governance/state/context.h"
 
-/* Marks work for a command that belongs to no part but the entry. Returns OK, unless a test has
- * seeded a fault. */
+/* Marks work on a command that is attributed to the whole entry, not to one part. Returns OK,
+ * unless a test has injected a fault. */
 enum conclave_code part_outside(struct machine_context *context, struct slice command) MUST_USE;
 
 /* Begins a part. `subject` is the command, or the id of the poll. Returns OK; SET_ASIDE if the

@@ -158,7 +158,7 @@ enum conclave_code page_write(struct page *page, const struct query *query, uint
     return CONCLAVE_OK;
 }
 
-/* Fills a page. Without `seen`, looks at any number of items that are left out. */
+/* Fills a page. If `seen` is not NULL, the page ends after LIMIT_PAGE_ITEMS omitted items. */
 static enum conclave_code fill_page(const struct query *query, struct scan *scan, struct page *page,
                                     query_write_item *write, void *context,
                                     const struct buffer *seen)

@@ -129,7 +129,7 @@ static enum conclave_code next_in_range(struct kv_transaction *transaction, stru
     return code;
 }
 
-/* Fills the page, and sets `last` to the last item that was taken or omitted. */
+/* Fills the page, and sets `last` to the last item that was added or omitted. */
 static enum conclave_code fill_page(const struct query *query, struct scan *scan,
                                     const struct recent_range *range, query_write_item *write,
                                     void *context, struct page *page, struct cursor *last)

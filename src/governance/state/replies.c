@@ -91,7 +91,7 @@ enum conclave_code reply_pack(struct machine_context *context, enum conclave_cod
         codec_write_map(reply, 6);
         codec_write_text(reply, "code");
         codec_write_text(reply, "ok");
-        codec_write_text(reply, "message"); /* empty, but one of the hashed pairs */
+        codec_write_text(reply, "message"); /* empty, but part of the reply's hash */
         codec_write_text(reply, "");
     } else {
         code = write_refusal(context, decided);

@@ -10,7 +10,7 @@
 #include "governance/state/keys.h"
 
 /* Returns whether the code is a failure of the store, of memory, or of the log's bytes. A failure
- * stops the node. Every other code is an answer. */
+ * stops the node. Every other code is a success or a refusal. */
 static inline bool store_failed(enum conclave_code code)
 {
     return code == CONCLAVE_NO_MEMORY || code == CONCLAVE_IO || code == CONCLAVE_DISK_FULL ||

@@ -4,7 +4,7 @@
 static const struct {
     const char *prefix;
     enum subject_kind kind;
-    enum key_space space; /* of the records whose keys are the ids */
+    enum key_space space; /* the key space in which the ids of this kind are keys */
 } kinds[] = {
     {"proposal/", SUBJECT_PROPOSAL, KEY_PROPOSAL},
     {"poll/", SUBJECT_POLL, KEY_POLL_ID},

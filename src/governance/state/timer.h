@@ -28,9 +28,9 @@ enum timer_kind {
  * Commands may be decided in between, so they must compare the deadline with log time. */
 #define TIMER_HANDLERS(H) H(TIMER_STEP, track_timer_step)
 
-/* Sets a timer. It is due as soon as log time is past `due_ms`, as the deadline of a poll is: what
- * happens at `due_ms` is still in time. Each combination of time, kind and number is one timer;
- * setting it again changes nothing. */
+/* Sets a timer. It is due as soon as log time is past `due_ms`. As with the deadline of a poll, a
+ * command at exactly `due_ms` is still in time. Each combination of time, kind and number is one
+ * timer; setting it again changes nothing. */
 enum conclave_code timer_set(struct machine_context *context, uint64_t due_ms, enum timer_kind kind,
                              uint32_t number) MUST_USE;
 

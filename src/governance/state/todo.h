@@ -38,17 +38,17 @@ struct todo {
 
 struct todo_waiting {
     const char *kind;   /* one of the words of `kind` in common/schema/todo.h */
-    struct slice id;    /* what the member acts on, such as a poll */
+    struct slice id;    /* id of the object to act on, such as a poll */
     struct slice on;    /* its subject, such as "proposal/P-001" (state/subject.h); empty: none */
     struct slice title; /* one line for people; cut to LIMIT_TITLE_BYTES */
     const char *detail; /* a few more words, such as "2 answers are missing"; NULL: none */
     uint32_t from;      /* number of the member who caused it; 0: the cluster or a chair */
-    uint64_t since_ms;  /* since when it waits */
+    uint64_t since_ms;  /* when the item became pending */
     uint64_t due_ms;    /* its deadline; 0: none */
 };
 
-/* Adds an item. Copies its texts. Of too many items, the list keeps the votes, and the soonest
- * ones from each member. */
+/* Adds an item, and copies its texts. If there are too many items, the list keeps the votes, and of
+ * each originating member the items that are due soonest. */
 enum conclave_code todo_add(const struct todo *todo, const struct todo_waiting *item) MUST_USE;
 
 /* Returns false if the list is full, so that it would drop an item from this member with

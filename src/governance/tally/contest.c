@@ -35,7 +35,8 @@ static uint32_t sort_places(const struct contest_answer *answer, uint32_t places
     return ranked;
 }
 
-/* Changes the pairs for which contest_prefers is true, and visits no others. */
+/* Adds the weight to each pair for which contest_prefers is true, or subtracts it. Does not visit
+ * the other pairs. */
 static void change_pairs(struct contest_sums *sums, const struct contest *contest,
                          const struct contest_answer *answer, uint64_t weight, bool adds)
 {

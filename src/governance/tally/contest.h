@@ -95,7 +95,7 @@ struct contest_result {
     contest_index order[CONTEST_OPTIONS_MAX]; /* place in the order, from 1; 0: not in `passes` */
     uint64_t paths[CONTEST_OPTIONS_MAX][CONTEST_OPTIONS_MAX]; /* strengths of the strongest paths */
     /* stv only. `of` is the weight of the valid ballots. */
-    uint64_t quota; /* votes */
+    uint64_t quota; /* in whole votes */
     contest_index stage_count;
     struct contest_stage stages[CONTEST_STAGES_MAX];
 };
@@ -141,8 +141,9 @@ void contest_explain(const struct contest_result *result, const struct contest *
                      const struct contest_sums *sums, const struct slice *ids,
                      char text[CONTEST_TEXT_BYTES]);
 
-/* Writes the text of contest_explain, but says who was elected without the quota, and if a rule
- * for ties was needed: "quota 2 of 2 not reached: a; the listed order broke a tie of a, b". */
+/* Writes the text of contest_explain, but also names the options that were elected without the
+ * quota, and any tie that a rule resolved: "quota 2 of 2 not reached: a; the listed order broke a
+ * tie of a, b". */
 void contest_summarize(const struct contest_result *result, const struct contest *contest,
                        const struct contest_sums *sums, const struct slice *ids,
                        char text[CONTEST_TEXT_BYTES]);

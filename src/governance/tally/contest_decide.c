@@ -174,7 +174,7 @@ static contest_set unbeaten(const struct contest_result *result, const contest_s
             }
         }
     }
-    ASSERT(!contest_set_is_empty(&best)); /* it is transitive: Schulze 2011, section 4.1 */
+    ASSERT(!contest_set_is_empty(&best)); /* "beats" is transitive: Schulze 2011, 4.1 */
     return best;
 }
 

@@ -19,7 +19,8 @@ enum completion {
     AGAINST
 };
 
-/* Computes the gates for the option if all outstanding voters do what `completion` says. */
+/* Computes the gates for the option, assuming that all outstanding voters vote as in
+ * `completion`. */
 static void complete_gates(const struct contest_parts *parts, const struct contest *contest,
                            const struct tally_roll *roll,
                            const struct tally_outstanding *outstanding, uint8_t option,

@@ -172,8 +172,8 @@ static void add_tie(struct text *text, const struct contest_result *result, cons
     add(text, " tied for %u seat%s", tie->seats, tie->seats == 1 ? "" : "s");
 }
 
-/* Writes the leaders. A summary sets apart those who were elected without the quota. They are
- * always the last ones. */
+/* Writes the leaders. A summary lists the options that were elected without the quota separately.
+ * These are always the last leaders. */
 static void add_winners(struct text *text, const struct contest_result *result,
                         const struct contest *contest, const struct slice *ids)
 {
@@ -230,8 +230,8 @@ static bool add_broken_ties(struct text *text, const struct contest_result *resu
     return true;
 }
 
-/* Names the options that have the share to pass, and are out only because as many votes are against
- * them as for them. */
+/* Names the options that reach the pass share, but fail because the votes for and against them are
+ * equal. */
 static void add_even_votes(struct text *text, const struct contest_result *result,
                            const struct contest *contest, const struct contest_sums *sums,
                            const struct slice *ids)

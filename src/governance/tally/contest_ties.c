@@ -1,4 +1,4 @@
-/* Tells the ties that may have decided a seat from those that cannot have. See contest.h. */
+/* Determines whether a tie may have decided a seat. See contest.h. */
 #include "governance/tally/contest_decide.h"
 #include "governance/tally/stv.h"
 
@@ -6,7 +6,7 @@
 struct moment {
     const uint64_t *votes;
     contest_set continuing; /* neither elected nor excluded */
-    uint32_t seats;         /* that are still free */
+    uint32_t seats;         /* number of free seats */
 };
 
 static struct moment moment_of(const struct contest_result *result, const struct contest *contest,

@@ -69,7 +69,7 @@ enum conclave_code stv_papers_add(struct stv_papers *papers, const struct contes
 /* A paper during the count. The papers of an option form a list. */
 struct paper {
     uint32_t next;    /* in the list, or NO_PAPER */
-    uint32_t value;   /* units for each vote of its weight */
+    uint32_t value;   /* transfer value: units for each vote of the paper's weight */
     contest_index at; /* index of the present option in the paper's order */
 };
 
@@ -81,7 +81,7 @@ struct count {
     uint32_t lists[CONTEST_OPTIONS_MAX]; /* first paper of each option, or NO_PAPER */
     contest_set continuing;              /* options that are neither elected nor excluded */
     contest_set surplus;                 /* elected options whose surplus was not transferred yet */
-    uint64_t quota;                      /* units */
+    uint64_t quota;                      /* in units of 1/STV_UNITS of a vote */
     struct contest_stage now;            /* votes, spent and lost at present */
 };
 

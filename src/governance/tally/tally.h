@@ -225,8 +225,8 @@ struct tally_outstanding {
 };
 
 /* Returns true if no further answers and reviews can change the outcome, where each outstanding
- * voter may also stay silent. The result is exact: it is true if and only if every completion has
- * the current outcome. It needs only totals, because the extreme completions are the unanimous
+ * voter may also not answer at all. The result is exact: it is true if and only if every completion
+ * has the current outcome. It needs only totals, because the extreme completions are the unanimous
  * ones. */
 bool tally_settled(const struct tally *tally, const struct tally_rule *rule,
                    const struct tally_roll *roll, const struct tally_outstanding *outstanding);

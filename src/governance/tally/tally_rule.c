@@ -1,4 +1,4 @@
-/* Checks rules from outside. Each refusal says what is wrong. */
+/* Validates tally rules from untrusted input. Each refusal names the fault. */
 #include "governance/tally/tally.h"
 
 #include <conclave/limits.h>

@@ -1,8 +1,8 @@
 /* decision.overdue: decisions with a task whose deadline has passed.
  *
  * The index TASK_DUE has one key for each decision or proposal with such a task, so a decision with
- * ten thousand tasks costs one step of the scan. A proposal counts if it was accepted, and stands
- * for the decision that accepted it. */
+ * ten thousand tasks costs one step of the scan. A proposal is listed only if it was accepted, and
+ * then as the decision that accepted it. */
 #include "governance/poll/decision.h"
 #include "governance/poll/query_poll.h"
 #include "governance/proposal/standing.h"

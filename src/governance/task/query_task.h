@@ -1,7 +1,7 @@
 /* Places in lists by deadline. Only files in this folder include this header.
  *
  * A place is the end of an item's key, in hexadecimal digits. A list can continue after a place
- * even if the item there has another deadline since. */
+ * even if the deadline of that item has changed. */
 #ifndef GOVERNANCE_QUERY_TASK_H
 #define GOVERNANCE_QUERY_TASK_H
 

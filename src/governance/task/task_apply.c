@@ -11,8 +11,8 @@
 #include "governance/track/workflow.h"
 #include "common/schema/task.h"
 
-/* Finds the new owner of a task. Refuses a member who is neither active nor an applicant. Unless
- * the command's author manages the tasks of the subject, refuses everybody but the author. */
+/* Finds the new owner of a task. Refuses a member who is neither active nor an applicant. An author
+ * who does not manage the tasks of the subject may only name themselves. */
 static enum conclave_code check_owner(struct machine_context *context,
                                       const struct command *command, struct slice id, bool manages,
                                       uint32_t *owner)

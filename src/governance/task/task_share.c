@@ -4,7 +4,8 @@
 #include "governance/member/member.h"
 #include "governance/state/share.h"
 
-/* Sets `share` to the author's share of the subject's tasks, and refuses a task beyond it. */
+/* Sets `share` to the key of the author's quota of tasks on this subject. Refuses the task if the
+ * quota is used up. */
 static enum conclave_code check_added(struct machine_context *context,
                                       const struct command *command, const struct task *task,
                                       struct key *share)
@@ -26,7 +27,8 @@ static enum conclave_code check_added(struct machine_context *context,
                 : code;
 }
 
-/* Sets `share` to the author's share of the task's changes, and refuses a change beyond it. */
+/* Sets `share` to the key of the author's quota of changes to this task. Refuses the change if the
+ * quota is used up. */
 static enum conclave_code check_changed(struct machine_context *context,
                                         const struct command *command, const struct task *task,
                                         struct key *share)
@@ -41,7 +43,8 @@ static enum conclave_code check_changed(struct machine_context *context,
                 : code;
 }
 
-/* Sets `share` to the author's share of the owner's tasks, and refuses a task beyond it. */
+/* Sets `share` to the key of the author's quota of tasks for this owner. Refuses the task if the
+ * quota is used up. */
 static enum conclave_code check_given(struct machine_context *context,
                                       const struct command *command, const struct task *task,
                                       struct key *share)

@@ -64,7 +64,7 @@ enum conclave_code todo_tasks(const struct todo *todo)
 {
     uint32_t left = LIMIT_PAGE_ITEMS + 1;
     return member_contributes(todo->member) ? for_each_task(todo, todo->member, &left, add_own)
-                                            : CONCLAVE_OK; /* may not change tasks */
+                                            : CONCLAVE_OK; /* the member may not change tasks */
 }
 
 /* --- Abandoned tasks --- */
@@ -89,8 +89,8 @@ static enum conclave_code add_abandoned(const struct todo *todo, const struct me
     return add(todo, "reassign", task, detail);
 }
 
-/* Reads at most one abandoned task more than an answer can have, because the to-do lists of all
- * members do this. */
+/* Reads at most one abandoned task more than an answer can have, because this scan runs for the
+ * to-do list of every member. */
 enum conclave_code todo_abandoned_tasks(const struct todo *todo)
 {
     struct key prefix;

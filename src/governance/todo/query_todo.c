@@ -3,7 +3,8 @@
  * Sources add items in any order. When the list has twice as many as the answer can have, it drops
  * those with the lowest priority. Votes have the highest. The other items form groups, one for each
  * source and each member who caused them. The groups take turns: first the TURN_ITEMS soonest items
- * of each group, then the next ones. So a flood of one member displaces only its own later items.
+ * of each group, then the next ones. So a member who causes many items displaces only their own
+ * later ones.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -31,10 +32,10 @@ struct todo_list {
     struct entry *entries; /* room for twice `limit`, and LIMIT_OPEN_POLLS */
     size_t count, limit;
     bool all_votes;    /* votes do not count towards `limit` */
-    size_t extra;      /* number of these votes */
-    uint32_t source;   /* the one that is adding items, from 1 */
-    size_t sorted;     /* 0, or entries were dropped and this many are in the order by_group */
-    struct entry last; /* of the sorted ones, by priority */
+    size_t extra;      /* number of votes that do not count towards `limit` */
+    uint32_t source;   /* number of the source that is adding items, from 1 */
+    size_t sorted;     /* entries kept by the last drop, in the order by_group; 0: no drop yet */
+    struct entry last; /* the sorted entry with the lowest priority */
 };
 
 static enum conclave_code (*const sources[])(const struct todo *todo) = {
@@ -76,7 +77,7 @@ static void sort(struct todo_list *list, int (*order)(const void *, const void *
     qsort(list->entries, list->count, sizeof *list->entries, order);
 }
 
-/* Returns the turn of an entry that has `place` sooner ones in its group. */
+/* Returns the round-robin turn of an entry. `place` is its position in its group, from 0. */
 static size_t turn_of(const struct entry *entry, size_t place)
 {
     return entry->group == GROUP_VOTES ? 0 : 1 + place / TURN_ITEMS;
@@ -104,7 +105,8 @@ static void keep_first(struct todo_list *list)
     list->last = entries[kept - 1];
 }
 
-/* Drops entries with their bytes, and prepares the others for has_room. */
+/* Drops the entries with the lowest priority, frees their bytes, and sorts the others for
+ * todo_has_room. */
 static enum conclave_code make_room(struct todo_list *list)
 {
     struct buffer kept;

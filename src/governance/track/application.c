@@ -60,7 +60,7 @@ enum conclave_code workflow_check_submit(struct machine_context *context,
     if (code != CONCLAVE_OK || version.track.step_count == 0) {
         return code;
     }
-    /* An applicant has only one open application, so no share prevents it. */
+    /* Shares do not limit applications, because an applicant can have only one open. */
     return version.track.admits ? check_application(context, command, track)
                                 : check_share(context, command);
 }

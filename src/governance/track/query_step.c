@@ -105,7 +105,8 @@ static enum conclave_code open_history(const struct query *query, struct slice i
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
-/* Reads a reason from the command at this place in the log. `envelope` owns it. */
+/* Reads a reason from the command at this place in the log. After OK the caller closes `envelope`.
+ */
 static enum conclave_code read_reason(const struct query *query, struct history *history,
                                       uint64_t index, uint32_t position, const char *field,
                                       struct envelope *envelope, struct slice *reason)

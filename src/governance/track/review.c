@@ -63,7 +63,8 @@ static enum conclave_code open_named(struct workflow *workflow, struct machine_c
 
 /* --- proposal.review --- */
 
-/* Refuses a review that the proposal's step, or the member's part in it, does not allow. */
+/* Refuses a review if the proposal's present step does not allow one, or this member may not
+ * review. */
 static enum conclave_code check_reviewer(const struct workflow *workflow,
                                          const struct command *command,
                                          const struct proposal *proposal)

@@ -33,9 +33,9 @@ enum conclave_code review_read(struct slice value, struct review *review) MUST_U
  * workflow run. */
 enum conclave_code review_drop(struct workflow *workflow, uint32_t member) MUST_USE;
 
-/* Returns the proposal if there are too many objections, or ends the review step if there are
- * enough approvals. Otherwise only saves the workflow run. `verdict` is that of the latest review,
- * because only a new objection returns a proposal. */
+/* Sends the proposal back to its author if there are too many objections, or ends the review step
+ * if there are enough approvals. Otherwise only saves the workflow run. `verdict` is that of the
+ * latest review, because only a new objection returns a proposal. */
 enum conclave_code review_judge(struct workflow *workflow, uint8_t verdict) MUST_USE;
 
 #endif

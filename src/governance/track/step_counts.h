@@ -16,8 +16,8 @@ struct step_counts {
 enum conclave_code step_count(struct kv_transaction *transaction, const struct proposal *proposal,
                               struct step_counts *counts) MUST_USE;
 
-/* Returns true if a chair has opened another poll, proposal->poll, because the vote's own poll
- * could not be opened or ended without a result. */
+/* Returns true if a chair has opened another poll, proposal->poll, because the poll of the vote
+ * step could not be opened or ended without a result. */
 bool step_has_other_poll(const struct workflow_run *run, const struct proposal *proposal);
 
 /* Returns whether a member has this class or role. */

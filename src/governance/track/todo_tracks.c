@@ -112,8 +112,8 @@ static enum conclave_code add_plan(const struct todo *todo, const struct workflo
     return add(todo, "plan", run, proposal.title, detail);
 }
 
-/* Adds a proposal that was returned, or that needs a report or tasks. Applicants cannot add tasks,
- * so add_of_other asks the chairs for them. */
+/* Adds the member's own proposal if it was returned for revision, or needs a report or tasks.
+ * Applicants cannot add tasks, so add_of_other lists their proposals for the chairs. */
 static enum conclave_code add_own(const struct todo *todo, const struct workflow_run *run)
 {
     struct proposal proposal;
@@ -171,8 +171,8 @@ static const char *reason_of(const struct workflow_run *run)
     UNREACHABLE("workflow run that is not stuck");
 }
 
-/* Adds a proposal to a chair's list if its author cannot do what comes next. Either it was returned
- * and its author may not revise it, or it needs tasks and its author is an applicant. */
+/* Adds a proposal to a chair's list if its author cannot take the next action. Either it was
+ * returned and its author may not revise it, or it needs tasks and its author is an applicant. */
 static enum conclave_code add_of_other(const struct todo *todo, const struct workflow_run *run)
 {
     struct member author;
@@ -199,7 +199,7 @@ static enum conclave_code add_stuck(const struct todo *todo, struct reviewers *r
     bool enough = false;
     enum conclave_code code = CONCLAVE_OK;
     if (run->stuck == STUCK_NO_REVIEWERS) {
-        /* A chair may have given the role to more members since. */
+        /* Count the reviewers again, because a chair may have given the role to more members. */
         code = reviewers_enough(todo->query->transaction, reviewers, run, &enough);
     }
     if (code == CONCLAVE_OK) {

@@ -1,4 +1,4 @@
-/* A track is a process that takes proposals from submission to execution, step by step. It exists
+/* A track is a process that moves proposals from submission to execution, step by step. It exists
  * as a struct, as the map that clients read and write, and as a record.
  *
  * docs/guides/TRACKS.md explains the rules. common/schema/track.h has the keys of the map.
@@ -7,8 +7,8 @@
  * track_write.c   writes maps and records
  * track_preset.c  the tracks that every cluster has
  * track_store.c   versions and categories of tracks, and track.put
- * workflow_run.c       the record of where a proposal is on its track
- * workflow.c        moves proposals from step to step
+ * workflow_run.c  the record of where a proposal is on its track
+ * workflow.c      moves proposals from step to step
  * application.c   proposals whose vote admits their author
  * transfer.c      proposals that get another author
  * track_timer.c   what happens when a step's time is over
@@ -53,16 +53,16 @@ struct track_step {
     uint64_t within_ms; /* `within`, `at_most` or `open_for` */
     enum step_late late;
 
-    /* Only in a review. */
+    /* Only in a review step. */
     struct slice by; /* the class or role of the reviewers */
     uint32_t approvals;
     uint32_t objections; /* objections allowed; one more returns the proposal to its author */
     bool keep_reviews;   /* reviews count for later revisions too */
 
-    uint64_t at_least_ms; /* discussion: its least time */
+    uint64_t at_least_ms; /* discussion: minimum duration */
     uint64_t report_ms;   /* work: time between two reports; 0: none */
 
-    /* Only in a vote. */
+    /* Only in a vote step. */
     struct slice policy; /* default for categories that are not in `policies` */
     uint32_t policy_count;
     struct step_policy policies[LIMIT_STEP_POLICIES];

@@ -5,7 +5,8 @@
 #include "governance/track/workflow_step.h"
 #include "common/schema/track.h"
 
-/* Does what the track says for a late step. Sets `moved` if the step has ended. */
+/* Runs the action (enum step_late) that the track sets for an overdue step. Sets `moved` if the
+ * step has ended. */
 static enum conclave_code handle_late(struct workflow *workflow, bool *moved)
 {
     struct workflow_run *run = &workflow->run;

@@ -7,7 +7,7 @@
 #include "governance/track/workflow_step.h"
 
 /* Counts a new workflow run for the member who submitted the proposal. A transfer does not move it
- * to the new author's share, because the new author is not asked. */
+ * to the new author's share, because the new author has not consented. */
 static enum conclave_code hold_share(struct machine_context *context,
                                      const struct workflow_run *run)
 {
@@ -165,9 +165,9 @@ static enum conclave_code not_passed(struct workflow *workflow)
                : CONCLAVE_OK;
 }
 
-/* Handles the poll of a vote if it decided nothing. The proposal waits for a chair, who can open
- * the vote again. Its stage is again the one from before the poll. If this is `revision`, it
- * changes to `submitted`. */
+/* Handles the poll of a vote step that decided nothing. The proposal waits for a chair, who can
+ * open the vote again. The proposal returns to its stage before the poll, except that `revision`
+ * becomes `submitted`. */
 static enum conclave_code undecided(struct workflow *workflow, enum workflow_run_stuck stuck)
 {
     if (workflow->run.state != RUN_ACTIVE || workflow->run.kind != STEP_VOTE) {

@@ -12,7 +12,7 @@
 enum workflow_run_state {
     RUN_ACTIVE = 1,
     RUN_RETURNED, /* waits for a revision */
-    RUN_DONE,     /* the track has ended, as in the states below */
+    RUN_DONE,     /* this and the following states end the track */
     RUN_REJECTED,
     RUN_WITHDRAWN
 };
@@ -50,12 +50,12 @@ struct workflow_run {
     uint32_t version;   /* of the track */
     uint8_t state;      /* enum workflow_run_state */
     uint8_t stuck;      /* enum workflow_run_stuck */
-    uint8_t lists;      /* bits of the lists that have the workflow run */
+    uint8_t lists;      /* one bit for each list that contains the run */
     uint8_t admits;     /* 1: an application that has not passed a vote (application.c) */
 
     /* The present step, or the last one. */
     uint8_t step; /* its place in the track, from 0 */
-    uint8_t of;   /* steps of the track */
+    uint8_t of;   /* number of steps in the track */
     uint8_t kind; /* enum step_kind */
     uint8_t late; /* 1: its time is over */
     struct slice name;
@@ -66,7 +66,7 @@ struct workflow_run {
     uint64_t report_ms; /* when the next report on the work is due; 0: none */
     uint64_t asked_ms;  /* when the oldest missing report was due; 0: none is missing */
 
-    /* Only in a review. */
+    /* Only in a review step. */
     struct slice by;
     uint32_t round; /* number of the step in which the count of reviews began */
     uint32_t approvals;
@@ -74,7 +74,7 @@ struct workflow_run {
     uint32_t objections;
     uint32_t allowed;
 
-    struct slice poll; /* of a vote; empty: none */
+    struct slice poll; /* id of the poll of a vote step; empty: none */
 };
 
 /* A step that has ended. */

@@ -191,7 +191,7 @@ enum conclave_code workflow_return(struct workflow *workflow, enum workflow_run_
 
 /* --- Beginning a step --- */
 
-/* Opens the poll of a vote, or finds the one that a chair has opened. If the poll is refused,
+/* Opens the poll of a vote step, or finds the one that a chair has opened. If the poll is refused,
  * returns the refusal and writes nothing. */
 static enum conclave_code open_vote(struct workflow *workflow, const struct track_step *step,
                                     bool by_chair)

@@ -6,7 +6,7 @@
 #include "governance/track/workflow_run.h"
 #include "governance/track/track_store.h"
 
-/* The poll of a vote that begins. */
+/* The poll of a vote step that is beginning. */
 struct workflow_vote {
     uint8_t id[LIMIT_ID_BYTES];
     size_t id_size;     /* 0: there is none */
