@@ -88,7 +88,8 @@ static enum conclave_code check_hosts(const char *text, const char *where,
 static enum conclave_code check_path(const char *text, const char *where,
                                      struct settings_error *error)
 {
-    /* Below these, a request could be read both with and without the path. */
+    /* The gateway's own top-level paths. With one of them as the root, a request would be
+     * ambiguous, because a proxy may or may not have removed the root. */
     static const char *const own[] = {"api",    "assets",   "livez",
                                       "readyz", "icon.svg", "licenses.txt"};
     if (text[0] == '\0') {

@@ -42,7 +42,8 @@ static void refresh(struct upstream_job *job, struct conclave_client *client)
     }
 }
 
-/* Other failures than a fork need no action, because the next command causes another refresh. */
+/* Handles the result of a refresh. Only a fork needs action: after any other failure, the next
+ * command causes another refresh. */
 static void refresh_done(struct upstream_job *job)
 {
     struct forks *forks = (struct forks *)job;

@@ -19,7 +19,7 @@ struct history *forks_history(const struct forks *forks);
 /* Arranges to remember a checkpoint that covers the commands accepted so far. */
 void forks_refresh_soon(struct forks *forks);
 
-/* Logs a failure with FORK, and replaces its message by one for members. */
+/* Logs a failure whose code is FORK, and replaces its message by one that members understand. */
 void forks_report(struct conclave_failure *failure);
 
 #endif

@@ -8,8 +8,8 @@
 #define LIMIT_WEB_BODY_BYTES   (128 * 1024)
 #define LIMIT_WEB_REQUEST_MS   10000u /* longest time in which a whole request must arrive */
 #define LIMIT_WEB_IDLE_S       60     /* how long a connection may stay open without a request */
-#define LIMIT_WEB_CROWDED_MS   2000u  /* the same while all connections are in use */
-#define LIMIT_WEB_LINGER_MS    2000u  /* longest pause in the rest of a refused request */
+#define LIMIT_WEB_CROWDED_MS   2000u  /* idle limit while all connections are in use */
+#define LIMIT_WEB_LINGER_MS    2000u  /* longest pause while a refused request is drained */
 /* Time limit for reading an answer: this constant, plus the time for its size at
  * LIMIT_WEB_ANSWER_BYTES_S. */
 #define LIMIT_WEB_ANSWER_MS      30000u
@@ -35,10 +35,10 @@
 /* The gateway queries members and settings again after this time, or earlier if it learns of a
  * change (node/rpc/access.h). */
 #define LIMIT_WEB_ACCESS_MS 10000u
-/* What a wrong signature costs its client's address, in requests. */
+/* A wrong signature counts as this many requests towards the rate limit of the client's address. */
 #define LIMIT_WEB_COST_WRONG 10u
-/* The cost of a wrong signature that a node had to check, because the gateway may not ask for
- * members' keys. */
+/* The number of requests that a wrong signature counts as if a node had to check it, because the
+ * gateway may not query members' keys. */
 #define LIMIT_WEB_COST_PASSED 200u
 /* The longest validity of a bearer token. */
 #define LIMIT_WEB_TOKEN_MS (15u * 60u * 1000u)
@@ -48,7 +48,7 @@
 /* A reader of events with more unread bytes gets no new events until it has received them all. */
 #define LIMIT_WEB_UNREAD_BYTES (256u * 1024u)
 #define LIMIT_WEB_HEARTBEAT_S  15
-/* Readers that may read events that are no longer in memory, at the same time. */
+/* How many readers at a time may fetch events that are no longer in memory. */
 #define LIMIT_WEB_OLD_READERS 64u
 /* A stream ends after this time if its reader used a bearer token. The reader reconnects with a new
  * token. */

@@ -24,7 +24,7 @@ struct monitoring {
     struct event *probe;
     bool probing;
     uint64_t answered_ms; /* monotonic time of the last answer of a node; 0: none yet */
-    uint64_t led_ms;      /* the same for an answer that named a leader */
+    uint64_t led_ms;      /* monotonic time of the last answer that named a leader */
     char problem[sizeof((struct conclave_failure){0}.message)]; /* of the last probe, or "" */
 };
 
@@ -177,7 +177,8 @@ static void answer_metrics(const struct monitoring *monitoring, struct http_requ
     buffer_close(&text);
 }
 
-/* The cause can name addresses of nodes, so only operators get it. */
+/* Answers /readyz. Only operators get the cause of a failure, because it can name addresses of
+ * nodes. */
 static void answer_ready(const struct monitoring *monitoring, struct http_request *request,
                          bool with_cause)
 {

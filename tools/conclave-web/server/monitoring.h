@@ -19,7 +19,8 @@ enum conclave_code monitoring_open(struct gateway *gateway, const char *address,
 /* Returns whether the path is that of a health check. */
 bool monitoring_is_check(const char *path);
 
-/* Answers a GET request for such a path. `with_cause` adds details that are not for the public. */
+/* Answers a GET request for a health check. `with_cause` adds details that are not for the
+ * public. */
 void monitoring_answer_check(const struct monitoring *monitoring, struct http_request *request,
                              bool with_cause);
 

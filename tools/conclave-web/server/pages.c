@@ -6,7 +6,8 @@
 
 #include "common/base/memory.h"
 
-/* Allows only scripts from this server, and prevents that text is interpreted as HTML or script. */
+/* Allows only scripts from this server, and prevents text from being interpreted as HTML or
+ * script. */
 #define CONTENT_SECURITY_POLICY                                                       \
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; " \
     "connect-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'; "  \
@@ -17,7 +18,7 @@
 struct pages {
     /* The HTML document. All pages share it, and its script shows the page for the path. */
     struct page_file document;
-    struct buffer moved; /* its text, if the gateway has a root */
+    struct buffer moved; /* the document with the root before its addresses, if there is a root */
     char hash[HASH_BYTES + HTTP_ROOT_BYTES];
 };
 

@@ -29,9 +29,9 @@ struct upstream_job {
 
 struct upstream;
 
-/* Starts the threads, whose clients `history` guards. It and `options` must stay valid until
- * upstream_close. Returns NO_MEMORY, or the error of conclave_open, which has set options->failure.
- */
+/* Starts the threads. `history` checks their connections for forks. `history` and `options` must
+ * stay valid until upstream_close. Returns NO_MEMORY, or the error of conclave_open, which has set
+ * options->failure. */
 enum conclave_code upstream_open(struct event_base *base, const struct conclave_options *options,
                                  struct history *history, struct upstream **upstream) MUST_USE;
 

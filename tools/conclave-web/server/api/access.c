@@ -15,9 +15,9 @@
 #include "server/http/problem.h"
 #include "server/limits.h"
 
-#define TOKEN_BYTES 512u /* of a decoded token, at most */
+#define TOKEN_BYTES 512u /* maximum size of a decoded token */
 
-/* Takes the place of Authorization, which a proxy may need for itself. */
+/* An alternative to the header Authorization, which a proxy may need for itself. */
 #define OWN_HEADER "Conclave-Authorization"
 
 struct access_member {
@@ -45,7 +45,7 @@ struct token {
 struct access_question {
     struct upstream_job job;
     struct gateway *gateway;
-    uint64_t generation;  /* when it was asked */
+    uint64_t generation;  /* access->generation when the job started */
     struct signer signer; /* its member may be "": only the settings are asked for */
     struct waiter *waiters;
     struct access_question *next;

@@ -7,8 +7,8 @@
  * `generation`, and data from an earlier generation is queried again. So a suspended member is
  * refused as soon as the event arrives.
  *
- * Threads verify the signatures of tokens (signer.h), once for each token. A wrong one costs the
- * client's address LIMIT_WEB_COST_WRONG requests. */
+ * Threads verify the signatures of tokens (signer.h), once for each token. A wrong signature counts
+ * as LIMIT_WEB_COST_WRONG requests towards the rate limit of the client's address. */
 #ifndef WEB_API_ACCESS_H
 #define WEB_API_ACCESS_H
 

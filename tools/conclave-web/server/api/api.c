@@ -88,7 +88,7 @@ static void end_streams(struct slice message)
 void api_event(struct gateway *gateway, uint64_t index, struct slice message)
 {
     struct api *api = gateway->api;
-    /* Texts of members cannot contain these patterns, because JSON escapes their quotes and line
+    /* Text written by members cannot match the patterns below, because JSON escapes quotes and line
      * breaks. */
     if (contains(message, "\nevent: reset\n")) {
         cache_forget(api->cache);

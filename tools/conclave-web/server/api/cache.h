@@ -9,8 +9,8 @@
  * So members always read their own writes. The gateway forwards the reply to a vote only after
  * cache_know has the reply's index. Every later request therefore needs at least that index, and
  * the answers from before the vote have a lower one. For the same reason, answers through one
- * gateway never go back in time. A client that uses several gateways gets the same by sending
- * `Conclave-Index`.
+ * gateway never go back in time. A client that uses several gateways gets the same guarantee by
+ * sending `Conclave-Index`.
  *
  * The rule also covers requests that wait for the answer to an identical one (reads.c): they get
  * the answer only if its index is not lower than what they need.

@@ -18,7 +18,7 @@ struct command {
     struct api_job job; /* its params are the command's bytes */
     struct http_request *request;
     struct slice envelope, cluster; /* parts of the command */
-    const uint8_t *signature;       /* the same; NULL: nodes refuse it for another reason */
+    const uint8_t *signature;       /* in the command; NULL: nodes refuse it for another reason */
     uint64_t generation;            /* the access generation in which `signer` was prepared */
     struct signer signer;
     bool passed; /* the command was passed to the cluster */
@@ -44,7 +44,7 @@ static void prepare(struct command *command)
     envelope_close(&envelope);
 }
 
-/* Refuses a command as nodes do, in their words. */
+/* Refuses a command with a wrong signature, with the same code and message as a node. */
 static void refuse_signature(struct command *command)
 {
     const struct signer *signer = &command->signer;
@@ -67,7 +67,7 @@ static bool is_for_cluster(const struct command *command)
            slice_equal(command->cluster, slice_of(id, sizeof id));
 }
 
-/* Returns whether the cluster gets the command. Otherwise the job has the reason.
+/* Returns whether to forward the command to the cluster. If not, sets the job's error.
  *
  * A node rate-limits a connection that sends wrong signatures, which would delay the next voters on
  * that connection. So the gateway checks signatures first. It passes a command on unchecked if a
@@ -130,7 +130,7 @@ static bool changes_access(struct slice command)
            (memcmp(kind.data, "member.", 7) == 0 || memcmp(kind.data, "cluster", 7) == 0);
 }
 
-/* Lets the client's address pay for a wrong signature. */
+/* Counts a wrong signature towards the rate limit of the client's address. */
 static void charge(const struct command *command)
 {
     enum conclave_code code = command->job.code;

@@ -123,7 +123,7 @@ static void make_calendar(struct api_job *job, struct conclave_client *client)
     const char *problem = calendar_make(source, &options, &job->answer, &events);
     if (problem != NULL) {
         buffer_clear(&job->answer);
-        if (job->code == CONCLAVE_OK) { /* otherwise a query has failed */
+        if (job->code == CONCLAVE_OK) { /* keep the error of a failed query */
             job_refuse(job, CONCLAVE_INTERNAL, problem);
         }
     }

@@ -26,7 +26,7 @@ struct api_job {
     struct conclave_client *client;
 };
 
-/* Prepares a job. Takes the contents of `params`. */
+/* Prepares a job. Takes ownership of the bytes of `params`. */
 void job_open(struct api_job *job, struct gateway *gateway, const struct buffer *params);
 void job_close(struct api_job *job);
 
@@ -36,8 +36,8 @@ void job_answer_failure(struct http_request *request, enum conclave_code code,
 
 /* --- On the thread --- */
 
-/* Appends JSON to the answer, and takes the reference. If `json` is NULL, the job fails with
- * NO_MEMORY. */
+/* Appends JSON to the answer, and releases the reference to `json`. If `json` is NULL, the job
+ * fails with NO_MEMORY. */
 void job_answer_json(struct api_job *job, json_t *json);
 
 /* Sets the code and the client's failure. */

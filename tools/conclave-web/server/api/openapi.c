@@ -92,7 +92,8 @@ static json_t *own_parameters_of(const struct openapi_route *route)
 
 /* --- Operations --- */
 
-/* Adds a media type to the `content` of an answer, and returns `content`. Takes `schema`. */
+/* Adds a media type to the `content` of an answer, and returns `content`. Takes ownership of
+ * `schema`. */
 static json_t *with_type(json_t *content, const char *type, json_t *schema)
 {
     (void)json_object_set_new(content, type, json_pack("{s:o}", "schema", schema));
@@ -128,8 +129,8 @@ static json_t *operation_id(const char *method, const char *path)
     return json_stringn(id, (size_t)used);
 }
 
-/* Adds an operation to the OpenAPI document, with the first part of its path as its tag. Takes the
- * references to the JSON values, and returns the operation. */
+/* Adds an operation to the OpenAPI document, with the first part of its path as its tag. Takes
+ * ownership of the JSON arguments except `paths`, and returns the operation. */
 static json_t *add(json_t *paths, const char *method, const char *path, const char *summary,
                    const char *description, json_t *parameters, json_t *content)
 {
@@ -181,7 +182,8 @@ static void add_queries(json_t *paths, json_t *named)
     }
 }
 
-/* Returns the schema of a text. That of the stream of events describes the data of its messages. */
+/* Returns the schema of an answer that is text of this media type. For the event stream, the schema
+ * also describes the data of the messages. */
 static json_t *text_schema(json_t *named, const char *type)
 {
     if (strcmp(type, "text/event-stream") != 0) {

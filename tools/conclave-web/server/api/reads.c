@@ -30,7 +30,7 @@ struct waiter {
     struct waiter *next;
 };
 
-/* What a path stands for: a query or a document. */
+/* The query or document that a path names. */
 struct read_target {
     struct route route;              /* of the query */
     const struct document *document; /* NULL: it is a query */
@@ -88,7 +88,7 @@ static const char *ask_query(struct read *read, struct conclave_client *client, 
     return has_index ? name : NULL;
 }
 
-/* Appends the state's index to the text of an object. */
+/* Adds the field `name` with the state's log index to the serialized JSON object in `body`. */
 static void append_index(struct scope *scope, struct buffer *body, const char *name, uint64_t index)
 {
     bool empty = body->size == 2;

@@ -8,7 +8,7 @@
 
 #define ROUTES_PROBLEM_BYTES 256u
 
-/* The parameter that asks the gateway for sentences (words.h). Every route takes it. */
+/* The parameter that asks the gateway for sentences (words.h). Every route accepts it. */
 #define WORDS_PARAMETER "words"
 
 struct route {

@@ -11,8 +11,8 @@
 /* --- Keys --- */
 
 struct dated_key {
-    uint64_t until; /* log index of its end; UINT64_MAX: in force */
-    size_t place;   /* in the order in which the member got them */
+    uint64_t until; /* log index at which the key ended; UINT64_MAX: in force */
+    size_t place;   /* position in the order in which the member got the keys */
 };
 
 static int compare_latest_first(const void *a, const void *b)

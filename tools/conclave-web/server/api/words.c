@@ -30,7 +30,8 @@ static void set_sentence(struct answer words, const char *name, const char *text
     set_text(words, name, words_sentence(words.scope, text));
 }
 
-/* Sets a list of sentences, without the text `except`. */
+/* Sets the field `name` of `words` to a list with a sentence for each of `texts`, omitting
+ * `except`. */
 static void set_sentences(struct answer words, const char *name, struct answer texts,
                           const char *except)
 {
@@ -43,7 +44,7 @@ static void set_sentences(struct answer words, const char *name, struct answer t
     set(words, name, sentences);
 }
 
-/* Gives an object its empty field `words`, and returns it. */
+/* Adds an empty field `words` to an object, and returns the field. */
 static struct answer begin_words(struct answer object)
 {
     struct answer words = answer_own(object.scope, json_object());

@@ -55,7 +55,7 @@ const char *check_target(const char *target)
         if (character == 0) {
             return "the path has a character that must be encoded as %XX, or a zero byte";
         }
-        if (character == '/' && !separator) { /* ids have none, and it could hide a parent folder */
+        if (character == '/' && !separator) { /* an encoded slash could hide a ".." segment */
             return "the path must not contain an encoded slash (%2F)";
         }
         dots = separator || (dots && character == '.');

@@ -83,8 +83,8 @@ static void examine_start(struct connection *connection, struct evbuffer *input)
     connection->head = connection->begun && memcmp(start, head, sizeof start) == 0;
 }
 
-/* Notices that evhttp begins an answer of its own. Registered only while no handler has the
- * connection. */
+/* Detects that evhttp is writing an error answer by itself, and completes it (refusal.h). This
+ * callback is registered only while no handler has the connection. */
 static void bytes_written(struct evbuffer *output, const struct evbuffer_cb_info *info,
                           void *context)
 {
@@ -133,7 +133,8 @@ static void bytes_arrived(struct evbuffer *input, const struct evbuffer_cb_info 
         enter(connection, CONNECTION_ARRIVING, LIMIT_WEB_REQUEST_MS);
     } else if (connection->state != CONNECTION_ARRIVING &&
                evbuffer_get_length(input) > LIMIT_WEB_HEADER_BYTES + LIMIT_WEB_BODY_BYTES) {
-        /* While evhttp answers a request, it buffers further input without a limit. */
+        /* Close the connection, because evhttp buffers further input without a limit while it
+         * answers a request. */
         connection_shut(connection);
     }
 }
@@ -197,7 +198,7 @@ struct bufferevent *connections_accept(struct event_base *base, void *context)
     connections->count++;
     connections->spare = make_connection(connections);
     update_listeners(connections);
-    event_active(connections->accepted, 0, 0); /* when the stream has a socket */
+    event_active(connections->accepted, 0, 0); /* runs later, when the stream has a socket */
     return connection->stream;
 }
 
@@ -366,7 +367,7 @@ static void sweep(evutil_socket_t none, short what, void *context)
     if (connections->spare == NULL && !connections->stopping) {
         connections->spare = make_connection(connections);
     }
-    connections->accepting = false; /* enables listeners that accept_failed has disabled */
+    connections->accepting = false; /* makes update_listeners undo accept_failed */
     update_listeners(connections);
 }
 

@@ -1,4 +1,4 @@
-/* The connections of a server: how many there are, and how long they may take.
+/* The connections of a server: how many there are, and how long each state may last.
  *
  * evhttp does not count connections, and its timeout begins again with each byte. So each
  * connection has a state with a deadline here:
@@ -79,7 +79,7 @@ enum conclave_code connections_open(struct connections *connections) MUST_USE;
 /* Frees what remains after evhttp_free. */
 void connections_close(struct connections *connections);
 
-/* Replaces the certificate of later connections. Takes the reference. */
+/* Replaces the certificate of later connections. Takes ownership of `tls`. */
 void connections_set_tls(struct connections *connections, SSL_CTX *tls);
 
 /* Returns the stream for a new connection. This is the callback for evhttp_set_bevcb. */
@@ -96,7 +96,7 @@ struct connection *connection_handle(struct connections *connections, struct evh
 /* Notes that an answer of `size` bytes is being sent, and sets the deadline for reading it. */
 void connection_answer(struct connection *connection, struct evhttp_request *raw, size_t size);
 
-/* Returns whether the server can take another stream. */
+/* Returns whether the number of streams is below its limit. */
 bool connections_have_stream(const struct connections *connections);
 
 /* Turns the connection into a stream. Returns false if there are too many streams, or too many

@@ -33,7 +33,7 @@ typedef void http_handler(void *context, struct http_request *request);
 
 struct http_limits {
     unsigned connections;         /* open connections, except streams */
-    unsigned streams;             /* connections that http_stream_begin has taken */
+    unsigned streams;             /* connections that http_stream_begin has made streams */
     unsigned address_connections; /* connections and streams of one client address; 0: no limit */
     unsigned address_requests;    /* requests per second from one client address; 0: no limit */
 };
@@ -44,7 +44,8 @@ struct http_options {
      * addresses are always allowed if the server listens on one. */
     const char *const *hosts;
     bool any_host; /* allow every name */
-    /* Returns whether a path is for health checks, which need no known name. NULL: none is. */
+    /* Returns whether a path is a health check, which is exempt from the check of the Host header.
+     * NULL: no path is exempt. */
     bool (*is_probe)(const char *path);
     /* The path below which clients reach the server, such as "/vote". Requests may come with or
      * without it, because some proxies remove it. NULL or "": none. */
@@ -58,8 +59,8 @@ struct http_options {
     void *context;
 };
 
-/* Starts to listen. Returns CONFIG with a sentence in `problem` if the options are wrong or an
- * address is in use. `options` must stay valid until http_close. */
+/* Starts to listen. Returns CONFIG if the options are wrong, or IO if an address is in use or not
+ * available, with a sentence in `problem`. `options` must stay valid until http_close. */
 enum conclave_code http_open(struct event_base *base, const struct http_options *options,
                              struct http_server **server, char problem[HTTP_PROBLEM_BYTES])
     MUST_USE;
@@ -131,8 +132,8 @@ const char *http_parameter(const struct http_request *request, const char *name)
 bool http_parameters(const struct http_request *request, void *context,
                      bool (*each)(void *context, const char *name, const char *value));
 
-/* Returns whether a parameter may be unknown: one without a value, such as the cache buster of
- * "?1798300000". */
+/* Returns whether an unknown parameter with this value is ignored. This holds for an empty value,
+ * as in the cache buster "?1798300000". */
 static inline bool http_parameter_is_ignorable(const char *value)
 {
     return value[0] == '\0';
@@ -142,7 +143,7 @@ static inline bool http_parameter_is_ignorable(const char *value)
  * answered. */
 bool http_client_left(const struct http_request *request);
 
-/* Charges the client's address for `count` requests more. It must wait until they are paid. */
+/* Counts `count` extra requests towards the rate limit of the client's address. */
 void http_charge(struct http_server *server, const struct http_request *request, unsigned count);
 
 /* Returns the value of a header, or NULL. */

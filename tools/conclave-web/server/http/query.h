@@ -1,6 +1,6 @@
 /* The parameters of a query string, parsed as browsers do (application/x-www-form-urlencoded).
  *
- * evhttp_parse_query_str does not serve, because it drops all parameters if one has no "=". */
+ * evhttp_parse_query_str is not usable, because it drops all parameters if one has no "=". */
 #ifndef WEB_HTTP_QUERY_H
 #define WEB_HTTP_QUERY_H
 

@@ -39,8 +39,8 @@ void quota_disconnect(struct quota_entry *entry);
 /* Counts a request. Returns false if the address sends too many. */
 bool quota_request(const struct quota *quota, struct quota_entry *entry, uint64_t now_us) MUST_USE;
 
-/* Counts `count` more requests, or as many as the address has left if that is less. So one client
- * cannot lock out others at the same address for long. */
+/* Counts `count` more requests, but at most the remaining allowance of the address, so that one
+ * client cannot lock out others at the same address for long. */
 void quota_charge(const struct quota *quota, struct quota_entry *entry, uint64_t now_us,
                   unsigned count);
 

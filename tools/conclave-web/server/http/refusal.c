@@ -54,7 +54,7 @@ void refusal_complete(struct evbuffer *output, int status, bool head_only)
     char date[40];
     char *body = problem_of(status);
     (void)evutil_date_rfc1123(date, sizeof date, NULL);
-    /* Without memory, evhttp completes the answer. */
+    /* If there is no memory, evhttp completes the answer with its own page. */
     if (body != NULL && evbuffer_add_printf(output,
                                             "Date: %s\r\n"
                                             "Content-Type: " PROBLEM_TYPE "\r\n"

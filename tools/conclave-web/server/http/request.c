@@ -126,7 +126,7 @@ const char *http_root(const struct http_request *request)
     return request->root;
 }
 
-/* Returns a path or target without the root, if it begins with that. */
+/* Returns a path or target without the server's root, if it begins with the root. */
 static const char *below_root(const struct http_request *request, const char *target)
 {
     size_t size = strlen(request->root);
@@ -330,7 +330,7 @@ void http_stream_begin(struct http_request *request, const char *type,
                               "There are too many readers. Try again later.\n");
         return;
     }
-    http_add_header(request, "X-Accel-Buffering", "no"); /* or nginx waits for a full buffer */
+    http_add_header(request, "X-Accel-Buffering", "no"); /* stops nginx from buffering */
     if (is_head(request)) {
         answer_without_stream(request, 200, type, "");
         return;

@@ -16,7 +16,8 @@
 #include "server/http/tls.h"
 #include "server/limits.h"
 
-/* An address may send the requests of this many seconds at once, because pages send many. */
+/* The burst of the rate limit, in seconds' worth of requests. A page sends many requests at
+ * once. */
 #define BURST_SECONDS 5u
 
 struct http_server {
@@ -123,7 +124,7 @@ static enum conclave_code listen_at(struct http_server *server, const char *text
         return errno == EADDRINUSE || errno == EADDRNOTAVAIL ? CONCLAVE_IO : CONCLAVE_CONFIG;
     }
     evconnlistener_set_error_cb(listener, accept_failed);
-    int on = 1; /* accepted sockets inherit it; without it, answers over TLS are delayed by 40 ms */
+    int on = 1; /* accepted sockets inherit TCP_NODELAY, which saves TLS answers a 40 ms delay */
     (void)setsockopt(evconnlistener_get_fd(listener), IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
     connections->listeners[connections->listener_count++] = listener;
     server->loopback = server->loopback || net_address_is_loopback(&address);

@@ -20,7 +20,7 @@ static enum conclave_code refuse(char problem[HTTP_PROBLEM_BYTES], const char *f
 }
 
 /* Loads the server's certificate and the chain behind it, as SSL_CTX_use_certificate_chain_file
- * does. That function has no limit of size. */
+ * does. That function is not used, because it reads files of any size. */
 static bool use_chain(SSL_CTX *tls, FILE *file)
 {
     X509 *x509 = PEM_read_X509_AUX(file, NULL, NULL, NULL);
@@ -43,7 +43,7 @@ static bool use_key(SSL_CTX *tls, FILE *file)
     return used;
 }
 
-/* Reads a file with `use`. `what` is the problem if that fails. */
+/* Reads a file with the function `use`. `what` is the error message if that fails. */
 static enum conclave_code use_file(SSL_CTX *tls, const char *path, bool (*use)(SSL_CTX *, FILE *),
                                    const char *what, char problem[HTTP_PROBLEM_BYTES])
 {

@@ -59,7 +59,7 @@ struct delivery {
 };
 
 struct feed {
-    struct conclave_client *client; /* this group is used only by the thread */
+    struct conclave_client *client; /* down to `reported`: used by the reading thread */
     pthread_t thread;
     atomic_bool stopping;
     struct messages messages; /* index 0: the place in the log is unknown */
@@ -74,7 +74,7 @@ struct feed {
     struct delivery delivery;
     int wakeup;
 
-    struct event *delivered_event; /* this group is used only by the event loop */
+    struct event *delivered_event; /* the fields from here on belong to the event loop */
     feed_listener *listener;
     void (*started)(void *context);
     void *context;

@@ -48,7 +48,7 @@ struct reader {
     uint64_t end_ms; /* when the stream ends; 0: never */
     char member[CONCLAVE_MEMBER_BYTES]; /* the member who signed the token, or "" */
     enum stage stage;
-    bool is_old;  /* one of LIMIT_WEB_OLD_READERS */
+    bool is_old;  /* counts towards LIMIT_WEB_OLD_READERS */
     bool stalled; /* has received nothing since the last heartbeat */
 };
 

@@ -39,7 +39,7 @@ bool types_parse(const char *list, uint64_t *types, struct slice *unknown)
 
 bool types_match(uint64_t types, struct slice message)
 {
-    /* Texts of members cannot contain this, because JSON escapes their quotes. */
+    /* Text written by members cannot match this pattern, because JSON escapes quotes. */
     static const char key[] = "{\"type\":\"";
     const uint8_t *end = message.data + message.size;
     const uint8_t *at = message.data;
