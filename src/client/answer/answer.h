@@ -32,7 +32,7 @@ static inline struct answer answer_borrow(struct scope *scope, const json_t *jso
     return (struct answer){scope, (json_t *)(uintptr_t)json};
 }
 
-/* Returns an answer for a new JSON value, and takes the reference (scope_json). */
+/* Returns an answer for a new JSON value. The scope then owns the reference (scope_json). */
 struct answer answer_own(struct scope *scope, json_t *json);
 
 /* Returns the same value in another scope, for example to keep an item after the end of its
@@ -53,7 +53,8 @@ size_t answer_count(struct answer answer, const char *path); /* of an array or a
 /* Returns whether the value exists, and is neither null nor false. */
 bool answer_has(struct answer answer, const char *path);
 bool answer_is(struct answer answer, const char *path, const char *text);
-bool answer_contains(struct answer answer, const char *path, const char *text); /* an array */
+/* Returns whether the array at `path` contains `text`. */
+bool answer_contains(struct answer answer, const char *path, const char *text);
 
 const char *answer_format(struct answer answer, const char *template) MUST_USE;
 

@@ -39,7 +39,8 @@ void body_fields(struct body *body, const json_t *object);
 /* Writes only the key. The caller then writes one value to body->pairs. */
 void body_key(struct body *body, const char *key);
 
-/* Writes the complete map to `packed`. Returns the first error of the functions above, or OK. */
+/* Writes the complete map to `packed`. Returns the first error that occurred while fields were
+ * added, or OK. */
 enum conclave_code body_finish(struct body *body, struct buffer *packed) MUST_USE;
 
 #endif

@@ -11,8 +11,8 @@ struct builder builder_begin(struct scope *scope)
     return (struct builder){.scope = scope, .text = ""};
 }
 
-/* Makes room for `size` more bytes and a NUL. The old memory stays in the scope. That at most
- * doubles the memory, and lets a caller add a part of the builder's own text. */
+/* Reserves space for `size` more bytes and a NUL. The old buffer stays allocated in the scope. This
+ * at most doubles the memory used, and lets a caller append a part of the builder's own text. */
 static bool reserve(struct builder *builder, size_t size)
 {
     if (builder->memory != NULL && size < builder->capacity - builder->size) {

@@ -18,10 +18,10 @@
 #define PAGER_ALL UINT64_MAX
 
 struct pager {
-    /* The caller may change these before a page is read. */
+    /* The caller may change these fields before a page is read. */
     const char *after;   /* where the next page begins; NULL: at the start of the list */
-    uint64_t wanted;     /* the most items that are still to be read, or PAGER_ALL */
-    uint64_t page_items; /* the most items of the next page; LIMIT_PAGE_ITEMS after each page */
+    uint64_t wanted;     /* limit for the items still to be read, or PAGER_ALL */
+    uint64_t page_items; /* next page's limit; reset to LIMIT_PAGE_ITEMS after each page */
     struct body *params; /* without `after` and `limit`; NULL if memory ran out */
     struct param start;  /* a param that only the first page has, such as `since` of event.list */
     bool is_last;        /* no page follows the current one */
@@ -49,12 +49,13 @@ struct pager pager_begin(struct source *source, const char *cursor,
  * of the list, and after a failure. */
 bool pager_next(struct pager *pager) MUST_USE;
 
-/* Sets `item` to the next item, and reads a page if necessary. Returns as pager_next does. */
+/* Sets `item` to the next item, and reads a page if necessary. Returns false at the end of the
+ * list, and after a failure. */
 bool pager_next_item(struct pager *pager, struct answer *item) MUST_USE;
 
 #define pager_foreach(item_, pager_) for (struct answer item_; pager_next_item(pager_, &item_);)
 
-/* Starts again with the first item, and with all items wanted. */
+/* Restarts the list at its first item, and resets `wanted` to PAGER_ALL. */
 void pager_rewind(struct pager *pager);
 
 /* Returns whether the param `after` of a query is a number instead of a text. */

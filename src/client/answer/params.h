@@ -42,7 +42,8 @@ struct param param_flag(const char *key, bool flag);
 struct param param_bytes(const char *key, struct slice bytes);
 struct param param_json(const char *key, const json_t *json); /* NULL: omitted */
 
-/* Stand for all fields of a JSON object or of a body (NULL: none), which the caller keeps. */
+/* Return a param that expands to all fields of a JSON object or of a body (NULL: none). The caller
+ * still owns the object or body. */
 struct param param_fields(const json_t *object);
 struct param param_body(const struct body *body);
 

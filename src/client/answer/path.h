@@ -4,7 +4,8 @@
 
 #include "client/answer/answer.h"
 
-/* Returns the value at a path, which ends with the text or at one of `:|}`. Moves `path` there. */
+/* Returns the value at a path. The path ends at a NUL or at one of `:|}`. Advances `path` to that
+ * character. */
 struct answer path_follow(struct answer answer, const char **path);
 
 #endif

@@ -18,7 +18,7 @@ struct scope_block;
 
 struct scope {
     struct scope_block *newest;
-    struct scope *parent; /* NULL: none. It gets the failures of this scope */
+    struct scope *parent; /* inherits `failed` from this scope; NULL: none */
     bool failed;          /* memory ran out; scope_clear does not reset it */
 };
 
@@ -29,7 +29,7 @@ void scope_clear(struct scope *scope);
 void scope_fail(struct scope *scope);
 
 /* Returns a scope that can be cleared earlier, and is otherwise cleared with `parent`. Returns NULL
- * if memory runs out. A function that has one way out can instead use a local variable,
+ * if memory runs out. A function with a single return can instead use a local variable,
  * `struct scope round = {.parent = scope}`, and clear it. */
 struct scope *scope_child(struct scope *parent) MUST_USE;
 
@@ -40,7 +40,7 @@ void *scope_allocate(struct scope *scope, size_t count, size_t item_bytes) MUST_
  * out, releases it at once, sets `failed` and returns NULL. */
 void *scope_own(struct scope *scope, void *data, void (*release)(void *data));
 
-/* Takes the reference to a new JSON value, as scope_own does. */
+/* Makes the scope the owner of a new JSON value. Fails as scope_own does. */
 json_t *scope_json(struct scope *scope, json_t *json);
 
 /* Returns an empty buffer that the scope closes, or NULL if memory runs out. */

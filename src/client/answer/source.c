@@ -44,13 +44,14 @@ static json_t *send_once(struct source *source, const struct source_query *query
     return answer;
 }
 
-/* Returns the log index of an answer's state. Answers about one object have it in `applied`. */
+/* Returns the log index that an answer reflects. Answers about one object have it in `applied`. */
 static uint64_t index_of(struct answer answer)
 {
     return answer_u64(answer, answer_has(answer, "applied") ? "applied" : "index");
 }
 
-/* Asks a node for its own state. Returns NULL if that fails, or if the state is too old. */
+/* Sends the query as a stale read. Returns NULL if that fails, or if the answer is older than
+ * `since_index`. */
 static json_t *try_own_state(struct source *source, const struct source_query *query)
 {
     const char *problem;

@@ -58,7 +58,7 @@ static bool add_list(struct making *making, const struct list *list)
 
 static bool add_lists(struct making *making)
 {
-    /* Of the recently finished tasks, the calendar shows those that were dropped as cancelled. */
+    /* Recently finished tasks are read too, because dropped tasks are shown as cancelled events. */
     uint64_t now_ms = making->view.now_ms;
     uint64_t recent_ms = now_ms > EVENT_SHOWN_MS ? now_ms - EVENT_SHOWN_MS : 1;
     const struct list lists[] = {

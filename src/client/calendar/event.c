@@ -50,7 +50,7 @@ static enum event_repeat repeat_of(struct answer meeting)
                                             : EVENT_ONCE;
 }
 
-/* Returns the regular local time of the occurrence of a day such as "2027-01-14". */
+/* Returns the regular local start time of the occurrence on `day`, such as "2027-01-14". */
 static uint64_t local_on(const struct event *event, const char *day)
 {
     struct tm date = {0};

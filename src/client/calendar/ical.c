@@ -192,9 +192,9 @@ static struct zone *zones_of(const struct ical *ical, size_t *count)
     return (struct zone *)(void *)ical->zones.data;
 }
 
-/* Writes the TZID of the zone at `place`. That is its name, without the characters of POSIX rules
- * that would need quotes. Meetings may have different offsets under one name, if only some were
- * renewed. Then the later ones get a number. */
+/* Writes the TZID of zones[place]: its name, in which use_zone has replaced the characters that
+ * would need quotes. Two zones can have the same name but different offsets, if the zones of only
+ * some meetings were renewed. Then a number is appended to the later zone's TZID. */
 static void write_tzid(const struct zone *zones, size_t place, char tzid[TZID_BYTES])
 {
     size_t number = 1;
@@ -207,7 +207,8 @@ static void write_tzid(const struct zone *zones, size_t place, char tzid[TZID_BY
     }
 }
 
-/* Adds the zone to the calendar unless that has a zone which serves for it, and writes its TZID. */
+/* Adds the zone to the calendar, or merges it into a compatible zone of the same name. Writes its
+ * TZID. */
 static void use_zone(struct ical *ical, struct zone zone, char tzid[TZID_BYTES])
 {
     size_t count;
@@ -237,8 +238,8 @@ struct observance {
     int64_t onsets_s[2u * LIMIT_ZONE_CHANGES]; /* local times, with the offset `from_s` */
 };
 
-/* Writes a rule such as "the last Sunday of March", if the onsets follow one in all years that
- * count. Some calendar programs read only such rules. */
+/* Writes a recurrence rule such as "the last Sunday of March". Returns whether all onsets follow
+ * this rule, for more than ZONE_AGREE_YEARS years. Some calendar programs read only such rules. */
 static bool find_rule(const struct observance *observance, char *rule, size_t size)
 {
     static const char *const days[] = {"SU", "MO", "TU", "WE", "TH", "FR", "SA"};
@@ -387,7 +388,7 @@ static void put_span(struct ical *ical, icalcomponent *component, const struct e
     put(ical, component, lib.icalproperty_new_dtend(time_of(begins_ms + length_of(event))));
 }
 
-/* Adds the description. That of a moved occurrence ends with the reason. */
+/* Adds the description. For a moved occurrence, appends the reason for the move. */
 static void put_description(struct ical *ical, icalcomponent *component, const struct event *event,
                             const struct event_exception *moved)
 {
@@ -402,8 +403,8 @@ static void put_description(struct ical *ical, icalcomponent *component, const s
     put(ical, component, lib.icalproperty_new_description(text));
 }
 
-/* Adds the times of a whole event. With a zone it has a DURATION in hours, which are exact, because
- * the local time of an end may be ambiguous. */
+/* Adds the times of a whole event. An event with a zone gets a DURATION in hours instead of an end
+ * time, because a local end time may be ambiguous. */
 static void put_times(struct ical *ical, icalcomponent *component, const struct event *event,
                       const char *tzid)
 {
@@ -426,7 +427,7 @@ static void put_times(struct ical *ical, icalcomponent *component, const struct 
     }
 }
 
-/* Adds the VEVENT of a whole event, or of its occurrence `moved` unless that is NULL. */
+/* Adds the VEVENT of the occurrence `moved`, or of the whole event if `moved` is NULL. */
 static void add_component(struct ical *ical, const struct event *event,
                           const struct event_exception *moved, const char *tzid)
 {

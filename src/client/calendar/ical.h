@@ -17,7 +17,7 @@
 
 struct ical {
     void *calendar;            /* icalcomponent of libical, without the events */
-    struct buffer event_lines; /* the events as text, which takes a tenth of their components */
+    struct buffer event_lines; /* as text, which needs a tenth of the memory of components */
     struct buffer zones;       /* each struct zone that the events use */
     struct buffer text;
     uint64_t remind_ms;

@@ -11,7 +11,8 @@
 #include "common/base/assert.h"
 
 #define ZONE_YEAR_S INT64_C(31556952) /* on average */
-/* Two zones that agree for this long count as one. Chairs' programs send more years. */
+/* Two zones that agree for this long count as one. Clients send the offsets of more years than
+ * this. */
 #define ZONE_AGREE_YEARS 30
 
 struct zone_change {
@@ -38,8 +39,8 @@ bool zone_is_utc(const struct zone *zone);
 /* Returns whether two zones have the same offsets at all times from `from_s` to `until_s`. */
 bool zone_agree(const struct zone *a, const struct zone *b, int64_t from_s, int64_t until_s);
 
-/* Extends `zone` to the earlier times of `other`, so that it serves for both. Returns false, and
- * changes nothing, if they differ in the first ZONE_AGREE_YEARS that both know. */
+/* Extends `zone` to the earlier times of `other`, so that one zone can replace both. Returns false,
+ * and changes nothing, if they differ in the first ZONE_AGREE_YEARS that both cover. */
 bool zone_merge(struct zone *zone, const struct zone *other) MUST_USE;
 
 #endif

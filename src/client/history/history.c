@@ -70,7 +70,7 @@ static bool stops_command(const struct check *check, enum conclave_code code)
 static enum conclave_code fetch_checkpoint(struct check *check)
 {
     enum conclave_code code = node_tree_checkpoint(check->probe, &check->cluster, &check->now);
-    /* The tree can be compared without a checkpoint, which the node may be unable to show. */
+    /* A node may be unable to provide a checkpoint. Its tree can still be compared. */
     return code != CONCLAVE_NOT_FINAL && stops_command(check, code) ? code : CONCLAVE_OK;
 }
 
@@ -123,8 +123,8 @@ static enum conclave_code refuse(struct check *check)
     return client_probe_refuse(check->probe, message);
 }
 
-/* Remembers the node's checkpoint if it is the newest. Reports a contradiction by another node,
- * because the command does not fail with it. */
+/* Remembers the node's checkpoint if it is the newest. Warns if another node has contradicted the
+ * history, because the command now succeeds and would not report that. */
 static void approve(struct check *check)
 {
     struct history *history = check->history;
@@ -159,7 +159,7 @@ static enum conclave_code run(struct check *check)
     }
     if (code == CONCLAVE_OK && check->contradicted != NULL) {
         code = node_tree_catch_up(check->probe);
-        /* Any checkpoint of the node is needed now, as evidence. */
+        /* Fetch the node's checkpoint even if it is not newer, as evidence of the fork. */
         code = code == CONCLAVE_OK ? compare(check, 0) : code;
     }
     if (code != CONCLAVE_OK) {

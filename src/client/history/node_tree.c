@@ -80,7 +80,8 @@ enum conclave_code node_tree_checkpoint(struct client_probe *probe,
     node.is_stale = true;
     struct answer answer = ask_receipt(&node, GENESIS_INDEX);
     if (node.code == CONCLAVE_ARCHIVED) {
-        /* A restored cluster never archives the entry that founds it, but may archive the first. */
+        /* A restored cluster may archive the genesis entry, but never the entry that restored
+         * it. */
         uint64_t index = answer_u64(ask(&node, "cluster.get", NULL), "restored.index");
         if (node.code == CONCLAVE_OK) {
             answer = ask_receipt(&node, index);

@@ -26,7 +26,8 @@ enum conclave_code node_tree_checkpoint(struct client_probe *probe,
     MUST_USE;
 
 /* Sets `continues` to whether the node's tree continues `before`. If the node's checkpoint `now` is
- * not smaller, the node must prove that `now` continues it. Otherwise its own word counts. */
+ * not smaller, the node must prove that `now` continues it. Otherwise the unsigned root that the
+ * node reports is trusted. */
 enum conclave_code node_tree_continues(struct client_probe *probe, const struct known *before,
                                        const struct known *now, bool *continues) MUST_USE;
 

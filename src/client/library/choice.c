@@ -66,7 +66,8 @@ static void write_list(struct slice text, struct buffer *body)
     }
 }
 
-/* Writes "fox:7,owl:3" as {"fox": 7, "owl": 3}. Ids may contain colons, so the last one counts. */
+/* Writes "fox:7,owl:3" as {"fox": 7, "owl": 3}. Ids may contain colons, so the last colon separates
+ * the score. */
 static void write_pairs(struct slice text, struct buffer *body)
 {
     uint32_t count = count_parts(text, ',');

@@ -47,7 +47,7 @@ struct conclave_client {
     const struct clock *clock; /* the machine's clock; tests replace it */
     struct client_time time;
     uint64_t round_trip_ms; /* round-trip time of the last answered request */
-    /* The last bytes of nonces, from `hello`, if the cluster's log time was set back. */
+    /* The suffix for nonces. `hello` reports it if the cluster's log time was set back. */
     uint8_t epoch[CLIENT_EPOCH_BYTES];
     bool has_epoch;
     /* starts at a random number; distinguishes nonces of the same millisecond */
@@ -56,7 +56,7 @@ struct conclave_client {
     uint8_t cluster_id[CONCLAVE_CLUSTER_ID_BYTES];
     struct conclave_failure failure;
     struct buffer command; /* the last signed command */
-    /* the command of conclave_vote while its outcome is unknown; else empty */
+    /* the command of conclave_vote while its outcome is unknown; otherwise empty */
     struct buffer ballot;
     bool (*identify)(void *context, struct conclave_identity *identity);
     void *identify_context;

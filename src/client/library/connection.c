@@ -18,7 +18,7 @@
 #define RECEIVE_BYTES 16384u
 /* the first byte of a TLS alert (RFC 8446 section 5.1); no answer of a node begins with it */
 #define TLS_ALERT 21u
-/* The size of an encrypted request and of TLS's own messages. */
+/* The size limit for an encrypted request together with TLS's own messages. */
 #define OUTPUT_BYTES_MAX (LIMIT_FRAME_BYTES + 65536u)
 
 uint64_t client_now_ms(void)
@@ -73,7 +73,7 @@ void client_connection_check(struct client_connection *connection)
     if (connection->fd < 0) {
         return;
     }
-    if (connection->tls != NULL) { /* the node may have sent an encrypted end of the connection */
+    if (connection->tls != NULL) { /* the node may have sent a TLS close_notify */
         buffer_consume(&connection->input, connection->consumed);
         connection->consumed = 0;
         if (read_some(connection) != CONCLAVE_OK) {
@@ -346,7 +346,7 @@ enum conclave_code client_connection_send(struct client_connection *connection, 
     ASSERT(bytes.size > 0);
     *sent_any = false;
     enum conclave_code rv;
-    tls_forget_errors(); /* errors of the calling program, which would be taken for new ones */
+    tls_forget_errors(); /* the calling program's old errors would look like new ones */
     if (connection->tls == NULL) {
         rv = send_raw(connection, bytes, deadline_ms, sent_any);
     } else if (tls_write(connection->tls, bytes) == TLS_DONE) {

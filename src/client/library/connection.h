@@ -8,8 +8,8 @@
  * certificate was refused). Every failure closes the connection, except a timeout while receiving.
  * A timeout while sending closes it, because half a value may have been sent.
  *
- * The node must show a certificate of the CA that is a node's, or that names the endpoint's host.
- * Without a CA, only loopback addresses are allowed. */
+ * The node's certificate must be signed by the CA, and must be a node certificate or name the
+ * endpoint's host. Without a CA, only loopback addresses are allowed. */
 #ifndef CLIENT_CONNECTION_H
 #define CLIENT_CONNECTION_H
 

@@ -15,7 +15,7 @@
 #include "common/codec/writer.h"
 
 #define PAGE_EVENTS 1000u
-#define LEAST_MS    1000u /* least time for trying to continue after a lost connection */
+#define LEAST_MS    1000u /* minimum time allowed for resuming after a lost connection */
 #define RETRY_MS    100u
 
 static bool is_before(struct conclave_place a, struct conclave_place b)

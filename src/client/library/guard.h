@@ -34,8 +34,9 @@ enum conclave_code client_guard_run(struct conclave_client *client) MUST_USE;
 enum conclave_code client_probe_ask(struct client_probe *probe, const char *method,
                                     struct slice params, struct slice *answer) MUST_USE;
 
-/* Returns whether the last query failed for a reason that another try or another node may not have.
- * Otherwise the node has refused it for good, for example because it answers only members. */
+/* Returns whether the last query failed temporarily, so that a retry or another node may succeed.
+ * Otherwise the node has refused the query permanently, for example because it answers only
+ * members. */
 bool client_probe_may_retry(const struct client_probe *probe);
 
 const char *client_probe_endpoint(const struct client_probe *probe);

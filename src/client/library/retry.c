@@ -21,7 +21,7 @@
 #define TRY_LAST_MS      250u
 #define ANSWER_GRACE_MS  250u /* the node's timeout is shorter by this */
 #define BACKOFF_FIRST_MS 40u
-#define PROOFS_MOST      2u /* a node that lags may accept a revoked key until it reads */
+#define PROOFS_MOST      2u /* a lagging node may accept a revoked key at first */
 #define BACKOFF_MOST_MS  1000u
 
 /* The results of the attempts so far. */
@@ -278,7 +278,8 @@ static enum conclave_code give_up(struct conclave_client *client, const struct c
     return code;
 }
 
-/* Fails with an unknown outcome, because a refusal says nothing about an earlier try. */
+/* Fails with an unknown outcome, because an earlier try may have taken effect although this try was
+ * refused. */
 static enum conclave_code fail_unsettled(struct conclave_client *client,
                                          const struct client_endpoint *endpoint,
                                          const char *refusal)

@@ -65,8 +65,8 @@ static void read_retry_after(const msgpack_object *details, struct client_rpc_ou
     }
 }
 
-/* Repairs a truncated message, which may end within a character, and replaces one that begins with
- * a NUL by a default. */
+/* Removes an incomplete UTF-8 character from the end of a truncated message. Replaces an empty
+ * message by a default. */
 static void finish_message(struct client_rpc_outcome *outcome)
 {
     size_t size = strlen(outcome->message);

@@ -6,7 +6,7 @@
 
 /* The outcome of one request. */
 struct client_rpc_outcome {
-    enum conclave_code code; /* OK: `result` is set; otherwise see below */
+    enum conclave_code code; /* OK: `result` is set; otherwise see `answered` */
     /* The node answered, and `code` is its code. Otherwise `code` is the connection's error:
      * UNREACHABLE, UNKNOWN_OUTCOME, BAD_REQUEST or NO_MEMORY. */
     bool answered;

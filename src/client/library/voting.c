@@ -38,7 +38,7 @@ static enum conclave_code fill_answer(void *context, size_t index, struct ballot
     return vote->code;
 }
 
-/* Returns true if the node refuses the command with this code however often it is sent. */
+/* Returns true if this refusal is permanent, so that sending the command again cannot help. */
 static bool is_for_good(enum conclave_code code)
 {
     return code == CONCLAVE_EXPIRED || code == CONCLAVE_BAD_SIGNATURE ||
@@ -46,8 +46,8 @@ static bool is_for_good(enum conclave_code code)
            code == CONCLAVE_WRONG_CLUSTER;
 }
 
-/* Sends a ballot with an unknown outcome again until it is decided. Otherwise a paused node could
- * commit it after the next ballot and so replace that one. */
+/* Resends an earlier ballot whose outcome is unknown, until it is decided. Otherwise a paused node
+ * could commit the earlier ballot after the next one, and the older vote would count. */
 static enum conclave_code settle_earlier(struct conclave_client *client)
 {
     if (client->ballot.size == 0) {

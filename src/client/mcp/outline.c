@@ -93,7 +93,7 @@ static void end_message(struct mcp_outline *outline)
     outline->has_outcome = false;
 }
 
-/* Scans a byte that stands directly in a message, outside of its strings. */
+/* Scans a byte at the top level of a message, outside of strings. */
 static void add_to_message(struct mcp_outline *outline, uint8_t byte)
 {
     if (byte == ':') {

@@ -62,7 +62,7 @@ json_t *mcp_seal_write(const struct mcp_seal *seal, const json_t *state, const j
     return sealed;
 }
 
-/* Returns the contents of a sealed text. They are missing unless its HMAC is right. */
+/* Returns the contents of a sealed text, or a missing answer if its HMAC is wrong. */
 static struct answer unseal(struct scope *scope, const struct mcp_seal *seal, const char *text,
                             const char *dot)
 {

@@ -27,9 +27,9 @@ void mcp_seal_open(struct mcp_seal *seal);
 json_t *mcp_seal_write(const struct mcp_seal *seal, const json_t *state, const json_t *request,
                        uint64_t until_ms) MUST_USE;
 
-/* Checks what mcp_seal_write returned, and returns the state as a new reference. Returns JSON null
- * if the state was NULL. Returns NULL if the HMAC is wrong, the deadline has passed, or the state
- * belongs to another request. */
+/* Verifies a string from mcp_seal_write, and returns the state as a new reference. Returns JSON
+ * null if the state was NULL. Returns NULL if the HMAC is wrong, the deadline has passed, or the
+ * state belongs to another request. */
 json_t *mcp_seal_read(const struct mcp_seal *seal, const json_t *sealed, const json_t *request,
                       uint64_t now_ms) MUST_USE;
 

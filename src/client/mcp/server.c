@@ -217,7 +217,7 @@ static size_t find_cancelled(const struct mcp_server *server, const json_t *id)
     return i;
 }
 
-/* Returns false for a method of tools or prompts if the server has none of these. */
+/* Returns false for a method about tools if the server has no tools, and likewise for prompts. */
 static bool is_offered(const struct mcp_service *service, const char *method)
 {
     return (strncmp(method, "tools/", 6) != 0 || service->tool_count > 0) &&
@@ -283,7 +283,8 @@ static void handle_message(struct mcp_server *server, const json_t *message)
     }
 }
 
-/* Refuses all messages of the line. A call that waits for one of its responses fails. */
+/* Refuses all messages of the line. If the line has a response that a stored call waits for, that
+ * call fails. */
 static void refuse_line(struct mcp_server *server, int code, const char *message)
 {
     const struct buffer *responses = &server->outline.responses;
@@ -331,7 +332,8 @@ static const char *exceeded_limit(struct mcp_server *server, const struct mcp_ou
                                                 : NULL;
 }
 
-/* Returns why jansson has refused what the grammar of JSON allows, or NULL for a syntax error. */
+/* Returns an error message for valid JSON that jansson does not support, or NULL for a syntax
+ * error. */
 static const char *unsupported_json(const json_error_t *error)
 {
     switch (json_error_code(error)) {

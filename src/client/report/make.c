@@ -143,7 +143,7 @@ static bool add_people(struct facts *facts, struct answer list)
 
 /* --- The report --- */
 
-/* Returns a report with the fields that say what it is about. */
+/* Returns a new report with only its header fields. */
 static struct answer make_head(const struct facts *facts)
 {
     const struct report_period *now = facts->period;
@@ -196,8 +196,9 @@ static bool add_body(struct facts *facts, struct answer report)
     return true;
 }
 
-/* Lets a period without a real beginning start with the log. The log begins with the admission of
- * the first chair, also in a cluster that was restored from a backup later. */
+/* If the period begins before REPORT_EARLIEST_MS, moves its beginning to that of the log. The log
+ * begins with the admission of the first chair, also in a cluster that was restored from a backup
+ * later. */
 static bool find_beginning(struct source *source, struct report_period *period)
 {
     if (period->since_ms >= REPORT_EARLIEST_MS) {

@@ -38,10 +38,10 @@ bool timezone_known(const char *zone);
 /* Writes the zone of this process: TZ, or else that of the machine. */
 void timezone_own(char zone[TIMEZONE_BYTES]);
 
-/* Returns what the zone's clocks show at a time. */
+/* Converts a time to the zone's local date and time. */
 struct tm timezone_clock(const char *zone, uint64_t time_ms);
 
-/* Returns the day of a time. Returns 0 for a time on an earlier day. */
+/* Returns the day of a time. Returns 0 if the local date is before 1970. */
 uint64_t timezone_day(const char *zone, uint64_t time_ms);
 
 /* Returns the first moment of a day, which is not 00:00 if summer time begins at midnight. */

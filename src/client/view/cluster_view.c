@@ -155,8 +155,8 @@ static bool begins_with(const char *text, const char *begin)
     return strncmp(text, begin, strlen(begin)) == 0;
 }
 
-/* Returns true for a problem that only the node itself reports, although it is ready: with the
- * transparency log or with its certificates. */
+/* Returns true for a problem with the transparency log or the certificates. A node reports these
+ * problems although it is ready. */
 static bool is_minor_problem(const char *why)
 {
     return begins_with(why, "record: ") || begins_with(why, "tls: ");
@@ -249,7 +249,7 @@ static void mark_lost_logs(struct cluster_view *view, struct answer peers)
     }
 }
 
-/* Adds what the leader knows about nodes that report nothing themselves. */
+/* Adds the problems that the leader reports about the other nodes. */
 static void add_leader_reasons(struct cluster_view *view)
 {
     answer_foreach (peer, view->nodes[view->leader].status, "peers") {
@@ -265,8 +265,9 @@ static void add_leader_reasons(struct cluster_view *view)
                 set_problem(node, "%s", reason);
                 continue;
             }
-            /* Prefer the leader's reason. A node that no other node contacts knows only that it has
-             * no leader. A node that moved does not answer at its old address. */
+            /* Keep a problem that is already known, unless the leader sees the node call from
+             * another address. A node that has moved knows only that it has no leader, and does not
+             * answer at its old address. */
             bool says_why = node->why[0] != '\0' && strstr(reason, "calls from") == NULL;
             if (says_why || connected) {
                 continue;
@@ -300,8 +301,8 @@ bool cluster_view_clock(const struct cluster_view *view, size_t place, int64_t *
     return answer_has(known, "clock_offset_ms");
 }
 
-/* Names the nodes from which the node `reporter` has got forged commands. Their other problems
- * follow. */
+/* Marks the nodes that have sent forged commands to `reporter`. A node's existing problem is
+ * appended to the new message. */
 static void mark_forgers(struct cluster_view *view, const struct cluster_node *reporter)
 {
     answer_foreach (peer, reporter->status, "peers") {
@@ -433,7 +434,7 @@ static bool is_reached(const struct cluster_view *view, const char *id)
     return false;
 }
 
-/* If this machine reaches no quorum but some nodes have one, adds what they report about the
+/* If this machine reaches no quorum but some nodes have one, adds their reports about the
  * unreachable nodes. */
 static void add_peer_reports(struct cluster_view *view)
 {

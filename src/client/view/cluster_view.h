@@ -47,7 +47,7 @@ struct cluster_view {
 };
 
 /* Asks the client's endpoints in turn until one returns the list of nodes. If none does, lists the
- * endpoints themselves, each with the reason. Set view->deadline_ms before. */
+ * endpoints themselves, each with the reason. Set view->deadline_ms first. */
 void cluster_view_look_up(struct cluster_view *view, struct conclave_client *client,
                           const char *const *endpoints, size_t endpoint_count);
 
@@ -90,8 +90,8 @@ bool cluster_view_lag(const struct cluster_view *view, size_t place, uint64_t *l
  * that is unknown. */
 bool cluster_view_clock(const struct cluster_view *view, size_t place, int64_t *offset_ms) MUST_USE;
 
-/* Finds the next voter that was removed from the cluster's list, from `place` on, and moves `place`
- * behind it. Returns the leader's information about this voter, or a missing answer. */
+/* Finds the next voter that was removed from the cluster's list, from `place` on, and advances
+ * `place` past it. Returns the leader's information about this voter, or a missing answer. */
 struct answer cluster_view_leaving(const struct cluster_view *view, size_t *place);
 
 /* Returns how far log time is ahead of the nodes' clocks, as reported by the leader, or 0 if the

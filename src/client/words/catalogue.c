@@ -10,7 +10,7 @@
 #define ID_BYTES      64u /* holds the longest id with its suffix */
 #define PATTERN_BYTES 32u
 
-/* The plural forms of CLDR. The last one takes all numbers that the others do not take. */
+/* The plural forms of CLDR. The last form applies to all numbers that match no other form. */
 static const char *const forms[] = {"zero", "one", "two", "few", "many", "other"};
 
 #define FORMS (sizeof forms / sizeof forms[0])
@@ -141,7 +141,7 @@ static const char *check_text(struct scope *scope, const char *text, const char 
     return NULL;
 }
 
-/* Returns what is wrong with an entry of a translation, or NULL. */
+/* Returns an error message for an invalid entry of a translation, or NULL. */
 static const char *check_entry(struct scope *scope, const json_t *file, const char *id,
                                const char *text)
 {

@@ -157,7 +157,7 @@ void result_order(struct answer tally, struct result_ids *ids)
 {
     ASSERT(ids != NULL);
     struct answer stages = answer_at(tally, "result.stages");
-    struct result_ids excluded = {0}; /* by an stv count, the last one first */
+    struct result_ids excluded = {0}; /* options that an stv count excluded, the last first */
     for (size_t i = answer_count(stages, ""); i > 0; i--) {
         const char *id = result_transferred(answer_item(stages, i - 1), "exclusion");
         (void)add_id(&excluded, id == NULL ? "" : id);

@@ -55,8 +55,8 @@ struct answer result_open_tie(struct answer tally);
 /* Returns the ties that a rule resolved and that may have decided a seat. */
 struct answer result_tiebreaks(struct answer tally);
 
-/* Returns whether a question that failed, or one of its options, has the share to pass. Only a tie
- * between the votes for and against causes that. */
+/* Returns whether a failed question, or one of its options, reached the share needed to pass. This
+ * happens only if the votes for and against are tied. */
 bool result_fails_by_tie(struct answer tally);
 
 /* Returns whether an option is among the leading ones of an stv count without having the quota. */

@@ -3,7 +3,7 @@
 
 #define CARRIERS_SHOWN 10u
 
-/* Extends a text by the weight, unless it equals the number of members. */
+/* Appends the weight to `text`, unless the weight equals the number of members. */
 static const char *with_weight(const char *text, struct answer heads, struct answer weight)
 {
     return answer_u64(heads, "") == answer_u64(weight, "")
@@ -12,7 +12,7 @@ static const char *with_weight(const char *text, struct answer heads, struct ans
                            words_number(weight, ""));
 }
 
-/* Returns who voted for how many others: "bob for 2, ada for 1". */
+/* Lists the delegates with the number of votes that each carried: "bob for 2, ada for 1". */
 static const char *carriers(struct answer delegation)
 {
     struct scope *scope = delegation.scope;

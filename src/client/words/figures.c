@@ -7,7 +7,7 @@
 
 #define FIGURES_SHOWN 10u
 
-/* Returns the number that reaches the share at `share` of the number at `of`. */
+/* Calls result_least with the values at the paths `share` and `of` of a tally. */
 static uint64_t least(struct answer tally, const char *share, const char *of)
 {
     return result_least(answer_at(tally, share), answer_u64(tally, of));

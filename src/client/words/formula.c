@@ -12,7 +12,7 @@ const char *words_by_base(struct answer policy, const char *decisive, const char
                                                    : decisive;
 }
 
-/* Returns the share that a question needs: "yes / (yes + no)". */
+/* Returns the formula by which a policy measures support: "yes / (yes + no)". */
 static const char *measure(struct answer policy)
 {
     const char *id =
@@ -28,7 +28,8 @@ static const char *measure(struct answer policy)
     return words_say(policy.scope, id);
 }
 
-/* Returns "1/2 of heads". `text` ends with the share of the quorum. */
+/* Appends the unit of the quorum to `text`: "1/2 of heads". `text` ends with the share of the
+ * quorum. */
 static const char *of_quorum(struct answer quorum, const char *text)
 {
     return words_say(quorum.scope,
@@ -38,7 +39,7 @@ static const char *of_quorum(struct answer quorum, const char *text)
 
 /* --- Policies --- */
 
-/* Returns how options are compared. */
+/* Describes the method by which options are compared. */
 static const char *method(struct answer policy)
 {
     if (answer_is(policy, "method", "stv")) {
@@ -73,7 +74,7 @@ static const char *threshold(struct answer policy)
                                    answer_format(policy, "{pass.2} {pass.0}/{pass.1}")));
 }
 
-/* Returns a message if the policy has a value at `path`, else "". */
+/* Returns the message `id` if the policy has `value` at `path`, else "". */
 static const char *setting(struct answer policy, const char *path, const char *value,
                            const char *id)
 {

@@ -26,7 +26,7 @@ const char *words_formula(struct answer policy);
  * number. */
 size_t words_conditions(struct answer tally, struct condition conditions[CONDITIONS_MAX]);
 
-/* Returns one of three ids, by the `base` of the policy. */
+/* Returns the message id that matches the policy's `base`: `decisive`, `cast` or `eligible`. */
 const char *words_by_base(struct answer policy, const char *decisive, const char *cast,
                           const char *eligible);
 

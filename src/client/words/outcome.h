@@ -1,4 +1,4 @@
-/* Words the outcome of a question, its reason, and how a poll ended. */
+/* Describes the outcome of a question, its reason, and how a poll ended. */
 #ifndef WORDS_OUTCOME_H
 #define WORDS_OUTCOME_H
 

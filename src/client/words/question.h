@@ -1,4 +1,4 @@
-/* A question of a poll, with the way in which texts name its options. */
+/* A question of a poll, and whether texts name its options by id or by title. */
 #ifndef WORDS_QUESTION_H
 #define WORDS_QUESTION_H
 
@@ -17,13 +17,13 @@ struct words_question {
     enum words_names names;
 };
 
-/* Returns a question as the terminal and reports word it. */
+/* Returns a words_question for the terminal and reports, which name ids and titles. */
 static inline struct words_question words_question(struct answer tally, bool is_final)
 {
     return (struct words_question){tally, is_final, WORDS_IDS_AND_TITLES};
 }
 
-/* Returns a question as it is worded for AI agents. */
+/* Returns a words_question for AI agents, which get only the ids of options. */
 static inline struct words_question words_for_agent(struct answer tally, bool is_final)
 {
     return (struct words_question){tally, is_final, WORDS_IDS};

@@ -1,4 +1,4 @@
-/* Says who won. See result.h. */
+/* Says which options won. See result.h. */
 #include "client/words/result.h"
 
 #include <strings.h>
@@ -53,7 +53,7 @@ static const char *leaders(struct words_question question)
     return words_and(names);
 }
 
-/* Extends the text about the winners of a question that passed. */
+/* Adds an explanation to `text`, which names the winners of a question that passed. */
 static const char *explain_passed(struct answer tally, const char *text)
 {
     struct scope *scope = tally.scope;
@@ -72,7 +72,8 @@ static const char *explain_passed(struct answer tally, const char *text)
                            : text;
 }
 
-/* Returns "" for a question that is tied or cancelled. */
+/* Says which options won or lead, or why none does. Returns "" for a question that is tied or
+ * cancelled. */
 static const char *ending(struct words_question question)
 {
     struct answer tally = question.tally;

@@ -12,12 +12,12 @@ struct answer words_result(struct words_question question);
 /* Returns the main text of words_result: who won, or why nobody did. */
 const char *words_winners(struct words_question question);
 
-/* Returns what an option has achieved, in a word or two: "won", "leads", "tied". Returns "" for
- * options that lost. */
+/* Returns the status of an option, in a word or two: "won", "leads", "tied". Returns "" for options
+ * that lost. */
 const char *words_mark(struct words_question question, const char *id);
 
-/* Returns a few words to follow the outcome of any question if a rule for ties took part in it,
- * such as "tie broken by the listed order". Otherwise returns "". */
+/* Returns a note such as "tie broken by the listed order" if a tie-breaking rule affected the
+ * outcome of a question. Otherwise returns "". */
 const char *words_tie_note(struct answer tally);
 
 /* Describes a stage of an stv count. `index` counts from 0. */

@@ -20,7 +20,7 @@ static uint64_t votes_of(struct answer stage, const char *id)
     return answer_u64(answer_field(answer_at(stage, "votes"), id), "");
 }
 
-/* Returns what an option gained at the stage. */
+/* Returns the votes that an option gained at the stage. */
 static uint64_t gain_of(const struct stage *stage, const char *id)
 {
     uint64_t now = votes_of(stage->now, id);
@@ -28,7 +28,8 @@ static uint64_t gain_of(const struct stage *stage, const char *id)
     return now > before ? now - before : 0;
 }
 
-/* Returns the least gain that is named. If many options gain, only the greatest gains are. */
+/* Returns the smallest gain of votes that the text still lists. If many options gain, it lists only
+ * the largest gains. */
 static uint64_t least_named(const struct stage *stage)
 {
     uint64_t greatest[GAINS_MOST + 1] = {0}; /* in descending order */
@@ -46,7 +47,7 @@ static uint64_t least_named(const struct stage *stage)
     return greatest[GAINS_MOST] == 0 ? 1 : greatest[GAINS_NAMED] + 1;
 }
 
-/* Extends a text by where the votes move: "(orange +2, burger +1.5, 3 to nobody)". */
+/* Appends the transfers of votes to `text`: "(orange +2, burger +1.5, 3 to nobody)". */
 static const char *with_transfers(const struct stage *stage, const char *text)
 {
     struct scope *scope = stage->scope;
@@ -83,8 +84,8 @@ static const char *with_transfers(const struct stage *stage, const char *text)
                      words_list_join(gains, words_comma()));
 }
 
-/* Extends a text by the options that were tied with `id` at the stage, and what resolved the
- * tie. */
+/* Appends to `text` the options that were tied with `id` at the stage, and the rule that resolved
+ * the tie. */
 static const char *with_tie(const struct stage *stage, const char *id, const char *text)
 {
     const char *where = scope_format(stage->scope, "stage %zu", stage->number);

@@ -11,7 +11,7 @@ struct rule {
     struct answer policy;
     struct words_question question; /* its tally is missing if the policy has no question */
     bool has_options;
-    bool is_complete; /* also say what goes without saying */
+    bool is_complete; /* also state the defaults, such as that a vote can be changed */
 };
 
 static bool is_all(struct answer share)

@@ -6,10 +6,10 @@
 #include "client/words/question.h"
 
 /* Returns a list with one or two sentences for each topic of the rule, such as support, quorum and
- * veto. Leaves out what goes without saying, for example that a vote can be changed. */
+ * veto. Leaves out the defaults, for example that a vote can be changed. */
 struct answer words_rule(struct words_question question);
 
-/* Returns the same sentences as one text. */
+/* Returns the sentences of words_rule as one text. */
 const char *words_rule_text(struct words_question question);
 
 /* Returns the list of words_rule for a policy that belongs to no question. */
@@ -26,7 +26,7 @@ const char *words_veto_warning(struct answer policy);
  * has no such threshold. */
 const char *words_needed(struct answer policy);
 
-/* Says which answers a question takes, as they are typed: "yes, no or abstain". */
+/* Says which answers a question accepts, as members type them: "yes, no or abstain". */
 const char *words_answers(struct answer question);
 
 #endif

@@ -1,5 +1,5 @@
-/* Words the shares in a policy. A share is [numerator, denominator], and that of `pass` also has
- * ">" or ">=". The words are exact: a fraction without a short decimal stays a fraction. */
+/* Formats the shares in a policy. A share is [numerator, denominator], and the share `pass` also
+ * has ">" or ">=". The words are exact: a fraction without a short decimal stays a fraction. */
 #ifndef WORDS_SHARE_H
 #define WORDS_SHARE_H
 

@@ -15,7 +15,7 @@ static const char *with_spaces(struct scope *scope, const char *name)
     return text.text;
 }
 
-/* Returns who reviews in a step: "a chair", "technical experts". */
+/* Names the reviewers of a step: "a chair", "technical experts". */
 static const char *reviewers(struct answer step)
 {
     static const char expert[] = "expert:";
@@ -101,7 +101,7 @@ static const char *waits_for_reviews(struct answer step)
                                       words_number(step, "allowed")));
 }
 
-/* Returns what an active step waits for, unless it is a review. */
+/* Says what an active step waits for. Not for review steps. */
 static const char *waits_in_step(struct answer step, const char *author)
 {
     struct scope *scope = step.scope;

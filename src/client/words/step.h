@@ -1,4 +1,5 @@
-/* Words the steps of tracks, and where a proposal is on its track (docs/guides/TRACKS.md). */
+/* Describes the steps of tracks (workflows), and a proposal's progress through them
+ * (docs/guides/TRACKS.md). */
 #ifndef WORDS_STEP_H
 #define WORDS_STEP_H
 
@@ -6,7 +7,7 @@
 
 /* --- The step of a proposal (docs/reference/PROTOCOL.md, "step") --- */
 
-/* Returns the name as words: "technical review" for `technical-review`. */
+/* Returns the step's name as words: "technical review" for `technical-review`. */
 const char *words_step_name(struct answer step);
 
 /* Returns the state for a table: "in technical review since Monday, 1 of 2 approvals, due Friday".
@@ -25,7 +26,8 @@ const char *words_waits_for(struct answer proposal);
 /* Returns sentences that describe the step. */
 const char *words_track_step(struct answer step);
 
-/* Returns when the step ends, for a table: "2 approvals by expert:technical, no objection". */
+/* Returns the condition that ends the step, for a table: "2 approvals by expert:technical, no
+ * objection". */
 const char *words_track_step_short(struct answer step);
 
 #endif

@@ -1,4 +1,4 @@
-/* Words the items of a to-do list (the query `todo`).
+/* Describes the items of a to-do list (the query `todo`).
  *
  * A new kind needs its messages `todo.*.KIND` in en.json, its command in
  * tools/conclave/voting/todo_item.c, and a row in docs/guides/MEMBERS.md. A kind without messages,
@@ -15,7 +15,8 @@ const char *words_todo_short(struct answer item);
  * that a member wrote. */
 const char *words_todo(struct answer item);
 
-/* Says the same with the item's detail: "a question by bob waits for your answer". */
+/* Says why the item is on the list, including its detail: "a question by bob waits for your
+ * answer". */
 const char *words_todo_detailed(struct answer item);
 
 /* Returns the label of the link that settles the item: "Answer". */
@@ -24,7 +25,7 @@ const char *words_todo_action(struct answer item);
 /* Returns sentences that tell an AI agent why the item is on the list, and how to settle it. */
 const char *words_todo_advice(struct answer item);
 
-/* Returns what happens at the item's deadline: "closes", "begins" or "due". */
+/* Returns the label of the item's deadline: "closes", "begins" or "due". */
 const char *words_todo_due(struct answer item);
 
 #endif

@@ -27,22 +27,25 @@
 const char *words_fill(struct scope *scope, const uint64_t *count, const char *const *id_and_values)
     MUST_USE;
 
-/* Returns the id of a family's message for a word of an answer, such as "outcome.final.passed".
- * Returns NULL if the family lacks the word, which a later release may have added. */
+/* Returns the message id made of the prefix `family` and a word from an answer, such as
+ * "outcome.final.passed". Returns NULL if the catalogue lacks this id, because a later release may
+ * send new words. */
 const char *words_id(struct scope *scope, const char *family, const char *word);
 
-/* Returns the message of a family for a word, or `otherwise`. The message has no values. */
+/* Returns the message that words_id finds, or `otherwise` if there is none. The message must have
+ * no placeholders. */
 const char *words_lookup(struct scope *scope, const char *family, const char *word,
                          const char *otherwise);
 
-/* Returns an id or a label, or "?" if it has characters that ids cannot have. Such a word cannot
- * carry a sentence of a member to an AI agent. */
+/* Returns an id or a label, or "?" if it has characters that ids cannot have. So a member cannot
+ * use it to inject a sentence into a text for an AI agent. */
 const char *words_label(const char *text);
 
 /* Returns the number at `path`: "12,345". */
 const char *words_number(struct answer answer, const char *path);
 
-/* These return "" for "". */
+/* words_capital capitalizes the first letter, and words_sentence also ends the text as a sentence.
+ * Both return "" for "". */
 const char *words_capital(struct scope *scope, const char *text);
 const char *words_sentence(struct scope *scope, const char *text);
 
@@ -60,7 +63,7 @@ const char *words_comma(void);
 
 struct answer words_list(struct scope *scope);
 
-/* Adds a text, unless it is "". */
+/* Append one text (unless it is ""), or all texts of another list, to `list`. */
 void words_add(struct answer list, const char *text);
 void words_add_all(struct answer list, struct answer texts);
 

@@ -126,7 +126,7 @@ static const char *roll_key(struct answer poll)
     return answer_text(poll, answer_u64(poll, "roll_number") == 0 ? "id" : "roll_number");
 }
 
-/* Counts `polls` more polls for each person on the roll of a poll. */
+/* Adds `polls` to the poll count of each person on the roll of `poll`. */
 static bool count_roll(const struct facts *facts, struct people *people, struct answer poll,
                        uint32_t polls)
 {

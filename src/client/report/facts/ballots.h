@@ -8,9 +8,9 @@
  * numbers to `counts`. Returns false if a query failed. */
 bool ballots_count(struct facts *facts, struct counts *counts) MUST_USE;
 
-/* Does the same as ballots_count. Also counts for how many polls each person was on the roll,
- * measures the reasons, and compares the votes. Sets `rationales` and `insight` to these objects of
- * the report. */
+/* Counts ballots and reasons like ballots_count. Also counts for how many polls each person was on
+ * the roll, measures the reasons, and compares the votes. Sets `rationales` and `insight` to these
+ * objects of the report. */
 bool ballots_measure(struct facts *facts, struct counts *counts, struct answer *rationales,
                      struct answer *insight) MUST_USE;
 

@@ -1,4 +1,4 @@
-/* Counts what happened in one period. See facts.h. */
+/* Counts the activity in one period. See facts.h. */
 #include <string.h>
 
 #include "client/report/facts/facts.h"

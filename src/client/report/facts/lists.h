@@ -10,7 +10,8 @@ struct answer lists_polls(const struct facts *facts) MUST_USE;
 struct answer lists_proposals(const struct facts *facts) MUST_USE;
 struct answer lists_tasks(const struct facts *facts) MUST_USE;
 
-/* Adds the decisions that lost their force to an array. Returns false if a query failed. */
+/* Adds the decisions that were superseded in the period to an array. Returns false if a query
+ * failed. */
 bool lists_add_superseded(const struct facts *facts, struct answer superseded) MUST_USE;
 
 /* Returns the title of the proposal that was decided, or of the question if it has no proposal. */

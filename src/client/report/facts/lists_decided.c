@@ -1,4 +1,4 @@
-/* The decisions of a period, and those that lost their force in it. See lists.h. */
+/* The decisions of a period, and the decisions that were superseded in it. See lists.h. */
 #include <string.h>
 
 #include "client/report/facts/lists.h"
@@ -103,8 +103,8 @@ static bool add_superseded(const struct facts *facts, const char *id, struct ans
     return true;
 }
 
-/* Adds the decisions that `by` superseded: the earlier decision on the same matter, and those that
- * accepted the proposals which its own proposal replaces. */
+/* Adds the decisions that `by` superseded: the earlier decision on the same matter, and, if the
+ * proposal of `by` replaces other proposals, the decisions that accepted them. */
 static bool add_all_superseded(const struct facts *facts, struct answer by,
                                struct answer superseded)
 {

@@ -9,11 +9,11 @@
 #include "common/base/assert.h"
 
 struct person {
-    /* These three count only polls that closed in the period. */
+    /* These three fields count only polls that closed in the period. */
     uint32_t ballots;
     uint32_t of;      /* polls with the member on the roll */
     uint32_t reasons; /* ballots with a reason */
-    /* These count the whole period. */
+    /* The remaining fields count the whole period. */
     uint32_t open; /* ballots in polls that were still open at the end of the period */
     uint32_t comments;
     uint32_t reviews;

@@ -7,7 +7,8 @@
 
 /* Greater than the number of commands in any log entry. */
 #define ENTRY_COMMANDS_MAX 1000000u
-/* The most answers to one question that are shared. Each new answer is compared with them. */
+/* Ballots share at most this many distinct answers to a question, because each new answer is
+ * compared with all of them. */
 #define SHARED_ANSWERS_MAX 16u
 
 json_t *poll_ballots_pack(const json_t *from, uint64_t position, json_t *answers)
@@ -27,7 +28,7 @@ static json_t *pack_answer(const json_t *answer)
 }
 
 /* Returns a new reference to the answer, or to an equal one of an earlier ballot. Returns NULL if
- * memory runs out. `known` has the first different answers without a rationale, by question. */
+ * memory runs out. `known` maps each question to its shared answers, which have no rationale. */
 static json_t *keep_answer(json_t *known, const json_t *answer)
 {
     const char *question = convert_text(answer, "q");

@@ -32,9 +32,9 @@ static uint64_t excess(const struct agreement *agreement)
     return same > average ? same - average : 0;
 }
 
-/* Returns whether `same` is at least two standard deviations above its mean. Otherwise its
- * probability is above 1/60, which is the limit for three pairs. With more pairs the limit is
- * lower. */
+/* Returns whether `same` is at least two standard deviations above its mean. A lower value has a
+ * probability above 1/60, so it cannot be significant: 1/60 is the threshold for three pairs, and
+ * more pairs have a lower threshold. */
 static bool is_high(const struct agreement *agreement)
 {
     unsigned __int128 difference = excess(agreement);

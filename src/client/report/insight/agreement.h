@@ -22,7 +22,8 @@ void agreement_add(struct agreement *agreement, bool is_same, uint64_t have, uin
 /* Returns the mean in tenths, rounded to the nearest one. */
 uint64_t agreement_average(const struct agreement *agreement);
 
-/* Comparing all pairs of members takes time, so the members with the most answers are chosen. */
+/* Limits for comparing all pairs. Beyond them, only the members with the most answers are
+ * compared. */
 #define AGREEMENT_MEMBERS_MAX 1000u      /* members that are compared with each other */
 #define AGREEMENT_STEPS_MAX   200000000u /* pairs times questions */
 #define AGREEMENT_PAIRS_SHOWN 20u
@@ -41,9 +42,9 @@ json_t *agreement_majority(const struct votes *votes, size_t members) MUST_USE;
 /* Returns the effective number of independent voters. It is lower than the number of voters if
  * their answers are correlated. independence.c has the formula and its source. Considers only
  * questions with the same kind of answers as most questions of `poll`, and needs
- * AGREEMENT_QUESTIONS_MIN of them. Leaves out questions with several options. If `poll` has no
- * others, considers the most frequent kind of answers in all polls. Returns NULL if memory runs
- * out. */
+ * AGREEMENT_QUESTIONS_MIN of them. Leaves out questions with several options. If `poll` has only
+ * such questions, considers the most frequent kind of answers in all polls. Returns NULL if memory
+ * runs out. */
 #define AGREEMENT_QUESTIONS_MIN 10u
 json_t *agreement_independence(const struct votes *votes, const char *poll) MUST_USE;
 

@@ -111,7 +111,7 @@ static void put_scores(const struct answer_codes *codes, const json_t *scores, s
     }
 }
 
-/* Returns the code of a text, which gets the next code if it is new. */
+/* Returns the code of an answer's text. Assigns the next free code to a new text. */
 static uint32_t number_of(struct answer_codes *codes, const char *text)
 {
     const json_t *number = json_object_get(codes->numbers, text);

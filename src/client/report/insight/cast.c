@@ -6,8 +6,8 @@
 #include "client/report/compose.h"
 #include "client/answer/pager.h"
 
-/* Returns whether an event is about a replaced ballot of a poll. `last` has the number of each
- * member's valid ballot, if that replaced another one. */
+/* Returns whether an event is about a replaced ballot of a poll. `last` maps each member who
+ * replaced a ballot to the number of their valid ballot. */
 static bool is_replaced(struct answer event, const char *poll, struct answer last)
 {
     return answer_is(event, "type", "ballot.in") && answer_is(event, "poll", poll) &&

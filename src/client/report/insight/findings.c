@@ -37,7 +37,7 @@ static bool is_shown(struct writer *writer, size_t index)
     return index < FINDINGS_OF_KIND;
 }
 
-/* Returns a number of tenths, such as "10.1" for 101, or "10" for 100. */
+/* Formats a value that is given in tenths: "10.1" for 101, "10" for 100. */
 static const char *tenths_at(struct answer item, const char *path)
 {
     uint64_t tenths = answer_u64(item, path);

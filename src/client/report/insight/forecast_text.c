@@ -7,7 +7,7 @@
 
 #define MINUTE_MS 60000u
 
-/* Returns how many forecasts for earlier polls were right. */
+/* Returns a phrase that says how many forecasts for earlier polls were right. */
 static const char *describe_check(struct answer part)
 {
     return scope_format(
@@ -33,7 +33,7 @@ static const char *describe_turnout(struct answer forecast)
         describe_check(turnout));
 }
 
-/* Returns the time at which the quorum will probably be reached. A time that is JSON null means
+/* Describes the time at which the quorum will probably be reached. A time that is JSON null means
  * that the quorum is missed. */
 static const char *describe_times(struct answer expected, const char *zone)
 {

@@ -53,7 +53,8 @@ static void add_findings(struct builder *text, struct answer insight)
     }
 }
 
-/* Adds why changed answers are unknown, and how many voters were left out of the comparison. */
+/* Adds notes about incomplete data: why it is unknown which answers were changed, and how many
+ * voters were compared if some were left out. */
 static void add_unknown(struct builder *text, struct answer insight)
 {
     if (answer_has(insight, "changes.why")) {

@@ -8,7 +8,7 @@ struct aim {
     const struct pickup_poll *polls;
     size_t count;
     uint32_t now;
-    uint64_t more; /* further members in the first poll, or 0 to forecast the turnout */
+    uint64_t more; /* further voters to wait for in polls[0]; 0: forecast the turnout */
 };
 
 /* The numbers of members in a poll at a moment. */
@@ -32,7 +32,7 @@ static uint64_t scale_up(uint64_t a, uint64_t b, uint64_t c)
     return (uint64_t)(((unsigned __int128)a * b + c - 1) / c);
 }
 
-/* Counts the members of a poll by the time of their valid ballots. */
+/* Counts the members who cast their valid ballot up to the moment `now`, and after it. */
 static struct view view_then(const struct pickup_poll *poll, uint32_t now)
 {
     struct view view = {0};
@@ -44,7 +44,7 @@ static struct view view_then(const struct pickup_poll *poll, uint32_t now)
     return view;
 }
 
-/* Does the same as view_then, but leaves out the members who replaced a ballot after the moment. */
+/* Counts members like view_then, but leaves out those who replaced a ballot after `now`. */
 static struct view view_known(const struct pickup_poll *poll, uint32_t now)
 {
     struct view view = view_then(poll, now);
@@ -68,16 +68,16 @@ static uint32_t moment_of(const struct pickup_poll *poll, size_t first, uint64_t
     return PICKUP_NEVER;
 }
 
-/* Scales aim->more from the first poll to another one: returns the number of members who are the
- * same share of those who had not voted yet. */
+/* Scales aim->more from polls[0] to the poll of `view`, in proportion to the members who had not
+ * voted yet. */
 static uint64_t more_of(const struct aim *aim, const struct view *view)
 {
     struct view first = view_then(&aim->polls[0], aim->now);
     return first.left == 0 ? aim->more : scale_up(aim->more, view->left, first.left);
 }
 
-/* Returns the outcome of a poll that has ended: its turnout, or the moment at which as many further
- * members had voted. */
+/* Returns the outcome of a poll that has ended: its turnout, or the moment at which the scaled
+ * number of further members (more_of) had voted. */
 static uint64_t outcome_of(const struct aim *aim, const struct pickup_poll *poll)
 {
     struct view view = view_then(poll, aim->now);

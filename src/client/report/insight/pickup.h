@@ -40,7 +40,7 @@
 
 #define PICKUP_POLLS_MAX 21u /* the open poll and the earlier ones */
 #define PICKUP_LEAST     5u  /* minimum of earlier polls for a forecast, and of its tests */
-#define PICKUP_TRIMMED   15u /* with so many values, the interval leaves out the extremes */
+#define PICKUP_TRIMMED   15u /* from this many values on, the interval omits the extremes */
 
 struct pickup_vote {
     uint32_t moment;

@@ -166,7 +166,7 @@ static int compare_parts(const void *first, const void *second)
 
 /* --- The ballots --- */
 
-/* The words that were published since `first`, if a member voted before they could be read. */
+/* The words that a voter had too little time to read: those published from `first` on. */
 struct haste {
     const struct part *first; /* NULL if there was enough time */
     uint64_t words;
@@ -185,9 +185,9 @@ static bool answers_question(const json_t *ballot, const char *question)
     return false;
 }
 
-/* Finds the publication after which the voter lacked the most time. For each publication, adds up
- * the words published from then until the ballot, and compares the time to read them with the time
- * that passed. Ignores the voter's own texts and unanswered questions. */
+/* Finds the voter's largest shortfall of reading time. For each publication, adds up the words
+ * published from then until the ballot, and compares the time to read them with the time that
+ * passed. Ignores the voter's own texts and unanswered questions. */
 static struct haste find_haste(const struct parts *parts, const json_t *ballot, uint64_t word_ms)
 {
     struct haste worst = {0};

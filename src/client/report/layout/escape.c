@@ -78,7 +78,7 @@ static const char *github_escape(const char *start, const char *at)
     case '@':
         return at > start && !follows_space && at[strcspn(at, ". ")] == '.' ? "<span>@</span>"
                                                                             : NULL;
-    case '$': /* that could end a formula */
+    case '$': /* escape it only where it could end a formula */
         return !follows_space && !isdigit((unsigned char)at[1]) ? "<span>$</span>" : NULL;
     default:
         return NULL;

@@ -92,7 +92,7 @@ void layout_write_operations(struct layout *layout);
  * ("before"). */
 bool layout_has_measures(const struct layout *layout, const char *period);
 
-/* The items of a long list that are shown. */
+/* The selection of items that a report shows of a long list. */
 #define LAYOUT_SHOWN 20u
 struct layout_choice {
     struct answer list;

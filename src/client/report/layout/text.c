@@ -112,9 +112,9 @@ static void write_item(struct layout *layout, const struct layout_item *item)
     }
 }
 
-/* Writes a cell, which is on the left in the first column, and on the right in the others. If a
- * text is too long for the first column, it loses its part in brackets: "bob (Bob Smith)" becomes
- * "bob". If it is still too long, it is truncated. */
+/* Writes a cell, left-aligned in the first column and right-aligned in the others. If a text is too
+ * long for the first column, it loses its part in brackets: "bob (Bob Smith)" becomes "bob". If it
+ * is still too long, it is truncated. */
 static void put_cell(struct layout *layout, size_t column, const char *text)
 {
     const char *safe = safe_text(layout, text);

@@ -22,7 +22,7 @@ bool prometheus_fail(struct prometheus *server, const char *format, ...)
     va_start(arguments, format);
     const char *problem = scope_vformat(server->scope, format, arguments);
     va_end(arguments);
-    /* The format may have cut a character at the end, but reports contain the text as JSON. */
+    /* Drop a truncated character at the end, because the report's JSON needs valid UTF-8. */
     server->problem = scope_copy(server->scope, codec_utf8_whole(slice_of_text(problem)));
     return false;
 }

@@ -32,7 +32,7 @@ bool row_find_first(struct operations *operations, const char *query, uint64_t *
 /* Converts a share to thousandths, rounded to the nearest number. */
 int64_t row_permille(double share);
 
-/* Returns a share that is not negative: "12.5 %" or "12 %". */
+/* Formats a share, which must not be negative: "12.5 %" or "12 %". */
 const char *row_share(struct scope *scope, int64_t permille) MUST_USE;
 
 #endif

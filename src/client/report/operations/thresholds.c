@@ -155,7 +155,7 @@ bool thresholds_add_nodes(struct operations *operations)
 
 /* --- Requests --- */
 
-/* Returns a share that is not 0. */
+/* Formats a share above 0, so that it never reads "0 %". */
 static const char *describe_part(struct scope *scope, double share)
 {
     int64_t permille = row_permille(share);

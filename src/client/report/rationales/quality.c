@@ -9,7 +9,7 @@
 #include "client/report/rationales/words.h"
 
 #define PHRASE_WORDS     3u
-#define RUN_FREE         3u /* so many equal characters in a row are no padding: "..." */
+#define RUN_FREE         3u /* this many equal characters in a row are not padding: "..." */
 #define SAME_SECTION_MIN 3u /* shorter sections may be equal: "Risk: none. Cost: none." */
 
 /* A set of hashes. All words of a rationale fit, because it has at most LIMIT_RATIONALE_BYTES. Of a

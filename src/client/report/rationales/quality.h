@@ -18,7 +18,7 @@ struct quality_terms;
 struct quality_terms *quality_terms_new(struct slice about); /* NULL: no memory */
 void quality_terms_free(struct quality_terms *terms);
 
-/* What a rationale is measured against. */
+/* The question against which a rationale is measured. */
 struct quality_question {
     const struct slice *sections; /* headings that the policy requires */
     size_t section_count;

@@ -253,8 +253,8 @@ static unsigned compare(struct quality_texts *texts, const struct sketch *sketch
         b += !is_less;
     }
     texts->steps += all;
-    /* The remaining hashes of one sketch are not in the other text. But if the other sketch is
-     * full, they may be in that text, so they do not count. */
+    /* The remaining hashes of one sketch are not in the other sketch. Count them as differences
+     * only if the other sketch is not full, because a full sketch omits some hashes of its text. */
     all += sketch->count < SKETCH_MAX ? count - b : 0;
     all += count < SKETCH_MAX ? sketch->count - a : 0;
     return common * 100u / all;

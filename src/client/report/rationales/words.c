@@ -143,7 +143,7 @@ static void read_pair(struct words *words, struct word *word, const struct chara
 }
 
 /* Appends the ASCII letters and digits at the beginning of the text. Most texts have only these, so
- * this takes a few instructions for each. */
+ * this fast path needs only a few instructions for each character. */
 static void read_ascii_part(struct words *words, struct word *word)
 {
     const uint8_t *data = words->text.data;
