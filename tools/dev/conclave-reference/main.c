@@ -1,10 +1,9 @@
 /* conclave-reference: compares the generated parts of the documentation, and the completions, with
- * what the program has now, or writes them (--update). tools/dev/reference builds and runs it.
+ * the current sources, or rewrites them (--update). tools/dev/reference builds and runs it.
  *
  * A generated block stands between two comments of its file, `NAME: written by tools/dev/reference`
  * and `NAME: end`. Exit status: 0 if all are up to date, 1 if not, 2 for wrong use and for a file
- * that cannot be read or written.
- */
+ * that cannot be read or written. */
 #include <errno.h>
 #include <stdbool.h>
 #include <stdlib.h>
@@ -71,7 +70,7 @@ static bool read_file(const char *path, struct buffer *text)
     return whole && text->status == CONCLAVE_OK;
 }
 
-/* Finds the block in the text: `begin` and `end` of what stands between its marks. */
+/* Sets `begin` and `end` to the text between the block's two marker comments. */
 static bool find_block(const struct block *block, const char *text, const char **begin,
                        const char **end)
 {
@@ -97,7 +96,8 @@ static bool find_block(const struct block *block, const char *text, const char *
     return true;
 }
 
-/* Puts `printed` in the place of the block, if that differs. Returns the exit status. */
+/* Compares the block with `printed`. With `update`, replaces a block that differs. Returns the exit
+ * status. */
 static int settle(const struct block *block, const char *path, const char *text,
                   const char *printed, bool update)
 {

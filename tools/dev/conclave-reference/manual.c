@@ -1,4 +1,4 @@
-/* The items of docs/man/conclave.1 for the plain commands, in mdoc. */
+/* Prints the entries of docs/man/conclave.1 for the plain commands, in mdoc. */
 #include "reference.h"
 
 #include <ctype.h>
@@ -10,8 +10,8 @@
 #define LINE_COLUMNS 80u
 #define NAME_BYTES   64u
 
-/* Prints one sentence, filled into lines. Backquotes, which mark names in Markdown, are left out.
- * No word of a description begins with a dot, which would be a request of mdoc. */
+/* Prints one sentence, wrapped into lines. Backquotes, which mark names in Markdown, are left out.
+ * No word of a description begins with a dot, which mdoc would read as a macro. */
 static void print_sentence(FILE *file, const char *text, size_t size)
 {
     size_t column = 0;

@@ -20,7 +20,8 @@ static bool is_of_gateway(const struct shape_field *field)
            shape_named(field->type->text)->kind == SHAPE_OF_GATEWAY;
 }
 
-/* Returns whether the page explains a shape once in its text, and not wherever it is included. */
+/* Returns whether PROTOCOL.md explains a shape once in its prose, instead of in each table that
+ * includes it. */
 static bool is_common(const char *name)
 {
     return strcmp(name, "state_index") == 0 || strcmp(name, "applied_index") == 0;
@@ -320,7 +321,7 @@ static void print_events(FILE *file)
 
 /* --- Who may do what --- */
 
-/* A column of the table: somebody with just these roles. */
+/* The columns of the table of roles. Each stands for a member with exactly these roles. */
 static const struct {
     const char *title;
     role_set held;

@@ -10,7 +10,7 @@
 #include "server/api/openapi.h"
 #include "server/api/routes.h"
 
-/* A union with more alternatives has a line for each. */
+/* A union with more alternatives than this is printed with one on each line. */
 #define ALTERNATIVES_IN_LINE 6u
 
 static void print_type(FILE *file, const json_t *schema, int indent);
@@ -23,7 +23,7 @@ static const json_t *alternatives_of(const json_t *schema)
     return found != NULL ? found : json_object_get(schema, "enum");
 }
 
-/* Returns what stands between a colon or an equals sign and the type. */
+/* Returns the white space between a colon or an equals sign and the type. */
 static const char *space_before(const json_t *schema)
 {
     return json_array_size(alternatives_of(schema)) > ALTERNATIVES_IN_LINE ? "" : " ";
@@ -157,7 +157,7 @@ static void print_declaration(FILE *file, const char *name, const char *suffix,
     (void)fprintf(file, ";\n");
 }
 
-/* Prints a member of an interface. Takes the reference to `schema`. */
+/* Prints a member of an interface. Releases `schema`. */
 static void print_member(FILE *file, const char *key, json_t *schema)
 {
     (void)fprintf(file, "  '%s': ", key);
@@ -223,7 +223,7 @@ void types_print(FILE *file, const char *name)
                    shape_schema_result);
     print_answers(file, named);
     for (size_t i = 0; (shape = shape_get(i)) != NULL; i++) {
-        /* Adds the shapes that answers include, but do not refer to. */
+        /* Also name the shapes that answers only embed, and never refer to by name. */
         char input[96];
         (void)snprintf(input, sizeof input, "%s_input", shape->name);
         if ((shape->kind == SHAPE_OF_VALUE || shape->kind == SHAPE_OF_GATEWAY) &&

@@ -1,7 +1,8 @@
-/* conclave-sim: runs replicas in worlds that one integer decides, and looks for what must not be.
+/* conclave-sim: runs replicas in a deterministic simulation that depends only on a seed, and checks
+ * their invariants.
  *
- * Exit status: 0 every seed passed, 1 a seed broke something (which is printed, with the command
- * that shows it again), 2 wrong use. Never installed. */
+ * Exit status: 0 if all seeds passed, 1 if a seed failed, 2 for wrong use. A failure is printed
+ * with the command that reproduces it. The program is never installed. */
 #include <getopt.h>
 #include <inttypes.h>
 #include <stdio.h>
