@@ -66,7 +66,7 @@ class Source {
   }
 
   /**
-   * Loads the answer after a pause. Its length is partly random, so that not all browsers send
+   * Loads the answer after a pause. The pause is partly random, so that not all browsers send
    * requests at once.
    */
   reloadSoon() {

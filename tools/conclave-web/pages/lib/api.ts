@@ -81,7 +81,7 @@ const needsToken = async (response: Response) =>
 export async function request(path: string, options: RequestInit = {}) {
   const send = (bearer: string | null) => {
     const headers = new Headers(options.headers);
-    // A proxy may need Authorization for its password.
+    // Use a separate header, because a proxy may need Authorization for its password.
     headers.set('Conclave-Authorization', bearer ? `Bearer ${bearer}` : 'none');
     return fetch(hasPassword ? urlOf(`/api/v1/${path}`) : `${ROOT}/api/v1/${path}`, {
       ...options,
@@ -123,7 +123,8 @@ function addressOf(route: string, params: Params) {
 
 /**
  * Sends a query: get('polls/{id}', { id: 'lunch' }), get('comments', { on: 'poll/lunch' }). It asks
- * for the field `words`, in which the gateway words rules, results and to-do items.
+ * for the field `words`, in which the gateway describes rules, results and to-do items in
+ * sentences.
  */
 export async function get<R extends Route>(route: R, params: ParamsOf<R>): Promise<Api.Paths[R]> {
   const words = WORDED.includes(route.split('/')[0]) || undefined;

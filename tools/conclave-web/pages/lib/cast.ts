@@ -42,8 +42,7 @@ async function deliver(pending: Pending) {
   become({ state: 'sending', pending });
   for (;;) {
     try {
-      // Other windows send a stored ballot too, so even the first attempt of this window may not be
-      // the only one.
+      // Other windows also send the stored ballot, so copies may exist even at the first attempt.
       await submitSigned(commandOf(pending), {
         hasCopies: true,
         onRetry: (problem) => become({ state: 'waiting', pending, problem }),

@@ -1,5 +1,5 @@
-// Writes and reads requests. With a request, a new device asks another device of the same member to
-// add its key:
+// Writes and reads key requests. With such a request, a new device asks another device of the same
+// member to add its key:
 //
 //   conclave-key~1~MEMBER~KEY~PROOF~NAME
 //

@@ -51,7 +51,7 @@ export async function withdraw(
   if (signer?.member === envelope[2]) {
     await post(await signEnvelope(signer.key, [...envelope.slice(0, -1), {}])).catch(
       (problem: unknown) => {
-        // After any other refusal, the next answer shows whether the nonce is used up.
+        // Ignore permanent refusals: resending the command shows whether the nonce is used up.
         if (isTemporary(problem)) throw problem;
       },
     );

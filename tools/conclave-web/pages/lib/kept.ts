@@ -1,5 +1,5 @@
-// Stores values in this browser that must survive a reload: unsent texts, and what the reader has
-// already seen.
+// Stores values in this browser that must survive a reload: unsent texts, and marks of the items
+// that the reader has seen.
 import { useEffect, useState } from 'preact/hooks';
 import { storedName } from './root.ts';
 

@@ -1,5 +1,5 @@
-// The secret seed of a key, which only the page for signing in sees: new seeds, key files, and the
-// identity that a seed gives.
+// Handles the secret seed of a key: makes new seeds, reads and writes key files, and derives the
+// identity. Only the page for signing in sees a seed.
 import { getPublicKeyAsync } from '@noble/ed25519';
 import { fromBase64, keepWaiting, signWith, toBase64, type Identity } from './keys.ts';
 
@@ -56,8 +56,8 @@ export function readKeyFile(text: string): { member: string; seed: Uint8Array | 
 }
 
 /**
- * Uses a library for the public key, because Firefox 140 cannot export the public part of an
- * imported key (its bug 1932396).
+ * Derives the identity from a seed. A library computes the public key, because Firefox 140 cannot
+ * export the public part of an imported key (its bug 1932396).
  */
 async function identityOf(member: string, seed: Uint8Array): Promise<Identity> {
   return {

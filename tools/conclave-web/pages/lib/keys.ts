@@ -58,8 +58,8 @@ const isSame = (known: Identity | null | undefined, found: Identity | null | und
   keyText(known.publicKey) === keyText(found.publicKey);
 
 /**
- * Loads the keys. IndexedDB returns a new object each time, but `current` is replaced only by
- * another key, because token.ts makes a token for each object.
+ * Loads the keys. IndexedDB returns a new object each time. `current` keeps its object unless the
+ * key has changed, because token.ts signs a new token for each new object.
  */
 async function load() {
   const get = <T>(name: string) =>

@@ -122,7 +122,7 @@ async function readStream(isLate: boolean) {
     });
     if (!response.ok || !response.body) throw await problemOf(response);
     become('live');
-    if (isLate && !last) publish(null); // this stream begins at the present
+    if (isLate && !last) publish(null); // this stream lacks the earlier events
     for await (const message of readMessages(response.body)) handle(message);
   } finally {
     stop();
@@ -157,7 +157,7 @@ export async function follow() {
       become('connecting');
       waitMs = RETRY_MS;
     } else if (lost instanceof Problem && !lost.isTemporary) {
-      // The cluster has no events for this reader, so reload all answers from time to time.
+      // The event stream was refused permanently, so poll: reload all answers periodically.
       publish(null);
       waitMs = RETRY_MOST_MS;
     } else {

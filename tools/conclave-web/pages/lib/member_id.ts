@@ -1,5 +1,5 @@
-// Finds the member whom a typed id means. Ids that differ only in letter case are one person, as in
-// tools/conclave/frame/member_id.h.
+// Finds the member for an id that a user typed. Ids that differ only in letter case are one person,
+// as in tools/conclave/frame/member_id.h.
 import type * as Api from './answers.d.ts';
 import { get, orNull } from './api.ts';
 import { wrongId } from './people.ts';

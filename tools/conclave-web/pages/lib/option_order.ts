@@ -1,6 +1,6 @@
-// The order in which a voter sees the options of a question. People and models favour what stands
-// first, so the order differs from voter to voter. docs/reference/SEMANTICS.md defines it, so that
-// everybody can work it out again.
+// The order in which a voter sees the options of a question. People and models favour the first
+// option, so the order differs from voter to voter. docs/reference/SEMANTICS.md defines it, so that
+// everybody can recompute it.
 import { sha256, toHex } from './verify/bytes.ts';
 
 const HEAD = 'conclave order v1\n';

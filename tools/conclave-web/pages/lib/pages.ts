@@ -14,8 +14,8 @@ type Cursor<R extends ListRoute> = keyof Item<R>;
 type Beginning<R extends ListRoute> = { items: Item<R>[]; more: boolean };
 
 /**
- * Reads pages until the list ends or `nextLimit` returns 0. `nextLimit` gets the numbers of the
- * items and pages read so far.
+ * Reads pages until the list ends or `nextLimit` returns 0. `nextLimit` gets the numbers of items
+ * and pages read so far.
  */
 async function read<R extends ListRoute>(
   route: R,

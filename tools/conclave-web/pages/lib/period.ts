@@ -42,7 +42,7 @@ function parse(name: string): { kind: Kind; begins: number; year: number; number
 /** Returns the kind of a calendar period, or null. */
 export const kindOf = (name: string) => parse(name)?.kind ?? null;
 
-/** Returns the name of the period `steps` later, or null for other names. */
+/** Returns the name of the period `steps` later, or null if `name` is not a calendar period. */
 export function periodBeside(name: string, steps: number) {
   const period = parse(name);
   if (!period) return null;

@@ -1,5 +1,5 @@
-// The path below which the gateway is reached. Pages write their addresses without it: the router
-// and the API add it.
+// The path prefix of the gateway's URLs. Pages write their addresses without it: the router and the
+// API add it.
 
 /** Such as "/vote", or "" if there is none. The gateway writes it into the document. */
 export const ROOT = globalThis.document?.documentElement?.dataset.root?.slice(0, -1) ?? '';

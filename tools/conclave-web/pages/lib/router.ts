@@ -68,8 +68,7 @@ export function useLocation() {
 }
 
 /**
- * Puts the root before the address of every link to this site that any page renders from now on, so
- * no page can forget it.
+ * Installs a rendering hook that adds ROOT to every link to this site, so no page can forget it.
  */
 function addRootToLinks() {
   const { vnode: next } = options;
@@ -81,8 +80,8 @@ function addRootToLinks() {
 }
 
 /**
- * Paths that are no pages: the API, and files such as /licenses.txt. The id in /polls/agenda.txt is
- * not a file.
+ * Paths that are not pages: the API, and files such as /licenses.txt. The id in /polls/agenda.txt
+ * is not a file.
  */
 const NO_PAGE = /^\/api\/|^\/[^/]+\.[a-z]+$/;
 

@@ -59,7 +59,7 @@ export async function sign(kind: string, body: object): Promise<Uint8Array<Array
   ]);
 }
 
-/** Returns the command with this envelope. */
+/** Signs an envelope, and returns the encoded command. */
 export async function signEnvelope(
   key: CryptoKey,
   fields: unknown[],

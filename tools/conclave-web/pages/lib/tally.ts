@@ -1,5 +1,5 @@
-// The figures of a tally that bars and tables show. The gateway words rules and outcomes, in the
-// field `words` of its answers.
+// The figures of a tally that bars and tables show. Sentences about rules and outcomes come from
+// the gateway, in the field `words` of its answers.
 import type * as Api from './answers.d.ts';
 
 /** Returns the quorum as a number of answers or as a weight. */
@@ -32,7 +32,7 @@ export function votesOn(tally: Api.Tally) {
   };
 }
 
-/** Returns the weight of which a yes/no question needs its share. */
+/** Returns the weight that is the denominator of a yes/no question's support. */
 export function baseOf(tally: Api.Tally) {
   if (tally.rule.base === 'eligible') return Number(tally.roll.weight);
   const { yes, no, abstain } = votesOn(tally);

@@ -7,8 +7,8 @@ import { listen, type ClusterEvent } from './live.ts';
 import { errorOf } from './problem.ts';
 
 /**
- * A comment with the replies to it and to its replies. `answers` is the number of the comment to
- * which the first one replies, if that is not shown.
+ * A comment, `first`, with its direct and indirect replies. If `first` replies to a comment that is
+ * not shown, `answers` is that comment's number.
  */
 type Group = { first: Api.Comment; replies: Api.Comment[]; answers: string | null };
 

@@ -28,7 +28,7 @@ const date = new Intl.DateTimeFormat(LANGUAGE, { dateStyle: 'medium' });
 const short = new Intl.DateTimeFormat(LANGUAGE, { day: 'numeric', month: 'short' });
 const day = new Intl.DateTimeFormat(LANGUAGE, { weekday: 'long', day: 'numeric', month: 'long' });
 
-/** Returns "3 days". Without the catalogue, the browser words it. */
+/** Returns "3 days". Falls back to the browser's formatting if the catalogue is not loaded. */
 const countOf = (count: number, unit: string) =>
   counted(`time.${unit}s`, count) ??
   count.toLocaleString(LANGUAGE, { style: 'unit', unit, unitDisplay: 'long' });

@@ -9,7 +9,7 @@ export function pageOf(subject: string) {
   return `/${pathOf(`${type}s`, ...parts)}`;
 }
 
-/** Returns the page on which the member does what an item asks for. */
+/** Returns the page on which the member can settle a to-do item. */
 export function todoPage({ kind, id, on }: Api.TodoItem) {
   switch (kind) {
     case 'vote':

@@ -1,13 +1,13 @@
-// The bearer token with which this browser reads if reads are for members: a statement that the
-// browser's key signs, valid for some minutes.
+// The bearer token for clusters that only members may read. It is a statement signed with this
+// browser's key, and is valid for some minutes.
 import { authoriseWith, get } from './api.ts';
 import { identity, toBase64, type Identity } from './keys.ts';
 import { fromHex } from './sign.ts';
 
 const LIFETIME_MS = 10 * 60_000;
-const RENEW_MS = 60_000; // before it expires
+const RENEW_MS = 60_000; // renew the token this long before it expires
 
-/** The token for an identity. */
+/** The cached token, and the identity that signed it. */
 let token: { signer: Identity; header: Promise<string>; until: number } | null = null;
 
 async function make(signer: Identity) {

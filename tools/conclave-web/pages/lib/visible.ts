@@ -55,8 +55,8 @@ export const visible = (text: string) =>
     .replace(FLAG_OR_HIDDEN, (found, flag?: string) => flag ?? escapeOf(found));
 
 /**
- * Makes every text visible that any page renders from now on, so no page can forget it. The values
- * of input fields stay as they are, because the member signs them.
+ * Installs a rendering hook that escapes the invisible characters of every text, so no page can
+ * forget it. The values of input fields stay as they are, because the member signs them.
  */
 export function showInvisible() {
   const { vnode: next } = options;

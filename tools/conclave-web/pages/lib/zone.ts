@@ -5,7 +5,7 @@ import type * as Api from './answers.d.ts';
 const DAY_S = 86_400;
 const YEAR_S = 31_556_952;
 const YEARS = 64;
-/** At most so many of these years lie before the next occurrence. */
+/** The offsets begin at most this many years before now, or before a future first occurrence. */
 const YEARS_BEFORE = 10;
 /** The cluster's limit, LIMIT_ZONE_CHANGES. */
 const CHANGES_MOST = 128;

@@ -13,7 +13,7 @@ import { Markdown } from './markdown.tsx';
 import { Action, Badge, Failure } from './parts.tsx';
 import { Writing } from './writing.tsx';
 
-const WARNS_FOR_MS = 86_400_000; // each warning is a request, so old comments have none
+const WARNS_FOR_MS = 86_400_000; // warnings cost a request, so old comments show none
 const COMMENT_MOST = 16_384;
 const REASON_MOST = 4096;
 
@@ -134,7 +134,7 @@ function Hidden({
   );
 }
 
-/** Shows the author of a new or edited comment which of its mentions reach nobody. */
+/** Warns the author of a new or edited comment about mentions that reach nobody. */
 function Unreached({ comment }: { comment: Api.Comment }) {
   const { comment: number, body, time, edited } = comment;
   const isNew = Date.now() - Math.max(Number(time), Number(edited)) < WARNS_FOR_MS;

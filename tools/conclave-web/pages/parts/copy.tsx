@@ -1,4 +1,4 @@
-// Ways to take a text to another program or device: copy it, scan it, or save it as a file.
+// Ways to transfer a text to another program or device: copy it, scan it, or save it as a file.
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 

@@ -21,7 +21,7 @@ const useDelegations = (params: Params, member: string) =>
     (event) => event.type === 'delegation.changed' && (params.to ? true : event.member === member),
   );
 
-/** Returns the polls for which a delegation holds. */
+/** Describes the polls to which a delegation applies. */
 const scopeWords = ({ poll, category }: { poll: string | null; category: string | null }) =>
   poll ? (
     <>

@@ -39,20 +39,20 @@ const HEADING_MOST = 6;
  */
 const COLUMNS_MOST = 8;
 const NESTING_MOST = 6;
-/** A table breaks longer words first. */
+/** The minimum width of a table column fits words of up to this length. Longer words may break. */
 const WORD_MOST = 14;
 /** White space and the punctuation of ASCII, from which Markdown makes its marks. */
 const MARKS = /[\s!-/:-@[-`{-~]/g;
 /** The only HTML that takes effect. It is the only way to break a line in a table. */
 const LINE_BREAK = /<br ?\/?>/gi;
 /**
- * Lines between two lines `---` at the start of a text. They begin with a field, after any
- * comments.
+ * Matches YAML front matter: the lines between two `---` lines at the start of a text. The first
+ * line that is not a comment must be a field.
  */
 const FRONT_MATTER = /^---[ \t]*\n((?:#.*\n)*[\w-][\w -]*:(?=\s)[^]*?)\n---[ \t]*(?:\n|$)/;
 /**
- * Marks from which the parser may search the rest of their block. It also searches from punctuation
- * and entities that could end an address.
+ * Matches the marks that can make the parser scan the rest of their block, including punctuation
+ * and entities that could end a URL.
  */
 const COSTLY = /[*_~]{1,2}|[\]<]|[!"'),.:;?]{4}|&\w+;/g;
 /**
@@ -60,13 +60,13 @@ const COSTLY = /[*_~]{1,2}|[\]<]|[!"'),.:;?]{4}|&\w+;/g;
  * far below these limits.
  */
 const MARKS_MOST = 1000;
-/** The limit for the searches of all blocks together. */
+/** The most characters that the parser may scan in all blocks together (see searchedIn). */
 const SEARCHED_MOST = 16_000_000;
 /** Pictures inside each other cost much more than other marks. */
 const PICTURES_MOST = 30;
 /**
- * Its time also grows with the square of the number of lines, list items and quotation marks in a
- * text.
+ * The parser's time also grows with the square of the number of lines, list items and quotation
+ * marks in a text.
  */
 const STARTS_MOST = 4000;
 /** The marks of lists, quotations and footnotes at the start of a line. */
@@ -156,8 +156,8 @@ const childrenOf = ({ children }: { children: Node[] }, state: State) =>
   children.map((child) => element(child, state));
 
 /**
- * Returns the box of a task, or nothing for another item. `data-mark` is the word of the source
- * that an element stands for.
+ * Returns the checkbox of a task list item, or null for other items. `data-mark` is the word of the
+ * source that an element stands for.
  */
 function boxOf(item: ListItem, state: State) {
   if (typeof item.checked !== 'boolean') return null;
@@ -166,7 +166,7 @@ function boxOf(item: ListItem, state: State) {
     tabIndex: -1,
     'aria-disabled': true,
     onClick: (event: Event) => event.preventDefault(),
-  }; // a disabled box is too faint
+  }; // a disabled checkbox would be too faint
   return h('input', {
     type: 'checkbox',
     checked: item.checked,

@@ -3,7 +3,7 @@ import type * as Api from '../lib/answers.d.ts';
 import { dateTime } from '../lib/time.tsx';
 import { Badge } from './parts.tsx';
 
-/** Shows its regular time, and whether it is cancelled or moved. */
+/** Shows the regular time of an occurrence, and whether it is cancelled or moved. */
 export const OccurrenceLine = ({
   occurrence: { status, at, regular, reason },
 }: {

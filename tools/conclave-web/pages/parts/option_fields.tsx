@@ -7,7 +7,7 @@ import { own } from '../lib/own.ts';
 import { Checkboxes, Choices } from './choices.tsx';
 import { Ranking } from './ranking.tsx';
 
-/** `choose` gets the new answer. */
+/** The props of the answer fields. `choose` is called with each new answer. */
 type FieldProps = {
   question: OptionTally;
   name: string;

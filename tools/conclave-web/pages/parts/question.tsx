@@ -164,7 +164,9 @@ function reasonHelp(question: Api.Tally, entry: Entry) {
   return [length, headings].filter(Boolean).join(' ');
 }
 
-/** Shows the veto and the review of a question without options, to members who have them. */
+/**
+ * Shows the veto and the review of a question without options, to members who may veto or review.
+ */
 const Gates = ({
   question,
   voter,

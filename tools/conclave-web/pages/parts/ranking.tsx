@@ -65,8 +65,7 @@ function Moves({
 }
 
 /**
- * Follows a dragged option. Returns it, and the events of the handle with which an option is
- * dragged.
+ * Tracks dragging. Returns the current drag, and the event handlers for an option's drag handle.
  */
 function useDrag(drop: (id: string, other: string, after: boolean) => void): {
   drag: Drag | null;

@@ -8,7 +8,7 @@ import { outcomeTone } from '../lib/tone.ts';
 import { Badge } from './parts.tsx';
 import { Bar } from './tally_bar.tsx';
 
-/** An stv count has votes in these parts of a vote. */
+/** An stv count gives votes in units of 1/UNITS vote. */
 const UNITS = 100_000;
 
 /** Returns votes that are given in units: "5.33331". */
@@ -55,7 +55,7 @@ function byResult({ options, result }: OptionTally): string[] {
   ];
 }
 
-/** Shows what an option has achieved: "won", "leads", "tied". */
+/** Shows the status of an option: "won", "leads", "tied". */
 function Mark({ tally, id, open }: { tally: OptionTally; id: string; open: boolean }) {
   const word = tally.words?.marks[id];
   const isTied = tally.result.ties.some(
@@ -256,8 +256,8 @@ function Stages({ tally }: { tally: OptionTally }) {
 }
 
 /**
- * Shows why a question with several options ended as it did, and the figures by which a reader can
- * count again.
+ * Explains the outcome of a question with several options, and shows the figures needed to recount
+ * it.
  */
 export function OptionFigures({ tally, open }: { tally: OptionTally; open: boolean }) {
   const { method, result } = tally;

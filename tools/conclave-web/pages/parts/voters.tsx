@@ -15,7 +15,7 @@ const SHOWN = 10;
 
 const Member = ({ id }: { id: string }) => <a href={`/${pathOf('members', id)}`}>{id}</a>;
 
-/** Shows who cast a ballot, with the model that it names. */
+/** Shows the member who cast a ballot, and the AI model if the ballot names one. */
 const Voter = ({ ballot: { member, by } }: { ballot: Api.Ballot }) => (
   <>
     <Member id={member} />
@@ -122,7 +122,7 @@ function Reasons({ poll, ballot }: { poll: Api.Poll; ballot: Api.Ballot }) {
   );
 }
 
-/** Returns the ballots without their answers to questions that `poll` does not list. */
+/** Returns the ballots with only their answers to the given questions. */
 function ballotsOn({ questions }: Api.Poll, ballots: Api.Ballot[]) {
   const ids = new Set(questions.map(({ question }) => question));
   return ballots

@@ -165,7 +165,7 @@ export function Calendar({ search }: { search: URLSearchParams }) {
   const { id, chair } = useReader();
   const own = id !== '' && search.get('show') !== 'all';
   const member = own ? id : undefined;
-  // Until then, the page would load the calendar of all members.
+  // Wait for the identity. Otherwise the page would first load the calendar of all members.
   const isKnown = useIdentity() !== undefined;
   const events = useLoaded(
     isKnown ? `calendar of ${member}` : null,

@@ -87,8 +87,8 @@ function fieldsOf({ title, at, minutes, repeat, place, agenda }: Draft, sendsAt 
 }
 
 /**
- * Returns the fields that give a meeting the browser's time zone, or renew it. A meeting in another
- * zone keeps that one.
+ * Returns the fields that set a meeting's time zone to the browser's, or renew its offsets. A
+ * meeting in another zone keeps its zone.
  * @param at the beginning, as typed
  * @param present the meeting's zone
  */

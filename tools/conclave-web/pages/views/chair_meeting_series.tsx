@@ -1,4 +1,4 @@
-// What a chair can change about a meeting that repeats: one occurrence, and the time zone.
+// The forms with which a chair changes one occurrence, or the time zone, of a repeating meeting.
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';

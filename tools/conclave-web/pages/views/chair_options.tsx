@@ -3,7 +3,7 @@ import type * as Api from '../lib/answers.d.ts';
 import { idFrom } from '../lib/people.ts';
 import { Input } from '../parts/input.tsx';
 
-/** What a chair enters about options. `options` has one option a line. */
+/** The form's values for the options of a question. `options` has one option per line. */
 export type Options = { options: string; winners: string; none: string; isFixed: boolean };
 
 export const NO_OPTIONS: Options = { options: '', winners: '1', none: '', isFixed: false };

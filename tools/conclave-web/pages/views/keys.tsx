@@ -8,7 +8,7 @@ import { Join, NewDevice } from './keys_new.tsx';
 import { OwnKeys } from './keys_own.tsx';
 import { WaitingKey } from './keys_waiting.tsx';
 
-/** Shows one of the ways, whose form appears when it is chosen. */
+/** Shows one way to sign in. Its form appears when the reader chooses it. */
 const Way = ({
   title,
   help,

@@ -14,7 +14,7 @@ import { Failure, Section } from '../parts/parts.tsx';
  */
 const NAME_MOST = 60;
 
-/** Stores that this browser knows the key, so that it does not warn about a new key. */
+/** Marks the key as known in this browser, so that the warning about new keys skips it. */
 async function remember(member: string, key: Uint8Array) {
   const text = [...key].map((byte) => byte.toString(16).padStart(2, '0')).join('');
   await setSeenKeys(member, [...((await seenKeys(member)) ?? []), text]);

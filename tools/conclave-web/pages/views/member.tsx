@@ -23,7 +23,10 @@ import { ManageMember } from './member_manage.tsx';
 
 const PAGE = 10;
 
-/** Adds the member's ballot to a poll, and the questions if it has several. */
+/**
+ * Returns a poll with the member's ballot. Also loads the questions if the ballot has several
+ * answers or names options.
+ */
 async function withBallot(poll: Api.PollSummary, member: string) {
   const ballot = await orNull(get('polls/{poll}/ballots/{member}', { poll: poll.id, member }));
   const answers = ballot?.answers ?? [];
@@ -45,8 +48,8 @@ async function recordOf(member: string, pages: number) {
 }
 
 /**
- * Returns the member's latest proposals, the undecided ones first. The cluster's search also finds
- * other fields than the author.
+ * Returns the member's latest proposals, the undecided ones first. Filters the results by author,
+ * because the cluster's search also matches other fields.
  */
 async function proposalsOf(member: string, pages: number) {
   const { items, more } = await readPages(
