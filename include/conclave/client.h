@@ -46,8 +46,8 @@ struct conclave_identity {
     const uint8_t *secret_key; /* CONCLAVE_SECRET_KEY_BYTES */
 };
 
-/* The reason why a call failed: the code, a sentence, and the endpoint that reported the failure or
- * was tried last ("" if none). Valid until the next call. */
+/* Why a call failed: the code, a message, and the endpoint that reported the failure or was tried
+ * last ("" if none). Valid until the next call. */
 struct conclave_failure {
     enum conclave_code code;
     char message[512];
@@ -99,8 +99,8 @@ struct conclave_options {
     struct conclave_failure *failure; /* set to the reason if conclave_open fails; may be NULL */
 };
 
-/* Identifies the client as the member of a key file: a function for conclave_options.identify.
- * `key` is the `identify_context`, a struct conclave_key that must stay valid until
+/* A ready-made callback for conclave_options.identify, which identifies the client as the member of
+ * a key file. `key` is the `identify_context`, a struct conclave_key that must stay valid until
  * conclave_close. */
 bool conclave_identify_key(void *key, struct conclave_identity *identity);
 

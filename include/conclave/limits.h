@@ -9,7 +9,7 @@
 
 /* Transport and admission. A node may have other values than its peers. */
 #define LIMIT_FRAME_BYTES (1024u * 1024u) /* a message on any connection */
-/* An answer to a client; larger than a message, because a log entry may exceed that. */
+/* An answer to a client. It exceeds LIMIT_FRAME_BYTES, because a log entry may do so. */
 #define LIMIT_ANSWER_BYTES     (4u * 1024u * 1024u)
 #define LIMIT_PEER_FRAME_BYTES (8u * 1024u * 1024u) /* a message between nodes */
 #define LIMIT_NESTING          16u                  /* depth of a MessagePack value */
@@ -17,7 +17,7 @@
 /* TLS handshakes in progress at a listener. */
 #define LIMIT_HALF_OPEN    256u
 #define LIMIT_HANDSHAKE_MS 5000u /* longest duration of an incoming TLS handshake */
-/* TLS handshakes begun at a listener; bursts may have twice as many. */
+/* New TLS handshakes a second at a listener; a burst may have twice as many. */
 #define LIMIT_HANDSHAKES_A_SECOND 500u
 #define LIMIT_SILENT              1024u  /* client connections that have not sent a request yet */
 #define LIMIT_SILENT_MS           10000u /* longest time without a first request */
@@ -30,17 +30,17 @@
 #define LIMIT_CONNECTION_RATE  1000u
 #define LIMIT_MEMBER_RATE      200u   /* commands a second by one member; default value */
 #define LIMIT_MEMBER_MIB_A_DAY 64u    /* disk space for one member's commands; default value */
-#define LIMIT_STALLED_MS       30000u /* longest time in which a client must read its data */
-/* Unsent bytes of a client, after which its requests are not read. */
+#define LIMIT_STALLED_MS       30000u /* time limit for a client to read its output */
+/* If a client has this much unsent output, the node stops reading its requests. */
 #define LIMIT_UNREAD_BYTES (1024u * 1024u)
-/* Unsent bytes of all clients, after which the slowest are disconnected. */
+/* If all clients together have this much unsent output, the slowest are disconnected. */
 #define LIMIT_OUTPUT_BYTES (512u * 1024u * 1024u)
-/* Incomplete long messages of all clients. */
+/* Total size of the long messages from all clients that have arrived only in part. */
 #define LIMIT_INPUT_BYTES            (256u * 1024u * 1024u)
 #define LIMIT_CONNECTION_QUEUE       256u /* requests in progress on a connection */
 #define LIMIT_CONNECTION_QUEUE_BYTES (16u * 1024u * 1024u) /* their total size */
 #define LIMIT_QUERY_BYTES            4096u                 /* a read request */
-/* Unsent bytes of a connection, after which it is closed. */
+/* A connection with this much unsent output is closed. */
 #define LIMIT_CONNECTION_OUTPUT_BYTES  (8u * 1024u * 1024u)
 #define LIMIT_COMMANDS_IN_FLIGHT       8192u                 /* undecided commands of a node */
 #define LIMIT_COMMANDS_IN_FLIGHT_BYTES (64u * 1024u * 1024u) /* their total size */
@@ -57,10 +57,10 @@
 #define LIMIT_TURN_MS 100u
 
 /* Disks. LIMIT_DISK_RESERVE_BYTES of the log's file are reserved for terms, votes and a start on a
- * full disk. LIMIT_STATE_ROOM_BYTES of the state's file are reserved to complete the work in
- * progress then. Both files grow by LIMIT_DISK_AHEAD_BYTES at once.
+ * full disk. LIMIT_STATE_ROOM_BYTES of the state's file are reserved to finish the work in progress
+ * on a full disk. Both files grow by LIMIT_DISK_AHEAD_BYTES at once.
  *
- * The scrub reads at these rates. The B-trees have a higher one, because damage there hides other
+ * The scrub reads at these rates. The B-trees have a higher rate, because damage there hides other
  * data. It begins LIMIT_SCRUB_BEGIN_MS after the start, and rests between two rounds. */
 #define LIMIT_DISK_RESERVE_BYTES        (12u * 1024u * 1024u)
 #define LIMIT_STATE_ROOM_BYTES          (16u * 1024u * 1024u)
@@ -89,8 +89,8 @@
  * around the world. It must be less than a second, the precision with which voters see a poll's
  * deadline. */
 #define LIMIT_CLOCK_OFFSET_MS 500u
-/* How far from that median a chair may set log time (cluster.time). It allows for the time that the
- * command needs. */
+/* How far from the median of the voters' clocks a chair may set log time (cluster.time). This
+ * allows for the time that the command needs to arrive. */
 #define LIMIT_TIME_SET_MS 60000u
 /* Catch-up. A node that is this many entries behind fetches the log in chunks, and a source sends
  * at most this much a second. */
@@ -100,7 +100,7 @@
  * their 99th percentile was 4.8 ms with 32 KiB, and 8.5 ms with 512 KiB. */
 #define LIMIT_BULK_SMALL_BYTES    (32u * 1024u)
 #define LIMIT_BULK_BYTES_A_SECOND (32u * 1024u * 1024u)
-#define LIMIT_BULK_GENTLE_BYTES   (2u * 1024u * 1024u) /* a second, while members vote */
+#define LIMIT_BULK_GENTLE_BYTES   (2u * 1024u * 1024u) /* bytes a second while members vote */
 
 /* The state machine. A change of these values changes the meaning of the log. */
 #define LIMIT_ID_BYTES            64u /* ids of members, proposals, polls, policies */
@@ -121,7 +121,8 @@
 #define LIMIT_QUESTIONS           64u         /* questions of one poll */
 #define LIMIT_OPTIONS             32u         /* options of one question */
 #define LIMIT_POLL_OPTIONS        512u        /* options of all questions of one poll */
-/* Members on the roll of a poll whose close reads all ballots: those with delegation or `stv`. */
+/* Size of the roll of a poll that must read all ballots to close, because it uses delegation or
+ * `stv`. */
 #define LIMIT_READ_ROLL 100000u
 /* Members on the roll of a poll, multiplied by the number of its `stv` questions. */
 #define LIMIT_STV_PAPERS 400000u
@@ -138,10 +139,11 @@
 #define LIMIT_REPLACES         8u       /* proposals that one proposal replaces */
 #define LIMIT_OPEN_POLLS       1024u
 #define LIMIT_COMMENT_BYTES    (16u * 1024u)
-#define LIMIT_COMMENT_VERSIONS 100u /* texts of one comment */
+#define LIMIT_COMMENT_VERSIONS 100u /* versions of one comment's text */
 /* The names after an @ that can mention members in one comment. Further names are plain text. */
 #define LIMIT_MENTIONS 32u
-/* Waiting comments that a comment of the member looks at, to settle those that it answers. */
+/* When a member comments, at most this many comments that wait for that member are checked and
+ * marked as answered. */
 #define LIMIT_ANSWERED_AT_ONCE 1000u
 #define LIMIT_SUBJECT_TASKS    100000u /* tasks of one decision or proposal */
 #define LIMIT_TASK_CHANGES     1000u
@@ -150,7 +152,8 @@
 #define LIMIT_MEETING_MS       (7ull * 24u * 3600u * 1000u) /* longest duration of a meeting */
 /* How far ahead a meeting may begin: a hundred years. */
 #define LIMIT_MEETING_AHEAD_MS (36525ull * 24u * 3600u * 1000u)
-/* Occurrences of one meeting that are cancelled or moved. Those of the past make way. */
+/* Occurrences of one meeting that are cancelled or moved. At the limit, the oldest past exception
+ * is dropped. */
 #define LIMIT_MEETING_EXCEPTIONS 64u
 #define LIMIT_ZONE_NAME_BYTES    64u
 #define LIMIT_ZONE_CHANGES       128u  /* changes of the offset in the time zone of a meeting */
@@ -159,7 +162,7 @@
 #define LIMIT_TRACK_CATEGORIES   16u   /* categories that a track lists */
 #define LIMIT_APPROVALS          1000u /* approvals that a review may need */
 #define LIMIT_STEP_MS            LIMIT_POLL_DURATION_MS
-#define LIMIT_REPORT_LEAST_MS    1000u /* shortest time between two reports on the work */
+#define LIMIT_REPORT_LEAST_MS    1000u /* shortest interval of progress reports in a work step */
 /* The range of the time after which a standby automatically replaces an unreachable voter. */
 #define LIMIT_AUTO_REPLACE_LEAST_S 10u
 #define LIMIT_AUTO_REPLACE_MOST_S  (30u * 24u * 3600u)
@@ -168,8 +171,8 @@
 #define LIMIT_NOT_AFTER_AHEAD_MS (24ull * 3600u * 1000u)
 /* Expired entries of the table of replies that a batch removes at most. */
 #define LIMIT_REPLIES_EXPIRED_PER_BATCH 4096u
-/* From version 5 on: the share of one author who is no chair (docs/operating/SECURITY.md,
- * "Shares"). */
+/* From state machine version 5 on: the quotas of each author who is not a chair
+ * (docs/operating/SECURITY.md, "Shares"). */
 #define LIMIT_SHARE_PROPOSALS           200u  /* submitted, and still on their tracks */
 #define LIMIT_SHARE_APPLICANT_PROPOSALS 20u   /* the same for an applicant */
 #define LIMIT_SHARE_GIVEN_TASKS         250u  /* unfinished tasks given to one member */
