@@ -61,8 +61,8 @@ bool auth_verify(const uint8_t public_key[AUTH_PUBLIC_KEY_BYTES], struct slice m
                  const uint8_t signature[AUTH_SIGNATURE_BYTES])
 {
     ASSERT(public_key != NULL && signature != NULL);
-    /* All code must use the same library. Another one may judge an odd signature differently, and
-     * an accepted ballot would fail in an audit. */
+    /* All code must verify signatures with libsodium. Another library may judge an edge case
+     * differently, so that an accepted ballot would fail in an audit. */
     return crypto_sign_verify_detached(signature, message.data, message.size, public_key) == 0;
 }
 

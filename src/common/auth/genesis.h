@@ -27,7 +27,7 @@ struct genesis_node {
 
 /* The cluster whose backup was restored. */
 struct genesis_former {
-    /* Number of earlier clusters; 0: a genesis. */
+    /* Number of earlier clusters; 0 for a `genesis` command. */
     uint32_t count;
     uint8_t clusters[GENESIS_FORMER_MAX][AUTH_CLUSTER_ID_BYTES]; /* oldest first */
     uint64_t index;                       /* last entry of the backup; this command follows it */
@@ -39,7 +39,7 @@ struct genesis_former {
     /* The end of the backup comes from a single node, and is not known to be signed by a majority.
      * Either the majority was lost (`conclaved recover`), or no checkpoint was made in time. */
     bool recovered;
-    uint64_t recovered_node; /* the node that had it, or GENESIS_NODE_UNKNOWN */
+    uint64_t recovered_node; /* that single node, or GENESIS_NODE_UNKNOWN */
     /* `decided_index` is the last entry that a majority is known to have had. Later entries may
      * never have been decided. `signed_leaves` is the size of the tree that nodes are known to have
      * signed. If it exceeds `leaves`, the other leaves are lost. */
@@ -59,11 +59,12 @@ struct genesis {
     struct genesis_former former;
 };
 
-/* The kinds of these two commands. */
+/* The kinds of the two commands that found a cluster. */
 #define GENESIS_KIND         "genesis"
 #define GENESIS_RESTORE_KIND "cluster.restore"
 
-/* Returns true if the envelope is of one of these kinds, and its cluster id is zero. */
+/* Returns true if the envelope's kind is GENESIS_KIND or GENESIS_RESTORE_KIND, and its cluster id
+ * is zero. */
 bool genesis_founds(const struct envelope *envelope);
 
 /* Decodes a genesis command. Checks its form, that the cluster id is zero, the nodes (ids not 0,

@@ -145,7 +145,7 @@ static bool parse_self(struct parser *parser, struct join_ticket *ticket)
            copy_address(parser->words[2], ticket->client_address);
 }
 
-/* Returns true if the ticket does not list the node yet, and it is not the joining node. */
+/* Returns true if node `id` is neither listed in the ticket nor the joining node. */
 static bool is_new(const struct join_ticket *ticket, uint64_t id)
 {
     for (unsigned i = 0; i < ticket->node_count; i++) {

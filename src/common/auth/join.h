@@ -47,9 +47,9 @@ void join_ticket_write(struct buffer *buffer, const struct join_ticket *ticket);
 enum conclave_code join_ticket_parse(struct slice text, struct join_ticket *ticket, unsigned *line)
     MUST_USE;
 
-/* Adds the nodes that only `other` has. A ticket has space for LIMIT_NODES - 1 nodes. If both lists
- * do not fit, each gets half of it, because either may be outdated. A single reachable node is
- * enough, because it lists the others. */
+/* Adds the nodes of `other` that `ticket` lacks. A ticket has space for LIMIT_NODES - 1 nodes. If
+ * the two lists do not fit, each gets half of the space, because either may be outdated. A single
+ * reachable node is enough, because it lists the others. */
 void join_ticket_add_nodes(struct join_ticket *ticket, const struct join_ticket *other);
 
 /* Computes the hash of a token, which the cluster stores. */

@@ -242,7 +242,7 @@ static bool parse_locked(struct slice text, struct key_file *file)
         return false;
     }
     file->locked = true;
-    format_head(file); /* the encrypted data covers this exact form of the lines */
+    format_head(file); /* the cipher authenticates exactly this form of the lines */
     return true;
 }
 

@@ -37,7 +37,8 @@ struct key_file_cost {
 };
 extern const struct key_file_cost key_file_cost_standard; /* 3 passes over 64 MiB */
 
-/* The contents of a key file. Call key_file_wipe, because a plain one has the secret seed. */
+/* The contents of a key file. Call key_file_wipe after use, because the struct may hold the secret
+ * seed. */
 struct key_file {
     char member_id[LIMIT_ID_BYTES + 1];
     bool locked;

@@ -12,7 +12,7 @@ enum conclave_code auth_process_protect(void)
     if (setrlimit(RLIMIT_CORE, &none) != 0) {
         return CONCLAVE_IO;
     }
-    /* A core handler that reads from a pipe ignores the limit, but not this flag. */
+    /* The kernel ignores RLIMIT_CORE if it pipes core dumps to a handler, but obeys this flag. */
     if (!SANITIZED && prctl(PR_SET_DUMPABLE, 0, 0, 0, 0) != 0) {
         return CONCLAVE_IO;
     }

@@ -32,7 +32,7 @@ enum role {
 typedef uint16_t role_set;
 #define ROLE_SET(role) ((role_set)(1u << (role)))
 
-/* The roles that can get a session by a proof. */
+/* The roles that may authenticate a session. */
 #define ROLES_OF_SESSIONS \
     (ROLE_SET(ROLE_MEMBER) | ROLE_SET(ROLE_APPLICANT) | ROLE_SET(ROLE_RETIRED))
 
@@ -51,8 +51,8 @@ typedef uint16_t role_set;
 
 struct role_rule {
     const char *name;        /* of the method or the kind of command */
-    role_set allowed;        /* one of these is enough */
-    role_set allowed_public; /* the same in a cluster whose reads are public */
+    role_set allowed;        /* any one of these roles is enough */
+    role_set allowed_public; /* replaces `allowed` if the cluster's reads are public */
 };
 
 /* Returns whether the rule allows somebody with these roles. */

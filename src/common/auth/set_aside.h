@@ -42,7 +42,7 @@ enum conclave_code warrant_read(struct warrant *warrant, struct slice internal_c
 
 void warrant_write(struct buffer *buffer, const struct warrant *warrant);
 
-/* Writes the statement that a signer signs to endorse the command: a line of its own, and the
+/* Writes the statement that a signer signs to endorse the command: WARRANT_LINE, followed by the
  * SHA-256 of the envelope. */
 #define WARRANT_LINE            "conclave set-aside v1\n"
 #define WARRANT_STATEMENT_BYTES (sizeof WARRANT_LINE - 1 + AUTH_SHA256_BYTES)

@@ -85,7 +85,8 @@ void signers_write_internal_command(struct buffer *buffer, const struct signer_s
 
 struct signers_link {
     struct signer_set set; /* the set that the link puts in force */
-    /* True: a command; false: an internal command with the endorsements below. */
+    /* True: the link is a chair's command. False: it is an internal command with the endorsements
+     * below. */
     bool by_chair;
     unsigned endorsement_count;
     struct signers_endorsement endorsements[LIMIT_NODES];

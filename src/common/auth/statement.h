@@ -10,12 +10,14 @@
 #define STATEMENT_CHALLENGE_BYTES 32u
 #define STATEMENT_BINDING_BYTES   32u
 
-/* Writes the statement that the new key signs for `member.rotate-key`, to prove its possession. */
+/* Writes the statement that the new key signs for `member.rotate-key`, to prove that the member
+ * holds this key. */
 void statement_rotation(struct buffer *text, const uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES],
                         struct slice member, const uint8_t old_key[AUTH_PUBLIC_KEY_BYTES],
                         const uint8_t new_key[AUTH_PUBLIC_KEY_BYTES]);
 
-/* Writes the statement that the new key signs for `member.add-key`, to prove its possession. */
+/* Writes the statement that the new key signs for `member.add-key`, to prove that the member holds
+ * this key. */
 void statement_new_key(struct buffer *text, const uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES],
                        struct slice member, const uint8_t new_key[AUTH_PUBLIC_KEY_BYTES]);
 

@@ -26,7 +26,7 @@ void bounded_file_begin(struct bounded_file *input, FILE *file, size_t limit,
     }
 }
 
-/* Keeps a piece that was just read. Uses memory if no temporary file can be made. */
+/* Stores a piece that was just read. Uses memory if no temporary file can be created. */
 static void keep(struct bounded_file *input, const uint8_t *piece, size_t size)
 {
     size_t before = input->size;
@@ -139,7 +139,8 @@ static FILE *open_copy(const struct buffer *contents)
     return copy;
 }
 
-/* Returns like bounded_file_read, and sets errno for every failure. */
+/* Reads the file at `path`. Returns the codes of bounded_file_read, and sets errno for every
+ * failure. */
 static enum conclave_code read_path(const char *path, struct stat *info, struct buffer *contents)
 {
     FILE *file = fopen(path, "rbe");

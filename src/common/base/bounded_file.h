@@ -2,9 +2,8 @@
  *
  * A regular file that is too large is refused by its size, before any of it is read. Other input is
  * read until it passes the limit. Only its first BOUNDED_FILE_MEMORY_BYTES are in memory until its
- * end is known, and the rest waits in a temporary file. So a refusal takes little memory under any
- * limit. docs/reference/LIMITS.md has the limits of all readers.
- */
+ * end is known, and the rest waits in a temporary file. So a refusal needs little memory under any
+ * limit. docs/reference/LIMITS.md has the limits of all readers. */
 #ifndef BASE_BOUNDED_FILE_H
 #define BASE_BOUNDED_FILE_H
 
@@ -18,7 +17,7 @@
 #define BOUNDED_FILE_SETTINGS_BYTES (1024u * 1024u) /* settings, certificates, a genesis */
 #define BOUNDED_FILE_SIZE_BYTES     32u
 
-/* Appends the rest of `file` to `contents`, which may then have `limit` bytes. Returns TOO_LARGE,
+/* Appends the rest of `file` to `contents`, which may grow to `limit` bytes. Returns TOO_LARGE,
  * NO_MEMORY, or IO with errno set. */
 enum conclave_code bounded_file_read(FILE *file, size_t limit, struct buffer *contents) MUST_USE;
 
@@ -27,8 +26,9 @@ enum conclave_code bounded_file_read(FILE *file, size_t limit, struct buffer *co
  * set. */
 enum conclave_code bounded_file_read_line(FILE *file, struct buffer *line) MUST_USE;
 
-/* Opens a copy in memory of a small file, for parsers that take a stream. Fills `info` unless it is
- * NULL. Returns NULL with `code` set as by file_owner_code, and the reason in `why`. */
+/* Copies a small file into memory and opens the copy, for parsers that need a stream. Fills `info`
+ * unless it is NULL. On failure returns NULL, with `code` set as by file_owner_code and the reason
+ * in `why`. */
 FILE *bounded_file_open(const char *path, size_t limit, struct stat *info, enum conclave_code *code,
                         char why[FILE_OWNER_TEXT_BYTES]) MUST_USE;
 
@@ -53,7 +53,8 @@ void bounded_file_begin(struct bounded_file *input, FILE *file, size_t limit,
 /* Reads the next bytes into `piece`. Returns their number, or 0 at the end and after a failure. */
 size_t bounded_file_next(struct bounded_file *input, uint8_t *piece, size_t size) MUST_USE;
 
-/* Reads to the end, and leaves the whole file in `contents`. Returns like bounded_file_read. */
+/* Reads to the end, and leaves the whole file in `contents`. Errors are those of
+ * bounded_file_read. */
 enum conclave_code bounded_file_finish(struct bounded_file *input) MUST_USE;
 
 /* Removes the temporary file. Leaves `file` open, and errno unchanged. */

@@ -31,7 +31,7 @@ void buffer_clear(struct buffer *buffer);
 /* Appends bytes, and grows the buffer if necessary. On failure only sets `status`. */
 void buffer_append_grow(struct buffer *buffer, const void *data, size_t size);
 
-/* Appends bytes. Usually the memory suffices, so this part is inline. */
+/* Appends bytes. The usual case, in which the buffer need not grow, is inline. */
 static inline void buffer_append(struct buffer *buffer, const void *data, size_t size)
 {
     if (size > 0 && size <= buffer->capacity - buffer->size &&

@@ -8,7 +8,7 @@
 
 #include "common/base/assert.h"
 
-/* Sorted from the largest to the smallest. Each is shown together with the next one. */
+/* Units of time, the largest first. A duration is shown in two neighbouring units. */
 static const struct {
     const char *name;
     uint64_t ms;

@@ -5,7 +5,8 @@
 #include <fcntl.h>
 #include <stdint.h>
 
-/* Means "short life time", which is correct, because pages are often overwritten. */
+/* The write hint that marks a file. It means "short lifetime", which is true, because pages are
+ * often overwritten. */
 #define MARK RWH_WRITE_LIFE_SHORT
 
 bool file_cache_mark(int file)

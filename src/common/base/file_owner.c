@@ -27,7 +27,8 @@ static const char *user_text(uid_t user, char text[USER_BYTES])
     return text;
 }
 
-/* Finds the lowest readable directory above `path`, which is the one that denies access. */
+/* Finds the nearest directory above `path` that stat can reach. This is the directory that denies
+ * access. */
 static bool find_directory(const char *path, char above[PATH_BYTES], struct stat *info)
 {
     int size = snprintf(above, PATH_BYTES, "%s", path);

@@ -15,8 +15,8 @@
 
 #define FILE_OWNER_TEXT_BYTES 1024u
 
-/* Returns strerror(error). For EACCES also who owns the file at `path`, or the directory that
- * denies access to it, and the command that gives access; the text is then in `text`. */
+/* Returns strerror(error). For EACCES, returns a longer explanation in `text`: the owner of the
+ * file at `path` or of the directory that denies access, and the command that grants access. */
 const char *file_owner_why(const char *path, int error, char text[FILE_OWNER_TEXT_BYTES]);
 
 /* Like file_owner_why for EACCES, but suggests a command that changes the directory `tree` and
@@ -28,10 +28,10 @@ const char *file_owner_why_in(const char *tree, const char *path, char text[FILE
  * ENOSPC and EIO. */
 enum conclave_code file_owner_code(int error);
 
-/* In a process of root: gives a file that belongs to root to the owner of the directory `like`.
- * `name` is looked up in the open directory `folder`, or is "" for the open file `folder` itself.
- * Leaves links, files with several names and missing files alone. Returns false, with errno, if the
- * owner could not be changed. */
+/* If the process runs as root, changes the owner of a file from root to the owner of the directory
+ * `like`. `name` is looked up in the open directory `folder`, or is "" for the open file `folder`
+ * itself. Skips symbolic links, files with several hard links, and missing files. Returns false,
+ * with errno set, if the owner could not be changed. */
 bool file_owner_follow(int folder, const char *name, const char *like) MUST_USE;
 
 #endif

@@ -27,8 +27,8 @@ static bool is_forgotten(const struct log_repeat *line, uint64_t now_ms)
     return line->seen_ms == 0 || now_ms - line->seen_ms >= LOG_REPEAT_FORGET_MS;
 }
 
-/* Returns the place of this key, else a free place, else the place shared by the message's other
- * subjects. */
+/* Returns the slot of this key, or else a free slot, or else the overflow slot that the message's
+ * other subjects share. */
 static struct log_repeat *find_line(struct log_repeats *repeats, const char *message, uint64_t key,
                                     uint64_t now_ms)
 {

@@ -10,9 +10,8 @@
  * an address, a reason) count as repeated. The interval doubles from 10 seconds to an hour. After
  * ten minutes without the event, the next line is written at once.
  *
- * Memory is bounded: if there are more subjects than LOG_REPEAT_LINES, the others of a message
- * share their intervals. So a client that changes its name cannot fill the log either.
- */
+ * Memory is bounded: if there are more subjects than LOG_REPEAT_LINES, a message's further subjects
+ * share one interval. So a client that changes its name cannot fill the log either. */
 #ifndef BASE_LOG_REPEAT_H
 #define BASE_LOG_REPEAT_H
 
@@ -32,7 +31,7 @@ struct log_repeat {
     uint64_t left_out; /* since the last written line */
 };
 
-/* Start with zeros. */
+/* The recently logged lines. Initialise it with zeros. */
 struct log_repeats {
     struct log_repeat lines[LOG_REPEAT_LINES];
     struct log_repeat shared[LOG_REPEAT_SHARED];

@@ -16,8 +16,8 @@ void *memory_allocate_zeroed(size_t count, size_t size) MUST_USE;
 void *memory_resize(void *data, size_t size) MUST_USE;
 void memory_free(void *data);
 
-/* Injects faults into libraries that allocate memory themselves. Call it before the library. A
- * nonzero result means that its allocation should count as failed. */
+/* Injects faults into libraries that allocate memory themselves. Call it before calling the
+ * library. If the result is nonzero, treat the library's allocation as failed. */
 int memory_fault_next(void) MUST_USE;
 
 /* For tests: makes the `countdown`-th allocation from now fail once. 1 is the next one, 0 none.

@@ -22,7 +22,7 @@
 #define CLASSES     (SMALL_BYTES / STEP_BYTES + 30u)
 
 #define SEGMENT_BYTES ((size_t)1 << 20) /* the size of a segment is a multiple of this */
-#define COPY_BYTES    4096u             /* between two checks of the resident limit */
+#define COPY_BYTES    4096u             /* bytes copied between two checks of the resident limit */
 
 /* The header of a block. */
 union block {
@@ -54,7 +54,7 @@ static size_t class_bytes(size_t size_class)
                                : (size_t)SMALL_BYTES << (size_class - small);
 }
 
-/* Returns the least class for `size` bytes, or CLASSES if there is none. */
+/* Returns the smallest size class that holds `size` bytes, or CLASSES if there is none. */
 static size_t class_of(size_t size)
 {
     size_t size_class = (size < SMALL_BYTES ? size : SMALL_BYTES) / STEP_BYTES;
@@ -141,7 +141,7 @@ static void fill(struct paged *heap, uint8_t *to, const uint8_t *from, size_t si
     }
 }
 
-/* Returns a block with any contents, or NULL. */
+/* Returns an uninitialised block, or NULL. */
 static void *allocate_block(struct paged *heap, size_t size)
 {
     size_t size_class = class_of(size);

@@ -4,7 +4,7 @@
  * resident (resident.h). Disk space is reserved before it is handed out, so a full disk makes an
  * allocation fail, and causes no SIGBUS. The heap is for one thread.
  *
- * All functions but paged_open take NULL for the heap, and then use ordinary memory. */
+ * All functions but paged_open accept a NULL heap, and then use ordinary memory. */
 #ifndef BASE_PAGED_H
 #define BASE_PAGED_H
 
@@ -29,7 +29,8 @@ void *paged_allocate(struct paged *heap, size_t count, size_t size) MUST_USE;
 void *paged_resize(struct paged *heap, void *block, size_t size) MUST_USE;
 void paged_free(struct paged *heap, void *block);
 
-/* Keeps the resident limit, as the functions above do. Call it in loops over many blocks. */
+/* Enforces the limit on resident memory, as each allocation does. Call it in loops over many
+ * blocks. */
 void paged_keep_limit(struct paged *heap);
 
 /* Returns why an allocation has failed (DISK_FULL, IO, NO_MEMORY), or OK. */

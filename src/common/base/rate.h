@@ -24,7 +24,7 @@ struct rate_bucket {
     uint64_t full_at; /* in 1/1024 of a microsecond */
 };
 
-/* Takes `tokens`, even if the bucket has fewer. The rest is a debt. */
+/* Removes `tokens` from the bucket. If the bucket has fewer, it goes into debt. */
 static inline void rate_charge(struct rate_bucket *bucket, const struct rate_limit *limit,
                                uint64_t now_us, uint32_t tokens)
 {
@@ -65,7 +65,7 @@ static inline uint64_t rate_wait_us(const struct rate_bucket *bucket,
     return (wait + (1u << RATE_SHIFT) - 1) >> RATE_SHIFT;
 }
 
-/* Takes `tokens`, but at most those in the bucket, so that it causes no debt. */
+/* Removes up to `tokens` from the bucket, without going into debt. */
 static inline void rate_charge_to_empty(struct rate_bucket *bucket, const struct rate_limit *limit,
                                         uint64_t now_us, uint32_t tokens)
 {

@@ -39,7 +39,8 @@ static uint64_t read_mapped_bytes(int statm)
     return pages * (uint64_t)sysconf(_SC_PAGESIZE);
 }
 
-/* Unmaps the pages of all shared mappings. Their lines begin like "7f00-7f80 r--s". */
+/* Unmaps the pages of all shared mappings. Their lines in /proc/self/maps begin like
+ * "7f00-7f80 r--s". */
 static void unmap_shared_pages(void)
 {
     char *line = NULL;
@@ -53,7 +54,7 @@ static void unmap_shared_pages(void)
         uintptr_t from = strtoull(line, &at, 16);
         uintptr_t to = *at == '-' ? strtoull(at + 1, &at, 16) : 0;
         if (to > from && strlen(at) > 4 && at[4] == 's') {
-            /* After a failure the pages only stay resident. */
+            /* A failure is harmless: the pages just stay resident. */
             (void)madvise((void *)from, to - from, MADV_DONTNEED);
         }
     }

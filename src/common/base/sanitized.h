@@ -1,5 +1,5 @@
-/* SANITIZED is 1 in builds with the address or thread sanitizer. Some code behaves differently
- * there, because it would hide errors from them. */
+/* SANITIZED is 1 in builds with the address or thread sanitizer. These builds disable code that
+ * would hide errors from the sanitizer. */
 #ifndef BASE_SANITIZED_H
 #define BASE_SANITIZED_H
 

@@ -27,7 +27,8 @@ static inline bool slice_equal(struct slice a, struct slice b)
     return a.size == b.size && (a.size == 0 || memcmp(a.data, b.data, a.size) == 0);
 }
 
-/* Compares the first byte separately, because most compared names differ there. */
+/* Returns whether the slice equals `text`. Compares the first byte separately, because most
+ * compared names differ there. */
 static inline bool slice_is_text(struct slice slice, const char *text)
 {
     if (slice.size > 0 && slice.data[0] != (uint8_t)text[0]) {

@@ -9,7 +9,8 @@
 /* Returns TMPDIR, or else /var/tmp, because /tmp may be in memory. */
 const char *temporary_file_directory(void);
 
-/* Opens a new file there, which disappears when it is closed. Returns NULL with errno set. */
+/* Opens a new file in the temporary directory. The file disappears when it is closed. On failure
+ * returns NULL with errno set. */
 FILE *temporary_file_open(void) MUST_USE;
 
 #endif

@@ -11,8 +11,8 @@
 #include "common/base/logger.h"
 #include "common/base/tree_meta.h"
 
-/* If this many processes in a row ended this soon after opening a file, the file may be the
- * reason. */
+/* If YOUNG_DEATHS processes in a row ended within YOUNG_S seconds of opening a file, the file may
+ * have crashed them. */
 #define YOUNG_S      60
 #define YOUNG_DEATHS 3
 
@@ -27,9 +27,9 @@ static bool is_of_this_boot(const struct stat *data)
            data->st_mtim.tv_sec > now.tv_sec - up.tv_sec;
 }
 
-/* Counts the processes in a row that ended soon after opening the file. The mark's time is that of
- * the last opening. Its size is the number of earlier ones, or large enough if the file is
- * suspected to be damaged. */
+/* Counts the processes in a row that ended soon after opening the data file. The marker file's
+ * modification time is that of the last opening. Its size is the count before that opening, or at
+ * least YOUNG_DEATHS if damage is suspected. */
 static off_t count_young_deaths(int folder, const struct stat *data)
 {
     struct stat mark;
@@ -116,7 +116,8 @@ static enum conclave_code prepare_file(int folder, int file)
         return code;
     }
     if (!has_large) {
-        /* A mark of a larger file, or of a suspicion that is now disproved. */
+        /* Remove a marker left from when the file was larger, or was wrongly suspected of
+         * damage. */
         (void)unlinkat(folder, TREE_FILE_MARK, 0);
         return CONCLAVE_OK;
     }

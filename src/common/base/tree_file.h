@@ -21,7 +21,8 @@
 #include "common/base/tree_walk.h"
 
 #define TREE_FILE_NAME "data.mdb"
-/* Exists beside a large file while it is open; its modification time is used. */
+/* A marker file that exists beside a large data file while that is open. Its modification time is
+ * the time of the opening. */
 #define TREE_FILE_MARK "OPENED"
 
 /* The page size of new files. LMDB's default is the machine's page size. With larger pages than
@@ -39,7 +40,7 @@ enum conclave_code tree_file_prepare(int folder) MUST_USE;
 void tree_file_closes(const char *directory);
 
 /* Checks the next part of a file that LMDB has open, like tree_walk_part. After CORRUPT the next
- * opening checks the whole file, however this process ends. */
+ * opening checks the whole file, even if this process closes it normally. */
 enum conclave_code tree_file_check_part(const char *directory, const struct tree_store *store,
                                         struct tree_place *place, uint64_t *bytes) MUST_USE;
 

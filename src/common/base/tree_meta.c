@@ -62,7 +62,7 @@ enum conclave_code tree_meta_load(int file, struct tree_meta metas[2])
                                       .main = tree_head_load(bytes + 88),
                                       .last_page = tree_load64(bytes + 136),
                                       .transaction = tree_load64(bytes + 144)};
-        at = metas[0].page_bytes; /* LMDB also uses the page size in the first one */
+        at = metas[0].page_bytes; /* LMDB also locates the second meta page by this size */
         bool valid = at >= TREE_PAGE_BYTES_MIN && at <= TREE_PAGE_BYTES_MAX &&
                      (at & (at - 1)) == 0 && metas[i].page_bytes == at && tree_load64(bytes) == i &&
                      tree_load16(bytes + 10) == TREE_PAGE_META &&

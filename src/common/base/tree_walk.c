@@ -12,11 +12,11 @@
 
 #define DEPTH_MAX 32u
 
-/* The most pages missing at the end of a file. LMDB may allocate and free pages without ever
- * writing them. */
+/* Limit of the pages that may be missing at the end of a file. LMDB may allocate and free pages
+ * without ever writing them. */
 #define UNWRITTEN_PAGES 4096u
 
-/* How often a part tries to read the meta pages between two commits. */
+/* Limit of attempts to read the meta pages without a concurrent commit. */
 #define SNAPSHOT_TRIES 16u
 
 #define LEVELS_MAX (2u * DEPTH_MAX) /* twice, because a tree may be within another */
@@ -112,7 +112,7 @@ static int compare(const struct walk *walk, struct slice a, struct slice b)
     return order != 0 ? order : (a.size > b.size) - (a.size < b.size);
 }
 
-/* The range of allowed keys: `from` <= key < `to`. Without data there is no bound. */
+/* The range of allowed keys: `from` <= key < `to`. A slice with NULL data means no bound. */
 struct bounds {
     struct slice from, to;
 };
@@ -159,7 +159,8 @@ static bool is_done_before(const struct walk *walk, struct slice key)
     return walk->done != NULL && compare(walk, key, slice_of_key(walk->done)) <= 0;
 }
 
-/* Ends the part after a leaf if enough was read, and records the leaf's last key. */
+/* Ends this part of the check after a leaf if its byte limit is reached, and records the leaf's
+ * last key. */
 static void end_part(struct walk *walk, struct slice last)
 {
     struct look *look = walk->look;
@@ -454,8 +455,9 @@ unsigned tree_walk_percent(void)
     return atomic_load_explicit(&whole_percent, memory_order_relaxed);
 }
 
-/* Loads the meta page of the transaction's snapshot. The next transaction but one overwrites it. So
- * it is valid if the newest transaction has not changed while it was read. */
+/* Loads the meta page of the read transaction's snapshot. The second commit after the snapshot
+ * overwrites that page. So the copy is valid if the newest transaction has not changed while the
+ * page was read. */
 static enum conclave_code load_snapshot(const struct tree_store *store, struct tree_meta *meta)
 {
     uint64_t before, now;

@@ -26,14 +26,13 @@
 #include "common/base/assert.h"
 
 /* A tree is large if it has more leaves, or more pages of long values, than this. That is 128 MB,
- * which take a tenth of a second. */
+ * which are checked in a tenth of a second. */
 #define TREE_WALK_LARGE_PAGES 32768u
 
 struct tree_found {
     bool has_large; /* there are large trees */
-    /* Pages that belong to nothing, and that LMDB never uses again. A damaged bit in a list of free
-     * pages or in the number of the last page causes them, and does no other harm. 0 if leaves were
-     * skipped. */
+    /* Leaked pages, which LMDB never uses again. A flipped bit in a list of free pages or in the
+     * number of the last page causes them, and does no other harm. 0 if leaves were skipped. */
     uint64_t lost_pages;
 };
 
@@ -53,8 +52,8 @@ struct tree_key {
 
 /* The place where a check in parts continues. Start with zeros. */
 struct tree_place {
-    struct tree_key main; /* everything up to this key of the main tree is checked, */
-    /* Except the tree under that key if `is_within` is set, which is checked up to this key. */
+    struct tree_key main; /* the main tree is checked up to this key */
+    /* If `is_within` is set, the tree stored under `main` is checked only up to this key. */
     struct tree_key sub;
     bool is_within;
 };

@@ -66,7 +66,7 @@ static bool sync_parent(const char *path)
     return synced;
 }
 
-/* Blocks the signals with which people and programs end a process. */
+/* Blocks the signals that are commonly sent to terminate a process. */
 static void block_signals(sigset_t *before)
 {
     sigset_t ending;
@@ -107,7 +107,8 @@ bool whole_file_open(struct whole_file *file, const char *path, mode_t mode)
             return false;
         }
     }
-    /* For whole_file_remove_abandoned, which removes nothing if locks are not supported. */
+    /* The lock tells whole_file_remove_abandoned that the file is in use. If locks are not
+     * supported, that function removes nothing. */
     (void)flock(file->fd, LOCK_EX | LOCK_NB);
     return true;
 }

@@ -24,8 +24,7 @@ enum whole_file_place {
 };
 
 /* Writes a file durably, except with WHOLE_FILE_REPLACE_UNSYNCED. `mode` is subject to the umask.
- * Signals that end the process wait until it has returned. Returns false on failure, with errno
- * set. */
+ * Terminating signals are blocked during the call. Returns false on failure, with errno set. */
 bool whole_file_write(const char *path, struct slice bytes, mode_t mode,
                       enum whole_file_place place) MUST_USE;
 

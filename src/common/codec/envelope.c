@@ -50,7 +50,7 @@ bool envelope_label_valid(struct slice label)
     return true;
 }
 
-/* Refuses bytes that codec_parse could not parse. */
+/* Sets `error` for bytes that codec_parse could not parse. */
 static enum conclave_code refuse_parse(struct codec_error *error, enum conclave_code code,
                                        enum refusal_reason reason)
 {

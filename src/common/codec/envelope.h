@@ -44,7 +44,7 @@ enum conclave_code envelope_decode(struct envelope *envelope, struct slice comma
                                    struct codec_error *error) MUST_USE;
 void envelope_close(struct envelope *envelope);
 
-/* Returns the kind of a command, as a part of its bytes, or an empty slice if the bytes are no
+/* Returns the kind of a command as a slice into `command`, or an empty slice if the bytes are not a
  * command. This is cheap, because the body is decoded only if the command has an unusual
  * encoding. */
 struct slice envelope_kind(struct slice command);

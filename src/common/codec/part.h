@@ -27,15 +27,16 @@ struct part {
 
 #define PART_TEXT_BYTES 24u
 
-/* After so many parts of one entry have been set aside, every further failure is the entry's. */
+/* After this many parts of one entry have been set aside, any further failure is attributed to the
+ * entry as a whole. */
 #define PARTS_ASIDE_MOST 8u
 
 /* The progress of the state machine in one entry. All zeros before the entry. */
 struct parts {
-    struct part current;  /* the part that a failure now belongs to */
+    struct part current;  /* the part to which a failure is now attributed */
     struct part outer;    /* the internal command, while one of its timers runs */
-    struct part unsaved;  /* the last accepted command that used the current poll */
-    bool uses_poll;       /* `current` has made a poll the current one */
+    struct part unsaved;  /* the last accepted command that used the poll held in memory */
+    bool uses_poll;       /* `current` has used the poll held in memory */
     uint32_t timer_count; /* timers so far */
     uint32_t aside_count;
     struct part aside[PARTS_ASIDE_MOST + 1]; /* parts that are set aside */

@@ -31,7 +31,7 @@
     X(LABEL, label, TEXT) /* a class, a role or a domain */       \
     X(VALUE, value, TEXT) /* as in the command */                 \
     X(OTHER, other, TEXT) /* the other member or decision */      \
-    X(STATE, state, TEXT) /* of a poll, member, proposal or so */ \
+    X(STATE, state, TEXT) /* of a poll, member, proposal, etc. */ \
     X(SCORE, score, INTEGER)                                      \
     X(GOT, got, NUMBER)     /* the actual number */               \
     X(LEAST, least, NUMBER) /* the lowest allowed number */       \

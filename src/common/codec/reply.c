@@ -24,7 +24,7 @@ static enum conclave_code find_code(struct slice reply)
     size_t size = reply.data[head_bytes - 1] & 0x1fu;
     if (size == 2 && reply.size >= head_bytes + 2 &&
         memcmp(reply.data + head_bytes, "ok", 2) == 0) {
-        return CONCLAVE_OK; /* most are */
+        return CONCLAVE_OK; /* the usual case */
     }
     enum conclave_code code = CONCLAVE_CODE_COUNT;
     if (size <= reply.size - head_bytes) {
@@ -102,14 +102,14 @@ bool reply_is_provisional(struct slice reply)
     }
     enum conclave_code rv = codec_parse(&tree, reply);
     if (rv != CONCLAVE_OK) {
-        return true; /* a reply that cannot be read settles nothing */
+        return true; /* an unreadable reply is not a final outcome */
     }
     rv = codec_decode_map(&tree.root, &field, 1, false, &index, &error);
     codec_tree_close(&tree);
     return rv == CONCLAVE_OK && index == 0;
 }
 
-/* Appends a refusal, with its sentence if it has none. */
+/* Appends a refusal, and adds its `message` if that is missing. */
 static void write_refusal(struct buffer *answer, struct slice reply)
 {
     struct codec_tree tree = {.zone = NULL};

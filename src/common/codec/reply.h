@@ -14,12 +14,13 @@
  * details. The sentence is empty if the command was accepted. */
 void reply_sentence(const msgpack_object *reply, char text[REFUSAL_SENTENCE_BYTES]);
 
-/* Returns true if a reply refuses a command for the present only. Such a refusal is not stored and
- * uses up no nonce, so the same command can still take effect later. */
+/* Returns true if a reply refuses a command only provisionally. Such a refusal is not stored and
+ * does not consume the nonce, so the same command can still take effect later. */
 bool reply_is_provisional(struct slice reply);
 
 /* Appends a stored reply. Adds `message` as the last pair if it is missing. Returns the reply's
- * code, or INTERNAL if this release does not know the code. The buffer's status has any failure. */
+ * code, or INTERNAL if this release does not know the code. A failure to write sets the buffer's
+ * status. */
 enum conclave_code reply_write_answer(struct buffer *answer, struct slice reply);
 
 #endif

@@ -11,7 +11,7 @@
 _Static_assert(sizeof((struct codec_scan *)0)->remaining / sizeof(uint32_t) == LIMIT_NESTING + 1,
                "one count for each depth, and one for the value itself");
 
-/* The longest input. So no value in it can have more bytes or more elements. */
+/* Limit of a declared length. No input is longer, so no value can have more bytes or elements. */
 #define SCAN_DECLARED_MAX LIMIT_PEER_FRAME_BYTES
 
 /* The head of a value. After its `head_bytes` come `payload_bytes` of data, and then `children`
@@ -125,7 +125,7 @@ static inline size_t short_value_bytes(uint8_t first)
 static void pass_short_values(struct codec_scan *scan, struct slice input)
 {
     if (scan->offset == input.size) {
-        return; /* an empty input may have no address */
+        return; /* an empty input may have a NULL pointer */
     }
     const uint8_t *at = input.data + scan->offset, *end = input.data + input.size;
     uint32_t left = scan->remaining[scan->depth];
@@ -141,7 +141,7 @@ static void pass_short_values(struct codec_scan *scan, struct slice input)
     scan->offset = (size_t)(at - input.data);
 }
 
-/* Skips one value of any kind. Of an array or map it skips only the head. */
+/* Skips one value of any kind. For an array or map, skips only the header. */
 static enum codec_scan_result pass_value(struct codec_scan *scan, struct slice rest)
 {
     struct scan_head head;

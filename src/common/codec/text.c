@@ -118,7 +118,7 @@ static size_t flag_size(struct slice text)
 }
 
 /* Returns whether a character can control the terminal, is invisible, or changes the direction of
- * text. Invisible are those with the property Default_Ignorable_Code_Point of Unicode, except
+ * text. Invisible characters are those with Unicode's property Default_Ignorable_Code_Point, except
  * variation selectors. */
 static bool is_harmful(uint32_t code_point)
 {

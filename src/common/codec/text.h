@@ -5,8 +5,7 @@
  * it is printed. It replaces control characters (C0, DEL, C1), bidirectional overrides, other
  * invisible characters and invalid UTF-8 by visible escapes, such as \x1b or \u202e. It keeps the
  * joiners, variation selectors and tags that the spelling of a word or an emoji needs. The web
- * pages have the same rules in lib/visible.js.
- */
+ * pages have the same rules in lib/visible.ts. */
 #ifndef CODEC_TEXT_H
 #define CODEC_TEXT_H
 

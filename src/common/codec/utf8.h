@@ -15,8 +15,8 @@ struct slice codec_utf8_whole(struct slice text);
 /* Decodes the first character of `text`. Returns its size in bytes, or 0 if there is none. */
 size_t codec_utf8_decode(struct slice text, uint32_t *code_point);
 
-/* Returns whether every byte is below 0x80. This must be checked before libsodium decodes base64,
- * because its tables take some other bytes for digits. Then one value would have several texts. */
+/* Returns whether every byte is below 0x80. Check this before libsodium decodes base64, because it
+ * accepts some other bytes as digits. One value would then have several encodings. */
 bool codec_ascii_valid(struct slice text);
 
 #endif

@@ -22,7 +22,7 @@ static const struct formats formats_bytes = {0, 0, 0xc4, 0xc5, 0xc6, 0};
 static const struct formats formats_array = {0x90, 0x10, 0, 0xdc, 0xdd, 0};
 static const struct formats formats_map = {0x80, 0x10, 0, 0xde, 0xdf, 0};
 
-/* Writes a format and the lowest `bytes` of the number. */
+/* Writes the format byte, and then the lowest `bytes` bytes of the number. */
 static inline size_t put_long(uint8_t *at, uint8_t format, uint64_t number, size_t bytes)
 {
     uint64_t big = htobe64(number << (64 - 8 * bytes));

@@ -5,8 +5,8 @@
 
 #include "common/base/buffer.h"
 
-/* Appends the decoded bytes. Accepts only the one text that an encoder writes for them. Returns
- * false for another text, or with bytes->status set. */
+/* Appends the decoded bytes. Accepts only the canonical encoding. Returns false for any other text,
+ * or if appending fails, which sets bytes->status. */
 bool base64url_decode(struct slice text, struct buffer *bytes) MUST_USE;
 
 #endif

@@ -35,8 +35,8 @@ void bounds_close(struct bounds *bounds)
     bounds->depth -= bounds->depth > 0;
 }
 
-/* Scans a byte outside of strings. An item is counted at its first byte, which in a map is that of
- * its key. */
+/* Scans a byte outside of strings. An item is counted at its first byte; in a map, that is the
+ * first byte of its key. */
 static void scan_structure(struct bounds *bounds, uint8_t byte)
 {
     switch (byte) {

@@ -1,7 +1,7 @@
 /* Counts the depth, values and bytes of JSON text, to refuse it before a parser builds its tree.
  *
- * This is no parser: it follows only strings, brackets and commas, and accepts invalid JSON. It
- * takes the text in pieces of any size, and needs no memory. Readers of YAML count with
+ * This is not a parser: it follows only strings, brackets and commas, and accepts invalid JSON. It
+ * accepts the text in pieces of any size, and needs no memory. Readers of YAML count with
  * bounds_value, bounds_open and bounds_close, so that both formats have the same limits and
  * messages. */
 #ifndef JSON_BOUNDS_H
@@ -10,7 +10,7 @@
 #include "common/base/assert.h"
 #include "common/base/slice.h"
 
-#define BOUNDS_DEPTH         64u /* of lists and maps in each other */
+#define BOUNDS_DEPTH         64u /* nesting of lists and maps */
 #define BOUNDS_PROBLEM_BYTES 160u
 
 struct bounds_limits {
@@ -43,7 +43,7 @@ void bounds_init(struct bounds *bounds, const struct bounds_limits *limits);
 /* Counts the next piece of JSON. Returns false if the text is past a limit. */
 bool bounds_scan_json(struct bounds *bounds, struct slice piece) MUST_USE;
 
-/* Count a value of any kind, and the begin and end of the items of a list or map. */
+/* Count a value of any kind, the start of a list or map, and its end. */
 void bounds_value(struct bounds *bounds);
 void bounds_open(struct bounds *bounds);
 void bounds_close(struct bounds *bounds);

@@ -33,9 +33,9 @@ int64_t convert_i64(const json_t *object, const char *key); /* also negative num
 bool convert_bool(const json_t *object, const char *key);
 bool convert_is_null(const json_t *object, const char *key); /* true also if the field is missing */
 
-/* Returns the `after` of the next page of a list: the page's `next`, which it has if items were
- * left out, or else the field `cursor` of its last item. Returns NULL if this is the last page. The
- * value belongs to the page. */
+/* Returns the `after` parameter for the next page of a list. This is the page's `next` if it has
+ * one (items were left out), or else the field `cursor` of its last item. Returns NULL if this is
+ * the last page. The page owns the value. */
 json_t *convert_next_page(const json_t *page, const char *cursor);
 
 /* Return the i-th item of an array, as text or as a number. */

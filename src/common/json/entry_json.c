@@ -40,7 +40,8 @@ static json_t *json_of_text(struct slice text)
     return value;
 }
 
-/* Returns a number as text. Answers have many, and json_sprintf formats each of them twice. */
+/* Returns a number as a JSON string. Avoids json_sprintf, which formats each number twice, because
+ * answers have many numbers. */
 static json_t *json_of_u64(uint64_t number)
 {
     char text[sizeof "18446744073709551615"];

@@ -1,5 +1,5 @@
-/* See entry_line.h. The rules are those of entry_json.c. Where these have a special case, such as
- * invalid UTF-8, the line is not recognised. */
+/* See entry_line.h. The conversion rules are those of entry_json.c. A line that needs one of their
+ * special cases, such as invalid UTF-8, is not recognised. */
 #include "common/json/entry_line.h"
 
 #include <sodium.h>
@@ -149,8 +149,8 @@ static bool comes_next(const struct comparison *comparison, const char *text)
     return comparison->rest.size >= size && memcmp(comparison->rest.data, text, size) == 0;
 }
 
-/* Expects a key, and guesses its value: the bytes up to the next quote. The caller must expect the
- * value, which proves the guess. */
+/* Expects a key, and guesses that its value is the bytes up to the next quote. The caller must then
+ * expect that value, which confirms the guess. */
 static struct slice guess_value(struct comparison *comparison, const char *key)
 {
     expect_word(comparison, key);

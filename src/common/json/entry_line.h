@@ -20,7 +20,7 @@ struct entry_line {
     uint64_t index, term, time_ms;
     bool has_log_time;
     uint64_t log_time_ms;
-    bool with_internal_commands; /* a batch of version 2, with an empty list of them */
+    bool with_internal_commands; /* a batch of version 2 with no internal commands */
     uint32_t command_count;
     struct slice commands[LIMIT_BATCH_COMMANDS]; /* parts of `bytes` */
     enum conclave_code codes[LIMIT_BATCH_COMMANDS];

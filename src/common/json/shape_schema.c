@@ -138,7 +138,8 @@ static json_t *convert_plain_field(struct converter converter, const struct sche
     return may_be_empty ? of_type("string") : field_schema(field);
 }
 
-/* Adds the fields to `object`, and returns it. `own_types` has the types of some, or is NULL. */
+/* Adds the fields to `object`, and returns it. `own_types`, unless NULL, overrides the types of
+ * some fields. */
 static json_t *add_plain_fields(struct converter converter, json_t *object,
                                 const struct schema_field *fields, const struct shape *own_types)
 {

@@ -1,10 +1,11 @@
 /* An ordered key-value store with transactions. It has two backends, LMDB and memory, behind a
  * table of functions.
  *
- * Keys have 1 to KV_KEY_BYTES bytes, in the order of memcmp. A key sorts before its extensions.
- * Values have 0 to KV_VALUE_BYTES bytes. The caller ensures that there is only one write
- * transaction at a time. A read transaction sees the state committed at its begin, and must end in
- * the same iteration of the event loop. A transaction may only be used by the thread that began it.
+ * Keys have 1 to KV_KEY_BYTES bytes, in the order of memcmp. A key sorts before longer keys that
+ * begin with it. Values have 0 to KV_VALUE_BYTES bytes. The caller ensures that there is only one
+ * write transaction at a time. A read transaction sees the state committed at its begin, and must
+ * end in the same iteration of the event loop. A transaction may only be used by the thread that
+ * began it.
  *
  * The store owns the slices returned by kv_get, kv_seek and kv_seek_last. They are valid until the
  * next kv_put or kv_remove in that transaction, or its end. They may be passed to that kv_put or
@@ -13,8 +14,7 @@
  * Errors: NOT_FOUND; NO_MEMORY; DISK_FULL; IO; CORRUPT. After a write has failed with an error
  * other than NOT_FOUND, the transaction can only be aborted: kv_commit then aborts it and returns
  * the same error. After IO from a commit, a store may return IO for everything until it is opened
- * again.
- */
+ * again. */
 #ifndef KV_KV_H
 #define KV_KV_H
 
@@ -143,7 +143,7 @@ static inline MUST_USE enum conclave_code kv_sync(struct kv *kv)
     return kv->operations->sync(kv);
 }
 
-/* Any thread may call this. */
+/* Reports the store's disk usage. Any thread may call this. */
 static inline void kv_usage(struct kv *kv, struct kv_usage *usage)
 {
     *usage = (struct kv_usage){0};

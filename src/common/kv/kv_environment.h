@@ -17,7 +17,7 @@ struct kv_environment {
     struct file_space room; /* reserved disk space of the data file */
 };
 
-/* Opens or creates a directory. Errors are those of kv_lmdb_open. */
+/* Opens or creates the environment in `directory`. Errors are those of kv_lmdb_open. */
 enum conclave_code kv_environment_open(struct kv_environment *environment, const char *directory,
                                        size_t map_bytes) MUST_USE;
 void kv_environment_close(struct kv_environment *environment);

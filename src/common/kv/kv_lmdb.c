@@ -120,8 +120,8 @@ static struct lmdb_transaction *renew(struct lmdb_transaction *spare)
     return spare;
 }
 
-/* Registers a new transaction. Grows the map first if necessary. For a read, takes the spare
- * transaction. */
+/* Registers a new transaction. Grows the map first if necessary. For a read, moves the spare
+ * transaction to `*spare`. */
 static enum conclave_code enter(struct kv_lmdb *lmdb, bool write, struct lmdb_transaction **spare)
 {
     enum conclave_code rv = CONCLAVE_OK;
@@ -143,8 +143,8 @@ static enum conclave_code enter(struct kv_lmdb *lmdb, bool write, struct lmdb_tr
     return rv;
 }
 
-/* Removes an ended transaction from the count. Keeps `spare`, a reset read transaction or NULL, if
- * there is none yet. */
+/* Unregisters an ended transaction. `spare` is a reset read transaction or NULL. It is kept for
+ * reuse if the store has no spare transaction yet. */
 static void leave(struct kv_lmdb *lmdb, struct lmdb_transaction *spare)
 {
     lock(lmdb);
@@ -298,8 +298,8 @@ static enum conclave_code hand_out(struct lmdb_transaction *transaction, int rv,
     return strip_checksum(transaction, *key, found_value, value);
 }
 
-/* Checks the pairs beside the place of a key that was not found. If a bit of a stored key has
- * flipped, the search fails, but the damaged key is there. Returns NOT_FOUND if both pairs are
+/* Checks the two neighbours of a key that was not found. If a bit of the stored key has flipped,
+ * the search fails, but the damaged key is one of the neighbours. Returns NOT_FOUND if both are
  * valid. */
 static enum conclave_code check_neighbours(struct lmdb_transaction *transaction, struct slice key)
 {
@@ -521,7 +521,7 @@ static enum conclave_code lmdb_check_trees(struct kv *kv, struct tree_place *pla
     ASSERT(rv == 0);
     *bytes = 0;
     if (file_cache_lost_writes(store.file)) {
-        /* Pages may have reverted to old contents, which are valid by themselves. */
+        /* After a lost write, pages may have reverted to old contents that pass every check. */
         return CONCLAVE_CORRUPT;
     }
     enum conclave_code code = lmdb_begin(kv, false, &transaction);

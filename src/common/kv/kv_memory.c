@@ -154,7 +154,7 @@ static enum conclave_code node_own(struct node **link)
     return CONCLAVE_OK;
 }
 
-/* Both nodes must belong to this tree only. */
+/* Rotates right. The node and its left child must not be shared with another tree. */
 static void rotate_left_child_up(struct node **link)
 {
     struct node *node = *link;

@@ -18,7 +18,8 @@
 /* The map is doubled between commits, so it must have room for much more than CHANGED_BYTES. */
 #define FIRST_MAP_BYTES ((size_t)512 << 20)
 
-/* Commit after writes that may have changed this much, if each of them changed another page. */
+/* Commit once the dirty pages may have reached this size, assuming that each write dirties another
+ * page. */
 #define CHANGED_BYTES ((size_t)32 << 20)
 
 struct kv_scratch {
@@ -28,8 +29,8 @@ struct kv_scratch {
     enum conclave_code failure;
     struct kv_environment environment;
     MDB_txn *txn; /* NULL after a failure */
-    /* One for each first byte of a key, or NULL. A cursor searches its present page first, and the
-     * keys of one kind that are used in a row are mostly neighbours. */
+    /* One cursor for each first byte of a key, or NULL. This is faster, because a cursor searches
+     * its current page first, and consecutive keys of one kind are mostly neighbours. */
     MDB_cursor *cursors[UINT8_MAX + 1];
     size_t changed_bytes;
     struct buffer pair; /* copy of the pair to write, because LMDB may move the original */
@@ -134,7 +135,8 @@ static void scratch_abort(struct kv_transaction *transaction)
 
 /* --- Reading --- */
 
-/* Moves the cursor for the key `to`, and returns the pair there. `key` and `value` may be NULL. */
+/* Runs the cursor operation `step` with the key `to`, and returns the pair found. `key` and `value`
+ * may be NULL. */
 static enum conclave_code move(struct kv_scratch *scratch, MDB_cursor_op step, struct slice to,
                                struct slice *key, struct slice *value)
 {

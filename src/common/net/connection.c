@@ -167,7 +167,7 @@ void net_connection_accept(struct net_connection *connection, const struct net_e
     ASSERT(events != NULL && events->received != NULL && events->closed != NULL);
     connection->events = *events;
     connection->state = CONNECTION_OPEN;
-    if (!connection->secure) { /* with TLS, it reads already */
+    if (!connection->secure) { /* with TLS, reading began with the handshake */
         connection_start(connection);
     }
 }
@@ -184,7 +184,7 @@ void net_connection_send(struct net_connection *connection, struct slice bytes)
     if (connection->state >= CONNECTION_FINISHING || bytes.size == 0) {
         return;
     }
-    /* With TLS, this includes a little overhead. */
+    /* With TLS, the unsent bytes include a little overhead. */
     size_t unsent = net_connection_unsent_bytes(connection);
     if (unsent > connection->output_limit_bytes ||
         bytes.size > connection->output_limit_bytes - unsent) {
@@ -207,7 +207,8 @@ void net_connection_pause(struct net_connection *connection, bool paused)
     }
     connection->paused = paused;
     if (paused || !connection->stopped) {
-        /* Usually no data came during the pause: connection_io.c stops reading only if some did. */
+        /* Usually there is nothing to do, because connection_io.c stops reading only if data
+         * arrives during a pause. */
         return;
     }
     connection->stopped = false;
@@ -219,7 +220,8 @@ void net_connection_pause(struct net_connection *connection, bool paused)
 
 /* --- Slow readers --- */
 
-/* Returns the connection with the most unsent output, of those whose client does not read. */
+/* Returns the connection with the most unsent output, among those with limits for slow readers.
+ * Sets `total` to their unsent bytes. */
 static struct net_connection *greatest_of(struct net *net, size_t *total)
 {
     struct net_connection *greatest = NULL;

@@ -3,9 +3,8 @@
  * All output is sent together before the loop waits.
  *
  * The failure modes are: a socket that takes only a part (libuv sends the rest from `writing`), a
- * socket without data after all, the end of the other side, and an error. The last two end the
- * connection.
- */
+ * socket that turns out to have no data, the end of the stream, and an error. The last two end the
+ * connection. */
 #include <errno.h>
 
 #include "common/net/net_internal.h"
@@ -240,8 +239,8 @@ void connections_send(struct net *net)
         while (net->dirty != NULL && transfers->count < TRANSFERS_MAX) {
             struct net_connection *connection = net->dirty;
             net->dirty = connection->dirty_next;
-            /* Keep the mark until the data is sent, so that the connection is not added twice in a
-             * round. A failure of TLS sets the mark within this call. */
+            /* Keep the connection marked as dirty until the data is sent, so that it is not listed
+             * twice in a round. A TLS failure marks it within this call. */
             if (connection_has_output(connection)) {
                 transfers_send(transfers, socket_of(connection),
                                buffer_slice(output_of(connection)), connection);

@@ -12,8 +12,8 @@
 #include "common/base/log_repeat.h"
 #include "common/net/net_internal.h"
 
-/* Most data encrypted at once. Longer output is sent in parts, so that memory does not hold all of
- * it twice. */
+/* Limit of the bytes encrypted at once. Longer output is sent in parts, so that it is not held in
+ * memory twice. */
 #define SEAL_BYTES 1048576u
 #define KEEP_BYTES 16384u /* larger buffers are freed when empty */
 /* Decrypted data. One buffer serves all connections, as the input buffer of connection_io.c

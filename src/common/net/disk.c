@@ -22,7 +22,7 @@ enum disk_verdict disk_judge(const struct disk_known *known, const struct disk_s
         return DISK_COPY;
     }
     if (since == 0) {
-        return DISK_SAME; /* the known process, which shows the log position of its start */
+        return DISK_SAME; /* same start, so its log position is not checked again */
     }
     bool forgot = shown->log_term != 0 &&
                   (shown->log_term < known->log_term || shown->log_index < known->log_index);

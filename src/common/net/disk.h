@@ -53,8 +53,8 @@ struct disk_known {
     uint8_t id[DISK_ID_BYTES];
     uint64_t generation;
     uint8_t start[DISK_START_BYTES]; /* start number of that generation */
-    /* The node was in this term and had this entry when the entry was committed. Its log must never
-     * have less. 0: unknown. */
+    /* The node's term and an entry that it had when that entry was committed. Its log must never
+     * fall behind them. 0: unknown. */
     uint64_t log_term, log_index;
 };
 
@@ -64,13 +64,13 @@ enum disk_verdict {
     DISK_OTHER,
     DISK_OLDER,
     DISK_COPY,
-    DISK_FORGOT /* the log has less than it had before */
+    DISK_FORGOT /* the log has lost entries, or is in an earlier term */
 };
 
 enum disk_verdict disk_judge(const struct disk_known *known, const struct disk_shown *shown);
 
-/* Stores the shown disk. Does not store the shown log position, because entries that are not
- * committed may be replaced. */
+/* Copies the identity of the presented disk to `known`. Leaves out its log position, because
+ * uncommitted entries may be replaced. */
 void disk_remember(const struct disk_shown *shown, struct disk_known *known);
 
 /* Records a known log position. Never lowers the previous one. */

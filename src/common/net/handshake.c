@@ -34,7 +34,7 @@ static void copy_text(struct slice from, char *to, size_t size_max)
 #define AT_MARK          "+at."
 #define TAIL_BYTES       (LOG_BYTES + sizeof AT_MARK + LIMIT_ADDRESS_BYTES)
 
-/* Writes the version text. All releases read its beginning, up to the size of a version. */
+/* Writes the version text. Older releases read only its first HANDSHAKE_VERSION_BYTES. */
 static void write_version(struct buffer *buffer, const struct handshake *handshake)
 {
     const struct disk_shown *disk = &handshake->disk;
@@ -80,8 +80,7 @@ static bool read_number(const char **at, char end, uint64_t *number)
     return read;
 }
 
-/* Reads an address, and ignores an invalid one. The address will be used to connect, logged and
- * stored. */
+/* Reads an address. Ignores an invalid one, because the address is dialled, logged and stored. */
 static void read_address(const char *text, char address[LIMIT_ADDRESS_BYTES + 1])
 {
     union net_address parsed;
@@ -92,7 +91,8 @@ static void read_address(const char *text, char address[LIMIT_ADDRESS_BYTES + 1]
     }
 }
 
-/* Reads the parts after the version: first the address, which is the last of them. */
+/* Reads the fields that follow the padded version text. The address comes last, and is split off
+ * first. */
 static void read_tail(struct slice version, struct handshake *handshake)
 {
     char text[TAIL_BYTES + 1] = "";
@@ -253,7 +253,7 @@ static enum conclave_code read_id(const msgpack_object *item, uint8_t id[HANDSHA
     return code;
 }
 
-/* Reads the disk. It has as many start numbers as starts, but at most DISK_STARTS. */
+/* Reads the disk identity. It has one start number for each generation, but at most DISK_STARTS. */
 static enum conclave_code read_disk(const msgpack_object *items, struct disk_shown *disk)
 {
     struct slice starts;
@@ -302,9 +302,9 @@ static enum conclave_code read_fields(const msgpack_object *items, struct handsh
     }
     copy_text(version, handshake->program_version, HANDSHAKE_VERSION_BYTES);
     read_tail(version, handshake);
-    cut_spaces(handshake->program_version); /* removes spaces after the state machine version */
+    cut_spaces(handshake->program_version); /* removes the padding after "+rules.N" */
     split_version(handshake);
-    cut_spaces(handshake->program_version); /* removes spaces before it */
+    cut_spaces(handshake->program_version); /* removes the padding before "+rules.N" */
     return CONCLAVE_OK;
 }
 

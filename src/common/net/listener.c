@@ -7,9 +7,8 @@
  * Neither ends the listener.
  *
  * uv_listen is not used for that reason: without a free descriptor libuv (1.44, uv__server_io)
- * retries accept in a busy loop. It also stops accepting after a connection that its user did not
- * take.
- */
+ * retries accept in a busy loop. It also stops accepting after a connection that its caller did not
+ * accept. */
 #include <errno.h>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -18,8 +17,8 @@
 #include "common/base/memory.h"
 #include "common/net/net_internal.h"
 
-/* A thousand clients may connect at once, and one beyond the backlog waits a second. The kernel
- * reduces the value to its own limit. */
+/* A thousand clients may connect at once, and a client that overflows the backlog must wait a
+ * second. The kernel reduces the value to its own limit. */
 #define LISTENER_BACKLOG 4096
 #define LISTENER_AT_ONCE 256u /* connections accepted before the event loop continues */
 #define LISTENER_REST_MS 100u /* pause after a failed accept */

@@ -93,8 +93,8 @@ void net_limit_half_open(struct net *net, unsigned most);
 
 /* --- Listeners --- */
 
-/* Called for an incoming connection after its handshake. Call net_connection_accept to take it, or
- * net_connection_close. */
+/* Called for an incoming connection after its handshake. The callback calls either
+ * net_connection_accept or net_connection_close. */
 typedef void (*net_accepted)(void *context, struct net_connection *connection);
 
 /* Listens on `address`. Errors, with `error` set: BAD_VALUE (no address, or not a loopback address
@@ -113,9 +113,9 @@ enum conclave_code net_listen(struct net *net, const char *address, size_t outpu
  * optional. Applies to new connections. */
 void net_listener_require_certificates(struct net_listener *listener, bool required);
 
-/* Sets limits for slow readers on new connections. A connection that does not take its data within
- * `stalled_ms` is closed (NET_SLOW_READER). If all slow connections together have more than
- * `total_bytes` unsent, those with the most are closed too. */
+/* Sets limits for slow readers on new connections. A connection that does not read its output
+ * within `stalled_ms` is closed (NET_SLOW_READER). If all slow connections together have more than
+ * `total_bytes` unsent, those with the most unsent bytes are closed too. */
 void net_listener_limit_readers(struct net_listener *listener, uint64_t stalled_ms,
                                 size_t total_bytes);
 

@@ -8,8 +8,8 @@
 #include "common/net/transfers.h"
 #include "common/tls/tls.h"
 
-/* The most data received from a socket at once. The size is not a power of two, because the
- * beginnings of all buffers would then share the same lines of the CPU's cache. */
+/* The buffer for one read from a socket. Its size is not a power of two, because the beginnings of
+ * all buffers would then compete for the same lines of the CPU's cache. */
 struct net_input {
     uint8_t bytes[65536u + 320u];
 };
@@ -18,9 +18,9 @@ struct net {
     uv_loop_t *loop;
     uv_prepare_t prepare; /* runs before the event loop polls: sends */
     uv_check_t check;     /* runs after the poll: receives */
-    unsigned handles;     /* number of these two that are not closed yet */
+    unsigned handles;     /* how many of `prepare` and `check` are still open */
     struct transfers transfers;
-    /* To be read in this round; may contain a connection twice. */
+    /* The connections to read in this round. A connection may be listed twice. */
     struct net_connection *readable[TRANSFERS_MAX];
     unsigned readable_count;
     struct net_input *input; /* array of TRANSFERS_MAX; its memory is used only when data arrives */
@@ -43,7 +43,7 @@ struct net_listener {
     int file;
     uv_poll_t poll;
     uv_timer_t rest;  /* pause after a failed accept */
-    unsigned handles; /* not closed yet */
+    unsigned handles; /* libuv handles that are still open */
     size_t output_limit_bytes;
     net_accepted accepted;
     void *context;
@@ -76,7 +76,7 @@ struct net_connection {
     struct net *net;
     uv_tcp_t tcp;
     uv_timer_t timer;
-    unsigned handles; /* not closed yet */
+    unsigned handles; /* libuv handles that are still open */
     uv_connect_t connect;
     uv_write_t write;
     uv_shutdown_t shutdown;

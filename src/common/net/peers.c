@@ -330,7 +330,7 @@ const char *peers_refusal(const struct peers *peers)
         if (peer->refused) {
             return peer->refusal;
         }
-        /* Guests may no longer exist, so count only those that report the removal. */
+        /* A guest may no longer exist, so count it only if it reports this node's removal. */
         others += !peer->guest || peer->removed;
         connected = connected || peer->state == PEER_READY || peer->incoming != NULL;
         if (peer->removed) {
@@ -338,8 +338,8 @@ const char *peers_refusal(const struct peers *peers)
             saying_so++;
         }
     }
-    /* A single node may lag and know only an older cluster. So most nodes must report the removal,
-     * and none may be connected. */
+    /* A single peer may lag and know only an older configuration. So most peers must report the
+     * removal, and none may be connected. */
     return removed != NULL && !connected && 2 * saying_so > others ? removed->refusal : "";
 }
 

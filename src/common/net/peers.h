@@ -44,8 +44,8 @@ struct peers_node {
     char address[LIMIT_ADDRESS_BYTES + 1];
     /* Possible other address, used until the node announces one; or "". */
     char other[LIMIT_ADDRESS_BYTES + 1];
-    /* Named by another node or a ticket; it stays a guest until a call of peers_set_nodes contains
-     * it, and is removed when a later one does not. */
+    /* The node is known only from another node or a ticket. It stays a guest until peers_set_nodes
+     * lists it. After that it is removed like any other node when a later list lacks it. */
     bool guest;
 };
 
@@ -78,7 +78,7 @@ struct peers_config {
     /* Stores a disk durably, and calls peers_remembered, at once or later. NULL: disks are
      * remembered only in memory. */
     void (*remember)(void *context, const struct peers_disk *disk);
-    /* Decides whether a node of the list with an unknown disk may be accepted. `token` has 0 to
+    /* Decides whether to accept a listed node whose disk is not known yet. `token` has 0 to
      * HANDSHAKE_TOKEN_BYTES bytes. NULL: the first disk is accepted. */
     bool (*vouched)(void *context, uint64_t node_id, struct slice token);
     /* Decides whether a different disk may replace the known one. `votes_after` is the value that
@@ -86,17 +86,17 @@ struct peers_config {
      * replaced. */
     bool (*vouched_again)(void *context, uint64_t node_id, struct slice token,
                           const uint8_t disk_id[DISK_ID_BYTES], uint64_t votes_after);
-    /* Called before the disk of this node is checked. The owner reports the latest known position
-     * of the node's log by peers_learn_log. May be NULL. */
+    /* Called before the disk of node `node_id` is checked. The owner reports the latest known
+     * position of that node's log by peers_learn_log. May be NULL. */
     void (*judging)(void *context, uint64_t node_id);
-    /* Returns true if this node was removed from the cluster, as far as the owner knows. It is then
-     * not accepted as a guest. NULL: every node whose disk is known here, or that was in the list,
-     * counts as removed. */
+    /* Returns true if node `node_id` was removed from the cluster, as far as the owner knows. It is
+     * then not accepted as a guest. NULL: every node whose disk is known here, or that was in the
+     * list, counts as removed. */
     bool (*removed)(void *context, uint64_t node_id);
     struct slice token; /* the token with which this node joined, if any; copied */
 };
 
-/* Creates the connections' data, without listening or connecting yet. `config` is not needed
+/* Allocates the state for all peers, without listening or connecting yet. `config` is not needed
  * afterwards. Errors: NO_MEMORY. */
 enum conclave_code peers_open(const struct peers_config *config, struct peers **peers) MUST_USE;
 
@@ -111,12 +111,13 @@ void peers_start(struct peers *peers);
  * LIMIT_NODE_IDS in total until peers_close. */
 void peers_set_nodes(struct peers *peers, const struct peers_node *nodes, unsigned count);
 
-/* Returns the result of `remember`. OK: the disk is stored durably. After an error the node is not
- * accepted, and tries again. */
+/* Reports the result of a call of `remember`. OK: the disk is stored durably. After an error the
+ * node is not accepted, and tries again. */
 void peers_remembered(struct peers *peers, uint64_t node_id, enum conclave_code code);
 
 /* Records that a node's log had this committed entry in this term. The node is refused at a later
- * start if its log has less (disk.h). Returns true if that changed something. */
+ * start if its log is behind that position (disk.h). Returns true if the recorded position
+ * changed. */
 bool peers_learn_log(struct peers *peers, uint64_t node_id, uint64_t term, uint64_t index);
 
 /* Lists the known disks. Returns their number, at most LIMIT_NODE_IDS. */
@@ -127,7 +128,7 @@ unsigned peers_disks(const struct peers *peers, struct peers_disk disks[LIMIT_NO
  * is connected. Valid until control returns to the event loop. */
 const char *peers_refusal(const struct peers *peers);
 
-/* Returns true if the reason is that this node was removed from the cluster. */
+/* Returns true if peers_refusal reports that this node was removed from the cluster. */
 bool peers_removed(const struct peers *peers);
 
 /* Sends a message of 1 to LIMIT_PEER_FRAME_BYTES bytes, or drops it. */
@@ -136,8 +137,8 @@ void peers_send(struct peers *peers, uint64_t node_id, struct slice message);
 /* Returns true if the outgoing connection to a node is established. */
 bool peers_reaches(const struct peers *peers, uint64_t node_id);
 
-/* The connection to another node. peers_status returns their number, at most LIMIT_NODES. Guests
- * are last, and are left out if there is no space. */
+/* The status of the connection to another node. peers_status fills in at most LIMIT_NODES, and
+ * returns their number. Guests are last, and are left out if there is no space. */
 struct peers_status {
     uint64_t node_id;
     bool connected;       /* messages can be sent to it */

@@ -103,8 +103,8 @@ static void incoming_accept(struct incoming *incoming, struct peer *peer)
     peer_dial_soon(peer);
 }
 
-/* Stores the caller's disk id and start count, and accepts the connection once they are durable.
- * Closes another connection of the same node meanwhile; the node then tries again. */
+/* Stores the caller's disk id and start count, and accepts the connection once they are durable. If
+ * the node's disk is being stored already, closes this connection; the node then tries again. */
 static void incoming_remember(struct incoming *incoming, struct peer *peer,
                               const struct disk_shown *shown)
 {
@@ -216,9 +216,9 @@ static void incoming_judge(struct incoming *incoming, struct peer *peer,
     }
 }
 
-/* Handles calls of an unknown node, which may have been added recently. If the calls continue,
- * reconnects to one of the connected peers, because its handshake answer lists the nodes that it
- * knows. */
+/* Handles a connection from an unknown node, which may have been added recently. If such
+ * connections continue, reconnects to one of the connected peers, because a handshake answer lists
+ * the nodes that the peer knows. */
 static void ask_who_calls(struct peers *peers)
 {
     uint64_t now_ms = clock_monotonic_ms(peers->config.clock);

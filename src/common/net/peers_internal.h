@@ -18,7 +18,7 @@
 #define PEERS_SILENCE_MS    5000u /* a connection without any data for this long is closed */
 /* while it receives data, a node sends a keepalive at least this often */
 #define PEERS_UNASKED_MS 2000u
-/* calls of an unknown node for this long: ask another node about it */
+/* If an unknown node keeps connecting for this long, another node is asked about it. */
 #define PEERS_UNKNOWN_MS     5000u
 #define PEERS_BACKOFF_MIN_MS 50u
 #define PEERS_BACKOFF_MAX_MS 1000u
@@ -34,7 +34,7 @@ enum peer_state {
 /* Another node. */
 struct peer {
     struct peers *peers;
-    bool is_member; /* whether it is in the cluster; only then it is dialled */
+    bool is_member; /* it is in the cluster, and is therefore dialled */
     bool guest;     /* not in any configuration that this node has seen (peers_node) */
     uint64_t node_id;
     char address[LIMIT_ADDRESS_BYTES + 1];
@@ -53,7 +53,7 @@ struct peer {
     bool refused;                                  /* the peer does not accept this node's disk */
     /* the peer reports that this node was removed */
     bool removed;
-    char refusal[HANDSHAKE_SENTENCE_BYTES + 1]; /* the peer's reason for either */
+    char refusal[HANDSHAKE_SENTENCE_BYTES + 1]; /* the peer's reason for `refused` or `removed` */
     bool error_told;                            /* the failure was logged */
     uint64_t dropped;
 
@@ -63,7 +63,7 @@ struct peer {
     struct disk_known disk;   /* durable */
     struct disk_known newer;  /* being stored, for the connection `greeted` */
     bool remembering;         /* `newer` is being stored */
-    struct incoming *greeted; /* waits for that; NULL if it was closed meanwhile */
+    struct incoming *greeted; /* waits until `newer` is durable; NULL if it was closed */
     bool seen;
     uint64_t last_seen_ms;
 };
@@ -96,8 +96,8 @@ struct peers {
     char address[LIMIT_ADDRESS_BYTES + 1]; /* this node's address, announced to the others */
     struct incoming *incoming;
     unsigned stranger_count;
-    uint64_t unknown_ms; /* first call of an unknown node; 0: none */
-    unsigned asked;      /* index of the peer that was asked about it last */
+    uint64_t unknown_ms; /* when an unknown node first connected; 0: never */
+    unsigned asked;      /* index of the peer last asked about an unknown node */
     uv_timer_t anchor;   /* never started; its close callback makes `closed` asynchronous */
     unsigned open;       /* timers and connections that are not closed yet */
     bool closing;

@@ -36,8 +36,8 @@ static uint64_t backoff_ms(struct peer *peer)
     return delay / 2 + random_next(peer->peers->config.random) % (delay / 2 + 1);
 }
 
-/* Explains that the node does not answer at its address. If the node itself connects to this one,
- * it may have moved. */
+/* Sets the peer's `reason` to say that the node does not answer at its address. If that node still
+ * connects to this one, it may have moved. */
 static void explain_silence(struct peer *peer)
 {
     char host[NET_HOST_BYTES];
@@ -52,8 +52,8 @@ static void explain_silence(struct peer *peer)
                    peer->address, host, peer->node_id);
 }
 
-/* Explains that the node answers at the address it announces, not at its known one. Nodes that only
- * have the known address cannot reach it. */
+/* Sets the peer's `reason` to say that the node answers at the address it announces, not at its
+ * known one. Nodes that only have the known address cannot reach it. */
 static void explain_move(struct peer *peer)
 {
     (void)snprintf(peer->reason, sizeof peer->reason,
@@ -252,7 +252,7 @@ static void on_timer(uv_timer_t *timer)
 {
     struct peer *peer = timer->data;
     if (peer->guest && peers_was_removed(peer->peers, peer->node_id)) {
-        peer_remove(peer); /* this node did not know of the removal when the peer was named */
+        peer_remove(peer); /* the peer became a guest before its removal was known here */
     } else if (peer->state == PEER_READY) {
         peer_send_frame(peer->outgoing, slice_of(NULL, 0));
     } else if (peer->state == PEER_WAITING) {

@@ -33,7 +33,8 @@ struct transfers {
     struct transfer items[TRANSFERS_MAX];
 };
 
-/* Opens the ring if possible. Cannot fail: see transfers_are_joined. */
+/* Opens the io_uring if possible. This cannot fail, because transfers otherwise run one by one
+ * (transfers_are_joined). */
 void transfers_open(struct transfers *transfers);
 void transfers_close(struct transfers *transfers);
 

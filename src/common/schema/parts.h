@@ -1,12 +1,11 @@
 /* The limits and the valid combinations of the values in fields of the types LIST and MAP, which
  * have parsers of their own. The generator of histories (tests/generator) makes bodies from these
- * parts, and holds the accepted ones against the published description (shape.h). No decoder uses
+ * parts, and checks the accepted ones against the published description (shape.h). No decoder uses
  * them, so a change here changes no decision.
  *
  * A field's value is described by the parts that have its name: "questions", or with the command or
  * part that has the field, "poll.open imported". Several parts of one name are alternatives, and
- * the first is the simplest.
- */
+ * the first is the simplest. */
 #ifndef SCHEMA_PARTS_H
 #define SCHEMA_PARTS_H
 

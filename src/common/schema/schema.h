@@ -94,7 +94,7 @@ struct schema_query {
     struct role_rule rule; /* its name is the method: "poll.get" */
     schema_fields *fields; /* its params */
     const char *details;   /* sentences in Markdown, or NULL */
-    const char *example;   /* the params, in the same notation */
+    const char *example;   /* sample params, in the notation of a command's `example` */
     /* The fields of the items in the answer, which a plain command of the command line prints as a
      * table. NULL: there is no plain command for this query. */
     schema_fields *items;
@@ -120,9 +120,9 @@ const struct schema_command *schema_find_command(struct slice kind);
 const struct schema_query *schema_find_query(struct slice method);
 const struct schema_event *schema_find_event(struct slice type);
 
-/* Decodes a map into the description's struct. A missing text has no data, and a missing number is
- * SCHEMA_ABSENT. Returns BAD_REQUEST if a required field is missing, a field has the wrong type, a
- * node, index or time is out of range, or (if `strict`) a field is unknown. Does not check the
+/* Decodes a map into the description's struct. A missing text has NULL data, and a missing number
+ * is SCHEMA_ABSENT. Returns BAD_REQUEST if a required field is missing, a field has the wrong type,
+ * a node, index or time is out of range, or (if `strict`) a field is unknown. Does not check the
  * content of texts or the range of a NUMBER. For commands, governance/state/body.h checks these and
  * refuses them with BAD_VALUE. */
 enum conclave_code schema_decode(const struct schema_field *fields, const msgpack_object *map,

@@ -2,10 +2,9 @@
  *
  * The rows are in answers/, a file for each subject, and answers/rows.h has their notation. The
  * following are made from them: OpenAPI, the tables of docs/reference/PROTOCOL.md and the types of
- * the web pages. Tests hold real answers against them, and the paths that front ends read.
+ * the web pages. Tests check real answers, and the paths that front ends read, against them.
  *
- * The state machine does not use these rows, so a change here changes no answer.
- */
+ * The state machine does not use these rows, so a change here changes no answer. */
 #ifndef SCHEMA_SHAPE_H
 #define SCHEMA_SHAPE_H
 
@@ -16,8 +15,8 @@ enum shape_form {
     SHAPE_TEXT,
     SHAPE_FLAG,
     SHAPE_NUMBER,      /* unsigned; in JSON a string of decimal digits */
-    SHAPE_SIGNED,      /* the same, but it can be negative */
-    SHAPE_TIME,        /* the same, in milliseconds since 1970 */
+    SHAPE_SIGNED,      /* like NUMBER, but it can be negative */
+    SHAPE_TIME,        /* like NUMBER, in milliseconds since 1970 */
     SHAPE_JSON_NUMBER, /* an integer that is a number in JSON; only in the gateway's own answers */
     SHAPE_BYTES,       /* `size` bytes, or any number if it is 0; in JSON hexadecimal */
     SHAPE_BASE64,      /* bytes under one of the keys that JSON has in base64url (entry_json.h) */
@@ -59,7 +58,7 @@ struct shape_type {
 enum shape_kind {
     SHAPE_OF_VALUE,  /* a value that other shapes refer to: "tally" */
     SHAPE_OF_ANSWER, /* the answer to a method: "poll.get" */
-    SHAPE_OF_RESULT, /* the result of a kind of command: "poll.open". Without one it is empty */
+    SHAPE_OF_RESULT, /* the result of a kind of command: "poll.open"; empty by default */
     SHAPE_OF_BODY,   /* the fields in a command's body whose type schema.h cannot express */
     SHAPE_OF_GATEWAY /* a named value that only the HTTP API has: "report" */
 };

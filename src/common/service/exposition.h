@@ -15,7 +15,7 @@ struct exposition {
     struct buffer *text;
     bool openmetrics;
     const char *name; /* of the current family */
-    unsigned series;  /* written so far */
+    unsigned series;  /* number of series written so far */
 };
 
 enum exposition_type {

@@ -1,4 +1,4 @@
-/* Notifies systemd. A missing or deaf service manager is not an error. */
+/* Notifies systemd. A missing or unresponsive service manager is not an error. */
 #include "common/service/notify.h"
 
 #include <inttypes.h>

@@ -2,7 +2,7 @@
 #ifndef SERVICE_NOTIFY_H
 #define SERVICE_NOTIFY_H
 
-/* Reports that the node listens and takes part. */
+/* Reports that the service has started and is listening. */
 void notify_ready(void);
 /* Reports that the configuration is being reloaded. notify_ready must follow. */
 void notify_reloading(void);

@@ -16,7 +16,7 @@ struct reading {
     FILE *file;
     const char *path;
     unsigned line;
-    unsigned set_on[SETTINGS_MAX]; /* line that sets it; 0: not set in this file */
+    unsigned set_on[SETTINGS_MAX]; /* the line that set each setting; 0: not set in this file */
     struct settings *settings;
     struct settings_error *error;
     enum conclave_code code; /* of the first error; the rest of the file is skipped */
@@ -65,8 +65,8 @@ static enum conclave_code check_section(struct reading *reading, const char *lin
     return refuse(reading, what, best.word);
 }
 
-/* Reads a line for inih, in place of fgets. Removes leading blanks, because inih would take the
- * line for a continuation of the previous one. */
+/* Reads a line for inih, in place of fgets. Removes leading blanks, because inih would treat the
+ * line as a continuation of the previous one. */
 static char *read_line(char *line, int size, void *stream)
 {
     struct reading *reading = stream;

@@ -15,7 +15,7 @@ enum settings_action {
     SETTINGS_VERSION
 };
 
-/* A flag with an argument that is not a setting. */
+/* A flag that has an argument, but does not correspond to a setting. */
 struct settings_flag {
     const char *name;
     const char **argument; /* set if the flag is given */

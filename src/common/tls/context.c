@@ -72,8 +72,8 @@ static enum conclave_code trust(struct tls_context *context, const char *path,
     return code;
 }
 
-/* Returns when the first issuer of this node's certificate expires. Other trusted CAs do not
- * matter, because the previous CA may expire after a rotation. */
+/* Returns the earliest expiry among the issuers of this node's certificate. Other trusted CAs do
+ * not matter, because the previous CA may expire after a rotation. */
 static uint64_t issuers_expire_ms(X509_STORE_CTX *checked)
 {
     const STACK_OF(X509) *path = X509_STORE_CTX_get0_chain(checked);
@@ -116,9 +116,9 @@ static enum conclave_code check_own(struct tls_context *context, const struct tl
     return code;
 }
 
-/* Sets the certificates that a handshake sends: those of the file, or a single one with its issuers
- * among the trusted CAs. The root is left out then, because the peer has it and would only spend
- * time on parsing it. */
+/* Sets the certificate chain that a handshake sends. If the file has only one certificate, its
+ * issuers are added from the trusted CAs. The root is left out then, because the peer has it and
+ * would only spend time on parsing it. */
 static enum conclave_code use_chain(struct tls_context *context, const char *path,
                                     STACK_OF(X509) * chain, struct tls_error *error)
 {

@@ -192,8 +192,9 @@ static void ca_close(struct ca *ca)
     EVP_PKEY_free(ca->key);
 }
 
-/* Returns true if an earlier certificate in the bundle has replaced this one, which means that it
- * is not older. Bundles edited by hand may have another order. */
+/* Returns true if `current` was replaced: the bundle lists another CA certificate of the same
+ * cluster before it, and that one is not older. The dates are compared because a bundle edited by
+ * hand may have any order. */
 static bool is_former_ca(STACK_OF(X509) * certificates, X509 *current)
 {
     struct certificate own;
@@ -279,7 +280,7 @@ static X509 *make_ca(const struct issue_request *request, EVP_PKEY *key, const c
     return NULL;
 }
 
-/* Writes the new CA certificate before the old ones. */
+/* Writes the CA's file with the new certificate first, followed by the old ones. */
 static enum conclave_code write_beside(const struct issue_files *files, X509 *x509, EVP_PKEY *key,
                                        struct tls_error *error)
 {

@@ -35,8 +35,8 @@ struct issue_request {
 };
 
 /* Creates a CA with a self-signed certificate. Returns USAGE if `files` exist. With
- * `beside_the_old`, writes the new certificate before the existing ones, and replaces the key.
- * Other errors: IO, NO_MEMORY, INTERNAL. Sets `error` on failure. */
+ * `beside_the_old`, adds the new certificate at the start of the existing file, and replaces the
+ * key. Other errors: IO, NO_MEMORY, INTERNAL. Sets `error` on failure. */
 enum conclave_code issue_ca(const struct issue_request *request, const struct issue_files *files,
                             bool beside_the_old, struct tls_error *error) MUST_USE;
 
@@ -51,8 +51,8 @@ enum conclave_code issue_certificate(const struct issue_request *request,
 enum conclave_code issue_renewal(const struct issue_files *ca, const struct issue_files *files,
                                  unsigned days, bool new_key, struct tls_error *error) MUST_USE;
 
-/* Moves a new key to its place if an earlier run was interrupted before that. Sets `finished` if
- * so. */
+/* Renames KEY.new to KEY if an earlier run was interrupted before that step, and then sets
+ * `finished`. */
 enum conclave_code issue_finish(const struct issue_files *files, bool *finished,
                                 struct tls_error *error) MUST_USE;
 

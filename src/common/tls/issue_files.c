@@ -134,7 +134,8 @@ enum conclave_code issue_finish(const struct issue_files *files, bool *finished,
     return code;
 }
 
-/* Deletes a certificate whose key was never moved to its place, so that nobody can have used it. */
+/* Deletes a certificate whose key was never renamed from KEY.new to KEY. Nobody can have used such
+ * a certificate. */
 static enum conclave_code undo(const struct issue_files *files, struct tls_error *error)
 {
     char beside[ISSUE_PATH_BYTES];

@@ -18,7 +18,7 @@ struct tls {
     SSL *ssl;
     struct slice input;
     struct buffer *output;
-    bool begun; /* the first byte has arrived and belongs to TLS */
+    bool begun; /* the first byte has arrived and looks like TLS */
     bool failed, by_certificate, refused;
     bool alert_came;
     int alert; /* the received alert (RFC 8446, section 6) */
@@ -245,7 +245,7 @@ enum tls_status tls_handshake(struct tls *tls)
 {
     ASSERT(tls != NULL && !tls->failed);
     ERR_clear_error();
-    /* Check the first byte, because OpenSSL takes a MessagePack-RPC request for SSL 2 and would
+    /* Check the first byte, because OpenSSL mistakes a MessagePack-RPC request for SSL 2 and would
      * wait for more of it. */
     if (!tls->begun && tls->input.size > 0) {
         tls->begun = true;
@@ -302,7 +302,7 @@ enum tls_status tls_write(struct tls *tls, struct slice bytes)
     if (SSL_write_ex(tls->ssl, bytes.data, bytes.size, &written) != 1) {
         return tls_fail(tls);
     }
-    ASSERT(written == bytes.size); /* the output takes all bytes or fails */
+    ASSERT(written == bytes.size); /* appending to the output is all or nothing */
     return TLS_DONE;
 }
 

@@ -31,8 +31,8 @@ struct tls_context;
 void tls_keep_buffers(void);
 
 /* Starts OpenSSL for a process that soon ends. OpenSSL then frees nothing at the exit, and fills no
- * table for EVP_get_cipherbyname, which TLS does not need. As above, only `main` may call it.
- * Returns false if OpenSSL does not start. */
+ * table for EVP_get_cipherbyname, which TLS does not need. Only `main` may call it, because it
+ * affects the whole process. Returns false if OpenSSL does not start. */
 bool tls_start_for_command(void) MUST_USE;
 
 /* --- Contexts --- */
@@ -93,7 +93,7 @@ struct tls *tls_open(struct tls_context *context, enum tls_role role, struct buf
 void tls_close(struct tls *tls);
 
 /* Passes in received bytes. They must stay valid until tls_handshake or tls_read returns TLS_MORE,
- * which means that all are used. Earlier bytes must all be used. */
+ * which means that all are consumed. The previous input must have been consumed. */
 void tls_input(struct tls *tls, struct slice bytes);
 
 /* Continues the handshake. Returns DONE, MORE or FAILED. */

@@ -34,7 +34,7 @@ extern const struct shape shapes_of_ballots[], shapes_of_cluster[], shapes_of_ga
 #define DEFAULTED(name_, type_, help_) {(name_), (type_), SHAPE_DEFAULTED, (help_)}
 #define ALL_OF(shape_)                 {"", NAMED(shape_), SHAPE_INCLUDED, ""}
 
-/* The fields of the `items` of a plain query, which schema.h has. */
+/* Includes the fields that schema.h describes as the `items` of this plain query. */
 #define ITEM_OF(method_) {"", TYPE(PLAIN_ITEM, method_, 0, NULL), SHAPE_INCLUDED, ""}
 
 /* The sentences that the gateway adds on request, a shape of gateway.c. */
