@@ -137,7 +137,7 @@ enum conclave_code audit_fault_of(const struct audit_case *command, const char *
 }
 
 /* Checks the signature with the person's keys in force. A command without effect (refused, or a
- * repeated copy) may also be signed with a key that has ended. */
+ * repeated copy) may also be signed with a key that was replaced, removed or revoked. */
 static enum conclave_code check_signature(struct audit_case *command,
                                           const struct audit_person *person, bool effect)
 {
@@ -372,7 +372,7 @@ static enum conclave_code process_commands(struct audit *audit, const struct aud
         if (code != CONCLAVE_OK) {
             return code;
         }
-        /* audit_check_signature has consumed the check */
+        /* audit_check_signature has run the check that the state machine deferred. */
         ASSERT(audit->key_checks[i].key_count == 0);
     }
     return CONCLAVE_OK;
@@ -427,7 +427,7 @@ enum conclave_code audit_entry(struct audit *audit, const struct audit_entry *en
             code = audit_record_link(audit, entry->internal_commands[i], false);
         }
     }
-    if (code == CONCLAVE_OK) { /* before the tree, because their errors are more specific */
+    if (code == CONCLAVE_OK) { /* checked before the tree, for a more specific error */
         code = process_commands(audit, entry);
     }
     if (code == CONCLAVE_OK && !audit->proof_only) {

@@ -128,7 +128,7 @@ struct audit_options {
      * audit. NULL: memory. */
     struct kv *store;
     struct paged *heap; /* allocator of the auditor's records; NULL: ordinary memory */
-    bool proof_only;    /* give no second opinion, and take the keys from the replayed state */
+    bool proof_only;    /* skip the second opinion; read keys from the replayed state */
 };
 
 /* Starts an audit. Errors: NO_MEMORY. */
@@ -146,7 +146,7 @@ enum conclave_code audit_expect_proven(struct audit *audit, const struct audit_e
 
 /* Adds a link that came with a checkpoint (common/auth/signers.h). Before the first entry, it means
  * that the checkpoint is signed by a later signer set, which the log itself will name. Before
- * audit_covered, the link may be later than the end of the log. Errors are those below. */
+ * audit_covered, the link may be later than the end of the log. Errors are those of audit_entry. */
 enum conclave_code audit_expect_link(struct audit *audit, struct slice link) MUST_USE;
 
 /* Check an entry or a decision. After NOT_PROVEN, audit_fault returns the fault. Other errors:

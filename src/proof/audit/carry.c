@@ -16,7 +16,7 @@ void audit_delegations_close(struct audit_delegations *delegations)
     *delegations = (struct audit_delegations){0};
 }
 
-/* Returns the bytes of member, scope and id. */
+/* Returns the delegation's index key: the bytes of member, scope and id. */
 static struct slice key_of(const struct audit_delegation *delegation)
 {
     _Static_assert(offsetof(struct audit_delegation, id) == sizeof(uint32_t) + sizeof(uint8_t),
@@ -170,7 +170,7 @@ static const struct audit_person *delegate_of(const struct audit_delegations *de
     return NULL;
 }
 
-/* Follows the delegates of a voter without a ballot, one after the other. */
+/* Follows the chain of delegates of a voter who has no ballot. */
 static void follow(const struct audit_delegations *delegations, const struct audit_closing *closing,
                    const struct audit_roll *roll, struct audit_voter *voter)
 {

@@ -49,7 +49,7 @@ void audit_delegations_revoke(struct audit_delegations *delegations, uint32_t me
 /* A closing poll in which delegations count. */
 struct audit_closing {
     const char *poll, *category; /* "": no category */
-    uint64_t steps;              /* the most delegates between a voter and the ballot that counts */
+    uint64_t steps;              /* limit of delegates between a voter and the ballot that counts */
     uint64_t time_ms;            /* when it closed, or its deadline if earlier */
 };
 

@@ -24,7 +24,8 @@ static uint64_t votes_of(const struct audit_rule *rule, uint16_t value)
                                               : value != 0;
 }
 
-/* Adds the choice of one voter. Sets `ranked`, the options that somebody ranked. */
+/* Adds the choice of one voter to the result, and the options that the voter marked to the set
+ * `ranked`. */
 static void add_choice(const struct audit_rule *rule, const struct audit_contest *contest,
                        const struct audit_marks *marks, uint64_t weight, bool carried,
                        struct audit_result *result, uint32_t *ranked)
@@ -78,7 +79,7 @@ static struct audit_marks marks_of_rest(const struct audit_rule *rule,
     return marks;
 }
 
-/* Adds up all ballots, and those that the other voters are assumed to cast. Returns the options
+/* Adds up all ballots, including those assumed for the absent voters. Returns the set of options
  * that somebody ranked. */
 static uint32_t add_up(const struct audit_roll *roll, const struct audit_rule *rule,
                        const struct audit_contest *contest, unsigned question, enum audit_rest rest,
@@ -298,8 +299,8 @@ static bool same_gates(const struct audit_rule *rule, const struct audit_result 
     return vetoed[0] == vetoed[1] && reviewed[0] == reviewed[1];
 }
 
-/* Three counts of a question: with its ballots alone, and with all other voters for all options or
- * against all. */
+/* Three counts of a question: with only the ballots cast, with all absent voters supporting every
+ * option, and with all of them opposing every option. */
 struct scenarios {
     struct audit_result now, favour, against;
     uint64_t rest; /* weight of the voters without a ballot */
@@ -338,7 +339,7 @@ static bool votes_settled(const struct audit_rule *rule, const struct audit_cont
     return true;
 }
 
-/* Returns whether one option beats all others in a ranked count, however the other voters vote. */
+/* Returns whether one option beats all others in a ranked count, however the absent voters vote. */
 static bool order_settled(const struct audit_contest *contest, const struct scenarios *scenarios)
 {
     const struct audit_result *now = &scenarios->now;

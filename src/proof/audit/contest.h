@@ -49,7 +49,7 @@ struct audit_result {
     uint64_t votes[LIMIT_OPTIONS];
     uint64_t carried[LIMIT_OPTIONS]; /* the part of `votes` that delegates carried */
     uint64_t vetoes[LIMIT_OPTIONS], approvals[LIMIT_OPTIONS], objections[LIMIT_OPTIONS]; /* heads */
-    uint64_t of;                     /* the maximum of `votes` */
+    uint64_t of;                     /* the greatest possible value of `votes` */
     uint32_t passes;                 /* the options that may win */
     uint32_t leaders[LIMIT_OPTIONS]; /* options with a seat by the count alone, in order */
     uint32_t leader_count;

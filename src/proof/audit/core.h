@@ -71,17 +71,18 @@ enum conclave_code audit_fault_of(const struct audit_case *command, const char *
 enum conclave_code audit_fault_at(struct audit *audit, uint64_t index, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
-/* The second opinion (opinion.c). The functions are called at the beginning of a replayed batch,
- * before each command, for a member's command that is no repeated copy, and at the batch's end. */
+/* Hooks of the second opinion (opinion.c). They are called at the beginning of a replayed batch,
+ * before each command, for each command of a member that is not a repeated copy, and at the batch's
+ * end. */
 enum conclave_code audit_opinion_begin(struct audit *audit, const struct audit_entry *entry)
     MUST_USE;
 enum conclave_code audit_opinion_before(const struct audit_case *command) MUST_USE;
 enum conclave_code audit_opinion_command(struct audit_case *command) MUST_USE;
 enum conclave_code audit_opinion_end(struct audit *audit, const struct audit_entry *entry) MUST_USE;
 
-/* Finds a member as they are at the present place in the log. Sets `person` to NULL if there is no
- * such member. Without a second opinion, the record comes from the replayed state, has only keys,
- * status and the role of chair, and is valid until the next call. */
+/* Finds the member's record as of the current place in the log. Sets `person` to NULL if there is
+ * no such member. Without a second opinion, the record comes from the replayed state, has only
+ * keys, status and the role of chair, and is valid until the next call. */
 enum conclave_code audit_member(struct audit *audit, struct slice id, struct audit_person **person)
     MUST_USE;
 
@@ -95,11 +96,11 @@ enum conclave_code audit_replayed_apply(const struct audit_case *command) MUST_U
 /* Counts the decisions in the replayed state. */
 enum conclave_code audit_replayed_count(const struct audit *audit, uint64_t *decided) MUST_USE;
 
-/* Checks that a key of the person signed the command at this position of the present entry, or
- * defers the check (signature.c). Accepts keys that have ended only if `ended` is set. If the state
- * machine has left its check to the auditor, the key must also be one of those it named. If
- * `signer` is not NULL, checks at once and returns the key there. If the command was refused as a
- * forgery, checks instead that no key signed it. */
+/* Checks that a key of the person signed the command at this position of the current entry, or
+ * defers the check (signature.c). Accepts replaced, removed or revoked keys only if `ended` is set.
+ * If the state machine has deferred its own check to the auditor, the key must also be one that the
+ * state machine would try. If `signer` is not NULL, checks at once and returns the key there. If
+ * the command was refused as a forgery, checks instead that no key signed it. */
 enum conclave_code audit_check_signature(struct audit *audit, uint32_t position,
                                          const struct envelope *envelope,
                                          const struct audit_person *person, bool ended,
@@ -120,8 +121,8 @@ enum conclave_code audit_record_restored(struct audit *audit, uint64_t index, st
 enum conclave_code audit_record_link(struct audit *audit, struct slice link, bool by_chair)
     MUST_USE;
 
-/* Adds polls that the cluster itself opened in the last entry: those opened before the command at
- * `position`, and by that command (requested.c). */
+/* Adds the polls that the cluster itself opened in the last entry, up to and including those opened
+ * by the command at `position` (requested.c). */
 enum conclave_code audit_record_requested(struct audit *audit, uint64_t index, uint32_t position)
     MUST_USE;
 
@@ -136,8 +137,9 @@ enum conclave_code audit_ask_after(const struct audit *audit, const char *method
                                    uint64_t after, struct buffer *answer, struct codec_tree *tree)
     MUST_USE;
 
-/* Check proposals on tracks (workflow.c): an accepted proposal.submit, which may be an application;
- * and at the end of the log the steps of all proposals. */
+/* Check proposals on tracks (workflow.c). The first function checks an accepted proposal.submit,
+ * which may be an application. The second checks the steps of all proposals at the end of the
+ * log. */
 enum conclave_code audit_record_submit(struct audit *audit, const struct audit_person *author,
                                        const struct envelope *envelope, struct codec_error *error)
     MUST_USE;

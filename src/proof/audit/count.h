@@ -48,7 +48,7 @@ enum audit_lost {
 struct audit_voter {
     uint32_t member; /* member number */
     bool elector;    /* false: only an expert */
-    uint8_t lost;    /* enum audit_lost; set like `delegate` */
+    uint8_t lost;    /* enum audit_lost; set when the poll closes */
     uint64_t weight;
     uint64_t vetoer; /* bit q: in the veto class of question q */
     uint64_t expert; /* bit q: expert in the domain of question q */
@@ -90,10 +90,10 @@ struct audit_figures {
     uint64_t ballots, answers, left_out;
     uint64_t yes[2], no[2], abstain[2], scored[2], score_sum;
     uint64_t roll_heads, roll_weight, roll_veto_class, roll_experts;
-    uint64_t support[2], quorum[2], veto[2]; /* reached value and its maximum */
+    uint64_t support[2], quorum[2], veto[2]; /* each is a fraction: numerator and denominator */
     uint64_t approvals, objections;
     uint64_t veto_answered;     /* answers of members in the veto's class */
-    struct audit_votes carried; /* by delegates, for voters without a ballot */
+    struct audit_votes carried; /* votes that delegates cast for voters without a ballot */
     const char *outcome;        /* static text of count.c or contest.c */
 };
 
@@ -122,7 +122,7 @@ void audit_count_answers(const struct audit_roll *roll, const struct audit_rule 
 bool audit_count_quorate(const struct audit_roll *roll, const struct audit_rule *rule,
                          struct audit_figures *figures);
 
-/* Returns the outcome that the vetoes lead to, or NULL. Sets the maximum in figures->veto. */
+/* Returns the outcome that the vetoes lead to, or NULL. Sets the denominator in figures->veto. */
 const char *audit_count_vetoed(const struct audit_rule *rule, struct audit_figures *figures);
 bool audit_count_reviewed(const struct audit_rule *rule, const struct audit_figures *figures);
 

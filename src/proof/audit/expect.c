@@ -22,7 +22,7 @@ enum conclave_code audit_expect_add(struct audit_expect *expect, const struct au
         expect->items = items;
         expect->capacity = capacity;
     }
-    /* Sorted by the size at which the tree reaches them. */
+    /* Keep the items sorted by `at`. */
     size_t place = expect->count++;
     while (place > 0 && expect->items[place - 1].at > item->at) {
         expect->items[place] = expect->items[place - 1];

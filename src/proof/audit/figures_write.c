@@ -61,7 +61,7 @@ static void write_set(const struct writing *writing, const char *key, uint32_t s
     write_list(writing, key, options, count);
 }
 
-/* Writes the figures of a set of options. Leaves out `but`. */
+/* Writes a map from each option in `set`, except option `but`, to its figure. */
 static void write_figures(const struct writing *writing, uint32_t set, uint32_t but,
                           const uint64_t *figures)
 {

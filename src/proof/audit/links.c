@@ -78,8 +78,8 @@ void audit_links_apply(struct audit_links *links, const struct envelope *envelop
 
 /* --- Opening --- */
 
-/* Records the latest question on a proposal, and copies to it whether a decision on that proposal
- * is in force. */
+/* Records `matter` as the latest question on its proposal. It inherits from the previous question
+ * whether a decision on that proposal is in force. */
 static enum conclave_code follow_proposal(struct audit_links *links, struct audit_matter *matter)
 {
     if (matter->proposal[0] == '\0') {
@@ -187,8 +187,8 @@ static bool is_one_of(const char *outcome, const char *const *names)
     return *names != NULL;
 }
 
-/* Returns true if a decision on this question's proposal is in force once the question has this
- * outcome. */
+/* Returns true if a decision on this question's proposal is in force after the question ends with
+ * `outcome`. */
 static bool is_in_force(const struct audit_links *links, const struct audit_matter *matter,
                         const char *outcome)
 {

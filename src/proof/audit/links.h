@@ -23,8 +23,8 @@ struct audit_work {
     uint64_t tasks, unfinished;
 };
 
-/* A question, and how later questions affected its decision. If an option has a proposal, a
- * separate record is about this proposal alone. */
+/* A question, and how later questions affected its decision. Each option with a proposal has a
+ * record of its own. */
 struct audit_matter {
     char id[AUDIT_LINK_ID_BYTES];
     char proposal[LIMIT_ID_BYTES + 1]; /* "": none */
@@ -54,7 +54,7 @@ struct audit_links {
     struct audit_index by_id;
     struct audit_index by_proposal; /* the latest question on each proposal */
     struct audit_matter *first;
-    struct audit_index proposals; /* replaced.h */
+    struct audit_index proposals; /* the records of proposals (replaced.h) */
     struct audit_proposal *first_proposal;
     uint64_t rules; /* current state machine version */
 };

@@ -10,7 +10,8 @@
 const char *audit_marks_choose(const struct audit_question *question, const msgpack_object *answer,
                                struct audit_marks *marks);
 
-/* Reads `veto` and `review` in the same way. Call it after audit_marks_choose. */
+/* Reads `veto` and `review`. Returns an error message if they are not valid, or NULL. Call it after
+ * audit_marks_choose. */
 const char *audit_marks_gates(const struct audit_question *question, const msgpack_object *map,
                               struct audit_marks *marks);
 

@@ -34,7 +34,7 @@ static struct date date_of(int64_t day)
                          .day = rest - 2447 * month / 80};
 }
 
-/* Returns the number that the digits make, or -1. */
+/* Parses `count` decimal digits at offset `from`. Returns -1 if they are invalid. */
 static int64_t number_at(struct slice text, size_t from, size_t count)
 {
     int64_t number = 0;
@@ -81,8 +81,8 @@ int64_t audit_zone_local(const struct audit_zone *zone, int64_t time_ms)
     return time_ms + offset_at(zone, time_ms);
 }
 
-/* There is at most one change in two days. The offset after it counts only for a local time that
- * clocks show with that offset alone (RFC 5545, 3.3.5). */
+/* Converts a local time to UTC. The zone's offset changes at most once in two days. A local time
+ * that the change skips or repeats uses the offset before the change (RFC 5545, 3.3.5). */
 int64_t audit_zone_utc(const struct audit_zone *zone, int64_t local_ms)
 {
     int64_t before_ms = local_ms - offset_at(zone, local_ms - AUDIT_DAY_MS);

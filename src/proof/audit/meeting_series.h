@@ -1,7 +1,7 @@
 /* The auditor's calculation of when a meeting takes place (docs/guides/MEETINGS.md). It uses
  * integers alone, because the C library's dates depend on the machine's time zone files. It shares
- * no code with the state machine, and has other algorithms: it numbers the occurrences, and tries
- * the offsets around a local time.
+ * no code with the state machine, and uses different algorithms: it numbers the occurrences, and
+ * tries the offsets around a local time.
  *
  * Times are in milliseconds, and days count from 1970-01-01 in the meeting's zone. */
 #ifndef AUDIT_MEETING_SERIES_H
@@ -66,9 +66,10 @@ uint32_t audit_series_find(const struct audit_series *series, int64_t day);
 bool audit_series_is_pending(const struct audit_series *series,
                              const struct audit_exception *exception, int64_t now_ms);
 
-/* Of the occurrences that are neither cancelled nor over, these return the earliest regular day,
- * and the earliest beginning with its regular `day`, or that of an earlier unchanged occurrence.
- * The meeting must repeat. */
+/* Both functions consider only occurrences that are neither cancelled nor over, and the meeting
+ * must repeat. audit_series_first_open returns their earliest regular day. audit_series_next
+ * returns their earliest start, and sets `day` to the regular day of that occurrence, or to that of
+ * the first unchanged occurrence if it is earlier. */
 int64_t audit_series_first_open(const struct audit_series *series, int64_t now_ms);
 int64_t audit_series_next(const struct audit_series *series, int64_t now_ms, int64_t *day);
 

@@ -1,4 +1,4 @@
-/* The auditor's notes: those of its own records that grow with the number of commands or voters.
+/* The auditor's notes: the records that grow with the number of commands or voters.
  *
  * They are in the same key-value store as the replayed state, so that they need not fit into
  * memory. They have key spaces that the state machine does not use, and are not part of its digest.

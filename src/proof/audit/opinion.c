@@ -119,7 +119,7 @@ static enum conclave_code record_effect(struct audit_case *command)
     return code == CONCLAVE_OK ? audit_tracks_apply(&audit->tracks, envelope) : code;
 }
 
-/* Handles an accepted command that is no repeated copy. */
+/* Handles an accepted command that is not a repeated copy. */
 static enum conclave_code handle_accepted(struct audit_case *command)
 {
     const char *objection = audit_times_object(&command->audit->times, command->envelope);

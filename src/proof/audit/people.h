@@ -56,8 +56,8 @@ enum conclave_code audit_people_admit(struct audit_people *people, const msgpack
 enum conclave_code audit_people_update(struct audit_people *people, const msgpack_object *body)
     MUST_USE;
 
-/* Returns the person's key that signed these bytes, or NULL. Tries keys that have ended only if
- * `ended` is set. */
+/* Returns the person's key that signed these bytes, or NULL. Tries replaced, removed and revoked
+ * keys only if `ended` is set. */
 struct audit_key *audit_people_signer(const struct audit_person *person, struct slice bytes,
                                       const uint8_t *signature, bool ended);
 

@@ -121,7 +121,7 @@ static enum conclave_code read_questions(struct paged *heap, struct audit_poll *
     return CONCLAVE_OK;
 }
 
-/* Reads how delegations count. Returns false if the poll's category is too long. */
+/* Reads the poll's settings for delegation. Returns false if the poll's category is too long. */
 static bool read_delegation(struct audit_poll *poll, const msgpack_object *body)
 {
     const msgpack_object *delegation = value_get(body, "delegation");
@@ -268,8 +268,8 @@ enum conclave_code audit_polls_end(struct audit_polls *polls, struct audit_momen
     return end(polls, poll, moment, cancel ? AUDIT_POLL_CANCELLED : AUDIT_POLL_CLOSED);
 }
 
-/* Finds out whether the outcome is settled. The poll is only due once log time has reached the time
- * of the last ballot again, because it may have been set back. */
+/* Finds out whether the outcome is settled. If log time was set back, the poll is not due until log
+ * time has reached the time of its last ballot again. */
 static enum conclave_code find_settled(const struct audit_polls *polls,
                                        const struct audit_poll *poll, uint64_t time_ms,
                                        bool *settled)

@@ -1,4 +1,4 @@
-/* The auditor's own record of polls. It freezes rolls from its own register of members, takes
+/* The auditor's own record of polls. It freezes rolls from its own register of members, reads
  * ballots from the accepted commands, and counts each question itself.
  *
  * If a node accepted something that the rules do not allow (such as a ballot after closing, by a

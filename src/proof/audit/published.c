@@ -110,8 +110,9 @@ static enum conclave_code fault_twice(struct audit *audit, const struct audit_pu
                           SHOWN(published->poll), SHOWN(published->question));
 }
 
-/* Checks without a second opinion that the decision is in the replayed state, and is published
- * once. The caller of audit_decision compares the two. */
+/* In an audit without a second opinion, checks that the decision is in the replayed state and is
+ * published only once. The caller of audit_decision compares the published decision with the
+ * replayed one. */
 static enum conclave_code check_replayed(struct audit *audit,
                                          const struct audit_published *published)
 {

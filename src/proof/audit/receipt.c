@@ -183,8 +183,8 @@ static enum conclave_code check_reply(const struct audit_receipt *proven, struct
     if (rv == CONCLAVE_OK) {
         rv = codec_decode_map(&tree.root, fields, 3, false, &head, error);
     }
-    /* A repeated command has the reply of the first one, which contains the place of the first
-     * one. */
+    /* A repeated command gets the original's reply, which contains the original's place in the
+     * log. */
     bool copy = proven->leaf.kind == LEAF_COPY;
     if (rv != CONCLAVE_OK || !slice_equal(head.code, proven->leaf.code) ||
         (!copy && (head.index != proven->leaf.index || head.position != proven->leaf.position))) {
@@ -195,8 +195,8 @@ static enum conclave_code check_reply(const struct audit_receipt *proven, struct
     return rv;
 }
 
-/* Checks whether the command was decided in an earlier cluster whose log was restored. It then
- * names that cluster. */
+/* Checks whether `cluster`, which the command names, is an earlier cluster whose log was
+ * restored. */
 static enum conclave_code find_former(const struct audit_receipt *proven, struct slice cluster,
                                       bool *found)
 {

@@ -18,7 +18,7 @@ enum conclave_code audit_genesis(struct slice command, struct checkpoint_nodes *
 struct audit_signers {
     struct checkpoint_nodes nodes;     /* current signers */
     struct signer_set set;             /* the same nodes, with the number of the set */
-    char by_chair[LIMIT_ID_BYTES + 1]; /* chair who signed the last link by a chair; "": none */
+    char by_chair[LIMIT_ID_BYTES + 1]; /* the chair who last signed a link; "": none */
     char first_chair[LIMIT_ID_BYTES + 1];
     /* The first chair, whose key is proven by the cluster id, and a chair named by the user. */
     struct signers_chair chairs[2];
@@ -54,9 +54,9 @@ struct audit_receipt {
 
 /* Verifies everything that needs no server: the form, genesis, signatures and inclusion, and that
  * command and reply belong to the leaf. `cluster_id` (16 bytes) is the expected cluster, or NULL to
- * accept the one in genesis. `chair_key` is as above. Errors: NOT_PROVEN with `error` set;
- * NO_MEMORY. After success, free the struct with audit_receipt_close; `text` must outlive the
- * struct. */
+ * accept the one in genesis. `chair_key` is as in audit_signers_begin. Errors: NOT_PROVEN with
+ * `error` set; NO_MEMORY. After success, free the struct with audit_receipt_close; `text` must
+ * outlive the struct. */
 enum conclave_code audit_receipt_open_with(struct audit_receipt *proven, struct slice text,
                                            const uint8_t *cluster_id, const uint8_t *chair_key,
                                            struct codec_error *error) MUST_USE;

@@ -60,7 +60,7 @@ enum conclave_code audit_replaced_apply(struct audit_links *links, const struct 
     return CONCLAVE_OK;
 }
 
-/* Returns true if the decision still holds for another winner than this proposal. */
+/* Returns true if the decision has a winner other than `old` that has not been replaced. */
 static bool has_other_winner(struct audit_links *links, const struct audit_matter *decision,
                              const struct audit_proposal *old)
 {

@@ -3,7 +3,7 @@
  *
  * A proposal may name others that it replaces. If it passes, the decisions that accepted them are
  * superseded. If it does not, they are upheld, unless it had no quorum or was cancelled. If
- * imported minutes revoke its acceptance, what it had replaced is in force again. */
+ * imported minutes revoke its acceptance, the proposals that it had replaced are in force again. */
 #ifndef AUDIT_REPLACED_H
 #define AUDIT_REPLACED_H
 
@@ -20,8 +20,8 @@ struct audit_proposal {
 
 void audit_replaced_close(struct audit_links *links);
 
-/* Reads the list of an accepted proposal.submit or proposal.revise. Ignores other commands. Errors:
- * BAD_REQUEST if it is no list of ids; NO_MEMORY. */
+/* Reads the list `replaces` of an accepted proposal.submit or proposal.revise. Ignores other
+ * commands. Errors: BAD_REQUEST if it is not a list of ids; NO_MEMORY. */
 enum conclave_code audit_replaced_apply(struct audit_links *links, const struct envelope *envelope)
     MUST_USE;
 

@@ -45,7 +45,8 @@ void audit_replay_close(struct audit_replay *replay)
 
 /* --- Leaves --- */
 
-/* Appends the leaf in replay->leaf. `command` has its fields, or is NULL if it has no command. */
+/* Appends the encoded leaf in replay->leaf to the tree. `command` is the same leaf as a struct, or
+ * NULL if the leaf is not that of a command. */
 static void append_leaf(struct replaying *replaying, const struct leaf *command)
 {
     struct audit_replay *replay = replaying->replay;

@@ -45,12 +45,13 @@ struct audit_workflows {
     size_t taken; /* number of changes that the auditor has handled */
 };
 
-/* The auditor checks all signatures itself, and on all processors. So it takes over the checks of
- * the state machine (governance/member/member_signature.h), which looks for a forgery only where
- * the export says `bad_signature`. If a key of the author has ended and the export shows the
- * command as accepted, the state machine only names the keys that it would try. */
+/* A signature check that the state machine (governance/member/member_signature.h) leaves to the
+ * auditor, because the auditor checks all signatures anyway, in parallel. The state machine looks
+ * for a forgery only where the export says `bad_signature`. If a key of the author is no longer in
+ * force and the export shows the command as accepted, the state machine only lists the keys that it
+ * would try. */
 struct audit_key_check {
-    bool accepted;      /* the export says so; set before the replay */
+    bool accepted;      /* the export shows the command as accepted; set before the replay */
     bool disputed;      /* the export says `bad_signature`; set before the replay */
     bool forged;        /* set by the replay: no key of the author signed the command */
     bool repeated;      /* set by the replay: the command is a copy of an earlier one */
@@ -80,7 +81,7 @@ struct audit_replay {
     /* Position of that leaf's command; UINT32_MAX: the leaf has no command. */
     uint32_t broken_position;
     struct buffer leaf;      /* temporary buffer */
-    struct merkle_tree kept; /* the tree again, as the nodes store it in their state */
+    struct merkle_tree kept; /* a second copy of the tree, as nodes store it in their state */
     struct tree_append append;
     uint8_t digest[KV_DIGEST_BYTES];        /* digest of the state after the last entry */
     uint8_t digest_before[KV_DIGEST_BYTES]; /* the digest and the tree before the last batch */

@@ -1,5 +1,5 @@
-/* An audit without a second opinion has no records of its own. This file reads what the proof needs
- * from the replayed state instead: the members' keys, and the decided questions. */
+/* An audit without a second opinion has no records of its own. This file reads the data that the
+ * proof needs from the replayed state instead: the members' keys, and the decided questions. */
 #include "proof/audit/core.h"
 #include "common/codec/writer.h"
 

@@ -83,7 +83,7 @@ static enum conclave_code check_asked(struct audit *audit, uint64_t index,
                           SHOWN(value_bytes(value_get(poll, "id"))), SHOWN(id), SHOWN(category));
 }
 
-/* Writes how delegations count in the poll. */
+/* Writes the poll's settings for delegation. */
 static void write_delegation(struct buffer *body, const msgpack_object *delegation)
 {
     codec_write_text(body, "delegation");

@@ -135,7 +135,7 @@ enum conclave_code audit_rights_apply(struct audit_rights *rights,
 }
 
 /* Returns true if `code` says that the author was not allowed to send the command, and the auditor
- * knows every reason for that. */
+ * can check that refusal for this kind of command. */
 static bool blames_author(struct slice kind, enum conclave_code code)
 {
     static const char *const kinds[] = {"proposal.submit",   "proposal.revise", "proposal.withdraw",
@@ -169,8 +169,8 @@ enum conclave_code audit_rights_refuse(struct audit_rights *rights,
     if (!blames_author(envelope->kind, code)) {
         return CONCLAVE_OK;
     }
-    /* A repeated command gets its first reply again, even if its author has more rights since. So
-     * only the first one is checked. */
+    /* A repeated command gets its first reply again, even if its author has gained rights since. So
+     * only the first copy is checked. */
     enum conclave_code noted = audit_note_command(rights->polls->store, AUDIT_SPACE_REFUSED,
                                                   author->number, envelope, &again);
     if (noted != CONCLAVE_OK || again) {

@@ -36,7 +36,7 @@ struct audit_workflow_run {
     uint32_t place;         /* index of the step in its track */
     uint32_t vote;          /* index of the track's vote; UINT32_MAX: the track has none */
     struct audit_reviews reviews;
-    bool late; /* the deadline of the step has passed, and this was handled */
+    bool late; /* the step's deadline has passed and was handled */
     uint64_t since_ms;
     uint64_t report_ms; /* when the next report on the work is due; 0: never */
     uint64_t timer_ms;  /* the next deadline of the step; UINT64_MAX: none */
@@ -73,7 +73,7 @@ enum audit_comment_state {
 };
 
 struct audit_comment {
-    const void *subject;                /* the same pointer for all comments on a subject */
+    const void *subject;                /* identifies the subject: equal for all comments on it */
     struct audit_authorship *concerned; /* the proposal, if this is a concern about one; or NULL */
     uint32_t author;
     uint8_t state;
@@ -82,7 +82,7 @@ struct audit_comment {
 };
 
 struct audit_task {
-    struct audit_authorship *proposal;   /* whose author manages the task, or NULL */
+    struct audit_authorship *proposal;   /* the proposal whose author manages the task, or NULL */
     const struct audit_matter *decision; /* only if the task is on a decision */
     struct audit_work *work;             /* counts of all tasks on the same subject, or NULL */
     uint32_t owner;
@@ -107,8 +107,8 @@ struct audit_rights {
     struct audit_authorship *first_application;
     uint32_t proposal_count;
     struct audit_authorship *first_listed; /* workflow runs that may have a deadline */
-    /* The proposal whose concern was resolved, whose task was finished, or whose reviews were
-     * changed by the last command; or NULL. */
+    /* The proposal on which the last command resolved a concern, finished a task or changed the
+     * reviews; or NULL. */
     struct audit_authorship *relieved;
     /* The decision on which the last command finished a task, or NULL. */
     const struct audit_matter *carried_out;
@@ -132,8 +132,9 @@ enum conclave_code audit_rights_apply(struct audit_rights *rights,
                                       const struct envelope *envelope, struct codec_error *error)
     MUST_USE;
 
-/* Checks a refused command. If `code` says that the author was not allowed to send it, this must be
- * true. Fails as audit_rights_apply does. After an error, the caller may only close `rights`. */
+/* Checks a refused command. If `code` says that the author was not allowed to send it, the
+ * auditor's records must agree. Fails as audit_rights_apply does. After an error, the caller may
+ * only close `rights`. */
 enum conclave_code audit_rights_refuse(struct audit_rights *rights,
                                        const struct audit_person *author, uint64_t time_ms,
                                        const struct envelope *envelope, enum conclave_code code,
@@ -154,7 +155,7 @@ struct audit_action {
 /* What a comment or a task is about. */
 struct audit_subject {
     const void *identity;              /* NULL: there is no such subject */
-    struct audit_authorship *proposal; /* the proposal, or that of the decision, or NULL */
+    struct audit_authorship *proposal; /* the subject itself or the decision's proposal, or NULL */
     const struct audit_poll *poll;     /* only if the subject is a poll */
     struct audit_matter *decision;     /* only if the subject is a decision */
 };

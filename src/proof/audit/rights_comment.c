@@ -24,8 +24,8 @@ static enum conclave_code append(struct audit_rights *rights, const struct audit
     return CONCLAVE_OK;
 }
 
-/* Adds `by`, which is 1 or -1, to the number of open concerns about the proposal, if the comment is
- * one of them. */
+/* If the comment is a concern about a proposal, adds `by` (1 or -1) to that proposal's number of
+ * open concerns. */
 static void count_concern(const struct audit_comment *comment, int by)
 {
     if (comment->concerned != NULL && comment->state == AUDIT_COMMENT_OPEN && !comment->hidden) {

@@ -209,7 +209,8 @@ static enum conclave_code call(const struct audit_action *action)
 
 /* --- Single occurrences --- */
 
-/* Returns the place of the oldest exception whose times have both ended, or `exception_count`. */
+/* Returns the index of the oldest exception that is over at both its regular and its moved time, or
+ * `exception_count` if there is none. */
 static uint32_t find_oldest(const struct audit_series *series, int64_t now_ms)
 {
     uint32_t oldest = series->exception_count;

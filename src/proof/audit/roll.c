@@ -6,14 +6,14 @@
 
 #define CHUNK_MEMBERS 256u
 
-/* First state machine version in which an imported poll that names a class has voters of any
- * status. */
+/* First state machine version in which the roll of an imported poll that names a class includes
+ * members of any status. */
 #define RULES_ANY_STATUS 4u
 
 /* Voters with consecutive member numbers and equal rights. A run lies within one chunk. It has no
  * padding, because runs are hashed. */
 struct run {
-    uint32_t member; /* the first one */
+    uint32_t member; /* member number of the first voter */
     uint16_t count, elector;
     uint64_t weight, vetoer, expert;
 };
@@ -50,7 +50,7 @@ static bool has_class(const struct audit_person *person, const msgpack_object *c
     return value_count(classes) == 0;
 }
 
-/* Returns the rights of one person, as a run. */
+/* Returns a run with only this person's weight and rights. */
 static struct run place_of(const struct audit_poll *poll, const struct audit_person *person,
                            const msgpack_object *classes)
 {
@@ -228,12 +228,12 @@ enum conclave_code audit_roll_answers(const struct audit_polls *polls,
 struct loading {
     struct audit_sheet *sheet;
     const struct audit_poll *poll;
-    unsigned questions, contests; /* on the sheet */
+    unsigned questions, contests; /* how many of each are on the sheet */
     size_t ballots, ballots_max;
     size_t place; /* position on the roll of the last ballot's author */
 };
 
-/* Chooses the questions of the sheet: the first one, and those after it that fit. */
+/* Chooses the questions of the sheet: `first`, and as many after it as fit into `bytes_max`. */
 static void choose_questions(struct loading *loading, unsigned first, size_t bytes_max)
 {
     struct audit_sheet *sheet = loading->sheet;

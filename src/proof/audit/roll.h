@@ -11,7 +11,7 @@
 enum conclave_code audit_roll_freeze(const struct audit_polls *polls, struct audit_poll *poll,
                                      const msgpack_object *body, uint64_t rules) MUST_USE;
 
-/* Reads a member's place on the roll, without the ballot. Returns NOT_FOUND if the member is not on
+/* Reads a member's entry on the roll, without the ballot. Returns NOT_FOUND if the member is not on
  * the roll. */
 enum conclave_code audit_roll_voter(const struct audit_polls *polls, const struct audit_poll *poll,
                                     uint32_t member, struct audit_voter *voter) MUST_USE;
@@ -46,9 +46,9 @@ struct audit_sheet {
     struct audit_marks *marks;
 };
 
-/* Loads a sheet that has this question, unless `sheet` has it. It also gets as many of the next
- * questions as fit into polls->sheet_bytes. If the poll is closed, follows the delegations as they
- * are now. The caller closes the sheet, also after an error. */
+/* Loads a sheet with this question, unless `sheet` has it already, and with as many of the
+ * following questions as fit into polls->sheet_bytes. If the poll is closed, resolves the current
+ * delegations. The caller closes the sheet, also after an error. */
 enum conclave_code audit_sheet_turn_to(struct audit_sheet *sheet, const struct audit_polls *polls,
                                        const struct audit_poll *poll, unsigned question) MUST_USE;
 void audit_sheet_close(struct audit_sheet *sheet);

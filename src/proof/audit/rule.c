@@ -205,7 +205,7 @@ enum conclave_code audit_policies_put(struct audit_policies *policies, const msg
     return CONCLAVE_OK;
 }
 
-/* If a chair has put a policy with the id of a new preset, keeps the chair's policy. */
+/* Keeps any policy that a chair has already stored under the id of a new preset. */
 enum conclave_code audit_policies_upgrade(struct audit_policies *policies, uint64_t rules)
 {
     size_t count = rules >= RULES_OPTIONS ? sizeof options_presets / sizeof options_presets[0] : 0;

@@ -38,7 +38,7 @@ static bool passes_check(const struct audit_key_check *check, const struct audit
 }
 
 /* Copies the keys that may have signed. Returns false if there are too many, which can happen only
- * if keys that have ended are included. */
+ * if `ended` includes keys that are no longer in force. */
 static bool copy_keys(struct audit_signature *signature, const struct audit_person *person,
                       bool ended, const struct audit_key_check *check)
 {
@@ -54,8 +54,8 @@ static bool copy_keys(struct audit_signature *signature, const struct audit_pers
     return true;
 }
 
-/* Confirms that a command refused as a forgery is one: no present or former key of the author
- * verifies it. */
+/* Confirms that a command refused as a forgery really is forged: no present or former key of the
+ * author verifies it. */
 static enum conclave_code confirm_forgery(struct audit *audit,
                                           const struct audit_signature *signature,
                                           const struct audit_person *person)

@@ -17,8 +17,9 @@ enum conclave_code audit_expect_note(struct audit *audit, struct slice note)
     return audit->note.status;
 }
 
-/* Makes `signers` trust the key with which the author of a link signed it. With `now`, only if the
- * author is a chair and the key is in force. Otherwise tries all keys that the author has had. */
+/* Adds the key that signed a chair's link to the trusted keys in `signers`. With `now`, the author
+ * must be an active chair and the key must be in force. Otherwise any key that the author has had
+ * is accepted. */
 static enum conclave_code trust_chair(struct audit *audit, struct audit_signers *signers,
                                       const struct signers_link *link, bool now)
 {
@@ -83,8 +84,8 @@ static enum conclave_code read_unproven(struct slice note, struct checkpoint *ch
     return whole ? CONCLAVE_OK : CONCLAVE_NOT_PROVEN;
 }
 
-/* Verifies the checkpoint with the current signer set, if it was signed by a later one than that of
- * genesis. */
+/* If the checkpoint was signed by a later signer set than that of genesis, tries to verify it with
+ * the current set. */
 static enum conclave_code prove_note(struct audit *audit)
 {
     struct checkpoint_verdict verdict;

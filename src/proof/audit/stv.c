@@ -1,13 +1,13 @@
 /* Scottish STV (The Scottish Local Government Elections Order 2007, rules 45 to 52).
  *
- * The count keeps no piles. At each stage it follows every ballot from its first preference through
- * all transfers so far, and adds up where the ballots are. */
+ * The count keeps no piles of ballot papers. At each stage it follows every ballot from its first
+ * preference through all transfers so far, and adds up where the ballots are. */
 #include "proof/audit/contest.h"
 
 #define UNITS  UINT64_C(100000) /* of one vote */
 #define NOBODY UINT32_MAX
 
-/* A transfer of the papers of one option to the options that continued. */
+/* A transfer of the papers of one option to the continuing options. */
 struct transfer {
     uint32_t option;
     uint32_t in;
@@ -41,7 +41,8 @@ static uint32_t first_of(const struct audit_marks *marks, uint32_t set)
     return first;
 }
 
-/* Follows a ballot through all transfers. Returns where it is, and sets its value in units. */
+/* Follows a ballot through all transfers. Returns the option that holds it, and sets its value in
+ * units. */
 static uint32_t follow(const struct count *count, const struct audit_marks *marks, uint64_t *value)
 {
     __extension__ typedef unsigned __int128 wide;
@@ -57,7 +58,7 @@ static uint32_t follow(const struct count *count, const struct audit_marks *mark
     return at;
 }
 
-/* Adds up where all ballots are after the last transfer. */
+/* Adds up the votes that each option holds after the last transfer. */
 static void add_up(const struct count *count, struct audit_stage *stage)
 {
     uint64_t held = 0;
@@ -125,7 +126,8 @@ static uint32_t choose(struct audit_result *result, uint32_t set, bool most)
 
 /* --- Stages --- */
 
-/* Elects the options of the set in descending order of votes, equal ones as listed. */
+/* Elects the options of the set in descending order of votes. Options with equal votes keep their
+ * listed order. */
 static void elect(struct count *count, uint32_t set)
 {
     struct audit_result *result = count->result;

@@ -13,10 +13,11 @@
 struct audit_times {
     uint64_t now_ms;    /* log time of the current entry */
     uint64_t latest_ms; /* latest timestamp */
-    uint64_t next_ms;   /* log time for the entries after that timestamp */
+    uint64_t next_ms;   /* log time from the next entry on, as of `latest_ms` */
     bool was_set;       /* log time was set by a cluster.time, which began this epoch */
     uint8_t epoch[AUDIT_EPOCH_BYTES];
-    uint64_t closed_ms; /* nonces of commands that expire until this time must end with the epoch */
+    /* A command that expires by this time needs a nonce that ends with the epoch. */
+    uint64_t closed_ms;
 };
 
 /* Begins an entry with this timestamp. */

@@ -6,12 +6,12 @@
 
 #define DAYS(count) (UINT64_C(86400000) * (count))
 
-/* Version 1 of the presets. Their votes are for all active members, and take seven days. */
+/* Version 1 of the presets. Their votes are open to all active members, and last seven days. */
 static const struct preset {
     const char *id;
     struct {
         const char *category, *policy;
-    } policies[4]; /* for other categories it is PRESET_POLICY */
+    } policies[4]; /* other categories use PRESET_POLICY */
     struct audit_track_steps steps;
 } presets[] = {
     {"charter",
@@ -225,7 +225,7 @@ enum conclave_code audit_tracks_steps(const struct audit_tracks *tracks, struct 
 
 /* --- Votes --- */
 
-/* Compares two categories. Capital and small ASCII letters are equal. */
+/* Compares two categories, ignoring the case of ASCII letters. */
 static bool same_category(struct slice one, struct slice other)
 {
     bool same = one.size == other.size;
@@ -258,7 +258,8 @@ static bool same_labels(const msgpack_object *one, const msgpack_object *other)
     return same;
 }
 
-/* Returns true if the poll has the step's rules for delegations, or if neither counts them. */
+/* Returns true if the poll and the step have the same settings for delegation, or neither allows
+ * delegation. */
 static bool same_delegation(const msgpack_object *step, const msgpack_object *poll)
 {
     uint64_t steps = step == NULL ? 0 : value_u64(value_get(step, "steps"), 1);

@@ -62,19 +62,20 @@ struct audit_track_steps {
 enum conclave_code audit_tracks_steps(const struct audit_tracks *tracks, struct slice id,
                                       uint64_t version, struct audit_track_steps *steps) MUST_USE;
 
-/* A poll that no member opened. */
+/* A poll that the cluster itself opened, for the vote step of a track. */
 struct audit_asked {
     struct slice track; /* of its proposal */
     uint64_t version;
     struct slice category; /* of its proposal; empty: none */
     struct slice policy;
     uint64_t open_for_ms;
-    const msgpack_object *classes;    /* array of its electorate */
+    const msgpack_object *classes;    /* array of the classes in its electorate */
     const msgpack_object *delegation; /* {steps, quorum}; NULL or nil: delegations do not count */
 };
 
-/* Sets `asked` to whether this version of the track has a vote with this time, electorate and
- * delegation, and this policy for the category. Errors: NO_MEMORY. */
+/* Sets `asked` to whether the track, in the poll's version, has a vote step that matches the poll:
+ * the same duration, electorate and delegation, and the same policy for the category. Errors:
+ * NO_MEMORY. */
 enum conclave_code audit_tracks_ask(const struct audit_tracks *tracks,
                                     const struct audit_asked *poll, bool *asked) MUST_USE;
 

@@ -37,7 +37,8 @@ static bool follows(const struct audit_workflow *workflow, uint32_t place)
     if (ended(workflow, "decided")) {
         return place == place_accepted(workflow);
     }
-    /* If corrected minutes return a rejected proposal, it repeats a step after its revision. */
+    /* If corrected minutes send a rejected proposal back for revision, it repeats a step after the
+     * revision. */
     if (ended(workflow, "rejected")) {
         return place <= workflow->place || place == place_accepted(workflow);
     }
@@ -67,8 +68,8 @@ const char *audit_workflow_add(struct audit_workflow *workflow, const msgpack_ob
     if (workflow->steps > 0 && (workflow->until_ms == 0 || overlaps)) {
         return "the step before it had not ended";
     }
-    /* If a chair moves a proposal after its step has ended, the history gets an item without
-     * duration. */
+    /* If a chair moves a proposal after its step has ended, the history repeats that step with a
+     * duration of zero. */
     bool moved = slice_is_text(end, "moved");
     bool again = moved && since_ms == until_ms && workflow->steps > 0 && place == workflow->place;
     if (!again && !follows(workflow, place)) {

@@ -10,10 +10,10 @@
 struct audit_workflow {
     const struct audit_track_steps *track;
     bool was_set_back; /* log time was set back, so that a step can begin before the last one */
-    uint32_t place;    /* of the last step in the track */
+    uint32_t place;    /* index of the latest step in the track */
     uint64_t steps, moves;
-    uint64_t until_ms; /* when the last step ended; 0: it has not */
-    char end[16];      /* why it ended */
+    uint64_t until_ms; /* when the latest step ended; 0: it is still running */
+    char end[16];      /* why the latest step ended */
 };
 
 /* Adds the next item of the answer to proposal.steps. Returns the reason why it cannot follow the

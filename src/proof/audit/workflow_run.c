@@ -78,8 +78,8 @@ static enum conclave_code find_track(struct audit *audit, struct audit_authorshi
     return code;
 }
 
-/* Handles the report that the step `report->step` began. If a revision restarts a review, the
- * earlier reviews can still count. */
+/* Handles the state machine's report that the step `report->step` began. If a revision restarts a
+ * review, the earlier reviews can still count. */
 static enum conclave_code begin_step(struct audit *audit, struct audit_authorship *proposal,
                                      const struct audit_ended_step *report)
 {
@@ -118,7 +118,8 @@ static enum conclave_code begin_step(struct audit *audit, struct audit_authorshi
     return CONCLAVE_OK;
 }
 
-/* Consumes the next report, which is about this proposal, and updates the workflow run. */
+/* Consumes the next reported step change, which is about this proposal, and updates the workflow
+ * run. */
 static enum conclave_code follow(struct audit *audit, struct audit_authorship *proposal)
 {
     struct audit_workflows *workflows = &audit->replay.workflows;
@@ -180,7 +181,8 @@ static enum conclave_code refute(struct audit *audit)
     return fault(audit, proposal, obstacle == NULL ? "ended without a reason" : obstacle);
 }
 
-/* Consumes the next report, which must say that the proposal's step ended as `end`. */
+/* Consumes the next reported step change, which must say that the proposal's step ended as
+ * `end`. */
 static enum conclave_code expect(struct audit *audit, struct audit_authorship *proposal,
                                  const char *end)
 {

@@ -28,7 +28,7 @@ struct backup_hash {
 void backup_hash_begin(struct backup_hash *hash);
 void backup_hash_add(struct backup_hash *hash, const void *bytes, size_t size);
 
-/* Ends the hash, and writes the last line for it, with its newline. NUL-terminated. */
+/* Ends the hash, and writes the backup's checksum line, with its newline and a NUL. */
 #define BACKUP_CHECKSUM_LINE_BYTES 160u
 void backup_hash_line(struct backup_hash *hash, char line[BACKUP_CHECKSUM_LINE_BYTES]);
 

@@ -101,7 +101,8 @@ static json_t *consume_last_line(const char *text, size_t *size)
     return line;
 }
 
-/* Returns false with errno set. The caller closes the edges in any case. */
+/* Reads the first line of a part and its last two. On failure returns false with errno set. The
+ * caller closes `edges` in any case. */
 static bool read_edges(const char *path, struct edges *edges)
 {
     char text[EDGE_BYTES];
@@ -263,8 +264,8 @@ static enum conclave_code begin(struct backup_parts *parts, struct slice directo
     return CONCLAVE_OK;
 }
 
-/* Loads all parts of the directory. Sets `latest` to the number in that file, or to 0 if the file
- * is missing. There may be a later part, because the file is written after the part. */
+/* Loads all parts of the directory. Sets `latest` to the number in the file `latest`, or to 0 if
+ * that file is missing. There may be a later part, because the file is written after the part. */
 static enum conclave_code load_directory(struct backup_parts *parts, const char *directory,
                                          unsigned *latest, struct codec_error *error)
 {

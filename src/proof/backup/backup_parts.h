@@ -20,12 +20,12 @@
 #define BACKUP_PART_NAME    "%06u.backup" /* for printf, with the part's number */
 #define BACKUP_PARTS_LATEST "latest"
 
-/* Parts that continue each other, from the first one on. */
+/* A sequence of consecutive parts, from the first one on. */
 struct backup_parts {
     char directory[PATH_MAX - 32u]; /* leaves room for the names of its files */
     unsigned count;
     uint64_t entries, commands, decisions, size_bytes; /* of all parts */
-    /* Of the last part. */
+    /* These fields describe the last part. */
     json_t *head, *end;                       /* the first line, and conclave.end.v1 */
     char sha256[2 * BACKUP_SHA256_BYTES + 1]; /* its checksum */
 };
@@ -37,8 +37,8 @@ bool backup_is_incremental(const char *path);
 enum conclave_code backup_parts_open(struct backup_parts *parts, const char *path,
                                      struct codec_error *error) MUST_USE;
 
-/* Like backup_parts_open, for a directory that gets another part. It may have no parts yet, and may
- * lack the file `latest`. */
+/* Like backup_parts_open, for a directory to which a part will be added. It may have no parts yet,
+ * and may lack the file `latest`. */
 enum conclave_code backup_parts_continue(struct backup_parts *parts, const char *directory,
                                          struct codec_error *error) MUST_USE;
 
@@ -55,7 +55,7 @@ bool backup_parts_find(const char *directory, const uint8_t sha256[BACKUP_SHA256
 enum conclave_code backup_parts_check(const struct backup_parts *parts, unsigned number,
                                       struct codec_error *error) MUST_USE;
 
-/* Records that the part `number` exists. Returns false on failure, with errno set. */
+/* Writes `number` to the file `latest`. Returns false on failure, with errno set. */
 bool backup_parts_write_latest(const struct backup_parts *parts, unsigned number) MUST_USE;
 
 /* Removes the fields of a decision that later votes change. Parts lack them, because a part is

@@ -206,7 +206,7 @@ enum conclave_code backup_read(const char *path, const uint8_t sha256[BACKUP_SHA
     uint8_t found[BACKUP_SHA256_BYTES];
     char part[PATH_MAX];
     struct backup_source source;
-    /* A directory may have got further parts since the backup was signed for. */
+    /* Parts may have been added since the checksum was signed, so find the part that has it. */
     path = backup_parts_find(path, sha256, part) ? part : path;
     enum conclave_code code = backup_source_check(path, found, error);
     if (code != CONCLAVE_OK) {

@@ -29,10 +29,10 @@ struct backup_entry {
 typedef enum conclave_code (*backup_on_entry)(void *context, const struct backup_entry *entry,
                                               struct codec_error *error);
 
-/* Reads a backup. First verifies the checksum of the whole file, and compares it with `sha256`. Of
- * an incremental backup it reads the parts up to the one with this checksum.
- * Errors: NOT_PROVEN if they differ; those of backup_source_check; BAD_REQUEST for an invalid line;
- * NO_MEMORY; the result of `on_entry`. */
+/* Reads a backup. First verifies the checksum of the whole file, and compares it with `sha256`. For
+ * an incremental backup, reads the parts up to the one with this checksum. Errors: NOT_PROVEN if
+ * the checksums differ; those of backup_source_check; BAD_REQUEST for an invalid line; NO_MEMORY;
+ * the result of `on_entry`. */
 enum conclave_code backup_read(const char *path, const uint8_t sha256[BACKUP_SHA256_BYTES],
                                backup_on_entry on_entry, void *context, struct codec_error *error)
     MUST_USE;

@@ -50,7 +50,7 @@ static void fail_with(struct joining *joining, enum conclave_code code, const ch
     joining->stage = STAGE_FAILED;
 }
 
-/* Reports that the part is not as it was written. */
+/* Reports that the current part is damaged. */
 static void fail(struct joining *joining, const char *what)
 {
     fail_with(joining, CONCLAVE_NOT_PROVEN, what);
@@ -117,7 +117,7 @@ static void pass_line(struct joining *joining)
     pass_on(joining, slice_of(joining->text, joining->size));
 }
 
-/* Goes on to the next part, or after the last one to the first part and the next stage. */
+/* Moves to the next part. After the last part, starts the next stage at the first part. */
 static void leave_part(struct joining *joining)
 {
     close_part(joining);

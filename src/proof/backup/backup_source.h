@@ -9,8 +9,9 @@
 #include "proof/backup/backup_parts.h"
 #include "common/json/bounds.h"
 
-/* The limits of a line, also of an export. They follow from LIMIT_FRAME_BYTES: a line shows one
- * message, in which a value has at least one byte, and a byte becomes at most six characters. */
+/* The limits of a line in a backup or an export. They follow from LIMIT_FRAME_BYTES: a line shows
+ * one message, in which a value has at least one byte, and a byte becomes at most six
+ * characters. */
 #define BACKUP_LINE_BYTES_MAX   (32u * 1024u * 1024u)
 #define BACKUP_LINE_VALUE_BYTES (8u * 1024u * 1024u)
 #define BACKUP_LINE_VALUES_MAX  2000000u

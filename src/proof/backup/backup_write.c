@@ -43,7 +43,8 @@ static int put_text(const char *text, size_t size, void *file)
     return fwrite_unlocked(text, 1, size, file) == size ? 0 : -1;
 }
 
-/* Writes a comma and the members of an object, without braces. Takes the reference. */
+/* Writes a comma and the members of an object, without braces. Releases the reference to
+ * `object`. */
 static bool put_members(FILE *file, json_t *object)
 {
     bool written = object != NULL &&

@@ -7,7 +7,7 @@
 
 #include "proof/backup/backup_file.h"
 
-/* Appends a line with the schema conclave.<name>.v1 and the members of an object. Takes the
+/* Appends a line with the schema conclave.<name>.v1 and the members of an object. Releases the
  * reference to `object` (NULL: out of memory). */
 enum conclave_code backup_write_object(FILE *file, const char *name, json_t *object) MUST_USE;
 
@@ -23,7 +23,7 @@ enum conclave_code backup_write_line(FILE *file, const char *name, struct slice 
 /* Returns the value of a key in a map, or NULL. `map` may be NULL, or of another type. */
 const msgpack_object *backup_member(const msgpack_object *map, const char *key);
 
-/* Returns the items of the list that a key has in a map, or none. */
+/* Returns the items of the array under `key` in a map, or an empty array. */
 msgpack_object_array backup_items(const msgpack_object *map, const char *key);
 
 #endif

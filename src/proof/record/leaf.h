@@ -18,8 +18,8 @@
 #define LEAF_VERSION         1u
 #define LEAF_DIGEST_BYTES    32u
 #define LEAF_SIGNATURE_BYTES 64u
-#define LEAF_BYTES_MAX       (128u * 1024u) /* enough for a closing of LIMIT_OPEN_POLLS polls, */
-                                            /* and for LIMIT_BATCH_NOTICES internal commands */
+/* Enough for a closing of LIMIT_OPEN_POLLS polls, and for LIMIT_BATCH_NOTICES internal commands. */
+#define LEAF_BYTES_MAX (128u * 1024u)
 
 enum leaf_kind {
     LEAF_COMMAND = 1,
@@ -59,7 +59,7 @@ static inline bool leaf_is_command(const struct leaf *leaf)
     return leaf->kind == LEAF_COMMAND || leaf->kind == LEAF_COPY;
 }
 
-/* Append a leaf. The buffer's status has any failure. */
+/* Append a leaf. A failure sets the buffer's status. */
 void leaf_write(struct buffer *buffer, const struct leaf *leaf);
 void leaf_write_closing(struct buffer *buffer, uint64_t index, uint64_t time_ms,
                         const msgpack_object *closes, uint32_t close_count);

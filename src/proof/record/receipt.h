@@ -28,18 +28,18 @@ struct receipt {
     struct slice reply;   /* empty: omitted */
     /* 0: the nodes of genesis signed the checkpoint, and version 1 is written. */
     uint32_t link_count;
-    /* Of a decoded receipt: array of link_count binary values; otherwise NULL. */
+    /* In a decoded receipt, an array of link_count binary values; otherwise NULL. */
     const msgpack_object *link_items;
     /* Used if link_items is NULL: the packed binary values, one after the other. */
     struct slice links;
     struct merkle_proof proof;
     struct slice checkpoint; /* the signed note, verbatim */
 
-    struct buffer extra; /* of a decoded receipt: the memory of the fields above */
+    struct buffer extra; /* in a decoded receipt, owns the bytes of the fields above */
     struct codec_tree tree;
 };
 
-/* Appends the file. The buffer's status has any failure. */
+/* Appends the receipt as a file's text. A failure sets the buffer's status. */
 void receipt_write(struct buffer *buffer, const struct receipt *receipt);
 
 /* Decodes a receipt. After success, receipt_close frees it, and `text` must outlive it. Errors:

@@ -38,7 +38,7 @@ static uint64_t load_u64(const uint8_t *at, unsigned size)
     return value;
 }
 
-/* Flags in the value's second byte: the leaves before those of the commands. */
+/* Flags in the stored value's second byte. They say which leaves precede those of the commands. */
 #define LEAD_CLOSING           1u
 #define LEAD_INTERNAL_COMMANDS 2u
 
