@@ -23,7 +23,7 @@ const struct shape shapes_of_cluster[] = {
         F("reads", WORD("public or members"), ""),
         F("auto_replace_s", NUMBER, ""),
         F("ballot_checks", WORD("every_node or receiver"), ""),
-        F("archive_before", NUMBER, "Of `cluster.archive`, or 0"),
+        F("archive_before", NUMBER, "Entries before this index may be archived; 0: none"),
         F("nodes", LIST(TUPLE(ITEM("node", NUMBER), ITEM("peer", TEXT), ITEM("client", TEXT),
                               ITEM("key", NULLABLE(BYTES(32))))),
           "A key is nil until the log has it"),
@@ -37,7 +37,7 @@ const struct shape shapes_of_cluster[] = {
             F("clusters", LIST(BYTES(16)), ""),
             MAY("recovery", OBJECT(
                 F("node", NUMBER, ""), F("decided", NUMBER, ""), F("signed", NUMBER, "")), ""))),
-          "Of the last `cluster.restore`")),
+          "Describes the last `cluster.restore`")),
     SHAPE("cluster_counts", "",
         F("members", NUMBER, ""),
         F("proposals", NUMBER, ""),

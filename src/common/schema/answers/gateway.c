@@ -11,7 +11,7 @@ const struct shape shapes_of_gateway[] = {
         F("code", TEXT, "A stable name for programs"),
         F("retryable", FLAG, "Whether the same request can succeed later"),
         MAY("retry_after_ms", JSON_NUMBER, ""),
-        MAY("reply", NAMED("reply"), "Of a refused command")),
+        MAY("reply", NAMED("reply"), "The reply to a refused command")),
 
     GATEWAY("tally_words", "Sentences about a question. They are empty if they do not apply.",
         F("rule", LIST(TEXT), "The whole rule"),

@@ -19,7 +19,7 @@ const struct shape shapes_of_members[] = {
         F("roles", LIST(TEXT), ""),
         F("status", WORD("active, applicant, suspended, retired, historic or revoked"), ""),
         F("index", NUMBER, ""),
-        F("time", TIME, "Of the admission"),
+        F("time", TIME, "When the member was admitted"),
         F("model", NULLABLE(TEXT), "")),
     SHAPE("member_key", "",
         F("key", BYTES(32), ""),

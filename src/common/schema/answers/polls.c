@@ -102,7 +102,7 @@ const struct shape shapes_of_polls[] = {
         F("tally", NAMED("tally"), ""),
         F("index", NUMBER, ""),
         F("time", TIME, ""),
-        F("reason", TEXT, "Of a cancellation, or empty"),
+        F("reason", TEXT, "Why the poll was cancelled, or empty"),
         F("closed_early", NULLABLE(NAMED("closed_early")), ""),
         F("delegation", NULLABLE(NAMED("delegations")), ""),
         F("superseded_by", NULLABLE(TEXT), "A decision"),

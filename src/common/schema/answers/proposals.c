@@ -59,7 +59,7 @@ const struct shape shapes_of_proposals[] = {
           "The latest failed attempt against it: a proposal or `poll/question`"),
         F("upheld", NUMBER, "All failed attempts")),
     SHAPE("step", "Times and numbers that its kind does not have are 0.",
-        F("version", NUMBER, "Of the track"),
+        F("version", NUMBER, "The track's version"),
         F("name", ID, ""),
         F("kind", WORD("review, discussion, vote or work"), ""),
         F("number", NUMBER, ""),

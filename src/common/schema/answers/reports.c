@@ -133,7 +133,7 @@ const struct shape shapes_of_reports[] = {
                                    N("percent", ""), N_OR_NULL("after", ""))), "")),
           "Similar reasons"),
         F("reading", OBJECT(
-            N("words", "Of all texts"),
+            N("words", "Words in all texts"),
             N("unknown_texts", "Proposals that the node cannot read"),
             F("why", NULLABLE(WORD("imported")), "Why this is not known"),
             F("items", LIST(OBJECT(F("member", ID, ""), F("person", FLAG, ""),
@@ -148,7 +148,7 @@ const struct shape shapes_of_reports[] = {
                                    N("after", ""), N("before_index", ""), N("index", ""))), "")),
           "Changes to the leading answer"),
         F("forecast", NULLABLE(OBJECT(
-            N("time", "Of the last log entry"),
+            N("time", "Time of the last log entry"),
             N("voted", ""),
             N("of", ""),
             N("earlier_polls", "Comparable ones"),

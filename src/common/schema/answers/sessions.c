@@ -64,7 +64,7 @@ const struct shape shapes_of_sessions[] = {
         F("rules", NUMBER, "The version in force"),
         F("rules_max", NUMBER, "The latest that the program knows"),
         F("ballot_checks", WORD("every_node or receiver"), ""),
-        F("digest", BYTES(16), "Of the state"),
+        F("digest", BYTES(16), "The state's digest"),
         F("record", OBJECT(
             F("size", NUMBER, ""),
             F("root", BYTES(32), ""),
@@ -88,7 +88,7 @@ const struct shape shapes_of_sessions[] = {
         F("refusal", TEXT, "Why another node refuses this one's disk and so excludes it, or empty"),
         F("peers", LIST(NAMED("peer")), ""),
         F("tls", NULLABLE(OBJECT(F("certificate_ends", TIME, ""), F("ca_ends", TIME, ""))), ""),
-        F("connections", NUMBER, "Of clients"),
+        F("connections", NUMBER, "Client connections"),
         F("in_flight", NUMBER, "Undecided commands"),
         F("uptime_ms", NUMBER, ""),
         F("http", TEXT, "The address of its metrics, or empty"),

@@ -12,7 +12,7 @@ const struct shape shapes_of_tallies[] = {
         F("closed_early", NULLABLE(NAMED("closed_early")), ""),
         F("questions", LIST(NAMED("tally")), ""),
         WORDS("poll_words")),
-    SHAPE("tally", "Of one question. It has the optional fields if it has options.",
+    SHAPE("tally", "The tally of one question. The optional fields appear if it has options.",
         F("question", ID, ""),
         F("title", TEXT, ""),
         F("proposal", NULLABLE(ID), ""),

@@ -233,7 +233,7 @@ export type ClusterGetAnswer = {
   reads: 'public' | 'members';
   auto_replace_s: Integer;
   ballot_checks: 'every_node' | 'receiver';
-  /** Of `cluster.archive`, or 0 */
+  /** Entries before this index may be archived; 0: none */
   archive_before: Integer;
   /** A key is nil until the log has it */
   nodes: Array<[node: Integer, peer: string, client: string, key: Hex | null]>;
@@ -245,7 +245,7 @@ export type ClusterGetAnswer = {
     ignored: Integer;
   };
   counts: ClusterCounts;
-  /** Of the last `cluster.restore` */
+  /** Describes the last `cluster.restore` */
   restored: {
     index: Integer;
     clusters: Array<Hex>;
@@ -423,7 +423,7 @@ export type MemberGetAnswer = {
   roles: Array<string>;
   status: 'active' | 'applicant' | 'suspended' | 'retired' | 'historic' | 'revoked';
   index: Integer;
-  /** Of the admission */
+  /** When the member was admitted */
   time: Time;
   model: string | null;
   keys: Array<MemberKey>;
@@ -486,7 +486,7 @@ export type DecisionGetAnswer = {
   tally: Tally;
   index: Integer;
   time: Time;
-  /** Of a cancellation, or empty */
+  /** Why the poll was cancelled, or empty */
   reason: string;
   closed_early: ClosedEarly | null;
   delegation: Delegations | null;
@@ -1179,7 +1179,7 @@ export type Insight = {
   };
   /** Votes before the text could be read */
   reading: {
-    /** Of all texts */
+    /** Words in all texts */
     words: number;
     /** Proposals that the node cannot read */
     unknown_texts: number;
@@ -1216,7 +1216,7 @@ export type Insight = {
   };
   /** If the poll is open */
   forecast: {
-    /** Of the last log entry */
+    /** Time of the last log entry */
     time: number;
     voted: number;
     of: number;
@@ -1321,7 +1321,7 @@ export type Status = {
   /** The latest that the program knows */
   rules_max: Integer;
   ballot_checks: 'every_node' | 'receiver';
-  /** Of the state */
+  /** The state's digest */
   digest: Hex;
   record: {
     size: Integer;
@@ -1363,7 +1363,7 @@ export type Status = {
     certificate_ends: Time;
     ca_ends: Time;
   } | null;
-  /** Of clients */
+  /** Client connections */
   connections: Integer;
   /** Undecided commands */
   in_flight: Integer;
@@ -2984,7 +2984,7 @@ export type Member = {
   roles: Array<string>;
   status: 'active' | 'applicant' | 'suspended' | 'retired' | 'historic' | 'revoked';
   index: Integer;
-  /** Of the admission */
+  /** When the member was admitted */
   time: Time;
   model: string | null;
 };
@@ -3174,7 +3174,7 @@ export type TallyWords = {
   experts: string;
 };
 
-/** Of one question. It has the optional fields if it has options. */
+/** The tally of one question. The optional fields appear if it has options. */
 export type Tally = {
   question: string;
   title: string;
@@ -3269,7 +3269,7 @@ export type Decision = {
   tally: Tally;
   index: Integer;
   time: Time;
-  /** Of a cancellation, or empty */
+  /** Why the poll was cancelled, or empty */
   reason: string;
   closed_early: ClosedEarly | null;
   delegation: Delegations | null;
@@ -3417,7 +3417,7 @@ export type Standing = {
 
 /** Times and numbers that its kind does not have are 0. */
 export type Step = {
-  /** Of the track */
+  /** The track's version */
   version: Integer;
   name: string;
   kind: 'review' | 'discussion' | 'vote' | 'work';
@@ -3791,7 +3791,7 @@ export type Problem = {
   /** Whether the same request can succeed later */
   retryable: boolean;
   retry_after_ms?: number;
-  /** Of a refused command */
+  /** The reply to a refused command */
   reply?: Reply;
 };
 
