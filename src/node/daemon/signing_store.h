@@ -22,7 +22,7 @@ struct signing_store {
     bool signs;
     struct auth_key key;
     struct replica_signer signer;
-    struct buffer kept; /* the contents at the start, later those being written */
+    struct buffer kept; /* the file's contents, read at startup and replaced by each write */
     bool busy;
     uv_work_t work;
     enum conclave_code code;

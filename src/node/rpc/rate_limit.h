@@ -87,7 +87,7 @@ void rate_limit_hold_for_turn(struct rpc *rpc, struct rpc_connection *connection
 /* Releases the next waiting connection. Returns NULL if there is none. */
 struct rpc_connection *rate_limit_next(struct rpc *rpc);
 
-/* Queues the connections whose waiting time has passed for their turn. */
+/* Moves rate-limited connections whose delay has expired to the queue of rate_limit_next. */
 void rate_limit_release(struct rpc *rpc);
 
 /* Removes a closing connection from the queues. */
