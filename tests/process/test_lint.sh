@@ -93,7 +93,7 @@ printf '{ "resolved": "https://registry.example/x.tgz" }\n' >"$tree/tests/client
 run
 expect 'layer to a layer not in its row' '^src/governance/tally/count\.c:2: .*common/kv/kv\.h.*it may include common/base'
 expect 'only one header of a layer allowed' '^src/governance/store\.c:2: .*common/kv/kv_lmdb\.h'
-expect 'base upward, odd spacing' '^src/common/base/upward\.c:3: .*governance/model\.h.*no other folder of src/'
+expect 'base upward, odd spacing' '^src/common/base/upward\.c:3: .*governance/machine\.h.*no other folder of src/'
 expect 'public header on private' '^include/conclave/client\.h:2: .*common/base/slice\.h'
 expect 'command line on a lower layer' '^tools/conclave/deep\.c:2: .*common/kv/kv_lmdb\.h'
 expect 'uv.h in api' '^src/node/rpc/loop\.c:2: <uv\.h> may appear only in src/common/net src/node/daemon'

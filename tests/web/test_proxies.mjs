@@ -79,10 +79,10 @@ const strayLinks = (page) => page.evaluate(() => [...document.links]
   .filter(({ origin, pathname }) => origin === location.origin && !/^\/vote\/(?!vote\b)/.test(pathname)).map(({ href }) => href));
 
 // A member types the proxy's password once, signs in and votes. Then reads become private, and the browser must still know the password.
-async function useInBrowser(t, team, origin, name) {
+async function useInBrowser(t, team, origin, browser, name) {
   const site = `${origin}/vote`;
   const poll = `${name}:1+1.json`;
-  const page = await open(await launch(t, name, { acceptInsecureCerts: true }), `${site.replace('//', `//${USER}:${PASSWORD}@`)}/polls`);
+  const page = await open(await launch(t, browser, { acceptInsecureCerts: true }), `${site.replace('//', `//${USER}:${PASSWORD}@`)}/polls`);
   await shows(page, 'About haproxy');
   await signIn(page, site, team.keyFile('ada'));
   await press(page, 'Polls');
@@ -135,7 +135,7 @@ test('gateways behind proxies', { timeout: 600_000 }, async (t) => {
       assert.equal((await new Wire(t, origin).get('/vote/api/v1/polls')).status, 401);
       await checkPassage(team, () => new Wire(t, origin, BASIC), '/vote', `nginx-${i}`);
       await checkAddresses(new Wire(t, origin, BASIC));
-      await useInBrowser(t, team, origin, browser);
+      await useInBrowser(t, team, origin, browser, `round-${i}`);
     });
   }
 

@@ -1,7 +1,7 @@
 // Compares the output of a program with what the release's program printed for the same commands. New fields and new elements are allowed.
 
 // Texts for people. They may be added or reworded, but not become empty.
-const PROSE = new Set(['message', 'hint', 'text', 'why', 'reason']);
+const PROSE = new Set(['message', 'hint', 'text', 'why', 'reason', 'do', 'rule']);
 
 // Numbers, hashes and keys differ between two clusters, so only their form counts. Words must be the same.
 function form(value) {

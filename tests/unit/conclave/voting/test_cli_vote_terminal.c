@@ -141,7 +141,7 @@ static void a_pasted_text_is_one_text(void **state)
 {
     (void)state;
     static const struct step steps[] = {
-        {"which one\r\n  they are\r\n", ""}, /* the rule, wrapped at 80 columns */
+        {"all voters\r\n  must take part.", ""}, /* the rule, wrapped at 80 columns */
         {"leave it out]: ", "yes\n"},
         {"editor]: ", "It is fast.\n\nyes\ny\nIs it safe? It is."},
         {"dot (.)", ".\n"},
