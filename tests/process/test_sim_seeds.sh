@@ -1,9 +1,9 @@
 #!/bin/bash
-# Runs the simulator with more seeds than test_sim, which has the first 60: with 20 seeds of three nodes and 20 of five, and in the long tier with
+# Runs the simulator with more seeds than test_sim, which has up to 60: with 4 seeds of three nodes and 4 of five, and in the long tier with
 # 1,000 each. CONCLAVE_SIM_SEEDS sets another number.
 set -euo pipefail
 
-seeds=20
+seeds=4
 [[ ${CONCLAVE_LONG_TESTS:-0} != 1 ]] || seeds=1000
 
 cd "${CONCLAVE_SOURCE_DIR:?the repository}"

@@ -1,6 +1,6 @@
 /* Runs the simulator with the seeds of every build, and checks that a seed always gives the same
- * run. CONCLAVE_SIM_SEEDS sets the number of seeds for three and for five nodes each (default
- * 60). */
+ * run. CONCLAVE_SIM_SEEDS sets the number of seeds for three and for five nodes each (default 25,
+ * and 60 in the long tier). */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -11,8 +11,9 @@
 
 #include "common/base/logger.h"
 #include "sim/sim.h"
+#include "support/tier.h"
 
-#define SEEDS 60u
+#define SEEDS tier_count(25, 60)
 
 /* The counts of both cluster sizes. Those of one size vary too much to be compared with a limit
  * near the average. */

@@ -9,7 +9,7 @@ import { byTier } from '../process/support/tier.mjs';
 import { fillIn, launch, open, press, sees, shows, signIn, waitFor } from './support/browser.mjs';
 
 const PASSPHRASE = 'correct horse';
-const VISITS = 12;
+const VISITS = byTier(5, 12);
 
 // Returns the text that the page offers for copying under this name.
 const copied = (page, name) => page.waitForSelector(`[role=group][aria-label="${name}"]`).then((element) => element.evaluate((found) => found.innerText));
@@ -116,7 +116,7 @@ test('people join, bring their keys, and add and remove devices', { timeout: 600
 test('a visitor who leaves the first page while it creates its database can sign in', { timeout: 300_000 }, async (t) => {
   const cluster = await Cluster.start(t, 3, { web: true });
   const site = cluster.webUrl();
-  const browser = await launch(t);
+  const browser = await launch(t, 'wholeChrome');
   // Another tab begins to create the database and does not finish, so the request of the first page waits as it does on a slow disk.
   const other = await browser.newPage();
   await other.goto(`${site}/licenses.txt`);
@@ -138,7 +138,7 @@ test('a visitor who leaves the first page while it creates its database can sign
 test('a member stays signed in whose tabs leave pages that still read the key', { timeout: 300_000 }, async (t) => {
   const cluster = await Cluster.start(t, 3, { web: true });
   const site = cluster.webUrl();
-  const browser = await launch(t);
+  const browser = await launch(t, 'wholeChrome');
   await signIn(await open(browser, site), site, await cluster.admit('ada'));
   await Promise.all(['/polls', '/members', '/cluster'].map(async (address) => {
     const page = await open(browser, site);

@@ -4,17 +4,22 @@ import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import puppeteer from 'puppeteer-core';
 import { until } from '../../process/support/cluster.mjs';
+import { byTier } from '../../process/support/tier.mjs';
 
 const PATIENCE_MS = 60_000;
 const axeFile = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
+const wholeChrome = { executablePath: '/usr/bin/chromium', args: ['--no-sandbox', '--disable-gpu'] };
+// The same engine without the browser around it, which needs half the processor time. It has no back/forward cache.
+const chromeShell = { ...wholeChrome, executablePath: '/usr/bin/chromium-headless-shell', headless: 'shell' };
 const programs = {
-  chrome: { executablePath: '/usr/bin/chromium', args: ['--no-sandbox', '--disable-gpu'] },
+  chrome: byTier(chromeShell, wholeChrome),
+  wholeChrome,
   firefox: { executablePath: '/usr/bin/firefox-esr', args: [] },
 };
 
 // Starts a browser with an empty profile: launch(t, 'firefox'). The browser stops at the end of the test. Of `t`, only the method `after` is used.
 export async function launch(t, browser = 'chrome', options = {}) {
-  const started = await puppeteer.launch({ browser, headless: true, ...programs[browser], ...options });
+  const started = await puppeteer.launch({ browser: browser === 'firefox' ? browser : 'chrome', headless: true, ...programs[browser], ...options });
   t.after(() => started.close());
   return started;
 }
