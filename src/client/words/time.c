@@ -72,7 +72,10 @@ static struct tm local_time(uint64_t time_ms)
 {
     time_t seconds = (time_t)(time_ms / SECOND_MS);
     struct tm local;
-    return localtime_r(&seconds, &local) == NULL ? (struct tm){0} : local;
+    if (localtime_r(&seconds, &local) == NULL) {
+        local = (struct tm){0};
+    }
+    return local;
 }
 
 /* Returns the number of a local day, counted from any fixed day. */

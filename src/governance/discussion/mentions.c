@@ -84,7 +84,7 @@ static bool opens_fence(const struct finder *finder, size_t at, size_t end)
 /* Returns the offset after the line with the closing fence, or the end of the text. */
 static size_t skip_fence(const struct finder *finder, size_t at)
 {
-    size_t after;
+    size_t after = at + 1;
     size_t end = line_after(finder, at);
     size_t opened = fence_at(finder, at, end, &after);
     uint8_t mark = finder->text[after - 1];

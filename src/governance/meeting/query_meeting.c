@@ -90,7 +90,7 @@ static enum conclave_code load_named(const struct query *query, struct slice id,
 enum conclave_code query_meeting_get(const struct query *query)
 {
     struct meeting_get_params params;
-    struct meeting meeting;
+    struct meeting meeting = {0};
     uint64_t now_ms;
     enum conclave_code code = query_decode(query, &params);
     if (code == CONCLAVE_OK) {

@@ -71,7 +71,12 @@ bool draft_set_review(struct draft *draft, struct draft_answer *answer, const ch
  * false with `problem` set if the text is invalid. */
 typedef bool draft_setter(struct draft_answer *answer, struct answer question, const json_t *shown,
                           const char *text, const char **problem);
-MUST_USE draft_setter draft_set_options, draft_set_vetoes, draft_set_reviews;
+bool draft_set_options(struct draft_answer *answer, struct answer question, const json_t *shown,
+                       const char *text, const char **problem) MUST_USE;
+bool draft_set_vetoes(struct draft_answer *answer, struct answer question, const json_t *shown,
+                      const char *text, const char **problem) MUST_USE;
+bool draft_set_reviews(struct draft_answer *answer, struct answer question, const json_t *shown,
+                       const char *text, const char **problem) MUST_USE;
 
 /* Reads a ballot {"answers": [{q, a?, why?, veto?, review?}], "by"?}, in the form of ballot.cast or
  * of `conclave ballot show --json` (ballot_json.c). Hashes are hexadecimal. `veto` may be the

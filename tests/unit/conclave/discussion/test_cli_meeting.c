@@ -80,6 +80,7 @@ static void experts_outside_the_electorate_are_not_counted(void **state)
     struct cli cli = {.client = client_of_one(node, ENOUGH_MS),
                       .output = {.file = file, .error = stderr}};
     assert_int_equal(meeting_agenda_run(&cli), 0);
+    cli_release(&cli);
     assert_int_equal(fclose(file), 0);
     assert_non_null(strstr(text, "\n  lunch  Lunch: 3 of 5 have voted, closes "));
     free(text);

@@ -89,6 +89,7 @@ static int verify_changed(unsigned index, const char *from, const char *to)
     said[0] = '\0';
     struct cli cli = {.output = {.error = fmemopen(said, sizeof said, "w"), .quiet = true}};
     int status = verify_export(&cli, &(struct verify_wish){.path = path});
+    cli_release(&cli);
     assert_int_equal(fclose(cli.output.error), 0);
     assert_int_equal(unlink(path), 0);
     return status;

@@ -156,7 +156,7 @@ static void whole_titles_come_before_their_beginnings(void **state)
 /* Expects that the text is refused for a voter who sees numbered options. */
 static void expect_problem(const char *text, bool vetoes, const char *expected)
 {
-    const char *problem;
+    const char *problem = NULL;
     json_t *question = json_of(ranked);
     json_t *order = json_of("[{'id':'owl'},{'id':'cat-1'},{'id':'fox'},{'id':'may-3'},"
                             "{'id':'cat-2'},{'id':'none'}]");
