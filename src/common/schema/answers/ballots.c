@@ -29,7 +29,7 @@ const struct shape shapes_of_ballots[] = {
                OR(BY_KEY(NUMBER)))),
     RESULT("ballot.cast",
         F("ballot", NUMBER, "Counts the member's ballots in the poll"),
-        F("answered", NUMBER, "Questions")),
+        F("answered", NUMBER, "Answered questions")),
 
     ANSWER("ballot.get", APPLIED_INDEX, ALL_OF("ballot")),
     ANSWER("ballot.list", PAGE(NAMED("ballot"))),

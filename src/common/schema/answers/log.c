@@ -13,7 +13,7 @@ const struct shape shapes_of_log[] = {
         F("type", WORD("batch, barrier or configuration"), ""),
         F("time", TIME, "The leader's timestamp"),
         MAY("log_time", TIME, "If it differs because it was set back"),
-        F("closes", LIST(ID), "Polls"),
+        F("closes", LIST(ID), "Polls due for closing"),
         F("commands", LIST(OBJECT(F("command", BASE64, ""), F("code", TEXT, ""))),
           "A copy has the same code, so count by envelope"),
         MAY("notices", LIST(BASE64), "In batches of version 2")),
@@ -55,7 +55,7 @@ const struct shape shapes_of_log[] = {
         F("nodes", SIGNER_SET, "The set in force"),
         F("needed", NUMBER, "Signatures for a final checkpoint"),
         F("next", SIGNER_SET, "The wanted set"),
-        F("same", FLAG, "Whether it is in force")),
+        F("same", FLAG, "Whether `next` is already in force")),
 
     END_OF_SHAPES
 };

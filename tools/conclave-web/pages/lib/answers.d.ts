@@ -674,7 +674,7 @@ export type RecordSignersAnswer = {
   needed: Integer;
   /** The wanted set */
   next: Array<[node: Integer, key: Hex, in_cluster: boolean]>;
-  /** Whether it is in force */
+  /** Whether `next` is already in force */
   same: boolean;
 };
 
@@ -1814,11 +1814,11 @@ export type PolicyMapInput = {
   title?: string;
   /** The proposals for which it is meant */
   for?: string;
-  /** The last three need options and version 4 */
+  /** Approval, ranked and stv need options and version 4 */
   method: MethodInput;
   /** Only score, and required there */
   min?: number;
-  /** Likewise; above `min`, at most 1000 */
+  /** Required with `min`; above it, at most 1000 */
   max?: number;
   /** Only yesno and approval; default `decisive` */
   base?: 'decisive' | 'cast' | 'eligible';
@@ -1841,14 +1841,14 @@ export type PolicyMapInput = {
     share_of: 'roll' | 'answered';
     /** A share of heads above 0 */
     reject: [numerator: number, denominator: number];
-    /** Likewise; at most `reject` */
+    /** A share above 0, at most `reject` */
     revise: [numerator: number, denominator: number];
   };
   experts?: {
     domain: string;
-    /** At least */
+    /** Needed */
     approvals: number;
-    /** At most */
+    /** Tolerated */
     objections: number;
   };
   /** Default: optional */
@@ -2112,7 +2112,7 @@ export type TrackPutBody = {
 export type BallotCastResult = {
   /** Counts the member's ballots in the poll */
   ballot: Integer;
-  /** Questions */
+  /** Answered questions */
   answered: Integer;
 };
 
@@ -2158,7 +2158,7 @@ export type PollCloseResult = {
 };
 
 export type PollOpenResult = {
-  /** Heads */
+  /** Its number of voters */
   roll: Integer;
   weight: Integer;
   closes_at: Time;
@@ -3008,11 +3008,11 @@ export type PolicyMap = {
   title: string;
   /** The proposals for which it is meant */
   for: string;
-  /** The last three need options and version 4 */
+  /** Approval, ranked and stv need options and version 4 */
   method: Method;
   /** Only score, and required there */
   min?: Integer;
-  /** Likewise; above `min`, at most 1000 */
+  /** Required with `min`; above it, at most 1000 */
   max?: Integer;
   /** Only yesno and approval; default `decisive` */
   base?: 'decisive' | 'cast' | 'eligible';
@@ -3035,14 +3035,14 @@ export type PolicyMap = {
     share_of: 'roll' | 'answered';
     /** A share of heads above 0 */
     reject: [numerator: Integer, denominator: Integer];
-    /** Likewise; at most `reject` */
+    /** A share above 0, at most `reject` */
     revise: [numerator: Integer, denominator: Integer];
   };
   experts?: {
     domain: string;
-    /** At least */
+    /** Needed */
     approvals: Integer;
-    /** At most */
+    /** Tolerated */
     objections: Integer;
   };
   /** Default: optional */
@@ -3134,25 +3134,25 @@ export type Count = {
   leading: Array<string>;
   ties: Array<Tie>;
   passes: Array<string>;
-  /** Approval */
+  /** Only approval */
   approvals?: Record<string, Integer>;
-  /** Score */
+  /** Only score */
   sums?: Record<string, Integer>;
-  /** Approval and score */
+  /** Approval and score: the base */
   of?: Integer;
   /** Ranked: the weight that prefers one to another */
   pairs?: Record<string, Record<string, Integer>>;
   /** Ranked: strengths */
   paths?: Record<string, Record<string, Integer>>;
-  /** Ranked */
+  /** Ranked: the places */
   order?: Array<Array<string>>;
-  /** Stv */
+  /** Stv: first preferences */
   first?: Record<string, Integer>;
-  /** Stv */
+  /** Only stv */
   valid?: Integer;
-  /** Stv */
+  /** Only stv */
   quota?: Integer;
-  /** Stv */
+  /** Only stv */
   stages?: Array<Stage>;
 };
 
@@ -3492,7 +3492,7 @@ export type Entry = {
   time: Time;
   /** If it differs because it was set back */
   log_time?: Time;
-  /** Polls */
+  /** Polls due for closing */
   closes: Array<string>;
   /** A copy has the same code, so count by envelope */
   commands: Array<{
