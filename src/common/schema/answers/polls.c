@@ -28,7 +28,8 @@ const struct shape shapes_of_polls[] = {
         MAY("order", WORD("shuffled or fixed"), "How clients show options; default `shuffled`")),
 
     RESULT("poll.open",
-        F("roll", NUMBER, "Its number of voters"), F("weight", NUMBER, ""), F("closes_at", TIME, "")),
+        F("roll", NUMBER, "Its number of voters"),
+        F("weight", NUMBER, ""), F("closes_at", TIME, "")),
     RESULT("poll.close", F("decisions", NAMED("decisions"), "")),
     ALIAS("decisions", "", LIST(TUPLE(ITEM("question", ID), ITEM("outcome", NAMED("outcome"))))),
 
