@@ -12,6 +12,7 @@
 #include "common/codec/utf8.h"
 #include "fuzz/harness.h"
 #include "proof/record/checkpoint.h"
+#include "support/note_key.h"
 
 static struct buffer written;
 static struct note note;

@@ -20,6 +20,7 @@
 #include "common/base/logger.h"
 #include "support/log_memory.h"
 #include "support/changes.h"
+#include "support/replica_change.h"
 
 #define ALL 0xfeu
 

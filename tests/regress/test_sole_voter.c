@@ -10,6 +10,7 @@
 #include <cmocka.h>
 #include <raft.h>
 
+#include "support/replica_change.h"
 #include "support/world.h"
 
 static unsigned leader_of(struct world *world)

@@ -19,6 +19,7 @@
 #include <cmocka.h>
 #include <raft.h>
 
+#include "support/replica_change.h"
 #include "support/world.h"
 
 #define TIMEOUT_MS UINT64_C(10000)

@@ -15,6 +15,7 @@
 #include "sim/sim_record.h"
 #include "sim/sim_signatures.h"
 #include "sim/sim_rules.h"
+#include "support/replica_change.h"
 
 /* 2026-01-01, the start of the wall clocks. */
 #define SIM_BEGIN_MS 1767225600000u

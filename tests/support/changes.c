@@ -1,5 +1,6 @@
 /* See changes.h. */
 #include "support/changes.h"
+#include "support/replica_change.h"
 
 #include <raft.h>
 #include <stdio.h>

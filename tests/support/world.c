@@ -5,7 +5,7 @@
 #include <stdlib.h>
 
 #include "common/codec/reader.h"
-#include "common/kv/kv_memory.h"
+#include "support/kv_faulty.h"
 #include "support/log_memory.h"
 #include "support/world_check.h"
 
@@ -267,7 +267,7 @@ static void make_disk(struct world *world, struct world_node *node, bool joins)
 {
     enum conclave_code rv = log_memory_open(&node->log);
     ASSERT(rv == CONCLAVE_OK);
-    rv = kv_memory_open(&node->kv);
+    rv = kv_faulty_open(&node->kv);
     ASSERT(rv == CONCLAVE_OK);
     struct codec_error error;
     rv = joins ? replica_join(node->log, world->cluster_id, node->id, &node->random, &error)
@@ -454,7 +454,7 @@ void world_wipe_state(struct world *world, unsigned id)
     struct world_node *node = node_of(world, id);
     ASSERT(!node->up);
     kv_close(node->kv);
-    enum conclave_code rv = kv_memory_open(&node->kv);
+    enum conclave_code rv = kv_faulty_open(&node->kv);
     ASSERT(rv == CONCLAVE_OK);
 }
 

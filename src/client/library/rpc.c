@@ -10,10 +10,9 @@
 #include "common/codec/utf8.h"
 #include "common/codec/writer.h"
 
-#define RPC_REQUEST        0u
-#define RPC_RESPONSE       1u
-#define RPC_NOTIFICATION   2u
-#define RPC_REQUEST_MARGIN 256u /* bytes of a request besides its params */
+#define RPC_REQUEST      0u
+#define RPC_RESPONSE     1u
+#define RPC_NOTIFICATION 2u
 
 bool client_rpc_element(struct slice array, uint32_t position, struct slice *element)
 {

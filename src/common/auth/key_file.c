@@ -12,15 +12,14 @@
 #include "common/codec/envelope.h"
 #include "common/codec/utf8.h"
 
-#define SEED_BYTES      32u
-#define NONCE_BYTES     24u
-#define BASE64_VARIANT  sodium_base64_VARIANT_URLSAFE_NO_PADDING
-#define SEED_TEXT_BYTES 43u /* length of 32 bytes as base64url without padding */
-#define PLAIN_HEADER    "conclave-secret-key-v1 "
-#define LOCKED_HEADER   "conclave-secret-key-v2 "
-#define HEADER_BYTES    (sizeof PLAIN_HEADER - 1u)
-#define MODE            (S_IRUSR | S_IWUSR)
-#define MODE_OTHERS     (S_IRWXG | S_IRWXO)
+#define SEED_BYTES     32u
+#define NONCE_BYTES    24u
+#define BASE64_VARIANT sodium_base64_VARIANT_URLSAFE_NO_PADDING
+#define PLAIN_HEADER   "conclave-secret-key-v1 "
+#define LOCKED_HEADER  "conclave-secret-key-v2 "
+#define HEADER_BYTES   (sizeof PLAIN_HEADER - 1u)
+#define MODE           (S_IRUSR | S_IWUSR)
+#define MODE_OTHERS    (S_IRWXG | S_IRWXO)
 
 /* Limits for the cost in a file. Unlocking a file with a higher cost would only waste memory and
  * time. */

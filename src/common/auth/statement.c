@@ -1,4 +1,4 @@
-/* Writes the statements. All parts except the last, the member's id, have a fixed length. */
+/* See statement.h. All parts except the last, the member's id, have a fixed length. */
 #include "common/auth/statement.h"
 
 static const char ROTATION_LINE[] = "conclave member.rotate-key v1\n";
@@ -55,16 +55,6 @@ void statement_session(struct buffer *text, const uint8_t cluster_id[AUTH_CLUSTE
     if (binding.size > 0) {
         buffer_append(text, binding.data, binding.size);
     }
-    buffer_append(text, member.data, member.size);
-}
-
-void statement_web(struct buffer *text, const uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES],
-                   uint64_t not_after_ms, struct slice member)
-{
-    ASSERT(text != NULL && cluster_id != NULL && member.size > 0);
-    buffer_append(text, WEB_LINE, sizeof WEB_LINE - 1);
-    buffer_append(text, cluster_id, AUTH_CLUSTER_ID_BYTES);
-    append_u64(text, not_after_ms);
     buffer_append(text, member.data, member.size);
 }
 

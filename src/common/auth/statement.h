@@ -28,13 +28,9 @@ void statement_session(struct buffer *text, const uint8_t cluster_id[AUTH_CLUSTE
                        uint64_t node_id, const uint8_t challenge[STATEMENT_CHALLENGE_BYTES],
                        struct slice binding, struct slice member);
 
-/* Writes the statement that lets a member read through the web gateways until `not_after_ms`. A
- * bearer token consists of this statement and its signature. */
-void statement_web(struct buffer *text, const uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES],
-                   uint64_t not_after_ms, struct slice member);
-
-/* Parses a statement of statement_web. `member` points into `text`. Returns false if `text` is not
- * such a statement. */
+/* Parses the statement that lets a member read through the web gateways until `not_after_ms`. A
+ * bearer token consists of this statement and its signature. `member` points into `text`. Returns
+ * false if `text` is not such a statement. */
 bool statement_web_read(struct slice text, uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES],
                         uint64_t *not_after_ms, struct slice *member) MUST_USE;
 

@@ -183,9 +183,6 @@ static void line_add_field(struct line *line, const struct logger_field *field)
     case LOGGER_FIELD_TEXT:
         line_add_value(line, slice_of_text(field->text == NULL ? "" : field->text));
         break;
-    case LOGGER_FIELD_SLICE:
-        line_add_value(line, field->slice);
-        break;
     case LOGGER_FIELD_END:
     default:
         UNREACHABLE("a log field of no type");

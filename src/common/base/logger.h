@@ -37,8 +37,7 @@ enum logger_field_type {
     LOGGER_FIELD_END,
     LOGGER_FIELD_U64,
     LOGGER_FIELD_I64,
-    LOGGER_FIELD_TEXT,
-    LOGGER_FIELD_SLICE
+    LOGGER_FIELD_TEXT
 };
 
 struct logger_field {
@@ -48,7 +47,6 @@ struct logger_field {
         uint64_t u64;
         int64_t i64;
         const char *text; /* NULL is written as an empty value */
-        struct slice slice;
     };
 };
 
@@ -58,8 +56,6 @@ struct logger_field {
     ((struct logger_field){.type = LOGGER_FIELD_I64, .key = (key_), .i64 = (value_)})
 #define FIELD_TEXT(key_, value_) \
     ((struct logger_field){.type = LOGGER_FIELD_TEXT, .key = (key_), .text = (value_)})
-#define FIELD_SLICE(key_, value_) \
-    ((struct logger_field){.type = LOGGER_FIELD_SLICE, .key = (key_), .slice = (value_)})
 
 /* Sets the level, the format and the `node` field (0: none). Without this call, the logger writes
  * warnings and errors as logfmt to standard error, without a `node` field. */

@@ -194,17 +194,6 @@ uint64_t convert_u64(const json_t *object, const char *key)
     return number_in(json_object_get(object, key));
 }
 
-int64_t convert_i64(const json_t *object, const char *key)
-{
-    const char *text = convert_text(object, key);
-    uint64_t size = 0;
-    bool below = text[0] == '-';
-    if (!decimal_parse_u64(text + below, &size) || size > INT64_MAX) {
-        return 0;
-    }
-    return below ? -(int64_t)size : (int64_t)size;
-}
-
 bool convert_bool(const json_t *object, const char *key)
 {
     return json_is_true(json_object_get(object, key));

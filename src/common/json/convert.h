@@ -29,7 +29,6 @@ void convert_restore_integers(json_t *value, const char *const *text_keys);
  * result is "", 0 or false. */
 const char *convert_text(const json_t *object, const char *key);
 uint64_t convert_u64(const json_t *object, const char *key);
-int64_t convert_i64(const json_t *object, const char *key); /* also negative numbers */
 bool convert_bool(const json_t *object, const char *key);
 bool convert_is_null(const json_t *object, const char *key); /* true also if the field is missing */
 

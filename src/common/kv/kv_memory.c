@@ -29,9 +29,6 @@ struct kv_memory {
     struct node *root;
     uint32_t transaction_count; /* open transactions */
     bool writing;
-    uint64_t fault_countdown; /* 0: no fault is planned */
-    bool fault_hit;
-    bool full;
 };
 
 struct memory_transaction {
@@ -52,19 +49,6 @@ static struct memory_transaction *transaction_of(struct kv_transaction *transact
 {
     ASSERT(transaction != NULL && transaction->operations == &memory_operations);
     return (struct memory_transaction *)transaction;
-}
-
-static bool fault(struct kv_memory *memory)
-{
-    if (memory->fault_countdown == 0) {
-        return false;
-    }
-    memory->fault_countdown--;
-    if (memory->fault_countdown > 0) {
-        return false;
-    }
-    memory->fault_hit = true;
-    return true;
 }
 
 /* --- Items and nodes --- */
@@ -356,10 +340,6 @@ static enum conclave_code memory_put(struct kv_transaction *base, struct slice k
     if (transaction->failure != CONCLAVE_OK) {
         return transaction->failure;
     }
-    if (fault(memory_of(base->kv))) {
-        transaction->failure = CONCLAVE_IO;
-        return CONCLAVE_IO;
-    }
     struct item *item = item_create(key, value);
     if (item == NULL) {
         transaction->failure = CONCLAVE_NO_MEMORY;
@@ -378,10 +358,6 @@ static enum conclave_code memory_remove(struct kv_transaction *base, struct slic
     struct memory_transaction *transaction = transaction_of(base);
     if (transaction->failure != CONCLAVE_OK) {
         return transaction->failure;
-    }
-    if (fault(memory_of(base->kv))) {
-        transaction->failure = CONCLAVE_IO;
-        return CONCLAVE_IO;
     }
     if (node_find(transaction->root, key) == NULL) {
         return CONCLAVE_NOT_FOUND;
@@ -416,17 +392,9 @@ static enum conclave_code memory_commit(struct kv_transaction *base)
     struct memory_transaction *transaction = transaction_of(base);
     struct kv_memory *memory = memory_of(base->kv);
     enum conclave_code rv = transaction->failure;
-    if (base->write) {
-        if (rv == CONCLAVE_OK && fault(memory)) {
-            rv = CONCLAVE_IO;
-        }
-        if (rv == CONCLAVE_OK && memory->full) {
-            rv = CONCLAVE_DISK_FULL;
-        }
-        if (rv == CONCLAVE_OK) {
-            node_release(memory->root);
-            memory->root = node_retain(transaction->root);
-        }
+    if (base->write && rv == CONCLAVE_OK) {
+        node_release(memory->root);
+        memory->root = node_retain(transaction->root);
     }
     end(transaction);
     return rv;
@@ -441,18 +409,6 @@ static enum conclave_code memory_sync(struct kv *kv)
 {
     (void)memory_of(kv);
     return CONCLAVE_OK;
-}
-
-static enum conclave_code memory_reserve(struct kv *kv, uint64_t bytes)
-{
-    (void)bytes;
-    return memory_of(kv)->full ? CONCLAVE_DISK_FULL : CONCLAVE_OK;
-}
-
-static uint64_t memory_room(struct kv *kv)
-{
-    (void)memory_of(kv);
-    return UINT64_MAX;
 }
 
 static void memory_close(struct kv *kv)
@@ -473,8 +429,6 @@ static const struct kv_operations memory_operations = {
     .commit = memory_commit,
     .abort = memory_abort,
     .sync = memory_sync,
-    .reserve = memory_reserve,
-    .room = memory_room,
     .close = memory_close,
 };
 
@@ -488,22 +442,4 @@ enum conclave_code kv_memory_open(struct kv **kv)
     memory->base.operations = &memory_operations;
     *kv = &memory->base;
     return CONCLAVE_OK;
-}
-
-void kv_memory_fault_arm(struct kv *kv, uint64_t countdown)
-{
-    struct kv_memory *memory = memory_of(kv);
-    memory->fault_countdown = countdown;
-    memory->fault_hit = false;
-}
-
-void kv_memory_fill(struct kv *kv, bool full)
-{
-    memory_of(kv)->full = full;
-}
-
-bool kv_memory_fault_hit(const struct kv *kv)
-{
-    ASSERT(kv != NULL && kv->operations == &memory_operations);
-    return ((const struct kv_memory *)kv)->fault_hit;
 }

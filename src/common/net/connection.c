@@ -60,7 +60,6 @@ struct net_connection *connection_create(struct net *net, size_t output_limit_by
         connection->next->previous = connection;
     }
     net->connections = connection;
-    net->connection_count++;
     return connection;
 }
 
@@ -82,7 +81,6 @@ static void connection_unlink(struct net_connection *connection)
             break;
         }
     }
-    net->connection_count--;
 }
 
 static void on_handle_closed(uv_handle_t *handle)

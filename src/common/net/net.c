@@ -103,12 +103,6 @@ void net_limit_half_open(struct net *net, unsigned most)
     net->half_open_most = most;
 }
 
-uint64_t net_connection_count(const struct net *net)
-{
-    ASSERT(net != NULL);
-    return net->connection_count;
-}
-
 static void on_handle_closed(uv_handle_t *handle)
 {
     struct net *net = handle->data;

@@ -80,7 +80,6 @@ enum conclave_code net_open(uv_loop_t *loop, void (*before_poll)(void *context),
 void net_close(struct net *net, void (*closed)(void *context), void *context);
 
 uv_loop_t *net_loop(struct net *net);
-uint64_t net_connection_count(const struct net *net);
 
 /* Sets the TLS context for new connections in both directions. Existing connections keep theirs.
  * NULL: no TLS. All nodes of a cluster must agree. The network holds the context until the next

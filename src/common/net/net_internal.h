@@ -30,7 +30,6 @@ struct net {
     struct net_connection *dirty;       /* list of those with data to send */
     struct net_listener *listeners;
     struct tls_context *tls; /* for new connections; NULL: no encryption */
-    uint64_t connection_count;
     unsigned half_open_most; /* limit of handshakes in progress at a listener */
     uint64_t swept_ms;       /* last check for slow readers */
     bool closing;

@@ -101,8 +101,8 @@ enum conclave_code thread_number(struct slice rest, uint64_t *number) MUST_USE;
 enum conclave_code thread_save(struct machine_context *context, const struct subject *subject,
                                const struct discussion_counts *counts) MUST_USE;
 
-/* The value of a THREAD_OPEN key: the kind of the question or concern, and flags. */
-#define OPEN_KIND      0xffu
+/* The value of a THREAD_OPEN key: the kind of the question or concern in the low byte, and flags.
+ */
 #define OPEN_ADDRESSED 0x100u /* a question that mentions somebody */
 #define OPEN_ANSWERED  0x200u /* a question that its subject's owner has answered */
 #define OPEN_UNLISTED  0x400u /* exceeds its author's share: not in the owner's to-do list */

@@ -3,14 +3,6 @@
 
 #include "common/base/mutant.h"
 
-bool contest_prefers(enum tally_unranked unranked, uint16_t rank, uint16_t other)
-{
-    if (rank == 0) {
-        return false;
-    }
-    return other == 0 ? unranked == TALLY_UNRANKED_LAST : rank < other;
-}
-
 static void change(uint64_t *sum, uint64_t by, bool adds)
 {
     bool overflow = adds ? __builtin_add_overflow(*sum, by, sum)
@@ -35,8 +27,8 @@ static uint32_t sort_places(const struct contest_answer *answer, uint32_t places
     return ranked;
 }
 
-/* Adds the weight to each pair for which contest_prefers is true, or subtracts it. Does not visit
- * the other pairs. */
+/* Adds the weight to each pair (x, y) in which the answer ranks x before y, or subtracts it. An
+ * unranked y counts only with TALLY_UNRANKED_LAST. */
 static void change_pairs(struct contest_sums *sums, const struct contest *contest,
                          const struct contest_answer *answer, uint64_t weight, bool adds)
 {

@@ -129,10 +129,6 @@ void contest_decide(const struct contest_parts *parts, const struct contest *con
 bool contest_settled(const struct contest_parts *parts, const struct contest *contest,
                      const struct tally_roll *roll, const struct tally_outstanding *outstanding);
 
-/* Returns whether the first option is ranked before the second, given their ranks (0: not
- * ranked). */
-bool contest_prefers(enum tally_unranked unranked, uint16_t rank, uint16_t other);
-
 /* Writes the calculation for people, such as "a 5, b 4, c 3 of 8, pass > 1/2: a". `ids` are the
  * options' ids. Leaves out options that do not fit. NUL-terminated. Decisions store this text, so
  * it must never change. People are shown contest_summarize. */

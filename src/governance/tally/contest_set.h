@@ -36,7 +36,6 @@ typedef struct {
 #define contest_extreme     contest_wide_extreme
 #define contest_has_quota   contest_wide_has_quota
 #define contest_parts       contest_wide_parts
-#define contest_prefers     contest_wide_prefers
 #define contest_remove      contest_wide_remove
 #define contest_result      contest_wide_result
 #define contest_stage       contest_wide_stage

@@ -382,13 +382,6 @@ void replica_give_up(struct replica *replica);
  * one. replica_status shows when the transfer has ended. */
 void replica_transfer(struct replica *replica);
 
-/* Changes the Raft configuration by hand, for tests and simulators. (In operation the leader does
- * it after node.* commands: reconciler.h.) M3: one change at a time, and only after all voters have
- * the last one. Returns NOT_LEADER, BUSY, BAD_VALUE (a new server must start as a standby or spare;
- * the last voter must stay) or NO_MEMORY. `role`: 0 standby, 1 voter, 2 spare, -1 remove. */
-enum conclave_code replica_change(struct replica *replica, uint64_t node_id, const char *address,
-                                  int role) MUST_USE;
-
 /* Returns true if the node was added with this token (node.add). Also returns true for nodes that
  * were added without a token, and for nodes that are not known here yet: any holder of a
  * certificate of the cluster may introduce them. */

@@ -43,9 +43,7 @@ bool note_name_valid(struct slice name);
 enum conclave_code note_key_init(struct note_key *key, struct slice name, enum note_key_type type,
                                  const uint8_t public_key[NOTE_PUBLIC_KEY_BYTES]) MUST_USE;
 
-/* Read and write verifier keys as text: "<name>+<hex id>+<base64 of type and key>". note_key_parse
- * returns BAD_REQUEST for any other form. */
-enum conclave_code note_key_parse(struct note_key *key, struct slice text) MUST_USE;
+/* Writes a verifier key as text: "<name>+<hex id>+<base64 of type and key>". */
 void note_key_write(struct buffer *buffer, const struct note_key *key);
 
 struct note_signature {

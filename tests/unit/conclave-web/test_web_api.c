@@ -191,21 +191,16 @@ static void test_statement(void **state)
     (void)state;
     static const uint8_t cluster[16] = "0123456789abcdef";
     static const char want[] = "conclave web v1\n0123456789abcdef\0\0\1\2\3\4\5\6bob";
-    struct buffer text;
     uint8_t id[16];
     uint64_t not_after_ms;
     struct slice member;
-    buffer_init(&text, 1000);
-    statement_web(&text, cluster, 0x010203040506, slice_of_text("bob"));
-    assert_true(slice_equal(buffer_slice(&text), slice_of(want, sizeof want - 1)));
-    assert_true(statement_web_read(buffer_slice(&text), id, &not_after_ms, &member));
+    assert_true(statement_web_read(slice_of(want, sizeof want - 1), id, &not_after_ms, &member));
     assert_memory_equal(id, cluster, sizeof id);
     assert_int_equal(not_after_ms, 0x010203040506);
     assert_true(slice_is_text(member, "bob"));
     assert_false(statement_web_read(slice_of(want, sizeof want - 4), id, &not_after_ms, &member));
     assert_false(
         statement_web_read(slice_of(want + 1, sizeof want - 2), id, &not_after_ms, &member));
-    buffer_close(&text);
 }
 
 /* --- Signatures --- */

@@ -11,6 +11,7 @@
 
 #include "common/base/memory.h"
 #include "common/kv/kv_memory.h"
+#include "support/kv_faulty.h"
 #include "unit/support/machine_fixture.h"
 #include "support/shorthands.h"
 
@@ -487,10 +488,10 @@ static void write_failures(void **state)
     write_rich_batch(&batch);
     uint64_t countdown = 1;
     for (;; countdown++) {
-        kv_memory_fault_arm(fixture.stores[0], countdown);
+        kv_faulty_arm(fixture.stores[0], countdown);
         enum conclave_code code = try_apply(&batch);
-        bool hit = kv_memory_fault_hit(fixture.stores[0]);
-        kv_memory_fault_arm(fixture.stores[0], 0);
+        bool hit = kv_faulty_hit(fixture.stores[0]);
+        kv_faulty_arm(fixture.stores[0], 0);
         if (!hit) {
             assert_int_equal(code, CONCLAVE_OK);
             break;

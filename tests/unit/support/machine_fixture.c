@@ -16,6 +16,7 @@
 #include "common/kv/kv_lmdb.h"
 #include "common/kv/kv_memory.h"
 #include "common/schema/schema.h"
+#include "support/kv_faulty.h"
 #include "unit/support/machine_audit.h"
 
 #define BATCH_BYTES  (8u * 1024u * 1024u)
@@ -27,7 +28,7 @@ void machine_open_empty(struct machine_fixture *fixture, const char *directory)
 {
     assert_true(sodium_init() >= 0);
     *fixture = (struct machine_fixture){.time_ms = MACHINE_START_MS};
-    assert_int_equal(kv_memory_open(&fixture->stores[0]), CONCLAVE_OK);
+    assert_int_equal(kv_faulty_open(&fixture->stores[0]), CONCLAVE_OK);
     assert_int_equal(directory == NULL ? kv_memory_open(&fixture->stores[1])
                                        : kv_lmdb_open(directory, 0, &fixture->stores[1]),
                      CONCLAVE_OK);

@@ -39,11 +39,6 @@ const char *message_id(const json_t *message)
     return convert_text(message, "id");
 }
 
-const char *message_member(const json_t *message)
-{
-    return convert_text(message, "subject");
-}
-
 const json_t *message_items(const json_t *message)
 {
     return json_object_get(json_object_get(message, "data"), "items");

@@ -16,7 +16,6 @@
 json_t *message_make(const char *cluster, const char *member, struct answer items, uint64_t now_ms);
 
 const char *message_id(const json_t *message);
-const char *message_member(const json_t *message);
 const json_t *message_items(const json_t *message);
 
 /* Returns at most `items_max` items as text for people, with up to three lines for each. Votes have

@@ -10,7 +10,6 @@
 
 #define ESCAPE             0x1b
 #define ESCAPE_GAP_MS      20 /* longest gap between the bytes of one key */
-#define CHARACTER_BYTES    4u
 #define IS_CONTINUED(byte) (((byte)&0xc0) == 0x80)
 
 bool typed_open(struct typed *typed, int terminal, FILE *echo, void (*show)(void *context),

@@ -226,16 +226,6 @@ enum conclave_code membership_change(struct replica *replica, uint64_t node_id, 
     return rv;
 }
 
-enum conclave_code replica_change(struct replica *replica, uint64_t node_id, const char *address,
-                                  int role)
-{
-    ASSERT(replica != NULL);
-    replica_advance(replica);
-    return phase_allows(replica, PHASE_MESSAGES)
-               ? membership_change(replica, node_id, address, role)
-               : CONCLAVE_NOT_LEADER;
-}
-
 void membership_transfer(struct replica *replica, uint64_t node_id)
 {
     if (!replica_can_propose(replica)) {

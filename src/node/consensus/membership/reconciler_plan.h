@@ -22,7 +22,7 @@
 
 enum reconciler_action {
     RECONCILER_NONE,
-    RECONCILER_CHANGE,  /* replica_change(node_id, address, role) */
+    RECONCILER_CHANGE,  /* membership_change(node_id, address, role) */
     RECONCILER_TRANSFER /* leadership to node_id, or to any other voter if it is 0 */
 };
 

@@ -118,10 +118,10 @@ static void test_values_are_quoted_as_needed(void **state)
 static void test_json_reads_back(void **state)
 {
     struct fixture *fixture = *state;
-    static const char value[] = "quote \" slash \\ nl \n esc \x1b zero \0 caf\xc3\xa9";
+    static const char value[] = "quote \" slash \\ nl \n esc \x1b one \1 caf\xc3\xa9";
     logger_configure(LOGGER_INFO, LOGGER_JSON, 3);
-    LOG_ERROR("a \"message\"\n", FIELD_SLICE("v", slice_of(value, sizeof value - 1)),
-              FIELD_U64("n", 7), FIELD_I64("m", -7), FIELD_TEXT("e", NULL));
+    LOG_ERROR("a \"message\"\n", FIELD_TEXT("v", value), FIELD_U64("n", 7), FIELD_I64("m", -7),
+              FIELD_TEXT("e", NULL));
     json_error_t error;
     const char *text = read_all(fixture, fixture->path);
     assert_int_equal(text[strlen(text) - 1], '\n');
@@ -209,13 +209,13 @@ static void test_long_values_are_cut(void **state)
 {
     struct fixture *fixture = *state;
     size_t size = 100000;
-    char *value = malloc(size);
+    char *value = calloc(size + 1, 1);
     assert_non_null(value);
     memset(value, '\x01', size); /* six bytes each when escaped */
     logger_configure(LOGGER_INFO, LOGGER_JSON, 1);
-    LOG_INFO("long", FIELD_SLICE("a", slice_of(value, size)), FIELD_U64("after", 5));
+    LOG_INFO("long", FIELD_TEXT("a", value), FIELD_U64("after", 5));
     memset(value, 'x', size);
-    LOG_INFO("long", FIELD_SLICE("a", slice_of(value, size)), FIELD_U64("after", 5));
+    LOG_INFO("long", FIELD_TEXT("a", value), FIELD_U64("after", 5));
     free(value);
     char *text = (char *)(uintptr_t)read_all(fixture, fixture->path);
     char *second = strchr(text, '\n');

@@ -1,4 +1,4 @@
-/* Tests the in-memory backend of kv.h: the contract, and its fault injection. */
+/* Tests the in-memory backend of kv.h: the contract, through the wrapper that injects faults. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -9,6 +9,7 @@
 #include "common/base/memory.h"
 #include "common/kv/kv_memory.h"
 #include "support/contract_kv.h"
+#include "support/kv_faulty.h"
 
 static void reopen(struct contract_kv *stored)
 {
@@ -16,15 +17,15 @@ static void reopen(struct contract_kv *stored)
 }
 
 static struct contract_kv contract = {
-    .fault_arm = kv_memory_fault_arm,
-    .fault_hit = kv_memory_fault_hit,
+    .fault_arm = kv_faulty_arm,
+    .fault_hit = kv_faulty_hit,
     .fault_code = CONCLAVE_IO,
     .reopen = reopen,
 };
 
 static int setup(void **state)
 {
-    assert_int_equal(kv_memory_open(&contract.kv), CONCLAVE_OK);
+    assert_int_equal(kv_faulty_open(&contract.kv), CONCLAVE_OK);
     *state = &contract;
     return 0;
 }

@@ -17,6 +17,7 @@
 #include "common/base/buffer.h"
 #include "common/base/memory.h"
 #include "common/net/net.h"
+#include "common/net/net_internal.h"
 #include "support/loop.h"
 
 #define WAIT_MS    60000u
@@ -206,7 +207,7 @@ static void test_bytes_go_both_ways(void **state)
     assert_int_equal(close(raw), 0);
     assert_true(loop_run_until(&world->loop, server_closed, world, WAIT_MS));
     assert_int_equal(world->server.error, NET_CLOSED);
-    assert_int_equal(net_connection_count(world->net), 0);
+    assert_null(world->net->connections);
 }
 
 /* Expects many small sends in one iteration of the event loop to be one write. */
@@ -408,7 +409,7 @@ static void test_owner_may_refuse(void **state)
     assert_true(loop_run_until(&world->loop, raw_ended, &reader, WAIT_MS));
     assert_int_equal(world->accepted, 1);
     assert_false(world->server.closed);
-    assert_int_equal(net_connection_count(world->net), 0);
+    assert_null(world->net->connections);
     assert_int_equal(close(raw), 0);
 }
 

@@ -46,8 +46,8 @@ static void messages_of_all_members_are_found(void **state)
     json_t *undelivered = state_undelivered(&cli, &files).json;
     assert_int_equal(cli.status, 0);
     assert_int_equal(json_array_size(undelivered), 2);
-    assert_string_equal(message_member(json_object_get(json_array_get(undelivered, 1), "message")),
-                        longest);
+    const json_t *second = json_object_get(json_array_get(undelivered, 1), "message");
+    assert_string_equal(json_string_value(json_object_get(second, "subject")), longest);
     cli_release(&cli);
     state_close(&files);
     scratch_remove(directory);

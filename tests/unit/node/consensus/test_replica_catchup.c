@@ -9,6 +9,7 @@
 #include <cmocka.h>
 
 #include "node/consensus/raft/message.h"
+#include "support/replica_change.h"
 #include "support/world.h"
 
 #define TIMEOUT_MS 5000u

@@ -14,6 +14,7 @@
 
 #include "common/base/logger.h"
 #include "support/changes.h"
+#include "support/replica_change.h"
 #include "support/tier.h"
 
 static unsigned lot(struct world *world, unsigned bound)

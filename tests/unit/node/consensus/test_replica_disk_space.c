@@ -8,6 +8,7 @@
 #include <cmocka.h>
 
 #include "common/kv/kv_memory.h"
+#include "support/kv_faulty.h"
 #include "support/log_memory.h"
 #include "support/world.h"
 
@@ -220,7 +221,7 @@ static void test_the_state_waits_for_room(void **state)
     struct world *world = open_world(1);
     unsigned leader = start(world);
     assert_int_equal(admitted(world, leader, "before"), CONCLAVE_OK);
-    kv_memory_fill(world->nodes[leader].kv, true);
+    kv_faulty_fill(world->nodes[leader].kv, true);
     uint64_t token = admit(world, leader, "held");
     world_run(world, 1000);
     assert_int_equal(world_answer(world, token)->state, WORLD_WAITING);
@@ -229,7 +230,7 @@ static void test_the_state_waits_for_room(void **state)
     assert_int_equal(world_answer(world, admit(world, leader, "no"))->code, CONCLAVE_DISK_FULL);
     /* A read cannot be served without these entries, and fails with the reason. */
     assert_int_equal(world_await(world, world_read(world, leader, 500))->code, CONCLAVE_DISK_FULL);
-    kv_memory_fill(world->nodes[leader].kv, false);
+    kv_faulty_fill(world->nodes[leader].kv, false);
     assert_int_equal(world_await(world, token)->code, CONCLAVE_OK);
     assert_int_equal(admitted(world, leader, "after"), CONCLAVE_OK);
     close_world(world);

@@ -11,6 +11,7 @@
 #include "common/base/memory.h"
 #include "node/consensus/raft/message.h"
 #include "common/kv/kv_memory.h"
+#include "support/kv_faulty.h"
 #include "support/log_memory.h"
 #include "support/packed.h"
 #include "support/world.h"
@@ -175,7 +176,7 @@ static void test_a_state_that_cannot_be_written_stops_the_node(void **state)
     unsigned leader = start(world);
     unsigned follower = leader % 3 + 1;
     assert_true(world_await_equal(world, 5000));
-    kv_memory_fault_arm(world->nodes[follower].kv, 1);
+    kv_faulty_arm(world->nodes[follower].kv, 1);
     assert_int_equal(world_await(world, admit(world, leader, "one"))->code, CONCLAVE_OK);
     assert_true(world_run_until(world, has_failed, &follower, 1000));
     assert_inert(world, follower, CONCLAVE_IO);

@@ -14,6 +14,7 @@
 
 #include "node/consensus/core.h"
 #include "node/consensus/raft/driver.h"
+#include "support/replica_change.h"
 #include "support/world.h"
 
 #define TIMEOUT_MS 5000u

@@ -10,6 +10,7 @@
 
 #include "common/base/memory.h"
 #include "proof/record/note.h"
+#include "support/note_key.h"
 
 /* From the documentation of Go's package note. The seed is its secret key without the first
  * byte. */
