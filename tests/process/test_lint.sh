@@ -52,7 +52,10 @@ put src/common/base/text.c \
 put tools/conclave/main.c '#include "table.h"' '#include "common/base/slice.h"'
 put tools/conclave/table.h
 put tests/unit/test_slice.c '#include "support/helper.h"' '#include "tests/support/helper.h"'
-put tests/support/helper.h
+put tests/support/helper.h 'void helper_without_a_user(void);'
+put src/common/base/used.h 'int used(void);' '#define FORM(name) FORM_##name' '#define FORM_PASTED 1' 'void public_function(void);'
+put tools/conclave/user.c 'int main(void)' '{ return used() + FORM(PASTED); }'
+put include/conclave/public.h 'void public_function(void);'
 run
 checks=$((checks + 1))
 if [[ $status -ne 0 || -n $output ]]; then
@@ -74,6 +77,8 @@ put src/common/auth/dots.c '#include "../base/slice.h"'
 put src/common/auth/gone.c '#include "common/base/gone.h"'
 put src/common/auth/public.c '#include "conclave/limits.h"'
 put src/common/auth/calls.c 'strcpy(a, b);' 'x = sprintf (a, "%d", 1);' 'strtok(a, ",");' 'p = alloca(1);'
+put src/common/base/unused.h 'int for_tests(void); /* for_tests() */' '#define DEAD_BYTES 1' 'static inline int dead_inline(void)'
+put tests/unit/test_unused.c 'int n = for_tests();'
 put src/node/newlayer/a.c
 put src/sixth/a.c
 put src/node/daemon/front.c '#include "client/view/view.h"'
@@ -107,6 +112,9 @@ expect 'strcpy' '^src/common/auth/calls\.c:2: strcpy\(\) is forbidden'
 expect 'sprintf' '^src/common/auth/calls\.c:3: sprintf\(\) is forbidden'
 expect 'strtok' '^src/common/auth/calls\.c:4: strtok\(\) is forbidden'
 expect 'alloca' '^src/common/auth/calls\.c:5: alloca\(\) is forbidden'
+expect 'a function that only a test uses' '^src/common/base/unused\.h:2: no program uses for_tests'
+expect 'an unused macro' '^src/common/base/unused\.h:3: no program uses DEAD_BYTES'
+expect 'an unused inline function' '^src/common/base/unused\.h:4: no program uses dead_inline'
 expect 'folder without a row' '^src/node/newlayer/a\.c:1: .*no row'
 expect 'a sixth folder' '^src/sixth/a\.c:1: .*not one of the five'
 expect 'node on client, whatever its row says' '^src/node/daemon/front\.c:2: src/node/ may not include'
@@ -119,7 +127,7 @@ expect 'another promise' '^src/common/base/later\.c:3: the word FIX''ME'
 expect 'file length' '^src/common/base/long\.c:701: the file has 701 lines'
 expect 'no opening comment' '^src/common/base/silent\.c:1: .*does not open with a comment'
 expect 'registry in a lock file' '^tests/client/package-lock\.json:1: an address of a package registry'
-expect 'count of faults: none but these' 'tools/dev/lint: 28 faults'
+expect 'count of faults: none but these' 'tools/dev/lint: 31 faults'
 checks=$((checks + 1))
 if [[ $status -ne 1 ]]; then
     printf 'FAIL: exit status %d for a tree with faults, expected 1\n' "$status"
