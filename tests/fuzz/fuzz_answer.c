@@ -56,7 +56,9 @@ static void pack_again(const json_t *value)
     json_decref(again);
 }
 
-/* Words the value as each kind of object, because a node can send anything. */
+/* Passes the value to the functions that turn an answer into sentences (client/words). Each expects
+ * one type, such as a policy or a to-do item, but must not crash on any other value, because a
+ * faulty node can send anything. */
 static void describe(const json_t *json)
 {
     struct scope scope = {0};

@@ -1,7 +1,7 @@
 /* A policy is the rule by which a question is decided. It exists as a struct, as the map that
  * clients read and write, and as a record.
  *
- * docs/reference/PROTOCOL.md, "policy map", lists the keys, and docs/reference/SEMANTICS.md
+ * docs/reference/PROTOCOL.md, "policy_map", lists the keys, and docs/reference/SEMANTICS.md
  * explains them.
  */
 #ifndef GOVERNANCE_POLICY_H

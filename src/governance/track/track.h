@@ -1,7 +1,7 @@
 /* A track is a process that moves proposals from submission to execution, step by step. It exists
  * as a struct, as the map that clients read and write, and as a record.
  *
- * docs/guides/TRACKS.md explains the rules. common/schema/track.h has the keys of the map.
+ * docs/guides/TRACKS.md explains the rules. common/schema/answers/policies.c describes the map.
  *
  * track.c         reads and checks maps
  * track_write.c   writes maps and records

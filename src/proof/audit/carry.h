@@ -1,6 +1,5 @@
 /* The auditor's own delegations: who votes for members without a ballot
- * (docs/reference/SEMANTICS.md, "Delegation"). Shares no code with src/governance or
- * src/governance/tally. */
+ * (docs/reference/SEMANTICS.md, "Delegation"). Shares no code with src/governance. */
 #ifndef AUDIT_CARRY_H
 #define AUDIT_CARRY_H
 

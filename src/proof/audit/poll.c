@@ -186,7 +186,6 @@ enum conclave_code audit_polls_begin(struct audit_polls *polls,
     *polls->last = poll;
     polls->last = &poll->next;
     polls->count++;
-    polls->open_count++;
     return CONCLAVE_OK;
 }
 
@@ -240,7 +239,6 @@ static enum conclave_code end(struct audit_polls *polls, struct audit_poll *poll
     poll->state = state;
     poll->closed_index = moment.index;
     poll->closed_ms = moment.time_ms;
-    polls->open_count--;
     for (unsigned q = 0; code == CONCLAVE_OK && q < poll->question_count; q++) {
         code = audit_sheet_turn_to(&sheet, polls, poll, q);
         code = code == CONCLAVE_OK ? decide(polls, poll, &sheet, q) : code;

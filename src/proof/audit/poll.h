@@ -72,7 +72,7 @@ struct audit_polls {
     size_t sheet_bytes; /* memory for the answers of a poll while it is counted */
     struct audit_index by_id;
     struct audit_poll *first, **last;
-    size_t count, open_count;
+    size_t count;
     struct audit_delegations delegations;
 };
 

@@ -1,4 +1,4 @@
-/* The auditor's own policies, read from the log (docs/reference/PROTOCOL.md, "policy map"), and the
+/* The auditor's own policies, read from the log (docs/reference/PROTOCOL.md, "policy_map"), and the
  * presets of docs/reference/SEMANTICS.md. It shares no code with src/governance or
  * src/governance/tally. */
 #ifndef AUDIT_RULE_H

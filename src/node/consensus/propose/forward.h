@@ -36,7 +36,7 @@ void forward_refuse_forged(struct replica *replica, uint64_t node_id,
 void forward_decided(struct replica *replica, const struct pending_record *record,
                      struct slice reply);
 
-/* Reports to everyone who waits for a command that a command was refused and is not in the log
+/* Reports to everyone who waits for the command that it was refused and is not in the log
  * (NOT_SUPPORTED, with an explanation; DISK_FULL), or that its outcome is unknown
  * (UNKNOWN_OUTCOME). */
 void forward_refused(struct replica *replica, const struct pending_record *record,

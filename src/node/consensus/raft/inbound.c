@@ -36,7 +36,7 @@ static void step_message(struct replica *replica, uint64_t node_id, struct raft_
  * committed, whatever `leader_commit` says: no leader proposes a second one earlier (membership.c).
  * The core must know that, because it returns to the last committed configuration when it drops the
  * newest one. It normally learns of the commit when this node applies the entry, but ignores that
- * once it has a newer configuration (mitigation O, docs/internals/CONSENSUS.md). */
+ * once it has a newer configuration (fault O, docs/internals/CONSENSUS.md). */
 static void step_append(struct replica *replica, uint64_t node_id, struct raft_message *message)
 {
     struct raft *raft = &replica->raft;
@@ -207,7 +207,7 @@ static void receive_vote_result(struct replica *replica, uint64_t node_id,
 }
 
 /* Handles a request for a vote. Servers vote without consulting their own configuration (Ongaro,
- * section 4.1), but the core refuses if its configuration gives it no vote (mitigations R and M3,
+ * section 4.1), but the core refuses if its configuration gives it no vote (faults R and M3,
  * docs/internals/CONSENSUS.md). The candidate may have the configuration that made this node a
  * voter, or lack the uncommitted one that removed it, and need this vote to be elected. So this
  * node counts as a voter while the core handles the request. The candidate counts only votes of
