@@ -50,7 +50,7 @@ set(MUTANTS
     "any_certificate_accepted|common/net/peers.c|any node's certificate stands for every node"
     "sign_before_durable|node/consensus/checkpoint/checkpoint.c|a signature is sent before it is durable"
     "final_too_early|node/consensus/checkpoint/checkpoint.c|a checkpoint is final with one cosignature too few"
-    "wrong_size_saved|node/consensus/checkpoint/checkpoint_kept.c|the saved size is not the signed one"
+    "wrong_size_saved|node/consensus/checkpoint/checkpoint_saved.c|the saved size is not the signed one"
     "closing_without_leaf|node/consensus/apply.c|closings have no leaf"
     "copy_has_command_leaf|node/consensus/apply.c|the leaf of a copy is that of a command"
     "checkpoint_not_resent|node/consensus/checkpoint/checkpoint.c|a node that missed the final checkpoint does not get it again"

@@ -200,7 +200,7 @@ static enum conclave_code decide(struct machine_context *context, struct command
 }
 
 /* Runs checks 8 and 9 on a new command, and stores its reply. */
-static enum conclave_code decide_and_keep(struct machine_context *context, struct command *command)
+static enum conclave_code decide_and_store(struct machine_context *context, struct command *command)
 {
     enum conclave_code decided =
         part_begin(context, PART_COMMAND, context->position, command->envelope->bytes);
@@ -326,7 +326,7 @@ static enum conclave_code apply_envelope(struct machine_context *context,
             return store_failed(code) ? code : conclude(context, envelope, code);
         }
     }
-    return decide_and_keep(context, &command);
+    return decide_and_store(context, &command);
 }
 
 enum conclave_code command_apply(struct machine_context *context, struct slice bytes)

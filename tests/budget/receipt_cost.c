@@ -105,7 +105,7 @@ static void host_roles_changed(void *context, const struct replica_node_role *ro
     (void)count;
 }
 
-static void host_keep(void *context, struct slice bytes)
+static void host_save(void *context, struct slice bytes)
 {
     (void)bytes;
     ((struct node *)context)->keeping = true;
@@ -226,7 +226,7 @@ static void settle(void)
             replica_persisted(node.replica, CONCLAVE_OK);
         } else if (node.keeping) {
             node.keeping = false;
-            replica_kept(node.replica, CONCLAVE_OK);
+            replica_saved(node.replica, CONCLAVE_OK);
         } else if (replica_deadline_ms(node.replica) <= now_ms) {
             replica_tick(node.replica);
         } else {
@@ -264,7 +264,7 @@ static void open_replica(void)
                                              .readable = host_readable,
                                              .event = host_event,
                                              .members_changed = host_roles_changed,
-                                             .keep = host_keep,
+                                             .save = host_save,
                                              .failed = host_failed};
     static struct replica_signer signer = {.context = &node, .sign = sign};
     memcpy(signer.public_key, node.key.public_key, sizeof signer.public_key);

@@ -45,7 +45,7 @@ static void write_pem(struct slice der)
 static void check(const struct certificate *certificate)
 {
     char text[CERTIFICATE_TEXT_BYTES];
-    certificate_whose(certificate, text);
+    certificate_describe_owner(certificate, text);
     ASSERT(strnlen(text, sizeof text) < sizeof text && text[0] != '\0');
     ASSERT(strnlen(certificate->name, sizeof certificate->name) < sizeof certificate->name);
     ASSERT(strnlen(certificate->issuer, sizeof certificate->issuer) < sizeof certificate->issuer);

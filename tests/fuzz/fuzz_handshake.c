@@ -29,11 +29,11 @@ static void judge(const struct disk_shown *shown)
     struct disk_known known;
     char text[HANDSHAKE_SENTENCE_BYTES] = "";
     memset(&known, 0, sizeof known);
-    (void)disk_judge(&known, shown);
+    (void)disk_check(&known, shown);
     disk_sentence(DISK_OTHER, 3, &known, shown, text, sizeof text);
     ASSERT(strnlen(text, sizeof text) < sizeof text);
     disk_remember(shown, &known);
-    ASSERT(disk_judge(&known, shown) == DISK_SAME);
+    ASSERT(disk_check(&known, shown) == DISK_SAME);
 }
 
 static void run_handshake(struct slice input)

@@ -286,7 +286,7 @@ static uint64_t run_session(struct slice stream, const uint8_t *cut_seed)
     }
     rpc_connection_closed(rpc, connections);
     rpc_run(rpc);
-    ASSERT(rpc_connection_count(rpc) == 0 && rpc_requests_under_way(rpc) == 0);
+    ASSERT(rpc_connection_count(rpc) == 0 && rpc_requests_in_flight(rpc) == 0);
     return sum_of_responses();
 }
 

@@ -383,7 +383,7 @@ static enum conclave_code frozen_reserve(struct kv *kv, uint64_t bytes)
 }
 
 /* Sometimes reports no space, although the disk has some. */
-static uint64_t frozen_room(struct kv *kv)
+static uint64_t frozen_reserved_left(struct kv *kv)
 {
     return draw(((struct frozen_kv *)kv)->disk, 2) == 0 ? 0 : UINT64_MAX;
 }
@@ -404,7 +404,7 @@ static const struct kv_operations kv_table = {
     .abort = frozen_abort,
     .sync = frozen_sync,
     .reserve = frozen_reserve,
-    .room = frozen_room,
+    .reserved_left = frozen_reserved_left,
     .close = frozen_kv_close,
 };
 

@@ -268,7 +268,7 @@ static void host_roles_changed(void *context, const struct replica_node_role *ro
     ASSERT(roles != NULL && count <= LIMIT_NODES);
 }
 
-static void host_keep(void *context, struct slice bytes)
+static void host_save(void *context, struct slice bytes)
 {
     sim_record_keep(context, bytes);
 }
@@ -304,7 +304,7 @@ void sim_host_open(struct sim_node *node)
                                        .readable = host_readable,
                                        .event = host_event,
                                        .members_changed = host_roles_changed,
-                                       .keep = host_keep,
+                                       .save = host_save,
                                        .failed = host_failed,
                                        .repaired = host_repaired};
 }

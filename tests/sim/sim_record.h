@@ -1,6 +1,6 @@
 /* The transparency log in the simulator: what nodes sign and store, and its invariants.
  *
- * Each node has a key and a small file (replica_host's `keep`). The checks are written
+ * Each node has a key and a small file (replica_host's `save`). The checks are written
  * independently from docs/reference/RECORD.md and share no code with src/proof/record. They compute
  * the number of leaves, the roots and the required signers.
  *
@@ -22,7 +22,7 @@ void sim_record_close(struct sim *sim);
 const struct replica_signer *sim_record_signer(struct sim_node *node);
 struct slice sim_record_kept(const struct sim_node *node);
 
-/* The first function implements the host's `keep`. The second one completes a write, and the third
+/* The first function implements the host's `save`. The second one completes a write, and the third
  * one ends a write that a crash has interrupted. */
 void sim_record_keep(struct sim_node *node, struct slice bytes);
 enum conclave_code sim_record_finish(struct sim_node *node);

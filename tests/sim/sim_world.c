@@ -237,7 +237,7 @@ void sim_node_start(struct sim *sim, unsigned id)
                                     .random = &node->random,
                                     .host = &node->host,
                                     .signer = sim_record_signer(node),
-                                    .kept = sim_record_kept(node),
+                                    .saved = sim_record_kept(node),
                                     .catchup = sim->catchup};
     sim_signatures_start(node, &config);
     node->life++;
@@ -447,7 +447,7 @@ static void finish_keeping(struct sim *sim, const struct sim_event *event)
     }
     enum conclave_code rv = sim_record_finish(node);
     sim_host_enter(node);
-    replica_kept(node->replica, rv);
+    replica_saved(node->replica, rv);
     sim_host_leave(node);
     sim_node_settle(node);
 }

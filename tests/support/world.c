@@ -178,7 +178,7 @@ static void host_persist(void *context, const struct replica_write *write)
                                      .life = node->life});
 }
 
-static void host_keep(void *context, struct slice bytes)
+static void host_save(void *context, struct slice bytes)
 {
     struct world_node *node = context;
     struct world *world = node->world;
@@ -286,7 +286,7 @@ static void make_node(struct world *world, unsigned id, bool joins)
     node->host = (struct replica_host){.context = node,
                                        .send = host_send,
                                        .persist = host_persist,
-                                       .keep = host_keep,
+                                       .save = host_save,
                                        .decided = host_decided,
                                        .readable = host_readable,
                                        .event = host_event,
@@ -389,7 +389,7 @@ enum conclave_code world_start(struct world *world, unsigned id)
                                           .host = &node->host,
                                           .signer = node->signs ? &node->signer : NULL,
                                           .state_version_max = node->state_version_max,
-                                          .kept = slice_of(node->kept, node->kept_size),
+                                          .saved = slice_of(node->kept, node->kept_size),
                                           .checked = &node->checked,
                                           .catchup = world->config.catchup};
     node->life++;
@@ -529,10 +529,10 @@ static void finish_keep(struct world *world, const struct world_event *event)
     if (!node->up || node->life != event->life) {
         return;
     }
-    enum conclave_code rv = node->keep_fault;
-    node->keep_fault = CONCLAVE_OK;
+    enum conclave_code rv = node->save_fault;
+    node->save_fault = CONCLAVE_OK;
     end_keep(node, rv == CONCLAVE_OK);
-    replica_kept(node->replica, rv);
+    replica_saved(node->replica, rv);
     after_event(world, node);
 }
 

@@ -79,9 +79,9 @@ struct world_node {
     bool signs; /* true by default; a test may change it before a start */
     /* latest state machine version that it supports; 0: all; a test may change it before a start */
     uint32_t state_version_max;
-    uint8_t *kept, *keeping; /* bytes of host->keep: durable, and being written */
+    uint8_t *kept, *keeping; /* bytes of host->save: durable, and being written */
     size_t kept_size, keeping_size;
-    enum conclave_code keep_fault;  /* result of the next host->keep */
+    enum conclave_code save_fault;  /* result of the next host->save */
     struct replica_checked checked; /* for the next start; a test may save it */
     struct clock clock;
     struct random random;

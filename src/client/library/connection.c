@@ -284,7 +284,7 @@ static enum conclave_code handshake_step(struct client_connection *connection, u
                : rv; /* the handshake has failed, whether or not the alert could be sent */
 }
 
-static enum conclave_code shake_hands(struct client_connection *connection, uint64_t deadline_ms)
+static enum conclave_code run_handshake(struct client_connection *connection, uint64_t deadline_ms)
 {
     uint8_t bytes[RECEIVE_BYTES];
     for (;;) {
@@ -327,7 +327,7 @@ enum conclave_code client_connection_open(struct client_connection *connection,
         set_why(connection, conclave_code_text(CONCLAVE_NO_MEMORY));
         rv = CONCLAVE_NO_MEMORY;
     } else {
-        rv = shake_hands(connection, deadline_ms);
+        rv = run_handshake(connection, deadline_ms);
     }
     if (rv == CONCLAVE_OK) {
         rv = check_node(connection, address);

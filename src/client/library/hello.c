@@ -31,7 +31,7 @@ static enum conclave_code read_hello(struct slice answer, struct hello *hello)
 
 /* Returns whether most endpoints report a time at least this late, including the one that reported
  * it first. */
-static bool most_tell(struct conclave_client *client, uint64_t time_ms, uint64_t deadline_ms)
+static bool most_report(struct conclave_client *client, uint64_t time_ms, uint64_t deadline_ms)
 {
     const struct client_call call = {.method = "hello", .params = client_no_params};
     size_t agree = 1;
@@ -86,7 +86,7 @@ static enum conclave_code ask_hello(struct conclave_client *client, uint64_t dea
     }
     client_time_update(&client->time, client->clock, hello.time_ms, client->round_trip_ms);
     if (hello.time_ms > clock_wall_ms(client->clock) + BELIEVED_AHEAD_MS &&
-        !most_tell(client, hello.time_ms, deadline_ms)) {
+        !most_report(client, hello.time_ms, deadline_ms)) {
         client_time_update(&client->time, client->clock, 0, 0);
     } else if (hello.clock_ms != 0 && hello.time_ms > hello.clock_ms + LIMIT_CLOCK_OFFSET_MS) {
         client->time.ahead_ms = hello.time_ms - hello.clock_ms;

@@ -85,7 +85,7 @@ static uint64_t least(uint64_t a, uint64_t b)
 }
 
 /* Returns true for a temporary refusal: the node did not decide the request. */
-static bool means_not_taken(enum conclave_code code)
+static bool is_temporary_refusal(enum conclave_code code)
 {
     return code == CONCLAVE_NO_LEADER || code == CONCLAVE_NOT_LEADER || code == CONCLAVE_BUSY ||
            code == CONCLAVE_SHUTTING_DOWN || code == CONCLAVE_RATE_LIMITED ||
@@ -138,12 +138,12 @@ done:
     outcome->distrusted = !outcome->answered && connection->distrusted;
     snprintf(endpoint->why, sizeof endpoint->why, "%.*s", (int)sizeof endpoint->why - 1,
              outcome->code == CONCLAVE_OK ? "" : outcome->message);
-    endpoint->refused = outcome->answered && means_not_taken(outcome->code) ? outcome->code
-                                                                            : CONCLAVE_OK;
+    endpoint->refused = outcome->answered && is_temporary_refusal(outcome->code) ? outcome->code
+                                                                                 : CONCLAVE_OK;
 }
 
 /* Returns true if the node failed or ran out of time, so that the request's outcome is unknown. */
-static bool means_ill(enum conclave_code code)
+static bool is_node_failure(enum conclave_code code)
 {
     return code == CONCLAVE_UNKNOWN_OUTCOME || code == CONCLAVE_NO_MEMORY || code == CONCLAVE_IO ||
            code == CONCLAVE_CORRUPT || code == CONCLAVE_INTERNAL;
@@ -161,8 +161,8 @@ static bool depends_on_bytes_only(enum conclave_code code)
 
 /* Records the outcome of a try. Returns true if the call is over; outcome->code is then its
  * result. */
-static bool judge(const struct conclave_client *client, const struct client_call *call,
-                  const struct client_rpc_outcome *outcome, struct seen *seen)
+static bool record_outcome(const struct conclave_client *client, const struct client_call *call,
+                           const struct client_rpc_outcome *outcome, struct seen *seen)
 {
     if (outcome->code == CONCLAVE_OK) {
         return true;
@@ -180,12 +180,12 @@ static bool judge(const struct conclave_client *client, const struct client_call
         }
         return false;
     }
-    if (means_not_taken(outcome->code)) {
+    if (is_temporary_refusal(outcome->code)) {
         seen->refused = outcome->code;
         seen->retry_after_ms = outcome->retry_after_ms;
         return false;
     }
-    if (means_ill(outcome->code)) {
+    if (is_node_failure(outcome->code)) {
         seen->taken = true;
         seen->ill += outcome->code != CONCLAVE_UNKNOWN_OUTCOME;
         return !call->command && seen->ill >= client->endpoint_count;
@@ -240,7 +240,7 @@ static void list_reasons(const struct conclave_client *client, bool taken, char 
 
 /* Returns true if every endpoint was tried and failed because of a certificate: retries do not help
  * then. */
-static bool is_hopeless(const struct conclave_client *client, const struct seen *seen)
+static bool all_certificates_refused(const struct conclave_client *client, const struct seen *seen)
 {
     return seen->distrusted >= client->endpoint_count && !seen->taken;
 }
@@ -255,7 +255,7 @@ static enum conclave_code give_up(struct conclave_client *client, const struct c
     }
     enum conclave_code code = CONCLAVE_UNREACHABLE;
     const char *what = "no node could be reached";
-    if (is_hopeless(client, seen)) {
+    if (all_certificates_refused(client, seen)) {
         code = CONCLAVE_UNAUTHORISED;
         what = "no node's certificate is trusted, or no node trusts the client's";
     } else if (seen->taken && call->command) {
@@ -368,7 +368,7 @@ enum conclave_code client_run(struct conclave_client *client, const struct clien
         uint64_t now_ms = client_now_ms();
         uint64_t left_ms = call->deadline_ms > now_ms ? call->deadline_ms - now_ms : 0;
         bool first_round = seen.failures < client->endpoint_count && seen.refused == CONCLAVE_OK;
-        if ((left_ms == 0 && now_ms != start_ms) || is_hopeless(client, &seen) ||
+        if ((left_ms == 0 && now_ms != start_ms) || all_certificates_refused(client, &seen) ||
             client_is_interrupted(client) ||
             (!first_round && left_ms < least(TRY_LAST_MS, total_ms / 4))) {
             return give_up(client, call, &seen);
@@ -378,7 +378,7 @@ enum conclave_code client_run(struct conclave_client *client, const struct clien
         try_current(client, call,
                     least(try_ms(client, call, &seen, total_ms), left_ms == 0 ? 1 : left_ms), &seen,
                     &outcome);
-        if (judge(client, call, &outcome, &seen)) {
+        if (record_outcome(client, call, &outcome, &seen)) {
             if (outcome.code != CONCLAVE_OK) {
                 return final_answer(client, call, &seen, endpoint, &outcome);
             }

@@ -8,18 +8,18 @@ static uint64_t distance(uint64_t a, uint64_t b)
     return a > b ? a - b : b - a;
 }
 
-void client_time_update(struct client_time *time, const struct clock *clock, uint64_t told_ms,
+void client_time_update(struct client_time *time, const struct clock *clock, uint64_t reported_ms,
                         uint64_t round_trip_ms)
 {
     ASSERT(time != NULL && clock != NULL);
     *time = (struct client_time){.asked = true,
-                                 .told = told_ms != 0,
+                                 .told = reported_ms != 0,
                                  .wall_ms = clock_wall_ms(clock),
                                  .monotonic_ms = clock_monotonic_ms(clock)};
-    if (told_ms != 0) {
+    if (reported_ms != 0) {
         /* The node read its clock between the request and the answer, most likely halfway. */
         time->error_ms = (round_trip_ms + 1) / 2;
-        time->cluster_ms = told_ms + round_trip_ms / 2;
+        time->cluster_ms = reported_ms + round_trip_ms / 2;
     }
 }
 

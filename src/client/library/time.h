@@ -27,7 +27,7 @@ struct client_time {
 
 /* Stores the time that a node reported in an answer that has just arrived; 0: the answer had
  * none. */
-void client_time_update(struct client_time *time, const struct clock *clock, uint64_t told_ms,
+void client_time_update(struct client_time *time, const struct clock *clock, uint64_t reported_ms,
                         uint64_t round_trip_ms);
 
 /* Returns false if a node must be asked again. */

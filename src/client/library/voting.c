@@ -39,7 +39,7 @@ static enum conclave_code fill_answer(void *context, size_t index, struct ballot
 }
 
 /* Returns true if this refusal is permanent, so that sending the command again cannot help. */
-static bool is_for_good(enum conclave_code code)
+static bool is_permanent(enum conclave_code code)
 {
     return code == CONCLAVE_EXPIRED || code == CONCLAVE_BAD_SIGNATURE ||
            code == CONCLAVE_KEY_REVOKED || code == CONCLAVE_UNKNOWN_AUTHOR ||
@@ -56,7 +56,7 @@ static enum conclave_code settle_earlier(struct conclave_client *client)
     struct conclave_bytes reply;
     enum conclave_code code =
         conclave_submit_signed(client, client->ballot.data, client->ballot.size, &reply);
-    if (code != CONCLAVE_OK && reply.size == 0 && !is_for_good(code)) {
+    if (code != CONCLAVE_OK && reply.size == 0 && !is_permanent(code)) {
         return code;
     }
     buffer_clear(&client->ballot);

@@ -41,22 +41,22 @@ static int allocate_range(int file, uint64_t from, uint64_t to)
     return rv == EOPNOTSUPP || rv == ENOSYS ? write_behind_end(file, to) : rv;
 }
 
-enum conclave_code file_space_reserve(struct file_space *room, int file, uint64_t wanted,
+enum conclave_code file_space_reserve(struct file_space *space, int file, uint64_t wanted,
                                       uint64_t ahead)
 {
-    ASSERT(room != NULL && file >= 0 && wanted <= INT64_MAX - ahead);
-    if (room->end >= wanted) {
+    ASSERT(space != NULL && file >= 0 && wanted <= INT64_MAX - ahead);
+    if (space->end >= wanted) {
         return CONCLAVE_OK;
     }
     uint64_t end = wanted + ahead;
-    int rv = allocate_range(file, room->end, end);
+    int rv = allocate_range(file, space->end, end);
     if (rv == ENOSPC || rv == EDQUOT) {
         end = wanted;
-        rv = allocate_range(file, room->end, end);
+        rv = allocate_range(file, space->end, end);
     }
     if (rv != 0) {
         return rv == ENOSPC || rv == EDQUOT ? CONCLAVE_DISK_FULL : CONCLAVE_IO;
     }
-    room->end = end;
+    space->end = end;
     return CONCLAVE_OK;
 }

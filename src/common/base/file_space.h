@@ -19,7 +19,7 @@ struct file_space {
 
 /* Reserves disk space up to `wanted`, and up to `ahead` bytes more if possible. Nobody may write
  * after the file's end meanwhile. Errors: DISK_FULL, IO. */
-enum conclave_code file_space_reserve(struct file_space *room, int file, uint64_t wanted,
+enum conclave_code file_space_reserve(struct file_space *space, int file, uint64_t wanted,
                                       uint64_t ahead) MUST_USE;
 
 #endif

@@ -255,7 +255,7 @@ static bool write_bytes(const char *data, size_t size)
 
 /* Logs the number of dropped lines, if there are any. Returns false if the destination is still
  * blocked or fails. */
-static bool tell_lost(enum logger_format format)
+static bool log_dropped(enum logger_format format)
 {
     struct line line = {.format = format};
     if (line_is_cut && !write_bytes("\n", 1)) {
@@ -279,7 +279,7 @@ static void line_write(const struct line *line)
 {
     int rv = pthread_mutex_lock(&destination_lock);
     ASSERT(rv == 0);
-    if (!tell_lost(line->format) || !write_bytes(line->data, line->size)) {
+    if (!log_dropped(line->format) || !write_bytes(line->data, line->size)) {
         lines_lost++;
     }
     rv = pthread_mutex_unlock(&destination_lock);

@@ -132,7 +132,7 @@ static void fill(struct paged *heap, uint8_t *to, const uint8_t *from, size_t si
 {
     for (size_t done = 0; done < size; done += COPY_BYTES) {
         size_t part = size - done < COPY_BYTES ? size - done : COPY_BYTES;
-        paged_keep_limit(heap);
+        paged_enforce_limit(heap);
         if (from == NULL) {
             memset(to + done, 0, part);
         } else {
@@ -206,14 +206,14 @@ void paged_free(struct paged *heap, void *block)
         ASSERT(size_class < CLASSES);
         header->next_free = heap->free_blocks[size_class];
         heap->free_blocks[size_class] = header;
-        paged_keep_limit(heap);
+        paged_enforce_limit(heap);
     }
 }
 
-void paged_keep_limit(struct paged *heap)
+void paged_enforce_limit(struct paged *heap)
 {
     if (heap != NULL) {
-        resident_limit_keep(heap->limit);
+        resident_limit_enforce(heap->limit);
     }
 }
 

@@ -31,7 +31,7 @@ void paged_free(struct paged *heap, void *block);
 
 /* Enforces the limit on resident memory, as each allocation does. Call it in loops over many
  * blocks. */
-void paged_keep_limit(struct paged *heap);
+void paged_enforce_limit(struct paged *heap);
 
 /* Returns why an allocation has failed (DISK_FULL, IO, NO_MEMORY), or OK. */
 enum conclave_code paged_failure(const struct paged *heap) MUST_USE;

@@ -62,7 +62,7 @@ static void unmap_shared_pages(void)
     (void)fclose(maps);
 }
 
-void resident_limit_keep(struct resident_limit *limit)
+void resident_limit_enforce(struct resident_limit *limit)
 {
     if (limit != NULL && ++limit->calls % CALLS_BETWEEN_LOOKS == 0 && limit->statm >= 0 &&
         read_mapped_bytes(limit->statm) > limit->bytes) {

@@ -20,6 +20,6 @@ void resident_limit_close(struct resident_limit *limit);
 
 /* Enforces the limit. Call it about once for each access to a mapping. It is cheap, because it
  * measures the memory only once in a few hundred calls. `limit` may be NULL. */
-void resident_limit_keep(struct resident_limit *limit);
+void resident_limit_enforce(struct resident_limit *limit);
 
 #endif

@@ -11,10 +11,10 @@
 #include "common/base/logger.h"
 #include "common/base/tree_meta.h"
 
-/* If YOUNG_DEATHS processes in a row ended within YOUNG_S seconds of opening a file, the file may
+/* If EARLY_EXITS processes in a row ended within EARLY_S seconds of opening a file, the file may
  * have crashed them. */
-#define YOUNG_S      60
-#define YOUNG_DEATHS 3
+#define EARLY_S     60
+#define EARLY_EXITS 3
 
 #define MARK_MODE 0640
 #define DATA_MODE 0640
@@ -29,13 +29,13 @@ static bool is_of_this_boot(const struct stat *data)
 
 /* Counts the processes in a row that ended soon after opening the data file. The marker file's
  * modification time is that of the last opening. Its size is the count before that opening, or at
- * least YOUNG_DEATHS if damage is suspected. */
-static off_t count_young_deaths(int folder, const struct stat *data)
+ * least EARLY_EXITS if damage is suspected. */
+static off_t count_early_exits(int folder, const struct stat *data)
 {
     struct stat mark;
     bool marked = fstatat(folder, TREE_FILE_MARK, &mark, 0) == 0;
-    bool young = marked && data->st_mtim.tv_sec - mark.st_mtim.tv_sec < YOUNG_S;
-    bool doubted = marked && mark.st_size >= YOUNG_DEATHS;
+    bool young = marked && data->st_mtim.tv_sec - mark.st_mtim.tv_sec < EARLY_S;
+    bool doubted = marked && mark.st_size >= EARLY_EXITS;
     return young || doubted ? mark.st_size + 1 : 0;
 }
 
@@ -59,16 +59,16 @@ void tree_file_closes(const char *directory)
     if (folder < 0) {
         return; /* if the mark stays, the next check only takes longer */
     }
-    if (fstatat(folder, TREE_FILE_MARK, &mark, 0) == 0 && mark.st_size < YOUNG_DEATHS) {
+    if (fstatat(folder, TREE_FILE_MARK, &mark, 0) == 0 && mark.st_size < EARLY_EXITS) {
         (void)unlinkat(folder, TREE_FILE_MARK, 0);
     }
     (void)close(folder);
 }
 
-static void doubt(const char *directory)
+static void mark_suspect(const char *directory)
 {
     int folder = open_folder(directory);
-    bool left = folder >= 0 && leave_mark(folder, YOUNG_DEATHS);
+    bool left = folder >= 0 && leave_mark(folder, EARLY_EXITS);
     if (!left || close(folder) != 0) {
         LOG_WARN("cannot mark a damaged file: the next start may not check all of it",
                  FIELD_TEXT("directory", directory), FIELD_I64("errno", errno));
@@ -81,7 +81,7 @@ enum conclave_code tree_file_check_part(const char *directory, const struct tree
     ASSERT(directory != NULL);
     enum conclave_code code = tree_walk_part(store, place, bytes);
     if (code == CONCLAVE_CORRUPT) {
-        doubt(directory);
+        mark_suspect(directory);
     }
     return code;
 }
@@ -109,8 +109,8 @@ static enum conclave_code prepare_file(int folder, int file)
         return tree_meta_make(file, TREE_FILE_PAGE_BYTES);
     }
     bool has_large = false;
-    off_t young_deaths = count_young_deaths(folder, &status);
-    bool skips = is_of_this_boot(&status) && young_deaths < YOUNG_DEATHS;
+    off_t young_deaths = count_early_exits(folder, &status);
+    bool skips = is_of_this_boot(&status) && young_deaths < EARLY_EXITS;
     enum conclave_code code = walk(file, skips, &has_large);
     if (code != CONCLAVE_OK) {
         return code;

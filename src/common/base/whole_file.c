@@ -152,7 +152,7 @@ static bool move_into_place(const char *beside, const char *path, enum whole_fil
     return rename(beside, path) == 0;
 }
 
-static bool give_name(struct whole_file *file, enum whole_file_place place)
+static bool link_into_place(struct whole_file *file, enum whole_file_place place)
 {
     if (file->temporary[0] == '\0') {
         char own[FD_PATH_BYTES];
@@ -193,7 +193,7 @@ bool whole_file_commit(struct whole_file *file, enum whole_file_place place)
     }
     sigset_t before;
     block_signals(&before);
-    bool named = give_name(file, place);
+    bool named = link_into_place(file, place);
     (void)pthread_sigmask(SIG_SETMASK, &before, NULL);
     /* Sync the file again, because its number of links has changed. */
     return named && (!synced || (fsync(file->fd) == 0 && sync_parent(file->path)));

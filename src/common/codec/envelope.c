@@ -167,7 +167,7 @@ void envelope_close(struct envelope *envelope)
     *envelope = (struct envelope){0};
 }
 
-static bool pass_bytes(struct slice *rest, size_t count)
+static bool skip_bytes(struct slice *rest, size_t count)
 {
     if (rest->size < count) {
         return false;
@@ -176,16 +176,16 @@ static bool pass_bytes(struct slice *rest, size_t count)
     return true;
 }
 
-static bool pass_head(struct slice *rest, uint8_t head)
+static bool skip_head(struct slice *rest, uint8_t head)
 {
-    return rest->size > 0 && rest->data[0] == head && pass_bytes(rest, 1);
+    return rest->size > 0 && rest->data[0] == head && skip_bytes(rest, 1);
 }
 
-static bool pass_values(struct slice *rest, unsigned count)
+static bool skip_values(struct slice *rest, unsigned count)
 {
     for (unsigned i = 0; i < count; i++) {
         struct codec_scan scan = {0};
-        if (codec_scan(&scan, *rest) != CODEC_SCAN_COMPLETE || !pass_bytes(rest, scan.offset)) {
+        if (codec_scan(&scan, *rest) != CODEC_SCAN_COMPLETE || !skip_bytes(rest, scan.offset)) {
             return false;
         }
     }
@@ -197,14 +197,14 @@ static bool find_kind(struct slice command, struct slice *kind)
 {
     static const uint8_t size_bytes[] = {1, 2, 4}; /* of a bin's length */
     struct slice rest = command;
-    if (!pass_head(&rest, 0x92) || rest.size == 0 || rest.data[0] < 0xc4 || rest.data[0] > 0xc6 ||
-        !pass_bytes(&rest, 1u + size_bytes[rest.data[0] - 0xc4]) ||
-        !pass_head(&rest, 0x90 | ENVELOPE_ELEMENTS) || !pass_values(&rest, ENVELOPE_KIND) ||
+    if (!skip_head(&rest, 0x92) || rest.size == 0 || rest.data[0] < 0xc4 || rest.data[0] > 0xc6 ||
+        !skip_bytes(&rest, 1u + size_bytes[rest.data[0] - 0xc4]) ||
+        !skip_head(&rest, 0x90 | ENVELOPE_ELEMENTS) || !skip_values(&rest, ENVELOPE_KIND) ||
         rest.size == 0 || (rest.data[0] & 0xe0) != 0xa0) {
         return false;
     }
     *kind = slice_of(rest.data + 1, rest.data[0] & 0x1f);
-    return pass_bytes(&rest, 1 + kind->size);
+    return skip_bytes(&rest, 1 + kind->size);
 }
 
 struct slice envelope_kind(struct slice command)

@@ -53,7 +53,7 @@ struct kv_operations {
     /* The next four may be NULL in a store that is not on a disk. */
     void (*usage)(struct kv *kv, struct kv_usage *usage);
     enum conclave_code (*reserve)(struct kv *kv, uint64_t bytes);
-    uint64_t (*room)(struct kv *kv);
+    uint64_t (*reserved_left)(struct kv *kv);
     enum conclave_code (*check_trees)(struct kv *kv, struct tree_place *place, uint64_t *bytes);
     void (*close)(struct kv *kv);
 };
@@ -160,9 +160,9 @@ static inline MUST_USE enum conclave_code kv_reserve(struct kv *kv, uint64_t byt
 }
 
 /* Returns how much of the reserved space is left. */
-static inline uint64_t kv_room(struct kv *kv)
+static inline uint64_t kv_reserved_left(struct kv *kv)
 {
-    return kv->operations->room == NULL ? UINT64_MAX : kv->operations->room(kv);
+    return kv->operations->reserved_left == NULL ? UINT64_MAX : kv->operations->reserved_left(kv);
 }
 
 /* Checks the next part of the store's B-trees for damage, from `place` on, like tree_walk_part.

@@ -93,7 +93,7 @@ enum conclave_code kv_environment_reserve_space(struct kv_environment *environme
     mdb_filehandle_t file;
     int rv = mdb_env_get_fd(environment->env, &file);
     ASSERT(rv == 0);
-    return file_space_reserve(&environment->room, file, kv_environment_end(environment) + bytes,
+    return file_space_reserve(&environment->space, file, kv_environment_end(environment) + bytes,
                               LIMIT_DISK_AHEAD_BYTES);
 }
 

@@ -13,8 +13,8 @@ struct kv_environment {
     MDB_env *env;
     MDB_dbi database; /* the unnamed database */
     size_t page_bytes;
-    bool map_lost;          /* growth has failed and left no map: LMDB must not be used any more */
-    struct file_space room; /* reserved disk space of the data file */
+    bool map_lost;           /* growth has failed and left no map: LMDB must not be used any more */
+    struct file_space space; /* reserved disk space of the data file */
 };
 
 /* Opens or creates the environment in `directory`. Errors are those of kv_lmdb_open. */

@@ -288,8 +288,9 @@ static enum conclave_code open_cursor(struct lmdb_transaction *transaction)
     return kv_environment_code(rv);
 }
 
-static enum conclave_code hand_out(struct lmdb_transaction *transaction, int rv, MDB_val found_key,
-                                   MDB_val found_value, struct slice *key, struct slice *value)
+static enum conclave_code return_pair(struct lmdb_transaction *transaction, int rv,
+                                      MDB_val found_key, MDB_val found_value, struct slice *key,
+                                      struct slice *value)
 {
     if (rv != 0) {
         return read_result(transaction, rv);
@@ -310,8 +311,8 @@ static enum conclave_code check_neighbours(struct lmdb_transaction *transaction,
         struct slice ignored;
         MDB_val found;
         MDB_cursor_op step = rv == CONCLAVE_NOT_FOUND ? MDB_LAST : steps[i];
-        rv = hand_out(transaction, mdb_cursor_get(transaction->cursor, &found_key, &found, step),
-                      found_key, found, &ignored, NULL);
+        rv = return_pair(transaction, mdb_cursor_get(transaction->cursor, &found_key, &found, step),
+                         found_key, found, &ignored, NULL);
     }
     return rv == CONCLAVE_OK ? CONCLAVE_NOT_FOUND : rv;
 }
@@ -346,7 +347,7 @@ static enum conclave_code lmdb_seek(struct kv_transaction *base, struct slice fr
     MDB_val found_value = {0};
     int found = mdb_cursor_get(transaction->cursor, &found_key, &found_value,
                                from.size == 0 ? MDB_FIRST : MDB_SET_RANGE);
-    return hand_out(transaction, found, found_key, found_value, key, value);
+    return return_pair(transaction, found, found_key, found_value, key, value);
 }
 
 static enum conclave_code lmdb_seek_last(struct kv_transaction *base, struct slice before,
@@ -368,7 +369,7 @@ static enum conclave_code lmdb_seek_last(struct kv_transaction *base, struct sli
         found = mdb_cursor_get(transaction->cursor, &found_key, &found_value,
                                found == 0 ? MDB_PREV : MDB_LAST);
     }
-    return hand_out(transaction, found, found_key, found_value, key, value);
+    return return_pair(transaction, found, found_key, found_value, key, value);
 }
 
 /* --- Writing --- */
@@ -488,14 +489,14 @@ static enum conclave_code lmdb_reserve(struct kv *kv, uint64_t bytes)
     return rv;
 }
 
-static uint64_t lmdb_room(struct kv *kv)
+static uint64_t lmdb_reserved_left(struct kv *kv)
 {
     struct kv_lmdb *lmdb = lmdb_of(kv);
     uint64_t room = 0;
     lock(lmdb);
     if (!lmdb->environment.map_lost) {
         uint64_t end = kv_environment_end(&lmdb->environment);
-        room = lmdb->environment.room.end > end ? lmdb->environment.room.end - end : 0;
+        room = lmdb->environment.space.end > end ? lmdb->environment.space.end - end : 0;
     }
     unlock(lmdb);
     return room;
@@ -560,7 +561,7 @@ static const struct kv_operations lmdb_operations = {
     .sync = lmdb_sync,
     .usage = lmdb_usage,
     .reserve = lmdb_reserve,
-    .room = lmdb_room,
+    .reserved_left = lmdb_reserved_left,
     .check_trees = lmdb_check_trees,
     .close = lmdb_close,
 };

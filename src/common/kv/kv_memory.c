@@ -279,7 +279,8 @@ static void end(struct memory_transaction *transaction)
     memory_free(transaction);
 }
 
-static enum conclave_code hand_out(const struct node *node, struct slice *key, struct slice *value)
+static enum conclave_code return_pair(const struct node *node, struct slice *key,
+                                      struct slice *value)
 {
     if (node == NULL) {
         return CONCLAVE_NOT_FOUND;
@@ -296,7 +297,7 @@ static enum conclave_code hand_out(const struct node *node, struct slice *key, s
 static enum conclave_code memory_get(struct kv_transaction *base, struct slice key,
                                      struct slice *value)
 {
-    return hand_out(node_find(transaction_of(base)->root, key), NULL, value);
+    return return_pair(node_find(transaction_of(base)->root, key), NULL, value);
 }
 
 static enum conclave_code memory_seek(struct kv_transaction *base, struct slice from,
@@ -313,7 +314,7 @@ static enum conclave_code memory_seek(struct kv_transaction *base, struct slice 
             node = node->right;
         }
     }
-    return hand_out(found, key, value);
+    return return_pair(found, key, value);
 }
 
 static enum conclave_code memory_seek_last(struct kv_transaction *base, struct slice before,
@@ -330,7 +331,7 @@ static enum conclave_code memory_seek_last(struct kv_transaction *base, struct s
             node = node->left;
         }
     }
-    return hand_out(found, key, value);
+    return return_pair(found, key, value);
 }
 
 static enum conclave_code memory_put(struct kv_transaction *base, struct slice key,

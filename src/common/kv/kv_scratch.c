@@ -79,7 +79,7 @@ static enum conclave_code find_cursor(struct kv_scratch *scratch, struct slice k
                                       MDB_cursor **cursor)
 {
     MDB_cursor **own = &scratch->cursors[key.size == 0 ? 0 : key.data[0]];
-    resident_limit_keep(scratch->limit);
+    resident_limit_enforce(scratch->limit);
     if (scratch->failure == CONCLAVE_OK && *own == NULL) {
         (void)result_of(scratch, mdb_cursor_open(scratch->txn, scratch->environment.database, own));
     }

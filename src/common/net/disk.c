@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-enum disk_verdict disk_judge(const struct disk_known *known, const struct disk_shown *shown)
+enum disk_verdict disk_check(const struct disk_known *known, const struct disk_shown *shown)
 {
     ASSERT(known != NULL && shown != NULL);
     ASSERT(shown->start_count > 0 && shown->start_count <= shown->generation);

@@ -67,7 +67,7 @@ enum disk_verdict {
     DISK_FORGOT /* the log has lost entries, or is in an earlier term */
 };
 
-enum disk_verdict disk_judge(const struct disk_known *known, const struct disk_shown *shown);
+enum disk_verdict disk_check(const struct disk_known *known, const struct disk_shown *shown);
 
 /* Copies the identity of the presented disk to `known`. Leaves out its log position, because
  * uncommitted entries may be replaced. */

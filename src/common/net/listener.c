@@ -19,9 +19,9 @@
 
 /* A thousand clients may connect at once, and a client that overflows the backlog must wait a
  * second. The kernel reduces the value to its own limit. */
-#define LISTENER_BACKLOG 4096
-#define LISTENER_AT_ONCE 256u /* connections accepted before the event loop continues */
-#define LISTENER_REST_MS 100u /* pause after a failed accept */
+#define LISTENER_BACKLOG  4096
+#define LISTENER_AT_ONCE  256u /* connections accepted before the event loop continues */
+#define LISTENER_PAUSE_MS 100u /* pause after a failed accept */
 
 static void on_listener_closed(uv_handle_t *handle)
 {
@@ -61,7 +61,7 @@ void listener_remove_half_open(struct net_connection *connection)
     connection->half_open_next = connection->half_open_previous = NULL;
 }
 
-static void tell_turned_away(struct net_listener *listener)
+static void log_refused(struct net_listener *listener)
 {
     listener->turned_away++;
     LOG_REPEATING(LOGGER_WARN, 0, "too many TLS handshakes: some were closed",
@@ -72,19 +72,19 @@ static void tell_turned_away(struct net_listener *listener)
 static void make_room(struct net_listener *listener)
 {
     net_connection_close(listener->half_open, NET_BUSY);
-    tell_turned_away(listener);
+    log_refused(listener);
 }
 
 /* Limits the rate of handshakes. Each costs a signature and a key exchange, so a flood of them
  * would leave no time for other work. */
-static bool may_shake_hands(struct net_listener *listener)
+static bool may_start_handshake(struct net_listener *listener)
 {
     static const struct rate_limit limit = {LIMIT_HANDSHAKES_A_SECOND,
                                             2 * LIMIT_HANDSHAKES_A_SECOND};
     if (rate_take(&listener->handshakes, &limit, 1000 * uv_now(listener->net->loop))) {
         return true;
     }
-    tell_turned_away(listener);
+    log_refused(listener);
     return false;
 }
 
@@ -105,7 +105,7 @@ void listener_add_half_open(struct net_listener *listener, struct net_connection
     listener->half_open_count++;
 }
 
-static void tell_failed(const char *error)
+static void log_accept_error(const char *error)
 {
     LOG_REPEATING(LOGGER_WARN, log_repeat_subject(0, error), "a connection could not be accepted",
                   FIELD_TEXT("error", error));
@@ -117,14 +117,14 @@ static struct net_connection *adopt(struct net_listener *listener, int file)
     struct net_connection *connection =
         connection_create(listener->net, listener->output_limit_bytes);
     if (connection == NULL) {
-        tell_failed("out of memory");
+        log_accept_error("out of memory");
         (void)close(file);
         return NULL;
     }
     connection->state = CONNECTION_OFFERED;
     int rv = uv_tcp_open(&connection->tcp, file);
     if (rv != 0) {
-        tell_failed(uv_strerror(rv));
+        log_accept_error(uv_strerror(rv));
         (void)close(file);
         net_connection_close(connection, NET_CLOSED);
         return NULL;
@@ -141,7 +141,7 @@ static void adopt_socket(struct net_listener *listener, int file)
     connection->stalled_ms = listener->stalled_ms;
     connection->total_bytes = listener->total_bytes;
     if (listener->net->tls != NULL) {
-        if (!may_shake_hands(listener)) {
+        if (!may_start_handshake(listener)) {
             net_connection_close(connection, NET_BUSY);
             return;
         }
@@ -154,18 +154,18 @@ static void adopt_socket(struct net_listener *listener, int file)
 
 static void start_polling(struct net_listener *listener);
 
-static void on_rested(uv_timer_t *timer)
+static void on_pause_ended(uv_timer_t *timer)
 {
     start_polling(timer->data);
 }
 
 /* Pauses accepting. Polling would report the port as readable all the time, and keep the event loop
  * busy with failures. */
-static void rest(struct net_listener *listener)
+static void pause_accepting(struct net_listener *listener)
 {
     int rv = uv_poll_stop(&listener->poll);
     ASSERT(rv == 0);
-    rv = uv_timer_start(&listener->rest, on_rested, LISTENER_REST_MS, 0);
+    rv = uv_timer_start(&listener->pause_timer, on_pause_ended, LISTENER_PAUSE_MS, 0);
     ASSERT(rv == 0);
 }
 
@@ -174,8 +174,8 @@ static void on_readable(uv_poll_t *poll, int status, int events)
     struct net_listener *listener = poll->data;
     (void)events;
     if (status < 0) {
-        tell_failed(uv_strerror(status));
-        rest(listener);
+        log_accept_error(uv_strerror(status));
+        pause_accepting(listener);
         return;
     }
     /* The owner may close the listener within this loop. */
@@ -186,8 +186,8 @@ static void on_readable(uv_poll_t *poll, int status, int events)
         } else if (errno == EAGAIN || errno == EWOULDBLOCK) {
             return;
         } else if (errno != EINTR && errno != ECONNABORTED) {
-            tell_failed(uv_strerror(uv_translate_sys_error(errno)));
-            rest(listener);
+            log_accept_error(uv_strerror(uv_translate_sys_error(errno)));
+            pause_accepting(listener);
             return;
         }
     }
@@ -265,9 +265,9 @@ enum conclave_code net_listen(struct net *net, const char *address, size_t outpu
         memory_free(made);
         return listen_error(&parsed, -rv, address, error);
     }
-    made->poll.data = made->rest.data = made;
+    made->poll.data = made->pause_timer.data = made;
     made->handles = 2;
-    rv = uv_timer_init(net->loop, &made->rest);
+    rv = uv_timer_init(net->loop, &made->pause_timer);
     ASSERT(rv == 0);
     made->next = net->listeners;
     net->listeners = made;
@@ -308,7 +308,7 @@ void net_listener_close(struct net_listener *listener)
             net_connection_close(listener->half_open, NET_OK);
         }
         uv_close((uv_handle_t *)&listener->poll, on_listener_closed);
-        uv_close((uv_handle_t *)&listener->rest, on_listener_closed);
+        uv_close((uv_handle_t *)&listener->pause_timer, on_listener_closed);
         (void)close(listener->file); /* the event loop no longer polls it */
     }
 }

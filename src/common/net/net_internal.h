@@ -41,8 +41,8 @@ struct net_listener {
     struct net *net;
     int file;
     uv_poll_t poll;
-    uv_timer_t rest;  /* pause after a failed accept */
-    unsigned handles; /* libuv handles that are still open */
+    uv_timer_t pause_timer; /* pause after a failed accept */
+    unsigned handles;       /* libuv handles that are still open */
     size_t output_limit_bytes;
     net_accepted accepted;
     void *context;

@@ -20,7 +20,7 @@ struct peer *peers_find(struct peers *peers, uint64_t node_id)
     return peer != NULL && peer->is_member ? peer : NULL;
 }
 
-void peer_saw(struct peer *peer)
+void peer_mark_seen(struct peer *peer)
 {
     peer->seen = true;
     peer->last_seen_ms = clock_monotonic_ms(peer->peers->config.clock);

@@ -97,7 +97,7 @@ static void incoming_accept(struct incoming *incoming, struct peer *peer)
     }
     name_nodes(peers, peer, names);
     incoming_answer(incoming, "ok", names);
-    peer_saw(peer);
+    peer_mark_seen(peer);
     incoming->answered_ms = peer->last_seen_ms;
     net_connection_set_deadline(incoming->connection, PEERS_SILENCE_MS);
     peer_dial_soon(peer);
@@ -173,7 +173,7 @@ static bool is_vouched_again(const struct peers_config *config, const struct pee
                                  handshake->disk.id, votes_after);
 }
 
-static void incoming_judge(struct incoming *incoming, struct peer *peer,
+static void incoming_check(struct incoming *incoming, struct peer *peer,
                            const struct handshake *handshake)
 {
     char sentence[HANDSHAKE_SENTENCE_BYTES];
@@ -196,7 +196,7 @@ static void incoming_judge(struct incoming *incoming, struct peer *peer,
         config->judging(config->context, peer->node_id);
     }
     enum disk_verdict verdict = peer->disk_known && !MUTANT(any_disk_admitted)
-                                    ? disk_judge(&peer->disk, &handshake->disk)
+                                    ? disk_check(&peer->disk, &handshake->disk)
                                     : DISK_NEWER;
     if (verdict == DISK_OTHER && is_vouched_again(config, peer, handshake)) {
         LOG_INFO("a node has replaced its lost disk", FIELD_U64("peer", peer->node_id));
@@ -219,7 +219,7 @@ static void incoming_judge(struct incoming *incoming, struct peer *peer,
 /* Handles a connection from an unknown node, which may have been added recently. If such
  * connections continue, reconnects to one of the connected peers, because a handshake answer lists
  * the nodes that the peer knows. */
-static void ask_who_calls(struct peers *peers)
+static void discover_unknown_node(struct peers *peers)
 {
     uint64_t now_ms = clock_monotonic_ms(peers->config.clock);
     if (peers->unknown_ms == 0) {
@@ -258,12 +258,12 @@ static void refuse_caller(struct incoming *incoming, const struct handshake *han
     } else {
         (void)snprintf(sentence, sizeof sentence, "node %llu knows of no node %llu yet", self,
                        from);
-        ask_who_calls(incoming->peers);
+        discover_unknown_node(incoming->peers);
     }
     incoming_refuse(incoming, from, NET_UNAUTHORISED, code, sentence);
 }
 
-static void incoming_greeted(struct incoming *incoming, struct slice frame)
+static void incoming_handshake(struct incoming *incoming, struct slice frame)
 {
     const struct peers_config *config = &incoming->peers->config;
     char sentence[HANDSHAKE_SENTENCE_BYTES];
@@ -296,7 +296,7 @@ static void incoming_greeted(struct incoming *incoming, struct slice frame)
         refuse_caller(incoming, &handshake, called);
         return;
     }
-    incoming_judge(incoming, peer, &handshake);
+    incoming_check(incoming, peer, &handshake);
 }
 
 /* Sends a keepalive, an empty frame. */
@@ -310,7 +310,7 @@ static void incoming_frame(struct incoming *incoming, struct slice frame)
 {
     const struct peers_config *config = &incoming->peers->config;
     if (incoming->peer == NULL) {
-        incoming_greeted(incoming, frame);
+        incoming_handshake(incoming, frame);
         return;
     }
     if (frame.size == 0) { /* a keepalive: answer it */
@@ -347,7 +347,7 @@ static void on_received(void *context, struct net_connection *connection, struct
         return;
     }
     if (incoming->peer != NULL) {
-        peer_saw(incoming->peer);
+        peer_mark_seen(incoming->peer);
         net_connection_set_deadline(connection, PEERS_SILENCE_MS);
         /* On a slow link, the caller's keepalive may be delayed behind a large message. Send one
          * without being asked, so that the caller does not close the connection. */

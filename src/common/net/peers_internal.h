@@ -54,7 +54,7 @@ struct peer {
     /* the peer reports that this node was removed */
     bool removed;
     char refusal[HANDSHAKE_SENTENCE_BYTES + 1]; /* the peer's reason for `refused` or `removed` */
-    bool error_told;                            /* the failure was logged */
+    bool error_logged;                          /* the failure was logged */
     uint64_t dropped;
 
     /* The incoming connection. */
@@ -107,7 +107,7 @@ struct peers {
 
 struct peer *peers_find(struct peers *peers, uint64_t node_id); /* only nodes in the cluster */
 struct peer *peers_find_any(struct peers *peers, uint64_t node_id);
-void peer_saw(struct peer *peer);
+void peer_mark_seen(struct peer *peer);
 void peer_remove(struct peer *peer); /* the node left the cluster */
 
 /* Handles a node that a peer has named. Adds it as a guest unless it was removed. If the node is

@@ -38,7 +38,7 @@ static uint64_t backoff_ms(struct peer *peer)
 
 /* Sets the peer's `reason` to say that the node does not answer at its address. If that node still
  * connects to this one, it may have moved. */
-static void explain_silence(struct peer *peer)
+static void explain_no_answer(struct peer *peer)
 {
     char host[NET_HOST_BYTES];
     if (peer->incoming == NULL) {
@@ -67,18 +67,18 @@ static void peer_failed(struct peer *peer, enum net_error error)
     memcpy(peer->reason, peer->reason_now, sizeof peer->reason);
     if (peer->reason[0] == '\0' &&
         (error == NET_REFUSED || error == NET_UNREACHABLE || error == NET_TIMED_OUT)) {
-        explain_silence(peer);
+        explain_no_answer(peer);
     }
     peer->state = PEER_WAITING;
     if (!peer->is_member) {
         return;
     }
-    if (!peer->error_told || peer->error != error) {
+    if (!peer->error_logged || peer->error != error) {
         LOG_WARN("a peer is not connected", FIELD_U64("peer", peer->node_id),
                  FIELD_TEXT("address", peer->address), FIELD_TEXT("why", net_error_text(error)),
                  FIELD_TEXT("reason", peer->reason));
     }
-    peer->error_told = true;
+    peer->error_logged = true;
     peer->error = error;
     peer_dial_after(peer, backoff_ms(peer));
     peer->failures++;
@@ -137,7 +137,7 @@ static void on_opened(void *context, struct net_connection *connection)
     buffer_close(&buffer);
 }
 
-static bool takes_no_part(const char *code)
+static bool is_exclusion(const char *code)
 {
     return strcmp(code, STALE_DISK) == 0 || strcmp(code, REMOVED) == 0;
 }
@@ -147,8 +147,8 @@ static enum net_error error_of_answer(const char *code)
     if (strcmp(code, "wrong_cluster") == 0) {
         return NET_WRONG_CLUSTER;
     }
-    return strcmp(code, "unauthorised") == 0 || takes_no_part(code) ? NET_UNAUTHORISED
-                                                                    : NET_MALFORMED;
+    return strcmp(code, "unauthorised") == 0 || is_exclusion(code) ? NET_UNAUTHORISED
+                                                                   : NET_MALFORMED;
 }
 
 static void peer_answered(struct peer *peer, struct slice frame)
@@ -160,14 +160,14 @@ static void peer_answered(struct peer *peer, struct slice frame)
     }
     if (strcmp(answer.code, "ok") != 0) {
         enum net_error error = error_of_answer(answer.code);
-        if (!peer->error_told || peer->error != error ||
+        if (!peer->error_logged || peer->error != error ||
             strcmp(peer->reason, answer.sentence) != 0) {
             LOG_WARN("a peer refuses this node", FIELD_U64("peer", peer->node_id),
                      FIELD_TEXT("code", answer.code), FIELD_TEXT("reason", answer.sentence));
         }
         peer->refused = strcmp(answer.code, STALE_DISK) == 0;
         peer->removed = strcmp(answer.code, REMOVED) == 0;
-        if (takes_no_part(answer.code)) {
+        if (is_exclusion(answer.code)) {
             memcpy(peer->refusal, answer.sentence, sizeof peer->refusal);
         }
         memcpy(peer->reason_now, answer.sentence, sizeof peer->reason_now);
@@ -179,7 +179,7 @@ static void peer_answered(struct peer *peer, struct slice frame)
     peer->reason[0] = '\0';
     peer->failures = 0;
     peer->error = NET_OK;
-    peer->error_told = false;
+    peer->error_logged = false;
     LOG_INFO("connected to a peer", FIELD_U64("peer", peer->node_id),
              FIELD_TEXT("address", peer->called));
     if (peer->called != peer->address) {
@@ -216,7 +216,7 @@ static void on_received(void *context, struct net_connection *connection, struct
         if (net_connection_is_closing(connection)) {
             return;
         }
-        peer_saw(peer);
+        peer_mark_seen(peer);
         net_connection_set_deadline(connection, PEERS_SILENCE_MS);
     }
     if (code != CONCLAVE_NOT_FOUND) {

@@ -207,7 +207,8 @@ void certificate_of(X509 *x509, struct certificate *certificate)
     ERR_clear_error();
 }
 
-void certificate_whose(const struct certificate *certificate, char text[CERTIFICATE_TEXT_BYTES])
+void certificate_describe_owner(const struct certificate *certificate,
+                                char text[CERTIFICATE_TEXT_BYTES])
 {
     ASSERT(certificate != NULL && text != NULL);
     switch (certificate->kind) {

@@ -50,7 +50,8 @@ struct certificate {
 };
 
 /* Writes a description for users: "CA", "node 3", "client alice", "other". */
-void certificate_whose(const struct certificate *certificate, char text[CERTIFICATE_TEXT_BYTES]);
+void certificate_describe_owner(const struct certificate *certificate,
+                                char text[CERTIFICATE_TEXT_BYTES]);
 
 /* Reads the certificates of a PEM file, in order. Returns CONFIG with `error` set if the file
  * cannot be read, has no certificate, or has more than `max`. */

@@ -176,7 +176,7 @@ static void on_info(const SSL *ssl, int where, int value)
 
 /* --- Life cycle --- */
 
-static bool give_ends(struct tls *tls)
+static bool attach_bio(struct tls *tls)
 {
     BIO *bio = BIO_new(tls->context->method);
     if (bio == NULL) {
@@ -199,7 +199,7 @@ struct tls *tls_open(struct tls_context *context, enum tls_role role, struct buf
     tls->context = context;
     tls->output = output;
     tls->ssl = memory_fault_next() ? NULL : SSL_new(context->ssl);
-    if (tls->ssl == NULL || SSL_set_app_data(tls->ssl, tls) != 1 || !give_ends(tls)) {
+    if (tls->ssl == NULL || SSL_set_app_data(tls->ssl, tls) != 1 || !attach_bio(tls)) {
         ERR_clear_error();
         tls_close(tls);
         return NULL;

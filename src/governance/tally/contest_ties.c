@@ -29,7 +29,7 @@ static struct moment moment_of(const struct contest_result *result, const struct
 /* Returns the size of the smallest group of last options that could be excluded at once: together
  * they have fewer votes than the next option, and enough others stay for the seats. Returns 0 if
  * there is no such group. */
-static uint32_t count_hopeless(const struct moment *moment)
+static uint32_t count_excludable(const struct moment *moment)
 {
     contest_set rest = moment->continuing;
     uint64_t sum = 0;
@@ -62,7 +62,7 @@ bool contest_tie_matters(const struct contest_result *result, const struct conte
     /* The next `moves` stages happen in any case, and the tie only decides their order. */
     uint32_t before = tie->stage - 1u;
     struct moment moment = moment_of(result, contest, before);
-    uint32_t moves = tie->out ? count_hopeless(&moment) : contest_set_count(&tie->options);
+    uint32_t moves = tie->out ? count_excludable(&moment) : contest_set_count(&tie->options);
     if (moves == 0) {
         return true;
     }

@@ -178,7 +178,7 @@ static enum conclave_code store_review(struct workflow *workflow, uint32_t membe
     return store_put(context->transaction, &key, &context->record);
 }
 
-static enum conclave_code tell_review(const struct workflow *workflow, struct slice member,
+static enum conclave_code emit_review(const struct workflow *workflow, struct slice member,
                                       const struct review *review)
 {
     const struct workflow_run *run = &workflow->run;
@@ -193,7 +193,7 @@ static enum conclave_code tell_review(const struct workflow *workflow, struct sl
     return event_emit(workflow->context, "proposal.reviewed", &event);
 }
 
-enum conclave_code review_judge(struct workflow *workflow, uint8_t verdict)
+enum conclave_code review_evaluate(struct workflow *workflow, uint8_t verdict)
 {
     struct workflow_run *run = &workflow->run;
     bool objected = run->objections > run->allowed + (MUTANT(extra_objection_allowed) ? 1u : 0u);
@@ -240,11 +240,11 @@ static enum conclave_code apply_review(struct workflow *workflow, const struct c
     review->position = context->position;
     enum conclave_code code = store_review(workflow, command->author, review);
     if (code == CONCLAVE_OK) {
-        code = tell_review(workflow, command->envelope->author, review);
+        code = emit_review(workflow, command->envelope->author, review);
     }
     const struct workflow_run counted = workflow->run;
     if (code == CONCLAVE_OK) {
-        code = review_judge(workflow, review->verdict);
+        code = review_evaluate(workflow, review->verdict);
     }
     write_result(workflow, &counted);
     return code;

@@ -36,6 +36,6 @@ enum conclave_code review_drop(struct workflow *workflow, uint32_t member) MUST_
 /* Sends the proposal back to its author if there are too many objections, or ends the review step
  * if there are enough approvals. Otherwise only saves the workflow run. `verdict` is that of the
  * latest review, because only a new objection returns a proposal. */
-enum conclave_code review_judge(struct workflow *workflow, uint8_t verdict) MUST_USE;
+enum conclave_code review_evaluate(struct workflow *workflow, uint8_t verdict) MUST_USE;
 
 #endif

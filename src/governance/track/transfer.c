@@ -28,7 +28,7 @@ static enum conclave_code count_again(struct workflow *workflow)
     if (code != CONCLAVE_OK || run->state == RUN_RETURNED) {
         return code == CONCLAVE_OK ? workflow_run_save(workflow->context, run) : code;
     }
-    code = review_judge(workflow, REVIEW_APPROVE);
+    code = review_evaluate(workflow, REVIEW_APPROVE);
     if (code == CONCLAVE_OK && run->steps == step && run->state == RUN_ACTIVE &&
         run->stuck == STUCK_NOT) {
         code = reviewers_enough(workflow->context->transaction, &reviewers, run, &enough);

@@ -112,7 +112,7 @@ static enum conclave_code end_step(struct workflow *workflow, const struct depar
 }
 
 /* Sends the event that a step ended, began or both. */
-static enum conclave_code tell_step(const struct workflow *workflow, struct slice from,
+static enum conclave_code emit_step(const struct workflow *workflow, struct slice from,
                                     enum step_end end)
 {
     const struct workflow_run *run = &workflow->run;
@@ -148,11 +148,11 @@ enum conclave_code workflow_stop(struct workflow *workflow, const struct departu
     run->report_ms = 0;
     run->asked_ms = 0;
     code = workflow_run_save(workflow->context, run);
-    return code == CONCLAVE_OK ? tell_step(workflow, run->name, departure->end) : code;
+    return code == CONCLAVE_OK ? emit_step(workflow, run->name, departure->end) : code;
 }
 
 /* Sends the event that the proposal waits for a chair, if it does. */
-static enum conclave_code tell_stuck(const struct workflow *workflow)
+static enum conclave_code emit_stuck(const struct workflow *workflow)
 {
     const struct workflow_run *run = &workflow->run;
     if (run->stuck == STUCK_NOT) {
@@ -170,7 +170,7 @@ enum conclave_code workflow_stuck(struct workflow *workflow, enum workflow_run_s
     bool is_new = workflow->run.stuck != stuck;
     workflow->run.stuck = (uint8_t)stuck;
     enum conclave_code code = workflow_run_save(workflow->context, &workflow->run);
-    return code == CONCLAVE_OK && is_new ? tell_stuck(workflow) : code;
+    return code == CONCLAVE_OK && is_new ? emit_stuck(workflow) : code;
 }
 
 enum conclave_code workflow_return(struct workflow *workflow, enum workflow_run_stuck stuck)
@@ -321,9 +321,9 @@ enum conclave_code workflow_to(struct workflow *workflow, uint32_t to,
         code = workflow_run_save(workflow->context, run);
     }
     if (code == CONCLAVE_OK) {
-        code = tell_step(workflow, from, departure->end);
+        code = emit_step(workflow, from, departure->end);
     }
-    return code == CONCLAVE_OK ? tell_stuck(workflow) : code;
+    return code == CONCLAVE_OK ? emit_stuck(workflow) : code;
 }
 
 enum conclave_code workflow_next(struct workflow *workflow, enum step_end end)

@@ -5,7 +5,7 @@
 #include "common/base/mutant.h"
 #include "common/codec/envelope.h"
 #include "node/consensus/catchup/archived.h"
-#include "node/consensus/checkpoint/checkpoint_kept.h"
+#include "node/consensus/checkpoint/checkpoint_saved.h"
 #include "node/consensus/halt/lookahead.h"
 #include "node/consensus/halt/store_watch.h"
 #include "node/consensus/propose/batch.h"

@@ -91,7 +91,7 @@ unsigned disk_space_may_apply(const struct replica *replica, unsigned most)
     if (!space->state_full) {
         return most;
     }
-    return space->held || kv_room(replica->config.kv) < ENTRY_SPACE_BYTES ? 0 : 1;
+    return space->held || kv_reserved_left(replica->config.kv) < ENTRY_SPACE_BYTES ? 0 : 1;
 }
 
 static void save_vote_again(struct replica *replica)

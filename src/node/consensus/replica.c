@@ -476,11 +476,11 @@ void replica_persisted(struct replica *replica, enum conclave_code code)
     settle(replica);
 }
 
-void replica_kept(struct replica *replica, enum conclave_code code)
+void replica_saved(struct replica *replica, enum conclave_code code)
 {
     ASSERT(replica != NULL);
     replica_advance(replica);
-    checkpoint_kept(replica, code);
+    checkpoint_saved(replica, code);
     settle(replica);
 }
 

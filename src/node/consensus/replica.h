@@ -90,9 +90,9 @@ struct replica_host {
      * change. */
     void (*members_changed)(void *context, const struct replica_node_role *nodes, unsigned count);
     /* Stores bytes durably in place of the previous ones. After a crash either the old or the new
-     * bytes must be there. The next call comes only after replica_kept. NULL if there is no
+     * bytes must be there. The next call comes only after replica_saved. NULL if there is no
      * signer. */
-    void (*keep)(void *context, struct slice bytes);
+    void (*save)(void *context, struct slice bytes);
     /* Reports that a corrupt log entry has been repaired. May be NULL. */
     void (*repaired)(void *context, uint64_t index);
     /* Reports that a node has reached this term and has stored this committed entry. Its log must
@@ -181,7 +181,7 @@ struct replica_config {
     const struct replica_signer *signer; /* NULL: this node signs nothing */
     /* latest state machine version that the node may use; 0: STATE_VERSION_MAX */
     uint32_t state_version_max;
-    struct slice kept; /* the bytes last given to host->keep; copied */
+    struct slice saved; /* the bytes last given to host->save; copied */
     /* where this very program has crashed before: the replica halts there without trying */
     struct replica_crash crashed;
     struct replica_catchup_config catchup;
@@ -190,8 +190,8 @@ struct replica_config {
     uint32_t signature_results; /* how many results of checks are kept; 0: enough for full load */
 };
 
-/* Returns true if these bytes are a complete, undamaged copy of what host->keep was given. */
-bool replica_kept_valid(struct slice kept);
+/* Returns true if these bytes are a complete, undamaged copy of what host->save was given. */
+bool replica_saved_valid(struct slice saved);
 
 /* Initialises an empty log for a new cluster. It writes the configuration with the nodes of the
  * genesis command (entry 1, term 1) and the batch with the genesis command (entry 2, term 1). Every
@@ -309,8 +309,8 @@ bool replica_acknowledged(const struct replica *replica, uint64_t node_id, uint6
  * replica (host->failed). */
 void replica_persisted(struct replica *replica, enum conclave_code code);
 
-/* Reports that the bytes given to host->keep are durable (OK), or may not be (any other code). */
-void replica_kept(struct replica *replica, enum conclave_code code);
+/* Reports that the bytes given to host->save are durable (OK), or may not be (any other code). */
+void replica_saved(struct replica *replica, enum conclave_code code);
 
 /* See replica_host.read_log. The replica must not be closed while a read is in progress. */
 void replica_log_read_run(struct replica_log_read *reading);

@@ -5,7 +5,7 @@
 #include "common/base/logger.h"
 #include "common/base/mutant.h"
 #include "node/consensus/apply.h"
-#include "node/consensus/checkpoint/checkpoint_kept.h"
+#include "node/consensus/checkpoint/checkpoint_saved.h"
 #include "node/consensus/raft/driver.h"
 #include "node/consensus/raft/log_scan.h"
 #include "governance/machine.h"
@@ -159,7 +159,7 @@ static enum conclave_code find_committed(const struct replica *replica, uint64_t
 }
 
 /* Gives RAFT_START to the core. The committed entries take the place of a snapshot. */
-static enum conclave_code give_start(struct replica *replica, const struct state *committed,
+static enum conclave_code start_core(struct replica *replica, const struct state *committed,
                                      struct log_vote vote, struct log_scan *log_scan)
 {
     struct raft_snapshot_metadata metadata = {
@@ -266,7 +266,7 @@ enum conclave_code start_run(struct replica *replica)
         cache_init(&replica->cache, last_index + 1);
         writer_init(&replica->writer, last_index + 1);
         replica->commit_index = committed.applied_index;
-        rv = give_start(replica, &committed, vote, &log_scan);
+        rv = start_core(replica, &committed, vote, &log_scan);
     }
     log_scan_close(&log_scan);
     return rv;

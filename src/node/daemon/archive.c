@@ -24,7 +24,7 @@
 #include "common/base/logger.h"
 #include "common/base/memory.h"
 #include "common/base/state_version.h"
-#include "node/consensus/checkpoint/checkpoint_kept.h"
+#include "node/consensus/checkpoint/checkpoint_saved.h"
 #include "node/consensus/state.h"
 #include "node/daemon/data_dir.h"
 #include "node/daemon/settings.h"
@@ -36,7 +36,7 @@
 #include "proof/record/tree.h"
 #include "common/service/settings_file.h"
 
-#define KEPT_BYTES_MAX ((size_t)1024 * 1024)
+#define SAVED_BYTES_MAX ((size_t)1024 * 1024)
 
 enum archive_status {
     ARCHIVE_DONE = 0,
@@ -189,7 +189,7 @@ static int parse_arguments(struct archiving *archiving, int argc, char **argv)
 
 /* --- Checking the range --- */
 
-static enum conclave_code read_kept(struct archiving *archiving, uint64_t *final_size)
+static enum conclave_code read_saved(struct archiving *archiving, uint64_t *final_size)
 {
     char path[SETTINGS_VALUE_BYTES + 32u];
     struct checkpoint_facts facts = {.diverged = false};
@@ -199,13 +199,13 @@ static enum conclave_code read_kept(struct archiving *archiving, uint64_t *final
     if (file == NULL) {
         return errno == ENOENT ? CONCLAVE_OK : CONCLAVE_IO;
     }
-    uint8_t *bytes = memory_allocate(KEPT_BYTES_MAX);
+    uint8_t *bytes = memory_allocate(SAVED_BYTES_MAX);
     enum conclave_code code = bytes == NULL ? CONCLAVE_NO_MEMORY : CONCLAVE_OK;
-    size_t size = bytes == NULL ? 0 : fread(bytes, 1, KEPT_BYTES_MAX, file);
+    size_t size = bytes == NULL ? 0 : fread(bytes, 1, SAVED_BYTES_MAX, file);
     if (code == CONCLAVE_OK && ferror(file)) {
         code = CONCLAVE_IO;
     } else if (code == CONCLAVE_OK && size > 0) {
-        code = checkpoint_read_kept(archiving->identity.cluster_id, slice_of(bytes, size), &facts);
+        code = checkpoint_read_saved(archiving->identity.cluster_id, slice_of(bytes, size), &facts);
         *final_size = facts.diverged ? 0 : facts.final.size;
         buffer_close(&facts.note);
     }
@@ -257,7 +257,7 @@ static enum conclave_code open_state(struct archiving *archiving)
     bool wiped = false;
     uint64_t final_size;
     state_trust_boot_id(boot_id);
-    enum conclave_code code = read_kept(archiving, &final_size);
+    enum conclave_code code = read_saved(archiving, &final_size);
     if (code != CONCLAVE_OK) {
         return fail(archiving, "what the node has signed (checkpoint) cannot be read", code);
     }

@@ -32,7 +32,7 @@ static enum conclave_code open_context(const struct config *config, enum certifi
     ASSERT(own != NULL);
     if (own->kind != CERTIFICATE_NODE || own->node_id != config->node_id) {
         char whose[CERTIFICATE_TEXT_BYTES];
-        certificate_whose(own, whose);
+        certificate_describe_owner(own, whose);
         settings_error_set(error, "%s: the certificate %s is that of %s, not of node %" PRIu64,
                            settings_where(&config->settings, SETTING_TLS_CERTIFICATE),
                            files.certificate, own->kind == CERTIFICATE_OTHER ? "no node" : whose,
@@ -116,10 +116,10 @@ bool certificates_due(struct certificates_warning *warning, uint64_t ends_ms, ui
     ASSERT(warning != NULL);
     uint64_t every_ms = repeat_ms(ends_ms > wall_ms ? ends_ms - wall_ms : 0);
     bool due = every_ms != 0 &&
-               (every_ms != warning->every_ms || monotonic_ms - warning->told_ms >= every_ms);
+               (every_ms != warning->every_ms || monotonic_ms - warning->warned_ms >= every_ms);
     warning->every_ms = every_ms;
     if (due) {
-        warning->told_ms = monotonic_ms;
+        warning->warned_ms = monotonic_ms;
     }
     return due;
 }

@@ -14,8 +14,8 @@
 
 /* The last warning about a certificate; all zeros: none so far. */
 struct certificates_warning {
-    uint64_t every_ms; /* interval between warnings; 0: none was due */
-    uint64_t told_ms;  /* monotonic time of the last warning */
+    uint64_t every_ms;  /* interval between warnings; 0: none was due */
+    uint64_t warned_ms; /* monotonic time of the last warning */
 };
 
 struct certificates_warnings {

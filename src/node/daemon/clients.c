@@ -126,7 +126,7 @@ static void on_closed(void *context, struct net_connection *connection, enum net
     }
 }
 
-static void tell_turned_away(const struct clients *clients)
+static void log_refused(const struct clients *clients)
 {
     LOG_REPEATING(LOGGER_WARN, 0, "a connection was refused: too many clients",
                   FIELD_U64("connections", clients->count));
@@ -138,7 +138,7 @@ static void on_accepted(void *context, struct net_connection *connection)
     struct client *client = clients->free;
     if (clients->closed != NULL || clients->rpc == NULL || client == NULL) {
         if (client == NULL) {
-            tell_turned_away(clients);
+            log_refused(clients);
         }
         net_connection_close(connection, NET_OK);
         return;
@@ -150,7 +150,7 @@ static void on_accepted(void *context, struct net_connection *connection)
     const struct net_events events = {client, NULL, on_received, on_closed};
     net_connection_accept(connection, &events);
     if (client->turned_away) {
-        tell_turned_away(clients);
+        log_refused(clients);
         net_connection_set_deadline(connection, CLIENTS_TURN_AWAY_MS);
     } else {
         LOG_DEBUG("a client connected", FIELD_U64("connection", client->id));

@@ -149,7 +149,7 @@ static int usage(const char *what)
     return COPY_CHECK_USAGE;
 }
 
-static enum conclave_code give_log_up(const struct offline *offline, struct settings_error *error)
+static enum conclave_code mark_log_lost(const struct offline *offline, struct settings_error *error)
 {
     struct node_file node_file;
     enum conclave_code code = node_file_read(offline->path, &node_file, error);
@@ -213,7 +213,7 @@ int copy_check_run(int argc, char **argv)
     logger_configure(LOGGER_OFF, LOGGER_LOGFMT, 0);
     enum conclave_code code = offline_open(&offline, argv[optind + 1], &error);
     if (code == CONCLAVE_OK) {
-        code = running ? give_log_up(&offline, &error) : note_stopped(&offline, &error);
+        code = running ? mark_log_lost(&offline, &error) : note_stopped(&offline, &error);
         offline_close(&offline);
     }
     if (code != CONCLAVE_OK) {

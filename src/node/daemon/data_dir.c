@@ -140,7 +140,7 @@ enum conclave_code data_dir_open(const char *path, struct data_dir *data_dir,
     }
     if (code == CONCLAVE_OK) {
         /* includes files that a killed process of root has left */
-        data_dir_files_hand_over(path);
+        data_dir_files_chown(path);
         code = data_dir_files_check(path, error);
     }
     if (code != CONCLAVE_OK) {
@@ -152,7 +152,7 @@ enum conclave_code data_dir_open(const char *path, struct data_dir *data_dir,
 void data_dir_close(struct data_dir *data_dir)
 {
     ASSERT(data_dir != NULL);
-    data_dir_files_hand_over(data_dir->path);
+    data_dir_files_chown(data_dir->path);
     (void)close(data_dir->lock); /* releases the lock */
     data_dir->lock = -1;
     release_folder(data_dir);

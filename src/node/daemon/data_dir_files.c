@@ -112,8 +112,7 @@ enum conclave_code data_dir_files_check(const char *path, struct settings_error 
 
 /* --- Changing the owner --- */
 
-static bool hand_over_file(void *context, int folder, const char *name, const char *path,
-                           int access)
+static bool chown_file(void *context, int folder, const char *name, const char *path, int access)
 {
     (void)access;
     if (!file_owner_follow(folder, name, context)) {
@@ -125,12 +124,12 @@ static bool hand_over_file(void *context, int folder, const char *name, const ch
     return true;
 }
 
-void data_dir_files_hand_over(const char *path)
+void data_dir_files_chown(const char *path)
 {
     ASSERT(path != NULL && strlen(path) < SETTINGS_VALUE_BYTES);
     char directory[SETTINGS_VALUE_BYTES];
     if (geteuid() == 0) {
         (void)snprintf(directory, sizeof directory, "%s", path);
-        visit_all(&(struct visitor){.visit = hand_over_file, .context = directory}, directory);
+        visit_all(&(struct visitor){.visit = chown_file, .context = directory}, directory);
     }
 }

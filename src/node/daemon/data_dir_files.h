@@ -11,6 +11,6 @@ enum conclave_code data_dir_files_check(const char *path, struct settings_error 
 
 /* Gives files that belong to root to the owner of the directory, so that the service's user can use
  * them. Only does so in a process of root. Reports failures on standard error. */
-void data_dir_files_hand_over(const char *path);
+void data_dir_files_chown(const char *path);
 
 #endif

@@ -11,7 +11,7 @@
 
 #include "common/base/file_owner.h"
 
-#define KEPT_NAME  "join"
+#define SAVED_NAME "join"
 #define PATH_BYTES (SETTINGS_VALUE_BYTES + 32u)
 
 static enum conclave_code refuse_errno(struct settings_error *error, const char *path)
@@ -88,17 +88,17 @@ enum conclave_code join_file_read(const char *path, struct join_ticket *ticket,
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CONFIG : code;
 }
 
-static void kept_path(char path[PATH_BYTES], const char *data_dir, const char *suffix)
+static void saved_path(char path[PATH_BYTES], const char *data_dir, const char *suffix)
 {
-    (void)snprintf(path, PATH_BYTES, "%s/" KEPT_NAME "%s", data_dir, suffix);
+    (void)snprintf(path, PATH_BYTES, "%s/" SAVED_NAME "%s", data_dir, suffix);
 }
 
-enum conclave_code join_file_kept(const char *data_dir, struct join_ticket *ticket,
+enum conclave_code join_file_load(const char *data_dir, struct join_ticket *ticket,
                                   struct settings_error *error)
 {
     ASSERT(data_dir != NULL && ticket != NULL && error != NULL);
     char path[PATH_BYTES];
-    kept_path(path, data_dir, "");
+    saved_path(path, data_dir, "");
     return read_ticket(path, ticket, error);
 }
 
@@ -144,31 +144,31 @@ static bool sync_directory(const char *path)
 /* Returns true if the file has this text already. */
 static bool has_text(const char *path, struct slice text)
 {
-    char kept[JOIN_TICKET_BYTES + 1];
+    char saved[JOIN_TICKET_BYTES + 1];
     size_t size = 0;
     struct settings_error ignored;
-    bool same = read_bytes(path, kept, &size, &ignored) == CONCLAVE_OK &&
-                slice_equal(slice_of(kept, size), text);
-    sodium_memzero(kept, sizeof kept);
+    bool same = read_bytes(path, saved, &size, &ignored) == CONCLAVE_OK &&
+                slice_equal(slice_of(saved, size), text);
+    sodium_memzero(saved, sizeof saved);
     return same;
 }
 
-enum conclave_code join_file_keep(const char *data_dir, const struct join_ticket *ticket,
+enum conclave_code join_file_save(const char *data_dir, const struct join_ticket *ticket,
                                   struct settings_error *error)
 {
     ASSERT(data_dir != NULL && ticket != NULL && error != NULL);
     char path[PATH_BYTES];
     char part[PATH_BYTES];
     struct buffer text;
-    kept_path(path, data_dir, "");
-    kept_path(part, data_dir, ".part");
+    saved_path(path, data_dir, "");
+    saved_path(part, data_dir, ".part");
     buffer_init(&text, JOIN_TICKET_BYTES);
     join_ticket_write(&text, ticket);
     enum conclave_code code = text.status;
     /* Skip the write if nothing changed, because a service may pass the ticket at every start, even
      * if the disk is full. */
-    bool kept = code == CONCLAVE_OK && has_text(path, buffer_slice(&text));
-    if (code == CONCLAVE_OK && !kept &&
+    bool saved = code == CONCLAVE_OK && has_text(path, buffer_slice(&text));
+    if (code == CONCLAVE_OK && !saved &&
         (!write_new(part, buffer_slice(&text)) || rename(part, path) != 0 ||
          !sync_directory(data_dir))) {
         code = errno == ENOSPC || errno == EDQUOT ? CONCLAVE_DISK_FULL : CONCLAVE_IO;

@@ -13,11 +13,11 @@ enum conclave_code join_file_read(const char *path, struct join_ticket *ticket,
 
 /* Stores the ticket in the data directory, synced, and replaces an earlier one. Errors, with
  * `error` set: IO, DISK_FULL, NO_MEMORY. */
-enum conclave_code join_file_keep(const char *data_dir, const struct join_ticket *ticket,
+enum conclave_code join_file_save(const char *data_dir, const struct join_ticket *ticket,
                                   struct settings_error *error) MUST_USE;
 
 /* Reads the stored ticket. Errors: NOT_FOUND; CONFIG with `error` set. */
-enum conclave_code join_file_kept(const char *data_dir, struct join_ticket *ticket,
+enum conclave_code join_file_load(const char *data_dir, struct join_ticket *ticket,
                                   struct settings_error *error) MUST_USE;
 
 #endif

@@ -4,7 +4,7 @@
 static void on_thread(uv_work_t *work)
 {
     const struct log_reader *log_reader = work->data;
-    replica_log_read_run(log_reader->gather);
+    replica_log_read_run(log_reader->log_read);
 }
 
 static void on_loop(uv_work_t *work, int status)
@@ -15,11 +15,11 @@ static void on_loop(uv_work_t *work, int status)
     log_reader->done(log_reader->context);
 }
 
-void log_reader_begin(struct log_reader *log_reader, struct replica_log_read *gather)
+void log_reader_begin(struct log_reader *log_reader, struct replica_log_read *log_read)
 {
-    ASSERT(log_reader != NULL && gather != NULL && !log_reader->busy);
+    ASSERT(log_reader != NULL && log_read != NULL && !log_reader->busy);
     log_reader->busy = true;
-    log_reader->gather = gather;
+    log_reader->log_read = log_read;
     log_reader->work.data = log_reader;
     int rv = uv_queue_work(log_reader->loop, &log_reader->work, on_thread, on_loop);
     ASSERT(rv == 0); /* fails only without a function */

@@ -11,12 +11,12 @@ struct log_reader {
     uv_loop_t *loop;
     uv_work_t work;
     bool busy;
-    struct replica_log_read *gather;
+    struct replica_log_read *log_read;
     void (*done)(void *context); /* called on the event loop */
     void *context;
 };
 
 /* Starts a read. No other may be in progress. The event loop ends only after the read. */
-void log_reader_begin(struct log_reader *log_reader, struct replica_log_read *gather);
+void log_reader_begin(struct log_reader *log_reader, struct replica_log_read *log_read);
 
 #endif

@@ -58,7 +58,7 @@ static uint64_t share_ms(uint64_t since_ns, uint64_t now_ns, uint64_t iteration_
     return ms < iteration_ms ? ms : iteration_ms;
 }
 
-static void tell(struct loop_time *loop_time, uint64_t iteration_ms, uint64_t now_ns)
+static void log_blocked(struct loop_time *loop_time, uint64_t iteration_ms, uint64_t now_ns)
 {
     uint64_t ran_ns = loop_time->ran_ns;
     uint64_t queued_ns = loop_time->queued_ns;
@@ -87,7 +87,7 @@ void loop_time_end_iteration(struct loop_time *loop_time)
         metric_add(loop_time->late, 1);
         loop_time->unlogged++;
         if (loop_time->logged_ns == 0 || now_ns - loop_time->logged_ns >= LOG_NS) {
-            tell(loop_time, iteration_ms, now_ns);
+            log_blocked(loop_time, iteration_ms, now_ns);
         }
     }
     if (now_ns - loop_time->read_ns >= READ_NS) {

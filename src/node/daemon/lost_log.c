@@ -179,7 +179,7 @@ static uint64_t *receiver_of(struct lost *lost, uint64_t node_id)
 
 /* Remembers nodes that know the lost-log message. Releases before state machine version 3 do not
  * know it. */
-static void on_greeted(void *context, uint64_t node_id, uint32_t rules)
+static void on_handshake(void *context, uint64_t node_id, uint32_t rules)
 {
     struct lost *lost = context;
     uint64_t *place = receiver_of(lost, node_id);
@@ -317,7 +317,7 @@ static bool on_removed(void *context, uint64_t node_id)
     return false; /* the other nodes name only members of the cluster */
 }
 
-static enum conclave_code open_mesh(struct lost *lost)
+static enum conclave_code open_peers(struct lost *lost)
 {
     const struct node_file *node_file = lost->node_file;
     struct peers_node nodes[LIMIT_NODES] = {0};
@@ -337,7 +337,7 @@ static enum conclave_code open_mesh(struct lost *lost)
         .clock = &clock_system,
         .random = &random_system,
         .received = on_message,
-        .greeted = on_greeted,
+        .greeted = on_handshake,
         .remember = on_remember,
         .vouched = NULL, /* the leader may have joined after this node's last contact */
         .vouched_again = on_vouched_again,
@@ -390,7 +390,7 @@ static enum conclave_code open_parts(struct lost *lost)
         code = known_disks_open(&lost->loop, path, on_remembered, lost, &lost->known_disks,
                                 lost->error);
     }
-    return code == CONCLAVE_OK ? open_mesh(lost) : code;
+    return code == CONCLAVE_OK ? open_peers(lost) : code;
 }
 
 /* Adds the addresses in the ticket, because all other nodes may have been replaced since this

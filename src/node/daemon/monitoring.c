@@ -20,7 +20,7 @@ static void fill_view(struct node *node, struct monitoring_view *view)
         .read_ok_ms = monitoring->read_ok_ms,
         .connections = rpc_connection_count(node->rpc),
         .connections_limit = node->descriptors.clients,
-        .commands_under_way = rpc_commands_under_way(node->rpc),
+        .commands_under_way = rpc_commands_in_flight(node->rpc),
         .loop_idle_us = uv_metrics_idle_time(&node->loop) / 1000,
         .wall_ms = clock_wall_ms(&clock_system),
     };
@@ -30,7 +30,7 @@ static void fill_view(struct node *node, struct monitoring_view *view)
         view->ca_ends_ms = tls_context_ca_expires_ms(node->tls);
         view->certificates_refused = node->certificates_refused;
     }
-    view->reads_under_way = rpc_requests_under_way(node->rpc) - view->commands_under_way;
+    view->reads_under_way = rpc_requests_in_flight(node->rpc) - view->commands_under_way;
     replica_status(node->replica, &view->replica);
     view->peer_count = node->rpc_host.peers(node, view->peers);
 }
@@ -97,5 +97,5 @@ void monitoring_report(struct node *node, struct health_report *report)
 {
     struct monitoring_view view;
     fill_view(node, &view);
-    health_judge(&view, view.taken_ms, report);
+    health_evaluate(&view, view.taken_ms, report);
 }

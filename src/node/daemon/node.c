@@ -82,7 +82,7 @@ static void host_roles_changed(void *context, const struct replica_node_role *ro
         node_set_peers(node, nodes, count);
     }
     if (own) {
-        node_keep_nodes(node, nodes, count);
+        node_save_nodes(node, nodes, count);
     }
     LOG_INFO("the nodes of the cluster", FIELD_U64("nodes", count), FIELD_U64("voters", voters));
 }
@@ -93,12 +93,12 @@ static bool host_reaches(void *context, uint64_t node_id)
     return peers_reaches(node->peers, node_id);
 }
 
-static void host_gather(void *context, struct replica_log_read *gather)
+static void host_read_log(void *context, struct replica_log_read *log_read)
 {
-    log_reader_begin(&((struct node *)context)->log_reader, gather);
+    log_reader_begin(&((struct node *)context)->log_reader, log_read);
 }
 
-static void on_gathered(void *context)
+static void on_log_read(void *context)
 {
     struct node *node = context;
     if (node->phase < NODE_PHASE_CLOSING) {
@@ -112,7 +112,7 @@ static void host_failed(void *context, enum conclave_code code, const char *what
     const struct node *node = context;
     const char *data_dir = settings_text(&node->config->settings, SETTING_DATA_DIR);
     char reason[2 * SETTINGS_VALUE_BYTES + 1024];
-    node_judge_damage(context, code);
+    node_diagnose_damage(context, code);
     if (code == CONCLAVE_BAD_VERSION) { /* the data is valid, but the program is too old for it */
         (void)snprintf(reason, sizeof reason, "%s", what);
     } else if (what == replica_contradicted) {
@@ -131,7 +131,7 @@ static void host_failed(void *context, enum conclave_code code, const char *what
     } else {
         (void)snprintf(reason, sizeof reason, "%s: %s", what, conclave_code_text(code));
     }
-    node_complain(context, "the node cannot go on and stops", reason);
+    node_report_error(context, "the node cannot go on and stops", reason);
     _exit(code == CONCLAVE_BAD_VERSION ? NODE_CONFIG
           : code == CONCLAVE_IO        ? NODE_DISK
                                        : NODE_FAILED);
@@ -258,11 +258,11 @@ static void node_iterate(void *context)
         return;
     }
     node_check_refused(node);
-    node_tell_disk(node);
+    node_log_disk_problems(node);
     disk_space_update(&node->disk_space);
     node_run_signatures(node);
     monitoring_update(node);
-    node_keep_logs(node);
+    node_save_log_positions(node);
     if (node->phase > NODE_PHASE_RUNNING) {
         node_stop_update(node);
     }
@@ -329,16 +329,16 @@ static enum conclave_code open_base(struct node *node)
     return node_open_certificates(node);
 }
 
-static void host_keep(void *context, struct slice bytes)
+static void host_save(void *context, struct slice bytes)
 {
-    signing_store_keep(&((struct node *)context)->signing_store, bytes);
+    signing_store_save(&((struct node *)context)->signing_store, bytes);
 }
 
-static void on_kept(void *context, enum conclave_code code)
+static void on_saved(void *context, enum conclave_code code)
 {
     struct node *node = context;
     if (node->replica != NULL && node->phase < NODE_PHASE_CLOSING) {
-        replica_kept(node->replica, code);
+        replica_saved(node->replica, code);
     }
 }
 
@@ -346,7 +346,7 @@ static enum conclave_code open_signing_store(struct node *node)
 {
     node->signing_store_open = true;
     enum conclave_code code = signing_store_open(&node->signing_store, &node->loop, node->config,
-                                                 &node->storage, on_kept, node, &node->error);
+                                                 &node->storage, on_saved, node, &node->error);
     if (code == CONCLAVE_NO_MEMORY) {
         settings_error_set(&node->error, "cannot start: %s", conclave_code_text(code));
     }
@@ -366,17 +366,17 @@ static enum conclave_code open_replica(struct node *node)
         .decided = host_decided,
         .readable = host_readable,
         .event = host_event,
-        .keep = host_keep,
+        .save = host_save,
         .members_changed = host_roles_changed,
         .failed = host_failed,
         .repaired = node_repaired,
-        .read_log = host_gather,
+        .read_log = host_read_log,
         .verify = node_verify_for_replica,
         .reaches = host_reaches,
         .logged = node_logged,
     };
     node->log_reader =
-        (struct log_reader){.loop = &node->loop, .done = on_gathered, .context = node};
+        (struct log_reader){.loop = &node->loop, .done = on_log_read, .context = node};
     node->disk_space = (struct disk_space){
         .loop = &node->loop, .directory = settings_text(&node->config->settings, SETTING_DATA_DIR)};
     node->rpc_host = (struct rpc_host){
@@ -385,7 +385,7 @@ static enum conclave_code open_replica(struct node *node)
         .close = host_client_close,
         .pause = host_client_pause,
         .unsent = host_client_unsent,
-        .verify = node_verify_for_api,
+        .verify = node_verify_for_rpc,
         .random_bytes = host_random_bytes,
         .channel_binding = host_channel_binding,
         .peers = host_peers,
@@ -403,7 +403,7 @@ static enum conclave_code open_replica(struct node *node)
         .host = &node->replica_host,
         .signer = node->signing_store.signs ? &node->signing_store.signer : NULL,
         .checked = &node->checked_file.saved,
-        .kept = buffer_slice(&node->signing_store.kept),
+        .saved = buffer_slice(&node->signing_store.saved),
         .crashed = crash_note_open(settings_text(&node->config->settings, SETTING_DATA_DIR)),
         .catchup = {.behind_entries = node->config->catch_up_entries,
                     .bytes_a_second = node->config->catch_up_bytes_a_second},
@@ -442,7 +442,7 @@ static enum conclave_code open_replica(struct node *node)
             "copied running %s`, and the node fetches the log from the others",
             data_dir, data_dir);
     } else if (code != CONCLAVE_OK) {
-        node_judge_damage(node, code);
+        node_diagnose_damage(node, code);
         settings_error_set(&node->error, "%s: %s",
                            settings_text(&node->config->settings, SETTING_DATA_DIR),
                            conclave_code_text(code));

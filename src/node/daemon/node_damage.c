@@ -4,7 +4,7 @@
  * While the node runs, a damaged log entry is fetched from a peer
  * (node/consensus/catchup/repair.h). After any other damage the process ends. The next start
  * rebuilds a damaged state from the log. A log that cannot be repaired is recorded as lost,
- * durably, before the process ends or the storage is opened again (storage_judge_damage). */
+ * durably, before the process ends or the storage is opened again (storage_diagnose_damage). */
 #include "node/daemon/node_internal.h"
 
 #include <errno.h>
@@ -21,7 +21,7 @@
 #define FILES_CHECK_MS 1000
 
 /* Reports on standard error, and also in the log if the log goes elsewhere. */
-void node_complain(const struct node *node, const char *message, const char *reason)
+void node_report_error(const struct node *node, const char *message, const char *reason)
 {
     if (settings_text(&node->config->settings, SETTING_LOG_FILE)[0] != '\0') {
         LOG_ERROR(message, FIELD_TEXT("reason", reason));
@@ -35,7 +35,7 @@ void node_complain(const struct node *node, const char *message, const char *rea
 
 enum node_status node_report(const struct node *node, enum conclave_code code)
 {
-    node_complain(node, "the node did not start", node->error.text);
+    node_report_error(node, "the node did not start", node->error.text);
     return code == CONCLAVE_CONFIG || code == CONCLAVE_WRONG_CLUSTER ? NODE_CONFIG : NODE_FAILED;
 }
 
@@ -60,7 +60,7 @@ static unsigned add_guests(const struct node *node, struct join_node kept[LIMIT_
 
 /* Stores the nodes of the cluster outside the log, so that this node can report a lost log to
  * them. */
-void node_keep_nodes(struct node *node, const struct peers_node *nodes, unsigned count)
+void node_save_nodes(struct node *node, const struct peers_node *nodes, unsigned count)
 {
     struct join_node kept[LIMIT_NODES];
     struct settings_error error;
@@ -84,13 +84,13 @@ void node_keep_nodes(struct node *node, const struct peers_node *nodes, unsigned
 /* After CORRUPT, finds out whether the log or the state is damaged, and records that for the next
  * start. The next start rebuilds a damaged state. It treats a log that no peer can repair as
  * lost. */
-void node_judge_damage(struct node *node, enum conclave_code code)
+void node_diagnose_damage(struct node *node, enum conclave_code code)
 {
     struct settings_error error;
     if (code == CONCLAVE_CORRUPT &&
-        storage_judge_damage(&node->storage,
-                             settings_text(&node->config->settings, SETTING_DATA_DIR),
-                             &error) != CONCLAVE_OK) {
+        storage_diagnose_damage(&node->storage,
+                                settings_text(&node->config->settings, SETTING_DATA_DIR),
+                                &error) != CONCLAVE_OK) {
         LOG_ERROR("the log is damaged", FIELD_TEXT("reason", error.text));
     }
 }
@@ -101,7 +101,7 @@ void node_judge_damage(struct node *node, enum conclave_code code)
 static void look_again(struct node *node, bool repairs)
 {
     if (node->scrub != NULL && node->scrub_index != 0 && !repairs) {
-        scrub_go_on(node->scrub, node->scrub_index);
+        scrub_resume(node->scrub, node->scrub_index);
         node->scrub_index = 0;
     }
 }
@@ -137,7 +137,7 @@ static void on_damage(void *context, const struct scrub_finding *finding)
     struct node *node = context;
     char reason[DATA_DIR_PATH_BYTES + 256];
     if (finding->store == SCRUB_STATE) {
-        node_judge_damage(node, CONCLAVE_CORRUPT);
+        node_diagnose_damage(node, CONCLAVE_CORRUPT);
         (void)snprintf(reason, sizeof reason,
                        "%s: %s: start the node again, and it rebuilds the state from the log",
                        node->storage.data_dir.state,
@@ -151,13 +151,13 @@ static void on_damage(void *context, const struct scrub_finding *finding)
     } else if (repair_entry(node, finding->index)) {
         return;
     } else {
-        node_judge_damage(node, CONCLAVE_CORRUPT);
+        node_diagnose_damage(node, CONCLAVE_CORRUPT);
         (void)snprintf(reason, sizeof reason,
                        "%s: entry %" PRIu64 " does not match its checksum, and cannot be repaired: "
                        "start the node again, and it returns with a new log",
                        node->storage.data_dir.log, finding->index);
     }
-    node_complain(node, "stored data is damaged: the node stops", reason);
+    node_report_error(node, "stored data is damaged: the node stops", reason);
     _exit(NODE_FAILED);
 }
 
@@ -181,7 +181,7 @@ enum conclave_code node_open_scrub(struct node *node)
 }
 
 /* Logs when the disk becomes full, and when it has free space again. */
-static void tell_full_disk(struct node *node)
+static void log_full_disk(struct node *node)
 {
     bool full = replica_disk_full(node->replica);
     if (full == node->disk_full) {
@@ -203,7 +203,7 @@ static void tell_full_disk(struct node *node)
 }
 
 /* Logs when a write to the log hangs, and when it has ended. */
-static void tell_slow_disk(struct node *node)
+static void log_slow_disk(struct node *node)
 {
     uint64_t since_ms = log_writer_since_ms(node->writer);
     bool hangs = since_ms != 0 && clock_monotonic_ms(&clock_system) - since_ms > HEALTH_WRITE_MS;
@@ -235,7 +235,7 @@ static bool is_in_place(const char *folder, struct data_file *file)
 
 /* Logs when a data file was deleted or replaced, for example by a clean-up or a new mount, and when
  * the file is back. Writes do not fail then, because the node has the old file open. */
-static void tell_lost_files(struct node *node)
+static void log_lost_files(struct node *node)
 {
     uint64_t now_ms = uv_now(&node->loop);
     if (node->disk_hangs || now_ms - node->files_checked_ms < FILES_CHECK_MS) {
@@ -256,11 +256,11 @@ static void tell_lost_files(struct node *node)
     node->files_lost = lost;
 }
 
-void node_tell_disk(struct node *node)
+void node_log_disk_problems(struct node *node)
 {
-    tell_full_disk(node);
-    tell_slow_disk(node);
-    tell_lost_files(node);
+    log_full_disk(node);
+    log_slow_disk(node);
+    log_lost_files(node);
 }
 
 /* --- Opening the storage --- */
@@ -285,10 +285,11 @@ enum node_status node_open_storage(struct node *node, bool *ended)
         if (!lost || times == NODE_OPEN_TIMES) {
             return node_report(node, code);
         }
-        node_complain(node,
-                      "the log is lost: waiting for the other nodes to remove this one from the "
-                      "configuration",
-                      node->error.text);
+        node_report_error(
+            node,
+            "the log is lost: waiting for the other nodes to remove this one from the "
+            "configuration",
+            node->error.text);
         struct data_dir data_dir;
         code = data_dir_open(settings_text(&config->settings, SETTING_DATA_DIR), &data_dir,
                              &node->error);

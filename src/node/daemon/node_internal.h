@@ -110,15 +110,15 @@ void node_check_refused(struct node *node);
 void node_set_peers(struct node *node, const struct peers_node *nodes, unsigned count);
 
 /* Record the log positions of other nodes. node_logged implements replica_host.logged.
- * node_keep_logs saves the changes, and is called in each iteration of the event loop. */
+ * node_save_log_positions saves the changes, and is called in each iteration of the event loop. */
 void node_logged(void *context, uint64_t node_id, uint64_t term, uint64_t index);
-void node_keep_logs(struct node *node);
+void node_save_log_positions(struct node *node);
 
 /* In node_signatures.c. Opens the verifiers, and reads the file `checked`. Errors: NO_MEMORY. */
 enum conclave_code node_open_signatures(struct node *node) MUST_USE;
 
 /* The functions `verify` of rpc_host and replica_host. */
-void node_verify_for_api(void *context, struct auth_verification *verification);
+void node_verify_for_rpc(void *context, struct auth_verification *verification);
 void node_verify_for_replica(void *context, struct auth_verification *verification);
 
 /* Runs the RPC server and ends the replica's iteration, and starts the verifications that they ask
@@ -129,26 +129,26 @@ void node_run_signatures(struct node *node);
 void node_close_signatures(struct node *node);
 
 /* In node_damage.c. Reports on standard error, and also in the log if the log goes elsewhere. */
-void node_complain(const struct node *node, const char *message, const char *reason);
+void node_report_error(const struct node *node, const char *message, const char *reason);
 
 /* Reports node->error after a failed start. Returns the exit status. */
 enum node_status node_report(const struct node *node, enum conclave_code code);
 
 /* Stores the nodes of the cluster outside the log, so that this node can report a lost log to
  * them. */
-void node_keep_nodes(struct node *node, const struct peers_node *nodes, unsigned count);
+void node_save_nodes(struct node *node, const struct peers_node *nodes, unsigned count);
 
 /* After CORRUPT, finds out whether the log or the state is damaged, and records that for the next
  * opening. The next opening rebuilds a damaged state. It treats a log that no peer can repair as
  * lost. */
-void node_judge_damage(struct node *node, enum conclave_code code);
+void node_diagnose_damage(struct node *node, enum conclave_code code);
 
 /* Called after a damaged log entry was repaired (replica_host). */
 void node_repaired(void *context, uint64_t index);
 
 /* Logs when the disk is full or hangs, when a data file was deleted or replaced, and when each of
  * these problems has ended. Called in each iteration of the event loop. */
-void node_tell_disk(struct node *node);
+void node_log_disk_problems(struct node *node);
 
 enum conclave_code node_open_scrub(struct node *node) MUST_USE;
 

@@ -156,7 +156,7 @@ static void learn_acknowledged(void *context, uint64_t node_id)
     }
 }
 
-void node_keep_logs(struct node *node)
+void node_save_log_positions(struct node *node)
 {
     uint64_t now_ms = uv_now(&node->loop);
     if (!node->logs_changed || (!node->logs_due && now_ms - node->logs_saved_ms < LOGS_SAVE_MS)) {
@@ -202,7 +202,7 @@ static void on_peer_lost(void *context, uint64_t node_id)
     }
 }
 
-static void on_greeted(void *context, uint64_t node_id, uint32_t rules)
+static void on_handshake(void *context, uint64_t node_id, uint32_t rules)
 {
     struct node *node = context;
     if (node->replica != NULL && node->phase < NODE_PHASE_CLOSING) {
@@ -253,7 +253,7 @@ static unsigned first_nodes(const struct storage *storage, struct peers_node nod
 }
 
 /* Saves the announced addresses. After a failure, the next start learns them again. */
-static void keep_addresses(const struct node *node)
+static void save_addresses(const struct node *node)
 {
     struct settings_error error;
     if (new_addresses_save(settings_text(&node->config->settings, SETTING_DATA_DIR), &node->moved,
@@ -266,7 +266,7 @@ static void on_found(void *context, uint64_t node_id, const char *address)
 {
     struct node *node = context;
     if (new_addresses_learn(&node->moved, node_id, address)) {
-        keep_addresses(node);
+        save_addresses(node);
     }
 }
 
@@ -274,7 +274,7 @@ void node_set_peers(struct node *node, const struct peers_node *nodes, unsigned 
 {
     struct peers_node called[LIMIT_NODES];
     if (new_addresses_settle(&node->moved, node->config->node_id, nodes, count)) {
-        keep_addresses(node);
+        save_addresses(node);
     }
     memcpy(called, nodes, count * sizeof called[0]);
     new_addresses_apply(&node->moved, called, count);
@@ -314,7 +314,7 @@ enum conclave_code node_open_peers(struct node *node)
         .clock = &clock_system,
         .random = &random_system,
         .received = on_message,
-        .greeted = on_greeted,
+        .greeted = on_handshake,
         .lost = on_peer_lost,
         .remember = on_remember,
         .vouched = on_vouched,
@@ -329,7 +329,7 @@ enum conclave_code node_open_peers(struct node *node)
     memcpy(config.cluster_id, storage->identity.cluster_id, sizeof config.cluster_id);
     code = show_disk(storage->log, &storage->identity, &config.disk);
     if (code != CONCLAVE_OK) {
-        node_judge_damage(node, code); /* this is the first read of the vote */
+        node_diagnose_damage(node, code); /* this is the first read of the vote */
         settings_error_set(&node->error, "%s: %s", storage->data_dir.log, conclave_code_text(code));
         return code;
     }

@@ -4,7 +4,7 @@
 
 #define CHECKED_SAVE_MS 10000u
 
-static void on_verified_for_api(void *context, struct auth_verification *verification)
+static void on_verified_for_rpc(void *context, struct auth_verification *verification)
 {
     struct node *node = context;
     replica_note_signature(node->replica, verification);
@@ -22,13 +22,13 @@ enum conclave_code node_open_signatures(struct node *node)
     checked_file_open(&node->checked_file, settings_text(&node->config->settings, SETTING_DATA_DIR),
                       &node->storage.identity);
     enum conclave_code code =
-        verifier_open(&node->loop, workers, on_verified_for_api, node, &node->verifier);
+        verifier_open(&node->loop, workers, on_verified_for_rpc, node, &node->verifier);
     return code == CONCLAVE_OK ? verifier_open(&node->loop, workers, on_verified_for_replica, node,
                                                &node->replica_verifier)
                                : code;
 }
 
-void node_verify_for_api(void *context, struct auth_verification *verification)
+void node_verify_for_rpc(void *context, struct auth_verification *verification)
 {
     verifier_add(((struct node *)context)->verifier, verification);
 }

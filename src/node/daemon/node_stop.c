@@ -38,11 +38,11 @@ void node_stop_update(struct node *node)
         late = false;
     }
     if (node->phase == NODE_PHASE_DRAINING &&
-        (late || (rpc_requests_under_way(node->rpc) == 0 && !log_writer_busy(node->writer) &&
+        (late || (rpc_requests_in_flight(node->rpc) == 0 && !log_writer_busy(node->writer) &&
                   !verifier_busy(node->verifier)))) {
         if (late) {
             LOG_WARN("requests were left without an answer",
-                     FIELD_U64("count", rpc_requests_under_way(node->rpc)));
+                     FIELD_U64("count", rpc_requests_in_flight(node->rpc)));
         }
         node_close(node);
     }

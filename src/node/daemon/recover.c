@@ -226,7 +226,7 @@ static enum conclave_code open_survivors(struct recover *recover, int count, cha
                                survivor->path);
             return CONCLAVE_CONFIG;
         }
-        if (survivor->kept.diverged) {
+        if (survivor->saved.diverged) {
             settings_error_set(
                 &recover->error,
                 "%s: this node's record differs from what another node of the "

@@ -233,10 +233,10 @@ enum conclave_code recover_record_read(struct recover_record *record, struct set
     error->text[0] = '\0';
     enum conclave_code code = audit_replay_open(&record->replay);
     for (unsigned i = 0; code == CONCLAVE_OK && i < record->survivor_count; i++) {
-        const struct checkpoint_facts *kept = &record->survivors[i].kept;
-        code = expect_root(record, &kept->final, "a majority of the nodes has signed");
+        const struct checkpoint_facts *saved = &record->survivors[i].saved;
+        code = expect_root(record, &saved->final, "a majority of the nodes has signed");
         if (code == CONCLAVE_OK) {
-            code = expect_root(record, &kept->signed_last, "a node has signed");
+            code = expect_root(record, &saved->signed_last, "a node has signed");
         }
     }
     if (code == CONCLAVE_OK) {
@@ -371,21 +371,21 @@ static enum conclave_code write_head(struct writing *writing)
 
 static enum conclave_code write_checkpoint(struct writing *writing)
 {
-    const struct checkpoint_facts *kept = &writing->record->survivor->kept;
-    if (kept->final.size == 0 || kept->final.size > writing->record->replay.tree.size) {
+    const struct checkpoint_facts *saved = &writing->record->survivor->saved;
+    if (saved->final.size == 0 || saved->final.size > writing->record->replay.tree.size) {
         return CONCLAVE_OK;
     }
     struct signing_links links;
     signing_links_init(&links);
     enum conclave_code code = signing_links_of(writing->transaction,
                                                writing->record->survivor->identity.cluster_id,
-                                               buffer_slice(&kept->note), &links);
+                                               buffer_slice(&saved->note), &links);
     /* Ignore NOT_FINAL here, because the verification of the backup reports it. */
     if (code == CONCLAVE_OK || code == CONCLAVE_NOT_FINAL) {
         codec_write_map(&writing->line, links.count > 0 ? 3 : 2);
-        pair_u64(&writing->line, "size", kept->final.size);
+        pair_u64(&writing->line, "size", saved->final.size);
         codec_write_text(&writing->line, "note");
-        codec_write_string(&writing->line, buffer_slice(&kept->note));
+        codec_write_string(&writing->line, buffer_slice(&saved->note));
         if (links.count > 0) {
             codec_write_text(&writing->line, "links");
             codec_write_array(&writing->line, links.count);

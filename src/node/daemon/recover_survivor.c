@@ -26,7 +26,7 @@
 #include "node/log/log_journal.h"
 
 #define CHUNK_BYTES     ((size_t)1024 * 1024)
-#define KEPT_BYTES_MAX  ((size_t)1024 * 1024)
+#define SAVED_BYTES_MAX ((size_t)1024 * 1024)
 #define CHECKPOINT_FILE "checkpoint"
 
 /* The files to copy. */
@@ -276,22 +276,22 @@ static void read_state(struct recover_survivor *survivor)
 }
 
 /* Reads one of the two copies of the file `checkpoint` (mirrored_file.h). Returns NOT_FOUND, IO,
- * NO_MEMORY or an error of checkpoint_read_kept. */
-static enum conclave_code read_kept_copy(struct recover_survivor *survivor, const char *path)
+ * NO_MEMORY or an error of checkpoint_read_saved. */
+static enum conclave_code read_saved_copy(struct recover_survivor *survivor, const char *path)
 {
     int file = open(path, O_RDONLY | O_CLOEXEC);
     if (file < 0 && errno == ENOENT) {
         return CONCLAVE_NOT_FOUND;
     }
-    uint8_t *bytes = memory_allocate(KEPT_BYTES_MAX);
-    ssize_t size = file < 0 || bytes == NULL ? -1 : read(file, bytes, KEPT_BYTES_MAX);
+    uint8_t *bytes = memory_allocate(SAVED_BYTES_MAX);
+    ssize_t size = file < 0 || bytes == NULL ? -1 : read(file, bytes, SAVED_BYTES_MAX);
     enum conclave_code code = bytes == NULL ? CONCLAVE_NO_MEMORY
                               : size < 0    ? CONCLAVE_IO
                                             : CONCLAVE_OK;
     if (code == CONCLAVE_OK && size > 0) {
-        buffer_close(&survivor->kept.note);
-        code = checkpoint_read_kept(survivor->identity.cluster_id, slice_of(bytes, (size_t)size),
-                                    &survivor->kept);
+        buffer_close(&survivor->saved.note);
+        code = checkpoint_read_saved(survivor->identity.cluster_id, slice_of(bytes, (size_t)size),
+                                     &survivor->saved);
     }
     memory_free(bytes);
     if (file >= 0) {
@@ -302,14 +302,15 @@ static enum conclave_code read_kept_copy(struct recover_survivor *survivor, cons
 
 /* Reads the stored checkpoints from either copy of the file. Does not repair the other copy,
  * because a survivor's disk stays unchanged. */
-static enum conclave_code read_kept(struct recover_survivor *survivor, struct settings_error *error)
+static enum conclave_code read_saved(struct recover_survivor *survivor,
+                                     struct settings_error *error)
 {
     char path[2 * DATA_DIR_PATH_BYTES], beside[2 * DATA_DIR_PATH_BYTES];
     join(path, survivor->path, CHECKPOINT_FILE);
     join(beside, survivor->path, CHECKPOINT_FILE ".new");
-    enum conclave_code code = read_kept_copy(survivor, path);
+    enum conclave_code code = read_saved_copy(survivor, path);
     if (code == CONCLAVE_OK || code == CONCLAVE_NOT_FOUND ||
-        read_kept_copy(survivor, beside) == CONCLAVE_OK) {
+        read_saved_copy(survivor, beside) == CONCLAVE_OK) {
         return CONCLAVE_OK;
     }
     settings_error_set(error,
@@ -324,7 +325,7 @@ enum conclave_code recover_survivor_open(struct recover_survivor *survivor, cons
 {
     ASSERT(survivor != NULL && path != NULL && work != NULL && error != NULL);
     *survivor = (struct recover_survivor){.folder = -1, .lock = -1};
-    buffer_init(&survivor->kept.note, CHECKPOINT_NOTE_BYTES_MAX);
+    buffer_init(&survivor->saved.note, CHECKPOINT_NOTE_BYTES_MAX);
     if (strlen(path) >= sizeof survivor->path || strlen(work) >= sizeof survivor->path - 32u) {
         settings_error_set(error, "%s: the path is too long", path);
         return CONCLAVE_CONFIG;
@@ -339,7 +340,7 @@ enum conclave_code recover_survivor_open(struct recover_survivor *survivor, cons
     }
     if (code == CONCLAVE_OK) {
         read_state(survivor);
-        code = read_kept(survivor, error);
+        code = read_saved(survivor, error);
     }
     if (code != CONCLAVE_OK) {
         recover_survivor_close(survivor);
@@ -352,7 +353,7 @@ void recover_survivor_close(struct recover_survivor *survivor)
     ASSERT(survivor != NULL);
     log_close(survivor->log);
     survivor->log = NULL;
-    buffer_close(&survivor->kept.note);
+    buffer_close(&survivor->saved.note);
     if (survivor->copy[0] != '\0') {
         remove_copy(survivor);
         survivor->copy[0] = '\0';

@@ -3,7 +3,7 @@
 #ifndef DAEMON_RECOVER_SURVIVOR_H
 #define DAEMON_RECOVER_SURVIVOR_H
 
-#include "node/consensus/checkpoint/checkpoint_kept.h"
+#include "node/consensus/checkpoint/checkpoint_saved.h"
 #include "node/consensus/replica.h"
 #include "node/daemon/data_dir.h"
 #include "common/kv/kv_digest.h"
@@ -18,7 +18,7 @@ struct recover_survivor {
     /* The last entry applied to its state, which was therefore decided; 0: no trusted state. */
     uint64_t applied_index;
     uint8_t digest[KV_DIGEST_BYTES];
-    struct checkpoint_facts kept; /* checkpoints that this node has signed, and the final one */
+    struct checkpoint_facts saved; /* checkpoints that this node has signed, and the final one */
 };
 
 /* Locks the directory so that no node can start in it, and opens a copy in a new directory below

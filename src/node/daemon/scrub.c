@@ -21,7 +21,7 @@ struct scrub {
 
     uv_mutex_t lock; /* protects the fields below */
     uv_cond_t changed;
-    bool ending, told, waiting; /* `waiting`: until scrub_go_on is called */
+    bool ending, told, waiting; /* `waiting`: until scrub_resume is called */
     uint64_t first_index;       /* entry at which the round continues; 0: start a new round */
     struct scrub_finding finding;
 };
@@ -131,8 +131,8 @@ static bool pace(struct scrub *scrub, struct chunk *chunk, uint64_t bytes_a_seco
     return rest(scrub, ms == 0 ? 1 : ms);
 }
 
-/* Reports a finding, and waits for scrub_go_on. */
-static void tell(struct scrub *scrub, struct scrub_finding finding)
+/* Reports a finding, and waits for scrub_resume. */
+static void report_finding(struct scrub *scrub, struct scrub_finding finding)
 {
     struct monitoring_instruments *instruments = scrub->config.instruments;
     metric_add(finding.store == SCRUB_LOG ? &instruments->scrub_log_findings
@@ -155,7 +155,7 @@ static void tell(struct scrub *scrub, struct scrub_finding finding)
 static bool end_reading(struct scrub *scrub, enum conclave_code code, struct scrub_finding finding)
 {
     if (code == CONCLAVE_CORRUPT) {
-        tell(scrub, finding);
+        report_finding(scrub, finding);
     } else if (code != CONCLAVE_OK && code != CONCLAVE_NOT_FOUND) {
         LOG_WARN("cannot check the stored data for damage: trying again later",
                  FIELD_TEXT("code", conclave_code_name(code)));
@@ -277,7 +277,7 @@ err_after_allocate:
     return CONCLAVE_IO;
 }
 
-void scrub_go_on(struct scrub *scrub, uint64_t index)
+void scrub_resume(struct scrub *scrub, uint64_t index)
 {
     ASSERT(scrub != NULL && index >= 1);
     uv_mutex_lock(&scrub->lock);

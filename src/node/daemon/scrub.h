@@ -32,7 +32,7 @@ struct scrub_config {
     uint64_t bytes_a_second, tree_bytes_a_second;
     uint64_t begin_ms; /* delay before the first round, because the start needs the disk */
     uint64_t rest_ms;  /* pause between rounds */
-    /* Called on the event loop. The scrub pauses until scrub_go_on. */
+    /* Called on the event loop. The scrub pauses until scrub_resume. */
     void (*found)(void *context, const struct scrub_finding *finding);
     void *context;
 };
@@ -43,7 +43,7 @@ struct scrub;
 enum conclave_code scrub_open(const struct scrub_config *config, struct scrub **scrub) MUST_USE;
 
 /* Continues a paused scrub at a log entry, after the damage was repaired or to check it again. */
-void scrub_go_on(struct scrub *scrub, uint64_t index);
+void scrub_resume(struct scrub *scrub, uint64_t index);
 
 /* Ends the thread. The event loop frees the rest in its next iteration. */
 void scrub_close(struct scrub *scrub);

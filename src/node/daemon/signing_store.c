@@ -14,9 +14,9 @@
 #include "node/daemon/mirrored_file.h"
 #include "node/daemon/start_note.h"
 
-#define KEPT_BYTES_MAX (64u * 1024u)
-#define KEPT_NAME      "checkpoint"
-#define KEY_NAME       "node.key"
+#define SAVED_BYTES_MAX (64u * 1024u)
+#define SAVED_NAME      "checkpoint"
+#define KEY_NAME        "node.key"
 
 static void sign(void *context, struct slice message, uint8_t signature[64])
 {
@@ -150,23 +150,23 @@ static enum conclave_code load_key(struct signing_store *signing_store, const st
 static bool is_valid(void *context, struct slice bytes)
 {
     (void)context;
-    return replica_kept_valid(bytes);
+    return replica_saved_valid(bytes);
 }
 
 static enum conclave_code read_file(struct signing_store *signing_store,
                                     struct settings_error *error)
 {
     int why = 0;
-    uint8_t *at = buffer_reserve(&signing_store->kept, KEPT_BYTES_MAX);
+    uint8_t *at = buffer_reserve(&signing_store->saved, SAVED_BYTES_MAX);
     if (at == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
     enum conclave_code code = mirrored_file_read(signing_store->path, is_valid, NULL, at,
-                                                 KEPT_BYTES_MAX, &signing_store->kept.size, &why);
+                                                 SAVED_BYTES_MAX, &signing_store->saved.size, &why);
     if (code == CONCLAVE_OK) {
         return code;
     }
-    signing_store->kept.size = 0;
+    signing_store->saved.size = 0;
     if (code == CONCLAVE_NOT_FOUND) {
         return CONCLAVE_OK;
     }
@@ -183,7 +183,7 @@ static void on_work(uv_work_t *work)
 {
     struct signing_store *signing_store = work->data;
     signing_store->code = mirrored_file_write(
-        signing_store->path, buffer_slice(&signing_store->kept), &signing_store->why);
+        signing_store->path, buffer_slice(&signing_store->saved), &signing_store->why);
 }
 
 static void after_work(uv_work_t *work, int status)
@@ -200,12 +200,12 @@ static void after_work(uv_work_t *work, int status)
     signing_store->done(signing_store->context, status == 0 ? signing_store->code : CONCLAVE_IO);
 }
 
-void signing_store_keep(struct signing_store *signing_store, struct slice bytes)
+void signing_store_save(struct signing_store *signing_store, struct slice bytes)
 {
-    ASSERT(signing_store != NULL && !signing_store->busy && bytes.size < KEPT_BYTES_MAX);
-    buffer_clear(&signing_store->kept);
-    buffer_append(&signing_store->kept, bytes.data, bytes.size);
-    ASSERT(signing_store->kept.status ==
+    ASSERT(signing_store != NULL && !signing_store->busy && bytes.size < SAVED_BYTES_MAX);
+    buffer_clear(&signing_store->saved);
+    buffer_append(&signing_store->saved, bytes.data, bytes.size);
+    ASSERT(signing_store->saved.status ==
            CONCLAVE_OK); /* signing_store_open has reserved the memory */
     signing_store->busy = true;
     signing_store->work.data = signing_store;
@@ -220,12 +220,12 @@ enum conclave_code signing_store_open(struct signing_store *signing_store, uv_lo
 {
     ASSERT(signing_store != NULL && loop != NULL && done != NULL);
     *signing_store = (struct signing_store){.loop = loop, .done = done, .context = context};
-    buffer_init(&signing_store->kept, KEPT_BYTES_MAX);
+    buffer_init(&signing_store->saved, SAVED_BYTES_MAX);
     (void)snprintf(signing_store->directory, sizeof signing_store->directory, "%s",
                    settings_text(&config->settings, SETTING_DATA_DIR));
     (void)snprintf(signing_store->path, sizeof signing_store->path, "%s/%s",
-                   signing_store->directory, KEPT_NAME);
-    if (buffer_reserve(&signing_store->kept, KEPT_BYTES_MAX) == NULL) {
+                   signing_store->directory, SAVED_NAME);
+    if (buffer_reserve(&signing_store->saved, SAVED_BYTES_MAX) == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
     enum conclave_code code = load_key(signing_store, config, storage, error);
@@ -233,7 +233,7 @@ enum conclave_code signing_store_open(struct signing_store *signing_store, uv_lo
         code = read_file(signing_store, error);
     }
     if (code == CONCLAVE_OK && genesis_file_find(&storage->genesis, config->node_id) != NULL) {
-        start_note_keep(config, storage->identity.cluster_id);
+        start_note_save(config, storage->identity.cluster_id);
     }
     return code;
 }
@@ -242,5 +242,5 @@ void signing_store_close(struct signing_store *signing_store)
 {
     ASSERT(signing_store != NULL && !signing_store->busy);
     auth_key_wipe(&signing_store->key);
-    buffer_close(&signing_store->kept);
+    buffer_close(&signing_store->saved);
 }

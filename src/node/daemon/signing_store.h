@@ -22,7 +22,7 @@ struct signing_store {
     bool signs;
     struct auth_key key;
     struct replica_signer signer;
-    struct buffer kept; /* the file's contents, read at startup and replaced by each write */
+    struct buffer saved; /* the file's contents, read at startup and replaced by each write */
     bool busy;
     uv_work_t work;
     enum conclave_code code;
@@ -49,7 +49,7 @@ void signing_store_find_key(const struct config *config, char path[SIGNING_STORE
  *
  * CONFIG with `error` set: the key cannot be read or differs from the key in genesis, or the file
  * cannot be read. NO_MEMORY. `done` is called on the event loop after each write that
- * signing_store_keep has started. */
+ * signing_store_save has started. */
 enum conclave_code signing_store_open(struct signing_store *signing_store, uv_loop_t *loop,
                                       const struct config *config, const struct storage *storage,
                                       void (*done)(void *context, enum conclave_code code),
@@ -59,6 +59,6 @@ enum conclave_code signing_store_open(struct signing_store *signing_store, uv_lo
 void signing_store_close(struct signing_store *signing_store);
 
 /* Starts a write. `done` is called later, never from within this call. */
-void signing_store_keep(struct signing_store *signing_store, struct slice bytes);
+void signing_store_save(struct signing_store *signing_store, struct slice bytes);
 
 #endif

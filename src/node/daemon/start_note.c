@@ -16,7 +16,7 @@
 #include "common/base/whole_file.h"
 #include "node/daemon/signing_store.h"
 
-#define CANNOT_KEEP                                                                           \
+#define CANNOT_SAVE                                                                           \
     "cannot record that this node has run: with --bootstrap and an empty data directory, it " \
     "would found the cluster a second time"
 
@@ -101,13 +101,13 @@ static bool make_directory(const struct start_note *note, const char *data_dir)
 static void report_failure(const struct config *config, const char *path, const char *reason)
 {
     if (config->bootstrap != NULL) {
-        LOG_WARN(CANNOT_KEEP, FIELD_TEXT("path", path), FIELD_TEXT("reason", reason));
+        LOG_WARN(CANNOT_SAVE, FIELD_TEXT("path", path), FIELD_TEXT("reason", reason));
     } else {
-        LOG_INFO(CANNOT_KEEP, FIELD_TEXT("path", path), FIELD_TEXT("reason", reason));
+        LOG_INFO(CANNOT_SAVE, FIELD_TEXT("path", path), FIELD_TEXT("reason", reason));
     }
 }
 
-void start_note_keep(const struct config *config, const uint8_t cluster_id[16])
+void start_note_save(const struct config *config, const uint8_t cluster_id[16])
 {
     ASSERT(config != NULL && cluster_id != NULL);
     struct start_note note;

@@ -22,6 +22,6 @@ enum conclave_code start_note_check(const struct config *config, const uint8_t c
 
 /* Writes the note, unless it already names the data directory. Call it at every start, because
  * older releases wrote no note, and a data directory may move. A failure is only logged. */
-void start_note_keep(const struct config *config, const uint8_t cluster_id[16]);
+void start_note_save(const struct config *config, const uint8_t cluster_id[16]);
 
 #endif

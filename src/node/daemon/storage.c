@@ -161,7 +161,7 @@ static enum conclave_code join(const struct config *config, struct storage *stor
                            config->join, data_dir_of(config));
         return CONCLAVE_CONFIG;
     }
-    code = join_file_keep(data_dir_of(config), ticket, error);
+    code = join_file_save(data_dir_of(config), ticket, error);
     if (code != CONCLAVE_OK || found) {
         return code;
     }
@@ -213,7 +213,7 @@ static enum conclave_code find_ticket(const struct config *config, struct storag
         storage->ticket = storage->node_file.ticket;
         return CONCLAVE_OK;
     }
-    enum conclave_code code = join_file_kept(data_dir_of(config), &storage->ticket, error);
+    enum conclave_code code = join_file_load(data_dir_of(config), &storage->ticket, error);
     if (code == CONCLAVE_CONFIG && storage->node_file_known) {
         LOG_WARN("cannot read the stored ticket: using the file `seat` instead",
                  FIELD_TEXT("reason", error->text));
@@ -410,8 +410,8 @@ static enum conclave_code lose(struct storage *storage, const char *data_dir,
     return code == CONCLAVE_OK ? CONCLAVE_CORRUPT : code;
 }
 
-enum conclave_code storage_judge_damage(struct storage *storage, const char *data_dir,
-                                        struct settings_error *error)
+enum conclave_code storage_diagnose_damage(struct storage *storage, const char *data_dir,
+                                           struct settings_error *error)
 {
     ASSERT(storage != NULL && storage->log != NULL && data_dir != NULL && error != NULL);
     enum conclave_code code = log_replace_check(storage->log);

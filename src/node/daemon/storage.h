@@ -40,8 +40,8 @@ enum conclave_code storage_open_state(struct storage *storage, struct settings_e
  * damaged beyond repair, records durably that it is lost, and returns CORRUPT. Otherwise the next
  * opening rebuilds the state, and the result is OK. Returns other errors, with `error` set, if one
  * of these steps fails. */
-enum conclave_code storage_judge_damage(struct storage *storage, const char *data_dir,
-                                        struct settings_error *error) MUST_USE;
+enum conclave_code storage_diagnose_damage(struct storage *storage, const char *data_dir,
+                                           struct settings_error *error) MUST_USE;
 
 /* Stores the current nodes of the cluster in the file `seat`. */
 enum conclave_code storage_set_nodes(struct storage *storage, const char *data_dir,

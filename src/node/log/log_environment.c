@@ -149,7 +149,7 @@ enum conclave_code log_environment_reserve_space(struct log_environment *environ
     int rv = mdb_env_get_fd(environment->env, &file);
     ASSERT(rv == 0);
     uint64_t end = ((uint64_t)info.me_last_pgno + 1) * environment->page_bytes;
-    return file_space_reserve(&environment->room, file, end + bytes, LIMIT_DISK_AHEAD_BYTES);
+    return file_space_reserve(&environment->space, file, end + bytes, LIMIT_DISK_AHEAD_BYTES);
 }
 
 /* Returns true if a commit failed while writing its meta page. Only then does LMDB reject all

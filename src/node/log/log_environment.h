@@ -20,7 +20,7 @@ struct log_environment {
     pthread_rwlock_t map_lock; /* read lock: transactions; write lock: growth */
     bool map_lost;             /* growth has failed and left no map */
     /* Reserved disk space of the data file; used within a write transaction. */
-    struct file_space room;
+    struct file_space space;
 };
 
 /* Opens or creates a directory for `database_count` databases. Errors are those of

@@ -41,7 +41,7 @@ static bool find_place(const struct log_journal *journal, uint64_t size, uint64_
         *offset = JOURNAL_FRAMES_AT;
         *skipped = end - journal->offset;
     }
-    return size + *skipped <= journal_room(journal) - journal->used;
+    return size + *skipped <= journal_capacity(journal) - journal->used;
 }
 
 /* Waits until there is space in the file and in the tail. */
@@ -78,7 +78,7 @@ static enum conclave_code reserve_frame(struct log_journal *journal, size_t size
 }
 
 /* Frees the memory of an unusually large frame. */
-static void give_back_frame(struct log_journal *journal)
+static void shrink_frame(struct log_journal *journal)
 {
     if (journal->frame_capacity > FRAME_KEEP_BYTES) {
         memory_free(journal->memory);
@@ -219,7 +219,7 @@ static enum conclave_code journal_append(struct log *log, uint64_t first_index,
         record_bytes += LOG_RECORD_HEAD_BYTES + entries[i].data.size;
     }
     uint64_t size = log_frame_bytes(record_bytes);
-    if (size > journal_room(journal) / FRAME_SHARE) {
+    if (size > journal_capacity(journal) / FRAME_SHARE) {
         return append_below(journal, first_index, entries, entry_count);
     }
     enum conclave_code code = make_entries(journal, first_index, entries, entry_count);
@@ -230,7 +230,7 @@ static enum conclave_code journal_append(struct log *log, uint64_t first_index,
     if (code != CONCLAVE_OK) {
         release_made(journal, entry_count);
     }
-    give_back_frame(journal);
+    shrink_frame(journal);
     return code;
 }
 

@@ -77,7 +77,7 @@ static inline void journal_signal(pthread_cond_t *condition)
 }
 
 /* Returns the space for frames in bytes. */
-static inline uint64_t journal_room(const struct log_journal *journal)
+static inline uint64_t journal_capacity(const struct log_journal *journal)
 {
     return journal->file.head.bytes - JOURNAL_FRAMES_AT;
 }
@@ -87,7 +87,7 @@ static inline uint64_t journal_room(const struct log_journal *journal)
 /* Returns true if the thread should begin a round. */
 static inline bool journal_drain_due(const struct log_journal *journal)
 {
-    uint64_t share = journal_room(journal) / JOURNAL_DRAIN_SHARE;
+    uint64_t share = journal_capacity(journal) / JOURNAL_DRAIN_SHARE;
     return journal->drain_now ||
            journal->used >= (share < JOURNAL_DRAIN_BYTES ? share : JOURNAL_DRAIN_BYTES);
 }

@@ -271,7 +271,8 @@ static void check_clocks(const struct monitoring_view *view, struct health_repor
     }
 }
 
-void health_judge(const struct monitoring_view *view, uint64_t now_ms, struct health_report *report)
+void health_evaluate(const struct monitoring_view *view, uint64_t now_ms,
+                     struct health_report *report)
 {
     ASSERT(view != NULL && report != NULL);
     *report = (struct health_report){.health = HEALTH_OK};

@@ -53,8 +53,8 @@ struct health_report {
     struct health_check checks[HEALTH_CHECKS];
 };
 
-void health_judge(const struct monitoring_view *view, uint64_t now_ms,
-                  struct health_report *report);
+void health_evaluate(const struct monitoring_view *view, uint64_t now_ms,
+                     struct health_report *report);
 
 /* Writes the first reason for the report's health, for example "leader: none is known, ...", or ""
  * if the node is healthy. */

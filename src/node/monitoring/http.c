@@ -149,7 +149,7 @@ static unsigned answer_ready(struct monitoring_server *http, bool verbose)
     struct metrics_source source;
     struct health_report report;
     read_view(http, &view, &source);
-    health_judge(&view, source.now_ms, &report);
+    health_evaluate(&view, source.now_ms, &report);
     health_write(&http->answer, &report, verbose);
     return report.health == HEALTH_NOT_READY ? MHD_HTTP_SERVICE_UNAVAILABLE : MHD_HTTP_OK;
 }

@@ -46,7 +46,7 @@ static void write_health(struct exposition *to, const struct metrics_source *sou
 {
     char text[LABEL_BYTES];
     struct health_report report;
-    health_judge(source->view, source->now_ms, &report);
+    health_evaluate(source->view, source->now_ms, &report);
     exposition_family(to, "conclave_build", EXPOSITION_INFO, "The version of the running program.");
     exposition_info(to, label(text, "version", source->config->version));
     gauge(to, "conclave_ready",
@@ -236,7 +236,7 @@ static void write_outcomes(struct exposition *to, const char *name, const char *
     }
 }
 
-static void write_api(struct exposition *to, const struct rpc_metrics *rpc)
+static void write_rpc(struct exposition *to, const struct rpc_metrics *rpc)
 {
     static const char *const kinds[RPC_KINDS] = {"command", "read", "local"};
     static const char *const stages[RPC_STAGES] = {"author", "verify", "decide", "read"};
@@ -391,7 +391,7 @@ void metrics_write(struct exposition *exposition, const struct metrics_source *s
         write_replica(exposition, source->replica);
     }
     if (source->rpc != NULL) {
-        write_api(exposition, source->rpc);
+        write_rpc(exposition, source->rpc);
         write_queues(exposition, source->view);
     }
     if (source->overview != NULL) {

@@ -146,7 +146,7 @@ static void end_slow(struct rpc *rpc, struct rpc_connection *connection)
     end(rpc, connection, "incomplete message");
 }
 
-static void judge(struct rpc *rpc, struct rpc_connection *connection, uint64_t now_ms)
+static void check_timeouts(struct rpc *rpc, struct rpc_connection *connection, uint64_t now_ms)
 {
     const struct rpc_limits *limits = &rpc->limits;
     uint64_t idle_ms = now_ms - connection->active_ms;
@@ -172,7 +172,7 @@ void rate_limit_sweep(struct rpc *rpc)
     struct rpc_connection *at = rpc->idle_first;
     while (at != NULL) {
         struct rpc_connection *next = at->idle_next;
-        judge(rpc, at, now_ms);
+        check_timeouts(rpc, at, now_ms);
         at = next;
     }
 }

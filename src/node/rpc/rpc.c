@@ -71,7 +71,7 @@ void rpc_close(struct rpc *rpc)
         }
     }
     requests_close(rpc);
-    ASSERT(rpc->connection_count == 0 && rpc_requests_under_way(rpc) == 0);
+    ASSERT(rpc->connection_count == 0 && rpc_requests_in_flight(rpc) == 0);
     buffer_close(&rpc->refusal);
     buffer_close(&rpc->events);
     buffer_close(&rpc->answer);
@@ -160,7 +160,7 @@ void rpc_run(struct rpc *rpc)
             request_resume(request);
         }
         if (connection != NULL) {
-            session_go_on(rpc, connection);
+            session_resume(rpc, connection);
         }
         both = request != NULL || connection != NULL;
         (void)rpc_look_us(rpc);
@@ -187,13 +187,13 @@ uint64_t rpc_connection_count(const struct rpc *rpc)
     return rpc->connection_count;
 }
 
-uint64_t rpc_commands_under_way(const struct rpc *rpc)
+uint64_t rpc_commands_in_flight(const struct rpc *rpc)
 {
     ASSERT(rpc != NULL);
     return rpc->commands_under_way;
 }
 
-uint64_t rpc_requests_under_way(const struct rpc *rpc)
+uint64_t rpc_requests_in_flight(const struct rpc *rpc)
 {
     ASSERT(rpc != NULL);
     return rpc->commands_under_way + rpc->reads_under_way;

@@ -166,7 +166,7 @@ struct rpc_metrics;
 const struct rpc_metrics *rpc_metrics(const struct rpc *rpc);
 
 uint64_t rpc_connection_count(const struct rpc *rpc);
-uint64_t rpc_commands_under_way(const struct rpc *rpc);
-uint64_t rpc_requests_under_way(const struct rpc *rpc); /* commands and reads */
+uint64_t rpc_commands_in_flight(const struct rpc *rpc);
+uint64_t rpc_requests_in_flight(const struct rpc *rpc); /* commands and reads */
 
 #endif

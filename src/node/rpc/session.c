@@ -159,7 +159,7 @@ static void process_message(struct rpc *rpc, struct rpc_connection *connection,
     request_handle(request);
 }
 
-static void refuse_room(struct rpc *rpc, struct rpc_connection *connection)
+static void refuse_input_limit(struct rpc *rpc, struct rpc_connection *connection)
 {
     struct answer_error error;
     answer_error_set(&error, CONCLAVE_BUSY,
@@ -217,7 +217,7 @@ static void process_messages(struct rpc *rpc, struct rpc_connection *connection)
     }
 }
 
-static void give_back_memory(struct rpc *rpc, struct rpc_connection *connection)
+static void shrink_input(struct rpc *rpc, struct rpc_connection *connection)
 {
     struct buffer *input = &connection->input;
     if (input->size == 0 && input->capacity > SESSION_INPUT_KEPT_BYTES) {
@@ -225,15 +225,15 @@ static void give_back_memory(struct rpc *rpc, struct rpc_connection *connection)
         buffer_init(input, SESSION_INPUT_MOST_BYTES);
     }
     if (!rate_limit_count_input(rpc, connection) && !connection->closing) {
-        refuse_room(rpc, connection);
+        refuse_input_limit(rpc, connection);
     }
 }
 
-void session_go_on(struct rpc *rpc, struct rpc_connection *connection)
+void session_resume(struct rpc *rpc, struct rpc_connection *connection)
 {
     ASSERT(rpc != NULL && connection != NULL && connection->hold == HOLD_NONE);
     process_messages(rpc, connection);
-    give_back_memory(rpc, connection);
+    shrink_input(rpc, connection);
 }
 
 /* Keeps input that arrives while the connection is held. Returns false if it is too much, which
@@ -244,7 +244,7 @@ static bool keep(struct rpc *rpc, struct rpc_connection *connection, struct slic
     if (connection->input.status == CONCLAVE_OK) {
         return true;
     }
-    refuse_room(rpc, connection);
+    refuse_input_limit(rpc, connection);
     return false;
 }
 
@@ -274,5 +274,5 @@ void session_receive(struct rpc *rpc, struct rpc_connection *connection, struct 
         bytes = slice_of(bytes.data + size, bytes.size - size);
         process_messages(rpc, connection);
     }
-    give_back_memory(rpc, connection);
+    shrink_input(rpc, connection);
 }

@@ -14,7 +14,7 @@ enum conclave_code session_open(struct rpc *rpc, uint64_t connection_id) MUST_US
 void session_receive(struct rpc *rpc, struct rpc_connection *connection, struct slice bytes);
 
 /* Processes the remaining input of a connection that is no longer held. */
-void session_go_on(struct rpc *rpc, struct rpc_connection *connection);
+void session_resume(struct rpc *rpc, struct rpc_connection *connection);
 
 /* Asks the host to close the connection. Ignores further input, and sends nothing more. */
 void session_end(struct rpc *rpc, struct rpc_connection *connection);

@@ -27,7 +27,7 @@ static struct slice key_of(const struct audit_delegation *delegation)
 static struct audit_delegation *find(const struct audit_delegations *delegations,
                                      const struct audit_delegation *wanted)
 {
-    paged_keep_limit(delegations->heap);
+    paged_enforce_limit(delegations->heap);
     return audit_index_find(&delegations->by_scope, key_of(wanted));
 }
 
@@ -141,7 +141,7 @@ enum conclave_code audit_delegations_end(struct audit_delegations *delegations, 
 void audit_delegations_revoke(struct audit_delegations *delegations, uint32_t member)
 {
     for (struct audit_delegation *one = delegations->first; one != NULL; one = one->next) {
-        paged_keep_limit(delegations->heap);
+        paged_enforce_limit(delegations->heap);
         one->ended = one->ended || one->member == member;
     }
 }

@@ -71,7 +71,7 @@ struct audit_roll {
 static inline struct audit_voter *audit_roll_at(const struct audit_roll *roll, size_t place)
 {
     if (roll->heap != NULL) {
-        paged_keep_limit(roll->heap);
+        paged_enforce_limit(roll->heap);
     }
     return &roll->voters[place];
 }

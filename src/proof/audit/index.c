@@ -56,7 +56,7 @@ static enum conclave_code grow(struct audit_index *index, struct paged *heap)
                 at++;
             }
             slots[at & (slot_count - 1)] = index->slots[i];
-            paged_keep_limit(heap);
+            paged_enforce_limit(heap);
         }
     }
     paged_free(heap, index->slots);

@@ -54,7 +54,7 @@ static void drop_other_matters(struct audit_links *links)
 {
     for (struct audit_matter *matter = links->first; matter != NULL; matter = matter->next) {
         const struct audit_matter *by = matter->superseded_by;
-        paged_keep_limit(links->heap);
+        paged_enforce_limit(links->heap);
         if (by != NULL && strcmp(by->proposal, matter->proposal) != 0) {
             matter->superseded_by = NULL;
         }

@@ -240,7 +240,7 @@ static enum conclave_code end(struct audit_polls *polls, struct audit_poll *poll
     poll->closed_index = moment.index;
     poll->closed_ms = moment.time_ms;
     for (unsigned q = 0; code == CONCLAVE_OK && q < poll->question_count; q++) {
-        code = audit_sheet_turn_to(&sheet, polls, poll, q);
+        code = audit_sheet_load(&sheet, polls, poll, q);
         code = code == CONCLAVE_OK ? decide(polls, poll, &sheet, q) : code;
     }
     audit_sheet_close(&sheet);
@@ -279,7 +279,7 @@ static enum conclave_code find_settled(const struct audit_polls *polls,
         const struct audit_rule *rule = &poll->questions[q].rule;
         *settled = rule->early && rule->final && time_ms >= poll->opened_ms + rule->min_open_ms;
         if (*settled) {
-            code = audit_sheet_turn_to(&sheet, polls, poll, q);
+            code = audit_sheet_load(&sheet, polls, poll, q);
             *settled = code == CONCLAVE_OK && audit_sheet_settled(&sheet, poll, q);
         }
     }

@@ -174,7 +174,7 @@ enum conclave_code audit_finish(struct audit *audit)
     ASSERT(audit != NULL && !audit->fault.found);
     uint64_t decided = 0;
     for (const struct audit_poll *poll = audit->polls.first; poll != NULL; poll = poll->next) {
-        paged_keep_limit(audit->polls.heap);
+        paged_enforce_limit(audit->polls.heap);
         audit->summary.polls++;
         audit->summary.questions += poll->question_count;
         decided += poll->state == AUDIT_POLL_OPEN ? 0 : poll->question_count;

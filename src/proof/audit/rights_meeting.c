@@ -79,8 +79,9 @@ static bool parse_zone(const msgpack_object *map, struct audit_zone *zone)
 
 /* Sets the first occurrence of `series` after a change without `at`. Sets `day` to the regular day
  * that this occurrence had. */
-static enum conclave_code go_on(const struct audit_action *action, const struct audit_series *was,
-                                struct audit_series *series, int64_t *day)
+static enum conclave_code continue_series(const struct audit_action *action,
+                                          const struct audit_series *was,
+                                          struct audit_series *series, int64_t *day)
 {
     int64_t now_ms = time_of(action->time_ms);
     bool same_zone = strcmp(series->zone.name, was->zone.name) == 0;
@@ -152,7 +153,7 @@ static enum conclave_code apply_times(const struct audit_action *action,
     }
     int64_t old_day = audit_zone_local(&was.zone, at_ms) / AUDIT_DAY_MS;
     if (at_ms == 0) {
-        enum conclave_code code = go_on(action, &was, series, &old_day);
+        enum conclave_code code = continue_series(action, &was, series, &old_day);
         if (code != CONCLAVE_OK) {
             return code;
         }

@@ -132,7 +132,7 @@ enum conclave_code audit_rights_mark_application(struct audit_rights *rights,
     }
     const struct audit_authorship *other = rights->first_application;
     for (; other != NULL; other = other->next_application) {
-        paged_keep_limit(rights->heap);
+        paged_enforce_limit(rights->heap);
         if (other->author == author->number && !other->withdrawn && other->moves == 0 &&
             audit_links_latest(rights->links, slice_of_text(other->id)) == NULL) {
             return audit_action_wrong(&action, "application \"%s\" had not ended", other->id);

@@ -86,7 +86,7 @@ static void list_voters(const struct audit_people *people, struct audit_poll *po
 {
     struct run run = {.count = 0};
     for (size_t i = 0; i < people->count; i++) {
-        paged_keep_limit(people->heap);
+        paged_enforce_limit(people->heap);
         struct run place = place_of(poll, people->all[i], classes);
         bool active = people->all[i]->active || (any_status && place.elector);
         if (!active || (!place.elector && place.expert == 0)) {
@@ -328,8 +328,8 @@ static enum conclave_code allocate_sheet(const struct loading *loading,
                : CONCLAVE_OK;
 }
 
-enum conclave_code audit_sheet_turn_to(struct audit_sheet *sheet, const struct audit_polls *polls,
-                                       const struct audit_poll *poll, unsigned question)
+enum conclave_code audit_sheet_load(struct audit_sheet *sheet, const struct audit_polls *polls,
+                                    const struct audit_poll *poll, unsigned question)
 {
     ASSERT(question < poll->question_count);
     if (question >= sheet->first && question < sheet->end) {

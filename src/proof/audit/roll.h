@@ -49,8 +49,8 @@ struct audit_sheet {
 /* Loads a sheet with this question, unless `sheet` has it already, and with as many of the
  * following questions as fit into polls->sheet_bytes. If the poll is closed, resolves the current
  * delegations. The caller closes the sheet, also after an error. */
-enum conclave_code audit_sheet_turn_to(struct audit_sheet *sheet, const struct audit_polls *polls,
-                                       const struct audit_poll *poll, unsigned question) MUST_USE;
+enum conclave_code audit_sheet_load(struct audit_sheet *sheet, const struct audit_polls *polls,
+                                    const struct audit_poll *poll, unsigned question) MUST_USE;
 void audit_sheet_close(struct audit_sheet *sheet);
 
 /* Counts a question on the sheet. Without options, only result->figures is set. */

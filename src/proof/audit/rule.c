@@ -58,7 +58,7 @@ void audit_policies_close(struct audit_policies *policies)
 static struct audit_policy *find(const struct audit_policies *policies, struct slice id)
 {
     for (size_t i = 0; i < policies->count; i++) {
-        paged_keep_limit(policies->heap);
+        paged_enforce_limit(policies->heap);
         if (slice_is_text(id, policies->all[i].id)) {
             return &policies->all[i];
         }

@@ -394,9 +394,8 @@ static const char *object_to(const struct audit *audit, const struct audit_autho
     const struct audit_workflow_run *run = &proposal->run;
     if (end[0] == '\0') {
         bool begins_track = run->state == AUDIT_RUN_NONE && slice_is_text(kind, "proposal.submit");
-        bool begins_anew = run->state == AUDIT_RUN_RETURNED &&
-                           slice_is_text(kind, "proposal.revise");
-        return begins_track || begins_anew ? NULL : "was followed by another one without a reason";
+        bool restarts = run->state == AUDIT_RUN_RETURNED && slice_is_text(kind, "proposal.revise");
+        return begins_track || restarts ? NULL : "was followed by another one without a reason";
     }
     for (size_t i = 0; i < sizeof causes / sizeof causes[0]; i++) {
         if (strcmp(end, causes[i].end) == 0 && slice_is_text(kind, causes[i].kind)) {

@@ -158,7 +158,7 @@ enum conclave_code backup_parts_check(const struct backup_parts *parts, unsigned
 }
 
 /* Returns why a file is not the next part, or NULL. */
-static const char *find_misfit(const struct backup_parts *parts, const struct edges *next)
+static const char *find_mismatch(const struct backup_parts *parts, const struct edges *next)
 {
     if (!has_text(next->head, "schema", BACKUP_PART_SCHEMA) ||
         !has_text(next->end, "schema", "conclave.end.v1") ||
@@ -220,7 +220,7 @@ static enum conclave_code load_next(struct backup_parts *parts, struct codec_err
     enum conclave_code code = CONCLAVE_OK;
     backup_parts_path(parts, number, path);
     if (read_edges(path, &next)) {
-        const char *misfit = find_misfit(parts, &next);
+        const char *misfit = find_mismatch(parts, &next);
         code = misfit == NULL ? CONCLAVE_OK : refuse_next(parts, misfit, error);
     } else if (errno == ENOENT) {
         codec_error_set(error, "part " BACKUP_PART_NAME " is missing", number);

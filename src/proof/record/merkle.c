@@ -24,7 +24,7 @@ void merkle_hash_nodes(const struct merkle_hash *left, const struct merkle_hash 
     sha256(slice_of(bytes, sizeof bytes), hash->bytes);
 }
 
-static void hash_nothing(struct merkle_hash *hash)
+static void hash_empty_tree(struct merkle_hash *hash)
 {
     sha256(slice_of(NULL, 0), hash->bytes);
 }
@@ -50,7 +50,7 @@ void merkle_root(const struct merkle_tree *tree, struct merkle_hash *root)
 {
     ASSERT(tree != NULL && root != NULL);
     bool begun = false;
-    hash_nothing(root);
+    hash_empty_tree(root);
     for (unsigned level = 0; level < MERKLE_LEVELS; level++) {
         if ((tree->size >> level & 1) == 0) {
             continue;
@@ -114,7 +114,7 @@ enum conclave_code merkle_root_at(const struct merkle_reader *reader, uint64_t s
 {
     ASSERT(reader != NULL && root != NULL && size <= MERKLE_SIZE_MAX);
     if (size == 0) {
-        hash_nothing(root);
+        hash_empty_tree(root);
         return CONCLAVE_OK;
     }
     return hash_range(reader, 0, size, root);

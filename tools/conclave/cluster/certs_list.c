@@ -177,7 +177,7 @@ static json_t *describe(struct scope *scope, const char *file,
                         const char *problem)
 {
     char whose[CERTIFICATE_TEXT_BYTES];
-    certificate_whose(certificate, whose);
+    certificate_describe_owner(certificate, whose);
     const char *begins = scope_time(scope, certificate->begins_ms);
     const char *ends = scope_time(scope, certificate->ends_ms);
     const char *fingerprint =
@@ -206,7 +206,7 @@ static void list_one(struct listing *listing, const char *file,
     listing->broken += standing != VALID;
     (void)json_array_append_new(listing->items.json,
                                 describe(scope, file, certificate, state, problem));
-    certificate_whose(certificate, whose);
+    certificate_describe_owner(certificate, whose);
     output_table_cell(&listing->table, whose);
     output_table_cell(&listing->table, scope_time(scope, certificate->ends_ms));
     output_table_cell(

@@ -96,7 +96,7 @@ static uint64_t behind_entries(const struct replica *replica)
                                                        : replica->config.catchup.behind_entries;
 }
 
-static bool anybody_knows_chunks(const struct replica *replica)
+static bool any_peer_knows_chunks(const struct replica *replica)
 {
     const struct raft_configuration *configuration = &replica->raft.configuration;
     for (unsigned i = 0; i < configuration->n; i++) {
@@ -120,7 +120,7 @@ void catchup_learn_commit(struct replica *replica, uint64_t commit_index)
         return;
     }
     if (commit_index <= last_index || commit_index - last_index <= behind_entries(replica) ||
-        replica->now_ms < catchup->quiet_ms || !anybody_knows_chunks(replica)) {
+        replica->now_ms < catchup->quiet_ms || !any_peer_knows_chunks(replica)) {
         return;
     }
     LOG_INFO("far behind: fetching the log from other nodes in chunks",

@@ -1,4 +1,4 @@
-/* Creates, cosigns and compares checkpoints. checkpoint_kept.c saves them. */
+/* Creates, cosigns and compares checkpoints. checkpoint_saved.c saves them. */
 #include "node/consensus/checkpoint/checkpoint.h"
 
 #include <sodium.h>
@@ -7,7 +7,7 @@
 #include "common/base/memory.h"
 #include "common/base/mutant.h"
 #include "common/base/state_version.h"
-#include "node/consensus/checkpoint/checkpoint_kept.h"
+#include "node/consensus/checkpoint/checkpoint_saved.h"
 #include "node/consensus/checkpoint/checkpoint_signers.h"
 #include "node/consensus/checkpoint/checkpoint_spread.h"
 #include "node/consensus/core.h"
@@ -63,7 +63,7 @@ static void quarantine(struct replica *replica, const struct checkpoint_claim *o
     checkpoints->own = *own;
     checkpoints->other = *other;
     replica_quarantine(replica);
-    checkpoint_keep(replica);
+    checkpoint_save(replica);
 }
 
 /* Returns true if this node's tree has the claimed root. Sets `own` to the node's own root at that
@@ -101,7 +101,7 @@ static bool check_signed(struct replica *replica)
     if (checkpoints->signed_excused && !compare(replica, &checkpoints->signed_last, &own) &&
         phase_allows(replica, PHASE_STEPS)) {
         checkpoints->signed_last.root = (struct merkle_hash){{0}};
-        checkpoint_keep(replica);
+        checkpoint_save(replica);
     }
     checkpoints->signed_excused = false;
     return checkpoint_is_withdrawn(&checkpoints->signed_last) ||
@@ -111,7 +111,7 @@ static bool check_signed(struct replica *replica)
 /* Compares the roots saved before the restart with the tree, once the tree has reached their sizes
  * again: the last root that this node signed, and the other node's root that caused a
  * quarantine. */
-static void check_kept(struct replica *replica)
+static void check_saved(struct replica *replica)
 {
     struct checkpoints *checkpoints = &replica->checkpoints;
     if (checkpoints->diverged && replica->tree.size >= checkpoints->other.size &&
@@ -119,7 +119,7 @@ static void check_kept(struct replica *replica)
         LOG_WARN("the Merkle tree of this node equals the cluster's again",
                  FIELD_U64("size", checkpoints->other.size));
         checkpoints->diverged = false;
-        checkpoint_keep(replica);
+        checkpoint_save(replica);
     }
     if (phase_allows(replica, PHASE_STEPS) && !checkpoints->signed_checked &&
         replica->tree.size >= checkpoints->signed_last.size) {
@@ -160,7 +160,7 @@ static void note_signed(struct replica *replica, uint64_t size, const struct mer
 {
     struct checkpoints *checkpoints = &replica->checkpoints;
     checkpoints->signed_last = (struct checkpoint_claim){.size = size, .root = *root};
-    checkpoint_keep(replica);
+    checkpoint_save(replica);
 }
 
 /* --- Proposing --- */
@@ -231,16 +231,16 @@ static void become_final(struct replica *replica, const struct checkpoint_claim 
 {
     struct checkpoints *checkpoints = &replica->checkpoints;
     ASSERT(claim->size > checkpoints->final.size);
-    struct buffer kept;
-    buffer_init(&kept, CHECKPOINT_NOTE_BYTES_MAX);
-    buffer_append(&kept, note.data, note.size);
-    if (kept.status != CONCLAVE_OK) {
+    struct buffer saved;
+    buffer_init(&saved, CHECKPOINT_NOTE_BYTES_MAX);
+    buffer_append(&saved, note.data, note.size);
+    if (saved.status != CONCLAVE_OK) {
         /* no memory: this checkpoint or the next one will be offered again */
-        buffer_close(&kept);
+        buffer_close(&saved);
         return;
     }
     buffer_close(&checkpoints->final_note);
-    checkpoints->final_note = kept;
+    checkpoints->final_note = saved;
     checkpoint_pace_finished(replica, claim->size - checkpoints->final.size);
     checkpoints->final = *claim;
     /* Withdraw the signed root now. After a restart, this final checkpoint would keep
@@ -249,7 +249,7 @@ static void become_final(struct replica *replica, const struct checkpoint_claim 
         checkpoints->signed_last.root = (struct merkle_hash){{0}};
     }
     checkpoints->patient_ms = replica->now_ms;
-    checkpoint_keep(replica);
+    checkpoint_save(replica);
     if (checkpoints->waiters != NULL) {
         replica->work_pending = true; /* the next event answers the waiting requests */
     }
@@ -268,7 +268,7 @@ static void finish_proposal(struct replica *replica)
 {
     struct checkpoints *checkpoints = &replica->checkpoints;
     struct checkpoint_proposal *proposal = &checkpoints->proposal;
-    if (!proposal->active || !proposal->kept ||
+    if (!proposal->active || !proposal->saved ||
         cosigned_count(proposal) + MUTANT(final_too_early) <
             checkpoint_majority(&checkpoints->nodes)) {
         return;
@@ -312,7 +312,7 @@ static void make(struct replica *replica)
         proposal->active = false;
         checkpoint_spread_reset(checkpoints);
     }
-    if (replica->now_ms < checkpoint_due_ms(replica) || checkpoints->keeping) {
+    if (replica->now_ms < checkpoint_due_ms(replica) || checkpoints->saving) {
         return;
     }
     /* Repeat the request only while the proposal is ahead of the final checkpoint. Nobody cosigns
@@ -431,7 +431,7 @@ static void answer_asked(struct replica *replica)
     struct checkpoints *checkpoints = &replica->checkpoints;
     const struct checkpoint_claim claim = checkpoints->asked;
     uint64_t node_id = checkpoints->asked_by;
-    if (claim.size == 0 || checkpoints->keeping || replica->tree.size < claim.size) {
+    if (claim.size == 0 || checkpoints->saving || replica->tree.size < claim.size) {
         return;
     }
     checkpoints->asked = (struct checkpoint_claim){0};
@@ -601,7 +601,7 @@ void checkpoint_run(struct replica *replica)
             return;
         }
     }
-    check_kept(replica);
+    check_saved(replica);
     if (phase_allows(replica, PHASE_STEPS)) {
         adopt_offered(replica);
     }
@@ -616,17 +616,17 @@ void checkpoint_run(struct replica *replica)
     checkpoint_serve(replica);
 }
 
-void checkpoint_kept(struct replica *replica, enum conclave_code code)
+void checkpoint_saved(struct replica *replica, enum conclave_code code)
 {
     struct checkpoints *checkpoints = &replica->checkpoints;
     struct checkpoint_answer answer = checkpoints->answer;
     struct checkpoint_proposal *proposal = &checkpoints->proposal;
-    bool again = checkpoints->keep_again;
-    ASSERT(checkpoints->keeping);
-    checkpoints->keeping = false;
-    checkpoints->keep_again = false;
+    bool again = checkpoints->save_again;
+    ASSERT(checkpoints->saving);
+    checkpoints->saving = false;
+    checkpoints->save_again = false;
     if (again) {
-        checkpoint_keep(replica);
+        checkpoint_save(replica);
         return;
     }
     checkpoints->answer = (struct checkpoint_answer){0};
@@ -634,7 +634,7 @@ void checkpoint_kept(struct replica *replica, enum conclave_code code)
         return;
     }
     if (code != CONCLAVE_OK) {
-        proposal->active &= proposal->kept;
+        proposal->active &= proposal->saved;
         return;
     }
     checkpoints->promise.durable = true;
@@ -642,8 +642,8 @@ void checkpoint_kept(struct replica *replica, enum conclave_code code)
         send_cosignature(replica, answer.node_id, &checkpoints->signed_last, answer.time_s,
                          slice_of(answer.signature, sizeof answer.signature));
     }
-    if (proposal->active && !proposal->kept) {
-        proposal->kept = true;
+    if (proposal->active && !proposal->saved) {
+        proposal->saved = true;
         ask_others(replica);
         finish_proposal(replica); /* a cluster of one node needs no other cosignature */
     }
@@ -660,7 +660,7 @@ uint64_t checkpoint_deadline_ms(const struct replica *replica)
         }
     }
     uint64_t due_ms = checkpoint_due_ms((struct replica *)(uintptr_t)replica);
-    if (phase_allows(replica, PHASE_MESSAGES) && !checkpoints->keeping && due_ms < deadline_ms &&
+    if (phase_allows(replica, PHASE_MESSAGES) && !checkpoints->saving && due_ms < deadline_ms &&
         (has_grown(replica) || checkpoint_spread_lacking(replica))) {
         deadline_ms = due_ms;
     }

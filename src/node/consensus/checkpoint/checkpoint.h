@@ -1,7 +1,7 @@
 /* Checkpoints of the transparency log: signed tree heads. docs/reference/RECORD.md, "Checkpoints".
  *
  * The happy path is: the tree has grown and a checkpoint is due (checkpoint_pace.h) -> the leader
- * signs the root -> host->keep makes the signed root durable, and only then the signature is sent
+ * signs the root -> host->save makes the signed root durable, and only then the signature is sent
  * -> each other signer compares the root with its own at that size, saves it, and cosigns -> with
  * the signatures of a majority the checkpoint is final, and the leader sends it to every node.
  *
@@ -38,7 +38,7 @@ struct checkpoint_claim {
 /* A checkpoint for which this node collects cosignatures. */
 struct checkpoint_proposal {
     bool active; /* signed by this node, and not yet final */
-    bool kept;   /* the signed root is durable, so the others may be asked */
+    bool saved;  /* the signed root is durable, so the others may be asked */
     uint64_t made_ms;
     uint64_t size;
     struct merkle_hash root;
@@ -94,8 +94,8 @@ struct checkpoints {
     bool diverged;                      /* `own` and `other` differ; saved across restarts */
     struct checkpoint_claim own, other; /* two roots of the same size */
 
-    bool keeping;    /* host->keep is in progress */
-    bool keep_again; /* new data must be saved when host->keep has ended */
+    bool saving;     /* host->save is in progress */
+    bool save_again; /* new data must be saved when host->save has ended */
 
     struct checkpoint_claim asked; /* a request to cosign; waits until the tree has its size */
     uint64_t asked_by;
@@ -147,8 +147,8 @@ void checkpoint_adopt_signers(struct replica *replica, const struct signer_set *
  * requests to cosign, and makes the next checkpoint if it is due. */
 void checkpoint_run(struct replica *replica);
 
-/* Handles the end of host->keep. */
-void checkpoint_kept(struct replica *replica, enum conclave_code code);
+/* Handles the end of host->save. */
+void checkpoint_saved(struct replica *replica, enum conclave_code code);
 
 /* checkpoint_serve answers the waiters whose checkpoint is final, checkpoint_expire those whose
  * deadlines have passed, and checkpoint_give_up all of them, as if their deadlines had passed. */

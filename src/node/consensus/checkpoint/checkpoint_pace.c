@@ -29,7 +29,7 @@ void checkpoint_pace_finished(struct replica *replica, uint64_t new_leaves)
 }
 
 /* Tells every signer, because any of them may be the one that makes the next checkpoint. */
-static void tell_signers(struct replica *replica, uint64_t size)
+static void notify_signers(struct replica *replica, uint64_t size)
 {
     const struct checkpoint_nodes *signers = &replica->checkpoints.nodes;
     for (unsigned i = 0; i < signers->count; i++) {
@@ -43,7 +43,7 @@ static void tell_signers(struct replica *replica, uint64_t size)
     }
 }
 
-void checkpoint_pace_hurry(struct replica *replica, uint64_t size)
+void checkpoint_pace_expedite(struct replica *replica, uint64_t size)
 {
     struct checkpoints *checkpoints = &replica->checkpoints;
     if (size <= checkpoints->final.size || size <= checkpoints->pace.wanted_size ||
@@ -52,7 +52,7 @@ void checkpoint_pace_hurry(struct replica *replica, uint64_t size)
     }
     /* Ask for the whole tree, so that further receipts of these leaves need no message. */
     checkpoints->pace.wanted_size = replica->tree.size;
-    tell_signers(replica, replica->tree.size);
+    notify_signers(replica, replica->tree.size);
     replica->work_pending = true;
 }
 

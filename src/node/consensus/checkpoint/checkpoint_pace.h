@@ -31,7 +31,7 @@ void checkpoint_pace_finished(struct replica *replica, uint64_t new_leaves);
 
 /* Records that a client of this node waits for a checkpoint of `size` leaves, and tells the
  * signers. */
-void checkpoint_pace_hurry(struct replica *replica, uint64_t size);
+void checkpoint_pace_expedite(struct replica *replica, uint64_t size);
 
 /* Handles another node's message that a client waits for a checkpoint of `size` leaves. */
 void checkpoint_pace_wanted(struct replica *replica, uint64_t size);

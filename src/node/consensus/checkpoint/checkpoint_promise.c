@@ -1,6 +1,6 @@
 /* A signer's promise not to apply an entry unless a part of it is set aside (halt/endorse.h). It is
  * saved together with the last signed root, because each of the two rules out the other. */
-#include "node/consensus/checkpoint/checkpoint_kept.h"
+#include "node/consensus/checkpoint/checkpoint_saved.h"
 
 bool checkpoint_final_is_ahead(const struct replica *replica)
 {
@@ -27,9 +27,9 @@ bool checkpoint_promise(struct replica *replica, uint64_t entry, struct part par
     }
     if (promise->entry != entry) {
         *promise = (struct checkpoint_promise){.entry = entry, .part = part};
-        checkpoint_keep(replica);
-    } else if (!promise->durable && !checkpoints->keeping) {
-        checkpoint_keep(replica); /* the last attempt has failed */
+        checkpoint_save(replica);
+    } else if (!promise->durable && !checkpoints->saving) {
+        checkpoint_save(replica); /* the last attempt has failed */
     }
     return promise->durable;
 }
@@ -38,17 +38,18 @@ void checkpoint_end_promise(struct replica *replica)
 {
     replica->checkpoints.promise = (struct checkpoint_promise){0};
     if (replica->checkpoints.nodes.count > 0) { /* else saving would lose the signed root */
-        checkpoint_keep(replica);
+        checkpoint_save(replica);
     }
 }
 
 enum conclave_code checkpoint_load_promise(struct replica *replica)
 {
     struct checkpoint_facts facts;
-    if (replica->config.kept.size == 0) {
+    if (replica->config.saved.size == 0) {
         return CONCLAVE_OK;
     }
-    enum conclave_code rv = checkpoint_read_kept(replica->cluster_id, replica->config.kept, &facts);
+    enum conclave_code rv =
+        checkpoint_read_saved(replica->cluster_id, replica->config.saved, &facts);
     buffer_close(&facts.note);
     replica->checkpoints.promise = facts.promise;
     return rv == CONCLAVE_CONFIG ? CONCLAVE_OK : rv; /* checkpoint_open reports it */

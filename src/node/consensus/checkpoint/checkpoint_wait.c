@@ -63,6 +63,6 @@ enum conclave_code replica_await_final(struct replica *replica, uint64_t size, u
     checkpoints->waiters = waiter;
     checkpoints->waiter_count++;
     replica->work_pending |= size <= checkpoints->final.size;
-    checkpoint_pace_hurry(replica, size);
+    checkpoint_pace_expedite(replica, size);
     return CONCLAVE_OK;
 }

@@ -337,7 +337,7 @@ static bool majority_is_up(const struct replica *replica, const struct signer_se
 }
 
 /* Collects endorsements of the wanted set. Called on the leader. */
-static void lead(struct replica *replica, const struct view *view)
+static void collect_endorsements(struct replica *replica, const struct view *view)
 {
     struct signing *signing = &replica->signing;
     uint8_t signature[AUTH_SIGNATURE_BYTES];
@@ -466,7 +466,7 @@ void signing_run(struct replica *replica)
         send_key(replica, view.has_key);
     }
     if (replica_leads_ready(replica) && replica->state.applied_index >= replica->ready_index) {
-        lead(replica, &view);
+        collect_endorsements(replica, &view);
     } else {
         signing->wanted.count = 0;
     }

@@ -7,7 +7,7 @@
 #include "common/base/log_repeat.h"
 #include "common/base/logger.h"
 #include "common/base/state_version.h"
-#include "node/consensus/checkpoint/checkpoint_kept.h"
+#include "node/consensus/checkpoint/checkpoint_saved.h"
 #include "node/consensus/halt/lookahead.h"
 #include "node/consensus/propose/batch.h"
 #include "node/consensus/propose/forward.h"

@@ -6,14 +6,14 @@
 #include "common/base/logger.h"
 #include "common/base/state_version.h"
 #include "node/consensus/apply.h"
-#include "node/consensus/checkpoint/checkpoint_kept.h"
+#include "node/consensus/checkpoint/checkpoint_saved.h"
 #include "node/consensus/halt/lookahead.h"
 #include "node/consensus/membership/membership.h"
 #include "node/consensus/propose/upgrade.h"
 
 /* Returns how long a halt report stays valid, and how long a leader in the minority waits before it
  * transfers leadership. */
-static uint64_t patience_ms(const struct replica *replica)
+static uint64_t grace_period_ms(const struct replica *replica)
 {
     return 2u * (uint64_t)replica->config.election_ms;
 }
@@ -66,7 +66,7 @@ void halt_reported(struct replica *replica, uint64_t node_id, const struct messa
         struct halt_report *report = &halt->reports[i];
         place = report->node_id == node_id || report->until_ms < place->until_ms ? report : place;
     }
-    halt->reported_ms = replica->now_ms + patience_ms(replica);
+    halt->reported_ms = replica->now_ms + grace_period_ms(replica);
     *place =
         (struct halt_report){.node_id = node_id, .halted = *halted, .until_ms = halt->reported_ms};
 }
@@ -105,7 +105,7 @@ static struct sides find_sides(const struct replica *replica)
         bool votes = configuration->servers[i].role == RAFT_VOTER;
         voters += votes;
         if (votes && (node_id == replica->config.node_id ||
-                      contact_within(replica, node_id, patience_ms(replica)))) {
+                      contact_within(replica, node_id, grace_period_ms(replica)))) {
             sides.node_ids[sides.count] = node_id;
             sides.entries[sides.count++] = halted_at(replica, node_id);
         }
@@ -167,7 +167,7 @@ static void follow_majority(struct replica *replica)
     uint64_t node_id = replica_can_propose(replica) ? find_other_side(replica) : 0;
     if (node_id == 0 || halt->minority_ms == 0) {
         halt->minority_ms = node_id == 0 ? 0 : replica->now_ms;
-    } else if (replica->now_ms >= halt->minority_ms + patience_ms(replica)) {
+    } else if (replica->now_ms >= halt->minority_ms + grace_period_ms(replica)) {
         LOG_WARN("this node and the majority are not halted alike: transferring leadership",
                  FIELD_U64("peer", node_id),
                  FIELD_U64("peer_halted_at", halted_at(replica, node_id)));

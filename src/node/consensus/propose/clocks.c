@@ -223,7 +223,7 @@ static bool answers(const struct replica *replica, uint64_t node_id)
     return node_id != replica->config.node_id && upgrade_runs(replica, node_id) >= STATE_VERSION_4;
 }
 
-void clocks_lead(struct replica *replica)
+void clocks_reset(struct replica *replica)
 {
     struct clocks *clocks = &replica->clocks;
     for (unsigned i = 0; i < LIMIT_NODES; i++) {
@@ -306,7 +306,7 @@ void clocks_asked(struct replica *replica, uint64_t node_id, uint64_t ask)
 
 void clocks_answered(struct replica *replica, uint64_t node_id, uint64_t asked_us, uint64_t time_ms)
 {
-    bool asked_since = asked_us / 1000 >= replica->clocks.led_ms; /* see clocks_lead */
+    bool asked_since = asked_us / 1000 >= replica->clocks.led_ms; /* see clocks_reset */
     if (asked_since && clocks_note_answer(&replica->clocks, node_id, asked_us, time_ms,
                                           clock_monotonic_us(replica->config.clock))) {
         sort_others(replica);

@@ -95,7 +95,7 @@ uint64_t clocks_now(const struct replica *replica);
 /* Starts the measurements again when this node becomes leader. The other clocks may have been set
  * since the last answers. If a chair has also set log time back, an entry stamped by the old
  * answers would advance it again. */
-void clocks_lead(struct replica *replica);
+void clocks_reset(struct replica *replica);
 
 /* Returns true if a new leader must delay its first entry until a majority of the voters has
  * answered. After a second it uses the answers from before its election. */

@@ -75,14 +75,14 @@ uint32_t upgrade_runs(const struct replica *replica, uint64_t node_id)
 }
 
 /* Why the cluster cannot change to a state machine version. */
-struct hindrance {
+struct objection {
     char text[MESSAGE_SENTENCE_BYTES]; /* empty: it can */
 };
 
-static void add_text(struct hindrance *why, const char *format, ...)
+static void add_text(struct objection *why, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
-static void add_text(struct hindrance *why, const char *format, ...)
+static void add_text(struct objection *why, const char *format, ...)
 {
     size_t size = strlen(why->text);
     va_list arguments;
@@ -94,7 +94,7 @@ static void add_text(struct hindrance *why, const char *format, ...)
 /* Adds a list such as "node 2 (10.0.0.2:7101) supports version 2, node 3 (...) supports version 2".
  * Returns the number of nodes. */
 static unsigned add_nodes(const struct replica *replica, uint64_t version, bool connected,
-                          bool with_address, struct hindrance *why)
+                          bool with_address, struct objection *why)
 {
     const struct raft_configuration *configuration = &replica->raft.configuration;
     unsigned count = 0;
@@ -123,8 +123,8 @@ static unsigned add_nodes(const struct replica *replica, uint64_t version, bool 
 }
 
 /* Lists the nodes that prevent the upgrade, and what the operator must do. */
-static void list_hindrances(const struct replica *replica, uint64_t version, bool with_address,
-                            struct hindrance *why)
+static void list_objections(const struct replica *replica, uint64_t version, bool with_address,
+                            struct objection *why)
 {
     why->text[0] = '\0';
     if (add_nodes(replica, version, true, with_address, why) > 0) {
@@ -137,24 +137,24 @@ static void list_hindrances(const struct replica *replica, uint64_t version, boo
     }
 }
 
-static void find_hindrance(const struct replica *replica, uint64_t version, struct hindrance *why)
+static void find_objection(const struct replica *replica, uint64_t version, struct objection *why)
 {
-    struct hindrance nodes;
-    list_hindrances(replica, version, true, &nodes);
+    struct objection nodes;
+    list_objections(replica, version, true, &nodes);
     char head[64];
     int size = snprintf(head, sizeof head, "state machine version %llu needs every node: ",
                         (unsigned long long)version);
     /* If many nodes have long addresses, leave the addresses out: a truncated sentence helps
      * nobody. */
     if (strlen(nodes.text) + (size_t)size >= sizeof why->text) {
-        list_hindrances(replica, version, false, &nodes);
+        list_objections(replica, version, false, &nodes);
     }
     if (nodes.text[0] != '\0') {
         add_text(why, "%s%s", head, nodes.text);
     }
 }
 
-static struct slice text_of(const struct hindrance *why)
+static struct slice text_of(const struct objection *why)
 {
     return codec_utf8_whole(slice_of_text(why->text));
 }
@@ -162,7 +162,7 @@ static struct slice text_of(const struct hindrance *why)
 /* Refuses a command and reports why. If it may have entered the log through another leader, its
  * outcome is reported as unknown. */
 static void refuse(struct replica *replica, struct pending_record *record,
-                   const struct hindrance *why)
+                   const struct objection *why)
 {
     bool maybe = record->proposed || record->forwards > 0;
     LOG_WARN(record->approval == UPGRADE_APPROVAL_VERSION
@@ -181,7 +181,7 @@ bool upgrade_writes(const struct replica *replica)
 }
 
 /* Checks that the time of a cluster.time command is close to the cluster's time. */
-static void check_time(const struct replica *replica, uint64_t wanted_ms, struct hindrance *why)
+static void check_time(const struct replica *replica, uint64_t wanted_ms, struct objection *why)
 {
     uint64_t time_ms = clocks_view(replica).time_ms;
     uint64_t off_ms = wanted_ms > time_ms ? wanted_ms - time_ms : time_ms - wanted_ms;
@@ -205,12 +205,12 @@ void upgrade_run(struct replica *replica)
         struct pending_record *next = record->next;
         if (record->approval != UPGRADE_APPROVAL_NONE) {
             uint64_t wanted = read_wanted(record);
-            struct hindrance why = {.text = ""};
+            struct objection why = {.text = ""};
             if (record->approval == UPGRADE_APPROVAL_TIME) {
                 check_time(replica, wanted, &why);
             } else if (wanted > replica->state_version) {
                 /* the state machine itself refuses the present version and earlier ones */
-                find_hindrance(replica, wanted, &why);
+                find_objection(replica, wanted, &why);
             }
             record->approved = why.text[0] == '\0';
             if (!record->approved) {

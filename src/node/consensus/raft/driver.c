@@ -95,7 +95,7 @@ static void note_state(struct replica *replica, bool appended)
     replica->long_count = 0;
     replica->internal_index = replica->ready_index;
     memset(replica->proposed, 0, sizeof replica->proposed);
-    clocks_lead(replica);
+    clocks_reset(replica);
     metric_add(&replica->metrics.elections_won, 1);
     LOG_INFO("elected leader", FIELD_U64("term", raft_current_term(&replica->raft)),
              FIELD_U64("last_index", replica->ready_index));

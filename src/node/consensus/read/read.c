@@ -120,7 +120,7 @@ static bool is_quick(const struct reads *reads, uint64_t node_id)
 
 /* Pings at most `count` voters: those that answered the last round if `quick`, else the others.
  * Returns how many of `count` are left. */
-static unsigned ping_those(struct replica *replica, bool quick, unsigned count)
+static unsigned ping_voters(struct replica *replica, bool quick, unsigned count)
 {
     const struct raft_configuration *configuration = &replica->raft.configuration;
     const struct reads *reads = &replica->reads;
@@ -139,8 +139,8 @@ static unsigned ping_those(struct replica *replica, bool quick, unsigned count)
 
 static void send_pings(struct replica *replica, unsigned count)
 {
-    unsigned left = ping_those(replica, true, count);
-    (void)ping_those(replica, false, left);
+    unsigned left = ping_voters(replica, true, count);
+    (void)ping_voters(replica, false, left);
 }
 
 /* Returns how many other voters form a majority with this node. */
@@ -317,8 +317,8 @@ void read_serve(struct replica *replica)
     read_expire(replica);
 }
 
-static void end_those(struct replica *replica,
-                      bool (*ends)(struct replica *, struct read_request *))
+static void end_matching(struct replica *replica,
+                         bool (*ends)(struct replica *, struct read_request *))
 {
     struct reads *reads = &replica->reads;
     reads->deadline_ms = UINT64_MAX;
@@ -330,13 +330,13 @@ static void end_those(struct replica *replica,
 void read_expire(struct replica *replica)
 {
     if (replica->reads.deadline_ms <= replica->now_ms) {
-        end_those(replica, expire_one);
+        end_matching(replica, expire_one);
     }
 }
 
 void read_give_up(struct replica *replica)
 {
-    end_those(replica, end_one);
+    end_matching(replica, end_one);
 }
 
 static bool is_remote(struct replica *replica, struct read_request *request)

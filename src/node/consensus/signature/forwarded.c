@@ -72,7 +72,7 @@ static enum conclave_code find_signer(struct replica *replica, const struct enve
 }
 
 /* Decides a doubtful command by all keys that its author ever had. */
-static void judge(struct replica *replica, const struct signature_job *job)
+static void decide_doubtful(struct replica *replica, const struct signature_job *job)
 {
     struct envelope envelope;
     struct codec_error error;
@@ -117,7 +117,7 @@ void forwarded_run(struct replica *replica)
     if (phase_allows(replica, PHASE_STEPS) && doubtful_is_due(replica)) {
         job = job_list_pop(&forwarded->doubtful);
         if (is_current(replica, job)) {
-            judge(replica, job);
+            decide_doubtful(replica, job);
         }
         memory_free(job);
     }

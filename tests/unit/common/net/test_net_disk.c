@@ -65,7 +65,7 @@ static void test_verdicts(void **state)
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         const struct disk_known remembered = known('d', cases[i].remembered);
         const struct disk_shown disk = shown(cases[i].disk, cases[i].shows);
-        assert_int_equal(disk_judge(&remembered, &disk), cases[i].verdict);
+        assert_int_equal(disk_check(&remembered, &disk), cases[i].verdict);
     }
 }
 
@@ -94,7 +94,7 @@ static void test_a_disk_with_a_shorter_log_is_refused(void **state)
         struct disk_shown disk = shown('d', cases[i].shows);
         disk.log_term = cases[i].term;
         disk.log_index = cases[i].index;
-        assert_int_equal(disk_judge(&remembered, &disk), cases[i].verdict);
+        assert_int_equal(disk_check(&remembered, &disk), cases[i].verdict);
     }
     struct disk_shown disk = shown('d', "abcd");
     char text[1024];

@@ -421,9 +421,9 @@ static void a_promise_outlives_the_faulty_build(void **state)
     seed("command", SEEDED_ERROR, "poison");
     (void)SEND(&ann, "proposal.submit", POISON);
     const struct replica_place place = expect_halt("command:0");
-    world->nodes[1].keep_fault = CONCLAVE_IO;
+    world->nodes[1].save_fault = CONCLAVE_IO;
     assert_false(endorses(1, &world->chair, place.entry)); /* the promise is not durable */
-    world->nodes[1].keep_fault = CONCLAVE_OK;
+    world->nodes[1].save_fault = CONCLAVE_OK;
     assert_true(endorses(1, &world->chair, place.entry));
     mended[1] = true;
     restart(1, true);

@@ -405,7 +405,7 @@ static void a_signature_waits_until_it_is_kept(void **state)
 {
     (void)state;
     struct world *world = open_world(1);
-    world->nodes[1].keep_fault = CONCLAVE_DISK_FULL;
+    world->nodes[1].save_fault = CONCLAVE_DISK_FULL;
     world_start_all(world);
     assert_int_equal(world_await_leader(world, TIMEOUT_MS), 1);
     world_run(world, 500);

@@ -170,7 +170,7 @@ static void test_links_are_not_followed(void **state)
     assert_int_equal(symlink(target, link_path), 0);
     in(fixture, "log/hard", link_path);
     assert_int_equal(link(target, link_path), 0);
-    data_dir_files_hand_over(fixture->directory);
+    data_dir_files_chown(fixture->directory);
     assert_int_equal(owner_of(fixture, "notes"), 0);
 }
 

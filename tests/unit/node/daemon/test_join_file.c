@@ -26,16 +26,16 @@ static void test_the_stored_ticket_needs_no_disk_space(void **state)
     ticket.nodes[0].node_id = 1;
     (void)snprintf(ticket.nodes[0].address, sizeof ticket.nodes[0].address, "127.0.0.1:7101");
     scratch_make(path);
-    assert_int_equal(join_file_keep(path, &ticket, &error), CONCLAVE_OK);
+    assert_int_equal(join_file_save(path, &ticket, &error), CONCLAVE_OK);
     disk_faults_arm_all(ENOSPC);
-    assert_int_equal(join_file_keep(path, &ticket, &error), CONCLAVE_OK);
+    assert_int_equal(join_file_save(path, &ticket, &error), CONCLAVE_OK);
     ticket.token[0] = 1;
-    assert_int_equal(join_file_keep(path, &ticket, &error), CONCLAVE_DISK_FULL);
+    assert_int_equal(join_file_save(path, &ticket, &error), CONCLAVE_DISK_FULL);
     disk_faults_arm(0, 0);
-    assert_int_equal(join_file_kept(path, &kept, &error), CONCLAVE_OK);
+    assert_int_equal(join_file_load(path, &kept, &error), CONCLAVE_OK);
     assert_int_equal(kept.token[0], 0);
-    assert_int_equal(join_file_keep(path, &ticket, &error), CONCLAVE_OK);
-    assert_int_equal(join_file_kept(path, &kept, &error), CONCLAVE_OK);
+    assert_int_equal(join_file_save(path, &ticket, &error), CONCLAVE_OK);
+    assert_int_equal(join_file_load(path, &kept, &error), CONCLAVE_OK);
     assert_int_equal(kept.token[0], 1);
     scratch_remove(path);
 }

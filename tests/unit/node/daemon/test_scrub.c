@@ -131,7 +131,7 @@ static void test_damage_is_reported(void **state)
     /* The scrub waits at the damage. After the repair, the round is completed. */
     assert_int_equal(metric_value(&fixture->instruments.scrub_rounds), 0);
     log_memory_corrupt(fixture->log, 601, 77);
-    scrub_go_on(fixture->scrub, 601);
+    scrub_resume(fixture->scrub, 601);
     run_until(fixture, two_rounds);
     assert_int_equal(fixture->findings, 1);
 }

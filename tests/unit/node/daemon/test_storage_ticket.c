@@ -69,7 +69,7 @@ static void expect_last_address(unsigned entries)
     scratch_make(given);
     make_log(path, &first, entries);
     assert_int_equal(node_file_save(path, &stored, &error), CONCLAVE_OK);
-    assert_int_equal(join_file_keep(given, &first, &error), CONCLAVE_OK);
+    assert_int_equal(join_file_save(given, &first, &error), CONCLAVE_OK);
     scratch_join(ticket_path, given, "join");
     memset(&config, 0, sizeof config);
     config.node_id = 4;

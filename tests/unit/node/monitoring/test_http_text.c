@@ -176,7 +176,7 @@ static void expect_health(const struct monitoring_view *view, enum health health
 {
     struct health_report report;
     char text[HEALTH_WHY_BYTES];
-    health_judge(view, NOW_MS, &report);
+    health_evaluate(view, NOW_MS, &report);
     health_reason(&report, text);
     assert_string_equal(text, reason);
     assert_int_equal(report.health, health);
@@ -371,7 +371,7 @@ static void test_verbose(void **state)
     struct buffer text;
     view.read_ok_ms = NOW_MS - 2000;
     view.peers[0] = (struct rpc_peer){.node_id = 2, .error = "refused"};
-    health_judge(&view, NOW_MS, &report);
+    health_evaluate(&view, NOW_MS, &report);
     buffer_init(&text, 4096);
     health_write(&text, &report, true);
     buffer_append(&text, "", 1);
@@ -393,7 +393,7 @@ static void test_verbose(void **state)
     /* A connected node without its log takes no part. */
     view = healthy_view();
     view.peers[0] = (struct rpc_peer){.node_id = 2, .connected = true, .error = RPC_PEER_LOG_LOST};
-    health_judge(&view, NOW_MS, &report);
+    health_evaluate(&view, NOW_MS, &report);
     buffer_clear(&text);
     health_write(&text, &report, false);
     buffer_append(&text, "", 1);

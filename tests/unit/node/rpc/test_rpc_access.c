@@ -140,7 +140,7 @@ static void a_proof_is_checked(void **state)
     fixture_hello(fixture, 1);
     fixture_request(fixture, 1, 7, "prove", FIXTURE_NO_PARAMS);
     fixture_expect_error(fixture, 1, 7, "bad_request", "member");
-    assert_int_equal(rpc_requests_under_way(fixture->rpc), 0);
+    assert_int_equal(rpc_requests_in_flight(fixture->rpc), 0);
 }
 
 static bool binding_of(void *context, uint64_t connection_id, uint8_t binding[32])
@@ -362,7 +362,7 @@ static void a_former_key_cannot_sign_new_commands(void **state)
     assert_int_equal(fixture->replica->submit_count, 0);
     /* the key is known here, so no read is needed */
     assert_int_equal(fixture->replica->read_count, 0);
-    assert_int_equal(rpc_requests_under_way(fixture->rpc), 0);
+    assert_int_equal(rpc_requests_in_flight(fixture->rpc), 0);
 }
 
 /* Expects that a command signed with the last of 16 keys is accepted after the 15 others were

@@ -371,7 +371,7 @@ static void test_query_refused(void **state)
     fake->read_code = CONCLAVE_BUSY;
     fixture_request(fixture, 1, 6, "poll.get", FIXTURE_NO_PARAMS);
     fixture_expect_error(fixture, 1, 6, "busy", "");
-    assert_int_equal(rpc_requests_under_way(fixture->rpc), 0);
+    assert_int_equal(rpc_requests_in_flight(fixture->rpc), 0);
 }
 
 /* Answers may exceed 1 MiB, because one log entry may, but not 4 MiB. */
@@ -414,9 +414,9 @@ static void test_query_closed(void **state)
     fixture_request(fixture, 1, 2, "tally", FIXTURE_NO_PARAMS);
     rpc_readable(fixture->rpc, fixture->replica->reads[0].token, CONCLAVE_OK);
     fixture_disconnect(fixture, 1);
-    assert_int_equal(rpc_requests_under_way(fixture->rpc), 1);
+    assert_int_equal(rpc_requests_in_flight(fixture->rpc), 1);
     fixture_readable(fixture, 1, CONCLAVE_OK);
-    assert_int_equal(rpc_requests_under_way(fixture->rpc), 0);
+    assert_int_equal(rpc_requests_in_flight(fixture->rpc), 0);
     assert_int_equal(fixture->replica->query_count, 0); /* no query runs for a closed connection */
 }
 
@@ -580,7 +580,7 @@ static bool ask_with_failure(uint64_t countdown)
     if (!hit) {
         assert_int_equal(errors, 0);
     }
-    assert_int_equal(rpc_requests_under_way(fixture->rpc), 0);
+    assert_int_equal(rpc_requests_in_flight(fixture->rpc), 0);
     fixture_close(fixture);
     return hit;
 }

@@ -482,7 +482,7 @@ static void test_pipeline(void **state)
         place_last = place;
         msgpack_unpacked_destroy(&message);
     }
-    assert_int_equal(rpc_requests_under_way(node->fixture->rpc), 0);
+    assert_int_equal(rpc_requests_in_flight(node->fixture->rpc), 0);
 }
 
 /* Runs one of three nodes alone. Requests that need a majority are refused within their timeout,
@@ -497,7 +497,7 @@ static void test_no_quorum(void **state)
     ask(node, 6, "cluster.get", FIXTURE_NO_PARAMS);
     node_wait(node, 6000);
     fixture_expect_error(node->fixture, 1, 6, "no_leader", "`stale: true`");
-    assert_int_equal(rpc_requests_under_way(node->fixture->rpc), 0);
+    assert_int_equal(rpc_requests_in_flight(node->fixture->rpc), 0);
     ask(node, 7, "status", FIXTURE_NO_PARAMS);
     msgpack_unpacked message;
     const msgpack_object *status = fixture_expect_result(node->fixture, 1, 7, &message);

@@ -134,7 +134,7 @@ static void test_pipeline(void **state)
     }
     fixture_feed(fixture, 1, fixture_slice(&stream));
     rpc_run(fixture->rpc);
-    assert_int_equal(rpc_requests_under_way(fixture->rpc), 256);
+    assert_int_equal(rpc_requests_in_flight(fixture->rpc), 256);
     fixture_expect_limit(fixture, 1, 256, "busy", "limit", 256);
     assert_true(fixture_silent(fixture, 1));
     /* each connection has its own queue */
@@ -153,7 +153,7 @@ static void test_pipeline(void **state)
         fixture_expect_result(fixture, 1, i, &message);
         msgpack_unpacked_destroy(&message);
     }
-    assert_int_equal(rpc_requests_under_way(fixture->rpc), 2);
+    assert_int_equal(rpc_requests_in_flight(fixture->rpc), 2);
     assert_false(asked_to_close(fixture, 1));
     msgpack_sbuffer_destroy(&stream);
 }
@@ -334,7 +334,7 @@ static void test_wrong_params(void **state)
         assert_true(fixture_silent(fixture, 1));
     }
     assert_false(asked_to_close(fixture, 1));
-    assert_int_equal(rpc_requests_under_way(fixture->rpc), 0);
+    assert_int_equal(rpc_requests_in_flight(fixture->rpc), 0);
 }
 
 /* Expects a valid request to be answered if malformed bytes follow it. */
@@ -377,7 +377,7 @@ static void test_reads_limit(void **state)
         }
         assert_true(fixture_silent(fixture, id));
     }
-    assert_int_equal(rpc_requests_under_way(fixture->rpc), 8192);
+    assert_int_equal(rpc_requests_in_flight(fixture->rpc), 8192);
     fixture_request(fixture, 1, 5, "tally", FIXTURE_NO_PARAMS);
     fixture_expect_error(fixture, 1, 5, "busy", "");
     fixture_readable(fixture, 0, CONCLAVE_OK);
@@ -399,7 +399,7 @@ static void test_stop(void **state)
     msgpack_unpacked message;
     fixture_expect_result(fixture, 1, 1, &message);
     msgpack_unpacked_destroy(&message);
-    assert_int_equal(rpc_requests_under_way(fixture->rpc), 0);
+    assert_int_equal(rpc_requests_in_flight(fixture->rpc), 0);
 }
 
 /* Sends requests with bytes flipped, removed and repeated. Expects the RPC server to answer or to
@@ -441,7 +441,7 @@ static void test_damaged_streams(void **state)
         for (unsigned i = 0; i < fixture->replica->submit_count; i++) {
             fixture_decide(fixture, i, CONCLAVE_OK, FIXTURE_BYTES("\x80"));
         }
-        assert_int_equal(rpc_requests_under_way(fixture->rpc), 0);
+        assert_int_equal(rpc_requests_in_flight(fixture->rpc), 0);
         fixture_close(fixture);
     }
     /* some connections were closed, and some were not */

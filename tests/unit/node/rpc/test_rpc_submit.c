@@ -65,7 +65,7 @@ static void test_decided(void **state)
     assert_true(fixture_silent(fixture, 1));
     fixture_decide(fixture, 0, CONCLAVE_OK, REPLY);
     expect_reply(fixture, 1, 5);
-    assert_int_equal(rpc_requests_under_way(fixture->rpc), 0);
+    assert_int_equal(rpc_requests_in_flight(fixture->rpc), 0);
     assert_int_equal(fixture->replica->read_count, 0);
 }
 
@@ -101,7 +101,7 @@ static void test_bad_signature(void **state)
     fixture_readable(fixture, 0, CONCLAVE_OK);
     fixture_expect_error(fixture, 1, 5, "bad_signature", "\"ada\"");
     assert_int_equal(fixture->replica->submit_count, 0);
-    assert_int_equal(rpc_requests_under_way(fixture->rpc), 0);
+    assert_int_equal(rpc_requests_in_flight(fixture->rpc), 0);
 }
 
 static void test_wrong_cluster(void **state)
@@ -153,7 +153,7 @@ static void test_malformed_commands(void **state)
     submit(fixture, 1, 6, &(struct fixture_command){.author = "a b"}, 0);
     fixture_expect_error(fixture, 1, 6, "bad_request", "author");
     assert_int_equal(fixture->verify_count, 0);
-    assert_int_equal(rpc_requests_under_way(fixture->rpc), 0);
+    assert_int_equal(rpc_requests_in_flight(fixture->rpc), 0);
 }
 
 /* Returns the size of a body text that gives an envelope of this size. The rest of the envelope is:
@@ -207,7 +207,7 @@ static void test_unknown_author(void **state)
     fixture_readable(fixture, 0, CONCLAVE_OK);
     fixture_expect_error(fixture, 1, 5, "unknown_author", "\"bob\"");
     assert_int_equal(fixture->verify_count, 0);
-    assert_int_equal(rpc_requests_under_way(fixture->rpc), 0);
+    assert_int_equal(rpc_requests_in_flight(fixture->rpc), 0);
 }
 
 /* The author was admitted through another node a moment ago. */
@@ -245,7 +245,7 @@ static void test_author_read_fails(void **state)
     fixture->replica->author_code = CONCLAVE_IO;
     submit(fixture, 1, 4, &command, 0);
     fixture_expect_error(fixture, 1, 4, "io", "");
-    assert_int_equal(rpc_requests_under_way(fixture->rpc), 0);
+    assert_int_equal(rpc_requests_in_flight(fixture->rpc), 0);
 }
 
 static void test_replica_refuses(void **state)
@@ -271,7 +271,7 @@ static void test_replica_refuses(void **state)
         fixture_verify(fixture);
         fixture_expect_error(fixture, 1, i, late[i].name, late[i].fragment);
     }
-    assert_int_equal(rpc_requests_under_way(fixture->rpc), 0);
+    assert_int_equal(rpc_requests_in_flight(fixture->rpc), 0);
 }
 
 /* An unknown outcome comes with the author and nonce of the command. */
@@ -348,7 +348,7 @@ static void test_commands_limit(void **state)
             fixture_request(fixture, id, i, "submit", fixture_slice(&params));
         }
     }
-    assert_int_equal(rpc_requests_under_way(fixture->rpc), 8192);
+    assert_int_equal(rpc_requests_in_flight(fixture->rpc), 8192);
     fixture_request(fixture, 1, 5, "submit", fixture_slice(&params));
     fixture_expect_error(fixture, 1, 5, "busy", "not in the log");
     /* queries have their own limit */
@@ -392,7 +392,7 @@ static void test_a_connection_may_close_at_every_stage(void **state)
         assert_int_equal(rpc_connection_count(fixture->rpc), 0);
         /* requests that others still work on come back later and are dropped */
         bool waits = stage == AUTHOR || stage == VERIFYING || stage == DECIDING;
-        assert_int_equal(rpc_requests_under_way(fixture->rpc), waits ? 1 : 0);
+        assert_int_equal(rpc_requests_in_flight(fixture->rpc), waits ? 1 : 0);
         if (stage == AUTHOR) {
             fixture_readable(fixture, 0, CONCLAVE_OK);
         } else if (stage == VERIFYING) {
@@ -400,7 +400,7 @@ static void test_a_connection_may_close_at_every_stage(void **state)
         } else if (stage == DECIDING) {
             fixture_decide(fixture, 0, CONCLAVE_OK, REPLY);
         }
-        assert_int_equal(rpc_requests_under_way(fixture->rpc), 0);
+        assert_int_equal(rpc_requests_in_flight(fixture->rpc), 0);
         assert_int_equal(fake->submit_count, stage >= DECIDING ? 1 : 0);
         assert_true(fixture_silent(fixture, 1));
         fixture_close(fixture);
@@ -421,7 +421,7 @@ static void test_close_with_requests(void **state)
     fixture_disconnect(fixture, 2);
     rpc_decided(fixture->rpc, fixture->replica->submits[0].token, CONCLAVE_OK, REPLY);
     fixture_feed(fixture, 1, FIXTURE_BYTES("\x94\x00\x07"));
-    assert_int_equal(rpc_requests_under_way(fixture->rpc), 5);
+    assert_int_equal(rpc_requests_in_flight(fixture->rpc), 5);
 }
 
 /* Sends a command on a new connection and lets the n-th allocation fail. Expects an answer or a
@@ -477,7 +477,7 @@ static bool way_with_failure(uint64_t countdown)
         hit = true;
         memory_fault_arm(0);
     }
-    assert_int_equal(rpc_requests_under_way(fixture->rpc), 0);
+    assert_int_equal(rpc_requests_in_flight(fixture->rpc), 0);
     msgpack_sbuffer_destroy(&stream);
     fixture_close(fixture);
     return hit;

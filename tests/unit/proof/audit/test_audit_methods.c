@@ -208,7 +208,7 @@ static json_t *count_question(void)
     struct audit_result result;
     struct buffer packed;
     struct audit_sheet sheet = {0};
-    assert_int_equal(audit_sheet_turn_to(&sheet, &polls, poll, 0), CONCLAVE_OK);
+    assert_int_equal(audit_sheet_load(&sheet, &polls, poll, 0), CONCLAVE_OK);
     audit_sheet_count(&sheet, poll, 0, &result);
     buffer_init(&packed, LIMIT_ANSWER_BYTES);
     assert_int_equal(audit_figures_write(&packed, &people, poll, &sheet.roll, 0, &result),
@@ -322,7 +322,7 @@ static void expect_carried(const json_t *vector)
     const struct audit_poll *poll = audit_polls_find(&polls, slice_of_text("poll"));
     const json_t *expect = json_object_get(vector, "expect");
     struct audit_sheet sheet = {0};
-    assert_int_equal(audit_sheet_turn_to(&sheet, &polls, poll, 0), CONCLAVE_OK);
+    assert_int_equal(audit_sheet_load(&sheet, &polls, poll, 0), CONCLAVE_OK);
     assert_int_equal(sheet.roll.count, json_array_size(json_object_get(vector, "roll")));
     for (size_t i = 0; i < sheet.roll.count; i++) {
         const struct audit_voter *voter = &sheet.roll.voters[i];

@@ -72,7 +72,7 @@ static const struct paged *heap_of_sheet(const char *id)
 {
     struct audit_sheet sheet = {0};
     const struct audit_poll *poll = audit_poll(fixture.auditor, slice_of_text(id));
-    assert_int_equal(audit_sheet_turn_to(&sheet, &fixture.auditor->polls, poll, 0), CONCLAVE_OK);
+    assert_int_equal(audit_sheet_load(&sheet, &fixture.auditor->polls, poll, 0), CONCLAVE_OK);
     const struct paged *heap = sheet.roll.heap;
     audit_sheet_close(&sheet);
     return heap;

@@ -1,26 +1,26 @@
 /* The data about checkpoints that a node must keep across restarts. Its host stores the bytes. */
-#ifndef CONSENSUS_CHECKPOINT_KEPT_H
-#define CONSENSUS_CHECKPOINT_KEPT_H
+#ifndef CONSENSUS_CHECKPOINT_SAVED_H
+#define CONSENSUS_CHECKPOINT_SAVED_H
 
 #include "node/consensus/core.h"
 
-/* Passes the checkpoint state to host->keep, at once or when the save in progress has ended. */
-void checkpoint_keep(struct replica *replica);
+/* Passes the checkpoint state to host->save, at once or when the save in progress has ended. */
+void checkpoint_save(struct replica *replica);
 
 /* Loads the saved bytes. Returns CONFIG if they are corrupt or belong to another cluster;
  * NO_MEMORY. */
-enum conclave_code checkpoint_load_kept(struct replica *replica, struct slice bytes) MUST_USE;
+enum conclave_code checkpoint_load_saved(struct replica *replica, struct slice bytes) MUST_USE;
 
-/* The saved sizes and roots, for programs without a replica. checkpoint_read_kept returns CONFIG
- * like checkpoint_load_kept, or NO_MEMORY. */
+/* The saved sizes and roots, for programs without a replica. checkpoint_read_saved returns CONFIG
+ * like checkpoint_load_saved, or NO_MEMORY. */
 struct checkpoint_facts {
     struct checkpoint_claim signed_last, final; /* size 0: none */
     bool diverged;
     struct checkpoint_promise promise;
     struct buffer note; /* the final checkpoint, verbatim; the caller closes it */
 };
-enum conclave_code checkpoint_read_kept(const uint8_t cluster_id[CHECKPOINT_CLUSTER_BYTES],
-                                        struct slice bytes, struct checkpoint_facts *facts)
+enum conclave_code checkpoint_read_saved(const uint8_t cluster_id[CHECKPOINT_CLUSTER_BYTES],
+                                         struct slice bytes, struct checkpoint_facts *facts)
     MUST_USE;
 
 /* --- Entries that are set aside (checkpoint_promise.c) --- */

@@ -5,7 +5,7 @@
  * While the node has a promise, [entry, part: str] follows. Releases that could not keep the
  * promise refuse such bytes.
  */
-#include "node/consensus/checkpoint/checkpoint_kept.h"
+#include "node/consensus/checkpoint/checkpoint_saved.h"
 
 #include "common/base/logger.h"
 #include "common/base/memory.h"
@@ -14,10 +14,10 @@
 #include "common/codec/writer.h"
 #include "governance/machine.h"
 
-#define KEPT_VERSION      1u
-#define KEPT_ELEMENTS     3u
+#define SAVED_VERSION     1u
+#define SAVED_ELEMENTS    3u
 #define PAYLOAD_ELEMENTS  5u
-#define KEPT_BYTES        (CHECKPOINT_NOTE_BYTES_MAX + 1024u)
+#define SAVED_BYTES       (CHECKPOINT_NOTE_BYTES_MAX + 1024u)
 #define GENESIS_LOG_INDEX 2u
 
 /* --- Saving --- */
@@ -55,36 +55,36 @@ static void write_payload(struct buffer *payload, const struct checkpoints *chec
     }
 }
 
-void checkpoint_keep(struct replica *replica)
+void checkpoint_save(struct replica *replica)
 {
     struct checkpoints *checkpoints = &replica->checkpoints;
     const struct replica_host *host = replica->config.host;
-    if (checkpoints->keeping) {
-        checkpoints->keep_again = true;
+    if (checkpoints->saving) {
+        checkpoints->save_again = true;
         return;
     }
-    if (host->keep == NULL) {
+    if (host->save == NULL) {
         return; /* a host without a signer */
     }
     struct buffer payload;
-    struct buffer kept;
+    struct buffer saved;
     uint8_t digest[AUTH_SHA256_BYTES];
-    buffer_init(&payload, KEPT_BYTES);
-    buffer_init(&kept, KEPT_BYTES);
+    buffer_init(&payload, SAVED_BYTES);
+    buffer_init(&saved, SAVED_BYTES);
     write_payload(&payload, checkpoints);
     auth_sha256(buffer_slice(&payload), digest);
-    codec_write_array(&kept, KEPT_ELEMENTS);
-    codec_write_u64(&kept, KEPT_VERSION);
-    codec_write_bytes(&kept, buffer_slice(&payload));
-    codec_write_bytes(&kept, slice_of(digest, sizeof digest));
-    if (payload.status == CONCLAVE_OK && kept.status == CONCLAVE_OK) {
-        checkpoints->keeping = true;
-        host->keep(host->context, buffer_slice(&kept));
+    codec_write_array(&saved, SAVED_ELEMENTS);
+    codec_write_u64(&saved, SAVED_VERSION);
+    codec_write_bytes(&saved, buffer_slice(&payload));
+    codec_write_bytes(&saved, slice_of(digest, sizeof digest));
+    if (payload.status == CONCLAVE_OK && saved.status == CONCLAVE_OK) {
+        checkpoints->saving = true;
+        host->save(host->context, buffer_slice(&saved));
     } else {
         replica_fail(replica, CONCLAVE_NO_MEMORY, "no memory to save the checkpoint state");
     }
     buffer_close(&payload);
-    buffer_close(&kept);
+    buffer_close(&saved);
 }
 
 /* --- Loading --- */
@@ -164,7 +164,7 @@ static bool load_payload(struct checkpoints *checkpoints, const msgpack_object *
     return true;
 }
 
-bool replica_kept_valid(struct slice kept)
+bool replica_saved_valid(struct slice saved)
 {
     struct codec_tree tree;
     const msgpack_object *items;
@@ -172,10 +172,10 @@ bool replica_kept_valid(struct slice kept)
     struct slice payload;
     struct slice digest;
     uint8_t expected[AUTH_SHA256_BYTES];
-    if (codec_parse(&tree, kept) != CONCLAVE_OK) {
+    if (codec_parse(&tree, saved) != CONCLAVE_OK) {
         return false;
     }
-    bool valid = codec_get_array(&tree.root, KEPT_ELEMENTS, KEPT_ELEMENTS, &items, &count) ==
+    bool valid = codec_get_array(&tree.root, SAVED_ELEMENTS, SAVED_ELEMENTS, &items, &count) ==
                      CONCLAVE_OK &&
                  codec_get_bytes(&items[1], &payload) == CONCLAVE_OK &&
                  codec_get_bytes(&items[2], &digest) == CONCLAVE_OK;
@@ -195,8 +195,8 @@ static enum conclave_code load_parsed(struct checkpoints *checkpoints, const msg
     struct slice payload;
     struct slice digest;
     uint8_t expected[AUTH_SHA256_BYTES];
-    if (codec_get_array(root, KEPT_ELEMENTS, KEPT_ELEMENTS, &items, &count) != CONCLAVE_OK ||
-        codec_get_u64(&items[0], &version) != CONCLAVE_OK || version != KEPT_VERSION ||
+    if (codec_get_array(root, SAVED_ELEMENTS, SAVED_ELEMENTS, &items, &count) != CONCLAVE_OK ||
+        codec_get_u64(&items[0], &version) != CONCLAVE_OK || version != SAVED_VERSION ||
         codec_get_bytes(&items[1], &payload) != CONCLAVE_OK ||
         codec_get_bytes(&items[2], &digest) != CONCLAVE_OK) {
         return CONCLAVE_CONFIG;
@@ -229,8 +229,8 @@ static enum conclave_code load_bytes(struct checkpoints *checkpoints, struct sli
     return rv;
 }
 
-enum conclave_code checkpoint_read_kept(const uint8_t cluster_id[CHECKPOINT_CLUSTER_BYTES],
-                                        struct slice bytes, struct checkpoint_facts *facts)
+enum conclave_code checkpoint_read_saved(const uint8_t cluster_id[CHECKPOINT_CLUSTER_BYTES],
+                                         struct slice bytes, struct checkpoint_facts *facts)
 {
     ASSERT(cluster_id != NULL && facts != NULL);
     *facts = (struct checkpoint_facts){.diverged = false};
@@ -257,7 +257,7 @@ enum conclave_code checkpoint_read_kept(const uint8_t cluster_id[CHECKPOINT_CLUS
     return rv == CONCLAVE_OK || rv == CONCLAVE_NO_MEMORY ? rv : CONCLAVE_CONFIG;
 }
 
-enum conclave_code checkpoint_load_kept(struct replica *replica, struct slice bytes)
+enum conclave_code checkpoint_load_saved(struct replica *replica, struct slice bytes)
 {
     if (bytes.size == 0) {
         return CONCLAVE_OK;
@@ -402,7 +402,7 @@ enum conclave_code checkpoint_open(struct replica *replica)
                   FIELD_U64("node_id", replica->config.node_id));
         return CONCLAVE_CONFIG;
     }
-    return checkpoint_load_kept(replica, replica->config.kept);
+    return checkpoint_load_saved(replica, replica->config.saved);
 }
 
 void checkpoint_close(struct replica *replica)
