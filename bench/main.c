@@ -131,7 +131,7 @@ int main(int argc, char **argv)
     static struct options options;
     static struct cluster cluster;
     bool help;
-    tls_keep_buffers();
+    tls_pool_buffers();
     if (!options_parse(&options, argc, argv, &help)) {
         return 2;
     }

@@ -61,12 +61,13 @@ void fuzz_seeds(void)
     const char *section = "";
     for (int i = 0; i < SETTING_COUNT; i++) {
         const struct setting_info *info = &settings_table[i];
-        const char *standard = info->standard == NULL ? "" : info->standard;
+        const char *default_value = info->default_value == NULL ? "" : info->default_value;
         if (strcmp(section, info->section) != 0) {
             section = info->section;
             used += (size_t)snprintf(text + used, sizeof text - used, "[%s]\n", section);
         }
-        used += (size_t)snprintf(text + used, sizeof text - used, "%s = %s\n", info->key, standard);
+        used += (size_t)snprintf(text + used, sizeof text - used, "%s = %s\n", info->key,
+                                 default_value);
     }
     fuzz_seed_text("all", text);
     fuzz_seed_text("minimal", "; a node\n[node]\nid = 1\ndata_dir = /var/lib/x\n"

@@ -102,7 +102,7 @@ static enum conclave_code check_value(const struct setting_info *info, const cha
     case SETTING_CHOICE:
         return check_choice(info, text, where, error);
     case SETTING_TEXT:
-        if (text[0] == '\0' && info->standard[0] != '\0') {
+        if (text[0] == '\0' && info->default_value[0] != '\0') {
             settings_error_set(error, "%s: %s is empty", where, info->key);
             return CONCLAVE_CONFIG;
         }
@@ -162,7 +162,7 @@ enum conclave_code settings_finish(struct settings *settings, struct settings_er
                                info->key, info->section);
             return CONCLAVE_CONFIG;
         }
-        enum conclave_code code = settings_set(settings, i, info->standard, "default", error);
+        enum conclave_code code = settings_set(settings, i, info->default_value, "default", error);
         ASSERT(code == CONCLAVE_OK);
     }
     return CONCLAVE_OK;

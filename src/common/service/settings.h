@@ -40,8 +40,8 @@ struct setting_info {
     const char *const *choices; /* CHOICE: ends with NULL */
     /* TEXT: returns CONFIG with `error` set if the value is wrong. NULL: any text is allowed. */
     enum conclave_code (*check)(const char *text, const char *where, struct settings_error *error);
-    const char *value_name; /* in --help */
-    const char *standard;   /* default value, as text */
+    const char *value_name;    /* in --help */
+    const char *default_value; /* as text */
     const char *help;
 };
 

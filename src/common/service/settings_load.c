@@ -223,8 +223,8 @@ void settings_print_help(const struct setting_table *table)
         char flag[64];
         (void)snprintf(flag, sizeof flag, "--%s %s", info->flag, info->value_name);
         (void)printf("  %-25s %s", flag, info->help);
-        if (!info->required && info->standard[0] != '\0') {
-            (void)printf(" [%s]", info->standard);
+        if (!info->required && info->default_value[0] != '\0') {
+            (void)printf(" [%s]", info->default_value);
         }
         (void)printf("\n  %-25s   %s, [%s] %s\n", "", info->environment, info->section, info->key);
     }

@@ -25,10 +25,10 @@
 struct tls;
 struct tls_context;
 
-/* Keeps the memory of freed record buffers for later records (spare.c). This affects all uses of
- * OpenSSL in the process. So only `main` may call it, before any other use of OpenSSL, and a
+/* Keeps the memory of freed record buffers for later records (buffer_pool.c). This affects all uses
+ * of OpenSSL in the process. So only `main` may call it, before any other use of OpenSSL, and a
  * library never. */
-void tls_keep_buffers(void);
+void tls_pool_buffers(void);
 
 /* Starts OpenSSL for a process that soon ends. OpenSSL then frees nothing at the exit, and fills no
  * table for EVP_get_cipherbyname, which TLS does not need. Only `main` may call it, because it

@@ -78,7 +78,7 @@ int main(int argc, char **argv)
         (void)fputs("conclaved: /dev/null cannot be opened in place of a closed file\n", stderr);
         return NODE_FAILED;
     }
-    tls_keep_buffers();
+    tls_pool_buffers();
     if (argc > 1 && strcmp(argv[1], "recover") == 0) {
         return recover_run(argc - 1, argv + 1);
     }

@@ -5,7 +5,7 @@
 #include "node/rpc/answer.h"
 #include "node/rpc/pending.h"
 #include "node/rpc/rate_limit.h"
-#include "common/auth/nobody.h"
+#include "common/auth/dummy_key.h"
 #include "common/base/mutant.h"
 
 /* The most keys that are tried for one signature. */
@@ -128,7 +128,7 @@ static void look_up(struct rpc_request *request)
     enum conclave_code rv = rpc->operations->author(rpc->replica, request->author, &request->keys);
     if (rv == CONCLAVE_UNKNOWN_AUTHOR && hides_members(request)) {
         request->keys = (struct machine_author){.roles = ROLE_SET(ROLE_NOBODY)};
-        memcpy(request->keys.public_key, auth_nobodys_key, sizeof auth_nobodys_key);
+        memcpy(request->keys.public_key, auth_dummy_key, sizeof auth_dummy_key);
         rv = CONCLAVE_OK;
     }
     if (rv == CONCLAVE_UNKNOWN_AUTHOR && !request->author_read) {
@@ -177,7 +177,7 @@ void author_readable(struct rpc_request *request)
 
 /* Returns the next key to try after the first, or NULL. A stranger must not learn from the number
  * of tries who is a member. So there are always as many tries as for a member with the most keys,
- * and auth_nobodys_key replaces the missing ones. */
+ * and auth_dummy_key replaces the missing ones. */
 static const uint8_t *next_key(struct rpc_request *request)
 {
     const struct machine_author *keys = &request->keys;
@@ -193,7 +193,7 @@ static const uint8_t *next_key(struct rpc_request *request)
     }
     if (more + 1 < KEYS_TRIED_MAX && hides_members(request)) {
         request->keys_tried++;
-        return auth_nobodys_key;
+        return auth_dummy_key;
     }
     return NULL;
 }

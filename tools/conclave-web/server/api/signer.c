@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "common/auth/nobody.h"
+#include "common/auth/dummy_key.h"
 #include "common/json/convert.h"
 #include "server/client_source.h"
 
@@ -70,7 +70,7 @@ unsigned signer_try_keys(struct signer *signer, struct slice statement,
     signer->result = SIGNER_NONE;
     for (unsigned i = 0; i < tries; i++) {
         unsigned place = i == 0 ? first : i == first ? 0 : i;
-        const uint8_t *key = place < keys->count ? keys->items[place] : auth_nobodys_key;
+        const uint8_t *key = place < keys->count ? keys->items[place] : auth_dummy_key;
         if (auth_verify(key, statement, signature) && place < keys->count) {
             signer->result = place < keys->in_force ? SIGNER_CURRENT : SIGNER_OLD;
             signer->place = place;

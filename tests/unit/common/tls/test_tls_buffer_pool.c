@@ -67,7 +67,7 @@ static void other_allocations_are_unchanged(void **state)
 
 int main(void)
 {
-    tls_keep_buffers();
+    tls_pool_buffers();
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_next_record_gets_the_last_buffer),
         cmocka_unit_test(returned_buffers_above_the_limit_are_freed),

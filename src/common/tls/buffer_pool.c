@@ -58,7 +58,7 @@ static void spare_free(void *memory, const char *file, int line)
     free(memory);
 }
 
-void tls_keep_buffers(void)
+void tls_pool_buffers(void)
 {
     /* The call fails if OpenSSL has already allocated memory. OpenSSL then keeps using malloc. */
     (void)CRYPTO_set_mem_functions(spare_allocate, spare_resize, spare_free);
