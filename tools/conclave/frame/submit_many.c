@@ -5,7 +5,6 @@
 #include <stdatomic.h>
 #include <stdio.h>
 
-#include "common/base/memory.h"
 #include "proof/receipts.h"
 
 #define PROGRESS_EVERY 500u
@@ -15,7 +14,7 @@ struct sending {
     const struct submit_many *commands;
     atomic_size_t next, accepted;
     atomic_bool stopped;
-    bool *taken; /* per command: whether it was accepted before */
+    bool *is_repeated; /* per command: whether it was accepted before */
     bool shows_progress;
     pthread_mutex_t lock; /* protects the first failure */
     bool failed;
@@ -35,6 +34,14 @@ static void fail(struct sending *sending, size_t at, const struct conclave_failu
     atomic_store(&sending->stopped, true);
 }
 
+/* Records a failure that has no message of the client. */
+static void fail_with_code(struct sending *sending, size_t at, enum conclave_code code)
+{
+    struct conclave_failure failure = {.code = code};
+    (void)snprintf(failure.message, sizeof failure.message, "%s", conclave_code_text(code));
+    fail(sending, at, &failure);
+}
+
 static enum conclave_code repeated_code(const struct submit_many *commands)
 {
     return commands->repeated == CONCLAVE_OK ? CONCLAVE_DUPLICATE_ID : commands->repeated;
@@ -50,7 +57,7 @@ static enum conclave_code sign_and_submit(const struct sending *sending,
     struct auth_key key = sending->cli->key;
     uint8_t nonce[CONCLAVE_NONCE_BYTES];
     struct conclave_bytes reply;
-    (void)snprintf(author, sizeof author, "%s", sending->cli->author);
+    memcpy(author, sending->cli->author, sizeof author);
     if (commands->sign != NULL) {
         commands->sign(commands->context, i, author, &key);
     }
@@ -61,7 +68,7 @@ static enum conclave_code sign_and_submit(const struct sending *sending,
 }
 
 /* Submits one command. Returns false on failure. A command that was accepted before is not a
- * failure, but is recorded in `taken`. */
+ * failure, but is recorded in `is_repeated`. */
 static bool submit_one(struct sending *sending, struct conclave_client *client, size_t i)
 {
     struct body body;
@@ -71,13 +78,11 @@ static bool submit_one(struct sending *sending, struct conclave_client *client, 
     sending->commands->write(sending->commands->context, i, &body);
     enum conclave_code code = body_finish(&body, &packed);
     if (code != CONCLAVE_OK) {
-        struct conclave_failure failure = {.code = code};
-        (void)snprintf(failure.message, sizeof failure.message, "%s", conclave_code_text(code));
-        fail(sending, i, &failure);
+        fail_with_code(sending, i, code);
     } else {
         code = sign_and_submit(sending, client, i, buffer_slice(&packed));
         if (code == repeated_code(sending->commands)) {
-            sending->taken[i] = true;
+            sending->is_repeated[i] = true;
             code = CONCLAVE_OK;
         } else if (code != CONCLAVE_OK) {
             fail(sending, i, conclave_last_failure(client));
@@ -105,18 +110,16 @@ static void *send_commands(void *argument)
         fail(sending, atomic_load(&sending->next), &failure);
         return NULL;
     }
-    failure.code = receipts_guard(sending->cli, client);
-    if (failure.code != CONCLAVE_OK) {
-        (void)snprintf(failure.message, sizeof failure.message, "%s",
-                       conclave_code_text(failure.code));
-        fail(sending, atomic_load(&sending->next), &failure);
+    enum conclave_code code = receipts_guard(sending->cli, client);
+    if (code != CONCLAVE_OK) {
+        fail_with_code(sending, atomic_load(&sending->next), code);
     }
     while (!atomic_load(&sending->stopped)) {
         size_t i = atomic_fetch_add(&sending->next, 1);
         if (i >= sending->commands->count || !submit_one(sending, client, i)) {
             break;
         }
-        if (sending->taken[i]) {
+        if (sending->is_repeated[i]) {
             continue;
         }
         size_t accepted = atomic_fetch_add(&sending->accepted, 1) + 1;
@@ -188,10 +191,10 @@ static int send_first(struct sending *sending)
     cli->expected = CONCLAVE_OK;
     if (status != 0 && cli->client != NULL &&
         conclave_last_failure(cli->client)->code == repeated) {
-        sending->taken[0] = true;
+        sending->is_repeated[0] = true;
         status = 0;
     }
-    atomic_store(&sending->accepted, status == 0 && !sending->taken[0]);
+    atomic_store(&sending->accepted, status == 0 && !sending->is_repeated[0]);
     cli->request[0] = '\0'; /* later errors are not about the first command */
     return status;
 }
@@ -199,14 +202,15 @@ static int send_first(struct sending *sending)
 int submit_many(struct cli *cli, const struct submit_many *commands, size_t *accepted)
 {
     ASSERT(cli != NULL && commands != NULL && commands->count > 0 && accepted != NULL);
-    struct sending sending = {.cli = cli,
-                              .commands = commands,
-                              .next = 1,
-                              .taken = memory_allocate_zeroed(commands->count, sizeof(bool)),
-                              .shows_progress = cli->output.error_terminal && !cli->output.quiet,
-                              .lock = PTHREAD_MUTEX_INITIALIZER};
+    struct sending sending = {
+        .cli = cli,
+        .commands = commands,
+        .next = 1,
+        .is_repeated = scope_allocate(&cli->scope, commands->count, sizeof(bool)),
+        .shows_progress = cli->output.error_terminal && !cli->output.quiet,
+        .lock = PTHREAD_MUTEX_INITIALIZER};
     *accepted = 0;
-    if (sending.taken == NULL) {
+    if (sending.is_repeated == NULL) {
         return cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "out of memory");
     }
     int status = send_first(&sending);
@@ -215,9 +219,8 @@ int submit_many(struct cli *cli, const struct submit_many *commands, size_t *acc
     }
     *accepted = atomic_load(&sending.accepted);
     for (size_t i = 0; i < commands->count && status == 0; i++) {
-        status = sending.taken[i] ? commands->taken(commands->context, i) : 0;
+        status = sending.is_repeated[i] ? commands->on_repeated(commands->context, i) : 0;
     }
-    memory_free(sending.taken);
     (void)pthread_mutex_destroy(&sending.lock);
     return status;
 }

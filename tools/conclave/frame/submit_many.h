@@ -29,11 +29,11 @@ struct submit_many {
      * user, or an earlier run that was killed, can have added the id after the caller's check.
      * Called after all commands were sent. Returns 0, or the exit status of a failure that it has
      * reported. */
-    int (*taken)(void *context, size_t i);
+    int (*on_repeated)(void *context, size_t i);
 };
 
-/* Submits the commands and calls `taken` where necessary. Returns 0, or the exit status of the
- * first failure, which was already reported. Sets `*accepted` to the number of accepted
+/* Submits the commands and calls `on_repeated` where necessary. Returns 0, or the exit status of
+ * the first failure, which was already reported. Sets `*accepted` to the number of accepted
  * commands. */
 int submit_many(struct cli *cli, const struct submit_many *commands, size_t *accepted) MUST_USE;
 

@@ -216,7 +216,7 @@ static int remove_found(struct clean_up *work)
                                              .repeated = work->step == POLLS ? CONCLAVE_POLL_CLOSED
                                                                              : CONCLAVE_WRONG_STAGE,
                                              .name = name_item,
-                                             .taken = report_changed};
+                                             .on_repeated = report_changed};
         size_t accepted;
         status = commands.count == 0 ? 0 : submit_many(work->cli, &commands, &accepted);
     }

@@ -449,7 +449,7 @@ static int submit(struct admission *admission)
                                          .context = admission,
                                          .write = write_person,
                                          .name = name_person,
-                                         .taken = match_late_member};
+                                         .on_repeated = match_late_member};
     size_t accepted = 0;
     int status = commands.count == 0 ? 0 : submit_many(admission->cli, &commands, &accepted);
     if (status != 0 && accepted > 0 && !admission->cli->output.json) {

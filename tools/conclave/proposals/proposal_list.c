@@ -206,7 +206,7 @@ static int submit(struct submission *submission)
                                          .context = submission,
                                          .write = write_draft,
                                          .name = name_draft,
-                                         .taken = compare_late_proposal};
+                                         .on_repeated = compare_late_proposal};
     size_t accepted = 0;
     int status = commands.count == 0 ? 0 : submit_many(cli, &commands, &accepted);
     if (status != 0 && accepted > 0 && !cli->output.json) {

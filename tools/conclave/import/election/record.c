@@ -152,7 +152,7 @@ static int submit_all(struct recording *recording, const char *kind)
                                          .sign = casts ? record_sign_ballot : NULL,
                                          .repeated = casts ? CONCLAVE_BALLOT_FINAL : CONCLAVE_OK,
                                          .name = name_of_poll,
-                                         .taken = accept_repeated};
+                                         .on_repeated = accept_repeated};
     size_t accepted;
     return submit_many(recording->cli, &commands, &accepted);
 }
