@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "common/base/decimal.h"
+#include "common/codec/reader.h"
 #include "common/json/convert.h"
 #include "common/schema/schema.h"
 
@@ -20,7 +21,7 @@ static void fail_for_memory(struct pager *pager)
 struct pager pager_begin(struct source *source, const char *cursor,
                          const struct source_query *query)
 {
-    ASSERT(source != NULL && cursor != NULL && query != NULL);
+    ASSERT(source != NULL && query != NULL);
     struct scope *owner = query->scope == NULL ? source->scope : query->scope;
     struct pager pager = {.wanted = PAGER_ALL,
                           .page_items = LIMIT_PAGE_ITEMS,
@@ -68,19 +69,57 @@ static void read_page(struct pager *pager)
     body_copy(&params, pager->params);
     if (pager->from > 0) {
         params_write(
-            PARAMS(param_number("from", pager->from), param_number("position", pager->position)),
+            PARAMS(param_number("from", pager->from),
+                   param_if(pager->cursor != NULL, param_number("position", pager->position))),
             &params);
     } else if (pager->after == NULL) {
         params_write(PARAMS(pager->start), &params);
     }
     params_write(PARAMS(after_param(pager, pager->after), param_number("limit", limit)), &params);
     scope_clear(query.scope);
+    if (query.packed != NULL) {
+        *query.packed = (struct source_packed){.count = 0};
+    }
     query.params = PARAMS(param_body(&params));
     pager->page = source_run(pager->source, &query);
     body_close(&params);
     pager->code = pager->source->code;
     pager->page_items = LIMIT_PAGE_ITEMS;
     pager->next_item = 0;
+}
+
+/* Returns the cursor of the last packed item as a new reference, or NULL if no page follows. */
+static json_t *packed_cursor(struct pager *pager)
+{
+    const struct source_packed *packed = pager->query.packed;
+    const struct codec_field field = {pager->cursor, CODEC_ANY, true, 0, 0, 0};
+    const msgpack_object *value;
+    struct codec_error error;
+    if (!answer_has(pager->page, "more") || packed->count == 0 ||
+        codec_decode_map(&packed->items[packed->count - 1], &field, 1, false, &value, &error) !=
+            CONCLAVE_OK) {
+        return NULL;
+    }
+    json_t *cursor = convert_to_json(value);
+    if (cursor == NULL) {
+        fail_for_memory(pager);
+    }
+    return cursor;
+}
+
+/* Finds where the page after the current one begins. */
+static void move_cursor(struct pager *pager)
+{
+    /* The cursor has its own reference, because the caller may remove items from the page. */
+    json_t *next = pager->query.packed != NULL
+                       ? packed_cursor(pager)
+                       : json_incref(convert_next_page(pager->page.json, pager->cursor));
+    if (next != NULL && (next = scope_json(pager->query.scope, next)) == NULL) {
+        fail_for_memory(pager);
+    }
+    pager->after = json_string_value(next);
+    pager->from = answer_has(pager->page, "more") ? answer_u64(pager->page, "next.0") : 0;
+    pager->position = answer_u64(pager->page, "next.1");
 }
 
 bool pager_next(struct pager *pager)
@@ -94,19 +133,16 @@ bool pager_next(struct pager *pager)
         return false;
     }
     read_page(pager);
-    size_t count = answer_count(pager->page, "items");
+    size_t count = pager->query.packed != NULL ? pager->query.packed->count
+                                               : answer_count(pager->page, "items");
     if (pager->wanted != PAGER_ALL) {
         pager->wanted -= count < pager->wanted ? count : pager->wanted;
     }
-    /* The cursor has its own reference, because the caller may remove items from the page. */
-    struct answer next =
-        answer_borrow(pager->query.scope, convert_next_page(pager->page.json, pager->cursor));
-    pager->after = json_string_value(answer_keep(next.scope, next).json);
-    if (pager->after == NULL && json_is_string(next.json)) {
-        fail_for_memory(pager);
+    if (pager->cursor != NULL) {
+        move_cursor(pager);
+    } else {
+        pager->from = count > 0 && answer_has(pager->page, "more") ? pager->from + count : 0;
     }
-    pager->from = answer_has(pager->page, "more") ? answer_u64(pager->page, "next.0") : 0;
-    pager->position = answer_u64(pager->page, "next.1");
     pager->is_last = pager->wanted == 0 || (pager->after == NULL && pager->from == 0);
     return pager->code == CONCLAVE_OK;
 }
@@ -120,6 +156,14 @@ bool pager_next_item(struct pager *pager, struct answer *item)
     }
     *item = answer_item(answer_at(pager->page, "items"), pager->next_item++);
     return true;
+}
+
+void pager_seek(struct pager *pager, uint64_t from)
+{
+    ASSERT(pager->cursor == NULL && from > 0);
+    pager->from = from;
+    pager->is_last = false;
+    pager->page.json = NULL;
 }
 
 void pager_rewind(struct pager *pager)

@@ -33,12 +33,15 @@ struct pager {
     struct source *source;
     struct source_query query;
     const char *cursor;
-    uint64_t from, position; /* where the next page of events begins; `from` 0: at the start */
+    uint64_t from, position; /* where the next page of events or entries begins; 0: at the start */
 };
 
 /* Prepares to read a list. A page begins after the field `cursor` of the previous page's last item.
  * If a page has a log index and a position in `next`, as in event.list, the next page begins there
- * instead. The other arguments are those of source_ask. Copies the params. */
+ * instead. `cursor` is NULL for log.read, whose items are numbered without gaps (pager_seek).
+ *
+ * The other arguments are those of source_ask. Copies the params. With `.packed`, the caller uses
+ * pager_next instead of pager_next_item. */
 #define pager_open(source_, cursor_, ...) \
     pager_begin(source_, cursor_, &(struct source_query){.method = __VA_ARGS__})
 
@@ -54,6 +57,9 @@ bool pager_next(struct pager *pager) MUST_USE;
 bool pager_next_item(struct pager *pager, struct answer *item) MUST_USE;
 
 #define pager_foreach(item_, pager_) for (struct answer item_; pager_next_item(pager_, &item_);)
+
+/* Makes the next page of log.read begin at the log index `from`, also after the end of the list. */
+void pager_seek(struct pager *pager, uint64_t from);
 
 /* Restarts the list at its first item, and resets `wanted` to PAGER_ALL. */
 void pager_rewind(struct pager *pager);

@@ -3,7 +3,44 @@
 
 #include <conclave/limits.h>
 
+#include "common/codec/reader.h"
 #include "common/json/convert.h"
+
+static void close_tree(void *tree)
+{
+    codec_tree_close(tree);
+}
+
+/* Sets `query->packed` to the items of a page. Returns the rest of the page as a new reference, or
+ * NULL. */
+static json_t *split_page(const struct source_query *query, struct slice bytes)
+{
+    struct page {
+        msgpack_object *items;
+        bool more;
+    } page;
+    static const struct codec_field fields[] = {
+        {"items", CODEC_ARRAY, true, offsetof(struct page, items), 0, 0},
+        {"more", CODEC_BOOL, true, offsetof(struct page, more), 0, 0}};
+    struct codec_error error;
+    /* The tree points into a copy, because the next query overwrites `bytes`. */
+    struct slice copy = slice_of(scope_copy(query->scope, bytes), bytes.size);
+    struct codec_tree *tree =
+        scope_own(query->scope, scope_allocate(query->scope, 1, sizeof *tree), close_tree);
+    if (query->scope->failed || codec_parse(tree, copy) != CONCLAVE_OK ||
+        codec_decode_map(&tree->root, fields, 2, false, &page, &error) != CONCLAVE_OK) {
+        return NULL;
+    }
+    msgpack_object_array items = page.items->via.array;
+    for (uint32_t i = 0; i < items.size; i++) {
+        if (items.ptr[i].type != MSGPACK_OBJECT_MAP) {
+            return NULL;
+        }
+    }
+    *query->packed = (struct source_packed){items.ptr, items.size, bytes.size};
+    page.items->via.array.size = 0;
+    return convert_to_json(&tree->root);
+}
 
 /* Sends the query once. Returns the answer as a new reference, or NULL. Sets `source->code`, and
  * `problem` for a failure that does not come from `send`. */
@@ -33,7 +70,8 @@ static json_t *send_once(struct source *source, const struct source_query *query
     if (source->code != CONCLAVE_OK) {
         return NULL;
     }
-    json_t *answer = convert_packed_to_json(bytes);
+    json_t *answer = query->packed == NULL ? convert_packed_to_json(bytes)
+                                           : split_page(query, bytes);
     if (!json_is_object(answer)) {
         json_decref(answer);
         source->code = CONCLAVE_INTERNAL;

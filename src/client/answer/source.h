@@ -8,6 +8,8 @@
 #ifndef ANSWER_SOURCE_H
 #define ANSWER_SOURCE_H
 
+#include <msgpack.h>
+
 #include "client/answer/answer.h"
 #include "client/answer/params.h"
 
@@ -30,6 +32,14 @@ struct source {
     uint64_t first_index; /* 0 until there is such an answer */
 };
 
+/* The items of a page as MessagePack maps, for lists that are too long to convert to JSON. They
+ * belong to the scope of the page. */
+struct source_packed {
+    const msgpack_object *items;
+    uint32_t count;
+    size_t page_bytes; /* the size of the whole answer */
+};
+
 struct source_query {
     const char *method;
     const struct param *params; /* NULL: none */
@@ -37,6 +47,8 @@ struct source_query {
     /* The log index of an earlier answer, or 0. A node that has applied the log up to there may
      * answer without asking the leader, because its answer is not older than the earlier one. */
     uint64_t since_index;
+    /* Gets the items of a page, whose own `items` are then empty. NULL: converts them to JSON. */
+    struct source_packed *packed;
     bool is_fresh;        /* ignores `is_stale` of the source */
     bool is_quiet;        /* reports no failure, so the caller handles `code` */
     bool may_be_missing;  /* does not report CONCLAVE_NOT_FOUND */

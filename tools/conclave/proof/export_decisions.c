@@ -69,15 +69,18 @@ void export_collect_polls(struct export *export, const msgpack_object *entry)
 
 /* --- Links --- */
 
-/* Finds out whether one of the exported entries made the decision "poll/question". */
-static int is_written(struct cli *cli, const struct export *export, const char *id, bool *written)
+/* Finds out whether one of the exported entries made the decision that `link` names as
+ * "poll/question". */
+static int is_written(const struct export *export, struct answer link, bool *written)
 {
+    struct cli *cli = export->cli;
+    const char *id = answer_text(link, "");
     const char *slash = strchr(id, '/');
     *written = false;
     if (slash == NULL || (size_t)(slash - id) > LIMIT_ID_BYTES) {
         return cli_error(cli, CONCLAVE_INTERNAL, "", "the node's answer is not valid");
     }
-    struct scope scope = {.parent = &cli->scope};
+    struct scope scope = {.parent = link.scope};
     const char *poll = scope_copy(&scope, slice_of(id, (size_t)(slash - id)));
     struct answer decision = cli_ask(
         cli, "decision.get", PARAMS(param_text("poll", poll), param_text("question", slash + 1)),
@@ -88,20 +91,20 @@ static int is_written(struct cli *cli, const struct export *export, const char *
 }
 
 /* Removes links to decisions that were made after the last exported entry. */
-static int drop_later_links(struct cli *cli, const struct export *export, json_t *decision)
+static int drop_later_links(const struct export *export, struct answer decision)
 {
-    json_t *upheld_by = json_object_get(decision, "upheld_by");
-    const char *by = convert_text(decision, "superseded_by");
+    struct answer upheld_by = answer_at(decision, "upheld_by");
+    struct answer by = answer_at(decision, "superseded_by");
     bool written = true;
-    int status = by[0] == '\0' ? 0 : is_written(cli, export, by, &written);
+    int status = answer_is(by, "", "") ? 0 : is_written(export, by, &written);
     if (status == 0 && !written) {
-        (void)json_object_set_new(decision, "superseded_by", json_null());
-        (void)json_object_set_new(decision, "replaced_by", json_null());
+        (void)json_object_set_new(decision.json, "superseded_by", json_null());
+        (void)json_object_set_new(decision.json, "replaced_by", json_null());
     }
-    for (size_t i = json_array_size(upheld_by); status == 0 && i > 0; i--) {
-        status = is_written(cli, export, convert_item_text(upheld_by, i - 1), &written);
+    for (size_t i = answer_count(upheld_by, ""); status == 0 && i > 0; i--) {
+        status = is_written(export, answer_item(upheld_by, i - 1), &written);
         if (status == 0 && !written) {
-            (void)json_array_remove(upheld_by, i - 1);
+            (void)json_array_remove(upheld_by.json, i - 1);
         }
     }
     return status;
@@ -109,46 +112,45 @@ static int drop_later_links(struct cli *cli, const struct export *export, json_t
 
 /* --- Lines --- */
 
-/* Writes a decision if one of the written entries made it. Takes ownership of `decision`. */
-static int write_decision(struct export *export, json_t *decision)
+/* Writes a decision if one of the written entries made it. */
+static int write_decision(struct export *export, struct answer decision)
 {
-    uint64_t index = convert_u64(decision, "index");
+    uint64_t index = answer_u64(decision, "index");
     int status = 0;
-    if (decision == NULL) {
+    if (decision.json == NULL) {
         return cli_no_memory(export->cli);
     }
-    if (index >= export->first && index < export->from) {
-        if (export->without_links) {
-            backup_parts_drop_links(decision);
-        } else {
-            status = drop_later_links(export->cli, export, decision);
-        }
-        status = status == 0 ? export_line(export, "decision", json_incref(decision)) : status;
-        export->decisions++;
+    if (index < export->first || index >= export->from) {
+        return 0;
     }
-    json_decref(decision);
-    return status;
+    if (export->without_links) {
+        backup_parts_drop_links(decision.json);
+    } else {
+        status = drop_later_links(export, decision);
+    }
+    export->decisions++;
+    return status == 0 ? export_line(export, "decision", json_incref(decision.json)) : status;
 }
 
 /* Writes the decisions of one poll, or of all polls if `poll` is NULL. */
 static int write_decisions(struct export *export, const char *poll)
 {
-    char after[2 * LIMIT_ID_BYTES + 2] = "";
-    struct export_page page = {.more = true};
+    struct scope scope = {.parent = &export->cli->scope};
+    struct source_packed page;
+    struct pager decisions = pager_open(&export->source, "id", "decision.list",
+                                        PARAMS(param_text("poll", poll)), .scope = &scope,
+                                        .packed = &page, .may_be_missing = poll != NULL);
     int status = 0;
-    while (status == 0 && page.more) {
-        const struct param *params = PARAMS(param_text("poll", poll),
-                                            param_if(after[0] != '\0', param_text("after", after)),
-                                            param_number("limit", LIMIT_PAGE_ITEMS));
-        status = export_ask_page(export->cli, "decision.list", params, poll != NULL, &page);
+    while (status == 0 && pager_next(&decisions)) {
         for (uint32_t i = 0; status == 0 && i < page.count; i++) {
-            json_t *decision = convert_to_json(&page.items[i]);
-            snprintf(after, sizeof after, "%s", convert_text(decision, "id"));
-            status = write_decision(export, decision);
+            struct scope item = {.parent = &scope};
+            status = write_decision(export, answer_own(&item, convert_to_json(&page.items[i])));
+            scope_clear(&item);
         }
-        export_page_close(&page);
     }
-    return status;
+    scope_clear(&scope);
+    bool is_missing = poll != NULL && decisions.code == CONCLAVE_NOT_FOUND;
+    return decisions.code == CONCLAVE_OK || is_missing ? status : export->cli->status;
 }
 
 static int by_prefix(const void *a, const void *b)

@@ -24,12 +24,14 @@ void export_open(struct export *export, struct cli *cli, struct out_stream *out,
 {
     ASSERT(export != NULL && cli != NULL && first > 0);
     *export = (struct export){.cli = cli,
+                              .source = *cli_source(cli),
                               .file = out == NULL ? cli->output.file : out->file,
                               .out = out,
                               .first = first,
                               .from = first,
                               .to = to,
                               .all_polls = whole};
+    export->source.wants_page = NULL;
     export_pace_init(&export->pace);
     buffer_init(&export->polls, EXPORT_POLLS_BYTES);
 }
@@ -76,62 +78,6 @@ json_t *export_counts(const struct export *export)
                      json_sprintf("%" PRIu64, export->decisions));
 }
 
-/* --- Pages --- */
-
-static bool parse_page(struct export_page *page, struct slice answer)
-{
-    buffer_append(&page->bytes, answer.data, answer.size); /* the next query reuses `answer` */
-    if (codec_parse(&page->tree, buffer_slice(&page->bytes)) != CONCLAVE_OK) {
-        return false;
-    }
-    const msgpack_object *items = backup_member(&page->tree.root, "items");
-    const msgpack_object *more = backup_member(&page->tree.root, "more");
-    bool valid = items != NULL && more != NULL &&
-                 codec_get_bool(more, &page->more) == CONCLAVE_OK &&
-                 codec_get_array(items, 0, UINT32_MAX, &page->items, &page->count) == CONCLAVE_OK;
-    for (uint32_t i = 0; valid && i < page->count; i++) {
-        valid = page->items[i].type == MSGPACK_OBJECT_MAP;
-    }
-    page->more = page->more && page->count > 0;
-    return valid;
-}
-
-int export_ask_page(struct cli *cli, const char *method, const struct param *params, bool optional,
-                    struct export_page *page)
-{
-    ASSERT(cli != NULL && cli->client != NULL && page != NULL);
-    struct body body;
-    struct buffer packed;
-    struct conclave_bytes answer = {0};
-    *page = (struct export_page){.count = 0};
-    buffer_init(&page->bytes, LIMIT_ANSWER_BYTES);
-    body_init(&body);
-    params_write(params, &body);
-    params_write(PARAMS(param_if(cli->stale, param_flag("stale", true))), &body);
-    buffer_init(&packed, LIMIT_FRAME_BYTES);
-    enum conclave_code code = body_finish(&body, &packed);
-    body_close(&body);
-    if (code != CONCLAVE_OK) {
-        buffer_close(&packed);
-        return cli_error(cli, code, NULL, "%s", conclave_code_text(code));
-    }
-    code = conclave_query(cli->client, method, packed.data, packed.size, &answer);
-    buffer_close(&packed);
-    if (code != CONCLAVE_OK) {
-        return optional && code == CONCLAVE_NOT_FOUND ? 0 : cli_failure(cli, NULL);
-    }
-    return parse_page(page, slice_of(answer.data, answer.size))
-               ? 0
-               : cli_error(cli, CONCLAVE_INTERNAL, "", "the node's answer to %s is not valid",
-                           method);
-}
-
-void export_page_close(struct export_page *page)
-{
-    codec_tree_close(&page->tree);
-    buffer_close(&page->bytes);
-}
-
 /* --- Entries --- */
 
 static enum conclave_code write_entry(struct export *export, const msgpack_object *entry)
@@ -160,37 +106,28 @@ static bool has_index(const msgpack_object *entry, uint64_t index)
            found->via.u64 == index;
 }
 
-static void pause_after(struct export *export, const struct export_page *page)
+static void pause_after(struct export *export, struct answer page,
+                        const struct source_packed *entries)
 {
-    uint64_t last_index;
-    const msgpack_object *last = backup_member(&page->tree.root, "last");
-    if (last != NULL && codec_get_u64(last, &last_index) == CONCLAVE_OK) {
-        unsigned pause_ms = export_pace_page(&export->pace, clock_monotonic_ms(&clock_system),
-                                             last_index, page->count, page->bytes.size);
-        (void)poll(NULL, 0, (int)pause_ms);
-    }
+    unsigned pause_ms = export_pace_page(&export->pace, clock_monotonic_ms(&clock_system),
+                                         answer_u64(page, "last"), entries->count,
+                                         entries->page_bytes);
+    (void)poll(NULL, 0, (int)pause_ms);
 }
 
-/* Writes a page of entries. Sets `more` if the log has further ones. */
-static int write_page(struct export *export, bool *more)
+static int write_page(struct export *export, struct answer page,
+                      const struct source_packed *entries)
 {
-    struct export_page page;
-    uint64_t left = export->to - export->from + 1;
-    uint64_t most = export->pace.page_entries;
-    const struct param *params = PARAMS(param_number("from", export->from),
-                                        param_number("limit", left < most ? left : most));
-    int status = export_ask_page(export->cli, "log.read", params, false, &page);
-    for (uint32_t i = 0; status == 0 && i < page.count && i < left; i++) {
-        status = has_index(&page.items[i], export->from)
-                     ? conclude_write(export, write_entry(export, &page.items[i]))
+    int status = 0;
+    for (uint32_t i = 0; status == 0 && i < entries->count && export->from <= export->to; i++) {
+        status = has_index(&entries->items[i], export->from)
+                     ? conclude_write(export, write_entry(export, &entries->items[i]))
                      : cli_error(export->cli, CONCLAVE_INTERNAL, "",
                                  "the node's answer lacks entry %" PRIu64, export->from);
     }
-    *more = page.more;
     if (status == 0 && export->paced) {
-        pause_after(export, &page);
+        pause_after(export, page, entries);
     }
-    export_page_close(&page);
     return status == 0 ? export_flush(export) : status;
 }
 
@@ -205,15 +142,19 @@ int export_entries(struct export *export)
                                 .items = "commands",
                                 .total = export->to == UINT64_MAX ? 0
                                                                   : export->to + 1 - export->first};
-    bool more = true;
+    struct source_packed entries;
+    struct pager log = pager_open(&export->source, NULL, "log.read", .packed = &entries);
+    pager_seek(&log, export->from);
+    log.wanted = export->to - export->from + 1;
     int status = 0;
     progress_begin(&progress);
-    while (status == 0 && more && export->from <= export->to) {
-        status = write_page(export, &more);
+    while (status == 0 && export->from <= export->to && pager_next(&log)) {
+        status = write_page(export, log.page, &entries);
         progress_show(&progress, export->entries, export->commands);
+        log.page_items = export->pace.page_entries;
     }
     progress_end(&progress);
-    return status;
+    return log.code == CONCLAVE_OK ? status : export->cli->status;
 }
 
 /* --- Checkpoints --- */

@@ -11,6 +11,7 @@
 struct export
 {
     struct cli *cli;
+    struct source source; /* as cli_source, but leaves it to export_flush to flush the output */
     FILE *file;
     struct out_stream *out; /* the stream of `file`; NULL: standard output */
     bool msgpack;
@@ -66,21 +67,5 @@ int export_find_entry(struct cli *cli, uint64_t leaf_number, uint64_t *index) MU
  * the last of `size` leaves. That checkpoint usually covers these leaves. A missing receipt is no
  * error. */
 int export_hurry_checkpoint(struct cli *cli, uint64_t size) MUST_USE;
-
-/* One answer to a list query. It stays packed, unlike a page of pager.h, because converting
- * millions of entries to JSON would be slow. */
-struct export_page {
-    struct buffer bytes;
-    struct codec_tree tree;
-    const msgpack_object *items; /* maps */
-    uint32_t count;
-    bool more;
-};
-
-/* Sends a list query. An answer `not_found` is an empty page if `optional` is
- * set. The caller closes the page, also after an error. */
-int export_ask_page(struct cli *cli, const char *method, const struct param *params, bool optional,
-                    struct export_page *page) MUST_USE;
-void export_page_close(struct export_page *page);
 
 #endif

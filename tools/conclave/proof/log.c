@@ -9,13 +9,12 @@
 #include "frame/session.h"
 #include "common/json/convert.h"
 #include "common/json/entry_json.h"
-#include "proof/entry.h"
 #include "proof/log_range.h"
 
 #define SHOWN_COMMANDS 5u /* of each entry, in the short list */
-/* Internal commands: a standby replaces a voter, and deadlines have passed. */
-#define VOTER_REPLACED 2u
-#define TIMERS         5u
+/* Types of internal commands. */
+#define VOTER_REPLACED 2u /* a standby replaces a voter */
+#define TIMERS         5u /* deadlines have passed */
 
 /* Returns the id in a command's body, such as that of the poll. */
 static const char *subject(struct answer command)
@@ -124,7 +123,7 @@ struct log_view {
     uint64_t shown; /* entries so far */
     bool more;      /* the range has entries that were not read */
     struct json_stream stream;
-    struct scope page; /* owns the current page */
+    struct pager log;
 };
 
 static bool is_filtered(const struct log_view *view)
@@ -194,34 +193,37 @@ static uint64_t smaller(uint64_t a, uint64_t b)
     return a < b ? a : b;
 }
 
-/* Releases the current page, and reads another one. */
-static struct answer read_page(struct log_view *view, uint64_t from, uint64_t limit)
+/* Reads one page of at most `limit` entries. Returns false after a failure, which sets
+ * cli->status. */
+static bool read_page_at(struct log_view *view, uint64_t from, uint64_t limit)
 {
-    scope_clear(&view->page);
-    return entry_page(view->cli, &view->page, from, limit);
+    pager_seek(&view->log, from);
+    view->log.page_items = limit;
+    return pager_next(&view->log);
 }
 
 /* Prints the matching entries from index `from` on. Returns 0, or the exit status. */
 static int show_forward(struct log_view *view, uint64_t from)
 {
     struct log_range *range = &view->range;
-    view->more = from < range->end;
-    while (view->more && view->shown < view->limit && output_flush(&view->cli->output)) {
-        uint64_t wanted = is_filtered(view) ? LIMIT_PAGE_ITEMS : view->limit - view->shown;
-        struct answer page = read_page(view, from, smaller(wanted, range->end - from));
-        if (page.json == NULL) {
-            return view->cli->status;
-        }
-        struct answer entries = answer_at(page, "items");
-        size_t count = answer_count(entries, "");
-        for (size_t i = 0; i < count && view->shown < view->limit; i++) {
-            from = answer_u64(answer_item(entries, i), "index") + 1;
-            show_entry(view, answer_item(entries, i));
-        }
-        range->last = answer_u64(page, "last");
-        view->more = count > 0 && from <= range->last && from < range->end;
+    struct answer entry;
+    if (from >= range->end) {
+        return 0;
     }
-    return 0;
+    pager_seek(&view->log, from);
+    while (from < range->end && view->shown < view->limit) {
+        /* The node cannot filter, so it does not know how many entries will be shown. */
+        uint64_t wanted = is_filtered(view) ? PAGER_ALL : view->limit - view->shown;
+        view->log.page_items = smaller(smaller(wanted, LIMIT_PAGE_ITEMS), range->end - from);
+        if (!pager_next_item(&view->log, &entry)) {
+            break;
+        }
+        from = answer_u64(entry, "index") + 1;
+        show_entry(view, entry);
+    }
+    range->last = answer_u64(view->log.page, "last");
+    view->more = from <= range->last && from < range->end;
+    return view->log.code == CONCLAVE_OK ? 0 : view->cli->status;
 }
 
 /* Prints the matching entries before index `end`, the newest first. Nodes only read forward, and a
@@ -230,14 +232,13 @@ static int show_forward(struct log_view *view, uint64_t from)
 static int show_backward(struct log_view *view, uint64_t end)
 {
     uint64_t wanted = 1;
-    while (end > 1 && view->shown < view->limit && output_flush(&view->cli->output)) {
+    while (end > 1 && view->shown < view->limit) {
         wanted = smaller(smaller(wanted, LIMIT_PAGE_ITEMS), end - 1);
         wanted = is_filtered(view) ? wanted : smaller(wanted, view->limit - view->shown);
-        struct answer page = read_page(view, end - wanted, wanted);
-        if (page.json == NULL) {
+        if (!read_page_at(view, end - wanted, wanted)) {
             return view->cli->status;
         }
-        struct answer entries = answer_at(page, "items");
+        struct answer entries = answer_at(view->log.page, "items");
         size_t count = answer_count(entries, "");
         for (size_t i = count; count == wanted && i-- > 0 && view->shown < view->limit; end--) {
             show_entry(view, answer_item(entries, i));
@@ -258,11 +259,10 @@ static int show_last(struct log_view *view)
 {
     uint64_t end = view->range.end;
     if (end == UINT64_MAX) {
-        struct answer page = read_page(view, UINT64_MAX >> 1, 1); /* has only `last` */
-        if (page.json == NULL) {
+        if (!read_page_at(view, INT64_MAX, 1)) { /* an empty page, which has `last` */
             return view->cli->status;
         }
-        end = answer_u64(page, "last") + 1;
+        end = answer_u64(view->log.page, "last") + 1;
     }
     return view->cli->output.json ? show_forward(view, end > view->limit ? end - view->limit : 1)
                                   : show_backward(view, end);
@@ -271,11 +271,10 @@ static int show_last(struct log_view *view)
 static int finish_json(struct log_view *view, int status)
 {
     if (status == 0) {
-        json_t *last = json_sprintf("%" PRIu64, view->range.last);
+        json_t *last = scope_json(&view->cli->scope, json_sprintf("%" PRIu64, view->range.last));
         json_stream_array(&view->stream, "items");
         json_stream_field(&view->stream, "more", json_boolean(view->more));
         json_stream_field(&view->stream, "last", last);
-        json_decref(last);
     }
     return json_stream_close(&view->stream, status);
 }
@@ -284,7 +283,7 @@ static int run_log(struct cli *cli)
 {
     const struct args *args = &cli->args;
     struct log_view view = {.cli = cli,
-                            .page = {.parent = &cli->scope},
+                            .log = pager_open(cli_source(cli), NULL, "log.read"),
                             .author = args_text(args, "author"),
                             .kind = args_text(args, "kind")};
     bool from_end = !args_given(args, "from") && !args_given(args, "since") &&
@@ -308,7 +307,6 @@ static int run_log(struct cli *cli)
     json_stream_open(&view.stream, &cli->output, "log");
     status = from_end ? show_last(&view)
                       : show_forward(&view, from > view.range.first ? from : view.range.first);
-    scope_clear(&view.page);
     if (cli->output.json) {
         return finish_json(&view, status);
     }

@@ -11,7 +11,7 @@
 #include "proof/log_range.h"
 
 #include "arguments/past.h"
-#include "proof/entry.h"
+#include "frame/session.h"
 
 uint64_t log_range_time_ms(struct answer entry)
 {
@@ -26,6 +26,13 @@ bool log_range_has(const struct log_range *range, struct answer entry)
     return time_ms == 0 || (time_ms >= range->since_ms && time_ms <= range->until_ms);
 }
 
+/* Returns a page with only this entry. It is missing after a failure, which sets cli->status. */
+static struct answer read_entry(struct cli *cli, struct scope *scope, uint64_t index)
+{
+    return cli_ask(cli, "log.read", PARAMS(param_number("from", index), param_number("limit", 1)),
+                   .scope = scope);
+}
+
 /* Finds the first entry from `*index` on with a timestamp. Sets `*index` to that entry and
  * `*stamp_ms` to its timestamp, or `*stamp_ms` to 0 if there is none before `end`. */
 static int read_stamp(struct cli *cli, uint64_t end, uint64_t *index, uint64_t *stamp_ms)
@@ -34,7 +41,7 @@ static int read_stamp(struct cli *cli, uint64_t end, uint64_t *index, uint64_t *
     *stamp_ms = 0;
     while (status == 0 && *stamp_ms == 0 && *index < end) {
         struct scope scope = {.parent = &cli->scope};
-        struct answer page = entry_page(cli, &scope, *index, 1);
+        struct answer page = read_entry(cli, &scope, *index);
         status = page.json == NULL ? cli->status : 0;
         *stamp_ms = answer_u64(page, "items.0.time");
         *index += status == 0 && *stamp_ms == 0;
@@ -72,7 +79,7 @@ static int read_offset(struct cli *cli, uint64_t last, uint64_t *offset_ms)
     *offset_ms = 0;
     for (uint64_t index = last; status == 0 && !found && index > 0; index--) {
         struct scope scope = {.parent = &cli->scope};
-        struct answer page = entry_page(cli, &scope, index, 1);
+        struct answer page = read_entry(cli, &scope, index);
         status = page.json == NULL ? cli->status : 0;
         struct answer entry = answer_at(page, "items.0");
         found = answer_count(entry, "commands") > 0;

@@ -202,10 +202,56 @@ static void events_continue_at_a_place_in_the_log(void **state)
     assert_int_equal(events.code, CONCLAVE_OK);
 }
 
+static void items_can_stay_packed(void **state)
+{
+    struct node *node = *state;
+    bool hit = true;
+    for (uint64_t nth = 1; hit; nth++) {
+        struct source_packed page;
+        size_t count = 0;
+        node->scope.failed = false;
+        node->report_count = 0;
+        memory_fault_arm(nth);
+        struct pager polls = pager_open(&node->source, "id", "poll.list", .packed = &page);
+        while (pager_next(&polls)) {
+            assert_int_equal(answer_count(polls.page, "items"), 0);
+            for (uint32_t i = 0; i < page.count; i++) {
+                assert_int_equal(page.items[i].via.map.ptr[0].val.via.str.ptr[1], '1' + count++);
+            }
+        }
+        hit = memory_fault_hit();
+        memory_fault_arm(0);
+        assert_int_equal(node->report_count, polls.code != CONCLAVE_OK);
+        assert_true(polls.code == CONCLAVE_OK ? count == POLL_COUNT : hit);
+        scope_clear(&node->scope);
+    }
+}
+
+static void log_entries_continue_at_the_next_index(void **state)
+{
+    struct node *node = *state;
+    node->source.send = answer_events;
+    struct builder asked = builder_begin(&node->scope);
+    struct pager log = pager_open(&node->source, NULL, "log.read");
+    log.wanted = 9;
+    for (int round = 0; round < 2; round++) {
+        pager_seek(&log, round == 0 ? 7 : 3);
+        pager_foreach (params, &log) {
+            builder_add_item(&asked, "; ",
+                             answer_format(params, "{limit} from {from}[:{position}]"));
+        }
+    }
+    assert_string_equal(asked.text, "9 from 7; 8 from 8; 7 from 3");
+    assert_int_equal(log.code, CONCLAVE_OK);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(all_pages_are_read, open_node, close_node),
+        cmocka_unit_test_setup_teardown(items_can_stay_packed, open_node, close_node),
+        cmocka_unit_test_setup_teardown(log_entries_continue_at_the_next_index, open_node,
+                                        close_node),
         cmocka_unit_test_setup_teardown(events_continue_at_a_place_in_the_log, open_node,
                                         close_node),
         cmocka_unit_test_setup_teardown(a_failure_ends_the_list_and_is_reported_once, open_node,
