@@ -3,27 +3,25 @@
 
 #include <errno.h>
 #include <inttypes.h>
+#include <limits.h>
 #include <pthread.h>
-#include <sodium.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "common/base/memory.h"
 #include "client/history/node_tree.h"
 
-#define CLUSTER_TEXT_BYTES (2u * AUTH_CLUSTER_ID_BYTES + 1u)
-#define ROOT_BYTES         (PATH_MAX - CLUSTER_TEXT_BYTES - 1u)
-#define SENTENCE_BYTES     320u
-/* Messages and paths are arrays, so that a fork is reported even if memory runs out. */
-#define MESSAGE_BYTES (SENTENCE_BYTES + PATH_MAX + 128u)
+#define FORK "the cluster has lost or changed its history"
+/* Leaves room for the directory of a cluster, which is named by its id in hex. */
+#define ROOT_BYTES (PATH_MAX - 2u * AUTH_CLUSTER_ID_BYTES - 2u)
 
 struct history {
     struct history_options options;
     char root[ROOT_BYTES]; /* "": none */
     pthread_mutex_t lock;  /* protects the fields below */
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
-    struct known remembered;           /* of the cluster that was checked last */
-    char contradiction[MESSAGE_BYTES]; /* found since the last successful check; "": none */
+    struct known remembered;   /* of the cluster that was checked last */
+    const char *contradiction; /* found since the last successful check; NULL: none */
+    struct scope scope;        /* owns `contradiction` */
 };
 
 /* One check of a node. */
@@ -45,10 +43,11 @@ static bool is_about(const struct history *history, const struct known_cluster *
 static void recall(struct check *check)
 {
     struct history *history = check->history;
-    char id[CLUSTER_TEXT_BYTES];
-    sodium_bin2hex(id, sizeof id, check->cluster.id, sizeof check->cluster.id);
+    struct scope *scope = check->cluster.scope;
     if (history->root[0] != '\0') {
-        (void)snprintf(check->cluster.directory, PATH_MAX, "%s/%s", history->root, id);
+        check->cluster.directory =
+            scope_format(scope, "%s/%s", history->root,
+                         scope_hex(scope, slice_of(check->cluster.id, sizeof check->cluster.id)));
     }
     (void)pthread_mutex_lock(&history->lock);
     if (is_about(history, &check->cluster)) {
@@ -95,30 +94,37 @@ static enum conclave_code compare(struct check *check, uint64_t above)
     return code;
 }
 
+/* Describes the fork, and stores the evidence. */
+static const char *record_fork(struct check *check)
+{
+    struct scope *scope = check->cluster.scope;
+    const struct known *before = check->contradicted;
+    const char *sentence =
+        scope_format(scope,
+                     FORK ": it signed a log of %" PRIu64
+                          " leaves with the root %s..., and the node at %.96s has a log of %" PRIu64
+                          " leaves that does not continue it",
+                     before->size, scope_hex(scope, slice_of(before->root.bytes, 8)),
+                     client_probe_endpoint(check->probe), check->tree.size);
+    if (check->history->root[0] == '\0') {
+        return sentence;
+    }
+    const char *path = known_keep_evidence(before, &check->now, &check->cluster, sentence);
+    return path != NULL ? scope_format(scope, "%s; the evidence is in %s", sentence, path)
+                        : scope_format(scope, "%s; the evidence cannot be stored in %s: %s",
+                                       sentence, check->cluster.directory, strerror(errno));
+}
+
+/* Reports the fork, in a few words if memory runs out. */
 static enum conclave_code refuse(struct check *check)
 {
     struct history *history = check->history;
-    const struct known *before = check->contradicted;
-    char root[17];
-    char sentence[SENTENCE_BYTES];
-    char path[PATH_MAX];
-    char message[MESSAGE_BYTES];
-    sodium_bin2hex(root, sizeof root, before->root.bytes, 8);
-    (void)snprintf(sentence, sizeof sentence,
-                   "the cluster has lost or changed its history: it signed a log of %" PRIu64
-                   " leaves with the root %s..., and the node at %.96s has a log of %" PRIu64
-                   " leaves that does not continue it",
-                   before->size, root, client_probe_endpoint(check->probe), check->tree.size);
-    if (history->root[0] == '\0') {
-        (void)snprintf(message, sizeof message, "%s", sentence);
-    } else if (known_keep_evidence(before, &check->now, &check->cluster, sentence, path)) {
-        (void)snprintf(message, sizeof message, "%s; the evidence is in %s", sentence, path);
-    } else {
-        (void)snprintf(message, sizeof message, "%s; the evidence cannot be stored in %s: %s",
-                       sentence, check->cluster.directory, strerror(errno));
-    }
+    const char *message = record_fork(check);
+    message = check->cluster.scope->failed ? FORK : message;
     (void)pthread_mutex_lock(&history->lock);
-    memcpy(history->contradiction, message, sizeof message);
+    scope_clear(&history->scope);
+    const char *copy = scope_copy(&history->scope, slice_of_text(message));
+    history->contradiction = copy[0] == '\0' ? FORK : copy;
     (void)pthread_mutex_unlock(&history->lock);
     return client_probe_refuse(check->probe, message);
 }
@@ -128,22 +134,23 @@ static enum conclave_code refuse(struct check *check)
 static void approve(struct check *check)
 {
     struct history *history = check->history;
-    char message[MESSAGE_BYTES + 64];
+    struct scope *scope = check->cluster.scope;
     (void)pthread_mutex_lock(&history->lock);
-    if (history->contradiction[0] != '\0') {
-        (void)snprintf(message, sizeof message, "using another node, because one says that %s",
-                       history->contradiction);
-        history->options.warn(history->options.context, message);
-        history->contradiction[0] = '\0';
+    if (history->contradiction != NULL) {
+        const char *message = scope_format(scope, "using another node, because one says that %s",
+                                           history->contradiction);
+        history->options.warn(history->options.context,
+                              scope->failed ? history->contradiction : message);
+        history->contradiction = NULL;
     }
     if (check->now.size > check->remembered.size &&
         (!is_about(history, &check->cluster) || check->now.size > history->remembered.size)) {
         memcpy(history->cluster_id, check->cluster.id, sizeof history->cluster_id);
         known_copy(&history->remembered, &check->now);
         if (history->root[0] != '\0' && !known_remember(&check->now, &check->cluster)) {
-            (void)snprintf(message, sizeof message,
-                           "the cluster's checkpoint cannot be remembered in %s: %s",
-                           check->cluster.directory, strerror(errno));
+            const char *message =
+                scope_format(scope, "the cluster's checkpoint cannot be remembered in %s: %s",
+                             check->cluster.directory, strerror(errno));
             history->options.warn(history->options.context, message);
         }
     }
@@ -155,7 +162,8 @@ static enum conclave_code run(struct check *check)
     enum conclave_code code = node_tree_cluster(check->probe, check->cluster.id);
     if (code == CONCLAVE_OK) {
         recall(check);
-        code = compare(check, check->remembered.size);
+        code = check->cluster.scope->failed ? CONCLAVE_NO_MEMORY
+                                            : compare(check, check->remembered.size);
     }
     if (code == CONCLAVE_OK && check->contradicted != NULL) {
         code = node_tree_catch_up(check->probe);
@@ -175,8 +183,11 @@ static enum conclave_code run(struct check *check)
 static enum conclave_code check_node(void *context, struct client_probe *probe)
 {
     struct history *history = context;
+    struct scope scope = {0};
     struct check check = {
-        .history = history, .probe = probe, .cluster = {.chair_key = history->options.chair_key}};
+        .history = history,
+        .probe = probe,
+        .cluster = {.chair_key = history->options.chair_key, .directory = "", .scope = &scope}};
     known_init(&check.remembered);
     known_init(&check.receipt);
     known_init(&check.now);
@@ -184,6 +195,7 @@ static enum conclave_code check_node(void *context, struct client_probe *probe)
     known_close(&check.now);
     known_close(&check.receipt);
     known_close(&check.remembered);
+    scope_clear(&scope);
     return code;
 }
 
@@ -215,6 +227,7 @@ void history_close(struct history *history)
         return;
     }
     known_close(&history->remembered);
+    scope_clear(&history->scope);
     (void)pthread_mutex_destroy(&history->lock);
     memory_free(history);
 }

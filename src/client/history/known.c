@@ -4,12 +4,12 @@
 #include <dirent.h>
 #include <errno.h>
 #include <inttypes.h>
-#include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
+#include "client/answer/builder.h"
 #include "common/base/bounded_file.h"
 #include "common/base/whole_file.h"
 
@@ -59,17 +59,19 @@ void known_verify(struct known *known, const struct known_cluster *cluster, stru
 
 /* --- Reading --- */
 
-static bool join(char path[PATH_MAX], const struct known_cluster *cluster, const char *name)
+/* Returns the path of a file, or NULL with errno set. The caller may change the text. */
+static char *path_of(const struct known_cluster *cluster, const char *name)
 {
-    int size = snprintf(path, PATH_MAX, "%s/%s", cluster->directory, name);
-    errno = ENAMETOOLONG;
-    return cluster->directory[0] != '\0' && size > 0 && size < PATH_MAX;
+    struct builder path = builder_begin(cluster->scope);
+    builder_format(&path, "%s/%s", cluster->directory, name);
+    errno = cluster->scope->failed ? ENOMEM : ENOENT;
+    return cluster->scope->failed || cluster->directory[0] == '\0' ? NULL : path.memory;
 }
 
 static void read_file(struct known *known, const struct known_cluster *cluster, const char *name)
 {
-    char path[PATH_MAX];
-    FILE *file = join(path, cluster, name) ? fopen(path, "rbe") : NULL;
+    const char *path = path_of(cluster, name);
+    FILE *file = path == NULL ? NULL : fopen(path, "rbe");
     known->size = 0;
     if (file == NULL) {
         return;
@@ -103,7 +105,7 @@ static uint64_t index_in_name(const char *name)
 void known_read_newest_receipt(struct known *known, const struct known_cluster *cluster)
 {
     ASSERT(known != NULL && cluster != NULL);
-    char newest[NAME_MAX + 1] = "";
+    struct builder newest = builder_begin(cluster->scope);
     uint64_t highest = 0;
     DIR *directory = opendir(cluster->directory);
     known->size = 0;
@@ -115,19 +117,20 @@ void known_read_newest_receipt(struct known *known, const struct known_cluster *
         uint64_t index = index_in_name(entry->d_name);
         if (index > highest) {
             highest = index;
-            (void)snprintf(newest, sizeof newest, "%s", entry->d_name);
+            builder_cut(&newest, 0);
+            builder_add(&newest, entry->d_name);
         }
     }
     (void)closedir(directory);
     if (highest > 0) {
-        read_file(known, cluster, newest);
+        read_file(known, cluster, newest.text);
     }
 }
 
 /* --- Writing --- */
 
 /* Writes a file that only the owner can read, and creates its missing directories. */
-static bool write_file(char path[PATH_MAX], struct slice bytes, enum whole_file_place place)
+static bool write_file(char *path, struct slice bytes, enum whole_file_place place)
 {
     if (whole_file_write(path, bytes, 0600, place)) {
         return true;
@@ -149,9 +152,9 @@ static bool write_file(char path[PATH_MAX], struct slice bytes, enum whole_file_
 bool known_remember(const struct known *known, const struct known_cluster *cluster)
 {
     ASSERT(known != NULL && known->size > 0 && cluster != NULL);
-    char path[PATH_MAX];
+    char *path = path_of(cluster, REMEMBERED_NAME);
     /* Not synced, because the command waits for it. After a power failure the receipts remain. */
-    return join(path, cluster, REMEMBERED_NAME) &&
+    return path != NULL &&
            write_file(path, buffer_slice(&known->receipt), WHOLE_FILE_REPLACE_UNSYNCED);
 }
 
@@ -160,17 +163,15 @@ static void add_text(struct buffer *text, const char *words)
     buffer_append(text, words, strlen(words));
 }
 
-bool known_keep_evidence(const struct known *before, const struct known *now,
-                         const struct known_cluster *cluster, const char *sentence,
-                         char path[PATH_MAX])
+const char *known_keep_evidence(const struct known *before, const struct known *now,
+                                const struct known_cluster *cluster, const char *sentence)
 {
     ASSERT(before != NULL && before->size > 0 && now != NULL && sentence != NULL);
-    char root[17];
-    char name[64];
-    sodium_bin2hex(root, sizeof root, before->root.bytes, 8);
-    (void)snprintf(name, sizeof name, "fork-%" PRIu64 "-%s.txt", before->size, root);
-    if (!join(path, cluster, name)) {
-        return false;
+    const char *root = scope_hex(cluster->scope, slice_of(before->root.bytes, 8));
+    char *path = path_of(
+        cluster, scope_format(cluster->scope, "fork-%" PRIu64 "-%s.txt", before->size, root));
+    if (path == NULL) {
+        return NULL;
     }
     struct buffer text;
     buffer_init(&text, 3u * RECEIPT_BYTES_MAX);
@@ -190,5 +191,5 @@ bool known_keep_evidence(const struct known *before, const struct known *now,
     int cause = errno;
     buffer_close(&text);
     errno = cause;
-    return kept;
+    return kept ? path : NULL;
 }

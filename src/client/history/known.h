@@ -7,8 +7,7 @@
 #ifndef HISTORY_KNOWN_H
 #define HISTORY_KNOWN_H
 
-#include <limits.h>
-
+#include "client/answer/scope.h"
 #include "proof/audit/receipt.h"
 
 #define KNOWN_RECEIPT_SUFFIX ".tlog-proof"
@@ -24,7 +23,8 @@ struct known {
 struct known_cluster {
     uint8_t id[AUTH_CLUSTER_ID_BYTES];
     const uint8_t *chair_key; /* as for audit_receipt_open_with */
-    char directory[PATH_MAX]; /* "": there are no files */
+    const char *directory;    /* "": there are no files */
+    struct scope *scope;      /* owns the paths of the files */
 };
 
 void known_init(struct known *known);
@@ -45,9 +45,8 @@ void known_read_newest_receipt(struct known *known, const struct known_cluster *
 bool known_remember(const struct known *known, const struct known_cluster *cluster) MUST_USE;
 
 /* Stores the evidence of a fork, unless there is some for `before` already. `now` may have no
- * checkpoint. Sets `path` to the file. Returns false on failure, with errno set. */
-bool known_keep_evidence(const struct known *before, const struct known *now,
-                         const struct known_cluster *cluster, const char *sentence,
-                         char path[PATH_MAX]) MUST_USE;
+ * checkpoint. Returns the path of the file, or NULL with errno set. */
+const char *known_keep_evidence(const struct known *before, const struct known *now,
+                                const struct known_cluster *cluster, const char *sentence) MUST_USE;
 
 #endif
