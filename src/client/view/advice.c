@@ -6,6 +6,7 @@
 
 #include "common/base/duration.h"
 #include "client/view/cluster_rules.h"
+#include "client/answer/phrase.h"
 
 /* The advice for a node whose problem contains the text `problem`. The first match counts. */
 static const struct {
@@ -128,12 +129,10 @@ static void add_time(struct answer list, const struct cluster_view *view)
 {
     uint64_t ahead_ms = cluster_view_log_ahead(view);
     if (ahead_ms > 0) {
-        char ahead[DURATION_BYTES];
-        duration_words(ahead_ms, ahead);
         add(list, "warning", NULL,
             scope_format(list.scope,
                          "Log time, by which polls close, is %s ahead of the nodes' clocks.",
-                         ahead),
+                         phrase_duration(list.scope, ahead_ms)),
             "conclave cluster time", "as a chair");
     }
 }
@@ -144,10 +143,9 @@ static void add_certificate(struct answer list, const struct cluster_view *view)
     const char *node;
     if (cluster_view_certificate(view, &left_ms, &node) &&
         left_ms < CLUSTER_VIEW_CERTIFICATE_SOON_MS) {
-        char left[DURATION_BYTES];
-        duration_words(left_ms, left);
         const char *text = scope_format(list.scope, "The certificate of %s%s expires in %s.",
-                                        node[0] == '\0' ? "the CA" : "node ", node, left);
+                                        node[0] == '\0' ? "the CA" : "node ", node,
+                                        phrase_duration(list.scope, left_ms));
         add(list, "warning", node[0] == '\0' ? NULL : node, text,
             "conclave certs renew --dir certs", "where the CA's key is");
     }

@@ -12,8 +12,7 @@
 #include "proof/export_lines.h"
 #include "proof/record_ask.h"
 
-#define ROOT_TEXT_BYTES (2u * MERKLE_HASH_BYTES + 1u)
-#define HINT_ANEW       "keep this directory, and start a new backup in another one"
+#define HINT_ANEW "keep this directory, and start a new backup in another one"
 
 /* --- The directory --- */
 
@@ -100,13 +99,15 @@ void backup_next_close(struct backup_next *next)
 /* --- The history --- */
 
 /* Asks for the root of the first `leaves` leaves. Sets it to "" if the log has fewer. */
-static int ask_root(struct cli *cli, uint64_t leaves, char root[ROOT_TEXT_BYTES])
+static int ask_root(struct cli *cli, uint64_t leaves, const char **root)
 {
     struct record_proof proof;
     enum conclave_code code = record_prove(cli, UINT64_MAX, leaves, leaves, &proof);
-    root[0] = '\0';
-    if (code == CONCLAVE_OK) {
-        (void)sodium_bin2hex(root, ROOT_TEXT_BYTES, proof.root.bytes, MERKLE_HASH_BYTES);
+    *root = code == CONCLAVE_OK
+                ? scope_hex(&cli->scope, slice_of(proof.root.bytes, MERKLE_HASH_BYTES))
+                : "";
+    if (cli->scope.failed) {
+        return cli_no_memory(cli);
     }
     return code == CONCLAVE_OK || code == CONCLAVE_NOT_FOUND
                ? 0
@@ -118,9 +119,9 @@ static int ask_root(struct cli *cli, uint64_t leaves, char root[ROOT_TEXT_BYTES]
  * of those parts. */
 static int check_leaves(struct cli *cli, const struct backup_next *next)
 {
-    char root[ROOT_TEXT_BYTES];
+    const char *root;
     uint64_t index = 0; /* of the first new leaf */
-    int status = ask_root(cli, next->leaves, root);
+    int status = ask_root(cli, next->leaves, &root);
     if (status == 0) {
         status = export_find_entry(cli, next->leaves, &index);
     }
@@ -188,8 +189,8 @@ int backup_next_link(struct cli *cli, const struct backup_next *next, json_t *he
 
 int backup_next_mark_end(struct cli *cli, uint64_t leaves, json_t *end)
 {
-    char root[ROOT_TEXT_BYTES];
-    int status = ask_root(cli, leaves, root);
+    const char *root;
+    int status = ask_root(cli, leaves, &root);
     if (status == 0 && root[0] == '\0') {
         return cli_error(cli, CONCLAVE_NOT_FOUND, "run the command again",
                          "the node that answers now lacks the last entries of the backup");

@@ -30,7 +30,7 @@ struct save {
     const char *path;
     bool incremental;
     struct backup_next next; /* if it is incremental */
-    char node[24];           /* id of the node that is read; "": unknown */
+    const char *node;        /* id of the node that is read; "": unknown */
     bool from_leader;
     struct out_stream out;
     struct backup_hash hash;
@@ -85,7 +85,7 @@ static int connect_in_order(struct save *save, const struct cluster_view *view)
         /* no node is reachable by its own address: use the endpoints that the user gave */
         return 0;
     }
-    snprintf(save->node, sizeof save->node, "%s", view->nodes[order[0]].node);
+    save->node = scope_copy(&save->cli->scope, slice_of_text(view->nodes[order[0]].node));
     save->from_leader = order[0] == view->leader;
     conclave_close(save->cli->client);
     save->cli->client = NULL;
@@ -137,7 +137,7 @@ static int write_head(struct save *save)
         save->export.to == 0) {
         status = cli_error(save->cli, CONCLAVE_INTERNAL, "", "the node's answer is not understood");
     }
-    json_t *head = make_head(save, cluster);
+    json_t *head = scope_json(cluster.scope, make_head(save, cluster));
     if (status == 0 && save->incremental) {
         status = backup_next_check(save->cli, &save->next, cluster);
         status = status == 0 ? backup_next_link(save->cli, &save->next, head) : status;
@@ -146,7 +146,6 @@ static int write_head(struct save *save)
         status = export_line(&save->export, save->incremental ? "backup.part" : "backup",
                              json_incref(head));
     }
-    json_decref(head);
     return status;
 }
 
@@ -230,12 +229,11 @@ static int cover(struct save *save)
 static int write_end(struct save *save)
 {
     char checksum[BACKUP_CHECKSUM_LINE_BYTES];
-    json_t *end = export_counts(&save->export);
+    json_t *end = scope_json(&save->cli->scope, export_counts(&save->export));
     int status = save->incremental ? backup_next_mark_end(save->cli, save->leaves, end) : 0;
     if (status == 0) {
         status = export_line(&save->export, "end", json_incref(end));
     }
-    json_decref(end);
     if (status == 0) {
         status = export_flush(&save->export);
     }
@@ -375,6 +373,7 @@ int backup_run_save(struct cli *cli)
         return cli_no_memory(cli);
     }
     save->cli = cli;
+    save->node = "";
     save->incremental = args_given(&cli->args, "incremental");
     save->next.lock = -1;
     save->started_ms = clock_monotonic_ms(&clock_system);

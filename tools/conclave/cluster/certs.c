@@ -44,10 +44,9 @@ static int parse_algorithm(struct cli *cli, enum issue_algorithm *algorithm)
 static int read_ca(struct cli *cli, const char *directory, struct certificate *ca)
 {
     struct certificate all[CERTIFICATE_BUNDLE_MAX];
-    struct certs_paths paths;
     struct tls_error error;
     size_t count;
-    const struct issue_files files = certs_ca_files(directory, &paths);
+    const struct issue_files files = certs_ca_files(&cli->scope, directory);
     enum conclave_code code =
         certificate_read(files.certificate, all, CERTIFICATE_BUNDLE_MAX, &count, &error);
     if (code != CONCLAVE_OK) {
@@ -92,8 +91,7 @@ static int run_ca(struct cli *cli)
         status = certs_make_ca(cli, directory, cluster_id, name == NULL ? "" : name, algorithm,
                                days, false);
     }
-    struct certs_paths paths;
-    return status == 0 ? certs_report_made(cli, certs_ca_files(directory, &paths).certificate)
+    return status == 0 ? certs_report_made(cli, certs_ca_files(&cli->scope, directory).certificate)
                        : status;
 }
 
@@ -131,16 +129,14 @@ static int run_node(struct cli *cli)
         status =
             certs_make_node(cli, directory, ca.cluster_id, node_id, hosts, count, algorithm, days);
     }
-    struct certs_paths paths;
-    return status == 0
-               ? certs_report_made(cli, certs_node_files(directory, node_id, &paths).certificate)
-               : status;
+    return status == 0 ? certs_report_made(
+                             cli, certs_node_files(&cli->scope, directory, node_id).certificate)
+                       : status;
 }
 
 static int run_client(struct cli *cli)
 {
     const char *directory, *name = args_word(&cli->args, 0);
-    struct certs_paths ca_paths, paths;
     struct certificate ca;
     struct issue_request request = {.kind = CERTIFICATE_CLIENT, .name = name};
     struct tls_error error;
@@ -158,8 +154,8 @@ static int run_client(struct cli *cli)
         return status;
     }
     memcpy(request.cluster_id, ca.cluster_id, sizeof request.cluster_id);
-    const struct issue_files ca_files = certs_ca_files(directory, &ca_paths);
-    const struct issue_files files = certs_client_files(directory, name, &paths);
+    const struct issue_files ca_files = certs_ca_files(&cli->scope, directory);
+    const struct issue_files files = certs_client_files(&cli->scope, directory, name);
     enum conclave_code code = issue_certificate(&request, &ca_files, &files, &error);
     return code == CONCLAVE_OK ? certs_report_made(cli, files.certificate)
                                : certs_fail(cli, code, &error);
@@ -175,14 +171,13 @@ struct renewal {
 /* Renews FILE.pem, and FILE.key if requested. */
 static int renew_file(struct cli *cli, const char *path, const struct renewal *renewal)
 {
-    char key[CLI_PATH_BYTES];
-    struct certs_paths ca_paths;
+    const char *key;
     struct tls_error error;
-    int status = certs_key_path(cli, path, key);
+    int status = certs_key_path(cli, path, &key);
     if (status != 0) {
         return status;
     }
-    const struct issue_files ca = certs_ca_files(renewal->directory, &ca_paths);
+    const struct issue_files ca = certs_ca_files(&cli->scope, renewal->directory);
     const struct issue_files files = {.certificate = path, .key = key};
     enum conclave_code code =
         issue_renewal(&ca, &files, renewal->days, args_given(&cli->args, "new-key"), &error);
@@ -248,7 +243,6 @@ static int run_rotate(struct cli *cli)
 {
     const char *directory;
     const char *name = args_text(&cli->args, "name");
-    struct certs_paths paths;
     struct certificate ca;
     struct tls_error error;
     enum issue_algorithm algorithm;
@@ -265,7 +259,7 @@ static int run_rotate(struct cli *cli)
         status = read_ca(cli, directory, &ca);
     }
     if (status == 0) {
-        const struct issue_files files = certs_ca_files(directory, &paths);
+        const struct issue_files files = certs_ca_files(&cli->scope, directory);
         enum conclave_code code = issue_finish(&files, &finished, &error);
         status = code == CONCLAVE_OK ? 0 : certs_fail(cli, code, &error);
     }
@@ -303,8 +297,8 @@ static int find_former(struct cli *cli, const char *path, void *context)
     struct retirement *retirement = context;
     struct issue_standing standing;
     struct tls_error error;
-    char key[CLI_PATH_BYTES];
-    int status = certs_key_path(cli, path, key);
+    const char *key;
+    int status = certs_key_path(cli, path, &key);
     const struct issue_files files = {.certificate = path, .key = key};
     if (status != 0 || !is_shown(path)) {
         return status;
@@ -315,7 +309,7 @@ static int find_former(struct cli *cli, const char *path, void *context)
     }
     if (standing.signer == ISSUE_SIGNER_FORMER) {
         if (retirement->count == 0) {
-            retirement->first = scope_copy(&cli->scope, slice_of_text(path));
+            retirement->first = path;
         }
         retirement->count++;
     }
@@ -325,14 +319,13 @@ static int find_former(struct cli *cli, const char *path, void *context)
 static int run_retire(struct cli *cli)
 {
     const char *directory;
-    struct certs_paths paths;
     struct tls_error error;
     unsigned dropped;
     int status = parse_directory(cli, &directory);
     if (status != 0) {
         return status;
     }
-    struct retirement retirement = {.ca = certs_ca_files(directory, &paths)};
+    struct retirement retirement = {.ca = certs_ca_files(&cli->scope, directory)};
     bool finished;
     enum conclave_code code = issue_finish(&retirement.ca, &finished, &error);
     if (code == CONCLAVE_OK) {

@@ -39,8 +39,7 @@ struct walk {
 static bool walk_on(const char *name, void *context)
 {
     struct walk *walk = context;
-    char path[CLI_PATH_BYTES + 256];
-    (void)snprintf(path, sizeof path, "%s/%s", walk->directory, name);
+    const char *path = scope_format(&walk->cli->scope, "%s/%s", walk->directory, name);
     walk->status = walk->each(walk->cli, path, walk->context);
     walk->count++;
     return walk->status == 0 && walk->count < CERTS_FILES_MAX;
@@ -55,22 +54,23 @@ int certs_each(struct cli *cli, const char *directory,
                                : cli_error(cli, code, "", "%s: %s", directory, strerror(errno));
 }
 
-int certs_key_path(struct cli *cli, const char *path, char key[CLI_PATH_BYTES])
+int certs_key_path(struct cli *cli, const char *path, const char **key)
 {
     size_t size = strlen(path);
+    *key = "";
     if (size >= CLI_PATH_BYTES || !kept_name_ends(path, ".pem")) {
         return cli_usage(cli, "%s: a certificate's file name must end with .pem", path);
     }
-    (void)snprintf(key, CLI_PATH_BYTES, "%.*s.key", (int)(size - 4), path);
-    return 0;
+    *key = scope_format(&cli->scope, "%.*s.key", (int)(size - 4), path);
+    return cli->scope.failed ? cli_no_memory(cli) : 0;
 }
 
 int certs_examine(struct cli *cli, const struct issue_files *ca, const char *path,
                   struct issue_standing *standing)
 {
-    char key[CLI_PATH_BYTES];
+    const char *key;
     struct tls_error error;
-    int status = certs_key_path(cli, path, key);
+    int status = certs_key_path(cli, path, &key);
     if (status != 0) {
         return status;
     }
@@ -147,19 +147,17 @@ static enum state standing_state(struct scope *scope, const struct issue_standin
 static int check_file(struct cli *cli, const char *path, const struct certificate *certificate,
                       enum state *state, const char **problem)
 {
-    char directory[CLI_PATH_BYTES];
-    struct certs_paths paths;
     struct issue_standing standing;
     const char *slash = strrchr(path, '/');
-    int size = slash == NULL ? 1 : (int)(slash - path);
+    size_t size = slash == NULL ? 1 : (size_t)(slash - path);
     *state = VALID;
     *problem = "";
     if (certificate->kind == CERTIFICATE_OTHER || !kept_name_ends(path, ".pem") ||
-        (size_t)size >= CERTS_DIRECTORY_BYTES) {
+        size >= CERTS_DIRECTORY_BYTES) {
         return 0;
     }
-    (void)snprintf(directory, sizeof directory, "%.*s", size, slash == NULL ? "." : path);
-    const struct issue_files ca = certs_ca_files(directory, &paths);
+    const char *directory = slash == NULL ? "." : scope_copy(&cli->scope, slice_of(path, size));
+    const struct issue_files ca = certs_ca_files(&cli->scope, directory);
     if (access(ca.certificate, F_OK) != 0) {
         return 0;
     }
@@ -172,12 +170,17 @@ static int check_file(struct cli *cli, const char *path, const struct certificat
 
 /* --- Output --- */
 
+static const char *owner_text(struct scope *scope, const struct certificate *certificate)
+{
+    char text[CERTIFICATE_TEXT_BYTES];
+    certificate_describe_owner(certificate, text);
+    return scope_copy(scope, slice_of_text(text));
+}
+
 static json_t *describe(struct scope *scope, const char *file,
                         const struct certificate *certificate, enum state state,
                         const char *problem)
 {
-    char whose[CERTIFICATE_TEXT_BYTES];
-    certificate_describe_owner(certificate, whose);
     const char *begins = scope_time(scope, certificate->begins_ms);
     const char *ends = scope_time(scope, certificate->ends_ms);
     const char *fingerprint =
@@ -187,9 +190,9 @@ static json_t *describe(struct scope *scope, const char *file,
             ? ""
             : scope_hex(scope, slice_of(certificate->cluster_id, sizeof certificate->cluster_id));
     return json_pack("{s:s, s:s, s:s, s:s, s:s, s:s, s:s, s:s, s:s, s:s, s:s, s:s}", "file", file,
-                     "whose", whose, "cluster", cluster, "name", certificate->name, "issuer",
-                     certificate->issuer, "hosts", certificate->hosts, "algorithm",
-                     certificate->algorithm, "begins", begins, "ends", ends, "state",
+                     "whose", owner_text(scope, certificate), "cluster", cluster, "name",
+                     certificate->name, "issuer", certificate->issuer, "hosts", certificate->hosts,
+                     "algorithm", certificate->algorithm, "begins", begins, "ends", ends, "state",
                      state_names[state], "sha256", fingerprint, "problem", problem);
 }
 
@@ -197,7 +200,6 @@ static void list_one(struct listing *listing, const char *file,
                      const struct certificate *certificate, enum state standing,
                      const char *problem)
 {
-    char whose[CERTIFICATE_TEXT_BYTES];
     struct scope *scope = listing->items.scope;
     enum state time = time_state(certificate, listing);
     enum state state = standing == VALID ? time : standing;
@@ -206,8 +208,7 @@ static void list_one(struct listing *listing, const char *file,
     listing->broken += standing != VALID;
     (void)json_array_append_new(listing->items.json,
                                 describe(scope, file, certificate, state, problem));
-    certificate_describe_owner(certificate, whose);
-    output_table_cell(&listing->table, whose);
+    output_table_cell(&listing->table, owner_text(scope, certificate));
     output_table_cell(&listing->table, scope_time(scope, certificate->ends_ms));
     output_table_cell(
         &listing->table,

@@ -12,7 +12,8 @@
 int certs_parse_days(struct cli *cli, unsigned otherwise, unsigned *days) MUST_USE;
 
 /* Calls `each` with the path of each file of a directory whose name ends with .pem, in the order of
- * the names, until it returns nonzero. Returns that, or the exit status of a failure. */
+ * the names, until it returns nonzero. Returns that, or the exit status of a failure. The paths
+ * belong to cli->scope. */
 int certs_each(struct cli *cli, const char *directory,
                int (*each)(struct cli *cli, const char *path, void *context), void *context)
     MUST_USE;
@@ -23,7 +24,7 @@ int certs_examine(struct cli *cli, const struct issue_files *ca, const char *pat
                   struct issue_standing *standing) MUST_USE;
 
 /* Converts the name FILE.pem to FILE.key. Returns 0, or the exit status for another name. */
-int certs_key_path(struct cli *cli, const char *path, char key[CLI_PATH_BYTES]) MUST_USE;
+int certs_key_path(struct cli *cli, const char *path, const char **key) MUST_USE;
 
 /* Prints a new certificate. Returns 0, or the exit status. */
 int certs_report_made(struct cli *cli, const char *path) MUST_USE;

@@ -8,34 +8,27 @@
 
 #include "people/key.h"
 
-static struct issue_files files_of(const char *directory, const char *name,
-                                   struct certs_paths *paths)
+/* Both paths are "" if memory runs out, so that no certificate is written without its key. */
+static struct issue_files files_of(struct scope *scope, const char *directory, const char *name)
 {
-    ASSERT(strlen(directory) < CERTS_DIRECTORY_BYTES);
-    (void)snprintf(paths->certificate, sizeof paths->certificate, "%s/%s.pem", directory, name);
-    (void)snprintf(paths->key, sizeof paths->key, "%s/%s.key", directory, name);
-    return (struct issue_files){.certificate = paths->certificate, .key = paths->key};
+    struct issue_files files = {.certificate = scope_format(scope, "%s/%s.pem", directory, name),
+                                .key = scope_format(scope, "%s/%s.key", directory, name)};
+    return scope->failed ? (struct issue_files){.certificate = "", .key = ""} : files;
 }
 
-struct issue_files certs_ca_files(const char *directory, struct certs_paths *paths)
+struct issue_files certs_ca_files(struct scope *scope, const char *directory)
 {
-    return files_of(directory, "ca", paths);
+    return files_of(scope, directory, "ca");
 }
 
-struct issue_files certs_node_files(const char *directory, uint64_t node_id,
-                                    struct certs_paths *paths)
+struct issue_files certs_node_files(struct scope *scope, const char *directory, uint64_t node_id)
 {
-    char name[32];
-    (void)snprintf(name, sizeof name, "node%" PRIu64, node_id);
-    return files_of(directory, name, paths);
+    return files_of(scope, directory, scope_format(scope, "node%" PRIu64, node_id));
 }
 
-struct issue_files certs_client_files(const char *directory, const char *name,
-                                      struct certs_paths *paths)
+struct issue_files certs_client_files(struct scope *scope, const char *directory, const char *name)
 {
-    char whole[96];
-    (void)snprintf(whole, sizeof whole, "client-%.64s", name);
-    return files_of(directory, whole, paths);
+    return files_of(scope, directory, scope_format(scope, "client-%.64s", name));
 }
 
 int certs_fail(struct cli *cli, enum conclave_code code, const struct tls_error *error)
@@ -51,12 +44,10 @@ int certs_fail(struct cli *cli, enum conclave_code code, const struct tls_error 
 
 int certs_make_directory(struct cli *cli, const char *directory)
 {
-    char path[CLI_PATH_BYTES];
     if (strlen(directory) >= CERTS_DIRECTORY_BYTES) {
         return cli_usage(cli, "%s: the path is too long", directory);
     }
-    (void)snprintf(path, sizeof path, "%s/", directory);
-    if (!key_make_parents(path)) {
+    if (!key_make_parents(scope_format(&cli->scope, "%s/", directory))) {
         return cli_error(cli, CONCLAVE_IO, "", "%s cannot be created: %s", directory,
                          strerror(errno));
     }
@@ -67,9 +58,8 @@ int certs_make_ca(struct cli *cli, const char *directory,
                   const uint8_t cluster_id[CERTIFICATE_CLUSTER_BYTES], const char *name,
                   enum issue_algorithm algorithm, unsigned days, bool beside_the_old)
 {
-    struct certs_paths paths;
     struct tls_error error;
-    const struct issue_files files = certs_ca_files(directory, &paths);
+    const struct issue_files files = certs_ca_files(&cli->scope, directory);
     struct issue_request request = {
         .kind = CERTIFICATE_CA, .name = name, .algorithm = algorithm, .days = days};
     memcpy(request.cluster_id, cluster_id, sizeof request.cluster_id);
@@ -82,10 +72,9 @@ int certs_make_node(struct cli *cli, const char *directory,
                     const char *const *hosts, size_t host_count, enum issue_algorithm algorithm,
                     unsigned days)
 {
-    struct certs_paths ca_paths, paths;
     struct tls_error error;
-    const struct issue_files ca = certs_ca_files(directory, &ca_paths);
-    const struct issue_files files = certs_node_files(directory, node_id, &paths);
+    const struct issue_files ca = certs_ca_files(&cli->scope, directory);
+    const struct issue_files files = certs_node_files(&cli->scope, directory, node_id);
     struct issue_request request = {.kind = CERTIFICATE_NODE,
                                     .node_id = node_id,
                                     .host_count = host_count,

@@ -16,17 +16,10 @@
 #define CERTS_DAYS            397u
 #define CERTS_DIRECTORY_BYTES (CLI_PATH_BYTES - 128u)
 
-struct certs_paths {
-    char certificate[CLI_PATH_BYTES], key[CLI_PATH_BYTES];
-};
-
-/* Return the paths of the CA's, a node's and a client's files in `directory`, whose length the
- * caller has checked. */
-struct issue_files certs_ca_files(const char *directory, struct certs_paths *paths);
-struct issue_files certs_node_files(const char *directory, uint64_t node_id,
-                                    struct certs_paths *paths);
-struct issue_files certs_client_files(const char *directory, const char *name,
-                                      struct certs_paths *paths);
+/* Return the paths of the CA's, a node's and a client's files in `directory`. */
+struct issue_files certs_ca_files(struct scope *scope, const char *directory);
+struct issue_files certs_node_files(struct scope *scope, const char *directory, uint64_t node_id);
+struct issue_files certs_client_files(struct scope *scope, const char *directory, const char *name);
 
 /* Prints the reason why a certificate could not be made. Returns the exit status. */
 int certs_fail(struct cli *cli, enum conclave_code code, const struct tls_error *error);

@@ -65,15 +65,14 @@ static int check(struct cli *cli, const char *id)
 
 int cluster_run_address(struct cli *cli)
 {
-    char peer[LIMIT_ADDRESS_BYTES + 1] = "";
-    char client[LIMIT_ADDRESS_BYTES + 1] = "";
+    const char *peer = "", *client = "";
     uint64_t id;
     int status = cluster_parse_id(cli, 0, &id);
     if (status == 0) {
-        status = cluster_parse_address(cli, "peer", peer);
+        status = cluster_parse_address(cli, "peer", &peer);
     }
     if (status == 0) {
-        status = cluster_parse_address(cli, "client", client);
+        status = cluster_parse_address(cli, "client", &client);
     }
     if (status == 0 && strcmp(peer, client) == 0) {
         status = cli_usage(cli, "--peer and --client have the same address: %s", peer);

@@ -353,7 +353,7 @@ struct joining {
     const char *path;
 };
 
-int cluster_parse_address(struct cli *cli, const char *option, char text[LIMIT_ADDRESS_BYTES + 1])
+int cluster_parse_address(struct cli *cli, const char *option, const char **address)
 {
     const char *given = args_text(&cli->args, option);
     if (given == NULL) {
@@ -371,11 +371,14 @@ int cluster_parse_address(struct cli *cli, const char *option, char text[LIMIT_A
                            "loopback addresses (127.0.0.0/8 and ::1)",
                            what, given);
     }
-    if (status != 0) {
-        return status;
-    }
-    memcpy(text, given, strlen(given) + 1);
-    return 0;
+    *address = given;
+    return status;
+}
+
+static void set_addresses(struct join_ticket *ticket, const char *peer, const char *client)
+{
+    snprintf(ticket->peer_address, sizeof ticket->peer_address, "%s", peer);
+    snprintf(ticket->client_address, sizeof ticket->client_address, "%s", client);
 }
 
 /* Writes the current nodes into the ticket, except the ticket's own node. Sets `found` if that node
@@ -396,9 +399,7 @@ static int read_nodes(struct cli *cli, struct join_ticket *ticket, bool *found)
             continue;
         }
         *found = true;
-        snprintf(ticket->peer_address, sizeof ticket->peer_address, "%s", node->address);
-        snprintf(ticket->client_address, sizeof ticket->client_address, "%s",
-                 answer_text(item, "2"));
+        set_addresses(ticket, answer_text(item, "1"), answer_text(item, "2"));
     }
     if (status == 0 && conclave_cluster_id(cli->client, ticket->cluster_id) != CONCLAVE_OK) {
         status = cli_failure(cli, NULL);
@@ -442,21 +443,22 @@ static int add(struct cli *cli, struct joining *joining, const char *role, uint6
 {
     struct join_ticket *ticket = &joining->ticket;
     uint8_t hash[AUTH_SHA256_BYTES];
+    const char *peer = "", *client = "";
     bool found;
     int status = read_nodes(cli, ticket, &found);
     if (status == 0) {
-        status = cluster_parse_address(cli, "peer", ticket->peer_address);
+        status = cluster_parse_address(cli, "peer", &peer);
     }
     if (status == 0) {
-        status = cluster_parse_address(cli, "client", ticket->client_address);
+        status = cluster_parse_address(cli, "client", &client);
     }
-    if (status == 0 && strcmp(ticket->peer_address, ticket->client_address) == 0) {
-        status =
-            cli_usage(cli, "--peer and --client have the same address: %s", ticket->peer_address);
+    if (status == 0 && strcmp(peer, client) == 0) {
+        status = cli_usage(cli, "--peer and --client have the same address: %s", peer);
     }
     if (status != 0) {
         return status;
     }
+    set_addresses(ticket, peer, client);
     ticket->has_token = true;
     randombytes_buf(ticket->token, sizeof ticket->token);
     join_token_hash(slice_of(ticket->token, sizeof ticket->token), hash);

@@ -25,8 +25,7 @@ bool cluster_open_view(struct cli *cli, struct cluster_view *view, int *status) 
 /* Read a node's id from an argument, and a node's address from a required option. Return 0, or the
  * exit status. */
 int cluster_parse_id(struct cli *cli, size_t word, uint64_t *id) MUST_USE;
-int cluster_parse_address(struct cli *cli, const char *option, char text[LIMIT_ADDRESS_BYTES + 1])
-    MUST_USE;
+int cluster_parse_address(struct cli *cli, const char *option, const char **address) MUST_USE;
 
 int cluster_run_status(struct cli *cli);
 int cluster_run_add(struct cli *cli);

@@ -52,21 +52,20 @@ static size_t parse_hosts(const struct join_ticket *ticket, struct client_addres
 /* Makes the node's certificate unless it exists. If the CA's key is not in `directory`, prints the
  * command that makes the certificate instead. */
 static void provide_certificate(struct cli *cli, const struct join_ticket *ticket,
-                                const char *directory, const struct certs_paths *paths)
+                                const char *directory, const char *certificate)
 {
     struct client_address addresses[2];
-    struct certs_paths ca_paths;
     const char *hosts[2];
     const struct output *output = &cli->output;
     size_t count = parse_hosts(ticket, addresses, hosts);
-    const struct issue_files ca = certs_ca_files(directory, &ca_paths);
-    if (access(paths->certificate, F_OK) == 0) {
+    const struct issue_files ca = certs_ca_files(&cli->scope, directory);
+    if (access(certificate, F_OK) == 0) {
         return;
     }
     if (access(ca.key, R_OK) == 0 &&
         certs_make_node(cli, directory, ticket->cluster_id, ticket->node_id, hosts, count,
                         ISSUE_P256, CERTS_DAYS) == 0) {
-        output_print(output, OUTPUT_PLAIN, "Made the node's certificate: %s\n", paths->certificate);
+        output_print(output, OUTPUT_PLAIN, "Made the node's certificate: %s\n", certificate);
         return;
     }
     output_print(output, OUTPUT_PLAIN,
@@ -88,19 +87,16 @@ void cluster_start_print(struct cli *cli, const struct join_ticket *ticket, cons
 {
     ASSERT(cli != NULL && ticket != NULL && path != NULL);
     const struct output *output = &cli->output;
-    char directory[CERTS_DIRECTORY_BYTES] = ".";
-    struct certs_paths paths;
     if (output->quiet || output->json) {
         return;
     }
     bool tls = cli->ca != NULL;
     const char *slash = tls ? strrchr(cli->ca, '/') : NULL;
-    if (slash != NULL) {
-        (void)snprintf(directory, sizeof directory, "%.*s", (int)(slash - cli->ca), cli->ca);
-    }
-    (void)certs_node_files(directory, ticket->node_id, &paths);
+    const char *directory =
+        slash == NULL ? "." : scope_copy(&cli->scope, slice_of(cli->ca, (size_t)(slash - cli->ca)));
+    const struct issue_files paths = certs_node_files(&cli->scope, directory, ticket->node_id);
     if (tls) {
-        provide_certificate(cli, ticket, directory, &paths);
+        provide_certificate(cli, ticket, directory, paths.certificate);
     }
     output_print(output, OUTPUT_PLAIN,
                  "To start the node on this machine:\n"

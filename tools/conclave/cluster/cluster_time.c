@@ -12,6 +12,7 @@
 #include "common/base/duration.h"
 #include "common/base/state_version.h"
 #include "frame/session.h"
+#include "client/answer/phrase.h"
 
 /* Log time that is ahead by less than this is normal: it waits until the clocks catch up. */
 #define AHEAD_LEAST_MS 1000u
@@ -52,15 +53,14 @@ static int read_times(struct cli *cli, struct times *times)
 static void show(struct cli *cli, const struct times *times)
 {
     const struct output *output = &cli->output;
-    char ahead[DURATION_BYTES];
     output_field(output, "clocks", scope_time(&cli->scope, times->clock_ms));
     output_field(output, "log time", scope_time(&cli->scope, times->log_ms));
-    duration_words(times->ahead_ms, ahead);
     if (times->ahead_ms < AHEAD_LEAST_MS) {
         output_print(output, OUTPUT_GOOD, "Log time agrees with the nodes' clocks.\n");
         return;
     }
-    output_print(output, OUTPUT_NOTICE, "Log time is %s ahead of the nodes' clocks.\n", ahead);
+    output_print(output, OUTPUT_NOTICE, "Log time is %s ahead of the nodes' clocks.\n",
+                 phrase_duration(&cli->scope, times->ahead_ms));
 }
 
 static void show_json(struct cli *cli, const struct times *times)

@@ -6,6 +6,7 @@
 #include "common/base/duration.h"
 #include "cluster/cluster_view.h"
 #include "terminal/text.h"
+#include "client/answer/phrase.h"
 
 const char *cluster_view_lag_text(struct scope *scope, const struct cluster_view *view,
                                   size_t place)
@@ -133,16 +134,15 @@ uint64_t cluster_view_log_time(const struct cluster_view *view)
     return client_time_now(&view->time, &clock_system) + cluster_view_log_ahead(view);
 }
 
-void cluster_view_print_time(const struct output *output, const struct cluster_view *view)
+void cluster_view_print_time(const struct output *output, struct scope *scope,
+                             const struct cluster_view *view)
 {
     uint64_t ahead_ms = cluster_view_log_ahead(view);
     if (ahead_ms > 0) {
-        char ahead[DURATION_BYTES];
-        duration_words(ahead_ms, ahead);
         output_print(output, OUTPUT_NOTICE,
                      "log time, by which polls close, is %s ahead of the nodes' clocks: a chair "
                      "can set it back with conclave cluster time\n",
-                     ahead);
+                     phrase_duration(scope, ahead_ms));
     }
 }
 

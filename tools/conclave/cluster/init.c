@@ -29,14 +29,13 @@
 #define INI_LINE_BYTES     198 /* conclaved reads no longer lines (INI_MAX_LINE of inih is 200) */
 
 /* Parses "1=127.0.0.1:7101,127.0.0.1:7201". */
-static bool parse_node(const char *text, struct init_node *node)
+static bool parse_node(struct scope *scope, const char *text, struct init_node *node)
 {
-    char id[24];
     size_t id_size = strcspn(text, "=");
-    if (text[id_size] != '=' || id_size >= sizeof id) {
+    if (text[id_size] != '=') {
         return false;
     }
-    snprintf(id, sizeof id, "%.*s", (int)id_size, text);
+    const char *id = scope_copy(scope, slice_of(text, id_size));
     const char *peer = text + id_size + 1;
     size_t peer_size = strcspn(peer, ",");
     if (!decimal_parse_u64(id, &node->id) || node->id == 0 || node->id > INT64_MAX ||
@@ -44,8 +43,8 @@ static bool parse_node(const char *text, struct init_node *node)
         strlen(peer + peer_size + 1) > LIMIT_ADDRESS_BYTES) {
         return false;
     }
-    snprintf(node->peer, sizeof node->peer, "%.*s", (int)peer_size, peer);
-    snprintf(node->client, sizeof node->client, "%s", peer + peer_size + 1);
+    node->peer = scope_copy(scope, slice_of(peer, peer_size));
+    node->client = peer + peer_size + 1;
     struct client_address address;
     return client_address_parse(&address, node->peer) == CONCLAVE_OK &&
            client_address_parse(&address, node->client) == CONCLAVE_OK;
@@ -97,7 +96,7 @@ int init_parse_nodes(struct cli *cli, struct init *init)
     }
     for (size_t i = 0; i < count; i++) {
         const char *text = args_nth(&cli->args, "node", i);
-        if (!parse_node(text, &init->nodes[i])) {
+        if (!parse_node(&cli->scope, text, &init->nodes[i])) {
             return cli_usage(cli,
                              "--node %s: not NUMBER=PEER_ADDRESS,CLIENT_ADDRESS, such as "
                              "1=127.0.0.1:7101,127.0.0.1:7201",
@@ -247,15 +246,17 @@ static void write_body(struct buffer *buffer, const struct cli *cli, const struc
 /* Makes the key with which a node signs checkpoints, in node<N>.key. Uses an existing file. */
 static int make_node_key(struct cli *cli, const struct init *init, struct init_node *node)
 {
-    char path[CLI_PATH_BYTES + 40];
+    const char *name = scope_format(&cli->scope, "node%llu", (unsigned long long)node->id);
+    const char *path = scope_format(&cli->scope, "%s/%s.key", init->directory, name);
     char owner[LIMIT_ID_BYTES + 1];
     struct auth_key key;
-    snprintf(path, sizeof path, "%s/node%llu.key", init->directory, (unsigned long long)node->id);
+    if (cli->scope.failed) {
+        return cli_no_memory(cli);
+    }
     enum conclave_code code = auth_key_load(path, owner, &key);
     if (code == CONCLAVE_NOT_FOUND) {
-        snprintf(owner, sizeof owner, "node%llu", (unsigned long long)node->id);
         auth_key_generate(&key);
-        code = auth_key_save(path, owner, &key);
+        code = auth_key_save(path, name, &key);
     }
     if (code == CONCLAVE_OK) {
         memcpy(node->public_key, key.public_key, sizeof node->public_key);
@@ -342,8 +343,7 @@ static int write_configuration(struct cli *cli, const struct init *init, size_t 
     const char *path = scope_format(&cli->scope, "%s/node%llu.ini", init->directory, id);
     const char *tls = "";
     if (init->tls) {
-        struct certs_paths paths;
-        const struct issue_files files = certs_node_files(init->certs, id, &paths);
+        const struct issue_files files = certs_node_files(&cli->scope, init->certs, id);
         tls = scope_format(&cli->scope, "\n[tls]\nca = %s/ca.pem\ncertificate = %s\nkey = %s\n",
                            init->certs, files.certificate, files.key);
     }
@@ -369,11 +369,12 @@ static int write_configuration(struct cli *cli, const struct init *init, size_t 
 static int check_lines(struct cli *cli, const struct init *init)
 {
     for (size_t i = 0; i < init->node_count; i++) {
-        int size = snprintf(NULL, 0,
-                            init->tls ? "certificate = %s/certs/node%llu.pem"
-                                      : "node_key = %s/node%llu.key",
-                            init->directory, (unsigned long long)init->nodes[i].id);
-        if (size < 0 || size > INI_LINE_BYTES) {
+        const char *line = scope_format(&cli->scope,
+                                        init->tls ? "certificate = %s/certs/node%llu.pem"
+                                                  : "node_key = %s/node%llu.key",
+                                        init->directory, (unsigned long long)init->nodes[i].id);
+        int size = (int)strlen(line);
+        if (size > INI_LINE_BYTES) {
             return cli_usage(cli,
                              "--out: the path is %d bytes too long, because a line in a node's "
                              "configuration file has at most %d bytes",
@@ -385,9 +386,7 @@ static int check_lines(struct cli *cli, const struct init *init)
 
 int init_check_new(struct cli *cli, const char *out)
 {
-    char path[CLI_PATH_BYTES];
-    snprintf(path, sizeof path, "%.*s/genesis", CLI_PATH_BYTES - 16, out);
-    return access(path, F_OK) != 0
+    return access(scope_format(&cli->scope, "%s/genesis", out), F_OK) != 0
                ? 0
                : cli_error(
                      cli, CONCLAVE_USAGE,
@@ -399,21 +398,20 @@ int init_check_new(struct cli *cli, const char *out)
  * configuration. */
 int init_make_directory(struct cli *cli, struct init *init)
 {
-    char path[CLI_PATH_BYTES];
-    snprintf(path, sizeof path, "%s/", init->out);
-    if (strlen(init->out) + 64 > sizeof path || strpbrk(init->out, "\r\n;") != NULL) {
+    if (strlen(init->out) + 64 > CLI_PATH_BYTES || strpbrk(init->out, "\r\n;") != NULL) {
         return cli_usage(cli, "--out: the path is too long, or has a line feed or ; in it");
     }
-    if (!key_make_parents(path) || realpath(init->out, init->directory) == NULL) {
+    char *absolute = key_make_parents(scope_format(&cli->scope, "%s/", init->out))
+                         ? realpath(init->out, NULL)
+                         : NULL;
+    if (absolute == NULL) {
         return cli_error(cli, CONCLAVE_IO, "", "%s cannot be created: %s", init->out,
                          strerror(errno));
     }
-    int status = init_check_new(cli, init->out);
-    if (status != 0) {
-        return status;
-    }
-    snprintf(init->certs, sizeof init->certs, "%.*s/certs", CLI_PATH_BYTES - 16, init->directory);
-    return check_lines(cli, init);
+    init->certs = scope_format(&cli->scope, "%s/certs", absolute);
+    init->directory = scope_own(&cli->scope, absolute, free);
+    int status = cli->scope.failed ? cli_no_memory(cli) : init_check_new(cli, init->out);
+    return status != 0 ? status : check_lines(cli, init);
 }
 
 /* Makes the CA and the nodes' certificates. */

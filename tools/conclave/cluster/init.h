@@ -9,8 +9,7 @@
 
 struct init_node {
     uint64_t id;
-    char peer[LIMIT_ADDRESS_BYTES + 1];
-    char client[LIMIT_ADDRESS_BYTES + 1];
+    const char *peer, *client; /* addresses */
     uint8_t public_key[AUTH_PUBLIC_KEY_BYTES];
 };
 
@@ -19,10 +18,10 @@ struct init {
     const char *chair;
     const char *out;
     const struct genesis_former *former; /* the clusters before a restore; NULL: a new cluster */
-    const char *backup; /* with `former`: the backup file, for the printed start commands */
-    char directory[CLI_PATH_BYTES]; /* absolute path of `out` */
+    const char *backup;    /* with `former`: the backup file, for the printed start commands */
+    const char *directory; /* absolute path of `out` */
     bool tls;
-    char certs[CLI_PATH_BYTES]; /* with TLS: the directory of the certificates */
+    const char *certs; /* with TLS: the directory of the certificates */
     struct init_node nodes[LIMIT_NODES];
     size_t node_count;
     /* The first log time. For a restored cluster this is the log time at the end of the backup,

@@ -63,7 +63,7 @@ static int run_status(struct cli *cli)
             cluster_view_print(&cli->output, &cli->scope, &view);
             cluster_rules_print(&cli->output, &view);
             print_ballot_checks(&cli->output, &view);
-            cluster_view_print_time(&cli->output, &view);
+            cluster_view_print_time(&cli->output, &cli->scope, &view);
             cluster_view_print_security(&cli->output, &cli->scope, &view);
             own_clock_say(cli, client_time_offset(&view.time, &clock_system), false);
         }

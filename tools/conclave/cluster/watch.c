@@ -212,15 +212,10 @@ static int follow(struct cli *cli, struct watching *watching)
 }
 
 /* Reads a place: "12", or "12:3" for the event with position 3 in entry 12. */
-static bool parse_place(const char *text, struct conclave_place *place)
+static bool parse_place(struct scope *scope, const char *text, struct conclave_place *place)
 {
-    char index[sizeof "18446744073709551615"];
     size_t size = strcspn(text, ":");
-    if (size >= sizeof index) {
-        return false;
-    }
-    memcpy(index, text, size);
-    index[size] = '\0';
+    const char *index = scope_copy(scope, slice_of(text, size));
     return decimal_parse_u64(index, &place->index) && place->index > 0 &&
            (text[size] == '\0' || decimal_parse_u64(text + size + 1, &place->position));
 }
@@ -235,7 +230,7 @@ static int run_watch(struct cli *cli)
     if (status != 0) {
         return status;
     }
-    if (from != NULL && !parse_place(from, &watching.from)) {
+    if (from != NULL && !parse_place(&cli->scope, from, &watching.from)) {
         return cli_usage(cli, "--from %s: not a log index such as 12, or a place such as 12:3",
                          from);
     }

@@ -24,7 +24,7 @@ bool key_make_parents(const char *path)
         return false;
     }
     memcpy(part, path, size + 1);
-    for (char *at = part + 1; *at != '\0'; at++) {
+    for (char *at = part + (size > 0); *at != '\0'; at++) {
         if (*at == '/') {
             *at = '\0';
             if (mkdir(part, 0700) != 0 && errno != EEXIST) {

@@ -232,9 +232,9 @@ static bool sort_people(struct admission *admission)
 
 /* --- Missing keys --- */
 
-static void key_path(const char *directory, const struct person *person, char path[CLI_PATH_BYTES])
+static const char *key_path(struct scope *scope, const char *directory, const struct person *person)
 {
-    (void)snprintf(path, CLI_PATH_BYTES, "%s/%s.key", directory, person->id);
+    return scope_format(scope, "%s/%s.key", directory, person->id);
 }
 
 /* Collects the people to admit. With --make-keys, a person without a key gets the key from an
@@ -244,7 +244,7 @@ static void find_missing(struct admission *admission, const char *keys)
     for (size_t i = 0; i < people_count(&admission->people); i++) {
         struct person *person = people_at(&admission->people, i);
         struct key_file file = {.locked = false};
-        char path[CLI_PATH_BYTES];
+        struct scope scope = {.parent = &admission->cli->scope};
         if (person->is_member) {
             continue;
         }
@@ -259,7 +259,7 @@ static void find_missing(struct admission *admission, const char *keys)
                          person->id, person->id);
             continue;
         }
-        key_path(keys, person, path);
+        const char *path = key_path(&scope, keys, person);
         enum conclave_code code = key_file_read(path, &file);
         if (code == CONCLAVE_OK && strcmp(file.member_id, person->id) == 0) {
             memcpy(person->key, file.key.public_key, sizeof person->key);
@@ -271,6 +271,7 @@ static void find_missing(struct admission *admission, const char *keys)
                 person->id, path);
         }
         key_file_wipe(&file);
+        scope_clear(&scope);
     }
 }
 
@@ -280,14 +281,15 @@ static int make_keys(struct admission *admission, const char *keys)
     for (size_t i = 0; i < admission->missing_count && status == 0; i++) {
         struct person *person = admission->missing[i];
         if (!person->has_key) {
-            char path[CLI_PATH_BYTES];
+            struct scope scope = {.parent = &admission->cli->scope};
             struct auth_key key;
-            key_path(keys, person, path);
+            const char *path = key_path(&scope, keys, person);
             status = key_create(admission->cli, path, person->id, &key, NULL);
             memcpy(person->key, key.public_key, sizeof person->key);
             person->has_key = status == 0;
             admission->keys_made += status == 0;
             auth_key_wipe(&key);
+            scope_clear(&scope);
         }
     }
     return status;
@@ -504,6 +506,7 @@ static int admit(struct admission *admission, const char *path, const char *keys
     }
     if (status == 0) {
         find_missing(admission, keys);
+        status = admission->cli->scope.failed ? cli_no_memory(admission->cli) : 0;
     }
     int wrong = problems_report(admission->cli, &admission->problems, "nobody was admitted");
     if (wrong != 0 || status != 0) {
