@@ -68,10 +68,10 @@ static struct recipient *add_recipient(struct reading *reading, const char *memb
 /* Begins the section in a line that starts with '['. */
 static void begin_section(struct reading *reading, const char *line)
 {
-    char name[LIMIT_ID_BYTES + 2];
     size_t size = strcspn(line + 1, "]\r\n");
-    (void)snprintf(name, sizeof name, "%.*s", (int)(size < sizeof name ? size : sizeof name - 1),
-                   line + 1);
+    /* One byte more than an id has is enough to refuse a long name. */
+    const char *name = scope_copy(
+        reading->scope, slice_of(line + 1, size <= LIMIT_ID_BYTES ? size : LIMIT_ID_BYTES + 1));
     reading->keys_set = 0;
     if (line[1 + size] != ']') {
         refuse(reading, "a section is written [MEMBER]", "");

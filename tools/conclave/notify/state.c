@@ -16,7 +16,6 @@
 
 #define FILE_BYTES_MAX  (16u * 1024u * 1024u)
 #define FILE_VALUES_MAX 1000000u
-#define PATH_BYTES      (CLI_PATH_BYTES + LIMIT_ID_BYTES + 32u)
 
 _Static_assert(MESSAGE_ID_BYTES <= LIMIT_ID_BYTES + 1,
                "ids of messages fit where ids of members do");
@@ -32,17 +31,15 @@ int state_find(struct cli *cli, struct state *state)
     const char *given = args_text(&cli->args, "state");
     const char *base = getenv("XDG_STATE_HOME");
     const char *home = getenv("HOME");
-    int size = -1;
-    state->lock = -1;
-    if (given != NULL && given[0] != '\0') {
-        size = snprintf(state->directory, sizeof state->directory, "%s", given);
-    } else if (given == NULL && base != NULL && base[0] == '/') {
-        size = snprintf(state->directory, sizeof state->directory, "%s/conclave/notify", base);
-    } else if (given == NULL && home != NULL && home[0] == '/') {
-        size = snprintf(state->directory, sizeof state->directory,
-                        "%s/.local/state/conclave/notify", home);
+    *state = (struct state){.directory = "", .lock = -1};
+    if (given != NULL) {
+        state->directory = given;
+    } else if (base != NULL && base[0] == '/') {
+        state->directory = scope_format(&cli->scope, "%s/conclave/notify", base);
+    } else if (home != NULL && home[0] == '/') {
+        state->directory = scope_format(&cli->scope, "%s/.local/state/conclave/notify", home);
     }
-    if (size <= 0 || (size_t)size >= sizeof state->directory) {
+    if (state->directory[0] == '\0' || strlen(state->directory) >= CLI_PATH_BYTES) {
         return cli_usage(cli, "name a directory for what was sent: --state DIR");
     }
     return 0;
@@ -59,38 +56,38 @@ static int report(struct cli *cli, enum conclave_code code, const char *path)
                          : conclave_code_text(code));
 }
 
-static void write_path(const struct state *state, const char *folder, const char *name,
-                       char path[PATH_BYTES])
+static const char *path_of(struct scope *scope, const struct state *state, const char *folder,
+                           const char *name)
 {
-    int size = snprintf(path, PATH_BYTES, "%s/%s%s%s.json", state->directory, folder,
+    return scope_format(scope, "%s/%s%s%s.json", state->directory, folder,
                         folder[0] == '\0' ? "" : "/", name);
-    ASSERT(size > 0 && (size_t)size < PATH_BYTES);
 }
 
 /* Writes an object, and releases the reference. */
 static int write_object(struct cli *cli, const struct state *state, const char *folder,
                         const char *name, json_t *object)
 {
-    char path[PATH_BYTES];
-    write_path(state, folder, name, path);
-    char *text = object == NULL ? NULL : json_dumps(object, JSON_COMPACT);
-    enum conclave_code code = text == NULL ? CONCLAVE_NO_MEMORY
-                                           : kept_file_write(path, slice_of(text, strlen(text)));
-    free(text);
-    json_decref(object);
-    return code == CONCLAVE_OK ? 0 : report(cli, code, path);
+    struct scope scope = {.parent = &cli->scope};
+    const char *path = path_of(&scope, state, folder, name);
+    const char *text =
+        scope_own(&scope, json_dumps(scope_json(&scope, object), JSON_COMPACT), free);
+    enum conclave_code code = scope.failed ? CONCLAVE_NO_MEMORY
+                                           : kept_file_write(path, slice_of_text(text));
+    int status = code == CONCLAVE_OK ? 0 : report(cli, code, path);
+    scope_clear(&scope);
+    return status;
 }
 
 /* Reads an object into the scope of `object`, which stays missing if there is no such file. */
 static int read_object(struct cli *cli, const struct state *state, const char *folder,
                        const char *name, struct answer *object)
 {
-    char path[PATH_BYTES];
+    const char *path = path_of(object->scope, state, folder, name);
     struct buffer text;
     int status = 0;
-    write_path(state, folder, name, path);
     buffer_init(&text, FILE_BYTES_MAX);
-    enum conclave_code code = kept_file_read(path, &text);
+    enum conclave_code code = object->scope->failed ? CONCLAVE_NO_MEMORY
+                                                    : kept_file_read(path, &text);
     struct bounds bounds;
     bounds_init(&bounds, &(struct bounds_limits){SIZE_MAX, SIZE_MAX, FILE_VALUES_MAX});
     if (code == CONCLAVE_OK && !bounds_scan_json(&bounds, buffer_slice(&text))) {
@@ -99,10 +96,11 @@ static int read_object(struct cli *cli, const struct state *state, const char *f
                            bounds_problem(&bounds, problem));
     } else if (code == CONCLAVE_OK) {
         json_t *json = json_loadb((const char *)text.data, text.size, 0, NULL);
-        if (json_is_object(json)) {
-            *object = answer_own(object->scope, json);
-        } else {
-            json_decref(json);
+        object->json = json == NULL ? NULL : scope_json(object->scope, json);
+        if (object->scope->failed) {
+            status = report(cli, CONCLAVE_NO_MEMORY, path);
+        } else if (!json_is_object(json)) {
+            object->json = NULL;
             status = cli_error(cli, CONCLAVE_CONFIG, DAMAGE_HINT, "%s is damaged", path);
         }
     } else if (code == CONCLAVE_TOO_LARGE) {
@@ -117,15 +115,15 @@ static int read_object(struct cli *cli, const struct state *state, const char *f
 int state_open(struct cli *cli, struct state *state)
 {
     static const char *const folders[] = {MEMBERS, UNDELIVERED};
-    char path[PATH_BYTES];
     for (size_t i = 0; i < sizeof folders / sizeof folders[0]; i++) {
-        (void)snprintf(path, sizeof path, "%s/%s", state->directory, folders[i]);
-        enum conclave_code code = kept_directory_make(path);
+        const char *path = scope_format(&cli->scope, "%s/%s", state->directory, folders[i]);
+        enum conclave_code code = cli->scope.failed ? CONCLAVE_NO_MEMORY
+                                                    : kept_directory_make(path);
         if (code != CONCLAVE_OK) {
             return report(cli, code, path);
         }
     }
-    (void)snprintf(path, sizeof path, "%s/LOCK", state->directory);
+    const char *path = scope_format(&cli->scope, "%s/LOCK", state->directory);
     state->lock = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
     if (state->lock < 0) {
         return report(cli, CONCLAVE_IO, path);
@@ -145,7 +143,7 @@ void state_close(struct state *state)
     }
 }
 
-/* --- The place --- */
+/* --- The position in the event stream --- */
 
 int state_read_place(struct cli *cli, const struct state *state, const char *cluster,
                      struct conclave_place *place)
@@ -320,7 +318,11 @@ struct answer state_waiting(struct cli *cli, const struct state *state)
 
 int state_forget_undelivered(struct cli *cli, const struct state *state, const json_t *message)
 {
-    char path[PATH_BYTES];
-    write_path(state, UNDELIVERED, message_id(message), path);
-    return unlink(path) == 0 || errno == ENOENT ? 0 : report(cli, CONCLAVE_IO, path);
+    struct scope scope = {.parent = &cli->scope};
+    const char *path = path_of(&scope, state, UNDELIVERED, message_id(message));
+    int status = scope.failed                           ? cli_no_memory(cli)
+                 : unlink(path) == 0 || errno == ENOENT ? 0
+                                                        : report(cli, CONCLAVE_IO, path);
+    scope_clear(&scope);
+    return status;
 }

@@ -14,7 +14,7 @@
 #include "notify/plan.h"
 
 struct state {
-    char directory[CLI_PATH_BYTES];
+    const char *directory;
     int lock; /* -1: not locked */
 };
 

@@ -26,7 +26,7 @@ static void messages_of_all_members_are_found(void **state)
     struct state files = {.lock = -1};
     memset(longest, 'm', LIMIT_ID_BYTES);
     scratch_make(directory);
-    (void)snprintf(files.directory, sizeof files.directory, "%s", directory);
+    files.directory = directory;
     assert_int_equal(state_open(&cli, &files), 0);
     for (size_t i = 0; i < 2; i++) {
         json_t *items = json_array();
