@@ -245,8 +245,10 @@ static void print_fish_options(const struct output *output, const char *conditio
     }
 }
 
-static void print_fish(const struct output *output)
+/* Returns false if memory runs out. */
+static bool print_fish(const struct output *output)
 {
+    struct scope scope = {0};
     output_print(output, OUTPUT_PLAIN,
                  "# fish completion for conclave; made by `conclave completion fish`.\n"
                  "complete -c conclave -f\n");
@@ -259,24 +261,23 @@ static void print_fish(const struct output *output)
         output_print(output, OUTPUT_PLAIN, "'\n");
         for (size_t j = 0; j < group->command_count; j++) {
             const struct command *command = &group->commands[j];
-            char condition[256];
-            if (command->verb == NULL) {
-                snprintf(condition, sizeof condition, " -n '__fish_seen_subcommand_from %s'",
-                         group->name);
-            } else {
-                output_print(output, OUTPUT_PLAIN,
-                             "complete -c conclave -n '__fish_seen_subcommand_from %s' -a %s -d '",
-                             group->name, command->verb);
+            const char *condition =
+                scope_format(&scope, " -n '__fish_seen_subcommand_from %s'", group->name);
+            if (command->verb != NULL) {
+                output_print(output, OUTPUT_PLAIN, "complete -c conclave%s -a %s -d '", condition,
+                             command->verb);
                 print_fish_text(output, command->summary);
                 output_print(output, OUTPUT_PLAIN, "'\n");
-                snprintf(condition, sizeof condition,
-                         " -n '__fish_seen_subcommand_from %s; and "
-                         "__fish_seen_subcommand_from %s'",
-                         group->name, command->verb);
+                condition = scope_format(&scope,
+                                         " -n '__fish_seen_subcommand_from %s; and "
+                                         "__fish_seen_subcommand_from %s'",
+                                         group->name, command->verb);
             }
             print_fish_options(output, condition, command->options);
         }
     }
+    scope_clear(&scope);
+    return !scope.failed;
 }
 
 bool completion_print(const struct output *output, const char *shell)
@@ -286,7 +287,7 @@ bool completion_print(const struct output *output, const char *shell)
     } else if (strcmp(shell, "zsh") == 0) {
         print_zsh(output);
     } else if (strcmp(shell, "fish") == 0) {
-        print_fish(output);
+        return print_fish(output);
     } else {
         return false;
     }
@@ -321,8 +322,7 @@ static int run_completion(struct cli *cli)
     if (cli->output.json) {
         return print_json(cli, shell);
     }
-    (void)completion_print(&cli->output, shell);
-    return 0;
+    return completion_print(&cli->output, shell) ? 0 : cli_no_memory(cli);
 }
 
 static const struct command completion_commands[] = {

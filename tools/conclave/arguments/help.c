@@ -40,10 +40,11 @@ static void fill(const struct output *output, size_t column, const char *text)
     output_print(output, OUTPUT_PLAIN, "\n");
 }
 
+/* Prints the heading of a section, and adds a colon. */
 static void print_title(const struct output *output, const char *title)
 {
     output_print(output, OUTPUT_PLAIN, "\n");
-    output_print(output, OUTPUT_BOLD, "%s", title);
+    output_print(output, OUTPUT_BOLD, "%s:", title);
     output_print(output, OUTPUT_PLAIN, "\n");
 }
 
@@ -63,17 +64,15 @@ static void print_entry(const struct output *output, const char *name, size_t co
 
 static void print_options(const struct output *output, const struct args_option *options)
 {
+    struct scope scope = {0};
     for (; options->name != NULL; options++) {
-        char name[96];
-        char letter[5] = "    ";
-        if (options->letter != 0) {
-            snprintf(letter, sizeof letter, "-%c, ", options->letter);
-        }
-        snprintf(name, sizeof name, "%s--%s%s%s", letter, options->name,
-                 options->argument == NULL ? "" : " ",
-                 options->argument == NULL ? "" : options->argument);
-        print_entry(output, name, OPTION_COLUMN, options->help);
+        const char *letter = options->letter == 0 ? "    "
+                                                  : scope_format(&scope, "-%c, ", options->letter);
+        const char *name = scope_format(&scope, "%s--%s", letter, options->name);
+        print_entry(output, scope_join(&scope, " ", name, options->argument), OPTION_COLUMN,
+                    options->help);
     }
+    scope_clear(&scope);
 }
 
 void cli_help_overview(const struct output *output)
@@ -84,18 +83,16 @@ void cli_help_overview(const struct output *output)
     const char *section = "";
     for (const struct command_group *const *group = cli_groups(); *group != NULL; group++) {
         if (strcmp(cli_section(*group), section) != 0) {
-            char title[32];
             section = cli_section(*group);
-            (void)snprintf(title, sizeof title, "%s:", section);
-            print_title(output, title);
+            print_title(output, section);
         }
         print_entry(output, (*group)->name, 15, (*group)->summary);
     }
-    print_title(output, "options of every command:");
+    print_title(output, "options of every command");
     print_options(output, cli_global_options);
-    print_title(output, "examples:");
+    print_title(output, "examples");
     output_block(output, 2, OVERVIEW_EXAMPLES);
-    print_title(output, "exit status:");
+    print_title(output, "exit status");
     fill(output, 0,
          "0 done, 1 other failure, 2 usage or configuration, 3 not found, 4 not allowed, 5 no "
          "quorum "
@@ -114,11 +111,11 @@ void cli_help_group(const struct output *output, const struct command_group *gro
     }
     output_print(output, OUTPUT_PLAIN, "usage: conclave %s COMMAND\n\n%s\n", group->name,
                  group->summary);
-    print_title(output, "commands:");
+    print_title(output, "commands");
     for (size_t i = 0; i < group->command_count; i++) {
         print_entry(output, group->commands[i].verb, 15, group->commands[i].summary);
     }
-    print_title(output, "examples:");
+    print_title(output, "examples");
     for (size_t i = 0; i < group->command_count; i++) {
         output_block(output, 2, group->commands[i].examples);
     }
@@ -139,12 +136,12 @@ void cli_help_command(const struct output *output, const struct command_group *g
         fill(output, 0, command->details);
     }
     if (command->options != NULL) {
-        print_title(output, "options:");
+        print_title(output, "options");
         print_options(output, command->options);
     }
-    print_title(output, "options of every command:");
+    print_title(output, "options of every command");
     print_options(output, cli_global_options);
-    print_title(output, "examples:");
+    print_title(output, "examples");
     output_block(output, 2, command->examples);
 }
 

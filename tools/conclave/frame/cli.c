@@ -8,12 +8,10 @@
 #include <unistd.h>
 
 #include "client/words/catalogue.h"
-#include "common/base/memory.h"
 #include "client/answer/format.h"
 #include "files/map_file.h"
 #include "frame/message_times.h"
 #include "arguments/nearest.h"
-#include "terminal/text.h"
 #include "common/json/convert.h"
 #include "proof/receipts.h"
 
@@ -21,8 +19,7 @@
 #define DEFAULT_TIMEOUT_MS    10000u
 #define FIRST_PAGE_TIMEOUT_MS 3000u
 #define TABLES_MAX            256u
-#define MESSAGE_BYTES         2048u
-#define HINT_BYTES            (CLI_PATH_BYTES + 256u)
+#define MESSAGE_BYTES         2048u /* longer messages are cut, because they can quote any input */
 
 const struct command_group *cli_find_group(const char *name)
 {
@@ -48,21 +45,21 @@ const struct command *cli_find_command(const struct command_group *group, const 
 
 /* Returns a hint for a key that the cluster does not accept. An interrupted change of keys may have
  * left the valid key beside this file (member_key.c). */
-static const char *hint_for_old_key(const struct cli *cli, char text[HINT_BYTES])
+static const char *hint_for_old_key(const struct cli *cli, struct scope *scope)
 {
-    int size = snprintf(text, HINT_BYTES, "%s.new", cli->key_path);
-    if (size >= (int)HINT_BYTES || access(text, F_OK) != 0) {
+    const char *path = scope_format(scope, "%s.new", cli->key_path);
+    if (access(path, F_OK) != 0) {
         return "sign with the member's current key: --key FILE or CONCLAVE_KEY";
     }
-    (void)snprintf(text, HINT_BYTES,
-                   "an interrupted change of keys left the new key in %s.new: run `conclave member "
-                   "rotate-key` again to finish the change",
-                   cli->key_path);
-    return text;
+    return scope_format(
+        scope,
+        "an interrupted change of keys left the new key in %s: run `conclave member "
+        "rotate-key` again to finish the change",
+        path);
 }
 
-/* Returns a hint for an error code, if the command has none. May write it to `text`. */
-static const char *hint_for(const struct cli *cli, enum conclave_code code, char text[HINT_BYTES])
+/* Returns a hint for an error code, if the command has none. */
+static const char *hint_for(const struct cli *cli, struct scope *scope, enum conclave_code code)
 {
     switch (code) {
     case CONCLAVE_UNREACHABLE:
@@ -105,7 +102,7 @@ static const char *hint_for(const struct cli *cli, enum conclave_code code, char
     case CONCLAVE_BAD_SIGNATURE:
         return "the signature does not match the member's key: check --key and CONCLAVE_KEY";
     case CONCLAVE_KEY_REVOKED:
-        return hint_for_old_key(cli, text);
+        return hint_for_old_key(cli, scope);
     case CONCLAVE_PROOF_NEEDED:
         return "name your key file with --key FILE or CONCLAVE_KEY";
     case CONCLAVE_FORK:
@@ -124,16 +121,23 @@ static const char *hint_for(const struct cli *cli, enum conclave_code code, char
     }
 }
 
-static void report_json(struct cli *cli, enum conclave_code code, const char *message,
-                        const char *hint, const json_t *reply)
+/* Returns a text as JSON. Escapes a text that is not UTF-8, as on a terminal. */
+static json_t *text_json(struct scope *scope, const char *text)
+{
+    json_t *json = json_string(text);
+    return json != NULL ? json : json_string(scope_safe(scope, text));
+}
+
+static void report_json(struct cli *cli, struct scope *scope, enum conclave_code code,
+                        const char *message, const char *hint, const json_t *reply)
 {
     json_t *object = json_object();
     (void)json_object_set_new(object, "code", json_string(conclave_code_name(code)));
-    (void)json_object_set_new(object, "message", json_string(message));
+    (void)json_object_set_new(object, "message", text_json(scope, message));
     (void)json_object_set_new(object, "exit_status",
                               json_sprintf("%d", conclave_code_exit_status(code)));
     if (hint[0] != '\0') {
-        (void)json_object_set_new(object, "hint", json_string(hint));
+        (void)json_object_set_new(object, "hint", text_json(scope, hint));
     }
     if (cli->request[0] != '\0') {
         (void)json_object_set_new(object, "request", json_string(cli->request));
@@ -150,33 +154,14 @@ static void report_json(struct cli *cli, enum conclave_code code, const char *me
     output_json(&on_error, "error", object);
 }
 
-/* Prints an error. Uses buffers of a fixed size, so that it works when memory has run out. */
-static int report(struct cli *cli, enum conclave_code code, const char *message, const char *hint,
-                  const json_t *reply)
+static void report_text(struct cli *cli, struct scope *scope, enum conclave_code code,
+                        const char *message, const char *hint)
 {
-    ASSERT(code != CONCLAVE_OK && message != NULL);
-    char text[HINT_BYTES];
-    char located[CLI_PATH_BYTES + MESSAGE_BYTES];
-    unsigned line = cli->source == NULL ? 0 : map_file_line(cli->source, code, message, reply);
-    if (line > 0) {
-        char *path = text_safe_copy(slice_of_text(cli->source->path), TEXT_ONE_LINE);
-        (void)snprintf(located, sizeof located, "%s:%u: %s", path == NULL ? "" : path, line,
-                       message);
-        memory_free(path);
-        message = located;
-    }
-    hint = hint == NULL ? hint_for(cli, code, text) : hint;
-    cli->status = conclave_code_exit_status(code);
-    (void)fflush(cli->output.file);
-    if (cli->output.json) {
-        report_json(cli, code, message, hint, reply);
-        return cli->status;
-    }
     bool color = cli->output.error_color;
-    char *safe = text_safe_copy(slice_of_text(message), TEXT_ONE_LINE);
-    char *safe_hint = text_safe_copy(slice_of_text(hint), TEXT_ONE_LINE);
+    message = scope_safe(scope, message);
+    hint = scope_safe(scope, hint);
     fprintf(cli->output.error, "%sconclave:%s %s (%s)\n", color ? "\033[1;31m" : "",
-            color ? "\033[0m" : "", safe == NULL ? "out of memory" : safe,
+            color ? "\033[0m" : "", scope->failed && message[0] == '\0' ? "out of memory" : message,
             conclave_code_name(code));
     if (code == CONCLAVE_UNKNOWN_OUTCOME && cli->request[0] != '\0') {
         fprintf(cli->output.error,
@@ -184,12 +169,32 @@ static int report(struct cli *cli, enum conclave_code code, const char *message,
                 "hint: `conclave request %s` shows whether the command was decided\n",
                 cli->request, cli->request);
     }
-    if (safe_hint != NULL && safe_hint[0] != '\0') {
+    if (hint[0] != '\0') {
         fprintf(cli->output.error, "%shint:%s %s\n", color ? "\033[33m" : "",
-                color ? "\033[0m" : "", safe_hint);
+                color ? "\033[0m" : "", hint);
     }
-    memory_free(safe);
-    memory_free(safe_hint);
+}
+
+/* Prints an error. Has a scope of its own, because services go on after some errors. */
+static int report(struct cli *cli, enum conclave_code code, const char *message, const char *hint,
+                  const json_t *reply)
+{
+    ASSERT(code != CONCLAVE_OK && message != NULL);
+    struct scope scope = {0};
+    unsigned line = cli->source == NULL ? 0 : map_file_line(cli->source, code, message, reply);
+    if (line > 0) {
+        message =
+            scope_format(&scope, "%s:%u: %s", scope_safe(&scope, cli->source->path), line, message);
+    }
+    hint = hint == NULL ? hint_for(cli, &scope, code) : hint;
+    cli->status = conclave_code_exit_status(code);
+    (void)fflush(cli->output.file);
+    if (cli->output.json) {
+        report_json(cli, &scope, code, message, hint, reply);
+    } else {
+        report_text(cli, &scope, code, message, hint);
+    }
+    scope_clear(&scope);
     return cli->status;
 }
 
@@ -217,11 +222,12 @@ int cli_failure_hinted(struct cli *cli, const char *hint, const json_t *reply)
     if (failure->code == CONCLAVE_PROOF_NEEDED && cli->identify_status != 0) {
         return cli->identify_status;
     }
-    char message[MESSAGE_BYTES];
-    return report(cli, failure->code,
-                  cli->output.json ? failure->message
-                                   : message_times(failure->message, message, sizeof message),
-                  hint, reply);
+    struct scope scope = {0};
+    const char *message = cli->output.json ? failure->message
+                                           : message_times(&scope, failure->message);
+    int status = report(cli, failure->code, message, hint, reply);
+    scope_clear(&scope);
+    return status;
 }
 
 int cli_no_memory(struct cli *cli)
@@ -233,17 +239,15 @@ int cli_usage(struct cli *cli, const char *format, ...)
 {
     ASSERT(cli != NULL && format != NULL);
     char message[MESSAGE_BYTES];
-    char hint[128] = "see `conclave --help`";
     va_list arguments;
     va_start(arguments, format);
     (void)vsnprintf(message, sizeof message, format, arguments);
     va_end(arguments);
-    if (cli->group != NULL) {
-        const char *verb = cli->command == NULL ? NULL : cli->command->verb;
-        snprintf(hint, sizeof hint, "see `conclave %s%s%s --help`", cli->group->name,
-                 verb == NULL ? "" : " ", verb == NULL ? "" : verb);
-    }
-    return report(cli, CONCLAVE_USAGE, message, hint, NULL);
+    const char *group = cli->group == NULL ? NULL : cli->group->name;
+    const char *verb = cli->command == NULL ? NULL : cli->command->verb;
+    const char *command = scope_join(&cli->scope, " ", "conclave", group, verb);
+    return report(cli, CONCLAVE_USAGE, message,
+                  scope_format(&cli->scope, "see `%s --help`", command), NULL);
 }
 
 /* Collects the options of all commands, to tell command names from arguments of options. */
@@ -271,11 +275,10 @@ int cli_unknown_group(struct cli *cli, const char *word)
         names[count++] = (*group)->name;
     }
     const char *near = nearest_word(word, names, count);
-    char hint[128];
-    snprintf(hint, sizeof hint, "did you mean `conclave %s`?", near == NULL ? "" : near);
-    return cli_error(cli, CONCLAVE_USAGE,
-                     near == NULL ? "`conclave help` lists the commands" : hint,
-                     "there is no command \"%s\"", word);
+    const char *hint = near == NULL
+                           ? "`conclave help` lists the commands"
+                           : scope_format(&cli->scope, "did you mean `conclave %s`?", near);
+    return cli_error(cli, CONCLAVE_USAGE, hint, "there is no command \"%s\"", word);
 }
 
 int cli_unknown_command(struct cli *cli, const char *word)
@@ -288,12 +291,10 @@ int cli_unknown_command(struct cli *cli, const char *word)
         }
     }
     const char *near = nearest_word(word, names, count);
-    char hint[160];
-    if (near != NULL) {
-        snprintf(hint, sizeof hint, "did you mean `conclave %s %s`?", cli->group->name, near);
-    } else {
-        snprintf(hint, sizeof hint, "`conclave help %s` lists its commands", cli->group->name);
-    }
+    const char *group = cli->group->name;
+    const char *hint =
+        near == NULL ? scope_format(&cli->scope, "`conclave help %s` lists its commands", group)
+                     : scope_format(&cli->scope, "did you mean `conclave %s %s`?", group, near);
     return cli_error(cli, CONCLAVE_USAGE, hint, "there is no command %s %s", cli->group->name,
                      word);
 }

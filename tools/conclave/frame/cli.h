@@ -124,7 +124,8 @@ void cli_help_command(const struct output *output, const struct command_group *g
 void cli_help(const struct output *output, const struct command_group *group,
               const struct command *command);
 
-/* completion.c: prints the completion of bash, zsh or fish. Returns false for another shell. */
+/* completion.c: prints the completion of bash, zsh or fish. Returns false for another shell, or if
+ * memory runs out. */
 bool completion_print(const struct output *output, const char *shell);
 
 /* Report an unknown group, or an unknown command in cli->group, and suggest a similar name. */

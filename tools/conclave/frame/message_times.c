@@ -1,16 +1,15 @@
 /* See message_times.h. */
 #include "frame/message_times.h"
 
-#include <ctype.h>
 #include <stdbool.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "common/base/decimal.h"
-#include "common/base/duration.h"
-#include "client/answer/format.h"
+#include "client/answer/builder.h"
+#include "client/answer/phrase.h"
 
-#define TIME_DIGITS 13u /* milliseconds since 1970, for the years 2001 to 2286 */
+#define TIME_DIGITS   13u /* milliseconds since 1970, for the years 2001 to 2286 */
+#define NUMBER_DIGITS 19u /* longer numbers are neither times nor durations */
 
 static bool ends_with(const char *text, size_t size, const char *end)
 {
@@ -41,35 +40,29 @@ static bool names_duration(const char *message, size_t size, const char *rest)
            (ends_with(message, size, " is more than ") && strstr(message, "_ms ") != NULL);
 }
 
-const char *message_times(const char *message, char *text, size_t size)
+const char *message_times(struct scope *scope, const char *message)
 {
-    ASSERT(message != NULL && text != NULL && size > 0);
+    ASSERT(scope != NULL && message != NULL);
+    struct builder text = builder_begin(scope);
     bool quoted = false;
-    size_t used = 0;
-    text[0] = '\0';
-    for (size_t at = 0; message[at] != '\0' && used + 1 < size;) {
+    for (size_t at = 0; message[at] != '\0';) {
         size_t digits = strspn(message + at, "0123456789");
-        bool begins = at == 0 || message[at - 1] == ' ';
-        char number[24];
-        char shown[DURATION_BYTES + FORMAT_TIME_BYTES];
-        uint64_t value = 0;
-        size_t taken = digits == 0 ? 1 : digits;
-        snprintf(number, sizeof number, "%.*s", digits < 20 ? (int)digits : 0, message + at);
-        snprintf(shown, sizeof shown, "%.*s", taken < 64 ? (int)taken : 64, message + at);
-        if (digits > 64) {
-            taken = 64;
-        } else if (!quoted && begins && decimal_parse_u64(number, &value)) {
-            if (names_duration(message, at, message + at + digits)) {
-                duration_words(value, shown);
-                taken += strncmp(message + at + digits, " ms", 3) == 0 ? 3 : 0;
-            } else if (digits == TIME_DIGITS && names_time(message, at)) {
-                format_time(value, shown);
-            }
+        size_t size = digits == 0 ? 1 : digits;
+        const char *rest = message + at + size;
+        uint64_t value;
+        bool is_number =
+            !quoted && (at == 0 || message[at - 1] == ' ') && digits <= NUMBER_DIGITS &&
+            decimal_parse_u64(scope_copy(scope, slice_of(message + at, digits)), &value);
+        if (is_number && names_duration(message, at, rest)) {
+            builder_add(&text, phrase_duration(scope, value));
+            size += strncmp(rest, " ms", 3) == 0 ? 3 : 0;
+        } else if (is_number && digits == TIME_DIGITS && names_time(message, at)) {
+            builder_add(&text, scope_time(scope, value));
+        } else {
+            builder_add_slice(&text, slice_of(message + at, size));
         }
         quoted = quoted != (message[at] == '"');
-        int written = snprintf(text + used, size - used, "%s", shown);
-        used += written < 0 ? 0 : (size_t)written;
-        at += taken;
+        at += size;
     }
-    return text;
+    return scope->failed ? message : text.text;
 }

@@ -3,11 +3,11 @@
 #ifndef CONCLAVE_MESSAGE_TIMES_H
 #define CONCLAVE_MESSAGE_TIMES_H
 
-#include <stddef.h>
+#include "client/answer/scope.h"
 
-/* Copies `message` with readable times and durations: "closed at 1790000000000" becomes "closed at
+/* Returns `message` with readable times and durations: "closed at 1790000000000" becomes "closed at
  * 2026-09-21 14:13:20Z", and "open for 60000 ms" becomes "open for 1 min". Text in quotes is not
- * changed. The copy is truncated to `size` bytes. Returns `text`. */
-const char *message_times(const char *message, char *text, size_t size);
+ * changed. */
+const char *message_times(struct scope *scope, const char *message) MUST_USE;
 
 #endif

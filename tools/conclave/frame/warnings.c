@@ -6,22 +6,28 @@
 #include "common/base/memory.h"
 #include "terminal/text.h"
 
-#define WARNING_BYTES 1024u
+#define WARNING_BYTES 1024u /* longer warnings are cut, because they can quote any input */
 
-void warnings_add(json_t **warnings, const char *format, ...)
+__attribute__((format(printf, 2, 0))) static void add(json_t **warnings, const char *format,
+                                                      va_list arguments)
 {
     ASSERT(warnings != NULL && format != NULL);
     char text[WARNING_BYTES];
-    va_list arguments;
-    va_start(arguments, format);
     (void)vsnprintf(text, sizeof text, format, arguments);
-    va_end(arguments);
     if (*warnings == NULL) {
         *warnings = json_array();
     }
     char *safe = text_safe_copy(slice_of_text(text), TEXT_ONE_LINE);
     (void)json_array_append_new(*warnings, json_string(safe == NULL ? "" : safe));
     memory_free(safe);
+}
+
+void warnings_add(json_t **warnings, const char *format, ...)
+{
+    va_list arguments;
+    va_start(arguments, format);
+    add(warnings, format, arguments);
+    va_end(arguments);
 }
 
 void warnings_give(struct cli *cli, json_t *warnings, json_t *reply)
@@ -44,12 +50,10 @@ void warnings_give(struct cli *cli, json_t *warnings, json_t *reply)
 void warnings_now(struct cli *cli, const char *format, ...)
 {
     ASSERT(cli != NULL && format != NULL);
-    char text[WARNING_BYTES];
     json_t *warnings = NULL;
     va_list arguments;
     va_start(arguments, format);
-    (void)vsnprintf(text, sizeof text, format, arguments);
+    add(cli->output.json ? &cli->output.warnings : &warnings, format, arguments);
     va_end(arguments);
-    warnings_add(cli->output.json ? &cli->output.warnings : &warnings, "%s", text);
     warnings_give(cli, warnings, NULL);
 }

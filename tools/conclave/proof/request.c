@@ -5,17 +5,13 @@
 #include "frame/message_times.h"
 #include "frame/session.h"
 
-#define MESSAGE_BYTES 1024u
-
 static void print_reply(const struct output *output, struct answer reply)
 {
-    char message[MESSAGE_BYTES];
     const char *code = answer_text(reply, "code");
     bool accepted = strcmp(code, "ok") == 0;
     output_field(output, "decided", accepted ? "accepted" : "refused");
     output_field(output, "code", code);
-    output_field(output, "message",
-                 message_times(answer_text(reply, "message"), message, sizeof message));
+    output_field(output, "message", message_times(reply.scope, answer_text(reply, "message")));
     output_field(output, "log",
                  answer_format(reply, "{index}, position {position}, at {time:time}"));
     const char *key;

@@ -14,8 +14,7 @@
 #include "files/kept_file.h"
 #include "files/saved_text.h"
 
-#define PATH_BYTES    200u
-#define COMMAND_BYTES 4096u
+#define PATH_BYTES 200u /* of the temporary file, whose name mkstemps completes */
 
 const char *editor_command(void)
 {
@@ -46,12 +45,11 @@ static bool make_file(struct scope *scope, char path[PATH_BYTES], const char **p
 
 /* Runs the editor in a shell, because the command may have options. Returns the editor's
  * exit status, or -1 with errno set if the editor did not run or a signal ended it. */
-static int run(const char *path)
+static int run(struct scope *scope, const char *path)
 {
-    char command[COMMAND_BYTES];
-    int size = snprintf(command, sizeof command, "%s \"$1\"", editor_command());
-    if (size < 0 || (size_t)size >= sizeof command) {
-        errno = ENAMETOOLONG;
+    const char *command = scope_format(scope, "%s \"$1\"", editor_command());
+    if (scope->failed) {
+        errno = ENOMEM;
         return -1;
     }
     const char *const words[] = {"sh", "-c", command, "sh", path, NULL};
@@ -97,7 +95,7 @@ bool editor_edit(struct scope *scope, struct buffer *text, const char **problem)
         (void)unlink(path);
         return false;
     }
-    int status = run(path);
+    int status = run(scope, path);
     int cause = errno;
     struct buffer edited;
     buffer_init(&edited, text->limit);
@@ -133,14 +131,15 @@ void editor_keep(const struct output *output, const char *folder, struct slice t
 {
     ASSERT(output != NULL && folder != NULL);
     char directory[CLI_PATH_BYTES];
-    char path[CLI_PATH_BYTES + sizeof "/unsent.md"];
+    struct scope scope = {0};
     bool kept = kept_path(folder, directory, sizeof directory) == CONCLAVE_OK &&
                 kept_directory_make(directory) == CONCLAVE_OK;
-    snprintf(path, sizeof path, "%s/unsent.md", kept ? directory : "");
-    if (kept && kept_file_write(path, text) == CONCLAVE_OK) {
+    const char *path = kept ? scope_format(&scope, "%s/unsent.md", directory) : "";
+    if (path[0] != '\0' && kept_file_write(path, text) == CONCLAVE_OK) {
         fprintf(output->error, "your text is kept, send it with --file %s\n", path);
     } else {
         fprintf(output->error, "your text was not sent:\n%.*s\n", (int)text.size,
                 (const char *)text.data);
     }
+    scope_clear(&scope);
 }

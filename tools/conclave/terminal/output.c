@@ -214,11 +214,9 @@ static int move_warnings(const struct output *output, json_t *result)
 static void print_json(const struct output *output, const char *schema, json_t *object,
                        size_t flags)
 {
-    char name[96];
-    snprintf(name, sizeof name, "conclave.%s.v1", schema);
     json_t *whole = json_object();
     if (whole == NULL || object == NULL ||
-        json_object_set_new(whole, "schema", json_string(name)) != 0 ||
+        json_object_set_new(whole, "schema", json_sprintf("conclave.%s.v1", schema)) != 0 ||
         json_object_update(whole, object) != 0 || move_warnings(output, whole) != 0) {
         fputs("conclave: out of memory\n", output->error);
     } else {

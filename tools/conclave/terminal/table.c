@@ -2,11 +2,11 @@
  * out, free text is truncated, and lists continue on the next line. */
 #include "terminal/output.h"
 
-#include <inttypes.h>
 #include <string.h>
 
 #include "common/base/memory.h"
 #include "terminal/text.h"
+#include "client/answer/scope.h"
 
 #define GAP        2u  /* spaces between two columns */
 #define SHRINK_MIN 8u  /* minimum width of a column */
@@ -96,9 +96,10 @@ void output_table_cell(struct output_table *table, const char *text)
 
 void output_table_number(struct output_table *table, uint64_t number)
 {
-    char text[24];
-    snprintf(text, sizeof text, "%" PRIu64, number);
-    output_table_styled(table, OUTPUT_PLAIN, text);
+    struct scope scope = {0};
+    output_table_cell(table, scope_number(&scope, number));
+    table->failed = table->failed || scope.failed;
+    scope_clear(&scope);
 }
 
 /* --- Widths. A column of width 0 is left out. --- */

@@ -352,12 +352,14 @@ static void messages_have_readable_times(void **state)
          "score 1790000000000 is outside 1..10 for question \"at 1790000000000\""},
         {"no numbers", "no numbers"},
     };
+    struct scope scope = {0};
     for (size_t i = 0; i < COUNT(cases); i++) {
-        char text[256];
-        assert_string_equal(message_times(cases[i].message, text, sizeof text), cases[i].text);
+        assert_string_equal(message_times(&scope, cases[i].message), cases[i].text);
     }
-    char brief[10];
-    assert_string_equal(message_times("a long message", brief, sizeof brief), "a long me");
+    const char *long_message = scope_format(&scope, "%05000d open for 60000 ms", 1);
+    assert_string_equal(message_times(&scope, long_message),
+                        scope_format(&scope, "%05000d open for 1 min", 1));
+    scope_clear(&scope);
 }
 
 int main(void)
