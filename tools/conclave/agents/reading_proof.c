@@ -108,7 +108,6 @@ static json_t *show_command(struct scope *scope, const struct audit_receipt *pro
  * the cluster did not accept them and they can be any text. */
 static json_t *show_receipt(struct scope *scope, const struct audit_receipt *proven)
 {
-    char poll[LIMIT_ID_BYTES + 1];
     json_t *shown = json_pack("{s:b, s:o}", "proven", 1, "command", show_command(scope, proven));
     struct answer facts = answer_own(
         scope, json_pack("{s:s%, s:I, s:I}", "code", (const char *)proven->leaf.code.data,
@@ -117,7 +116,8 @@ static json_t *show_receipt(struct scope *scope, const struct audit_receipt *pro
     quote_words(shown, facts, "code");
     quote_times(shown, facts, "time");
     quote_numbers(shown, facts, "index");
-    if (receipt_poll(proven, poll)) {
+    const char *poll = receipt_poll(scope, proven);
+    if (poll != NULL) {
         (void)json_object_set_new(shown, "poll", json_string(poll));
         if (slice_is_text(proven->leaf.code, "ok")) {
             struct answer ballot = answer_own(scope, convert_to_json(proven->envelope.body));
@@ -133,13 +133,13 @@ static void verify(const struct agent *agent, struct slice text,
 {
     struct audit_receipt proven;
     struct codec_error error = {.text = "out of memory"};
-    char poll[LIMIT_ID_BYTES + 1];
     if (audit_receipt_open_with(&proven, text, cluster_id, agent->cli->chair_key, &error) !=
         CONCLAVE_OK) {
         agent_fail(result, "the receipt proves nothing: %s", error.text);
         return;
     }
-    if (!receipt_poll(&proven, poll) || reading_may_see(agent, poll, result)) {
+    const char *poll = receipt_poll(agent_scope(agent), &proven);
+    if (poll == NULL || reading_may_see(agent, poll, result)) {
         result->value = show_receipt(agent_scope(agent), &proven);
     }
     audit_receipt_close(&proven);

@@ -66,13 +66,13 @@ static const char *describe_command(struct scope *scope, struct slice command)
 {
     struct audit_receipt like = {.leaf = {.kind = LEAF_COMMAND}};
     struct codec_error error = {.text = "out of memory"};
-    char poll[LIMIT_ID_BYTES + 1];
     like.has_command = envelope_decode(&like.envelope, command, &error) == CONCLAVE_OK;
     if (!like.has_command) {
         return "an unreadable command";
     }
     const char *text = receipt_what(scope, &like);
-    if (receipt_poll(&like, poll)) {
+    const char *poll = receipt_poll(scope, &like);
+    if (poll != NULL) {
         text = scope_format(scope, "%s in the poll %s", text, poll);
     }
     envelope_close(&like.envelope);
@@ -240,9 +240,8 @@ static void explain_fork(struct auditing *auditing, const struct audit_receipt *
 /* Checks that the ballot in the receipt still counts, or that a later one has replaced it. */
 static bool check_ballot(struct auditing *auditing, const struct audit_receipt *proven)
 {
-    char poll_id[LIMIT_ID_BYTES + 1];
-    if (!receipt_poll(proven, poll_id) ||
-        !slice_is_text(proven->leaf.code, conclave_code_name(CONCLAVE_OK))) {
+    const char *poll_id = receipt_poll(&auditing->scope, proven);
+    if (poll_id == NULL || !slice_is_text(proven->leaf.code, conclave_code_name(CONCLAVE_OK))) {
         return true;
     }
     const char *member = scope_copy(&auditing->scope, proven->envelope.author);
@@ -336,13 +335,12 @@ static enum conclave_code open_receipt(const struct auditing *auditing,
 static bool audit_one(const char *name, void *context)
 {
     struct auditing *auditing = context;
-    char path[CLI_PATH_BYTES];
     struct buffer text;
     struct audit_receipt proven;
     struct codec_error error = {.text = ""};
     auditing->why = builder_begin(&auditing->scope);
-    int size = snprintf(path, sizeof path, "%s/%s", auditing->directory, name);
-    if (size < 0 || (size_t)size >= sizeof path) {
+    const char *path = scope_format(&auditing->scope, "%s/%s", auditing->directory, name);
+    if (strlen(path) >= CLI_PATH_BYTES) {
         auditing->status = cli_usage(auditing->cli, "the path of %s is too long", name);
         return false;
     }
@@ -381,30 +379,29 @@ static bool audit_one(const char *name, void *context)
 }
 
 /* Chooses the directory of the receipts: the given one, or its subdirectory for this cluster. */
-static int choose_directory(struct auditing *auditing, char path[CLI_PATH_BYTES])
+static int choose_directory(struct auditing *auditing)
 {
-    const char *given = args_text(&auditing->cli->args, "receipts");
+    struct cli *cli = auditing->cli;
+    const char *given = args_text(&cli->args, "receipts");
     struct stat information;
     if (given == NULL) {
-        if (receipts_directory(auditing->cluster_id, path) != CONCLAVE_OK) {
-            return cli_usage(
-                auditing->cli,
-                "this machine keeps no receipts: name their directory with --receipts DIR");
-        }
-        return 0;
+        const char *why;
+        auditing->directory = receipts_directory(&cli->scope, auditing->cluster_id, &why);
+        return auditing->directory != NULL ? 0
+                                           : cli_usage(cli, "this machine keeps no receipts: name "
+                                                            "their directory with --receipts DIR");
     }
-    const char *cluster =
-        scope_hex(&auditing->cli->scope, slice_of(auditing->cluster_id, AUTH_CLUSTER_ID_BYTES));
-    int size = snprintf(path, CLI_PATH_BYTES, "%s/%s", given, cluster);
-    if (auditing->cli->scope.failed) {
-        return cli_no_memory(auditing->cli);
+    const char *path =
+        scope_format(&cli->scope, "%s/%s", given,
+                     scope_hex(&cli->scope, slice_of(auditing->cluster_id, AUTH_CLUSTER_ID_BYTES)));
+    if (cli->scope.failed) {
+        return cli_no_memory(cli);
     }
-    if (size < 0 || (size_t)size >= CLI_PATH_BYTES) {
-        return cli_usage(auditing->cli, "--receipts: the path is too long");
+    if (strlen(path) >= CLI_PATH_BYTES) {
+        return cli_usage(cli, "--receipts: the path is too long");
     }
-    if (stat(path, &information) != 0 || !S_ISDIR(information.st_mode)) {
-        snprintf(path, CLI_PATH_BYTES, "%s", given);
-    }
+    auditing->directory = stat(path, &information) == 0 && S_ISDIR(information.st_mode) ? path
+                                                                                        : given;
     return 0;
 }
 
@@ -444,11 +441,10 @@ static int conclude(struct auditing *auditing)
 
 static int run(struct auditing *auditing)
 {
-    char directory[CLI_PATH_BYTES];
     struct codec_error error = {.text = "out of memory"};
     int status = record_cluster(auditing->cli, auditing->cluster_id);
     if (status == 0) {
-        status = choose_directory(auditing, directory);
+        status = choose_directory(auditing);
     }
     if (status == 0) {
         status = record_nodes(auditing->cli, auditing->cluster_id, &auditing->signers,
@@ -462,8 +458,7 @@ static int run(struct auditing *auditing)
     if (code != CONCLAVE_OK) {
         return cli_error(auditing->cli, code, NULL, "%s", error.text);
     }
-    auditing->directory = directory;
-    code = kept_directory_each(directory, RECEIPTS_SUFFIX, audit_one, auditing);
+    code = kept_directory_each(auditing->directory, RECEIPTS_SUFFIX, audit_one, auditing);
     if (auditing->status != 0) {
         return auditing->status;
     }
@@ -471,7 +466,7 @@ static int run(struct auditing *auditing)
         return cli_error(
             auditing->cli, code == CONCLAVE_OK ? CONCLAVE_NOT_FOUND : code,
             "`conclave vote` keeps a receipt of each ballot, and `conclave receipt` gets others",
-            "there are no receipts in %s", directory);
+            "there are no receipts in %s", auditing->directory);
     }
     return conclude(auditing);
 }
@@ -488,6 +483,7 @@ static int run_audit(struct cli *cli)
     record_checkpoint_init(&auditing->now);
     buffer_init(&auditing->founding, LIMIT_FRAME_BYTES);
     int status = run(auditing);
+    scope_clear(&auditing->scope);
     record_checkpoint_close(&auditing->now);
     buffer_close(&auditing->founding);
     return status;

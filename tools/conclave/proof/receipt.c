@@ -70,26 +70,27 @@ static int parse_command(struct cli *cli, struct body *params)
 /* --- One receipt --- */
 
 /* Chooses the receipt's file: the one in --out, or its name in the user's directory of receipts. */
-static int choose_path(struct cli *cli, const struct audit_receipt *proven,
-                       char path[CLI_PATH_BYTES])
+static int choose_path(struct cli *cli, const struct audit_receipt *proven, const char **path)
 {
-    const char *out = args_text(&cli->args, "out");
-    char directory[CLI_PATH_BYTES];
-    char name[RECEIPTS_NAME_BYTES];
-    int size = -1;
-    if (out != NULL) {
-        size = snprintf(path, CLI_PATH_BYTES, "%s", out);
-    } else if (receipts_directory(proven->signers.nodes.cluster_id, directory) != CONCLAVE_OK) {
-        return cli_usage(cli, "this machine keeps no receipts%s%s: name a file with --out FILE",
-                         directory[0] == '\0' ? "" : ": ", directory);
-    } else if (kept_directory_make(directory) != CONCLAVE_OK) {
-        return cli_error(cli, CONCLAVE_IO, "", "%s cannot be created: %s", directory,
-                         strerror(errno));
-    } else {
-        receipts_name(proven, name);
-        size = snprintf(path, CLI_PATH_BYTES, "%s/%s", directory, name);
+    *path = args_text(&cli->args, "out");
+    if (*path == NULL) {
+        const char *why;
+        const char *directory =
+            receipts_directory(&cli->scope, proven->signers.nodes.cluster_id, &why);
+        if (directory == NULL) {
+            return cli_usage(cli, "this machine keeps no receipts%s%s: name a file with --out FILE",
+                             why[0] == '\0' ? "" : ": ", why);
+        }
+        if (kept_directory_make(directory) != CONCLAVE_OK) {
+            return cli_error(cli, CONCLAVE_IO, "", "%s cannot be created: %s", directory,
+                             strerror(errno));
+        }
+        *path = scope_format(&cli->scope, "%s/%s", directory, receipts_name(&cli->scope, proven));
     }
-    return size < 0 || size >= (int)CLI_PATH_BYTES ? cli_usage(cli, "the path is too long") : 0;
+    if (cli->scope.failed) {
+        return cli_no_memory(cli);
+    }
+    return strlen(*path) >= CLI_PATH_BYTES ? cli_usage(cli, "the path is too long") : 0;
 }
 
 /* Prints the receipt in the file, which may be an older one for the same command. */
@@ -117,9 +118,9 @@ static int print_file(struct cli *cli, const char *path, bool pinned)
 static int write_receipt(struct cli *cli, const struct audit_receipt *proven,
                          const struct buffer *text, bool pinned)
 {
-    const struct receipt_file file = {proven, buffer_slice(text), cli->chair_key};
-    struct receipts_result result = {.state = RECEIPTS_NONE};
-    int status = choose_path(cli, proven, result.path);
+    const struct receipt_file file = {&cli->scope, proven, buffer_slice(text), cli->chair_key};
+    struct receipts_result result = RECEIPTS_NO_RESULT;
+    int status = choose_path(cli, proven, &result.path);
     if (status != 0) {
         return status;
     }

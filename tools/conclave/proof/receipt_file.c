@@ -3,7 +3,6 @@
 
 #include <errno.h>
 #include <inttypes.h>
-#include <sodium.h>
 #include <string.h>
 #include <sys/stat.h>
 
@@ -42,54 +41,53 @@ static enum former compare(const struct receipt_file *file, struct slice text)
 }
 
 /* Writes `text` beside `path`, as NAME-<hash of the text>.tlog-proof. A file with that name has the
- * same text. Returns false on failure, with errno set. */
-static bool write_beside(const char *path, struct slice text, char beside[CLI_PATH_BYTES])
+ * same text. Returns the new path, or NULL with errno set. */
+static const char *write_beside(struct scope *scope, const char *path, struct slice text)
 {
     uint8_t digest[LEAF_DIGEST_BYTES];
-    char hash[17];
     size_t stem = strlen(path);
     stem -= kept_name_ends(path, RECEIPTS_SUFFIX) ? strlen(RECEIPTS_SUFFIX) : 0;
     auth_sha256(text, digest);
-    sodium_bin2hex(hash, sizeof hash, digest, 8);
-    int size = snprintf(beside, CLI_PATH_BYTES, "%.*s-%s" RECEIPTS_SUFFIX, (int)stem, path, hash);
-    if (size < 0 || (size_t)size >= CLI_PATH_BYTES) {
-        errno = ENAMETOOLONG;
-        return false;
+    const char *beside = scope_format(scope, "%.*s-%s" RECEIPTS_SUFFIX, (int)stem, path,
+                                      scope_hex(scope, slice_of(digest, 8)));
+    if (scope->failed) {
+        errno = ENOMEM;
+        return NULL;
     }
-    return whole_file_write(beside, text, 0600, WHOLE_FILE_NEW) || errno == EEXIST;
+    return whole_file_write(beside, text, 0600, WHOLE_FILE_NEW) || errno == EEXIST ? beside : NULL;
 }
 
-static void fail(struct receipts_result *result)
+static void fail(const struct receipt_file *file, struct receipts_result *result)
 {
     result->state = RECEIPTS_PENDING;
-    snprintf(result->why, sizeof result->why, "%.400s cannot be written: %s", result->path,
-             strerror(errno));
+    result->why =
+        scope_format(file->scope, "%s cannot be written: %s", result->path, strerror(errno));
 }
 
 static void say_fork(const struct receipt_file *file, const char *earlier, const char *later,
                      struct receipts_result *result)
 {
     result->state = RECEIPTS_FORK;
-    snprintf(result->why, sizeof result->why,
-             "the cluster has signed two different commands for log %" PRIu64 ", position %" PRIu32
-             "; the receipts are %.250s and %.250s",
-             file->proven->leaf.index, file->proven->leaf.position, earlier, later);
+    result->why = scope_format(file->scope,
+                               "the cluster has signed two different commands for log %" PRIu64
+                               ", position %" PRIu32 "; the receipts are %s and %s",
+                               file->proven->leaf.index, file->proven->leaf.position, earlier,
+                               later);
 }
 
 void receipt_file_keep(const struct receipt_file *file, struct receipts_result *result)
 {
     ASSERT(file != NULL && result != NULL);
     result->state = RECEIPTS_KEPT;
-    result->why[0] = '\0';
+    result->why = "";
     if (whole_file_write(result->path, file->text, 0600, WHOLE_FILE_NEW)) {
         return;
     }
     if (errno != EEXIST) {
-        fail(result);
+        fail(file, result);
         return;
     }
     struct buffer text;
-    char beside[CLI_PATH_BYTES];
     buffer_init(&text, RECEIPT_BYTES_MAX);
     enum former former = kept_file_read(result->path, &text) == CONCLAVE_OK
                              ? compare(file, buffer_slice(&text))
@@ -98,14 +96,15 @@ void receipt_file_keep(const struct receipt_file *file, struct receipts_result *
     if (former == FORMER_SAME) {
         return;
     }
-    if (!write_beside(result->path, file->text, beside)) {
-        fail(result);
+    const char *beside = write_beside(file->scope, result->path, file->text);
+    if (beside == NULL) {
+        fail(file, result);
         return;
     }
     if (former == FORMER_CONFLICT) {
         say_fork(file, result->path, beside, result);
     }
-    memcpy(result->path, beside, strlen(beside) + 1);
+    result->path = beside;
 }
 
 /* Reads the file if it may be a receipt, also a damaged one. Leaves `text` empty otherwise. Returns
@@ -130,21 +129,19 @@ void receipt_file_put(const struct receipt_file *file, struct receipts_result *r
 {
     ASSERT(file != NULL && result != NULL);
     struct buffer text;
-    char beside[CLI_PATH_BYTES];
     result->state = RECEIPTS_KEPT;
-    result->why[0] = '\0';
+    result->why = "";
     buffer_init(&text, RECEIPT_BYTES_MAX);
     bool known = read_receipt(result->path, &text);
     struct slice former = buffer_slice(&text);
     bool moves = former.size > 0 && !slice_equal(former, file->text);
-    if (!known || (moves && !write_beside(result->path, former, beside)) ||
-        kept_file_write(result->path, file->text) != CONCLAVE_OK) {
-        fail(result);
+    const char *beside = known && moves ? write_beside(file->scope, result->path, former) : "";
+    if (!known || beside == NULL || kept_file_write(result->path, file->text) != CONCLAVE_OK) {
+        fail(file, result);
     } else if (moves && compare(file, former) == FORMER_CONFLICT) {
         say_fork(file, beside, result->path, result);
     } else if (moves) {
-        snprintf(result->why, sizeof result->why, "the receipt that was there is now %.500s",
-                 beside);
+        result->why = scope_format(file->scope, "the receipt that was there is now %s", beside);
     }
     buffer_close(&text);
 }

@@ -10,6 +10,7 @@
 #include "proof/receipts.h"
 
 struct receipt_file {
+    struct scope *scope; /* owns the texts of the result */
     const struct audit_receipt *proven;
     struct slice text;
     const uint8_t *chair_key; /* to verify the receipt in an existing file */

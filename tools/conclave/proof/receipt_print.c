@@ -12,9 +12,9 @@
 
 /* --- The command --- */
 
-bool receipt_poll(const struct audit_receipt *proven, char poll[LIMIT_ID_BYTES + 1])
+const char *receipt_poll(struct scope *scope, const struct audit_receipt *proven)
 {
-    ASSERT(proven != NULL && poll != NULL);
+    ASSERT(scope != NULL && proven != NULL);
     struct ballot {
         struct slice poll;
     } ballot = {0};
@@ -22,15 +22,12 @@ bool receipt_poll(const struct audit_receipt *proven, char poll[LIMIT_ID_BYTES +
         {"poll", CODEC_STRING, true, offsetof(struct ballot, poll), 1, LIMIT_ID_BYTES},
     };
     struct codec_error error;
-    poll[0] = '\0';
     if (!proven->has_command || !slice_is_text(proven->envelope.kind, "ballot.cast") ||
         codec_decode_map(proven->envelope.body, fields, 1, false, &ballot, &error) != CONCLAVE_OK ||
         !envelope_id_valid(ballot.poll)) {
-        return false;
+        return NULL;
     }
-    snprintf(poll, LIMIT_ID_BYTES + 1, "%.*s", (int)ballot.poll.size,
-             (const char *)ballot.poll.data);
-    return true;
+    return scope_copy(scope, ballot.poll);
 }
 
 const char *receipt_what(struct scope *scope, const struct audit_receipt *proven)
@@ -246,13 +243,13 @@ static void print_place(const struct output *output, struct scope *scope,
 static void print_command(const struct output *output, struct scope *scope,
                           const struct audit_receipt *proven, const struct receipt_shown *shown)
 {
-    char poll[LIMIT_ID_BYTES + 1];
+    const char *poll = receipt_poll(scope, proven);
     char refusal[REFUSAL_SENTENCE_BYTES];
     output_field(output, "decided", scope_copy(scope, proven->leaf.code));
     if (find_refusal(proven, refusal)) {
         output_field(output, "message", refusal);
     }
-    if (receipt_poll(proven, poll)) {
+    if (poll != NULL) {
         output_field(output, "poll", poll);
         output_print(output, OUTPUT_PLAIN, "answers\n");
         print_answers(output, scope, proven);

@@ -19,8 +19,8 @@ void receipt_print(struct cli *cli, const struct audit_receipt *proven,
 /* Describes what the receipt is for: "ballot.cast by bob" or "closing of 2 polls". */
 const char *receipt_what(struct scope *scope, const struct audit_receipt *proven);
 
-/* Finds the poll of a ballot. Returns false if the command is not a ballot, or not in the
+/* Returns the poll of a ballot, or NULL if the command is not a ballot, or not in the
  * receipt. */
-bool receipt_poll(const struct audit_receipt *proven, char poll[LIMIT_ID_BYTES + 1]);
+const char *receipt_poll(struct scope *scope, const struct audit_receipt *proven);
 
 #endif

@@ -10,6 +10,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/memory.h"
+#include "common/codec/writer.h"
 #include "files/kept_file.h"
 #include "frame/own_clock.h"
 #include "client/history/history.h"
@@ -17,62 +18,60 @@
 #include "proof/receipt_file.h"
 #include "proof/receipt_print.h"
 
+#define TOO_LONG "the path is too long"
+
 #define AGAIN_MS          100
 #define PENDING_BYTES_MAX (2u * LIMIT_COMMAND_BYTES)
 #define PENDING_AT_ONCE   32u /* pending receipts that one command tries to get */
 /* time after not_after until a command counts as never decided, because clocks differ */
-#define NEVER_AFTER_MS     60000u
-#define CLUSTER_TEXT_BYTES (2u * AUTH_CLUSTER_ID_BYTES + 1u)
+#define NEVER_AFTER_MS 60000u
 
 /* --- Directories --- */
 
-/* Finds the root directory of receipts (ROOT in receipts.h). Returns false if there is none. `root`
- * then has the reason, or "" if receipts are off. */
-static bool find_root(char root[CLI_PATH_BYTES])
+/* Returns the root directory of receipts (ROOT in receipts.h). Fails as receipts_directory does. */
+static const char *find_root(struct scope *scope, const char **why)
 {
     const char *given = getenv("CONCLAVE_RECEIPTS");
-    enum conclave_code code = CONCLAVE_OK;
-    if (given != NULL && (strcmp(given, "off") == 0 || strcmp(given, "no") == 0)) {
-        root[0] = '\0';
-        return false;
-    }
-    if (given != NULL && given[0] != '\0') {
-        int size = snprintf(root, CLI_PATH_BYTES, "%s", given);
-        code = size < 0 || (size_t)size >= CLI_PATH_BYTES ? CONCLAVE_TOO_LARGE : CONCLAVE_OK;
-    } else {
-        code = kept_path("receipts", root, CLI_PATH_BYTES);
-    }
-    if (code != CONCLAVE_OK) {
-        (void)snprintf(root, CLI_PATH_BYTES,
-                       code == CONCLAVE_NOT_FOUND ? "HOME and CONCLAVE_RECEIPTS are not set"
-                                                  : "the path is too long");
-    }
-    return code == CONCLAVE_OK;
-}
-
-/* Writes `directory`/`name` to `path`. Returns false if it is too long. */
-static bool join(char path[CLI_PATH_BYTES], const char *directory, const char *name)
-{
-    int size = snprintf(path, CLI_PATH_BYTES, "%s/%s", directory, name);
-    return size > 0 && (size_t)size < CLI_PATH_BYTES;
-}
-
-enum conclave_code receipts_directory(const uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES],
-                                      char path[CLI_PATH_BYTES])
-{
-    ASSERT(cluster_id != NULL && path != NULL);
     char root[CLI_PATH_BYTES];
-    if (!find_root(root)) {
-        snprintf(path, CLI_PATH_BYTES, "%s", root);
-        return CONCLAVE_USAGE;
+    *why = "";
+    if (given != NULL && (strcmp(given, "off") == 0 || strcmp(given, "no") == 0)) {
+        return NULL;
     }
-    char *cluster = convert_hex(slice_of(cluster_id, AUTH_CLUSTER_ID_BYTES));
-    bool fits = cluster != NULL && join(path, root, cluster);
-    memory_free(cluster);
-    if (!fits) {
-        snprintf(path, CLI_PATH_BYTES, "the path is too long");
+    *why = TOO_LONG;
+    if (given != NULL && given[0] != '\0') {
+        return strlen(given) < CLI_PATH_BYTES ? given : NULL;
     }
-    return fits ? CONCLAVE_OK : CONCLAVE_USAGE;
+    enum conclave_code code = kept_path("receipts", root, sizeof root);
+    if (code == CONCLAVE_NOT_FOUND) {
+        *why = "HOME and CONCLAVE_RECEIPTS are not set";
+    }
+    return code == CONCLAVE_OK ? scope_copy(scope, slice_of_text(root)) : NULL;
+}
+
+/* Returns `directory`/`name`, or NULL with the reason in `why`. */
+static const char *join(struct scope *scope, const char *directory, const char *name,
+                        const char **why)
+{
+    const char *path = scope_format(scope, "%s/%s", directory, name);
+    if (scope->failed || strlen(path) >= CLI_PATH_BYTES) {
+        *why = scope->failed ? "out of memory" : "its path is too long";
+        return NULL;
+    }
+    return path;
+}
+
+const char *receipts_directory(struct scope *scope, const uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES],
+                               const char **why)
+{
+    ASSERT(cluster_id != NULL && why != NULL);
+    const char *root = find_root(scope, why);
+    if (root == NULL) {
+        return NULL;
+    }
+    const char *path =
+        join(scope, root, scope_hex(scope, slice_of(cluster_id, AUTH_CLUSTER_ID_BYTES)), why);
+    *why = path != NULL ? "" : scope->failed ? *why : TOO_LONG;
+    return path;
 }
 
 static void warn(void *context, const char *message)
@@ -86,31 +85,34 @@ static void warn(void *context, const char *message)
 enum conclave_code receipts_guard(struct cli *cli, struct conclave_client *client)
 {
     ASSERT(cli != NULL && client != NULL);
-    char root[CLI_PATH_BYTES];
+    struct scope scope = {0}; /* not cli->scope, because several threads may call this function */
+    const char *why;
     const struct history_options options = {
-        .root = root, .chair_key = cli->chair_key, .warn = warn, .context = cli};
-    return find_root(root) ? history_guard_own(&options, client) : CONCLAVE_OK;
+        .root = find_root(&scope, &why), .chair_key = cli->chair_key, .warn = warn, .context = cli};
+    enum conclave_code code = scope.failed           ? CONCLAVE_NO_MEMORY
+                              : options.root == NULL ? CONCLAVE_OK
+                                                     : history_guard_own(&options, client);
+    scope_clear(&scope);
+    return code;
 }
 
-void receipts_name(const struct audit_receipt *proven, char name[RECEIPTS_NAME_BYTES])
+const char *receipts_name(struct scope *scope, const struct audit_receipt *proven)
 {
-    ASSERT(proven != NULL && name != NULL);
-    char poll[LIMIT_ID_BYTES + 1];
+    ASSERT(proven != NULL);
     const struct leaf *leaf = &proven->leaf;
+    const char *end =
+        scope_format(scope, "%" PRIu64 "-%" PRIu32 RECEIPTS_SUFFIX, leaf->index, leaf->position);
     if (!leaf_is_command(leaf) || !proven->has_command) {
-        snprintf(name, RECEIPTS_NAME_BYTES, "log.%" PRIu64 "-%" PRIu32 RECEIPTS_SUFFIX, leaf->index,
-                 leaf->position);
-        return;
+        return scope_format(scope, "log.%s", end);
     }
-    bool ballot = receipt_poll(proven, poll);
-    struct slice what = ballot ? slice_of_text(poll) : proven->envelope.kind;
-    what.size = what.size < LIMIT_ID_BYTES ? what.size : LIMIT_ID_BYTES;
-    if (memchr(what.data, '/', what.size) != NULL) {
-        what = slice_of_text("command"); /* a command of an unknown kind */
+    const char *what = receipt_poll(scope, proven);
+    if (what == NULL) {
+        what = scope_format(scope, "%.*s", (int)LIMIT_ID_BYTES,
+                            scope_copy(scope, proven->envelope.kind));
     }
-    snprintf(name, RECEIPTS_NAME_BYTES, "%.*s.%.*s.%" PRIu64 "-%" PRIu32 RECEIPTS_SUFFIX,
-             (int)what.size, (const char *)what.data, (int)proven->envelope.author.size,
-             (const char *)proven->envelope.author.data, leaf->index, leaf->position);
+    /* A refused command can have any text as its kind, which must not become a path. */
+    return scope_format(scope, "%s.%s.%s", strchr(what, '/') == NULL ? what : "command",
+                        scope_copy(scope, proven->envelope.author), end);
 }
 
 /* --- Requests --- */
@@ -187,22 +189,20 @@ static void pending_close(struct pending *pending)
 
 static bool pending_read(const char *path, struct pending *pending)
 {
-    struct buffer bytes;
+    struct scope scope = {0};
+    struct answer file = answer_borrow(&scope, NULL);
+    struct buffer *bytes = scope_buffer(&scope, PENDING_BYTES_MAX);
     struct codec_error error;
-    json_t *json = NULL;
-    *pending = (struct pending){.decoded = false};
-    buffer_init(&bytes, PENDING_BYTES_MAX);
-    buffer_init(&pending->command, PENDING_BYTES_MAX);
-    if (kept_file_read(path, &bytes) == CONCLAVE_OK && bytes.size > 0) {
-        json = json_loadb((const char *)bytes.data, bytes.size, 0, NULL);
+    if (bytes != NULL && kept_file_read(path, bytes) == CONCLAVE_OK && bytes->size > 0) {
+        file = answer_own(&scope, json_loadb((const char *)bytes->data, bytes->size, 0, NULL));
     }
-    buffer_close(&bytes);
+    *pending = (struct pending){.index = answer_u64(file, "index"),
+                                .position = answer_u64(file, "position")};
+    buffer_init(&pending->command, PENDING_BYTES_MAX);
     pending->decoded =
-        convert_base64_parse(convert_text(json, "command"), &pending->command) &&
+        convert_base64_parse(answer_text(file, "command"), &pending->command) &&
         envelope_decode(&pending->envelope, buffer_slice(&pending->command), &error) == CONCLAVE_OK;
-    pending->index = convert_u64(json, "index");
-    pending->position = convert_u64(json, "position");
-    json_decref(json);
+    scope_clear(&scope);
     return pending->decoded;
 }
 
@@ -216,10 +216,8 @@ static void pending_params(const struct pending *pending, struct body *params)
         body_u64(params, "position", pending->position);
         return;
     }
-    char author[LIMIT_ID_BYTES + 1];
-    snprintf(author, sizeof author, "%.*s", (int)pending->envelope.author.size,
-             (const char *)pending->envelope.author.data);
-    body_text(params, "author", author);
+    body_key(params, "author");
+    codec_write_string(&params->pairs, pending->envelope.author);
     body_bytes(params, "nonce", pending->envelope.nonce);
 }
 
@@ -283,17 +281,18 @@ static bool was_never_decided(struct cli *cli, const struct pending *pending)
     return absent;
 }
 
-static void keep_whole(const struct cli *cli, const char *directory, const char *pending_path,
-                       const struct audit_receipt *proven, const struct buffer *text,
-                       struct receipts_result *result)
+/* Writes the receipt, and removes its pending file. */
+static void replace_pending(struct cli *cli, const char *directory, const char *pending_path,
+                            const struct audit_receipt *proven, const struct buffer *text,
+                            struct receipts_result *result)
 {
-    char name[RECEIPTS_NAME_BYTES];
-    receipts_name(proven, name);
-    const struct receipt_file file = {proven, buffer_slice(text), cli->chair_key};
-    if (!join(result->path, directory, name)) {
-        snprintf(result->why, sizeof result->why, "its path is too long");
+    const struct receipt_file file = {&cli->scope, proven, buffer_slice(text), cli->chair_key};
+    const char *path =
+        join(&cli->scope, directory, receipts_name(&cli->scope, proven), &result->why);
+    if (path == NULL) {
         return;
     }
+    result->path = path;
     receipt_file_keep(&file, result);
     if (result->state == RECEIPTS_PENDING) {
         return;
@@ -305,16 +304,15 @@ static void keep_whole(const struct cli *cli, const char *directory, const char 
 static void complete(struct cli *cli, const char *directory, const char *name, uint64_t deadline_ms,
                      struct receipts_result *result)
 {
-    char path[CLI_PATH_BYTES];
     struct pending pending;
-    *result = (struct receipts_result){.state = RECEIPTS_PENDING};
-    if (!join(path, directory, name)) {
-        snprintf(result->why, sizeof result->why, "its path is too long");
+    *result = (struct receipts_result){RECEIPTS_PENDING, "", ""};
+    const char *path = join(&cli->scope, directory, name, &result->why);
+    if (path == NULL) {
         return;
     }
-    snprintf(result->path, sizeof result->path, "%s", path);
+    result->path = path;
     if (!pending_read(path, &pending)) {
-        snprintf(result->why, sizeof result->why, "this file is not a pending receipt: remove it");
+        result->why = "this file is not a pending receipt: remove it";
         pending_close(&pending);
         return;
     }
@@ -330,17 +328,17 @@ static void complete(struct cli *cli, const char *directory, const char *name, u
         code = match(cli, &pending, &text, &proven, &error);
     }
     if (code == CONCLAVE_OK) {
-        keep_whole(cli, directory, path, &proven, &text, result);
+        replace_pending(cli, directory, path, &proven, &text, result);
         audit_receipt_close(&proven);
     } else if (code == CONCLAVE_NOT_PROVEN) {
         result->state = RECEIPTS_REFUSED;
-        snprintf(result->why, sizeof result->why, "%s", error.text);
+        result->why = scope_copy(&cli->scope, slice_of_text(error.text));
     } else if (code == CONCLAVE_NOT_FOUND && was_never_decided(cli, &pending)) {
         result->state = RECEIPTS_NEVER_CAME;
-        snprintf(result->why, sizeof result->why, "the command was never decided, and has expired");
+        result->why = "the command was never decided, and has expired";
         (void)unlink(path);
     } else {
-        snprintf(result->why, sizeof result->why, "%s", conclave_code_text(code));
+        result->why = conclave_code_text(code);
     }
     body_close(&params);
     buffer_close(&text);
@@ -349,31 +347,30 @@ static void complete(struct cli *cli, const char *directory, const char *name, u
 
 /* --- After a ballot --- */
 
-static bool write_pending(const char *directory, const char *poll, const struct envelope *envelope,
-                          struct slice command, struct answer reply, char name[RECEIPTS_NAME_BYTES])
+/* Writes a pending file. Returns its name, or NULL with errno set. */
+static const char *write_pending(struct scope *scope, const char *directory, const char *poll,
+                                 const struct envelope *envelope, struct slice command,
+                                 struct answer reply)
 {
-    char path[CLI_PATH_BYTES];
-    char *nonce = convert_hex(envelope->nonce);
-    char *base64 = convert_base64(command);
-    json_t *json = json_pack("{s:s, s:s, s:s, s:s}", "schema", "conclave.pending.v1", "poll", poll,
-                             "nonce", nonce == NULL ? "" : nonce, "command",
-                             base64 == NULL ? "" : base64);
-    if (reply.json != NULL) {
-        (void)json_object_set_new(json, "index", json_string(answer_text(reply, "index")));
-        (void)json_object_set_new(json, "position", json_string(answer_text(reply, "position")));
+    const char *nonce = scope_hex(scope, envelope->nonce);
+    const char *name = scope_format(scope, "%s.%s.%s" RECEIPTS_PENDING_SUFFIX, poll,
+                                    scope_copy(scope, envelope->author), nonce);
+    const char *path = scope_format(scope, "%s/%s", directory, name);
+    const char *index = reply.json == NULL ? NULL : answer_text(reply, "index");
+    const char *position = reply.json == NULL ? NULL : answer_text(reply, "position");
+    const char *base64 = scope_own(scope, convert_base64(command), memory_free);
+    json_t *json = json_pack("{s:s, s:s, s:s, s:s, s:s*, s:s*}", "schema", "conclave.pending.v1",
+                             "poll", poll, "nonce", nonce, "command", base64, "index", index,
+                             "position", position);
+    const char *text = scope_own(scope, json_dumps(scope_json(scope, json), JSON_INDENT(1)), free);
+    if (scope->failed) {
+        errno = ENOMEM;
+        return NULL;
     }
-    snprintf(name, RECEIPTS_NAME_BYTES, "%s.%.*s.%s" RECEIPTS_PENDING_SUFFIX, poll,
-             (int)envelope->author.size, (const char *)envelope->author.data,
-             nonce == NULL ? "" : nonce);
-    char *text = json == NULL || base64 == NULL ? NULL : json_dumps(json, JSON_INDENT(1));
-    bool written = text != NULL && kept_directory_make(directory) == CONCLAVE_OK &&
-                   join(path, directory, name) &&
-                   kept_file_write(path, slice_of_text(text)) == CONCLAVE_OK;
-    free(text);
-    json_decref(json);
-    memory_free(base64);
-    memory_free(nonce);
-    return written;
+    return kept_directory_make(directory) == CONCLAVE_OK &&
+                   kept_file_write(path, slice_of_text(text)) == CONCLAVE_OK
+               ? name
+               : NULL;
 }
 
 void receipts_keep(struct cli *cli, const char *poll, struct answer reply,
@@ -388,25 +385,25 @@ void receipts_keep_command(struct cli *cli, const char *poll, struct slice comma
                            struct answer reply, struct receipts_result *result)
 {
     ASSERT(cli != NULL && cli->client != NULL && poll != NULL && result != NULL);
-    *result = (struct receipts_result){.state = RECEIPTS_NONE};
+    *result = RECEIPTS_NO_RESULT;
     struct envelope envelope;
     struct codec_error error;
-    char directory[CLI_PATH_BYTES];
-    char name[RECEIPTS_NAME_BYTES];
     if (command.size == 0 || !envelope_id_valid(slice_of_text(poll)) ||
         envelope_decode(&envelope, command, &error) != CONCLAVE_OK) {
         return;
     }
-    if (receipts_directory(envelope.cluster.data, directory) != CONCLAVE_OK) {
-        snprintf(result->why, sizeof result->why, "%.300s", directory);
-    } else if (!write_pending(directory, poll, &envelope, command, reply, name)) {
-        snprintf(result->why, sizeof result->why, "%.200s cannot be written: %s", directory,
-                 strerror(errno));
-    } else if (reply.json != NULL) {
+    struct scope *scope = &cli->scope;
+    const char *directory = receipts_directory(scope, envelope.cluster.data, &result->why);
+    const char *name =
+        directory == NULL ? NULL : write_pending(scope, directory, poll, &envelope, command, reply);
+    if (name != NULL && reply.json != NULL) {
         complete(cli, directory, name, clock_monotonic_ms(&clock_system) + RECEIPTS_WAIT_MS,
                  result);
-    } else if (join(result->path, directory, name)) {
+    } else if (name != NULL) {
         result->state = RECEIPTS_PENDING;
+        result->path = scope_format(scope, "%s/%s", directory, name);
+    } else if (directory != NULL) {
+        result->why = scope_format(scope, "%s cannot be written: %s", directory, strerror(errno));
     }
     envelope_close(&envelope);
 }
@@ -436,7 +433,8 @@ size_t receipts_catch_up(struct cli *cli, const uint8_t cluster_id[AUTH_CLUSTER_
                          uint64_t wait_ms, receipts_each *each, void *context)
 {
     ASSERT(cli != NULL && cli->client != NULL && cluster_id != NULL && each != NULL);
-    char directory[CLI_PATH_BYTES];
+    const char *why;
+    const char *directory = receipts_directory(&cli->scope, cluster_id, &why);
     struct catching_up up = {.cli = cli,
                              .directory = directory,
                              .deadline_ms = clock_monotonic_ms(&clock_system) + wait_ms,
@@ -444,7 +442,7 @@ size_t receipts_catch_up(struct cli *cli, const uint8_t cluster_id[AUTH_CLUSTER_
                              .context = context};
     /* Without the directory nothing is pending. Ignore read errors, because the next write to the
      * directory reports them. */
-    if (receipts_directory(cluster_id, directory) != CONCLAVE_OK ||
+    if (directory == NULL ||
         kept_directory_each(directory, RECEIPTS_PENDING_SUFFIX, catch_one_up, &up) != CONCLAVE_OK) {
         return 0;
     }
@@ -459,18 +457,19 @@ static bool found_one(const char *name, void *context)
 }
 
 struct looking {
+    struct scope *scope;
     const char *root;
     bool found;
 };
 
-/* Examines a directory that is named after a cluster's id and has pending files. */
+/* Looks for a pending file in a cluster's directory. Returns false to stop if there is one. */
 static bool look_into(const char *name, void *context)
 {
     struct looking *looking = context;
-    char path[CLI_PATH_BYTES];
-    return strlen(name) != CLUSTER_TEXT_BYTES - 1 || !join(path, looking->root, name) ||
-           kept_directory_each(path, RECEIPTS_PENDING_SUFFIX, found_one, &looking->found) !=
-               CONCLAVE_OK ||
+    return strlen(name) != 2u * AUTH_CLUSTER_ID_BYTES ||
+           kept_directory_each(scope_format(looking->scope, "%s/%s", looking->root, name),
+                               RECEIPTS_PENDING_SUFFIX, found_one,
+                               &looking->found) != CONCLAVE_OK ||
            !looking->found;
 }
 
@@ -487,12 +486,13 @@ static void report_problem(struct cli *cli, const struct receipts_result *result
 void receipts_after_command(struct cli *cli)
 {
     ASSERT(cli != NULL);
-    char root[CLI_PATH_BYTES];
+    const char *why;
+    const char *root = cli->client == NULL ? NULL : find_root(&cli->scope, &why);
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
-    if (cli->client == NULL || !find_root(root)) {
+    if (root == NULL) {
         return;
     }
-    struct looking looking = {.root = root};
+    struct looking looking = {.scope = &cli->scope, .root = root};
     if (kept_directory_each(root, "", look_into, &looking) != CONCLAVE_OK || !looking.found) {
         return;
     }

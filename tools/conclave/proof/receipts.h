@@ -24,18 +24,17 @@
 #define RECEIPTS_WAIT_MS        1500u /* after a vote */
 #define RECEIPTS_CATCH_UP_MS    500u  /* after any other command, for all pending receipts */
 
-/* Finds the directory for this cluster's receipts. Returns USAGE with the reason in `path` if there
- * is none (CONCLAVE_RECEIPTS=off, or no home directory). */
-enum conclave_code receipts_directory(const uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES],
-                                      char path[CLI_PATH_BYTES]) MUST_USE;
+/* Returns the directory for this cluster's receipts, or NULL if there is none. `why` then has the
+ * reason, or "" for CONCLAVE_RECEIPTS=off. */
+const char *receipts_directory(struct scope *scope, const uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES],
+                               const char **why) MUST_USE;
 
 /* Makes the client's commands fail with FORK if the cluster contradicts this machine's receipts or
  * its remembered checkpoint. Does nothing if there is no ROOT. Fails as history_open does. */
 enum conclave_code receipts_guard(struct cli *cli, struct conclave_client *client) MUST_USE;
 
-/* The size of a receipt's file name. */
-#define RECEIPTS_NAME_BYTES 256u
-void receipts_name(const struct audit_receipt *proven, char name[RECEIPTS_NAME_BYTES]);
+/* Returns the name of a receipt's file. */
+const char *receipts_name(struct scope *scope, const struct audit_receipt *proven) MUST_USE;
 
 /* Requests a receipt until `deadline_ms` (monotonic time), and verifies it for `cluster_id`.
  * `params` names the command as in record.receipt, and is not changed. Returns OK with the text,
@@ -54,13 +53,13 @@ enum receipts_state {
     RECEIPTS_FORK        /* the receipt is in `path`, and contradicts an earlier one: `why` */
 };
 
-#define RECEIPTS_WHY_BYTES 640u
-/* The texts are arrays, so that a fork or a refusal is reported even if memory runs out. */
+/* The texts belong to cli->scope. They are "" if they do not apply. */
 struct receipts_result {
     enum receipts_state state;
-    char path[CLI_PATH_BYTES];
-    char why[RECEIPTS_WHY_BYTES];
+    const char *path, *why;
 };
+
+#define RECEIPTS_NO_RESULT ((struct receipts_result){RECEIPTS_NONE, "", ""})
 
 /* Keeps the receipt of the ballot that cli->client has just sent, or a pending file to get it
  * later. `reply` is the cluster's reply, or missing if the outcome is unknown. */

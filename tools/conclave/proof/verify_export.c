@@ -44,7 +44,7 @@ __attribute__((format(printf, 4, 5))) static int refuse(struct verify *verify,
     verify->fault->index = index > 0 ? index : summary.last_index;
     va_list arguments;
     va_start(arguments, format);
-    (void)vsnprintf(verify->fault->text, sizeof verify->fault->text, format, arguments);
+    verify->fault->text = scope_vformat(&verify->cli->scope, format, arguments);
     va_end(arguments);
     return conclave_code_exit_status(code);
 }
@@ -353,7 +353,7 @@ static int read_file(struct cli *cli, const struct verify_wish *wish,
     verify->dispute = dispute;
     verify->fault = fault;
     verify->path = wish->path;
-    verify->doubts = json_array();
+    verify->doubts = scope_json(&cli->scope, json_array());
     backup_hash_begin(&verify->hash);
     buffer_init(&verify->commands, 2 * LIMIT_BATCH_BYTES);
     entry_line_open(&verify->usual);
@@ -363,7 +363,6 @@ static int read_file(struct cli *cli, const struct verify_wish *wish,
     backup_hash_close(&verify->hash);
     json_decref(verify->head);
     json_decref(verify->checkpoint);
-    json_decref(verify->doubts);
     buffer_close(&verify->commands);
     memory_free(verify);
     return status;
@@ -388,8 +387,8 @@ static int print_fault(struct cli *cli, const struct verify_fault *fault, const 
 int verify_export(struct cli *cli, const struct verify_wish *wish)
 {
     ASSERT(cli != NULL && wish != NULL && cli->args.word_count >= wish->first_receipt);
-    struct verify_fault first = {.code = CONCLAVE_OK};
-    struct verify_fault second = {.code = CONCLAVE_OK};
+    struct verify_fault first = {.text = ""};
+    struct verify_fault second = {.text = ""};
     int status = read_file(cli, wish, NULL, &first);
     if (first.code == CONCLAVE_OK) {
         return status;

@@ -18,7 +18,7 @@ struct verify_fault {
     enum conclave_code code; /* OK: there is none */
     bool of_form;            /* a line is malformed, regardless of the auditor */
     uint64_t index;          /* the log entry; the last one that was read, if none is to blame */
-    char text[CLI_PATH_BYTES + AUDIT_FAULT_BYTES];
+    const char *text;        /* belongs to cli->scope */
 };
 
 struct verify_wish {

@@ -42,7 +42,7 @@ static int check_head(struct verify *verify, const struct audit_summary *summary
 {
     static const char *const of_all[] = {"cluster", "name", NULL};
     static const char *const of_backups[] = {"time", "digest", NULL};
-    json_t *cluster = readable_cluster(verify->audit);
+    json_t *cluster = scope_json(&verify->cli->scope, readable_cluster(verify->audit));
     json_t *derived =
         json_pack("{s:O, s:s}", "schema", json_object_get(verify->head, "schema"), "from", "1");
     int failed = cluster == NULL || derived == NULL || copy_members(derived, cluster, of_all) != 0;
@@ -52,7 +52,6 @@ static int check_head(struct verify *verify, const struct audit_summary *summary
                  json_object_set_new(derived, "to",
                                      json_sprintf("%llu", (unsigned long long)summary->last_index));
     }
-    json_decref(cluster);
     if (failed != 0) {
         json_decref(derived);
         derived = NULL;

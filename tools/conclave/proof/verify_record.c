@@ -200,15 +200,15 @@ static void read_pair(const json_t *object, const char *key, uint64_t pair[2])
 }
 
 /* Returns the decision with the id POLL/QUESTION, or NULL if the log does not have it. */
-static json_t *linked_decision(const struct verify *verify, const char *link)
+static json_t *linked_decision(struct scope *scope, const struct verify *verify, const char *link)
 {
-    char poll[LIMIT_ID_BYTES + 1];
     const char *slash = strchr(link, '/');
-    if (slash == NULL || (size_t)(slash - link) >= sizeof poll) {
+    if (slash == NULL || (size_t)(slash - link) > LIMIT_ID_BYTES) {
         return NULL;
     }
-    snprintf(poll, sizeof poll, "%.*s", (int)(slash - link), link);
-    return readable_decision(verify->audit, poll, slash + 1);
+    const char *poll = scope_copy(scope, slice_of(link, (size_t)(slash - link)));
+    json_t *decision = readable_decision(verify->audit, poll, slash + 1);
+    return decision == NULL ? NULL : scope_json(scope, decision);
 }
 
 static const char *proposal_of(const json_t *decision)
@@ -219,29 +219,27 @@ static const char *proposal_of(const json_t *decision)
 /* Removes `superseded_by` from the derived decision if the export lacks this link and it leads to
  * another matter. State machine version 3 made such links. Nodes do not show them after the upgrade
  * to version 4, which may be later than the export's last entry. */
-static void drop_foreign_link(struct verify *verify, const json_t *json, json_t *derived)
+static void drop_foreign_link(struct verify *verify, struct scope *scope, const json_t *json,
+                              json_t *derived)
 {
     if (derived == NULL || !convert_is_null(json, "superseded_by") ||
         !convert_is_null(derived, "replaced_by")) {
         return;
     }
-    json_t *later = linked_decision(verify, convert_text(derived, "superseded_by"));
+    json_t *later = linked_decision(scope, verify, convert_text(derived, "superseded_by"));
     if (later != NULL && strcmp(proposal_of(later), proposal_of(derived)) != 0) {
         verify_doubt(verify, "decision %s: \"superseded_by\" does not name \"%s\"",
                      convert_text(json, "id"), convert_text(later, "id"));
         (void)json_object_del(derived, "superseded_by");
     }
-    json_decref(later);
 }
 
 /* Records a link to a decision that is not in the export. Returns false if the decision is
  * there. */
-static bool is_later_link(struct verify *verify, const json_t *json, const char *name,
-                          const char *link)
+static bool is_later_link(struct verify *verify, struct scope *scope, const json_t *json,
+                          const char *name, const char *link)
 {
-    json_t *linked = linked_decision(verify, link);
-    if (linked != NULL || strchr(link, '/') == NULL) {
-        json_decref(linked);
+    if (strchr(link, '/') == NULL || linked_decision(scope, verify, link) != NULL) {
         return false;
     }
     verify_doubt(verify, "decision %s: \"%s\" names \"%s\", which is not decided in this export",
@@ -252,43 +250,40 @@ static bool is_later_link(struct verify *verify, const json_t *json, const char 
 /* Returns a copy without links to decisions that are not in the export, or NULL. Releases without
  * state machine version 4 export decisions as they are at the end of the command, which may be
  * after the last exported entry. */
-static json_t *without_later_links(struct verify *verify, const json_t *json)
+static json_t *without_later_links(struct verify *verify, struct scope *scope, const json_t *json)
 {
     const json_t *upheld_by = json_object_get(json, "upheld_by");
-    json_t *copy = json_copy((json_t *)(uintptr_t)json); /* the copy alone is changed */
+    json_t *copy = scope_json(scope, json_copy((json_t *)(uintptr_t)json)); /* reads `json` only */
     int failed = copy == NULL;
-    if (is_later_link(verify, json, "superseded_by", convert_text(json, "superseded_by"))) {
+    if (is_later_link(verify, scope, json, "superseded_by", convert_text(json, "superseded_by"))) {
         failed |= json_object_del(copy, "superseded_by");
         (void)json_object_del(copy, "replaced_by"); /* earlier releases do not have it */
     }
     if (json_is_array(upheld_by)) {
         json_t *kept = json_array();
         for (size_t i = 0; i < json_array_size(upheld_by); i++) {
-            if (!is_later_link(verify, json, "upheld_by", convert_item_text(upheld_by, i))) {
+            if (!is_later_link(verify, scope, json, "upheld_by", convert_item_text(upheld_by, i))) {
                 failed |= json_array_append(kept, json_array_get(upheld_by, i));
             }
         }
         failed |= json_object_set_new(copy, "upheld_by", kept);
     }
-    if (failed != 0) {
-        json_decref(copy);
-        return NULL;
-    }
-    return copy;
+    return failed != 0 || scope->failed ? NULL : copy;
 }
 
 static int compare_decision(struct verify *verify, const json_t *json)
 {
-    json_t *shown = without_later_links(verify, json);
+    struct scope scope = {.parent = &verify->cli->scope};
+    json_t *shown = without_later_links(verify, &scope, json);
     json_t *derived = readable_decision(verify->audit, convert_text(json, "poll"),
                                         convert_text(json, "question"));
     if (verify->input.source.parts > 0) {
         backup_parts_drop_links(derived);
     } else if (shown != NULL) {
-        drop_foreign_link(verify, shown, derived);
+        drop_foreign_link(verify, &scope, shown, derived);
     }
     int status = verify_compare(verify, convert_u64(json, "index"), shown, derived);
-    json_decref(shown);
+    scope_clear(&scope);
     return status;
 }
 

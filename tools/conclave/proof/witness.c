@@ -64,9 +64,9 @@ static int print_cosigned(struct witnessing *witnessing, const char *path)
 static int stop_at_fork(struct witnessing *witnessing, const struct record_proof *proof,
                         const char *sentence)
 {
-    char path[CLI_PATH_BYTES];
+    const char *path = "";
     int status = witness_state_keep_evidence(witnessing->cli, &witnessing->state, &witnessing->now,
-                                             proof, sentence, path);
+                                             proof, sentence, &path);
     if (status != 0) {
         return status;
     }
@@ -78,8 +78,8 @@ static int stop_at_fork(struct witnessing *witnessing, const struct record_proof
 /* Cosigns the new checkpoint, which is the first one or continues the last one. */
 static int cosign(struct witnessing *witnessing)
 {
-    char path[CLI_PATH_BYTES];
-    int status = witness_state_cosign(witnessing->cli, &witnessing->state, &witnessing->now, path);
+    const char *path = "";
+    int status = witness_state_cosign(witnessing->cli, &witnessing->state, &witnessing->now, &path);
     if (status == 0) {
         witnessing->left--;
         status = print_cosigned(witnessing, path);

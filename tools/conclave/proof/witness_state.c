@@ -21,26 +21,20 @@
 #define LINKS_BYTES_MAX   (512u * 1024u)
 #define NAME_DIGITS       8u
 
-static int join(struct cli *cli, const struct witness_state *state, char path[CLI_PATH_BYTES],
-                const char *format, ...) __attribute__((format(printf, 4, 5)));
-
-/* Writes the path of a file in the state's directory to `path`. */
-static int join(struct cli *cli, const struct witness_state *state, char path[CLI_PATH_BYTES],
-                const char *format, ...)
+/* Sets `path` to the path of a file in the state's directory. Returns 0, or the exit status. */
+__attribute__((format(printf, 4, 5))) static int join(struct cli *cli, struct witness_state *state,
+                                                      const char **path, const char *format, ...)
 {
-    struct scope scope = {.parent = &cli->scope};
     va_list arguments;
     va_start(arguments, format);
-    const char *name = scope_vformat(&scope, format, arguments);
+    const char *name = scope_vformat(&state->paths, format, arguments);
     va_end(arguments);
-    int size = snprintf(path, CLI_PATH_BYTES, "%s/%s", state->directory, name);
-    scope_clear(&scope);
-    if (scope.failed) {
+    *path = scope_format(&state->paths, "%s/%s", state->directory, name);
+    if (state->paths.failed) {
         return cli_no_memory(cli);
     }
-    return size < 0 || (size_t)size >= CLI_PATH_BYTES
-               ? cli_usage(cli, "the path of the directory is too long")
-               : 0;
+    return strlen(*path) >= CLI_PATH_BYTES ? cli_usage(cli, "the path of the directory is too long")
+                                           : 0;
 }
 
 static int write_file(struct cli *cli, const char *path, struct slice bytes)
@@ -72,8 +66,8 @@ static int read_file(struct cli *cli, const char *path, struct buffer *bytes)
 
 static int lock(struct cli *cli, struct witness_state *state)
 {
-    char path[CLI_PATH_BYTES];
-    int status = join(cli, state, path, "LOCK");
+    const char *path = "";
+    int status = join(cli, state, &path, "LOCK");
     if (status != 0) {
         return status;
     }
@@ -111,10 +105,10 @@ static int make_key(struct cli *cli, const char *path)
 
 static int load_key(struct cli *cli, struct witness_state *state)
 {
-    char path[CLI_PATH_BYTES];
+    const char *path = "";
     const char *given = args_text(&cli->args, "witness-key");
     const char *name = args_text(&cli->args, "name");
-    int status = given == NULL ? join(cli, state, path, "witness.key") : 0;
+    int status = given == NULL ? join(cli, state, &path, "witness.key") : 0;
     if (name != NULL && (!envelope_id_valid(slice_of_text(name)) || strchr(name, '+') != NULL)) {
         return cli_usage(cli, "--name %s: 1 to %u letters, digits and . _ - :", name,
                          LIMIT_ID_BYTES);
@@ -196,11 +190,11 @@ static int fetch_genesis(struct cli *cli, struct witness_state *state, const cha
 
 static int load_cluster(struct cli *cli, struct witness_state *state)
 {
-    char path[CLI_PATH_BYTES];
+    const char *path = "";
     uint8_t named_id[AUTH_CLUSTER_ID_BYTES];
     bool named = false;
     struct buffer text;
-    int status = join(cli, state, path, "genesis");
+    int status = join(cli, state, &path, "genesis");
     if (status == 0) {
         status = record_named_cluster(cli, named_id, &named);
     }
@@ -224,27 +218,27 @@ static int load_cluster(struct cli *cli, struct witness_state *state)
 
 /* --- Signers of checkpoints --- */
 
-static int signers_path(struct cli *cli, const struct witness_state *state, uint64_t size,
-                        char path[CLI_PATH_BYTES])
+static int signers_path(struct cli *cli, struct witness_state *state, uint64_t size,
+                        const char **path)
 {
     return join(cli, state, path, "signers/%020" PRIu64, size);
 }
 
 /* Stores the links to a checkpoint's signers, before the checkpoint itself. */
-static int save_links(struct cli *cli, const struct witness_state *state,
+static int save_links(struct cli *cli, struct witness_state *state,
                       const struct record_checkpoint *checkpoint)
 {
-    char path[CLI_PATH_BYTES];
+    const char *path = "";
     struct buffer text;
     if (checkpoint->links == NULL) {
         return 0;
     }
-    int status = join(cli, state, path, "signers");
+    int status = join(cli, state, &path, "signers");
     if (status == 0) {
         status = make_directory(cli, path);
     }
     if (status == 0) {
-        status = signers_path(cli, state, checkpoint->verdict.checkpoint.size, path);
+        status = signers_path(cli, state, checkpoint->verdict.checkpoint.size, &path);
     }
     if (status != 0) {
         return status;
@@ -264,10 +258,10 @@ static int save_links(struct cli *cli, const struct witness_state *state,
 
 /* Loads the links to the signers of the checkpoint in `note`. Returns an empty list if there is no
  * file. */
-static int load_links(struct cli *cli, const struct witness_state *state, struct slice note,
+static int load_links(struct cli *cli, struct witness_state *state, struct slice note,
                       json_t *links)
 {
-    char path[CLI_PATH_BYTES];
+    const char *path = "";
     struct buffer text;
     struct slice line;
     uint64_t size;
@@ -275,7 +269,7 @@ static int load_links(struct cli *cli, const struct witness_state *state, struct
         !note_read_number(line, &size)) {
         return 0; /* not a checkpoint; the caller refuses it */
     }
-    int status = signers_path(cli, state, size, path);
+    int status = signers_path(cli, state, size, &path);
     if (status != 0) {
         return status;
     }
@@ -291,15 +285,15 @@ static int load_links(struct cli *cli, const struct witness_state *state, struct
 
 static int load_last(struct cli *cli, struct witness_state *state)
 {
-    char path[CLI_PATH_BYTES];
+    const char *path = "";
     struct buffer text;
     struct codec_error error = {.text = "out of memory"};
-    int status = join(cli, state, path, "checkpoint");
+    int status = join(cli, state, &path, "checkpoint");
     if (status != 0) {
         return status;
     }
     buffer_init(&text, NOTE_BYTES_MAX);
-    json_t *links = json_array();
+    json_t *links = scope_json(&cli->scope, json_array());
     status = read_file(cli, path, &text);
     if (status == 0 && text.size > 0) {
         status = load_links(cli, state, buffer_slice(&text), links);
@@ -315,7 +309,6 @@ static int load_last(struct cli *cli, struct witness_state *state)
                                "%s: %s", path, error.text);
         }
     }
-    json_decref(links);
     buffer_close(&text);
     return status;
 }
@@ -323,7 +316,7 @@ static int load_last(struct cli *cli, struct witness_state *state)
 int witness_state_open(struct cli *cli, const char *directory, struct witness_state *state)
 {
     ASSERT(cli != NULL && directory != NULL && state != NULL);
-    *state = (struct witness_state){.lock = -1};
+    *state = (struct witness_state){.paths = {.parent = &cli->scope}, .lock = -1};
     record_checkpoint_init(&state->last);
     state->directory = directory;
     if (directory[0] == '\0' || strlen(directory) >= CLI_PATH_BYTES) {
@@ -349,6 +342,7 @@ void witness_state_close(struct witness_state *state)
         (void)close(state->lock); /* releases the lock, too */
     }
     auth_key_wipe(&state->key);
+    scope_clear(&state->paths);
     record_checkpoint_close(&state->last);
 }
 
@@ -377,10 +371,11 @@ void witness_write_cosigned(struct buffer *buffer, struct slice note, const stru
 }
 
 int witness_state_cosign(struct cli *cli, struct witness_state *state,
-                         const struct record_checkpoint *checkpoint, char path[CLI_PATH_BYTES])
+                         const struct record_checkpoint *checkpoint, const char **path)
 {
     ASSERT(cli != NULL && state != NULL && checkpoint != NULL && path != NULL);
-    char last_path[CLI_PATH_BYTES];
+    const char *last_path = "";
+    scope_clear(&state->paths);
     struct buffer text;
     struct codec_error error = {.text = "out of memory"};
     buffer_init(&text, NOTE_BYTES_MAX);
@@ -390,13 +385,13 @@ int witness_state_cosign(struct cli *cli, struct witness_state *state,
                      ? join(cli, state, path, "cosigned")
                      : cli_error(cli, text.status, NULL, "%s", conclave_code_text(text.status));
     if (status == 0) {
-        status = make_directory(cli, path);
+        status = make_directory(cli, *path);
     }
     if (status == 0) {
         status = save_links(cli, state, checkpoint);
     }
     if (status == 0) {
-        status = join(cli, state, last_path, "checkpoint");
+        status = join(cli, state, &last_path, "checkpoint");
     }
     if (status == 0) {
         status = write_file(cli, last_path, buffer_slice(&text));
@@ -406,7 +401,7 @@ int witness_state_cosign(struct cli *cli, struct witness_state *state,
             join(cli, state, path, "cosigned/%020" PRIu64, checkpoint->verdict.checkpoint.size);
     }
     if (status == 0) {
-        status = write_file(cli, path, buffer_slice(&text));
+        status = write_file(cli, *path, buffer_slice(&text));
     }
     if (status == 0) {
         enum conclave_code code = record_checkpoint_verify(
@@ -494,10 +489,10 @@ static void write_evidence(struct scope *scope, struct buffer *text,
     }
 }
 
-int witness_state_keep_evidence(struct cli *cli, const struct witness_state *state,
+int witness_state_keep_evidence(struct cli *cli, struct witness_state *state,
                                 const struct record_checkpoint *now,
                                 const struct record_proof *proof, const char *sentence,
-                                char path[CLI_PATH_BYTES])
+                                const char **path)
 {
     ASSERT(cli != NULL && state != NULL && state->has_last && now != NULL && sentence != NULL);
     struct buffer text;
@@ -505,7 +500,7 @@ int witness_state_keep_evidence(struct cli *cli, const struct witness_state *sta
     write_evidence(&cli->scope, &text, state, now, proof, sentence);
     int status = join(cli, state, path, "evidence");
     if (status == 0) {
-        status = make_directory(cli, path);
+        status = make_directory(cli, *path);
     }
     if (status == 0) {
         status = join(cli, state, path, "evidence/%" PRIu64 "-%" PRIu64 "-%s",
@@ -514,7 +509,7 @@ int witness_state_keep_evidence(struct cli *cli, const struct witness_state *sta
     }
     if (status == 0) {
         status = text.status == CONCLAVE_OK
-                     ? write_file(cli, path, buffer_slice(&text))
+                     ? write_file(cli, *path, buffer_slice(&text))
                      : cli_error(cli, text.status, NULL, "%s", conclave_code_text(text.status));
     }
     buffer_close(&text);

@@ -19,7 +19,8 @@
 
 struct witness_state {
     const char *directory;
-    int lock; /* descriptor of the locked file; -1: none */
+    struct scope paths; /* owns the paths of files until the next cosignature */
+    int lock;           /* descriptor of the locked file; -1: none */
     struct auth_key key;
     struct note_key name;         /* its key in the format of signed notes */
     struct audit_signers signers; /* the signers in genesis */
@@ -37,8 +38,7 @@ void witness_state_close(struct witness_state *state);
 /* Cosigns and stores a checkpoint. `path` gets the name of the file in cosigned/. Returns 0, or the
  * exit status. */
 int witness_state_cosign(struct cli *cli, struct witness_state *state,
-                         const struct record_checkpoint *checkpoint, char path[CLI_PATH_BYTES])
-    MUST_USE;
+                         const struct record_checkpoint *checkpoint, const char **path) MUST_USE;
 
 /* Appends the note with a cosignature by `key` at `time_s`. */
 void witness_write_cosigned(struct buffer *buffer, struct slice note, const struct note_key *name,
@@ -46,10 +46,10 @@ void witness_write_cosigned(struct buffer *buffer, struct slice note, const stru
 
 /* Stores both checkpoints, the description of the fork, and the cluster's proof (NULL: none).
  * `path` gets the name of the file. Returns 0, or the exit status. */
-int witness_state_keep_evidence(struct cli *cli, const struct witness_state *state,
+int witness_state_keep_evidence(struct cli *cli, struct witness_state *state,
                                 const struct record_checkpoint *now,
                                 const struct record_proof *proof, const char *sentence,
-                                char path[CLI_PATH_BYTES]) MUST_USE;
+                                const char **path) MUST_USE;
 
 /* The relation of a checkpoint to the last one. */
 enum witness_verdict {

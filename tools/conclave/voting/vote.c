@@ -204,7 +204,7 @@ static void say_receipt(struct cli *cli, const struct receipts_result *kept)
 /* Reports the accepted ballot, and then fetches its receipt, which may take a moment. */
 static int finish(struct cli *cli, struct answer reply, const struct draft *draft)
 {
-    struct receipts_result kept = {.state = RECEIPTS_NONE};
+    struct receipts_result kept = RECEIPTS_NO_RESULT;
     bool wanted = !args_given(&cli->args, "no-receipt");
     if (cli->output.json && wanted) {
         receipts_keep(cli, draft->poll, reply, &kept);
