@@ -223,6 +223,14 @@ struct source *cli_source(struct cli *cli)
     return &cli->cluster;
 }
 
+int cli_query_failure(struct cli *cli, enum conclave_code code)
+{
+    ASSERT(cli != NULL && cli->client != NULL && code != CONCLAVE_OK);
+    return conclave_last_failure(cli->client)->code == code
+               ? cli_failure(cli, NULL)
+               : cli_error(cli, code, NULL, "%s", conclave_code_text(code));
+}
+
 bool cli_printed(struct cli *cli, const char *schema, struct answer answer)
 {
     if (answer.json != NULL && cli->output.json) {

@@ -50,6 +50,10 @@ struct source *cli_source(struct cli *cli);
  */
 #define cli_ask(cli_, ...) source_ask(cli_source(cli_), __VA_ARGS__)
 
+/* Reports the failure of a query with `is_quiet`. Unlike cli_failure, also handles failures that
+ * the client does not know of, such as an invalid answer. Returns the exit status. */
+int cli_query_failure(struct cli *cli, enum conclave_code code);
+
 /* Signs and submits a command. Returns the reply with the added key `request`. If the command was
  * not accepted, prints why, sets cli->status, and returns a missing answer. */
 struct answer cli_submit(struct cli *cli, const char *kind, const struct param *fields) MUST_USE;

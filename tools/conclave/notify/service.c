@@ -18,6 +18,7 @@
 
 #include "common/base/clock.h"
 #include "frame/member_id.h"
+#include "frame/session.h"
 #include "common/json/convert.h"
 #include "notify/concern.h"
 #include "notify/deliver.h"
@@ -245,7 +246,7 @@ static int serve(struct service *service, struct served *member)
         return 0;
     }
     service->read_next_ms = clock_ms() + RETRY_MS;
-    return is_temporary(service, code) ? 0 : cli_failure(cli, NULL);
+    return is_temporary(service, code) ? 0 : cli_query_failure(cli, code);
 }
 
 static int follow(struct service *service)
@@ -316,7 +317,7 @@ static int serve_all(struct service *service)
             report_missing(service, &delivery->members[i]);
             delivery->failed++;
         } else if (code != CONCLAVE_OK) {
-            status = cli_failure(delivery->cli, NULL);
+            status = cli_query_failure(delivery->cli, code);
         }
     }
     if (status == 0 && delivery->failed > 0) {

@@ -159,9 +159,7 @@ static void explain_leaf(struct auditing *auditing, const struct audit_receipt *
 /* Reports that no node answers, which is not the receipt's fault. Returns false. */
 static bool give_up(struct auditing *auditing, enum conclave_code code)
 {
-    auditing->status = conclave_last_failure(auditing->cli->client)->code == code
-                           ? cli_failure(auditing->cli, NULL)
-                           : cli_error(auditing->cli, code, NULL, "%s", conclave_code_text(code));
+    auditing->status = cli_query_failure(auditing->cli, code);
     return fault(auditing, "unknown, because no node answered the audit");
 }
 

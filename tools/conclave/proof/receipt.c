@@ -188,10 +188,8 @@ static int get_one(struct cli *cli, const struct body *params)
         status = cli_error(cli, code,
                            "keep the receipts that you have, and ask the cluster's operators",
                            "the cluster's receipt does not prove the command: %s", error.text);
-    } else if (conclave_last_failure(cli->client)->code == code) {
-        status = cli_failure(cli, NULL);
     } else {
-        status = cli_error(cli, code, NULL, "%s", conclave_code_text(code));
+        status = cli_query_failure(cli, code);
     }
     buffer_close(&text);
     return status;
