@@ -131,13 +131,16 @@ void gateway_open(struct machine_fixture *cluster)
                                                 .limits = {.connections = 16, .streams = 16},
                                                 .handler = handle,
                                                 .context = &gateway};
-    char problem[HTTP_PROBLEM_BYTES] = "";
+    struct scope scope = {0};
+    struct builder problem = builder_begin(&scope);
     struct sockaddr_in address = find_free_port();
     (void)snprintf(text, sizeof text, "127.0.0.1:%u", ntohs(address.sin_port));
     model = cluster;
     gateway.base = event_base_new();
     must(gateway.base != NULL && api_open(&gateway) == CONCLAVE_OK, "no memory");
-    must(http_open(gateway.base, &options, &gateway.http, problem) == CONCLAVE_OK, problem);
+    enum conclave_code code = http_open(gateway.base, &options, &gateway.http, &problem);
+    must(code == CONCLAVE_OK, problem.text);
+    scope_clear(&scope);
     browser = socket(AF_INET, SOCK_STREAM, 0);
     must(browser >= 0 && connect(browser, (struct sockaddr *)&address, sizeof address) == 0,
          "no connection");

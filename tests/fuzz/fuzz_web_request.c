@@ -100,7 +100,8 @@ static void run_query(const char *query)
 {
     struct query_parameter *first;
     struct evkeyvalq expected;
-    bool parsed = query_parse(query, &first);
+    struct scope scope = {0};
+    bool parsed = query_parse(&scope, query, &first);
     ASSERT(parsed);
     if (evhttp_parse_query_str(query, &expected) == 0) {
         const struct query_parameter *ours = first;
@@ -113,7 +114,7 @@ static void run_query(const char *query)
         ASSERT(ours == NULL);
         evhttp_clear_headers(&expected);
     }
-    query_free(first);
+    scope_clear(&scope);
 }
 
 /* Checks that only a client that names gzip or every coding gets gzip. */

@@ -36,6 +36,7 @@ const problems = [
   ['comments', 400, 'bad_request'], ['decisions?in_force=perhaps', 400, 'bad_request'], ['commands/ada/xyz', 400, 'bad_request'], ['polls/none', 404, 'unknown_poll'],
   ['members/none', 404, 'unknown_member'], ['nothing', 404, 'not_found'], ['events?types=%ff', 400, 'bad_request'],
   ['reports?format=pdf', 400, 'bad_request'], ['reports?period=sometimes', 400, 'bad_request'], ['calendar?who=ada', 400, 'bad_request'], ['insights', 400, 'bad_request'], ['insights?poll=none', 404, 'unknown_poll'], ['calendar?format=pdf', 400, 'bad_request'],
+  ['calendar?member=nobody&format=json', 404, 'unknown_member'],
   ['reports?period=2026-12-15..2026-12-01', 400, 'bad_request'], ['polls/lunch/tally/more', 404, 'not_found'],
 ];
 

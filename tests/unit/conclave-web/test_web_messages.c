@@ -48,11 +48,12 @@ static void check_pages(const struct page *pages, size_t page_count)
     messages_open(&messages, 4);
     buffer_init(&text, SIZE_MAX);
     for (size_t i = 0; i < page_count; i++) {
-        json_t *page = json_loads(pages[i].json, 0, NULL);
-        assert_non_null(page);
-        messages_add_page(&messages, answer_borrow(NULL, page), &text, add_message);
+        struct scope scope = {0};
+        struct answer page = answer_own(&scope, json_loads(pages[i].json, 0, NULL));
+        assert_non_null(page.json);
+        messages_add_page(&messages, page, &text, add_message);
         assert_int_equal(count_of(buffer_slice(&text)), pages[i].complete);
-        json_decref(page);
+        scope_clear(&scope);
     }
     assert_int_equal(messages.index, 12);
     assert_true(slice_is_text(buffer_slice(&text), ENTRY_5 ENTRY_7 ENTRY_9));

@@ -353,18 +353,20 @@ enum conclave_code web_config_load(struct web_config *config, int argc, char **a
 static enum conclave_code check_certificate(const struct web_config *config,
                                             struct settings_error *error)
 {
-    char problem[HTTP_PROBLEM_BYTES];
+    struct scope scope = {0};
+    struct builder problem = builder_begin(&scope);
     SSL_CTX *tls = NULL;
     if (config->http.certificate == NULL) {
         return CONCLAVE_OK;
     }
     enum conclave_code code =
-        http_tls_load(config->http.certificate, config->http.key, &tls, problem);
+        http_tls_load(config->http.certificate, config->http.key, &tls, &problem);
     if (code != CONCLAVE_OK) {
         settings_error_set(error, "%s: %s", settings_where(&config->settings, WEB_CERTIFICATE),
-                           problem);
+                           problem.text);
     }
     SSL_CTX_free(tls);
+    scope_clear(&scope);
     return code;
 }
 

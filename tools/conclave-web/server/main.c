@@ -85,7 +85,8 @@ static void stop(evutil_socket_t signal_number, short what, void *context)
 static void reload(evutil_socket_t signal_number, short what, void *context)
 {
     const struct gateway *gateway = context;
-    char problem[HTTP_PROBLEM_BYTES] = "";
+    struct scope scope = {0};
+    struct builder problem = builder_begin(&scope);
     (void)signal_number;
     (void)what;
     notify_reloading();
@@ -93,12 +94,13 @@ static void reload(evutil_socket_t signal_number, short what, void *context)
         LOG_WARN("cannot reopen the log file: keeping the old one",
                  FIELD_TEXT("reason", strerror(errno)));
     }
-    if (http_reload(gateway->http, problem) == CONCLAVE_OK) {
+    if (http_reload(gateway->http, &problem) == CONCLAVE_OK) {
         LOG_INFO("reloaded");
     } else {
         LOG_ERROR("cannot reload the certificate: keeping the old one",
-                  FIELD_TEXT("reason", problem));
+                  FIELD_TEXT("reason", problem.text));
     }
+    scope_clear(&scope);
     notify_ready();
 }
 
@@ -126,7 +128,8 @@ static void serve(struct gateway *gateway, const struct web_config *config)
 static enum exit_status run(struct web_config *config)
 {
     struct gateway gateway = {.cluster = &config->cluster, .base = event_base_new()};
-    char problem[HTTP_PROBLEM_BYTES] = "";
+    struct scope scope = {0};
+    struct builder problem = builder_begin(&scope);
     struct conclave_failure failure = {0};
     ASSERT(gateway.base != NULL);
     config->http.handler = handle;
@@ -138,7 +141,7 @@ static enum exit_status run(struct web_config *config)
         code = pages_open(config->http.root, &gateway.pages);
     }
     if (code == CONCLAVE_OK) {
-        code = http_open(gateway.base, &config->http, &gateway.http, problem);
+        code = http_open(gateway.base, &config->http, &gateway.http, &problem);
     }
     if (code == CONCLAVE_OK) {
         code = forks_open(&gateway, settings_text(&config->settings, WEB_STATE_DIR));
@@ -152,12 +155,12 @@ static enum exit_status run(struct web_config *config)
                          &gateway.feed);
     }
     if (code == CONCLAVE_OK) {
-        code = monitoring_open(&gateway, config->metrics_address, &gateway.monitoring, problem);
+        code = monitoring_open(&gateway, config->metrics_address, &gateway.monitoring, &problem);
     }
     if (code == CONCLAVE_OK) {
         serve(&gateway, config);
     } else {
-        const char *reason = problem[0] != '\0'           ? problem
+        const char *reason = problem.size > 0             ? problem.text
                              : failure.message[0] != '\0' ? failure.message
                                                           : conclave_code_text(code);
         (void)fprintf(stderr, "conclave-web: %s\n", reason);
@@ -171,6 +174,7 @@ static enum exit_status run(struct web_config *config)
     api_close(&gateway);
     pages_close(gateway.pages);
     event_base_free(gateway.base);
+    scope_clear(&scope);
     return exit_status_of(code);
 }
 

@@ -1,12 +1,11 @@
 /* See monitoring.h. */
 #include "server/monitoring.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "common/base/clock.h"
 #include "common/base/memory.h"
-#include "common/json/convert.h"
+#include "server/client_source.h"
 #include "server/limits.h"
 #include "server/live/feed.h"
 #include "common/service/exposition.h"
@@ -23,9 +22,9 @@ struct monitoring {
     struct http_server *http;
     struct event *probe;
     bool probing;
-    uint64_t answered_ms; /* monotonic time of the last answer of a node; 0: none yet */
-    uint64_t led_ms;      /* monotonic time of the last answer that named a leader */
-    char problem[sizeof((struct conclave_failure){0}.message)]; /* of the last probe, or "" */
+    uint64_t answered_ms;            /* monotonic time of the last answer of a node; 0: none yet */
+    uint64_t led_ms;                 /* monotonic time of the last answer that named a leader */
+    struct conclave_failure failure; /* of the last probe; all zeros if a node answered */
 };
 
 /* --- The probe --- */
@@ -35,21 +34,20 @@ struct probe {
     struct monitoring *monitoring;
     enum conclave_code code;
     bool has_leader;
-    char problem[sizeof((struct conclave_failure){0}.message)];
+    struct conclave_failure failure;
 };
 
 static void ask_node(struct upstream_job *job, struct conclave_client *client)
 {
     struct probe *probe = (struct probe *)job;
-    struct conclave_bytes answer;
-    probe->code = conclave_query(client, "hello", NULL, 0, &answer);
+    struct scope scope = {0};
+    struct source source = client_source(client, &scope);
+    probe->has_leader = answer_u64(source_ask(&source, "hello"), "leader") != 0;
+    probe->code = source.code;
     if (probe->code != CONCLAVE_OK) {
-        memcpy(probe->problem, conclave_last_failure(client)->message, sizeof probe->problem);
-        return;
+        probe->failure = *conclave_last_failure(client);
     }
-    json_t *hello = convert_packed_to_json(slice_of(answer.data, answer.size));
-    probe->has_leader = convert_u64(hello, "leader") != 0;
-    json_decref(hello);
+    scope_clear(&scope);
 }
 
 static void node_asked(struct upstream_job *job)
@@ -57,7 +55,7 @@ static void node_asked(struct upstream_job *job)
     struct probe *probe = (struct probe *)job;
     struct monitoring *monitoring = probe->monitoring;
     monitoring->probing = false;
-    memcpy(monitoring->problem, probe->problem, sizeof monitoring->problem);
+    monitoring->failure = probe->failure;
     if (probe->code == CONCLAVE_OK) {
         monitoring->answered_ms = clock_monotonic_ms(&clock_system);
         monitoring->led_ms = probe->has_leader ? monitoring->answered_ms : monitoring->led_ms;
@@ -74,7 +72,9 @@ static void start_probe(evutil_socket_t none, short what, void *context)
     if (probe == NULL) {
         return; /* the last probe is still running */
     }
-    *probe = (struct probe){.job = {.run = ask_node, .done = node_asked}, .monitoring = monitoring};
+    *probe = (struct probe){.job = {.run = ask_node, .done = node_asked},
+                            .monitoring = monitoring,
+                            .code = CONCLAVE_SHUTTING_DOWN}; /* the result if the job never runs */
     monitoring->probing =
         upstream_start(monitoring->gateway->upstream, UPSTREAM_QUERIES, &probe->job);
     if (!monitoring->probing) {
@@ -105,6 +105,8 @@ static void gauge(struct exposition *to, const char *name, const char *help, uin
 
 static void write_requests(struct exposition *to, const struct http_metrics *metrics)
 {
+    static const char *const classes[] = {"status=\"1xx\"", "status=\"2xx\"", "status=\"3xx\"",
+                                          "status=\"4xx\"", "status=\"5xx\""};
     static const char *const reasons[HTTP_REFUSALS] = {
         [HTTP_REFUSED_INVALID] = "reason=\"invalid\"",
         [HTTP_REFUSED_HOST] = "reason=\"host\"",
@@ -114,10 +116,8 @@ static void write_requests(struct exposition *to, const struct http_metrics *met
         [HTTP_REFUSED_SLOW] = "reason=\"slow\""};
     exposition_family(to, "conclave_web_requests", EXPOSITION_COUNTER,
                       "Answered requests by class of their status.");
-    for (unsigned i = 0; i < 5; i++) {
-        char labels[32];
-        (void)snprintf(labels, sizeof labels, "status=\"%uxx\"", i + 1);
-        exposition_counter(to, labels, metric_value(&metrics->answers[i]));
+    for (size_t i = 0; i < sizeof classes / sizeof *classes; i++) {
+        exposition_counter(to, classes[i], metric_value(&metrics->answers[i]));
     }
     exposition_family(to, "conclave_web_refused", EXPOSITION_COUNTER,
                       "Requests and connections that were refused by a limit or a check.");
@@ -182,20 +182,20 @@ static void answer_metrics(const struct monitoring *monitoring, struct http_requ
 static void answer_ready(const struct monitoring *monitoring, struct http_request *request,
                          bool with_cause)
 {
-    char text[sizeof monitoring->problem + 64];
     bool has_leader = is_recent(monitoring->led_ms);
     const char *problem = !with_cause  ? ""
                           : has_leader ? feed_problem(monitoring->gateway->feed)
-                                       : monitoring->problem;
+                                       : monitoring->failure.message;
     if (is_ready(monitoring)) {
         http_answer(request, 200, "text/plain; charset=utf-8", slice_of_text("ok\n"));
         return;
     }
-    (void)snprintf(text, sizeof text, "not ready: %s%s%s\n",
-                   has_leader                           ? "events cannot be read"
-                   : is_recent(monitoring->answered_ms) ? "the cluster has no leader"
-                                                        : "no node answers",
-                   problem[0] == '\0' ? "" : ": ", problem);
+    const char *text = scope_format(http_scope(request), "not ready: %s%s%s\n",
+                                    has_leader ? "events cannot be read"
+                                    : is_recent(monitoring->answered_ms)
+                                        ? "the cluster has no leader"
+                                        : "no node answers",
+                                    problem[0] == '\0' ? "" : ": ", problem);
     http_answer(request, 503, "text/plain; charset=utf-8", slice_of_text(text));
 }
 
@@ -233,12 +233,11 @@ static void handle(void *context, struct http_request *request)
 }
 
 enum conclave_code monitoring_open(struct gateway *gateway, const char *address,
-                                   struct monitoring **monitoring, char problem[HTTP_PROBLEM_BYTES])
+                                   struct monitoring **monitoring, struct builder *problem)
 {
     ASSERT(gateway->http != NULL && gateway->upstream != NULL);
     struct monitoring *made = memory_allocate_zeroed(1, sizeof *made);
     if (made == NULL) {
-        (void)snprintf(problem, HTTP_PROBLEM_BYTES, "no memory");
         return CONCLAVE_NO_MEMORY;
     }
     *made = (struct monitoring){.gateway = gateway, .addresses = {address}};

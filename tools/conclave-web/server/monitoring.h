@@ -13,7 +13,7 @@ struct monitoring;
 /* Starts to query the nodes, and to listen unless `address` is NULL. Returns an error with a
  * sentence in `problem` if that fails. */
 enum conclave_code monitoring_open(struct gateway *gateway, const char *address,
-                                   struct monitoring **monitoring, char problem[HTTP_PROBLEM_BYTES])
+                                   struct monitoring **monitoring, struct builder *problem)
     MUST_USE;
 
 /* Returns whether the path is that of a health check. */

@@ -1,7 +1,6 @@
 /* See pages.h. */
 #include "server/pages.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "common/base/memory.h"
@@ -13,13 +12,10 @@
     "connect-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'; "  \
     "frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types 'none'"
 
-#define HASH_BYTES 32u
-
 struct pages {
     /* The HTML document. All pages share it, and its script shows the page for the path. */
     struct page_file document;
-    struct buffer moved; /* the document with the root before its addresses, if there is a root */
-    char hash[HASH_BYTES + HTTP_ROOT_BYTES];
+    struct scope scope; /* owns the bytes and the hash of `document`, if there is a root */
 };
 
 static const struct page_file *find(const char *path)
@@ -40,15 +36,15 @@ static void move_document(struct pages *pages, const char *root)
     const unsigned char *at = document->plain.data;
     const unsigned char *end = at + document->plain.size;
     const unsigned char *found;
+    struct builder moved = builder_begin(&pages->scope);
     while ((found = memmem(at, (size_t)(end - at), "=\"/", 3)) != NULL) {
-        buffer_append(&pages->moved, at, (size_t)(found + 2 - at));
-        buffer_append(&pages->moved, root, strlen(root));
+        builder_add_slice(&moved, slice_of(at, (size_t)(found + 2 - at)));
+        builder_add(&moved, root);
         at = found + 2;
     }
-    buffer_append(&pages->moved, at, (size_t)(end - at));
-    (void)snprintf(pages->hash, sizeof pages->hash, "%s%s", document->hash, root);
-    document->hash = pages->hash;
-    document->plain = (struct page_bytes){pages->moved.data, pages->moved.size};
+    builder_add_slice(&moved, slice_of(at, (size_t)(end - at)));
+    document->hash = scope_format(&pages->scope, "%s%s", document->hash, root);
+    document->plain = (struct page_bytes){(const unsigned char *)moved.text, moved.size};
     document->gzip = (struct page_bytes){NULL, 0};
 }
 
@@ -61,11 +57,10 @@ enum conclave_code pages_open(const char *root, struct pages **pages)
         return CONCLAVE_NO_MEMORY;
     }
     made->document = *document;
-    buffer_init(&made->moved, SIZE_MAX);
     if (root[0] != '\0') {
         move_document(made, root);
     }
-    if (made->moved.status != CONCLAVE_OK) {
+    if (made->scope.failed) {
         pages_close(made);
         return CONCLAVE_NO_MEMORY;
     }
@@ -76,14 +71,13 @@ enum conclave_code pages_open(const char *root, struct pages **pages)
 void pages_close(struct pages *pages)
 {
     if (pages != NULL) {
-        buffer_close(&pages->moved);
+        scope_clear(&pages->scope);
         memory_free(pages);
     }
 }
 
 static void answer_file(struct http_request *request, const struct page_file *file)
 {
-    char etag[HASH_BYTES + HTTP_ROOT_BYTES + 8];
     enum coding coding = http_negotiate(request, file->gzip.size > 0);
     if (coding == CODING_NONE) {
         http_answer(request, 406, "text/plain; charset=utf-8",
@@ -91,7 +85,8 @@ static void answer_file(struct http_request *request, const struct page_file *fi
         return;
     }
     /* Each coding has its own tag (RFC 9110, section 8.8.3.3). */
-    (void)snprintf(etag, sizeof etag, "\"%s%s\"", file->hash, coding == CODING_GZIP ? "-gzip" : "");
+    const char *etag = scope_format(http_scope(request), "\"%s%s\"", file->hash,
+                                    coding == CODING_GZIP ? "-gzip" : "");
     http_add_header(request, "Content-Security-Policy", CONTENT_SECURITY_POLICY);
     http_add_header(request, "Referrer-Policy", "no-referrer");
     http_add_header(request, "Cross-Origin-Opener-Policy", "same-origin");

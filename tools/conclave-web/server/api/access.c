@@ -104,18 +104,15 @@ static void run(struct upstream_job *job, struct conclave_client *client)
     }
 }
 
-static void keep_settings(struct access *access, const json_t *hello, uint64_t generation)
+static void keep_settings(struct access *access, const struct signer_hello *hello,
+                          uint64_t generation)
 {
-    uint64_t clock = convert_u64(hello, "clock");
-    clock = clock == 0 ? clock_wall_ms(&clock_system) : clock;
+    uint64_t clock = hello->clock_ms == 0 ? clock_wall_ms(&clock_system) : hello->clock_ms;
     access->settings.generation = generation;
-    access->settings.since_ms = now_ms();
-    access->settings.reads_public = strcmp(convert_text(hello, "reads"), "public") == 0;
+    access->settings.since_ms = hello->has_cluster_id ? now_ms() : 0;
+    access->settings.reads_public = hello->reads_public;
     access->settings.clock_ms = (int64_t)(clock - now_ms());
-    if (!convert_hex_parse(convert_text(hello, "cluster"), access->settings.cluster_id,
-                           sizeof access->settings.cluster_id)) {
-        access->settings.since_ms = 0;
-    }
+    memcpy(access->settings.cluster_id, hello->cluster_id, sizeof hello->cluster_id);
 }
 
 /* Caches the member with its latest keys. An unknown member is cached without keys. */
@@ -167,8 +164,8 @@ void access_prepare(const struct access *access, struct slice id, struct signer 
 
 bool access_learn(struct access *access, const struct signer *signer, uint64_t generation)
 {
-    if (signer->hello != NULL) {
-        keep_settings(access, signer->hello, generation);
+    if (signer->hello.is_known) {
+        keep_settings(access, &signer->hello, generation);
     }
     if (signer->asked && !keep_member(access, signer, generation)) {
         return false;
@@ -263,7 +260,6 @@ static void done(struct upstream_job *job)
         }
         memory_free(waiter);
     }
-    signer_close(signer);
     memory_free(question);
 }
 

@@ -1,8 +1,8 @@
 /* Dispatches the requests of the HTTP API, which docs/reference/HTTP.md describes. */
 #include "server/api/api.h"
 
+#include "client/answer/answer.h"
 #include "common/base/memory.h"
-#include "common/json/convert.h"
 #include "server/api/commands.h"
 #include "server/api/openapi.h"
 #include "server/api/reads.h"
@@ -69,20 +69,21 @@ static void end_streams(struct slice message)
     const char *data = memmem(message.data, message.size, head, strlen(head));
     ASSERT(data != NULL);
     data += strlen(head);
-    json_t *json = json_loadb(data, (size_t)(end - data), 0, NULL);
-    const json_t *event;
-    size_t i;
-    json_array_foreach(json_object_get(json, "events"), i, event)
-    {
-        const char *type = convert_text(event, "type");
-        if (strcmp(type, "member.changed") == 0) {
-            stream_end_of(convert_text(event, "member"));
-        } else if (strcmp(type, "cluster.changed") == 0 &&
-                   strcmp(convert_text(event, "reads"), "members") == 0) {
+    struct scope scope = {0};
+    struct answer entry =
+        answer_own(&scope, json_loadb(data, (size_t)(end - data), JSON_ALLOW_NUL, NULL));
+    answer_foreach (event, entry, "events") {
+        if (answer_is(event, "type", "member.changed")) {
+            stream_end_of(answer_text(event, "member"));
+        } else if (answer_is(event, "type", "cluster.changed") &&
+                   answer_is(event, "reads", "members")) {
             stream_end_of("");
         }
     }
-    json_decref(json);
+    if (scope.failed) { /* the events are unknown, so reads may now need a token */
+        stream_end_of("");
+    }
+    scope_clear(&scope);
 }
 
 void api_event(struct gateway *gateway, uint64_t index, struct slice message)

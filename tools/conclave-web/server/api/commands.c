@@ -1,9 +1,6 @@
 /* See commands.h. */
 #include "server/api/commands.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-
 #include "common/base/memory.h"
 #include "common/codec/envelope.h"
 #include "common/json/convert.h"
@@ -49,22 +46,23 @@ static void refuse_signature(struct command *command)
 {
     const struct signer *signer = &command->signer;
     struct api_job *job = &command->job;
-    bool hidden = strcmp(convert_text(signer->hello, "reads"), "public") != 0;
+    bool hidden = !signer->hello.reads_public;
     bool unknown = !hidden && !signer->keys.exists;
-    job->code = unknown ? CONCLAVE_UNKNOWN_AUTHOR : CONCLAVE_BAD_SIGNATURE;
-    (void)snprintf(job->failure.message, sizeof job->failure.message,
+    job_refuse(job, unknown ? CONCLAVE_UNKNOWN_AUTHOR : CONCLAVE_BAD_SIGNATURE,
+               scope_format(
+                   &job->scope,
                    unknown
                        ? "the author \"%s\" is not a member of this cluster: a chair admits members"
                    : hidden ? "\"%s\" is not a member of this cluster, or has another key"
                             : "the signature does not verify with a key of \"%s\"",
-                   signer->member);
+                   signer->member));
 }
 
 static bool is_for_cluster(const struct command *command)
 {
-    uint8_t id[ENVELOPE_CLUSTER_BYTES];
-    return convert_hex_parse(convert_text(command->signer.hello, "cluster"), id, sizeof id) &&
-           slice_equal(command->cluster, slice_of(id, sizeof id));
+    const struct signer_hello *hello = &command->signer.hello;
+    return hello->has_cluster_id &&
+           slice_equal(command->cluster, slice_of(hello->cluster_id, sizeof hello->cluster_id));
 }
 
 /* Returns whether to forward the command to the cluster. If not, sets the job's error.
@@ -106,8 +104,9 @@ static void run(struct upstream_job *job, struct conclave_client *client)
         this->failure = *conclave_last_failure(client);
     }
     if (packed.size > 0) {
-        json_t *reply = convert_packed_to_json(slice_of(packed.data, packed.size));
-        this->index = convert_u64(reply, "index");
+        struct answer reply =
+            answer_own(&this->scope, convert_packed_to_json(slice_of(packed.data, packed.size)));
+        this->index = answer_u64(reply, "index");
         job_answer_json(this, reply);
     }
 }
@@ -116,10 +115,11 @@ static void run(struct upstream_job *job, struct conclave_client *client)
 static void answer_refused(const struct command *command)
 {
     const struct buffer *answer = &command->job.answer;
-    json_t *reply = json_loadb((const char *)answer->data, answer->size, 0, NULL);
-    problem_answer_with(command->request, command->job.code, convert_text(reply, "message"),
-                        json_pack("{s:O?}", "reply", reply));
-    json_decref(reply);
+    struct answer reply =
+        answer_own(http_scope(command->request),
+                   json_loadb((const char *)answer->data, answer->size, JSON_ALLOW_NUL, NULL));
+    problem_answer_with(command->request, command->job.code, answer_text(reply, "message"),
+                        json_pack("{s:O?}", "reply", reply.json));
 }
 
 /* Returns whether a command may change a member or the settings. */
@@ -160,8 +160,7 @@ static void done(struct upstream_job *job)
     }
     if (this->code == CONCLAVE_OK) {
         forks_refresh_soon(this->gateway->forks);
-        char index[24];
-        (void)snprintf(index, sizeof index, "%" PRIu64, this->index);
+        const char *index = scope_number(http_scope(command->request), this->index);
         http_add_header(command->request, "Cache-Control", "private, no-cache");
         http_add_header(command->request, "Conclave-Index", index);
         http_answer(command->request, 200, this->type, buffer_slice(&this->answer));
@@ -170,7 +169,6 @@ static void done(struct upstream_job *job)
     } else {
         job_answer_failure(command->request, this->code, &this->failure);
     }
-    signer_close(&command->signer);
     job_close(this);
     memory_free(command);
 }
@@ -203,9 +201,7 @@ void commands_answer(struct gateway *gateway, struct http_request *request)
     command->request = request;
     prepare(command);
     if (!upstream_start(gateway->upstream, UPSTREAM_COMMANDS, &command->job.job)) {
-        command->job.code = CONCLAVE_BUSY;
-        (void)snprintf(command->job.failure.message, sizeof command->job.failure.message,
-                       "the gateway has too many requests in progress");
+        job_refuse(&command->job, CONCLAVE_BUSY, "the gateway has too many requests in progress");
         done(&command->job.job);
     }
 }

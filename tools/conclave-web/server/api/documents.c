@@ -1,7 +1,6 @@
 /* See documents.h. */
 #include "server/api/documents.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "client/calendar/calendar.h"
@@ -79,7 +78,7 @@ static void make_report(struct api_job *job, struct conclave_client *client)
         job->type = "text/markdown; charset=utf-8";
         report_write_markdown(report, &job->answer);
     } else {
-        job_answer_json(job, json_incref(report.json));
+        job_answer_json(job, report);
     }
 }
 
@@ -93,12 +92,7 @@ static void make_insight(struct api_job *job, struct conclave_client *client)
         fail(job, "the poll is missing, such as insights?poll=lunch");
         return;
     }
-    struct answer insight = insight_make(source, poll, 0);
-    if (insight.json != NULL) {
-        job_answer_json(job, json_incref(insight.json));
-    } else if (job->code == CONCLAVE_OK) {
-        job->code = CONCLAVE_NO_MEMORY;
-    }
+    job_answer_json(job, insight_make(source, poll, 0));
 }
 
 /* --- calendar?member=ada&format=json --- */
@@ -113,8 +107,7 @@ static void make_calendar(struct api_job *job, struct conclave_client *client)
         return;
     }
     if (strcmp(format, "json") == 0) {
-        job_answer_json(job,
-                        json_incref(calendar_list(source, member[0] == '\0' ? NULL : member).json));
+        job_answer_json(job, calendar_list(source, member[0] == '\0' ? NULL : member));
         return;
     }
     const struct calendar_options options = {.member = member[0] == '\0' ? NULL : member};
@@ -164,18 +157,16 @@ static bool is_parameter(void *context, const char *name, const char *value)
     return http_parameter_is_ignorable(value);
 }
 
-bool documents_params(const struct document *document, const struct http_request *request,
-                      struct buffer *params, char problem[ROUTES_PROBLEM_BYTES])
+const char *documents_params(const struct document *document, const struct http_request *request,
+                             struct buffer *params)
 {
     if (!http_parameters(request, (void *)document, is_parameter)) {
-        (void)snprintf(problem, ROUTES_PROBLEM_BYTES,
-                       "there is no such parameter here; docs/reference/HTTP.md lists them");
-        return false;
+        return "there is no such parameter here; docs/reference/HTTP.md lists them";
     }
     for (size_t i = 0; document->parameters[i] != NULL; i++) {
         const char *value = http_parameter(request, document->parameters[i]);
         value = value == NULL ? document->defaults[i] : value;
         buffer_append(params, value, strlen(value) + 1);
     }
-    return true;
+    return NULL;
 }

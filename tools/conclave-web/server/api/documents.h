@@ -20,9 +20,9 @@ struct document {
 /* Returns the document with this path ("reports"), or NULL. */
 const struct document *documents_find(const char *path);
 
-/* Writes the values of the parameters for `make`, each ended by a NUL. Returns false with a
- * sentence in `problem` if one is unknown. */
-bool documents_params(const struct document *document, const struct http_request *request,
-                      struct buffer *params, char problem[ROUTES_PROBLEM_BYTES]) MUST_USE;
+/* Writes the values of the parameters for `make`, each ended by a NUL. Returns NULL, or a sentence
+ * if a parameter is unknown. */
+const char *documents_params(const struct document *document, const struct http_request *request,
+                             struct buffer *params) MUST_USE;
 
 #endif

@@ -37,12 +37,12 @@ void health_make(struct api_job *job, struct conclave_client *client)
         } else {
             cluster_view_judge(&view);
         }
-        json_t *answer = cluster_json(&view);
+        struct answer health = answer_own(&job->scope, cluster_json(&view));
         struct answer state = cluster_view_ask_leader(&view, &job->scope, "cluster.get");
-        (void)json_object_set_new(answer, "warnings", advice_list(&view));
+        (void)json_object_set_new(health.json, "warnings", advice_list(&view));
         json_t *counts = answer_at(state, "counts").json;
-        (void)json_object_set(answer, "counts", counts == NULL ? json_null() : counts);
-        job_answer_json(job, answer);
+        (void)json_object_set(health.json, "counts", counts == NULL ? json_null() : counts);
+        job_answer_json(job, health);
     }
     cluster_view_close(&view);
 }

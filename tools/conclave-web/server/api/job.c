@@ -50,16 +50,16 @@ void job_answer_failure(struct http_request *request, enum conclave_code code,
 
 /* --- On the thread --- */
 
-void job_answer_json(struct api_job *job, json_t *json)
+void job_answer_json(struct api_job *job, struct answer value)
 {
-    char *text = json == NULL ? NULL : json_dumps(json, JSON_COMPACT);
-    if (text == NULL) {
-        job->code = CONCLAVE_NO_MEMORY;
-    } else {
+    const char *text = value.json == NULL
+                           ? NULL
+                           : scope_own(&job->scope, json_dumps(value.json, JSON_COMPACT), free);
+    if (text != NULL) {
         buffer_append(&job->answer, text, strlen(text));
+    } else if (job->code == CONCLAVE_OK) {
+        job->code = CONCLAVE_NO_MEMORY;
     }
-    free(text);
-    json_decref(json);
 }
 
 void job_fail(struct api_job *job, enum conclave_code code, const struct conclave_client *client)
@@ -74,11 +74,10 @@ void job_refuse(struct api_job *job, enum conclave_code code, const char *messag
     (void)snprintf(job->failure.message, sizeof job->failure.message, "%s", message);
 }
 
-/* Stores the log index of the first answer's state. Answers about one object have it in `applied`.
- */
-static void set_index(struct api_job *job, struct answer first)
+void job_set_index(struct api_job *job, struct answer answer)
 {
-    job->index = answer_u64(first, answer_has(first, "applied") ? "applied" : "index");
+    /* In answers about one object, `index` is that of the object. */
+    job->index = answer_u64(answer, answer_has(answer, "applied") ? "applied" : "index");
 }
 
 static enum conclave_code send_query(void *context, const char *method, struct slice params,
@@ -89,7 +88,7 @@ static enum conclave_code send_query(void *context, const char *method, struct s
     enum conclave_code code = conclave_query(job->client, method, params.data, params.size, &bytes);
     *answer = slice_of(bytes.data, bytes.size);
     if (code == CONCLAVE_OK && job->index == 0) {
-        set_index(job, answer_own(&job->scope, convert_packed_to_json(*answer)));
+        job_set_index(job, answer_own(&job->scope, convert_packed_to_json(*answer)));
     }
     return code;
 }
@@ -113,21 +112,4 @@ struct source *job_source(struct api_job *job, struct conclave_client *client)
                                   .scope = &job->scope,
                                   .code = job->source.code};
     return &job->source;
-}
-
-json_t *job_query(struct api_job *job, struct conclave_client *client, const char *method,
-                  struct slice params)
-{
-    struct conclave_bytes answer;
-    enum conclave_code code = conclave_query(client, method, params.data, params.size, &answer);
-    if (code != CONCLAVE_OK) {
-        job_fail(job, code, client);
-        return NULL;
-    }
-    json_t *json = convert_packed_to_json(slice_of(answer.data, answer.size));
-    job->code = json == NULL ? CONCLAVE_NO_MEMORY : job->code;
-    if (job->index == 0) {
-        set_index(job, answer_borrow(&job->scope, json));
-    }
-    return json;
 }

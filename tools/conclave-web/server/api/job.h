@@ -21,7 +21,7 @@ struct api_job {
     uint64_t index;   /* log index of the first query's state, or of the reply; 0: none */
 
     /* Only for the job's thread. */
-    struct scope scope; /* owns the answers of `source`, until the job has run */
+    struct scope scope; /* owns answers and texts until the job has run */
     struct source source;
     struct conclave_client *client;
 };
@@ -36,9 +36,9 @@ void job_answer_failure(struct http_request *request, enum conclave_code code,
 
 /* --- On the thread --- */
 
-/* Appends JSON to the answer, and releases the reference to `json`. If `json` is NULL, the job
- * fails with NO_MEMORY. */
-void job_answer_json(struct api_job *job, json_t *json);
+/* Appends JSON to the job's answer. If `value` is missing, the job fails with NO_MEMORY, unless it
+ * has already failed. */
+void job_answer_json(struct api_job *job, struct answer value);
 
 /* Sets the code and the client's failure. */
 void job_fail(struct api_job *job, enum conclave_code code, const struct conclave_client *client);
@@ -50,9 +50,7 @@ void job_refuse(struct api_job *job, enum conclave_code code, const char *messag
  * first answer sets `index`. */
 struct source *job_source(struct api_job *job, struct conclave_client *client);
 
-/* Sends a query with packed params. Returns the answer as a new reference. If the query fails,
- * calls job_fail and returns NULL. */
-json_t *job_query(struct api_job *job, struct conclave_client *client, const char *method,
-                  struct slice params);
+/* Sets `index` to the log index of the state that an answer shows. */
+void job_set_index(struct api_job *job, struct answer answer);
 
 #endif

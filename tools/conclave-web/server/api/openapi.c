@@ -113,20 +113,20 @@ static json_t *responses(json_t *content)
                      "$ref", "#/components/responses/Problem");
 }
 
-/* Returns an id made from the path: "polls-poll-tally". */
-static json_t *operation_id(const char *method, const char *path)
+/* Returns an id made from the method and the path: "get-polls-poll-tally". */
+static const char *operation_id(struct scope *scope, const char *method, const char *path)
 {
-    char id[128];
-    int used = snprintf(id, sizeof id, "%s", method);
-    for (const char *at = path; *at != '\0' && used < (int)sizeof id - 2; at++) {
-        if (isalnum((unsigned char)*at) || *at == '_') {
-            id[used++] = *at;
-        } else if (id[used - 1] != '-') {
-            id[used++] = '-';
+    struct builder id = builder_begin(scope);
+    builder_add(&id, method);
+    while (*path != '\0') {
+        size_t size = 0;
+        while (isalnum((unsigned char)path[size]) || path[size] == '_') {
+            size++;
         }
+        builder_add_item(&id, "-", scope_copy(scope, slice_of(path, size)));
+        path += size == 0 ? 1 : size;
     }
-    used -= id[used - 1] == '-';
-    return json_stringn(id, (size_t)used);
+    return id.text;
 }
 
 /* Adds an operation to the OpenAPI document, with the first part of its path as its tag. Takes
@@ -134,19 +134,18 @@ static json_t *operation_id(const char *method, const char *path)
 static json_t *add(json_t *paths, const char *method, const char *path, const char *summary,
                    const char *description, json_t *parameters, json_t *content)
 {
-    char whole[128];
-    char dashed[128];
+    struct scope scope = {0};
     size_t tag = strcspn(path, "/");
-    (void)snprintf(whole, sizeof whole, "/%s", path);
-    (void)snprintf(dashed, sizeof dashed, "-%s", path);
-    json_t *operation =
-        json_pack("{s:o, s:s, s:s, s:[s#], s:o, s:o}", "operationId", operation_id(method, dashed),
-                  "summary", summary, "description", description, "tags",
-                  tag == 0 ? "cluster" : path, tag == 0 ? (size_t)7 : tag, "parameters",
-                  parameters == NULL ? json_array() : parameters, "responses", responses(content));
+    json_t *operation = json_pack(
+        "{s:s, s:s, s:s, s:[s#], s:o, s:o}", "operationId", operation_id(&scope, method, path),
+        "summary", summary, "description", description, "tags", tag == 0 ? "cluster" : path,
+        tag == 0 ? (size_t)7 : tag, "parameters", parameters == NULL ? json_array() : parameters,
+        "responses", responses(content));
     json_t *item = json_object();
     (void)json_object_set_new(item, method, operation);
-    (void)json_object_set_new(paths, whole, item);
+    (void)json_object_set_new(paths, scope_format(&scope, "/%s", path), item);
+    ASSERT(!scope.failed);
+    scope_clear(&scope);
     return operation;
 }
 

@@ -3,7 +3,6 @@
 
 #include <inttypes.h>
 #include <stdio.h>
-#include <stdlib.h>
 
 #include "common/base/clock.h"
 #include "common/base/decimal.h"
@@ -15,6 +14,7 @@
 #include "server/api/paging.h"
 #include "server/api/routes.h"
 #include "server/api/words.h"
+#include "server/client_source.h"
 #include "server/http/problem.h"
 #include "server/limits.h"
 
@@ -41,9 +41,10 @@ struct read_target {
 struct read {
     struct api_job job;
     struct read_target source;
-    uint64_t known;    /* the index that the gateway knew when it asked */
-    uint64_t since_ms; /* when it asked */
-    bool wants_words;  /* the answer gets sentences (words.h) */
+    uint32_t param_count; /* of a query, whose keys and values are in job.params */
+    uint64_t known;       /* the index that the gateway knew when it asked */
+    uint64_t since_ms;    /* when it asked */
+    bool wants_words;     /* the answer gets sentences (words.h) */
     struct waiter *waiters;
     struct read *next;
     /* At first a stored document that may be outdated, or NULL. Later the new answer. */
@@ -71,20 +72,24 @@ static bool is_current(struct read *read, struct conclave_client *client)
  * have an `index` with another meaning. */
 static const char *ask_query(struct read *read, struct conclave_client *client, const char **link)
 {
-    json_t *json = job_query(&read->job, client, read->source.route.query->rule.name,
-                             buffer_slice(&read->job.params));
-    if (json == NULL) {
+    struct api_job *job = &read->job;
+    const struct schema_query *query = read->source.route.query;
+    const struct body params = {.pairs = job->params, .count = read->param_count};
+    struct source source = client_source(client, &job->scope);
+    struct answer answer = source_ask(&source, query->rule.name, PARAMS(param_body(&params)));
+    if (answer.json == NULL) {
+        job_fail(job, source.code, client);
         return NULL;
     }
-    const char *name = json_object_get(json, "applied") != NULL ? "applied" : "index";
-    *link =
-        paging_link(read->source.route.query, read->target, answer_borrow(&read->job.scope, json));
-    bool has_index = json_object_del(json, name) == 0;
-    (void)json_object_del(json, "challenge"); /* part of hello, only for the gateway itself */
+    job_set_index(job, answer);
+    const char *name = answer_at(answer, "applied").json != NULL ? "applied" : "index";
+    *link = paging_link(query, read->target, answer);
+    bool has_index = json_object_del(answer.json, name) == 0;
+    (void)json_object_del(answer.json, "challenge"); /* part of hello, only for the gateway */
     if (read->wants_words) {
-        api_add_words(read->source.route.query->rule.name, answer_borrow(&read->job.scope, json));
+        api_add_words(query->rule.name, answer);
     }
-    job_answer_json(&read->job, json);
+    job_answer_json(job, answer);
     return has_index ? name : NULL;
 }
 
@@ -158,15 +163,13 @@ static void run(struct upstream_job *job, struct conclave_client *client)
 
 static void answer_with(struct http_request *request, const struct cache_answer *answer)
 {
-    char index[24];
-    (void)snprintf(index, sizeof index, "%" PRIu64, answer->index);
+    struct scope *scope = http_scope(request);
     http_add_header(request, "Cache-Control", "private, no-cache");
-    http_add_header(request, "Conclave-Index", index);
+    http_add_header(request, "Conclave-Index", scope_number(scope, answer->index));
     http_add_header(request, "ETag", answer->etag);
     if (answer->link[0] != '\0') {
-        char link[HTTP_ROOT_BYTES + PAGING_LINK_BYTES];
-        (void)snprintf(link, sizeof link, "<%s%s", http_root(request), answer->link + 1);
-        http_add_header(request, "Link", link);
+        http_add_header(request, "Link",
+                        scope_format(scope, "<%s%s", http_root(request), answer->link + 1));
     }
     if (strncmp(answer->type, "text/html", 9) == 0) {
         http_add_header(request, "Content-Security-Policy", DOCUMENT_POLICY);
@@ -313,35 +316,37 @@ static bool find_source(const struct http_request *request, const char *path,
 static void ask(struct gateway *gateway, struct http_request *request, const char *path,
                 const struct read_target *source, uint64_t needed)
 {
-    char problem[ROUTES_PROBLEM_BYTES];
     const char *target = http_target(request);
     const struct document *document = source->document;
-    struct buffer params;
-    buffer_init(&params, LIMIT_QUERY_BYTES);
-    if (document != NULL ? !documents_params(document, request, &params, problem)
-                         : !routes_params(&source->route, path, request, &params, problem)) {
+    struct body params = {.count = 0};
+    buffer_init(&params.pairs, LIMIT_QUERY_BYTES);
+    const char *problem = document != NULL ? documents_params(document, request, &params.pairs)
+                                           : routes_params(&source->route, path, request, &params);
+    if (problem != NULL) {
         problem_answer(request, CONCLAVE_BAD_REQUEST, problem);
-        buffer_close(&params);
+        body_close(&params);
         return;
     }
     struct waiter *waiter = memory_allocate(sizeof *waiter);
     struct read *read = memory_allocate_zeroed(1, sizeof *read + strlen(target) + 1);
-    if (waiter == NULL || read == NULL || params.status != CONCLAVE_OK) {
+    if (waiter == NULL || read == NULL || params.pairs.status != CONCLAVE_OK ||
+        http_scope(request)->failed) {
         problem_answer(request, CONCLAVE_NO_MEMORY, NULL);
         memory_free(waiter);
         memory_free(read);
-        buffer_close(&params);
+        body_close(&params);
         return;
     }
     bool shows_nodes = document != NULL && document->shows_nodes;
     *waiter = (struct waiter){.request = request, .needed = shows_nodes ? 0 : needed};
     if (join(gateway->api, target, waiter)) {
         memory_free(read);
-        buffer_close(&params);
+        body_close(&params);
         return;
     }
     waiter->needed = 0; /* a new query shows everything that was acknowledged so far */
-    job_open(&read->job, gateway, &params);
+    job_open(&read->job, gateway, &params.pairs);
+    read->param_count = params.count;
     read->source = *source;
     read->waiters = waiter;
     read->wants_words = routes_wants_words(request);

@@ -3,7 +3,6 @@
 
 #include <event2/http.h>
 #include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -94,11 +93,21 @@ static bool takes_words(const struct route *route)
     return true;
 }
 
+/* Returns whether a part of a pattern is "{NAME}". */
+static bool is_field_named(struct slice part, const char *name)
+{
+    return is_field(part) && slice_is_text(slice_of(part.data + 1, part.size - 2), name);
+}
+
 bool routes_in_path(const struct route *route, const struct schema_field *field)
 {
-    char part[64];
-    (void)snprintf(part, sizeof part, "{%s}", field->name);
-    return strstr(route->path, part) != NULL;
+    struct slice part;
+    for (const char *pattern = route->path; next_part(&pattern, &part);) {
+        if (is_field_named(part, field->name)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 bool routes_find(const char *path, bool has_parameters, struct route *route)
@@ -123,18 +132,15 @@ bool routes_find(const char *path, bool has_parameters, struct route *route)
     return best_fit > 0;
 }
 
-/* Returns the decoded value of a field in the path, which the caller frees, or NULL. */
-static char *value_in_path(const char *pattern, const char *path, const char *name)
+/* Returns the decoded value of a field in the path, or NULL. */
+static const char *value_in_path(struct scope *scope, const char *pattern, const char *path,
+                                 const char *name)
 {
     struct slice want;
     struct slice got;
     while (next_part(&pattern, &want) && next_part(&path, &got)) {
-        if (is_field(want) && want.size == strlen(name) + 2 &&
-            memcmp(want.data + 1, name, want.size - 2) == 0) {
-            char *copy = strndup((const char *)got.data, got.size);
-            char *decoded = copy == NULL ? NULL : evhttp_uridecode(copy, 0, NULL);
-            free(copy);
-            return decoded;
+        if (is_field_named(want, name)) {
+            return scope_own(scope, evhttp_uridecode(scope_copy(scope, got), 0, NULL), free);
         }
     }
     return NULL;
@@ -163,66 +169,67 @@ bool routes_has_parameters(const struct http_request *request)
     return !http_parameters(request, NULL, is_words);
 }
 
-/* Writes a value with the field's type. */
-static bool write_value(const struct schema_field *field, const char *text, struct buffer *params,
-                        char problem[ROUTES_PROBLEM_BYTES])
+/* Writes a value with the field's type. Returns NULL, or the problem. */
+static const char *write_value(struct scope *scope, const struct schema_field *field,
+                               const char *text, struct buffer *params)
 {
     if (schema_is_number(field->type)) {
         uint64_t number;
         uint64_t most = field->max == 0 ? SCHEMA_ABSENT - 1 : field->max;
         if (!decimal_parse_u64(text, &number) || number < field->min || number > most) {
-            (void)snprintf(problem, ROUTES_PROBLEM_BYTES,
-                           "%s is not a number from %" PRIu64 " to %" PRIu64, field->name,
-                           field->min, most);
-            return false;
+            return scope_format(scope, "%s is not a number from %" PRIu64 " to %" PRIu64,
+                                field->name, field->min, most);
         }
         codec_write_u64(params, number);
     } else if (field->type == SCHEMA_FLAG) {
         bool yes = is_true(text);
         if (!yes && strcmp(text, "false") != 0) {
-            (void)snprintf(problem, ROUTES_PROBLEM_BYTES, "%s is neither true nor false",
-                           field->name);
-            return false;
+            return scope_format(scope, "%s is neither true nor false", field->name);
         }
         codec_write_bool(params, yes);
     } else if (field->type == SCHEMA_BYTES) {
         uint8_t bytes[64];
         size_t size = strlen(text) / 2;
         if (size > sizeof bytes || !convert_hex_parse(text, bytes, size)) {
-            (void)snprintf(problem, ROUTES_PROBLEM_BYTES, "%s is not hexadecimal", field->name);
-            return false;
+            return scope_format(scope, "%s is not hexadecimal", field->name);
         }
         codec_write_bytes(params, slice_of(bytes, size));
     } else {
         codec_write_text(params, text);
     }
-    return true;
+    return NULL;
 }
 
+/* The state of the callbacks of http_parameters. Each returns false after setting `problem`. */
 struct given {
+    struct scope *scope;
     const struct schema_field *fields;
     const struct schema_field *field; /* the field that count_given and write_given look for */
     uint32_t count;
-    struct buffer *params;
-    char *problem;
+    struct body *params;
+    const char *problem;
 };
 
-/* Returns false with a sentence in given->problem if the query has no parameter with this name. */
 static bool is_known(void *context, const char *name, const char *value)
 {
-    const struct given *given = context;
+    struct given *given = context;
     if (strcmp(name, WORDS_PARAMETER) == 0) {
-        (void)snprintf(given->problem, ROUTES_PROBLEM_BYTES, "%s is neither true nor false", name);
-        return is_true(value) || strcmp(value, "false") == 0;
+        if (!is_true(value) && strcmp(value, "false") != 0) {
+            given->problem = WORDS_PARAMETER " is neither true nor false";
+        }
+        return given->problem == NULL;
     }
     for (const struct schema_field *field = given->fields; field->name != NULL; field++) {
         if (strcmp(field->name, name) == 0) {
             return true;
         }
     }
-    (void)snprintf(given->problem, ROUTES_PROBLEM_BYTES,
-                   "there is no parameter \"%.64s\" here; docs/reference/HTTP.md lists them", name);
-    return http_parameter_is_ignorable(value);
+    if (!http_parameter_is_ignorable(value)) {
+        given->problem = scope_format(
+            given->scope, "there is no parameter \"%.64s\" here; docs/reference/HTTP.md lists them",
+            name);
+    }
+    return given->problem == NULL;
 }
 
 static bool count_given(void *context, const char *name, const char *value)
@@ -236,58 +243,48 @@ static bool count_given(void *context, const char *name, const char *value)
 static bool write_given(void *context, const char *name, const char *value)
 {
     struct given *given = context;
-    return strcmp(given->field->name, name) != 0 ||
-           write_value(given->field, value, given->params, given->problem);
+    if (strcmp(given->field->name, name) == 0) {
+        given->problem = write_value(given->scope, given->field, value, &given->params->pairs);
+    }
+    return given->problem == NULL;
 }
 
-/* Writes one field, if the request has it. Returns false with a sentence in given->problem. */
-static bool write_field(struct given *given, const struct http_request *request, char *in_path,
-                        uint32_t *pairs)
+/* Writes one field, if the request has it. Returns NULL, or the problem. */
+static const char *write_field(struct given *given, const struct http_request *request,
+                               const char *in_path)
 {
     const struct schema_field *field = given->field;
     bool labels = field->type == SCHEMA_LABELS;
     given->count = 0;
     (void)http_parameters(request, given, count_given);
     if (given->count + (in_path != NULL) > 1 && !labels) {
-        (void)snprintf(given->problem, ROUTES_PROBLEM_BYTES, "the parameter \"%s\" is given twice",
-                       field->name);
-        return false;
+        return scope_format(given->scope, "the parameter \"%s\" is given twice", field->name);
     }
     if (given->count == 0 && in_path == NULL) {
-        (void)snprintf(given->problem, ROUTES_PROBLEM_BYTES, "the parameter \"%s\" is missing",
-                       field->name);
-        return field->needed == SCHEMA_OPTIONAL;
+        return field->needed == SCHEMA_OPTIONAL
+                   ? NULL
+                   : scope_format(given->scope, "the parameter \"%s\" is missing", field->name);
     }
-    (*pairs)++;
-    codec_write_text(given->params, field->name);
+    body_key(given->params, field->name);
     if (labels) {
-        codec_write_array(given->params, given->count);
+        codec_write_array(&given->params->pairs, given->count);
     }
-    return in_path != NULL ? write_value(field, in_path, given->params, given->problem)
-                           : http_parameters(request, given, write_given);
+    if (in_path != NULL) {
+        return write_value(given->scope, field, in_path, &given->params->pairs);
+    }
+    return http_parameters(request, given, write_given) ? NULL : given->problem;
 }
 
-bool routes_params(const struct route *route, const char *path, const struct http_request *request,
-                   struct buffer *params, char problem[ROUTES_PROBLEM_BYTES])
+const char *routes_params(const struct route *route, const char *path, struct http_request *request,
+                          struct body *params)
 {
-    const struct schema_field *fields = route->query->fields();
-    struct buffer pairs;
-    struct given given = {.fields = fields, .params = &pairs, .problem = problem};
-    uint32_t count = 0;
-    buffer_init(&pairs, params->limit);
-    bool valid = http_parameters(request, &given, is_known);
-    for (size_t i = 0; fields[i].name != NULL && valid; i++) {
-        char *in_path = value_in_path(route->path, path, fields[i].name);
-        given.field = &fields[i];
-        valid = write_field(&given, request, in_path, &count);
-        free(in_path);
+    struct given given = {
+        .scope = http_scope(request), .fields = route->query->fields(), .params = params};
+    const char *problem = http_parameters(request, &given, is_known) ? NULL : given.problem;
+    for (given.field = given.fields; given.field->name != NULL && problem == NULL; given.field++) {
+        problem = write_field(&given, request,
+                              value_in_path(given.scope, route->path, path, given.field->name));
     }
-    codec_write_map(params, count);
-    buffer_append(params, pairs.data, pairs.size);
-    if (valid && pairs.status != CONCLAVE_OK) {
-        (void)snprintf(problem, ROUTES_PROBLEM_BYTES, "the parameters are too long");
-        valid = false;
-    }
-    buffer_close(&pairs);
-    return valid;
+    return problem == NULL && params->pairs.status != CONCLAVE_OK ? "the parameters are too long"
+                                                                  : problem;
 }

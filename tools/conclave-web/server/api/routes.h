@@ -2,11 +2,9 @@
 #ifndef WEB_API_ROUTES_H
 #define WEB_API_ROUTES_H
 
-#include "common/base/buffer.h"
+#include "client/answer/body.h"
 #include "server/http/http.h"
 #include "common/schema/schema.h"
-
-#define ROUTES_PROBLEM_BYTES 256u
 
 /* The parameter that asks the gateway for sentences (words.h). Every route accepts it. */
 #define WORDS_PARAMETER "words"
@@ -33,10 +31,10 @@ bool routes_has_parameters(const struct http_request *request);
  * has none. So polls/waiting?member=ada is a list, and polls/waiting is the poll "waiting". */
 bool routes_find(const char *path, bool has_parameters, struct route *route) MUST_USE;
 
-/* Writes the params of the query, from the path and the query string, as a packed map. A list of
- * labels is a repeated parameter. Returns false with a sentence in `problem` if a parameter is
- * unknown, missing, invalid or wrongly repeated. */
-bool routes_params(const struct route *route, const char *path, const struct http_request *request,
-                   struct buffer *params, char problem[ROUTES_PROBLEM_BYTES]) MUST_USE;
+/* Adds the params of the query, from the path and the query string. A list of labels is a repeated
+ * parameter. Returns NULL, or a sentence if a parameter is unknown, missing, invalid or wrongly
+ * repeated. */
+const char *routes_params(const struct route *route, const char *path, struct http_request *request,
+                          struct body *params) MUST_USE;
 
 #endif

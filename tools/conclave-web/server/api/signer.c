@@ -112,9 +112,15 @@ static bool ask_keys(struct signer *signer, struct conclave_client *client)
 static bool ask_hello(struct signer *signer, struct conclave_client *client)
 {
     struct scope scope = {0};
-    signer->hello = json_incref(ask(signer, client_source(client, &scope), "hello", NULL).json);
+    struct answer answer = ask(signer, client_source(client, &scope), "hello", NULL);
+    struct signer_hello *hello = &signer->hello;
+    *hello = (struct signer_hello){.is_known = answer.json != NULL,
+                                   .reads_public = answer_is(answer, "reads", "public"),
+                                   .clock_ms = answer_u64(answer, "clock")};
+    hello->has_cluster_id = convert_hex_parse(answer_text(answer, "cluster"), hello->cluster_id,
+                                              sizeof hello->cluster_id);
     scope_clear(&scope);
-    return signer->hello != NULL;
+    return hello->is_known;
 }
 
 bool signer_ask(struct signer *signer, struct conclave_client *client)
@@ -143,10 +149,4 @@ void signer_check(struct signer *signer, struct conclave_client *client, struct 
     if (signer->result == SIGNER_NONE && !ask_hello(signer, client)) {
         signer->result = SIGNER_NOT_TOLD;
     }
-}
-
-void signer_close(struct signer *signer)
-{
-    json_decref(signer->hello);
-    signer->hello = NULL;
 }

@@ -36,6 +36,15 @@ enum signer_result {
     SIGNER_NOT_TOLD /* the keys could not be queried: `code` has the reason */
 };
 
+/* The parts of the cluster's answer to `hello` that the checks of signatures need. */
+struct signer_hello {
+    bool is_known; /* the query has succeeded */
+    bool reads_public;
+    bool has_cluster_id;
+    uint8_t cluster_id[CONCLAVE_CLUSTER_ID_BYTES];
+    uint64_t clock_ms; /* the node's wall clock; 0: not in the answer */
+};
+
 struct signer {
     char member[CONCLAVE_MEMBER_BYTES];
     bool hidden;             /* strangers must not learn who is a member */
@@ -46,7 +55,7 @@ struct signer {
     enum signer_result result;
     unsigned place; /* of the key in `keys` that verifies the signature */
     bool asked;     /* `keys` are from a query */
-    json_t *hello;  /* the cluster's answer to `hello`, or NULL; signer_close frees it */
+    struct signer_hello hello;
     enum conclave_code code;
     struct conclave_failure failure;
 };
@@ -57,8 +66,6 @@ void signer_check(struct signer *signer, struct conclave_client *client, struct 
 
 /* Queries `hello`, and the keys of the member unless it is "". Returns false after an error. */
 bool signer_ask(struct signer *signer, struct conclave_client *client);
-
-void signer_close(struct signer *signer);
 
 /* --- Parts of the above, for tests --- */
 

@@ -16,12 +16,12 @@
 #include <conclave/codes.h>
 #include <event2/event.h>
 
+#include "client/answer/builder.h"
 #include "common/base/buffer.h"
 #include "common/base/metric.h"
 #include "server/http/address.h"
 #include "server/http/coding.h"
 
-#define HTTP_PROBLEM_BYTES 512u
 #define HTTP_ADDRESSES_MAX 8u
 #define HTTP_ROOT_BYTES    128u /* with the terminating zero */
 
@@ -62,8 +62,7 @@ struct http_options {
 /* Starts to listen. Returns CONFIG if the options are wrong, or IO if an address is in use or not
  * available, with a sentence in `problem`. `options` must stay valid until http_close. */
 enum conclave_code http_open(struct event_base *base, const struct http_options *options,
-                             struct http_server **server, char problem[HTTP_PROBLEM_BYTES])
-    MUST_USE;
+                             struct http_server **server, struct builder *problem) MUST_USE;
 
 /* Closes all connections. Requests that are not answered yet may still be answered, without
  * effect. */
@@ -71,8 +70,7 @@ void http_close(struct http_server *server);
 
 /* Loads the certificate and its key again, for later connections. If that fails, the old ones stay
  * in use, and `problem` gets the reason. */
-enum conclave_code http_reload(struct http_server *server, char problem[HTTP_PROBLEM_BYTES])
-    MUST_USE;
+enum conclave_code http_reload(struct http_server *server, struct builder *problem) MUST_USE;
 
 /* Stops listening, and disconnects all clients that wait for no answer. Calls `stopped` once the
  * last answer is sent, or after LIMIT_WEB_STOP_MS. */
@@ -113,6 +111,10 @@ enum http_method {
 };
 
 enum http_method http_method(const struct http_request *request);
+
+/* Returns the scope that owns the texts of a request until it is answered. If memory runs out in
+ * this scope, the client is disconnected instead of getting an incomplete answer. */
+struct scope *http_scope(struct http_request *request);
 
 /* Returns the server's root, or "". Addresses in answers must begin with it. */
 const char *http_root(const struct http_request *request);

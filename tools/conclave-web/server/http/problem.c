@@ -1,7 +1,6 @@
 /* See problem.h. */
 #include "server/http/problem.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 
 int problem_status(enum conclave_code code)
@@ -29,55 +28,54 @@ bool problem_is_retryable(enum conclave_code code)
     return status == 503 || status == 504 || status == 429;
 }
 
-static json_t *make(int status, enum conclave_code code, const char *detail)
+static json_t *make(struct scope *scope, int status, enum conclave_code code, const char *detail)
 {
     /* json_string returns NULL if the detail is not valid UTF-8 */
     json_t *sentence = detail == NULL || detail[0] == '\0' ? NULL : json_string(detail);
-    return json_pack("{s:s, s:s, s:i, s:o, s:s, s:b}", "type", "about:blank", "title",
-                     conclave_code_text(code), "status", status, "detail",
-                     sentence == NULL ? json_string(conclave_code_text(code)) : sentence, "code",
-                     conclave_code_name(code), "retryable", problem_is_retryable(code));
+    return scope_json(scope,
+                      json_pack("{s:s, s:s, s:i, s:o, s:s, s:b}", "type", "about:blank", "title",
+                                conclave_code_text(code), "status", status, "detail",
+                                sentence == NULL ? json_string(conclave_code_text(code)) : sentence,
+                                "code", conclave_code_name(code), "retryable",
+                                problem_is_retryable(code)));
 }
 
-char *problem_text(int status, enum conclave_code code, const char *detail)
+static const char *text_of(struct scope *scope, const json_t *problem)
 {
-    json_t *problem = make(status, code, detail);
-    char *text = problem == NULL ? NULL : json_dumps(problem, JSON_COMPACT);
-    json_decref(problem);
-    return text;
+    return scope_own(scope, json_dumps(problem, JSON_COMPACT), free);
 }
 
-/* Answers with the problem, and releases it. */
-static void answer(struct http_request *request, int status, json_t *problem)
+const char *problem_text(struct scope *scope, int status, enum conclave_code code,
+                         const char *detail)
 {
-    char *text = problem == NULL ? NULL : json_dumps(problem, JSON_COMPACT);
-    const char *body = text == NULL ? "{\"status\":500,\"code\":\"no_memory\"}" : text;
-    http_answer(request, text == NULL ? 500 : status, PROBLEM_TYPE, slice_of_text(body));
-    free(text);
-    json_decref(problem);
+    return text_of(scope, make(scope, status, code, detail));
+}
+
+static void answer(struct http_request *request, int status, const json_t *problem)
+{
+    const char *text = text_of(http_scope(request), problem);
+    http_answer(request, status, PROBLEM_TYPE, slice_of_text(text == NULL ? "" : text));
 }
 
 void problem_answer_as(struct http_request *request, int status, enum conclave_code code,
                        const char *detail)
 {
-    answer(request, status, make(status, code, detail));
+    answer(request, status, make(http_scope(request), status, code, detail));
 }
 
 void problem_answer_with(struct http_request *request, enum conclave_code code, const char *detail,
                          json_t *more)
 {
     int status = problem_status(code);
-    json_t *problem = make(status, code, detail);
+    struct scope *scope = http_scope(request);
+    json_t *problem = make(scope, status, code, detail);
     if (more != NULL) {
-        (void)json_object_update_missing(problem, more);
-        json_decref(more);
+        (void)json_object_update_missing(problem, scope_json(scope, more));
     }
     if (problem_is_retryable(code)) {
         json_int_t wait_ms = json_integer_value(json_object_get(problem, "retry_after_ms"));
-        char seconds[24];
-        (void)snprintf(seconds, sizeof seconds, "%lld",
-                       wait_ms <= 1000 ? 1 : (long long)((wait_ms + 999) / 1000));
-        http_add_header(request, "Retry-After", seconds);
+        uint64_t seconds = wait_ms <= 1000 ? 1 : ((uint64_t)wait_ms + 999) / 1000;
+        http_add_header(request, "Retry-After", scope_number(scope, seconds));
     }
     answer(request, status, problem);
 }

@@ -16,9 +16,9 @@
  * `detail` is a sentence for people and may contain text of users. */
 void problem_answer(struct http_request *request, enum conclave_code code, const char *detail);
 
-/* Answers as problem_answer does, with the members of `more` added to the object. If `more` has
- * `retry_after_ms`, the header Retry-After contains that time in seconds. Takes ownership of `more`
- * (NULL: none). */
+/* Answers as problem_answer does, with the members of `more` (NULL: none) added to the object. If
+ * `more` has `retry_after_ms`, the header Retry-After contains that time in seconds. Takes
+ * ownership of `more`. */
 void problem_answer_with(struct http_request *request, enum conclave_code code, const char *detail,
                          json_t *more);
 
@@ -26,9 +26,9 @@ void problem_answer_with(struct http_request *request, enum conclave_code code, 
 void problem_answer_as(struct http_request *request, int status, enum conclave_code code,
                        const char *detail);
 
-/* Returns the body of a problem+json answer, which the caller frees, or NULL if there is no
- * memory. */
-char *problem_text(int status, enum conclave_code code, const char *detail) MUST_USE;
+/* Returns the body of a problem+json answer, or NULL if there is no memory. */
+const char *problem_text(struct scope *scope, int status, enum conclave_code code,
+                         const char *detail) MUST_USE;
 
 /* Returns the HTTP status of a code: 404 for unknown_poll. */
 int problem_status(enum conclave_code code);

@@ -5,12 +5,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "common/base/memory.h"
-
 /* Returns the parameter in the first `size` bytes of `text`, or NULL if there is no memory. */
-static struct query_parameter *make_parameter(const char *text, size_t size)
+static struct query_parameter *make_parameter(struct scope *scope, const char *text, size_t size)
 {
-    struct query_parameter *parameter = memory_allocate_zeroed(1, sizeof *parameter + size + 1);
+    struct query_parameter *parameter = scope_allocate(scope, 1, sizeof *parameter + size + 1);
     if (parameter == NULL) {
         return NULL;
     }
@@ -19,21 +17,17 @@ static struct query_parameter *make_parameter(const char *text, size_t size)
     if (*value == '=') {
         *value++ = '\0';
     }
-    parameter->value = evhttp_uridecode(value, 1, NULL);
-    if (parameter->value == NULL) {
-        memory_free(parameter);
-        return NULL;
-    }
-    return parameter;
+    parameter->value = scope_own(scope, evhttp_uridecode(value, 1, NULL), free);
+    return parameter->value == NULL ? NULL : parameter;
 }
 
-bool query_parse(const char *query, struct query_parameter **first)
+bool query_parse(struct scope *scope, const char *query, struct query_parameter **first)
 {
     struct query_parameter **end = first;
     *first = NULL;
     for (query += strspn(query, "&"); *query != '\0'; query += strspn(query, "&")) {
         size_t size = strcspn(query, "&");
-        *end = make_parameter(query, size);
+        *end = make_parameter(scope, query, size);
         if (*end == NULL) {
             return false;
         }
@@ -41,14 +35,4 @@ bool query_parse(const char *query, struct query_parameter **first)
         query += size;
     }
     return true;
-}
-
-void query_free(struct query_parameter *first)
-{
-    while (first != NULL) {
-        struct query_parameter *next = first->next;
-        free(first->value);
-        memory_free(first);
-        first = next;
-    }
 }

@@ -2,7 +2,6 @@
 #include "server/http/refusal.h"
 
 #include <event2/util.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -28,31 +27,29 @@ int refusal_status(struct evbuffer *output, size_t offset)
     return status >= 400 && status <= 599 ? (int)status : 0;
 }
 
-static char *problem_of(int status)
+static const char *detail_of(struct scope *scope, int status)
 {
-    char detail[128];
     switch (status) {
     case 413:
-        (void)snprintf(detail, sizeof detail,
-                       "the body has more than %d bytes, or its chunks are invalid",
-                       LIMIT_WEB_BODY_BYTES);
-        return problem_text(status, CONCLAVE_TOO_LARGE, detail);
+        return scope_format(scope, "the body has more than %d bytes, or its chunks are invalid",
+                            LIMIT_WEB_BODY_BYTES);
     case 417:
-        return problem_text(status, CONCLAVE_BAD_REQUEST, "the only Expect is 100-continue");
+        return "the only Expect is 100-continue";
     case 501:
-        return problem_text(status, CONCLAVE_BAD_REQUEST, "the methods are GET, HEAD and POST");
+        return "the methods are GET, HEAD and POST";
     default:
-        (void)snprintf(detail, sizeof detail,
-                       "the request is not valid HTTP, or its headers have more than %d bytes",
-                       LIMIT_WEB_HEADER_BYTES);
-        return problem_text(status, CONCLAVE_BAD_REQUEST, detail);
+        return scope_format(scope,
+                            "the request is not valid HTTP, or its headers have more than %d bytes",
+                            LIMIT_WEB_HEADER_BYTES);
     }
 }
 
 void refusal_complete(struct evbuffer *output, int status, bool head_only)
 {
     char date[40];
-    char *body = problem_of(status);
+    struct scope scope = {0};
+    enum conclave_code code = status == 413 ? CONCLAVE_TOO_LARGE : CONCLAVE_BAD_REQUEST;
+    const char *body = problem_text(&scope, status, code, detail_of(&scope, status));
     (void)evutil_date_rfc1123(date, sizeof date, NULL);
     /* If there is no memory, evhttp completes the answer with its own page. */
     if (body != NULL && evbuffer_add_printf(output,
@@ -64,5 +61,5 @@ void refusal_complete(struct evbuffer *output, int status, bool head_only)
                                             date, strlen(body), head_only ? "" : body) > 0) {
         (void)evbuffer_freeze(output, 0);
     }
-    free(body);
+    scope_clear(&scope);
 }

@@ -8,7 +8,6 @@
 #include <event2/bufferevent.h>
 #include <event2/http_struct.h>
 #include <event2/keyvalq_struct.h>
-#include <stdio.h>
 #include <string.h>
 #include <strings.h>
 #include <sys/queue.h>
@@ -26,6 +25,7 @@ struct http_request {
     struct http_address client;
     uint64_t arrived_us;
     const char *root;
+    struct scope scope;
     struct query_parameter *parameters;
     void (*closed)(void *context); /* callback of a stream; NULL: this request is not a stream */
     void (*sent)(void *context);   /* callback of http_stream_send_all, or NULL */
@@ -58,7 +58,7 @@ static void request_free(struct http_request *request)
     if (request->ending != NULL) {
         event_free(request->ending);
     }
-    query_free(request->parameters);
+    scope_clear(&request->scope);
     memory_free(request);
 }
 
@@ -76,7 +76,7 @@ struct http_request *request_open(struct evhttp_request *raw, struct connection 
     request->root = root == NULL ? "" : root;
     const struct evhttp_uri *uri = evhttp_request_get_evhttp_uri(raw);
     const char *query = uri == NULL ? NULL : evhttp_uri_get_query(uri);
-    if (query != NULL && !query_parse(query, &request->parameters)) {
+    if (query != NULL && !query_parse(&request->scope, query, &request->parameters)) {
         request_free(request);
         return NULL;
     }
@@ -119,6 +119,11 @@ enum http_method http_method(const struct http_request *request)
     default:
         return HTTP_OTHER;
     }
+}
+
+struct scope *http_scope(struct http_request *request)
+{
+    return &request->scope;
 }
 
 const char *http_root(const struct http_request *request)
@@ -182,7 +187,8 @@ bool http_is_known(const struct http_request *request, const char *etag)
 {
     const char *known = http_header(request, "If-None-Match");
     const char *opaque = strchr(etag, '"'); /* a weak comparison (RFC 9110, 13.1.2) */
-    return known != NULL && (strcmp(known, "*") == 0 || strstr(known, opaque) != NULL);
+    return known != NULL && opaque != NULL &&
+           (strcmp(known, "*") == 0 || strstr(known, opaque) != NULL);
 }
 
 enum coding http_negotiate(struct http_request *request, bool has_gzip)
@@ -260,17 +266,16 @@ static void send_answer(struct http_request *request, int status, const char *ty
     }
     add_common_headers(request, type);
     if (body.size > 0) { /* evhttp would omit the size for HEAD and for HTTP/1.0 */
-        char size[24];
-        (void)snprintf(size, sizeof size, "%zu", body.size);
-        http_add_header(request, "Content-Length", size);
+        http_add_header(request, "Content-Length", scope_number(&request->scope, body.size));
     }
     if (is_head(request)) { /* evhttp would send the body */
         body.size = 0;
     }
     struct evbuffer *buffer = evhttp_request_get_output_buffer(raw);
-    if (body.size > 0 &&
-        (constant ? evbuffer_add_reference(buffer, body.data, body.size, NULL, NULL)
-                  : evbuffer_add(buffer, body.data, body.size)) != 0) {
+    if (request->scope.failed ||
+        (body.size > 0 &&
+         (constant ? evbuffer_add_reference(buffer, body.data, body.size, NULL, NULL)
+                   : evbuffer_add(buffer, body.data, body.size)) != 0)) {
         connection_shut(request->connection); /* no memory */
     }
     count_answer(request, status);
@@ -389,13 +394,15 @@ struct http_part {
 
 struct http_part *http_part_open(struct slice part)
 {
-    char head[24];
-    int head_bytes = snprintf(head, sizeof head, "%zx\r\n", part.size);
+    struct scope scope = {0};
+    const char *head = scope_format(&scope, "%zx\r\n", part.size);
+    size_t head_bytes = strlen(head);
     ASSERT(part.size > 0 && head_bytes > 0);
-    struct http_part *made = memory_allocate(sizeof *made + (size_t)head_bytes + part.size + 2);
+    struct http_part *made = memory_allocate(sizeof *made + head_bytes + part.size + 2);
     ASSERT(made != NULL);
-    *made = (struct http_part){.uses = 1, .head_bytes = (size_t)head_bytes, .size = part.size};
+    *made = (struct http_part){.uses = 1, .head_bytes = head_bytes, .size = part.size};
     memcpy(made->chunk, head, made->head_bytes);
+    scope_clear(&scope);
     memcpy(made->chunk + made->head_bytes, part.data, part.size);
     memcpy(made->chunk + made->head_bytes + part.size, "\r\n", 2);
     return made;

@@ -103,13 +103,13 @@ static void accept_failed(struct evconnlistener *listener, void *context)
 }
 
 static enum conclave_code listen_at(struct http_server *server, const char *text,
-                                    char problem[HTTP_PROBLEM_BYTES])
+                                    struct builder *problem)
 {
     union net_address address;
     struct codec_error why;
     struct connections *connections = &server->connections;
     if (net_address_parse(text, false, &address, &why) != CONCLAVE_OK) {
-        (void)snprintf(problem, HTTP_PROBLEM_BYTES, "%s", why.text);
+        builder_add(problem, why.text);
         return CONCLAVE_CONFIG;
     }
     bool ipv6 = address.any.sa_family == AF_INET6;
@@ -119,9 +119,9 @@ static enum conclave_code listen_at(struct http_server *server, const char *text
                                     (ipv6 ? LEV_OPT_BIND_IPV6ONLY : 0u),
                                 -1, &address.any, ipv6 ? sizeof address.v6 : sizeof address.v4);
     if (listener == NULL || evhttp_bind_listener(server->http, listener) == NULL) {
-        (void)snprintf(problem, HTTP_PROBLEM_BYTES, "cannot listen at %s: %s", text,
-                       net_address_why(&address, errno));
-        return errno == EADDRINUSE || errno == EADDRNOTAVAIL ? CONCLAVE_IO : CONCLAVE_CONFIG;
+        int error = errno;
+        builder_format(problem, "cannot listen at %s: %s", text, net_address_why(&address, error));
+        return error == EADDRINUSE || error == EADDRNOTAVAIL ? CONCLAVE_IO : CONCLAVE_CONFIG;
     }
     evconnlistener_set_error_cb(listener, accept_failed);
     int on = 1; /* accepted sockets inherit TCP_NODELAY, which saves TLS answers a 40 ms delay */
@@ -148,7 +148,7 @@ static void configure(struct http_server *server)
 
 /* --- Opening and closing --- */
 
-static enum conclave_code open_parts(struct http_server *server, char problem[HTTP_PROBLEM_BYTES])
+static enum conclave_code open_parts(struct http_server *server, struct builder *problem)
 {
     const struct http_options *options = server->options;
     struct connections *connections = &server->connections;
@@ -161,7 +161,6 @@ static enum conclave_code open_parts(struct http_server *server, char problem[HT
     if (code != CONCLAVE_OK) {
         return code;
     }
-    (void)snprintf(problem, HTTP_PROBLEM_BYTES, "no memory");
     server->http = evhttp_new(connections->base);
     connections->quota = quota_open(options->limits.address_connections, &requests);
     if (server->http == NULL || connections->quota == NULL) {
@@ -177,12 +176,11 @@ static enum conclave_code open_parts(struct http_server *server, char problem[HT
 }
 
 enum conclave_code http_open(struct event_base *base, const struct http_options *options,
-                             struct http_server **server, char problem[HTTP_PROBLEM_BYTES])
+                             struct http_server **server, struct builder *problem)
 {
     ASSERT(base != NULL && options != NULL && options->handler != NULL && server != NULL);
     struct http_server *made = memory_allocate_zeroed(1, sizeof *made);
     if (made == NULL) {
-        (void)snprintf(problem, HTTP_PROBLEM_BYTES, "no memory");
         return CONCLAVE_NO_MEMORY;
     }
     made->options = options;
@@ -196,7 +194,6 @@ enum conclave_code http_open(struct event_base *base, const struct http_options 
         http_close(made);
         return code;
     }
-    problem[0] = '\0';
     *server = made;
     return CONCLAVE_OK;
 }
@@ -214,7 +211,7 @@ void http_close(struct http_server *server)
     memory_free(server);
 }
 
-enum conclave_code http_reload(struct http_server *server, char problem[HTTP_PROBLEM_BYTES])
+enum conclave_code http_reload(struct http_server *server, struct builder *problem)
 {
     SSL_CTX *tls = NULL;
     if (server->options->certificate == NULL) {

@@ -4,17 +4,15 @@
 #include <openssl/err.h>
 #include <openssl/pem.h>
 #include <stdio.h>
-#include <string.h>
 #include <time.h>
 
 #include "common/base/bounded_file.h"
 
-static enum conclave_code refuse(char problem[HTTP_PROBLEM_BYTES], const char *file,
-                                 const char *what)
+static enum conclave_code refuse(struct builder *problem, const char *file, const char *what)
 {
     const char *reason = ERR_reason_error_string(ERR_peek_last_error());
-    (void)snprintf(problem, HTTP_PROBLEM_BYTES, "%s: %s%s%s", file, what,
-                   reason == NULL ? "" : ": ", reason == NULL ? "" : reason);
+    builder_format(problem, "%s: %s%s%s", file, what, reason == NULL ? "" : ": ",
+                   reason == NULL ? "" : reason);
     ERR_clear_error();
     return CONCLAVE_CONFIG;
 }
@@ -45,14 +43,13 @@ static bool use_key(SSL_CTX *tls, FILE *file)
 
 /* Reads a file with the function `use`. `what` is the error message if that fails. */
 static enum conclave_code use_file(SSL_CTX *tls, const char *path, bool (*use)(SSL_CTX *, FILE *),
-                                   const char *what, char problem[HTTP_PROBLEM_BYTES])
+                                   const char *what, struct builder *problem)
 {
     char why[FILE_OWNER_TEXT_BYTES];
     enum conclave_code code;
     FILE *file = bounded_file_open(path, BOUNDED_FILE_SETTINGS_BYTES, NULL, &code, why);
     if (file == NULL) {
-        (void)snprintf(problem, HTTP_PROBLEM_BYTES, "%s: %s: %.*s", path, what, (int)strlen(why),
-                       why);
+        builder_format(problem, "%s: %s: %s", path, what, why);
         return CONCLAVE_CONFIG;
     }
     code = use(tls, file) ? CONCLAVE_OK : refuse(problem, path, what);
@@ -62,7 +59,7 @@ static enum conclave_code use_file(SSL_CTX *tls, const char *path, bool (*use)(S
 }
 
 static enum conclave_code load(SSL_CTX *tls, const char *certificate, const char *key,
-                               char problem[HTTP_PROBLEM_BYTES])
+                               struct builder *problem)
 {
     ERR_clear_error();
     enum conclave_code code =
@@ -80,7 +77,7 @@ static enum conclave_code load(SSL_CTX *tls, const char *certificate, const char
 }
 
 enum conclave_code http_tls_load(const char *certificate, const char *key, SSL_CTX **context,
-                                 char problem[HTTP_PROBLEM_BYTES])
+                                 struct builder *problem)
 {
     ASSERT(certificate != NULL && key != NULL && context != NULL);
     SSL_CTX *tls = SSL_CTX_new(TLS_server_method());

@@ -10,7 +10,7 @@
  * their certificates and offers no way past its warning. Returns CONFIG with a sentence in
  * `problem`. */
 enum conclave_code http_tls_load(const char *certificate, const char *key, SSL_CTX **context,
-                                 char problem[HTTP_PROBLEM_BYTES]) MUST_USE;
+                                 struct builder *problem) MUST_USE;
 
 /* Returns when the certificate expires, in ms since 1970. */
 uint64_t http_tls_ends_ms(const SSL_CTX *context);

@@ -17,6 +17,18 @@ static void append_text(struct buffer *buffer, const char *text)
     buffer_append(buffer, text, strlen(text));
 }
 
+__attribute__((format(printf, 2, 3))) static void append_format(struct buffer *buffer,
+                                                                const char *format, ...)
+{
+    struct scope scope = {0};
+    va_list arguments;
+    va_start(arguments, format);
+    append_text(buffer, scope_vformat(&scope, format, arguments));
+    va_end(arguments);
+    buffer->status = scope.failed ? CONCLAVE_NO_MEMORY : buffer->status;
+    scope_clear(&scope);
+}
+
 void messages_open(struct messages *messages, uint64_t index)
 {
     *messages = (struct messages){.index = index};
@@ -38,23 +50,20 @@ static void finish(struct messages *messages, void *context, messages_sink *each
     }
 }
 
-static void add_event(struct messages *messages, uint64_t index, const json_t *event)
+static void add_event(struct messages *messages, uint64_t index, struct answer event)
 {
-    char *text = json_dumps(event, JSON_COMPACT);
+    const char *text = scope_own(event.scope, json_dumps(event.json, JSON_COMPACT), free);
     ASSERT(text != NULL);
     if (messages->begun == 0) {
-        char head[96];
-        (void)snprintf(head, sizeof head,
-                       "id: %" PRIu64 "\ndata: {\"index\":\"%" PRIu64 "\",\"events\":[", index,
-                       index);
         buffer_clear(&messages->text);
-        append_text(&messages->text, head);
+        append_format(&messages->text,
+                      "id: %" PRIu64 "\ndata: {\"index\":\"%" PRIu64 "\",\"events\":[", index,
+                      index);
         messages->begun = index;
     } else {
         append_text(&messages->text, ",");
     }
     append_text(&messages->text, text);
-    free(text);
 }
 
 void messages_add_page(struct messages *messages, struct answer page, void *context,
@@ -65,7 +74,7 @@ void messages_add_page(struct messages *messages, struct answer page, void *cont
         if (index != messages->begun) {
             finish(messages, context, each);
         }
-        add_event(messages, index, event.json);
+        add_event(messages, index, event);
     }
     messages->index = answer_u64(page, "next.0");
     messages->position = answer_u64(page, "next.1");
@@ -124,10 +133,13 @@ enum conclave_code messages_find_cluster(struct conclave_client *client,
 
 void messages_write_reset(struct buffer *text, uint64_t index, const char *reason)
 {
-    char message[160];
-    (void)snprintf(message, sizeof message,
-                   "id: %" PRIu64 "\nevent: reset\ndata: {\"index\":\"%" PRIu64
-                   "\",\"reason\":\"%s\"}\n\n",
-                   index, index, reason);
-    append_text(text, message);
+    append_format(text,
+                  "id: %" PRIu64 "\nevent: reset\ndata: {\"index\":\"%" PRIu64
+                  "\",\"reason\":\"%s\"}\n\n",
+                  index, index, reason);
+}
+
+void messages_write_id(struct buffer *text, uint64_t index)
+{
+    append_format(text, "id: %" PRIu64 "\n\n", index);
 }

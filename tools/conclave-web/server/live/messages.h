@@ -54,4 +54,7 @@ enum conclave_code messages_find_cluster(struct conclave_client *client,
  * continue after `index`. */
 void messages_write_reset(struct buffer *text, uint64_t index, const char *reason);
 
+/* Appends an id without an event, so that a reader who reconnects continues after `index`. */
+void messages_write_id(struct buffer *text, uint64_t index);
+
 #endif

@@ -1,10 +1,6 @@
 /* See old_events.h. */
 #include "server/live/old_events.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-#include <string.h>
-
 #include "common/base/memory.h"
 #include "server/live/messages.h"
 #include "server/live/types.h"
@@ -33,15 +29,6 @@ static void add_message(void *context, uint64_t index, struct slice message)
     }
 }
 
-/* Appends an id without an event, so that a reader who reconnects continues after `after`. This is
- * needed if the last messages did not match the reader's types. */
-static void add_id(struct old_events_job *this)
-{
-    char id[32];
-    (void)snprintf(id, sizeof id, "id: %" PRIu64 "\n\n", this->after);
-    buffer_append(&this->messages, id, strlen(id));
-}
-
 static void run(struct upstream_job *job, struct conclave_client *client)
 {
     struct old_events_job *this = (struct old_events_job *)job;
@@ -58,8 +45,8 @@ static void run(struct upstream_job *job, struct conclave_client *client)
     }
     if (this->code == CONCLAVE_OK && messages.index > this->after + 1) {
         this->after = messages.index - 1;
-        if (this->last < this->after) {
-            add_id(this);
+        if (this->last < this->after) { /* the last messages did not match the reader's types */
+            messages_write_id(&this->messages, this->after);
         }
     }
     messages_close(&messages);

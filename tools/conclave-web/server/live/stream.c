@@ -15,7 +15,6 @@
 #include "server/live/stream.h"
 
 #include <inttypes.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "common/base/clock.h"
@@ -228,11 +227,12 @@ void stream_end_of(const char *member)
 static void send_heartbeat(evutil_socket_t none, short what, void *context)
 {
     const struct gateway *gateway = context;
-    char text[48];
+    struct scope scope = {0};
     uint64_t now_ms = clock_monotonic_ms(&clock_system);
     (void)none;
     (void)what;
-    (void)snprintf(text, sizeof text, ":\nid: %" PRIu64 "\n\n", feed_index(gateway->feed));
+    const char *text = scope_format(&scope, ":\nid: %" PRIu64 "\n\n", feed_index(gateway->feed));
+    ASSERT(!scope.failed);
     send_pending(gateway);
     for (struct group *group = groups; group != NULL; group = group->next) {
         share(group, slice_of_text(text));
@@ -240,6 +240,7 @@ static void send_heartbeat(evutil_socket_t none, short what, void *context)
     }
     end_some(apart, now_ms);
     free_empty_groups();
+    scope_clear(&scope);
 }
 
 /* --- Readers --- */
@@ -393,21 +394,22 @@ static bool read_request(struct http_request *request, uint64_t *index, uint64_t
     const char *after = http_header(request, "Last-Event-ID");
     const char *list = http_parameter(request, "types");
     struct slice unknown;
-    char problem[160] = "";
+    const char *problem = NULL;
     after = after == NULL || after[0] == '\0' ? http_parameter(request, "after") : after;
     if (!http_parameters(request, NULL, is_parameter)) {
-        (void)snprintf(problem, sizeof problem, "the parameters here are \"after\" and \"types\"");
+        problem = "the parameters here are \"after\" and \"types\"";
     } else if (after != NULL && (!decimal_parse_u64(after, index) || *index == UINT64_MAX)) {
-        (void)snprintf(problem, sizeof problem, "the id of the last event is no log index");
+        problem = "the id of the last event is no log index";
     } else if (list != NULL && !types_parse(list, types, &unknown)) {
-        (void)snprintf(problem, sizeof problem,
-                       "there is no type of event \"%.*s\"; docs/reference/PROTOCOL.md lists them",
-                       unknown.size > 64 ? 64 : (int)unknown.size, (const char *)unknown.data);
+        problem = scope_format(
+            http_scope(request),
+            "there is no type of event \"%.*s\"; docs/reference/PROTOCOL.md lists them",
+            unknown.size > 64 ? 64 : (int)unknown.size, (const char *)unknown.data);
     }
-    if (problem[0] != '\0') {
+    if (problem != NULL) {
         problem_answer(request, CONCLAVE_BAD_REQUEST, problem);
     }
-    return problem[0] == '\0';
+    return problem == NULL;
 }
 
 /* Answers the request and returns false if the gateway cannot serve events now. */
