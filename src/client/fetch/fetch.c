@@ -30,33 +30,31 @@ static struct {
     CURL_FUNCTIONS(LIBRARY_FUNCTION)
 } curl;
 
-/* Loads libcurl at the first call. */
-static bool start(char problem[FETCH_PROBLEM_BYTES])
+/* Loads libcurl at the first call. Returns NULL, or the problem. */
+static const char *start(struct scope *scope)
 {
     static const struct library_symbol symbols[] = {CURL_FUNCTIONS(LIBRARY_SYMBOL)};
     static bool started;
     if (started) {
-        return true;
+        return NULL;
     }
     char reason[LIBRARY_PROBLEM_BYTES];
     if (!library_load("libcurl.so.4", symbols, sizeof symbols / sizeof symbols[0], &curl, reason)) {
-        snprintf(problem, FETCH_PROBLEM_BYTES, "%s (install the package libcurl4)", reason);
-        return false;
+        return scope_format(scope, "%s (install the package libcurl4)", reason);
     }
     CURLcode code = curl.curl_global_init(CURL_GLOBAL_DEFAULT);
     if (code != CURLE_OK) {
-        snprintf(problem, FETCH_PROBLEM_BYTES, "libcurl does not start: %s",
-                 curl.curl_easy_strerror(code));
-        return false;
+        return scope_format(scope, "libcurl does not start: %s", curl.curl_easy_strerror(code));
     }
     started = true;
-    return true;
+    return NULL;
 }
 
-bool fetch_accepts(const char *url, char problem[FETCH_PROBLEM_BYTES])
+const char *fetch_check_url(struct scope *scope, const char *url)
 {
-    if (!start(problem)) {
-        return false;
+    const char *problem = start(scope);
+    if (problem != NULL) {
+        return problem;
     }
     CURLU *parsed = curl.curl_url();
     char *scheme = NULL;
@@ -69,34 +67,33 @@ bool fetch_accepts(const char *url, char problem[FETCH_PROBLEM_BYTES])
                     (strcmp(scheme, "http") == 0 || strcmp(scheme, "https") == 0);
     if (!accepted &&
         (code == CURLUE_OK || code == CURLUE_BAD_SCHEME || code == CURLUE_UNSUPPORTED_SCHEME)) {
-        snprintf(problem, FETCH_PROBLEM_BYTES,
-                 "not an http or https URL, such as https://example.org/path");
+        problem = "not an http or https URL, such as https://example.org/path";
     } else if (!accepted) {
-        snprintf(problem, FETCH_PROBLEM_BYTES, "not a URL: %s", curl.curl_url_strerror(code));
+        problem = scope_format(scope, "not a URL: %s", curl.curl_url_strerror(code));
     }
     curl.curl_free(scheme);
     curl.curl_url_cleanup(parsed);
-    return accepted;
+    return problem;
 }
 
-bool fetch_form_add(struct buffer *form, const char *name, const char *value,
-                    char problem[FETCH_PROBLEM_BYTES])
+const char *fetch_form_add(struct scope *scope, struct buffer *form, const char *name,
+                           const char *value)
 {
-    if (!start(problem)) {
-        return false;
+    const char *problem = start(scope);
+    if (problem != NULL) {
+        return problem;
     }
     ASSERT(strlen(value) <= INT_MAX);
     char *encoded = curl.curl_easy_escape(NULL, value, (int)strlen(value));
     if (encoded == NULL) {
-        snprintf(problem, FETCH_PROBLEM_BYTES, "not enough memory for the request");
-        return false;
+        return "not enough memory for the request";
     }
     buffer_append(form, "&", form->size > 0 ? 1 : 0);
     buffer_append(form, name, strlen(name));
     buffer_append(form, "=", 1);
     buffer_append(form, encoded, strlen(encoded));
     curl.curl_free(encoded);
-    return true;
+    return NULL;
 }
 
 static size_t keep_body(char *data, size_t size, size_t count, void *context)
@@ -189,29 +186,33 @@ static uint64_t retry_after_ms(CURL *handle)
                                                            : FETCH_RETRY_AFTER_MS;
 }
 
-/* Describes why there is no complete answer. */
-static void describe(CURLcode code, const struct transfer *transfer,
-                     char problem[FETCH_PROBLEM_BYTES])
+/* Returns why there is no complete answer, or NULL if there is one. */
+static const char *problem_of(struct scope *scope, CURLcode code, const struct transfer *transfer)
 {
-    if (transfer->body->status == CONCLAVE_TOO_LARGE) {
-        snprintf(problem, FETCH_PROBLEM_BYTES, "the answer has more than %u bytes",
-                 LIMIT_FETCH_BYTES);
-    } else if (transfer->body->status != CONCLAVE_OK) {
-        snprintf(problem, FETCH_PROBLEM_BYTES, "not enough memory for the answer");
-    } else {
-        snprintf(problem, FETCH_PROBLEM_BYTES, "%s",
-                 transfer->error[0] != '\0' ? transfer->error : curl.curl_easy_strerror(code));
+    if (code == CURLE_OK) {
+        return transfer->header_complete
+                   ? NULL
+                   : "the server closed the connection within the header of its answer";
     }
+    if (transfer->body->status == CONCLAVE_TOO_LARGE) {
+        return scope_format(scope, "the answer has more than %u bytes", LIMIT_FETCH_BYTES);
+    }
+    if (transfer->body->status != CONCLAVE_OK) {
+        return "not enough memory for the answer";
+    }
+    return transfer->error[0] != '\0' ? scope_copy(scope, slice_of_text(transfer->error))
+                                      : curl.curl_easy_strerror(code);
 }
 
-bool fetch(const struct fetch_request *request, struct fetch_answer *answer,
-           char problem[FETCH_PROBLEM_BYTES])
+const char *fetch(struct scope *scope, const struct fetch_request *request,
+                  struct fetch_answer *answer)
 {
     ASSERT(request->timeout_ms > 0 && request->timeout_ms <= INT_MAX); /* libcurl's limit */
     *answer = (struct fetch_answer){0};
     buffer_init(&answer->body, LIMIT_FETCH_BYTES);
-    if (!fetch_accepts(request->url, problem)) {
-        return false;
+    const char *problem = fetch_check_url(scope, request->url);
+    if (problem != NULL) {
+        return problem;
     }
     struct transfer transfer = {.body = &answer->body};
     struct curl_slist *headers = NULL;
@@ -222,25 +223,20 @@ bool fetch(const struct fetch_request *request, struct fetch_answer *answer,
     if (code == CURLE_OK) {
         code = curl.curl_easy_perform(handle);
     }
-    if (code == CURLE_OK && !transfer.header_complete) {
-        code = CURLE_PARTIAL_FILE;
-        snprintf(transfer.error, sizeof transfer.error,
-                 "the server closed the connection within the header of its answer");
-    }
     long status = 0;
     if (code == CURLE_OK) {
         code = curl.curl_easy_getinfo(handle, CURLINFO_RESPONSE_CODE, &status);
     }
-    if (code == CURLE_OK) {
+    problem = problem_of(scope, code, &transfer);
+    if (problem == NULL) {
         answer->status = (unsigned)status;
         answer->retry_after_ms = retry_after_ms(handle);
     } else {
-        describe(code, &transfer, problem);
         fetch_close(answer);
     }
     curl.curl_easy_cleanup(handle);
     curl.curl_slist_free_all(headers);
-    return code == CURLE_OK;
+    return problem;
 }
 
 void fetch_close(struct fetch_answer *answer)

@@ -8,9 +8,8 @@
 
 #include <conclave/limits.h>
 
-#include "common/base/buffer.h"
+#include "client/answer/scope.h"
 
-#define FETCH_PROBLEM_BYTES  512u
 #define FETCH_RETRY_AFTER_MS (24ull * 3600u * 1000u)
 
 struct fetch_request {
@@ -28,20 +27,20 @@ struct fetch_answer {
     struct buffer body;      /* at most LIMIT_FETCH_BYTES */
 };
 
-/* Returns whether this is a valid http or https URL. Otherwise `problem` has the reason. */
-bool fetch_accepts(const char *url, char problem[FETCH_PROBLEM_BYTES]) MUST_USE;
+/* These functions return NULL, or the reason for a failure as a text that `scope` owns. */
+
+/* Checks that this is a valid http or https URL. */
+const char *fetch_check_url(struct scope *scope, const char *url) MUST_USE;
 
 /* Appends "name=value" to a form, such as the body of a POST request. Encodes the value, and
- * separates pairs with "&". Returns false with the reason in `problem` if the value cannot be
- * encoded. The status of `form` shows whether memory ran out. */
-bool fetch_form_add(struct buffer *form, const char *name, const char *value,
-                    char problem[FETCH_PROBLEM_BYTES]) MUST_USE;
+ * separates pairs with "&". The status of `form` shows whether memory ran out. */
+const char *fetch_form_add(struct scope *scope, struct buffer *form, const char *name,
+                           const char *value) MUST_USE;
 
-/* Sends the request. Returns true if a complete answer arrived, even with an HTTP error status. The
- * caller frees the answer with fetch_close. Otherwise returns false with the reason in
- * `problem`. */
-bool fetch(const struct fetch_request *request, struct fetch_answer *answer,
-           char problem[FETCH_PROBLEM_BYTES]) MUST_USE;
+/* Sends the request. Succeeds if a complete answer arrives, even with an HTTP error status. The
+ * caller then frees the answer with fetch_close, because a body can be large. */
+const char *fetch(struct scope *scope, const struct fetch_request *request,
+                  struct fetch_answer *answer) MUST_USE;
 void fetch_close(struct fetch_answer *answer);
 
 #endif

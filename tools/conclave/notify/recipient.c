@@ -88,7 +88,7 @@ const char *recipient_set(struct scope *scope, struct recipient *recipient, enum
                           const char *value)
 {
     ASSERT(recipient != NULL && value != NULL);
-    char reason[FETCH_PROBLEM_BYTES];
+    const char *problem;
     switch (key) {
     case RECIPIENT_KEY_COMMAND:
         return set_target(scope, recipient, RECIPIENT_COMMAND, value);
@@ -96,8 +96,8 @@ const char *recipient_set(struct scope *scope, struct recipient *recipient, enum
         return is_address(value) ? set_target(scope, recipient, RECIPIENT_MAIL, value)
                                  : "it must be one address, such as ada@example.org";
     case RECIPIENT_KEY_WEBHOOK:
-        return fetch_accepts(value, reason) ? set_target(scope, recipient, RECIPIENT_WEBHOOK, value)
-                                            : scope_format(scope, "%.400s", reason);
+        problem = fetch_check_url(scope, value);
+        return problem != NULL ? problem : set_target(scope, recipient, RECIPIENT_WEBHOOK, value);
     case RECIPIENT_KEY_SECRET:
         return read_secret(scope, value, &recipient->secret);
     case RECIPIENT_KEY_QUIET_HOURS:

@@ -120,15 +120,14 @@ static void post(const struct recipient *recipient, struct answer message, uint6
                                           .body = slice_of_text(body),
                                           .timeout_ms = WEBHOOK_TIMEOUT_MS};
     struct fetch_answer answer;
-    char problem[FETCH_PROBLEM_BYTES];
-    if (fetch(&request, &answer, problem)) {
+    result->problem = fetch(scope, &request, &answer);
+    if (result->problem == NULL) {
         result->outcome = send_http_outcome(answer.status);
         result->wait_ms = answer.retry_after_ms;
         result->problem = scope_format(scope, "the answer was HTTP status %u", answer.status);
         fetch_close(&answer);
     } else {
         result->silent = true;
-        result->problem = scope_copy(scope, slice_of_text(problem));
     }
 }
 

@@ -50,9 +50,9 @@ static const char *without_user(struct scope *scope, const char *url)
 
 bool prometheus_open(struct prometheus *server, struct scope *scope, const char *url)
 {
-    char problem[FETCH_PROBLEM_BYTES];
     *server = (struct prometheus){.scope = scope, .job = "", .problem = ""};
-    if (!fetch_accepts(url, problem)) {
+    const char *problem = fetch_check_url(scope, url);
+    if (problem != NULL) {
         return prometheus_fail(server, "%s", problem);
     }
     if (!codec_utf8_valid(slice_of_text(url))) {
@@ -146,22 +146,21 @@ static struct answer read_result(struct prometheus *server, struct scope *scope,
 static struct answer request(struct prometheus *server, struct scope *scope, const char *endpoint,
                              const struct param *params)
 {
-    char problem[FETCH_PROBLEM_BYTES];
     struct fetch_answer response;
     struct buffer form;
     struct answer result = answer_borrow(scope, NULL);
     const char *url = scope_format(scope, "%s/api/v1/%s", server->url, endpoint);
-    bool made = true;
+    const char *problem = NULL;
     buffer_init(&form, FORM_BYTES);
-    for (; made && params->type != PARAM_END; params++) {
-        made = fetch_form_add(&form, params->key, params->text, problem);
+    for (; problem == NULL && params->type != PARAM_END; params++) {
+        problem = fetch_form_add(scope, &form, params->key, params->text);
     }
     ASSERT(form.status != CONCLAVE_TOO_LARGE);
     const struct fetch_request post = {
         .url = url, .body = buffer_slice(&form), .timeout_ms = TIMEOUT_MS};
     if (form.status != CONCLAVE_OK || server->scope->failed) {
         (void)prometheus_fail(server, "not enough memory");
-    } else if (!made || !fetch(&post, &response, problem)) {
+    } else if (problem != NULL || (problem = fetch(scope, &post, &response)) != NULL) {
         (void)prometheus_fail(server, "%s", problem);
     } else {
         result = read_result(server, scope, &response);

@@ -17,6 +17,8 @@
 
 #define ENOUGH_MS 30000u
 
+static struct scope scope;
+
 /* Unsets the proxies in the environment, because they would also be used for 127.0.0.1. */
 static int setup(void **state)
 {
@@ -29,6 +31,13 @@ static int setup(void **state)
     return 0;
 }
 
+static int teardown(void **state)
+{
+    (void)state;
+    scope_clear(&scope);
+    return 0;
+}
+
 /* Sends `context`, which is a whole response. */
 static void answer_with(void *context, int client, const char *request)
 {
@@ -36,15 +45,14 @@ static void answer_with(void *context, int client, const char *request)
     (void)fake_http_send(client, slice_of_text(context));
 }
 
-/* Sends a GET request to a server that responds with `text`. */
-static bool get_text(const char *text, struct fetch_answer *answer,
-                     char problem[FETCH_PROBLEM_BYTES])
+/* Sends a GET request to a server that responds with `text`. Returns the problem, or NULL. */
+static const char *get_text(const char *text, struct fetch_answer *answer)
 {
     struct fake_http *server = fake_http_start(answer_with, (void *)(uintptr_t)text);
     const struct fetch_request request = {.url = fake_http_url(server), .timeout_ms = ENOUGH_MS};
-    bool complete = fetch(&request, answer, problem);
+    const char *problem = fetch(&scope, &request, answer);
     fake_http_stop(server);
-    return complete;
+    return problem;
 }
 
 static void test_get(void **state)
@@ -56,10 +64,9 @@ static void test_get(void **state)
     snprintf(url, sizeof url, "%s/api?query=a%%2Bb", fake_http_url(server));
     const char *const headers[] = {"Accept: application/json", NULL};
     struct fetch_answer answer;
-    char problem[FETCH_PROBLEM_BYTES] = "";
-    assert_true(
-        fetch(&(struct fetch_request){.url = url, .headers = headers, .timeout_ms = ENOUGH_MS},
-              &answer, problem));
+    assert_null(fetch(
+        &scope, &(struct fetch_request){.url = url, .headers = headers, .timeout_ms = ENOUGH_MS},
+        &answer));
     assert_int_equal(answer.status, 200);
     assert_int_equal(answer.retry_after_ms, 0);
     assert_true(slice_is_text(buffer_slice(&answer.body), "hello"));
@@ -85,12 +92,12 @@ static void test_post(void **state)
     memset(body, 'x', size);
     const char *const headers[] = {"Content-Type: application/json", NULL};
     struct fetch_answer answer;
-    char problem[FETCH_PROBLEM_BYTES] = "";
-    assert_true(fetch(&(struct fetch_request){.url = fake_http_url(server),
+    assert_null(fetch(&scope,
+                      &(struct fetch_request){.url = fake_http_url(server),
                                               .headers = headers,
                                               .body = slice_of(body, size),
                                               .timeout_ms = ENOUGH_MS},
-                      &answer, problem));
+                      &answer));
     assert_int_equal(answer.status, 204);
     assert_int_equal(answer.body.size, 0);
     fetch_close(&answer);
@@ -114,11 +121,11 @@ static void test_post_nothing(void **state)
     (void)state;
     struct fake_http *server = fake_http_start(answer_with, "HTTP/1.1 204 No Content\r\n\r\n");
     struct fetch_answer answer;
-    char problem[FETCH_PROBLEM_BYTES] = "";
-    assert_true(fetch(&(struct fetch_request){.url = fake_http_url(server),
+    assert_null(fetch(&scope,
+                      &(struct fetch_request){.url = fake_http_url(server),
                                               .body = slice_of_text(""),
                                               .timeout_ms = ENOUGH_MS},
-                      &answer, problem));
+                      &answer));
     fetch_close(&answer);
     char *request = fake_http_request(server);
     assert_non_null(request);
@@ -149,8 +156,7 @@ static void test_statuses(void **state)
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct fetch_answer answer;
-        char problem[FETCH_PROBLEM_BYTES] = "";
-        assert_true(get_text(cases[i].text, &answer, problem));
+        assert_null(get_text(cases[i].text, &answer));
         assert_int_equal(answer.status, cases[i].status);
         assert_int_equal(answer.retry_after_ms, cases[i].retry_after_ms);
         fetch_close(&answer);
@@ -165,8 +171,8 @@ static void test_incomplete(void **state)
         "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n3\r\nabc\r\n", "what is HTTP?\r\n"};
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct fetch_answer answer;
-        char problem[FETCH_PROBLEM_BYTES] = "";
-        assert_false(get_text(cases[i], &answer, problem));
+        const char *problem = get_text(cases[i], &answer);
+        assert_non_null(problem);
         assert_string_not_equal(problem, "");
         assert_null(answer.body.data);
     }
@@ -197,10 +203,10 @@ static void assert_problem(fake_http_answer behaviour, int pause_ms, uint64_t ti
 {
     struct fake_http *server = fake_http_start(behaviour, &pause_ms);
     struct fetch_answer answer;
-    char problem[FETCH_PROBLEM_BYTES] = "";
-    assert_false(
-        fetch(&(struct fetch_request){.url = fake_http_url(server), .timeout_ms = timeout_ms},
-              &answer, problem));
+    const char *problem = fetch(
+        &scope, &(struct fetch_request){.url = fake_http_url(server), .timeout_ms = timeout_ms},
+        &answer);
+    assert_non_null(problem);
     if (strstr(problem, expected) == NULL) {
         fail_msg("'%s' is not in: %s", expected, problem);
     }
@@ -228,9 +234,9 @@ static void test_nobody_listens(void **state)
     loop_free_address(address, sizeof address);
     snprintf(url, sizeof url, "http://%s/", address);
     struct fetch_answer answer;
-    char problem[FETCH_PROBLEM_BYTES] = "";
-    assert_false(
-        fetch(&(struct fetch_request){.url = url, .timeout_ms = ENOUGH_MS}, &answer, problem));
+    const char *problem =
+        fetch(&scope, &(struct fetch_request){.url = url, .timeout_ms = ENOUGH_MS}, &answer);
+    assert_non_null(problem);
     assert_non_null(strstr(problem, "connect"));
 }
 
@@ -243,17 +249,16 @@ static void test_urls(void **state)
         "",         "example.org",         "example.org:80",           "/path",
         "http://",  "ftp://example.org/a", "file:///etc/passwd",       "http://example.org:99999/",
         "gopher:/", "nonsense://a.b",      "http://example.org/a b\n", "http:// example.org"};
-    char problem[FETCH_PROBLEM_BYTES];
     for (size_t i = 0; i < sizeof good / sizeof good[0]; i++) {
-        assert_true(fetch_accepts(good[i], problem));
+        assert_null(fetch_check_url(&scope, good[i]));
     }
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
         struct fetch_answer answer;
-        problem[0] = '\0';
-        assert_false(fetch_accepts(bad[i], problem));
+        const char *problem = fetch_check_url(&scope, bad[i]);
+        assert_non_null(problem);
         assert_non_null(strstr(problem, "not a"));
-        assert_false(fetch(&(struct fetch_request){.url = bad[i], .timeout_ms = ENOUGH_MS}, &answer,
-                           problem));
+        assert_non_null(fetch(
+            &scope, &(struct fetch_request){.url = bad[i], .timeout_ms = ENOUGH_MS}, &answer));
     }
 }
 
@@ -265,10 +270,9 @@ static void test_proxy(void **state)
         fake_http_start(answer_with, "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n");
     assert_int_equal(setenv("http_proxy", fake_http_url(server), 1), 0);
     struct fetch_answer answer;
-    char problem[FETCH_PROBLEM_BYTES] = "";
-    assert_true(
-        fetch(&(struct fetch_request){.url = "http://nowhere.invalid/a", .timeout_ms = ENOUGH_MS},
-              &answer, problem));
+    assert_null(fetch(
+        &scope, &(struct fetch_request){.url = "http://nowhere.invalid/a", .timeout_ms = ENOUGH_MS},
+        &answer));
     fetch_close(&answer);
     assert_int_equal(unsetenv("http_proxy"), 0);
     char *request = fake_http_request(server);
@@ -300,9 +304,8 @@ static void test_passwords(void **state)
     const char *const expected[] = {NULL, "\r\nAuthorization: Basic Ym9iOnBhc3M=\r\n"};
     for (size_t i = 0; i < 2; i++) {
         struct fetch_answer answer;
-        char problem[FETCH_PROBLEM_BYTES] = "";
-        assert_true(fetch(&(struct fetch_request){.url = urls[i], .timeout_ms = ENOUGH_MS}, &answer,
-                          problem));
+        assert_null(fetch(&scope, &(struct fetch_request){.url = urls[i], .timeout_ms = ENOUGH_MS},
+                          &answer));
         fetch_close(&answer);
         char *request = fake_http_request(server);
         assert_non_null(request);
@@ -327,5 +330,5 @@ int main(void)
         cmocka_unit_test(test_urls),         cmocka_unit_test(test_proxy),
         cmocka_unit_test(test_passwords),
     };
-    return cmocka_run_group_tests(tests, setup, NULL);
+    return cmocka_run_group_tests(tests, setup, teardown);
 }
