@@ -1,7 +1,6 @@
 /* See kept_file.h. */
 #include "files/kept_file.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -10,6 +9,7 @@
 
 #include "common/base/bounded_file.h"
 #include "common/base/whole_file.h"
+#include "files/directory.h"
 #include "people/key.h"
 
 static enum conclave_code code_of_errno(int cause)
@@ -83,28 +83,18 @@ bool kept_name_ends(const char *name, const char *end)
     return name_size > end_size && strcmp(name + name_size - end_size, end) == 0;
 }
 
-/* Compares bytes, so that the order does not depend on the locale. */
-static int by_bytes(const struct dirent **a, const struct dirent **b)
-{
-    return strcmp((*a)->d_name, (*b)->d_name);
-}
-
 enum conclave_code kept_directory_each(const char *path, const char *end,
                                        bool (*each)(const char *name, void *context), void *context)
 {
     ASSERT(path != NULL && end != NULL && each != NULL);
-    struct dirent **names = NULL;
-    int count = scandir(path, &names, NULL, by_bytes);
-    if (count < 0) {
-        return code_of_errno(errno);
-    }
+    struct scope scope = {0};
+    struct directory directory;
+    enum conclave_code code = directory_read(&scope, path, NULL, &directory) ? CONCLAVE_OK
+                                                                             : code_of_errno(errno);
     bool go_on = true;
-    for (int i = 0; i < count; i++) {
-        if (go_on && kept_name_ends(names[i]->d_name, end)) {
-            go_on = each(names[i]->d_name, context);
-        }
-        free(names[i]);
+    for (size_t i = 0; i < directory.count && go_on; i++) {
+        go_on = !kept_name_ends(directory.names[i], end) || each(directory.names[i], context);
     }
-    free(names);
-    return CONCLAVE_OK;
+    scope_clear(&scope);
+    return code;
 }

@@ -1,5 +1,4 @@
 /* Reads drafts of proposals from folders of Markdown files and from lists. */
-#include <dirent.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,6 +8,7 @@
 
 #include "common/base/bounded_file.h"
 #include "common/codec/envelope.h"
+#include "files/directory.h"
 #include "files/saved_text.h"
 #include "frame/warnings.h"
 #include "proposals/proposal_list.h"
@@ -89,23 +89,21 @@ static const char *base_name(const char *path)
 static void set_id_by_name(struct proposal_about *about, const char *path,
                            struct problems *problems)
 {
-    char name[CLI_PATH_BYTES];
-    (void)snprintf(name, sizeof name, "%s", base_name(path));
-    char *dot = strrchr(name, '.');
-    if (dot != NULL && dot != name) {
-        *dot = '\0';
+    const char *name = base_name(path);
+    const char *dot = strrchr(name, '.');
+    size_t size = dot != NULL && dot != name ? (size_t)(dot - name) : strlen(name);
+    size = size < sizeof about->id ? size : 0; /* too long for an id */
+    for (size_t i = 0; i < size; i++) {
+        about->id[i] = name[i] == ' ' ? '-' : name[i];
     }
-    for (char *at = name; *at != '\0'; at++) {
-        *at = *at == ' ' ? '-' : *at;
-    }
-    if (!envelope_id_valid(slice_of_text(name))) {
+    about->id[size] = '\0';
+    if (!envelope_id_valid(slice_of_text(about->id))) {
         problems_add(problems, 0,
                      "the file name is not a valid id: begin the text with \"---\", \"id: ...\" "
                      "and \"---\", each on its own line, or use only letters, digits and . _ - in "
                      "the file name");
-        return;
+        about->id[0] = '\0';
     }
-    memcpy(about->id, name, strlen(name) + 1);
 }
 
 /* --- Metadata --- */
@@ -370,21 +368,20 @@ static bool is_markdown(const char *name)
     return name_ends(name, ".md") || name_ends(name, ".markdown");
 }
 
-static int is_proposal(const struct dirent *entry)
+static bool is_proposal(const char *name)
 {
-    return entry->d_name[0] != '.' && is_markdown(entry->d_name) &&
-           strncasecmp(entry->d_name, "README.", 7) != 0;
+    return name[0] != '.' && is_markdown(name) && strncasecmp(name, "README.", 7) != 0;
 }
 
 static const char *const metadata_names[] = {"proposals.json", "proposals.yaml", "proposals.csv",
                                              "metadata.json"};
 #define METADATA_NAMES (sizeof metadata_names / sizeof metadata_names[0])
 
-static int is_other(const struct dirent *entry)
+static bool is_other(const char *name)
 {
-    bool other = entry->d_name[0] != '.' && !is_markdown(entry->d_name);
+    bool other = name[0] != '.' && !is_markdown(name);
     for (size_t i = 0; i < METADATA_NAMES; i++) {
-        other = other && strcmp(entry->d_name, metadata_names[i]) != 0;
+        other = other && strcmp(name, metadata_names[i]) != 0;
     }
     return other;
 }
@@ -392,49 +389,33 @@ static int is_other(const struct dirent *entry)
 /* Warns of other files in the folder, because a proposal may be a PDF. */
 static void warn_of_other_files(struct drafts *drafts, const char *path)
 {
-    struct dirent **entries;
-    int count = scandir(path, &entries, is_other, alphasort);
-    if (count > 0) {
+    struct directory others;
+    if (directory_read(&drafts->cli->scope, path, is_other, &others) && others.count > 0) {
         warnings_add(&drafts->warnings,
                      "%s: ignored, because only Markdown files (*.md) are read: %s%s", path,
-                     entries[0]->d_name, count > 1 ? " and others" : "");
-    }
-    for (int i = 0; i < count; i++) {
-        free(entries[i]);
-    }
-    if (count >= 0) {
-        free(entries);
+                     others.names[0], others.count > 1 ? " and others" : "");
     }
 }
 
 static int read_folder(struct drafts *drafts, const char *path)
 {
-    struct dirent **entries;
-    int count = scandir(path, &entries, is_proposal, alphasort);
+    struct directory files;
     int status = 0;
-    if (count < 0) {
+    if (!directory_read(&drafts->cli->scope, path, is_proposal, &files)) {
         return cli_error(drafts->cli, CONCLAVE_IO, "", "%s cannot be read", path);
     }
     drafts->problems.file = path;
-    if (count == 0) {
+    if (files.count == 0) {
         problems_add(&drafts->problems, 0, "there are no Markdown files (*.md) in it");
     }
     uint64_t bytes = 0;
-    const char **files = scope_allocate(&drafts->cli->scope, (size_t)count + 1, sizeof *files);
-    if (files == NULL) {
-        status = cli_no_memory(drafts->cli);
+    for (size_t i = 0; i < files.count && status == 0; i++) {
+        files.names[i] = scope_format(&drafts->cli->scope, "%s/%s", path, files.names[i]);
+        bytes += size_of(files.names[i]);
+        status = check_total(drafts, path, bytes);
     }
-    for (int i = 0; i < count; i++) {
-        if (files != NULL && status == 0) {
-            files[i] = scope_format(&drafts->cli->scope, "%s/%s", path, entries[i]->d_name);
-            bytes += size_of(files[i]);
-            status = check_total(drafts, path, bytes);
-        }
-        free(entries[i]);
-    }
-    free(entries);
-    for (int i = 0; files != NULL && i < count && status == 0; i++) {
-        status = read_markdown(drafts, files[i]);
+    for (size_t i = 0; i < files.count && status == 0; i++) {
+        status = read_markdown(drafts, files.names[i]);
     }
     warn_of_other_files(drafts, path);
     return status;

@@ -37,15 +37,17 @@ static int compare_ids(const void *left, const void *right)
                   (*(struct draft *const *)right)->about.id);
 }
 
+static int compare_with_id(const void *id, const void *draft)
+{
+    return strcmp(id, (*(struct draft *const *)draft)->about.id);
+}
+
 /* Marks the draft of an existing proposal as submitted. Warns if its text or title differs, because
  * the command does not change proposals. */
 static void compare_proposal(struct submission *submission, struct answer proposal)
 {
-    struct draft wanted;
-    const struct draft *key = &wanted;
-    (void)snprintf(wanted.about.id, sizeof wanted.about.id, "%s", answer_text(proposal, "id"));
-    struct draft **found =
-        bsearch(&key, submission->by_id, submission->count, sizeof *submission->by_id, compare_ids);
+    struct draft **found = bsearch(answer_text(proposal, "id"), submission->by_id,
+                                   submission->count, sizeof *submission->by_id, compare_with_id);
     if (found == NULL) {
         return;
     }

@@ -1,0 +1,17 @@
+/* Lists the names in a directory. */
+#ifndef CONCLAVE_DIRECTORY_H
+#define CONCLAVE_DIRECTORY_H
+
+#include "client/answer/scope.h"
+
+struct directory {
+    const char **names; /* in byte order, so that the order does not depend on the locale */
+    size_t count;
+};
+
+/* Reads the names for which `is_wanted` returns true (NULL: all, also "." and ".."). The scope owns
+ * them. On failure returns false with errno set, and the list is empty. */
+bool directory_read(struct scope *scope, const char *path, bool (*is_wanted)(const char *name),
+                    struct directory *directory) MUST_USE;
+
+#endif
