@@ -5,10 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "common/base/memory.h"
-#include "terminal/text.h"
-
-#define PROBLEM_BYTES 1024u /* limits what a message quotes from a file */
+#define PROBLEM_BYTES 1023u /* limits what a message quotes from a file */
 
 void problems_add(struct problems *problems, unsigned line, const char *format, ...)
 {
@@ -25,16 +22,18 @@ void problems_vadd(struct problems *problems, unsigned line, const char *format,
         problems->dropped++;
         return;
     }
-    char text[PROBLEM_BYTES];
-    (void)vsnprintf(text, sizeof text, format, arguments);
+    struct scope scope = {0};
+    const char *text =
+        scope_format(&scope, "%.*s", (int)PROBLEM_BYTES, scope_vformat(&scope, format, arguments));
     if (problems->items == NULL) {
         problems->items = json_array();
     }
-    char *safe = text_safe_copy(slice_of_text(text), TEXT_ONE_LINE);
-    (void)json_array_append_new(
-        problems->items, json_pack("{s:s, s:o, s:s}", "file", problems->file, "line",
-                                   json_sprintf("%u", line), "text", safe == NULL ? "" : safe));
-    memory_free(safe);
+    json_t *item = json_pack("{s:s, s:s, s:s}", "file", scope_safe(&scope, problems->file), "line",
+                             scope_number(&scope, line), "text", scope_safe(&scope, text));
+    if (json_array_append_new(problems->items, item) != 0) {
+        problems->dropped++; /* memory ran out, but the file must still be refused */
+    }
+    scope_clear(&scope);
 }
 
 size_t problems_count(const struct problems *problems)

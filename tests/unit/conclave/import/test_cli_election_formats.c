@@ -510,6 +510,19 @@ static void endless_input_is_refused(void **state)
     buffer_close(&contents);
 }
 
+/* JSON cannot hold the name of this file, but the invalid ballot in it must still be reported. */
+static void a_problem_is_kept_if_the_file_name_is_not_utf8(void **state)
+{
+    (void)state;
+    election_init(&election);
+    election.problems.file = "caf\xe9.blt";
+    election_read_blt(&election, slice_of_text("2 1\n3 1 2 0\n4 9 0\n0\n\"A\"\n\"B\"\n\"T\"\n"));
+    assert_int_equal(problems_count(&election.problems), 1);
+    assert_string_equal(convert_text(json_array_get(election.problems.items, 0), "file"),
+                        "caf\\xe9.blt");
+    election_close(&election);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -529,6 +542,7 @@ int main(void)
         cmocka_unit_test(many_small_parts_are_within_the_limits),
         cmocka_unit_test(elections_have_one_limit_together),
         cmocka_unit_test(endless_input_is_refused),
+        cmocka_unit_test(a_problem_is_kept_if_the_file_name_is_not_utf8),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

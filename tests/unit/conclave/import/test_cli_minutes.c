@@ -11,6 +11,8 @@
 
 #include <cmocka.h>
 
+#include "client/answer/builder.h"
+#include "common/json/convert.h"
 #include "unit/support/minutes_fixture.h"
 
 static void options_answer(void **state)
@@ -562,6 +564,24 @@ static void rows_may_be_numbered(void **state)
     minutes_close(&minutes);
 }
 
+/* The limit of a message has an odd number of bytes, so it is in the middle of a letter here. */
+static void a_long_problem_is_cut_between_characters(void **state)
+{
+    (void)state;
+    struct minutes minutes;
+    minutes_fixture_read(&minutes, NULL, 0, "");
+    struct builder text = builder_begin(&minutes.scope);
+    for (unsigned i = 0; i < 400; i++) {
+        builder_add(&text, "\xc3\xa9");
+    }
+    minutes_add_problem(&minutes, "results.json", NULL, NULL, "%s", text.text);
+    builder_cut(&text, 638);
+    const json_t *problem = json_array_get(minutes.problems, 0);
+    assert_string_equal(convert_text(problem, "name"), "results.json");
+    assert_string_equal(convert_text(problem, "text"), text.text);
+    minutes_close(&minutes);
+}
+
 #define TEST(name_) \
     cmocka_unit_test_setup_teardown(name_, minutes_fixture_set_up, minutes_fixture_tear_down)
 
@@ -586,6 +606,7 @@ int main(void)
         TEST(files_beside_ballots),
         TEST(drafts_may_have_been_voted_on),
         TEST(rows_may_be_numbered),
+        TEST(a_long_problem_is_cut_between_characters),
         TEST(a_ballot_of_other_minutes_is_asked_about),
         TEST(a_second_list_of_proposals_is_asked_about),
     };

@@ -1,10 +1,11 @@
 /* See cdf.h. */
 #include "import/election/cdf.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "common/json/convert.h"
+
+#define NAMES_BYTES 511u /* limits the list of contests in a message */
 
 /* --- The contest --- */
 
@@ -26,7 +27,7 @@ static bool find_contest(struct cdf *cdf)
 {
     const char *wanted = cdf->election->contest;
     cdf->election->has_contests = true;
-    char names[512] = "";
+    struct builder names = builder_begin(&cdf->election->scope);
     size_t found = 0;
     size_t i;
     size_t j;
@@ -37,8 +38,9 @@ static bool find_contest(struct cdf *cdf)
         json_array_foreach(json_object_get(election, "Contest"), j, contest)
         {
             const char *name = convert_text(contest, "Name");
-            size_t used = strlen(names);
-            (void)snprintf(names + used, sizeof names - used, "%s%s", used == 0 ? "" : ", ", name);
+            if (names.size < NAMES_BYTES) {
+                builder_format(&names, "%s%s", names.size == 0 ? "" : ", ", name);
+            }
             if (wanted == NULL || strcasestr(name, wanted) != NULL ||
                 strcmp(convert_text(contest, "@id"), wanted) == 0) {
                 cdf->contest = contest;
@@ -47,13 +49,14 @@ static bool find_contest(struct cdf *cdf)
         }
     }
     if (found != 1) {
+        builder_cut(&names, names.size < NAMES_BYTES ? names.size : NAMES_BYTES);
         problems_add(&cdf->election->problems, 0,
-                     names[0] == '\0' ? "no contest: this is no file of cast vote records%s"
+                     names.size == 0  ? "no contest: this is no file of cast vote records%s"
                      : wanted == NULL ? "several contests: choose one with --contest and a part of "
                                         "its name: %s"
                                       : "no contest, or more than one, has --contest in its name: "
                                         "%s",
-                     names);
+                     names.text);
     }
     return found == 1;
 }
@@ -176,10 +179,9 @@ static bool mark_selection(const json_t *selection, uint32_t candidate,
     return true;
 }
 
-/* Adds the selections of a CVRContest to the ballot. On failure sets `problem` and returns
- * false. */
-static bool mark_contest(const struct cdf *cdf, const json_t *contest, struct election_marks *marks,
-                         char problem[CDF_PROBLEM_BYTES])
+/* Adds the selections of a CVRContest to the ballot. Returns NULL, or the problem. */
+static const char *mark_contest(const struct cdf *cdf, const json_t *contest,
+                                struct election_marks *marks)
 {
     size_t i;
     const json_t *selection;
@@ -192,17 +194,16 @@ static bool mark_contest(const struct cdf *cdf, const json_t *contest, struct el
             continue;
         }
         if (candidate == NULL) {
-            snprintf(problem, CDF_PROBLEM_BYTES,
-                     "this record selects \"%.60s\", which the contest does not have", id);
-            return false;
+            return scope_format(&cdf->election->scope,
+                                "this record selects \"%.60s\", which the contest does not have",
+                                id);
         }
         if (!mark_selection(selection, (uint32_t)json_integer_value(candidate), marks)) {
-            snprintf(problem, CDF_PROBLEM_BYTES, "this record selects \"%.60s\" without a rank",
-                     id);
-            return false;
+            return scope_format(&cdf->election->scope,
+                                "this record selects \"%.60s\" without a rank", id);
         }
     }
-    return true;
+    return NULL;
 }
 
 /* Returns the snapshot with the voter's marks, or NULL. That is the current snapshot, except in the
@@ -229,8 +230,7 @@ static const json_t *snapshot_of(struct cdf *cdf, const json_t *record)
     return find_by_id(snapshots, current);
 }
 
-bool cdf_add_record(struct cdf *cdf, const json_t *record, struct slice source,
-                    char problem[CDF_PROBLEM_BYTES])
+const char *cdf_add_record(struct cdf *cdf, const json_t *record, struct slice source)
 {
     const json_t *snapshot = snapshot_of(cdf, record);
     const char *contest_id = convert_text(cdf->contest, "@id");
@@ -238,18 +238,17 @@ bool cdf_add_record(struct cdf *cdf, const json_t *record, struct slice source,
     size_t i;
     const json_t *contest;
     if (snapshot == NULL) {
-        snprintf(problem, CDF_PROBLEM_BYTES, "this record has no current snapshot");
-        return false;
+        return "this record has no current snapshot";
     }
     json_array_foreach(json_object_get(snapshot, "CVRContest"), i, contest)
     {
         if (strcmp(convert_text(contest, "ContestId"), contest_id) == 0) {
-            if (!mark_contest(cdf, contest, &marks, problem)) {
-                return false;
+            const char *problem = mark_contest(cdf, contest, &marks);
+            if (problem == NULL) {
+                election_add_ballots(cdf->election, &marks, 1, source);
             }
-            election_add_ballots(cdf->election, &marks, 1, source);
-            return true;
+            return problem;
         }
     }
-    return true; /* the contest was not on this ballot */
+    return NULL; /* the contest was not on this ballot */
 }

@@ -16,11 +16,9 @@ struct cdf {
 /* Finds the contest and its candidates in `elections`. Returns false after adding a problem. */
 bool cdf_choose(struct cdf *cdf) MUST_USE;
 
-/* Adds the ballot of a cast vote record (CVR) if it has the contest. If the record is not valid,
- * sets `problem` and returns false. */
-#define CDF_PROBLEM_BYTES 160u
-bool cdf_add_record(struct cdf *cdf, const json_t *record, struct slice source,
-                    char problem[CDF_PROBLEM_BYTES]) MUST_USE;
+/* Adds the ballot of a cast vote record (CVR) if it has the contest. Returns NULL, or the problem
+ * if the record is not valid. */
+const char *cdf_add_record(struct cdf *cdf, const json_t *record, struct slice source) MUST_USE;
 
 void cdf_close(struct cdf *cdf);
 

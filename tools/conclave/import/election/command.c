@@ -161,6 +161,7 @@ static int read_files(struct election_import *import, struct election *election,
             buffer_append(&hashes, import->sha256, sizeof import->sha256);
             add_source(import, i == 0 ? "" : " ", slash == NULL ? path : slash + 1);
             election_read(election, &contents[i]);
+            status = election->scope.failed ? cli_no_memory(import->cli) : 0;
         }
     }
     if (count > 1) { /* several files are identified by the hash of their hashes */

@@ -1,33 +1,31 @@
 /* Chooses the columns of a table that are the ballots. See csv_table.h. */
-#include <stdio.h>
 #include <strings.h>
 
 #include "import/election/csv_table.h"
 #include "import/minutes/minutes_value.h"
 
-#define TEXT_BYTES 600u
+#define LIST_BYTES 600u
 
 /* Appends an item to a list in a message. Ends the list with "..." when it is full. */
-static void add_item(char list[TEXT_BYTES], const char *item)
+static void add_item(struct builder *list, const char *item)
 {
-    size_t used = strlen(list);
-    if (used + strlen(item) + sizeof ", , ..." <= TEXT_BYTES) {
-        (void)snprintf(list + used, TEXT_BYTES - used, "%s%s", used == 0 ? "" : ", ", item);
-    } else if (used > 3 && strcmp(list + used - 3, "...") != 0) {
-        (void)snprintf(list + used, TEXT_BYTES - used, ", ...");
+    if (list->size + strlen(item) + sizeof ", , ..." <= LIST_BYTES) {
+        builder_add_item(list, ", ", item);
+    } else if (list->size > 3 && strcmp(list->text + list->size - 3, "...") != 0) {
+        builder_add(list, ", ...");
     }
 }
 
-static void list_columns(const struct csv_table *table, char list[TEXT_BYTES])
+static const char *list_columns(const struct csv_table *table)
 {
-    list[0] = '\0';
+    struct election *election = table->election;
+    struct builder list = builder_begin(&election->scope);
     for (size_t i = 0; i < table->count; i++) {
-        char name[CSV_SAMPLE_BYTES];
-        char item[2 * CSV_SAMPLE_BYTES];
-        election_copy_text(name, sizeof name, slice_of_text(table->columns[i].name));
-        snprintf(item, sizeof item, "%zu \"%s\"", i + 1, name);
-        add_item(list, item);
+        const char *name =
+            election_text(election, CSV_SAMPLE_BYTES, slice_of_text(table->columns[i].name));
+        add_item(&list, scope_format(list.scope, "%zu \"%s\"", i + 1, name));
     }
+    return list.text;
 }
 
 /* --- Columns that the user names --- */
@@ -85,13 +83,11 @@ static bool name_range(struct csv_table *table, const char *option, struct slice
         first = last = find_name(table, text);
     }
     if (first == 0 || first == SIZE_MAX) {
-        char list[TEXT_BYTES];
-        char name[CSV_NAME_BYTES];
-        list_columns(table, list);
-        election_copy_text(name, sizeof name, text);
-        return csv_table_refuse(
-            table, "--%s \"%s\": %s: give a name or a number of these: %s", option, name,
-            first == 0 ? "there is no such column" : "several columns have this name", list);
+        return csv_table_refuse(table, "--%s \"%s\": %s: give a name or a number of these: %s",
+                                option, election_text(table->election, CSV_NAME_BYTES, text),
+                                first == 0 ? "there is no such column"
+                                           : "several columns have this name",
+                                list_columns(table));
     }
     for (size_t at = first;; at = at < last ? at + 1 : at - 1) {
         if (!name_column(table, &table->columns[at - 1], role)) {
@@ -197,22 +193,22 @@ static bool find_count(struct csv_table *table)
 
 /* --- The contest --- */
 
-static void name_of(const struct csv_contest *contest, char name[CSV_NAME_BYTES])
+static const char *name_of(const struct csv_table *table, const struct csv_contest *contest)
 {
-    election_copy_text(name, CSV_NAME_BYTES,
-                       contest->name.size > 0 ? contest->name
-                                              : slice_of_text(contest->first->name));
+    return election_text(table->election, CSV_NAME_BYTES,
+                         contest->name.size > 0 ? contest->name
+                                                : slice_of_text(contest->first->name));
 }
 
 /* Returns how well --contest matches: 0 not at all, 1 a part of the name, 2 all of its
  * distinguishing words. So "President" prefers "Rank for President" to "Rank for Vice
  * President". */
-static int fit_of(const struct csv_contest *contest, const char *wanted)
+static int fit_of(const struct csv_table *table, const struct csv_contest *contest,
+                  const char *wanted)
 {
-    char name[CSV_NAME_BYTES];
+    const char *name = name_of(table, contest);
     struct csv_rank_name all;
     struct csv_rank_name part;
-    name_of(contest, name);
     if (strcasestr(name, wanted) == NULL && strcasestr(contest->first->name, wanted) == NULL) {
         return 0;
     }
@@ -244,27 +240,23 @@ static void drop_other_questions(struct csv_table *table)
 
 static bool ask_for_contest(struct csv_table *table, size_t count)
 {
-    char list[TEXT_BYTES] = "";
+    struct builder list = builder_begin(&table->election->scope);
     for (size_t i = 0; i < table->contest_count; i++) {
         const struct csv_contest *contest = &table->contests[i];
-        char name[CSV_NAME_BYTES];
-        char item[CSV_NAME_BYTES + 64];
         if (contest->count > 0) {
-            name_of(contest, name);
-            snprintf(item, sizeof item, "\"%s\" (%zu column%s from column %zu)", name,
-                     contest->count, contest->count == 1 ? "" : "s",
-                     csv_column_number(table, contest->first));
-            add_item(list, item);
+            add_item(&list, scope_format(list.scope, "\"%s\" (%zu column%s from column %zu)",
+                                         name_of(table, contest), contest->count,
+                                         contest->count == 1 ? "" : "s",
+                                         csv_column_number(table, contest->first)));
         }
     }
-    if (list[0] == '\0') {
-        list_columns(table, list);
+    if (list.size == 0) {
         return csv_table_refuse(
             table,
             "no ballots were recognised in the columns %s. Name their columns "
             "with --ranks, --candidates or --ranking, and explain answers with "
             "--map. Give --header LINE or --header none if this is not the header",
-            list);
+            list_columns(table));
     }
     return csv_table_refuse(
         table, "%s: %s. Or name the columns with --ranks, --candidates or --ranking",
@@ -272,7 +264,7 @@ static bool ask_for_contest(struct csv_table *table, size_t count)
             ? "several contests: choose one with --contest and a part of its name"
         : count == 0 ? "no contest has --contest in its name"
                      : "more than one contest has --contest in its name",
-        list);
+        list.text);
 }
 
 static bool choose_contest(struct csv_table *table)
@@ -286,7 +278,7 @@ static bool choose_contest(struct csv_table *table)
     }
     for (size_t i = 0; i < table->contest_count; i++) {
         struct csv_contest *contest = &table->contests[i];
-        int fit = contest->count == 0 ? 0 : wanted == NULL ? 1 : fit_of(contest, wanted);
+        int fit = contest->count == 0 ? 0 : wanted == NULL ? 1 : fit_of(table, contest, wanted);
         if (fit >= best) {
             count = fit > best ? 1 : count + 1;
             best = fit;

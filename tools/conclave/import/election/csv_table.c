@@ -2,11 +2,9 @@
 #include "import/election/csv_table.h"
 
 #include <stdarg.h>
-#include <stdio.h>
-
-#include "common/base/memory.h"
 
 #define HEADER_BYTES 4096u
+#define SHOWN_BYTES  128u
 #define TEXT_ROWS    4096u /* after this many texts and nothing else, it is a text column */
 
 bool csv_table_refuse(struct csv_table *table, const char *format, ...)
@@ -149,22 +147,19 @@ static bool add_column(struct csv_table *table, struct slice name)
 {
     struct csv_column *column = &table->columns[table->count];
     size_t size = (name.size < HEADER_BYTES ? name.size : HEADER_BYTES) + sizeof "column 65535";
-    char number[32];
-    column->name = memory_allocate(size);
-    if (column->name == NULL) {
+    char *whole_name = scope_allocate(&table->scope, size, 1);
+    char *shown = scope_allocate(&table->scope, SHOWN_BYTES, 1);
+    const char *number = scope_format(&table->scope, "column %zu", table->count + 1);
+    if (table->scope.failed) {
         return false;
     }
     table->count++;
     bag_init(&column->values);
     bag_init(&column->seen);
-    snprintf(number, sizeof number, "column %zu", table->count);
-    election_copy_text(column->name, size, name);
-    column->is_named = column->name[0] != '\0';
-    if (column->is_named) {
-        column->hints = csv_hints(column->name);
-    } else {
-        election_copy_text(column->name, size, slice_of_text(number));
-    }
+    election_copy_text(whole_name, size, name);
+    column->is_named = whole_name[0] != '\0';
+    column->name = column->is_named ? whole_name : number;
+    column->hints = column->is_named ? csv_hints(column->name) : 0;
     column->is_without = election_is_without(table->election, column->name) ||
                          election_is_without(table->election, number);
     column->lowest = UINT32_MAX;
@@ -176,11 +171,11 @@ static bool add_column(struct csv_table *table, struct slice name)
     if (is_of_quiz(table, column)) {
         column->hints |= CSV_HINT_OWN;
     }
-    election_copy_text(column->shown, sizeof column->shown, slice_of_text(column->name));
+    election_copy_text(shown, SHOWN_BYTES, slice_of_text(column->name));
+    column->shown = shown;
     bool is_easy = strcmp(column->shown, column->name) == 0 &&
                    strpbrk(column->name, "\"$`\\!") == NULL;
-    election_copy_text(column->handle, sizeof column->handle,
-                       slice_of_text(is_easy ? column->name : number));
+    column->handle = is_easy ? column->name : number;
     struct csv_rank_name whole;
     csv_rank_name_read(&whole, slice_of_text(column->name));
     column->is_sure_rank = whole.is_sure && !column->is_without &&
@@ -324,7 +319,7 @@ bool csv_table_survey(struct csv_table *table)
     ASSERT(table != NULL && table->election != NULL && table->options != NULL);
     struct survey survey = {.table = table};
     uint32_t line;
-    table->columns = memory_allocate_zeroed(CSV_COLUMNS_MAX, sizeof *table->columns);
+    table->columns = scope_allocate(&table->scope, CSV_COLUMNS_MAX, sizeof *table->columns);
     if (table->columns == NULL) {
         return csv_table_refuse(table, "out of memory");
     }
@@ -346,7 +341,7 @@ bool csv_table_survey(struct csv_table *table)
         survey.failed = survey.failed || table->columns[i].values.failed;
         table->columns[i].is_serial = table->columns[i].is_serial && table->columns[i].filled > 1;
     }
-    table->contests = memory_allocate_zeroed(3 * table->count + 3, sizeof *table->contests);
+    table->contests = scope_allocate(&table->scope, 3 * table->count + 3, sizeof *table->contests);
     if (code != CONCLAVE_OK || survey.failed || table->contests == NULL) {
         return csv_table_refuse(table, "out of memory");
     }
@@ -363,10 +358,8 @@ bool csv_table_survey(struct csv_table *table)
 void csv_table_close(struct csv_table *table)
 {
     for (size_t i = 0; i < table->count; i++) {
-        memory_free(table->columns[i].name);
         bag_close(&table->columns[i].values);
         bag_close(&table->columns[i].seen);
     }
-    memory_free(table->columns);
-    memory_free(table->contests);
+    scope_clear(&table->scope);
 }

@@ -22,15 +22,14 @@
 
 #define CSV_VALUES_MAX   256u /* distinct cell values that are kept for a column */
 #define CSV_KNOWN_MAX    512u
-#define CSV_SHOWN_BYTES  128u
 #define CSV_SAMPLE_BYTES 48u
 
 struct csv_column {
     /* From the header. A grid has a column "QUESTION [LABEL]" for each of its rows. */
-    char *name; /* "column 3" if the header has none */
+    const char *name; /* "column 3" if the header has none */
     bool is_named;
-    char shown[CSV_SHOWN_BYTES];  /* the start of the name, for messages */
-    char handle[CSV_SHOWN_BYTES]; /* for options in messages: a short name, or "column 3" */
+    const char *shown;            /* the start of the name, for messages */
+    const char *handle;           /* for options in messages: a short name, or "column 3" */
     struct slice question, label; /* parts of `name`; outside a grid "" and the whole name */
     unsigned hints;               /* enum csv_hint */
     struct csv_rank_name rank_name;
@@ -85,6 +84,7 @@ struct csv_contest {
 };
 
 struct csv_table {
+    struct scope scope; /* owns the columns, their texts, and the contests */
     struct election *election;
     struct csv_options *options;
     struct slice text;

@@ -6,6 +6,8 @@
 #include "common/codec/utf8.h"
 #include "common/json/convert.h"
 
+#define START_BYTES 41u /* of a long name in a message, with the NUL */
+
 void election_init(struct election *election)
 {
     *election = (struct election){0};
@@ -20,6 +22,7 @@ void election_close(struct election *election)
     json_decref(election->left_out);
     json_decref(election->remarks);
     problems_close(&election->problems);
+    scope_clear(&election->scope);
 }
 
 /* Returns the size of the white space or control character at the start of the text, or 0. */
@@ -92,6 +95,16 @@ uint32_t election_add_candidate(struct election *election, struct slice name)
     return election->candidate_count++;
 }
 
+const char *election_text(struct election *election, size_t size, struct slice text)
+{
+    char *copy = scope_allocate(&election->scope, size, 1);
+    if (copy == NULL) {
+        return "";
+    }
+    election_copy_text(copy, size, text);
+    return copy;
+}
+
 uint32_t election_candidate(struct election *election, struct slice name, bool adds)
 {
     const struct bag_item *known = bag_find(&election->spellings, name);
@@ -106,12 +119,10 @@ uint32_t election_candidate(struct election *election, struct slice name, bool a
         }
         if (strlen(wanted) > ELECTION_UNCUT_BYTES &&
             election->candidates[i].hash != hash_of(name)) {
-            char start[41];
-            election_copy_text(start, sizeof start, name);
             problems_add(&election->problems, 0,
                          "two names that begin with \"%s\" differ only after %u bytes, where names "
                          "are cut: shorten them",
-                         start, LIMIT_TITLE_BYTES);
+                         election_text(election, START_BYTES, name), LIMIT_TITLE_BYTES);
         }
         bag_add(&election->spellings, name, &(struct bag_item){.weight = i});
         return i;

@@ -51,8 +51,9 @@ struct election_marks {
 };
 
 struct election {
-    const char *format;                /* for people, such as "BLT"; set by the reader */
-    const char *form;                  /* the value of --format, or NULL */
+    struct scope scope; /* owns the texts for problems and remarks, whose number is limited */
+    const char *format; /* for people, such as "BLT"; set by the reader */
+    const char *form;   /* the value of --format, or NULL */
     char title[LIMIT_TITLE_BYTES + 1]; /* "" if the file has none */
     uint32_t seats;                    /* 0: the file does not say */
     struct election_candidate candidates[ELECTION_CANDIDATES_MAX];
@@ -93,6 +94,10 @@ bool election_is_without(struct election *election, const char *name);
 
 /* Copies a text from the file with single spaces between its words, truncated to `size`. */
 void election_copy_text(char *to, size_t size, struct slice text);
+
+/* Like election_copy_text, but returns a text that the election owns. Use it for messages, and not
+ * for each ballot, because the memory is released only with the election. */
+const char *election_text(struct election *election, size_t size, struct slice text) MUST_USE;
 
 /* Adds a mark to a ballot. Returns false if the ballot has too many. */
 bool election_mark(struct election_marks *marks, uint32_t rank, uint32_t candidate) MUST_USE;

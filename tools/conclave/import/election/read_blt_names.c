@@ -7,7 +7,6 @@
  *
  * Droop allows a source and a comment after the title.
  */
-#include <stdio.h>
 
 #include "import/election/blt.h"
 #include "import/election/formats.h"
@@ -144,7 +143,6 @@ static bool check_no_ballot(struct blt_place place)
 static bool read_candidate(struct blt_place *place, uint32_t candidate, bool by_lines)
 {
     char name[NAME_BYTES];
-    char whole[2 * NAME_BYTES + 4];
     bool more = blt_skip(place);
     struct scan start = place->scan;
     struct slice line = place->rest;
@@ -157,12 +155,15 @@ static bool read_candidate(struct blt_place *place, uint32_t candidate, bool by_
         return false;
     }
     bool closed = read_string(place, name);
-    (void)snprintf(whole, sizeof whole, "%s", name);
     while (closed && by_lines && has_more(*place)) {
         char party[NAME_BYTES];
         closed = read_string(place, party);
-        (void)snprintf(whole, sizeof whole, party[0] == '\0' ? "%s%s" : "%s \"%s\"", name, party);
-        election_copy_text(name, sizeof name, slice_of_text(whole));
+        if (party[0] != '\0') {
+            struct scope round = {.parent = &start.election->scope};
+            election_copy_text(name, sizeof name,
+                               slice_of_text(scope_format(&round, "%s \"%s\"", name, party)));
+            scope_clear(&round);
+        }
     }
     return closed ? scan_name(&start, candidate, slice_of_text(name))
                   : scan_refuse(&start, line, "the quote of this name is not closed");

@@ -23,8 +23,7 @@ struct reader {
 
 static bool complain(struct reader *reader, struct slice cell, const char *what)
 {
-    char text[CSV_SAMPLE_BYTES];
-    election_copy_text(text, sizeof text, cell);
+    const char *text = election_text(reader->table.election, CSV_SAMPLE_BYTES, cell);
     problems_add(&reader->table.election->problems, reader->row->line, "\"%s\": %s", text, what);
     return false;
 }
@@ -152,10 +151,9 @@ static bool refuse_answer(struct reader *reader, const struct csv_column *column
 {
     struct election *election = reader->table.election;
     char key[CSV_NAME_BYTES];
-    char text[CSV_NAME_BYTES];
     csv_key(key, cell);
-    election_copy_text(text, sizeof text, cell);
     if (json_object_get(reader->unknown, key) == NULL) {
+        const char *text = election_text(election, CSV_NAME_BYTES, cell);
         (void)json_object_set_new(reader->unknown, key, json_true());
         problems_add(&election->problems, reader->row->line,
                      "\"%s\" is no rank of %s, and neither yes nor no: say what it means with "
@@ -275,11 +273,10 @@ static bool is_sentence(struct slice text)
 
 static void leave_out_row(struct reader *reader, const char *what)
 {
-    char text[CSV_SAMPLE_BYTES];
-    election_copy_text(text, sizeof text, reader->row->source);
     if (reader->other_rows++ < OTHER_ROWS_MAX) {
-        election_remark(reader->table.election, "line %u is not a ballot, but %s: %s",
-                        reader->row->line, what, text);
+        election_remark(
+            reader->table.election, "line %u is not a ballot, but %s: %s", reader->row->line, what,
+            election_text(reader->table.election, CSV_SAMPLE_BYTES, reader->row->source));
     }
 }
 
@@ -357,10 +354,9 @@ static void read_ballots(struct reader *reader)
     struct csv_table *table = &reader->table;
     struct election *election = table->election;
     size_t problems = problems_count(&election->problems);
-    char name[CSV_NAME_BYTES];
+    const char *name = election_text(election, CSV_NAME_BYTES, table->chosen->name);
     uint32_t line;
     election->format = format_of(table);
-    election_copy_text(name, sizeof name, table->chosen->name);
     if (name[0] != '\0' && (election->contest != NULL || table->chosen->role != CSV_RANK)) {
         election_remark(table->election, "the contest is \"%s\"", name);
     }
@@ -393,14 +389,12 @@ void election_read_csv(struct election *election, struct slice text)
     table->text = text;
     table->options->is_used = true;
     election->has_contests = true;
-    reader->names = json_object();
-    reader->unknown = json_object();
+    reader->names = scope_json(&table->scope, json_object());
+    reader->unknown = scope_json(&table->scope, json_object());
     reader->weight_before = election->weight;
     if (csv_table_survey(table) && csv_columns_choose(table)) {
         read_ballots(reader);
     }
-    json_decref(reader->names);
-    json_decref(reader->unknown);
     csv_table_close(table);
     memory_free(reader);
 }

@@ -62,9 +62,8 @@ static json_t *parse(struct report *report)
 static bool expect(struct report *report, char sign)
 {
     if (look(report) != (uint8_t)sign) {
-        char what[] = "not valid JSON: ? is missing here";
-        *strchr(what, '?') = sign;
-        complain(report, what);
+        complain(report, scope_format(&report->cdf.election->scope,
+                                      "not valid JSON: %c is missing here", sign));
         return false;
     }
     report->at++;
@@ -175,9 +174,9 @@ static bool read_records(struct report *report)
         if (record == NULL) {
             return false;
         }
-        char problem[CDF_PROBLEM_BYTES];
         struct slice source = slice_of(report->text.data + begin, report->at - begin);
-        if (!cdf_add_record(&report->cdf, record, source, problem)) {
+        const char *problem = cdf_add_record(&report->cdf, record, source);
+        if (problem != NULL) {
             problems_add(&report->cdf.election->problems, line_of(report, begin), "%s", problem);
         }
         json_decref(record);

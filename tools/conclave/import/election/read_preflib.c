@@ -12,7 +12,6 @@
  * Some published files number their alternatives from 0.
  */
 #include <inttypes.h>
-#include <stdio.h>
 
 #include "import/election/csv_options.h"
 #include "import/election/formats.h"
@@ -140,11 +139,10 @@ static bool choose_approving(struct preflib *preflib)
 {
     struct election *election = preflib->scan.election;
     for (uint32_t i = 0; i < preflib->categories; i++) {
-        char name[LIMIT_TITLE_BYTES + 1];
-        (void)snprintf(name, sizeof name, "category %u", i + 1);
-        if (preflib->category_names[i].size > 0) {
-            election_copy_text(name, sizeof name, preflib->category_names[i]);
-        }
+        const char *name =
+            preflib->category_names[i].size > 0
+                ? election_text(election, LIMIT_TITLE_BYTES + 1, preflib->category_names[i])
+                : scope_format(&election->scope, "category %u", i + 1);
         enum csv_cell_kind kind = meaning_of(election->table, slice_of_text(name));
         bool is_clear = kind == CSV_YES || kind == CSV_NO || kind == CSV_EMPTY;
         if (!is_clear && preflib->categories > 2) {
@@ -329,10 +327,10 @@ static bool name_candidates(const struct preflib *preflib)
         }
     }
     for (uint32_t i = 0; i < preflib->alternatives; i++) {
-        char number[32];
-        (void)snprintf(number, sizeof number, "Alternative %u", i + 1);
-        if (!scan_name(&preflib->scan, i,
-                       has_names ? preflib->names[preflib->first + i] : slice_of_text(number))) {
+        struct slice name = has_names ? preflib->names[preflib->first + i]
+                                      : slice_of_text(scope_format(&preflib->scan.election->scope,
+                                                                   "Alternative %u", i + 1));
+        if (!scan_name(&preflib->scan, i, name)) {
             return false;
         }
     }

@@ -148,7 +148,6 @@ static void add_value(struct report *report, json_t *parent, const char *name, j
 static void finish_part(struct report *report, json_t *part)
 {
     struct election *election = report->cdf.election;
-    char problem[CDF_PROBLEM_BYTES];
     size_t end = (size_t)XML_GetCurrentByteIndex(report->parser) +
                  (size_t)XML_GetCurrentByteCount(report->parser);
     struct slice source = slice_of(report->text.data + report->begin, end - report->begin);
@@ -161,7 +160,8 @@ static void finish_part(struct report *report, json_t *part)
         }
         return;
     }
-    if (!cdf_add_record(&report->cdf, part, source, problem)) {
+    const char *problem = cdf_add_record(&report->cdf, part, source);
+    if (problem != NULL) {
         problems_add(&election->problems, report->line, "%s", problem);
     }
     if (election_has_enough_problems(election)) {

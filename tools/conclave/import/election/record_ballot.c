@@ -83,11 +83,11 @@ void record_write_member(const void *context, size_t i, struct body *body)
     const struct bag_item *paper = bag_at(&recording->recount->papers, i);
     struct auth_key key;
     char id[LIMIT_ID_BYTES + 1];
-    char name[LIMIT_NAME_BYTES + 1];
+    struct scope scope = {0};
     member_id(recording, i, id);
     derive_key(recording, i, &recording->cli->key, &key);
-    snprintf(name, sizeof name, "%" PRIu64 " equal ballot%s", paper->weight,
-             paper->weight == 1 ? "" : "s");
+    const char *name = scope_format(&scope, "%" PRIu64 " equal ballot%s", paper->weight,
+                                    paper->weight == 1 ? "" : "s");
     body_text(body, "id", id);
     body_text(body, "name", name);
     body_bytes(body, "key", slice_of(key.public_key, sizeof key.public_key));
@@ -96,6 +96,8 @@ void record_write_member(const void *context, size_t i, struct body *body)
     body_key(body, "classes");
     codec_write_array(&body->pairs, 1);
     codec_write_text(&body->pairs, recording->id);
+    body->pairs.status = scope.failed ? CONCLAVE_NO_MEMORY : body->pairs.status;
+    scope_clear(&scope);
     auth_key_wipe(&key);
 }
 

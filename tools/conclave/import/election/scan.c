@@ -2,7 +2,6 @@
 #include "import/election/scan.h"
 
 #include <stdarg.h>
-#include <stdio.h>
 
 #define QUOTED_BYTES 40u
 
@@ -68,13 +67,11 @@ bool scan_line_of_data(struct scan *scan)
 
 bool scan_refuse(const struct scan *scan, struct slice text, const char *format, ...)
 {
-    char what[512];
-    char quoted[QUOTED_BYTES + 1];
     va_list arguments;
     va_start(arguments, format);
-    (void)vsnprintf(what, sizeof what, format, arguments);
+    const char *what = scope_vformat(&scan->election->scope, format, arguments);
     va_end(arguments);
-    election_copy_text(quoted, sizeof quoted, text);
+    const char *quoted = election_text(scan->election, QUOTED_BYTES + 1, text);
     if (quoted[0] == '\0') {
         problems_add(&scan->election->problems, scan->number, "%s", what);
     } else {

@@ -52,14 +52,12 @@ static enum conclave_code pack_with(const struct import *import,
                                     const struct minutes_ballot *ballot, bool reasons,
                                     struct buffer *packed)
 {
-    char file[LIMIT_TITLE_BYTES + 1];
-    char timestamp[TIMESTAMP_BYTES + 1];
+    struct scope scope = {0};
     uint64_t claimed_ms;
-    minutes_copy_line(ballot->file, file, sizeof file);
-    minutes_copy_line(ballot->timestamp, timestamp, sizeof timestamp);
+    const char *file = minutes_line(&scope, ballot->file, LIMIT_TITLE_BYTES);
+    const char *timestamp = minutes_line(&scope, ballot->timestamp, TIMESTAMP_BYTES);
     struct imported_ballot context = {.import = import, .ballot = ballot, .has_reasons = reasons};
-    const struct ballot_body_imported original = {file, ballot->sha256,
-                                                  buffer_slice(&ballot->bytes), timestamp};
+    const struct ballot_body_imported original = {file, ballot->sha256, ballot->bytes, timestamp};
     struct ballot_body body = {
         .poll = import->poll,
         .fill_answer = fill_answer,
@@ -71,7 +69,8 @@ static enum conclave_code pack_with(const struct import *import,
     }
     buffer_clear(packed);
     ballot_body_write(&body, packed);
-    return packed->status;
+    scope_clear(&scope);
+    return scope.failed ? CONCLAVE_NO_MEMORY : packed->status;
 }
 
 static enum conclave_code pack(const struct import *import, const struct minutes_ballot *ballot,

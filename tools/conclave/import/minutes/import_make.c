@@ -67,8 +67,7 @@ static int admit(struct import *import, const struct minutes_ballot *ballot, con
     if (status != 0) {
         return status;
     }
-    char name[LIMIT_NAME_BYTES + 1];
-    minutes_copy_line(ballot->name, name, sizeof name);
+    const char *name = minutes_line(ballot->scope, ballot->name, LIMIT_NAME_BYTES);
     status = import_submit(
         import->cli, "member.admit",
         PARAMS(param_text("id", ballot->voter), param_text("name", name),

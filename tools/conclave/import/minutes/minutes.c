@@ -7,13 +7,13 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "common/base/memory.h"
 #include "common/json/convert.h"
 #include "import/minutes/minutes_id.h"
 #include "import/minutes/minutes_internal.h"
 
 #define NAME_IS_NOT_UTF8 "a name that is no UTF-8: rename the file"
-#define TEXT_BYTES       640u /* limits what a message quotes from a file */
+#define TEXT_BYTES       639u /* limits what a message quotes from a file */
+#define ID_BYTES         255u /* of the id of a proposal, before it is shortened */
 
 /* --- The user's options --- */
 
@@ -48,6 +48,27 @@ const char *minutes_map(struct minutes *minutes, const char *name)
 
 /* --- Problems and notes --- */
 
+/* Returns the size of the longest start of a text that has at most `most_bytes`, and does not end
+ * within a character. */
+static size_t fitting_size(struct slice text, size_t most_bytes)
+{
+    if (text.size <= most_bytes) {
+        return text.size;
+    }
+    while (most_bytes > 0 && (text.data[most_bytes] & 0xc0u) == 0x80u) {
+        most_bytes--;
+    }
+    return most_bytes;
+}
+
+__attribute__((format(printf, 2, 0))) static const char *message_of(struct scope *scope,
+                                                                    const char *format,
+                                                                    va_list arguments)
+{
+    struct slice text = slice_of_text(scope_vformat(scope, format, arguments));
+    return scope_copy(scope, slice_of(text.data, fitting_size(text, TEXT_BYTES)));
+}
+
 static void add_problem(struct minutes *minutes, const char *file, const char *name,
                         const struct saved_text_problem *place, const char *text)
 {
@@ -71,27 +92,29 @@ void minutes_add_problem(struct minutes *minutes, const char *file, const char *
                          const struct saved_text_problem *place, const char *format, ...)
 {
     ASSERT(minutes != NULL && file != NULL && format != NULL);
-    char text[TEXT_BYTES];
+    struct scope scope = {.parent = &minutes->scope};
     va_list arguments;
     va_start(arguments, format);
-    vsnprintf(text, sizeof text, format, arguments);
+    const char *text = message_of(&scope, format, arguments);
     va_end(arguments);
     add_problem(minutes, file, name, place, text);
+    scope_clear(&scope);
 }
 
 void minutes_note(struct minutes *minutes, const char *file, const char *format, ...)
 {
     ASSERT(minutes != NULL && file != NULL && format != NULL);
-    char text[TEXT_BYTES];
+    struct scope scope = {.parent = &minutes->scope};
     va_list arguments;
     va_start(arguments, format);
-    vsnprintf(text, sizeof text, format, arguments);
+    const char *text = message_of(&scope, format, arguments);
     va_end(arguments);
     json_t *note = json_pack("{s:s, s:s}", "file", file, "text", text);
     if (note == NULL) { /* the name is not valid UTF-8 */
         note = json_pack("{s:s, s:s}", "file", "?", "text", NAME_IS_NOT_UTF8);
     }
     (void)json_array_append_new(minutes->notes, note);
+    scope_clear(&scope);
 }
 
 void minutes_note_mapped(struct minutes *minutes, const char *what, const char *from,
@@ -114,14 +137,10 @@ void minutes_note_mapped(struct minutes *minutes, const char *what, const char *
 
 /* --- Texts --- */
 
-char *minutes_copy(const char *text)
+const char *minutes_json_text(struct scope *scope, const json_t *value)
 {
-    size_t size = strlen(text) + 1;
-    char *copy = memory_allocate(size);
-    if (copy != NULL) {
-        memcpy(copy, text, size);
-    }
-    return copy;
+    const char *text = scope_own(scope, json_dumps(value, JSON_ENCODE_ANY), free);
+    return text == NULL ? "?" : text;
 }
 
 void minutes_copy_line(const char *text, char *line, size_t size)
@@ -132,34 +151,41 @@ void minutes_copy_line(const char *text, char *line, size_t size)
     while (length > 0 && strchr(" \t\r\n", text[length - 1]) != NULL) {
         length--;
     }
-    if (length >= size) {
-        length = size - 1;
-        while (length > 0 && ((unsigned char)text[length] & 0xc0u) == 0x80u) {
-            length--;
-        }
-    }
+    length = fitting_size(slice_of(text, length), size - 1);
     for (size_t i = 0; i < length; i++) {
         line[i] = (unsigned char)text[i] < 0x20 || text[i] == 0x7f ? ' ' : text[i];
     }
     line[length] = '\0';
 }
 
-bool minutes_id_text(const json_t *value, char *text, size_t size)
+const char *minutes_line(struct scope *scope, const char *text, size_t most_bytes)
 {
-    int length = -1;
-    if (json_is_integer(value)) {
-        length = snprintf(text, size, "%" JSON_INTEGER_FORMAT, json_integer_value(value));
-    } else if (json_is_real(value)) { /* spreadsheets write the id 101 as 101.0 */
-        length = snprintf(text, size, "%.12g", json_real_value(value));
-    } else if (json_is_string(value)) {
-        const char *from = json_string_value(value);
-        from += strspn(from, " \t\r\n");
-        length = snprintf(text, size, "%s", from);
-        while (length > 0 && (size_t)length < size && strchr(" \t\r\n", text[length - 1]) != NULL) {
-            text[--length] = '\0';
-        }
+    char *line = scope_allocate(scope, most_bytes + 1, 1);
+    if (line == NULL) {
+        return "";
     }
-    return length > 0 && (size_t)length < size;
+    minutes_copy_line(text, line, most_bytes + 1);
+    return line;
+}
+
+const char *minutes_id_text(struct scope *scope, const json_t *value, size_t most_bytes)
+{
+    const char *text = "";
+    if (json_is_integer(value)) {
+        text = scope_format(scope, "%" JSON_INTEGER_FORMAT, json_integer_value(value));
+    } else if (json_is_real(value)) { /* spreadsheets write the id 101 as 101.0 */
+        text = scope_format(scope, "%.12g", json_real_value(value));
+    } else if (json_is_string(value)) {
+        text = json_string_value(value) + strspn(json_string_value(value), " \t\r\n");
+    }
+    size_t size = strlen(text);
+    if (size == 0 || size > most_bytes) {
+        return NULL;
+    }
+    while (strchr(" \t\r\n", text[size - 1]) != NULL) {
+        size--;
+    }
+    return text[size] == '\0' ? text : scope_copy(scope, slice_of(text, size));
 }
 
 /* --- Questions --- */
@@ -205,7 +231,7 @@ static bool has_place(const int *places, size_t count, int place)
     return false;
 }
 
-void minutes_find_questions(struct minutes *minutes, const char *file, char *const *ids,
+void minutes_find_questions(struct minutes *minutes, const char *file, const char *const *ids,
                             size_t count, int *places)
 {
     for (size_t i = 0; i < count; i++) {
@@ -236,14 +262,14 @@ void minutes_find_questions(struct minutes *minutes, const char *file, char *con
 
 /* Reads the id of the i-th proposal. Reports a problem and returns false if the id is missing,
  * invalid or a duplicate. */
-static bool read_question_id(struct minutes *minutes, const json_t *proposal, size_t i,
-                             char id[MINUTES_ID_BYTES + 1])
+static bool read_question_id(struct minutes *minutes, struct scope *scope, const json_t *proposal,
+                             size_t i, char id[MINUTES_ID_BYTES + 1])
 {
     static const char file[] = "proposals.json";
-    char text[256];
-    char name[32];
-    snprintf(name, sizeof name, "proposals/%zu", i + 1);
-    if (!minutes_id_text(minutes_field(proposal, "id|proposal_id|number"), text, sizeof text)) {
+    const char *name = scope_format(scope, "proposals/%zu", i + 1);
+    const char *text =
+        minutes_id_text(scope, minutes_field(proposal, "id|proposal_id|number"), ID_BYTES);
+    if (text == NULL) {
         minutes_add_problem(minutes, file, name, NULL, "proposal %zu has no \"id\"", i + 1);
         return false;
     }
@@ -314,7 +340,10 @@ static bool is_question(struct minutes *minutes, const json_t *proposal, const c
 static void add_question(struct minutes *minutes, const json_t *proposal, size_t i)
 {
     char id[MINUTES_ID_BYTES + 1];
-    if (!read_question_id(minutes, proposal, i, id) || !is_question(minutes, proposal, id)) {
+    struct scope scope = {.parent = &minutes->scope};
+    bool has_id = read_question_id(minutes, &scope, proposal, i, id);
+    scope_clear(&scope);
+    if (!has_id || !is_question(minutes, proposal, id)) {
         return;
     }
     if (minutes->question_count == LIMIT_QUESTIONS) {
@@ -372,7 +401,8 @@ static enum conclave_code read_questions(struct minutes *minutes)
         }
         return CONCLAVE_OK;
     }
-    minutes->questions = memory_allocate_zeroed(LIMIT_QUESTIONS, sizeof *minutes->questions);
+    minutes->questions =
+        scope_allocate(&minutes->scope, LIMIT_QUESTIONS, sizeof *minutes->questions);
     if (minutes->questions == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
@@ -391,8 +421,8 @@ static enum conclave_code read_questions(struct minutes *minutes)
 /* Resolves the path of the directory. Returns false if it is not a directory. */
 static bool resolve_directory(struct minutes *minutes, const char *directory)
 {
-    char resolved[MINUTES_PATH_BYTES + 1];
-    if (strlen(directory) >= MINUTES_PATH_BYTES || realpath(directory, resolved) == NULL) {
+    char *resolved = realpath(directory, NULL);
+    if (resolved == NULL || scope_own(&minutes->scope, resolved, free) == NULL) {
         return false;
     }
     struct stat about;
@@ -400,8 +430,7 @@ static bool resolve_directory(struct minutes *minutes, const char *directory)
         errno = ENOTDIR;
         return false;
     }
-    snprintf(minutes->directory, sizeof minutes->directory, "%.*s", (int)MINUTES_PATH_BYTES - 1,
-             resolved);
+    minutes->directory = resolved;
     return true;
 }
 
@@ -436,7 +465,8 @@ static void add_options(const struct minutes *minutes, struct buffer *manifest)
 static enum conclave_code read_all(struct minutes *minutes, struct buffer *manifest)
 {
     make_minutes_id(minutes);
-    minutes->proposals_root = minutes_load(minutes, "proposals.json", false, manifest, NULL);
+    minutes->proposals_root =
+        minutes_load(minutes, &minutes->scope, "proposals.json", false, manifest, NULL);
     enum conclave_code code = read_questions(minutes);
     if (code == CONCLAVE_OK) {
         code = minutes_read_ballots(minutes, manifest);
@@ -445,10 +475,12 @@ static enum conclave_code read_all(struct minutes *minutes, struct buffer *manif
         return code;
     }
     examine_drafts(minutes);
-    minutes->chain_root = minutes_load(minutes, "voting_chain.json", true, manifest, NULL);
-    minutes->results = minutes_load(minutes, "results.json", true, manifest, NULL);
+    minutes->chain_root =
+        minutes_load(minutes, &minutes->scope, "voting_chain.json", true, manifest, NULL);
+    minutes->results = minutes_load(minutes, &minutes->scope, "results.json", true, manifest, NULL);
     if (json_is_array(minutes->results)) {
-        minutes->results = json_pack("{s:o}", "results", minutes->results);
+        minutes->results =
+            scope_json(&minutes->scope, json_pack("{s:O}", "results", minutes->results));
     }
     minutes_examine_chain(minutes);
     code = minutes_read_rules(minutes);
@@ -458,7 +490,9 @@ static enum conclave_code read_all(struct minutes *minutes, struct buffer *manif
     }
     add_options(minutes, manifest);
     auth_sha256(buffer_slice(manifest), minutes->sha256);
-    return code == CONCLAVE_OK ? manifest->status : code;
+    return minutes->scope.failed ? CONCLAVE_NO_MEMORY
+           : code == CONCLAVE_OK ? manifest->status
+                                 : code;
 }
 
 enum conclave_code minutes_open(struct minutes *minutes, const char *directory,
@@ -472,7 +506,7 @@ enum conclave_code minutes_open(struct minutes *minutes, const char *directory,
     json_t **const lists[] = {&minutes->chain, &minutes->published, &minutes->problems,
                               &minutes->notes, &minutes->mapped,    &minutes->not_on_poll};
     for (size_t i = 0; i < sizeof lists / sizeof *lists; i++) {
-        *lists[i] = json_array();
+        *lists[i] = scope_json(&minutes->scope, json_array());
         if (*lists[i] == NULL) {
             return CONCLAVE_NO_MEMORY;
         }
@@ -498,19 +532,6 @@ enum conclave_code minutes_open(struct minutes *minutes, const char *directory,
 void minutes_close(struct minutes *minutes)
 {
     ASSERT(minutes != NULL);
-    for (size_t i = 0; i < minutes->ballot_count; i++) {
-        minutes_close_ballot(&minutes->ballots[i]);
-    }
-    for (uint32_t i = 0; i < minutes->question_count; i++) {
-        memory_free((char *)minutes->questions[i].pass_name);
-    }
-    memory_free(minutes->ballots);
-    memory_free(minutes->questions);
-    json_t *const values[] = {minutes->proposals_root, minutes->chain_root, minutes->results,
-                              minutes->chain,          minutes->published,  minutes->problems,
-                              minutes->notes,          minutes->mapped,     minutes->not_on_poll};
-    for (size_t i = 0; i < sizeof values / sizeof *values; i++) {
-        json_decref(values[i]);
-    }
+    scope_clear(&minutes->scope);
     *minutes = (struct minutes){0};
 }

@@ -17,12 +17,11 @@
 #include <conclave/limits.h>
 #include <jansson.h>
 
+#include "client/answer/scope.h"
 #include "common/auth/auth.h"
-#include "common/base/buffer.h"
 #include "files/saved_text.h"
 #include "import/minutes/minutes_value.h"
 
-#define MINUTES_PATH_BYTES 4096u
 #define MINUTES_FILE_BYTES (1024u * 1024u) /* the largest file that is read */
 #define MINUTES_ID_BYTES   31u /* of minutes or a proposal; both together form a cluster-side id */
 #define MINUTES_ITEMS      50000u /* of a list in a file */
@@ -49,7 +48,7 @@ struct minutes_question {
     char category[LIMIT_NAME_BYTES + 1];
     const json_t *proposal;    /* its JSON object in proposals.json */
     struct minutes_share pass; /* the threshold; 0/0: the minutes have none */
-    const char *pass_name;     /* the threshold's name for --map; owned; NULL: none, or mapped */
+    const char *pass_name;     /* the threshold's name for --map; NULL: none, or mapped */
     const char *pass_file;     /* the file with the threshold */
 };
 
@@ -63,13 +62,14 @@ struct minutes_answer {
 };
 
 struct minutes_ballot {
-    char *file;                     /* "votes/gpt-5.json" */
-    char *name;                     /* the voter's name in the file */
+    struct scope *scope;            /* owns the other fields; a child of the scope of the minutes */
+    const char *file;               /* "votes/gpt-5.json" */
+    const char *name;               /* the voter's name in the file */
     char voter[LIMIT_ID_BYTES + 1]; /* the id made from the name */
     size_t voter_size;              /* of the id without an ending such as "-revised" */
     bool general;                   /* in the class that may veto; set by the caller */
     const char *timestamp;          /* as in the file, or "" */
-    struct buffer bytes;            /* the file's original bytes */
+    struct slice bytes;             /* the file's original bytes */
     uint8_t sha256[AUTH_SHA256_BYTES];
     json_t *root;
     struct minutes_answer *answers; /* in the file's order, at most one for each question */
@@ -77,7 +77,8 @@ struct minutes_ballot {
 };
 
 struct minutes {
-    char directory[MINUTES_PATH_BYTES];
+    struct scope scope; /* owns the other fields, except `options` */
+    const char *directory;
     char id[MINUTES_ID_BYTES + 1]; /* "0003": the directory's name */
     enum minutes_method method;
     bool vetoes; /* at least one ballot has a veto */
@@ -109,6 +110,9 @@ void minutes_close(struct minutes *minutes);
  * characters. Truncates the line to `size` bytes, including the NUL, without splitting a
  * character. */
 void minutes_copy_line(const char *text, char *line, size_t size);
+
+/* Like minutes_copy_line, but returns a line of at most `most_bytes` that the scope owns. */
+const char *minutes_line(struct scope *scope, const char *text, size_t most_bytes) MUST_USE;
 
 /* Returns the index of the question with this id, or -1. */
 int minutes_question_at(const struct minutes *minutes, const char *id);

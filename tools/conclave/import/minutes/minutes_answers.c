@@ -1,13 +1,10 @@
 /* Reads the answers in a ballot: finds their questions, then reads their values. */
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
-#include "common/base/memory.h"
 #include "import/minutes/minutes_internal.h"
 
 #define ANSWERS_MAX 10000u /* in one ballot */
-#define ID_BYTES    128u
 
 static const char keys_id[] = "proposal_id|question_id|proposal|question|motion_id|motion|"
                               "proposal_number|question_number|id"; /* "id" may number the rows */
@@ -21,24 +18,24 @@ struct reading {
     struct minutes *minutes;
     struct minutes_ballot *ballot;
     const json_t *list;
-    char **ids; /* question ids of the answers that are read */
+    struct scope *scope; /* cleared after the ballot */
+    const char **ids;    /* question ids of the answers that are read */
     int *places;
     size_t count;
 };
 
-/* Writes the name of an answer for --skip and --map: "VOTER/QUESTION". */
-static void name_answer(const struct reading *reading, const char *id, char name[256])
+/* Returns the name of an answer for --skip and --map: "VOTER/QUESTION". */
+static const char *name_answer(const struct reading *reading, const char *id)
 {
-    snprintf(name, 256, "%s/%s", reading->ballot->voter, id);
+    return scope_format(reading->scope, "%s/%s", reading->ballot->voter, id);
 }
 
 /* Returns the value of an answer as JSON, for a message. */
-static char *written(const json_t *answer)
+static const char *written(const struct reading *reading, const json_t *answer)
 {
     const json_t *value = minutes_field(answer, keys_score);
     value = value == NULL ? minutes_field(answer, keys_vote) : value;
-    char *text = value == NULL ? NULL : json_dumps(value, JSON_ENCODE_ANY);
-    return text == NULL ? strdup("nothing") : text;
+    return value == NULL ? "nothing" : minutes_json_text(reading->scope, value);
 }
 
 /* --- Questions --- */
@@ -46,32 +43,29 @@ static char *written(const json_t *answer)
 static enum conclave_code read_ids(struct reading *reading)
 {
     reading->count = json_array_size(reading->list);
-    reading->ids = memory_allocate_zeroed(reading->count + 1, sizeof *reading->ids);
-    reading->places = memory_allocate_zeroed(reading->count + 1, sizeof *reading->places);
+    reading->ids = scope_allocate(reading->scope, reading->count, sizeof *reading->ids);
+    reading->places = scope_allocate(reading->scope, reading->count, sizeof *reading->places);
     if (reading->ids == NULL || reading->places == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
     size_t used = 0;
     for (size_t i = 0; i < reading->count; i++) {
-        char id[ID_BYTES];
-        char name[256];
         const json_t *answer = json_array_get(reading->list, i);
-        if (!minutes_id_text(minutes_field(answer, keys_id), id, sizeof id)) {
-            snprintf(name, sizeof name, "%s/[%zu]", reading->ballot->voter, i);
+        const char *id =
+            minutes_id_text(reading->scope, minutes_field(answer, keys_id), MINUTES_NAME_BYTES);
+        if (id == NULL) {
+            const char *name = scope_format(reading->scope, "%s/[%zu]", reading->ballot->voter, i);
             minutes_add_problem(reading->minutes, reading->ballot->file, name, NULL,
                                 "answer [%zu] names no proposal", i);
             continue;
         }
-        name_answer(reading, id, name);
+        const char *name = name_answer(reading, id);
         if (minutes_skips(reading->minutes, name)) {
             minutes_add_problem(reading->minutes, reading->ballot->file, name, NULL,
                                 "%s's answer to %s is named by --skip", reading->ballot->name, id);
             continue;
         }
-        reading->ids[used] = minutes_copy(id);
-        if (reading->ids[used] == NULL) {
-            return CONCLAVE_NO_MEMORY;
-        }
+        reading->ids[used] = id;
         reading->places[used++] = (int)i; /* list index, until read_list finds the question */
     }
     reading->count = used;
@@ -84,9 +78,7 @@ static void add_unknown_answer(struct reading *reading, const json_t *answer, co
                                const char *missing)
 {
     struct minutes *minutes = reading->minutes;
-    char name[256];
-    char *text = written(answer);
-    name_answer(reading, id, name);
+    const char *name = name_answer(reading, id);
     int like = minutes_question_like(minutes, id);
     /* no question is left out, so this may be a second answer */
     if (missing == NULL && like >= 0) {
@@ -102,8 +94,7 @@ static void add_unknown_answer(struct reading *reading, const json_t *answer, co
     }
     (void)json_array_append_new(minutes->not_on_poll,
                                 json_pack("{s:s, s:s, s:s}", "model", reading->ballot->voter,
-                                          "question", id, "answer", text == NULL ? "" : text));
-    free(text);
+                                          "question", id, "answer", written(reading, answer)));
 }
 
 /* --- Values --- */
@@ -117,12 +108,10 @@ static bool read_veto(const struct reading *reading, const json_t *answer, const
     const char *why;
     const char *comment = json_string_value(minutes_field(answer, keys_why));
     if (!minutes_veto(value, &parsed->veto, &why)) {
-        char *text = json_dumps(value, JSON_ENCODE_ANY);
         minutes_add_problem(
             reading->minutes, reading->ballot->file, name, NULL,
             "%s: the veto is %.60s: write true, false, or its reason in a few words", name,
-            text == NULL ? "?" : text);
-        free(text);
+            minutes_json_text(reading->scope, value));
         return false;
     }
     if (parsed->veto && parsed->choice == MINUTES_YES) {
@@ -156,21 +145,19 @@ static bool weighs_one(const struct reading *reading, const json_t *answer, cons
          !weight.percent && weight.of == 0)) {
         return true;
     }
-    char *text = json_dumps(value, JSON_ENCODE_ANY);
     minutes_add_problem(reading->minutes, reading->ballot->file, name, NULL,
                         "%s has the weight %.60s, and imported votes weigh 1 each: --map '%s=VOTE' "
                         "counts it once",
-                        name, text == NULL ? "?" : text, name);
-    free(text);
+                        name, minutes_json_text(reading->scope, value), name);
     return false;
 }
 
 /* Returns the id of another question with the title that the answer gives, or NULL. */
-static const char *other_by_title(const struct minutes *minutes, const json_t *answer, int place)
+static const char *other_by_title(const struct reading *reading, const json_t *answer, int place)
 {
-    char title[LIMIT_TITLE_BYTES + 1];
+    const struct minutes *minutes = reading->minutes;
     const char *text = json_string_value(minutes_field(answer, "title|proposal_title|name"));
-    minutes_copy_line(text == NULL ? "" : text, title, sizeof title);
+    const char *title = minutes_line(reading->scope, text == NULL ? "" : text, LIMIT_TITLE_BYTES);
     if (strcmp(title, minutes->questions[place].title) == 0) {
         return NULL;
     }
@@ -188,8 +175,7 @@ static void add_answer(const struct reading *reading, const json_t *answer, cons
     struct minutes *minutes = reading->minutes;
     struct minutes_ballot *ballot = reading->ballot;
     struct minutes_answer parsed = {.question = (uint32_t)place};
-    char name[256];
-    name_answer(reading, id, name);
+    const char *name = name_answer(reading, id);
     for (uint32_t i = 0; i < ballot->answer_count; i++) {
         if (ballot->answers[i].question == parsed.question) {
             minutes_add_problem(minutes, ballot->file, name, NULL,
@@ -198,7 +184,7 @@ static void add_answer(const struct reading *reading, const json_t *answer, cons
             return;
         }
     }
-    const char *titled = other_by_title(minutes, answer, place);
+    const char *titled = other_by_title(reading, answer, place);
     if (titled != NULL) {
         minutes_add_problem(minutes, ballot->file, name, NULL,
                             "%s answers %s, and the title beside it is that of %s: correct one",
@@ -219,15 +205,13 @@ static void add_answer(const struct reading *reading, const json_t *answer, cons
     parsed.choice = score ? minutes_score(value, &parsed.score) : minutes_vote(value);
     json_decref(said);
     if (parsed.choice == MINUTES_UNREAD) {
-        char *text = written(answer);
         minutes_add_problem(
             minutes, ballot->file, name, NULL,
             score ? "%s gives %s the score %s, which is no whole number of 1 to 10: "
                     "--map '%s=SCORE' says one"
                   : "%s answers %s with %s, which is none of SUPPORT, REJECT, ABSTAIN: "
                     "--map '%s=VOTE' says one",
-            ballot->name, minutes->questions[place].id, text == NULL ? "?" : text, name);
-        free(text);
+            ballot->name, minutes->questions[place].id, written(reading, answer), name);
         return;
     }
     if (parsed.choice == MINUTES_LEFT_OUT) {
@@ -271,11 +255,10 @@ static enum conclave_code read_list(struct reading *reading)
     if (code != CONCLAVE_OK) {
         return code;
     }
-    size_t *origins = memory_allocate_zeroed(reading->count + 1, sizeof *origins);
-    reading->ballot->answers =
-        memory_allocate_zeroed(minutes->question_count + 1u, sizeof *reading->ballot->answers);
+    size_t *origins = scope_allocate(reading->scope, reading->count, sizeof *origins);
+    reading->ballot->answers = scope_allocate(reading->ballot->scope, minutes->question_count,
+                                              sizeof *reading->ballot->answers);
     if (origins == NULL || reading->ballot->answers == NULL) {
-        memory_free(origins);
         return CONCLAVE_NO_MEMORY;
     }
     for (size_t i = 0; i < reading->count; i++) {
@@ -292,7 +275,6 @@ static enum conclave_code read_list(struct reading *reading)
             add_answer(reading, answer, reading->ids[i], reading->places[i]);
         }
     }
-    memory_free(origins);
     return CONCLAVE_OK;
 }
 
@@ -338,17 +320,18 @@ static bool is_only_list(struct minutes *minutes, const struct minutes_ballot *b
 }
 
 /* Reports a problem and returns false if an answer names another voter than the ballot. */
-static bool is_one_voter(struct minutes *minutes, const struct minutes_ballot *ballot,
-                         const json_t *list)
+static bool is_one_voter(struct minutes *minutes, struct scope *scope,
+                         const struct minutes_ballot *ballot, const json_t *list)
 {
     size_t i;
     const json_t *answer;
     json_array_foreach(list, i, answer)
     {
-        char name[ID_BYTES];
-        if (minutes_id_text(minutes_field(answer, "voter|voter_id|voter_name|voted_by|member"),
-                            name, sizeof name) &&
-            strcasecmp(name, ballot->name) != 0 && strcasecmp(name, ballot->voter) != 0) {
+        const char *name = minutes_id_text(
+            scope, minutes_field(answer, "voter|voter_id|voter_name|voted_by|member"),
+            MINUTES_NAME_BYTES);
+        if (name != NULL && strcasecmp(name, ballot->name) != 0 &&
+            strcasecmp(name, ballot->voter) != 0) {
             minutes_add_problem(
                 minutes, ballot->file, NULL, NULL,
                 "it is the ballot of \"%s\", and answer [%zu] is by \"%s\": write a "
@@ -391,17 +374,15 @@ bool minutes_read_answers(struct minutes *minutes, struct minutes_ballot *ballot
                             "\"001\", \"weight\": 8}, ...]");
         return false;
     }
-    if (!is_one_voter(minutes, ballot, list) || !is_only_list(minutes, ballot, list) ||
-        !check_method(minutes, ballot, list)) {
+    struct scope scope = {.parent = &minutes->scope};
+    struct reading reading = {.minutes = minutes, .ballot = ballot, .list = list, .scope = &scope};
+    bool is_valid = is_one_voter(minutes, &scope, ballot, list) &&
+                    is_only_list(minutes, ballot, list) && check_method(minutes, ballot, list);
+    enum conclave_code code = is_valid ? read_list(&reading) : CONCLAVE_OK;
+    scope_clear(&scope);
+    if (!is_valid) {
         return false;
     }
-    struct reading reading = {.minutes = minutes, .ballot = ballot, .list = list};
-    enum conclave_code code = read_list(&reading);
-    for (size_t i = 0; reading.ids != NULL && i < reading.count; i++) {
-        memory_free(reading.ids[i]);
-    }
-    memory_free(reading.ids);
-    memory_free(reading.places);
     if (code != CONCLAVE_OK) {
         minutes_add_problem(minutes, ballot->file, NULL, NULL, "%s", conclave_code_text(code));
         return false;

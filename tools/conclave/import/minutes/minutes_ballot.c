@@ -1,28 +1,20 @@
 /* Reads the ballots in minutes: finds the files and their voters. minutes_answers.c reads the
  * answers. */
 #include <ctype.h>
-#include <dirent.h>
 #include <errno.h>
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "common/base/memory.h"
+#include "files/directory.h"
 #include "import/minutes/minutes_id.h"
 #include "import/minutes/minutes_internal.h"
 
-static const char keys_voter[] = "model|model_id|voter|voter_id|member|name";
+#define NAME_BYTES  255u /* of a voter */
+#define LABEL_BYTES 63u  /* of a round, and of the id of minutes */
 
-void minutes_close_ballot(struct minutes_ballot *ballot)
-{
-    memory_free(ballot->file);
-    memory_free(ballot->name);
-    memory_free(ballot->answers);
-    buffer_close(&ballot->bytes);
-    json_decref(ballot->root);
-}
+static const char keys_voter[] = "model|model_id|voter|voter_id|member|name";
 
 /* --- Voters --- */
 
@@ -99,10 +91,9 @@ static bool is_only_one(struct minutes *minutes, const struct minutes_ballot *ba
  * ballot has no valid voter. */
 static bool read_voter(struct minutes *minutes, struct minutes_ballot *ballot)
 {
-    char name[256];
-    if (!minutes_id_text(minutes_field(ballot->root, keys_voter), name, sizeof name)) {
-        name[0] = '\0';
-    }
+    const char *name =
+        minutes_id_text(ballot->scope, minutes_field(ballot->root, keys_voter), NAME_BYTES);
+    name = name == NULL ? "" : name;
     const char *mapped = minutes_map(minutes, ballot->file);
     if (mapped == NULL && name[0] != '\0') {
         mapped = minutes_map(minutes, name);
@@ -121,7 +112,7 @@ static bool read_voter(struct minutes *minutes, struct minutes_ballot *ballot)
                             name, ballot->file);
         return false;
     }
-    ballot->name = minutes_copy(name[0] == '\0' ? mapped : name);
+    ballot->name = name[0] == '\0' ? mapped : name;
     if (ballot->name == NULL ||
         !minutes_id(mapped == NULL ? name : mapped, ballot->voter, sizeof ballot->voter)) {
         minutes_add_problem(
@@ -140,17 +131,22 @@ static bool read_voter(struct minutes *minutes, struct minutes_ballot *ballot)
     return true;
 }
 
+/* Returns the value of one of the keys in `root`, or NULL. The scope of `ballot` owns it. */
+static const char *label_in(const struct minutes_ballot *ballot, const json_t *root,
+                            const char *keys)
+{
+    return minutes_id_text(ballot->scope, minutes_field(root, keys), LABEL_BYTES);
+}
+
 /* Returns whether the ballot is of the same round as the first ballot. Reports a problem
  * otherwise. */
 static bool is_same_round(struct minutes *minutes, const struct minutes_ballot *ballot)
 {
     static const char names[] = "round|round_number|voting_round|vote_round";
-    char own[64];
-    char first[64];
-    if (minutes->ballot_count == 0 ||
-        !minutes_id_text(minutes_field(ballot->root, names), own, sizeof own) ||
-        !minutes_id_text(minutes_field(minutes->ballots[0].root, names), first, sizeof first) ||
-        strcasecmp(own, first) == 0) {
+    const char *own = label_in(ballot, ballot->root, names);
+    const char *first =
+        minutes->ballot_count == 0 ? NULL : label_in(ballot, minutes->ballots[0].root, names);
+    if (own == NULL || first == NULL || strcasecmp(own, first) == 0) {
         return true;
     }
     minutes_add_problem(minutes, ballot->file, NULL, NULL,
@@ -164,12 +160,10 @@ static bool is_same_round(struct minutes *minutes, const struct minutes_ballot *
  * otherwise, unless --map says whose ballot this is. */
 static bool is_same_minute(struct minutes *minutes, const struct minutes_ballot *ballot)
 {
-    char own[64];
-    char first[64];
-    if (minutes->ballot_count == 0 || minutes_map(minutes, ballot->file) != NULL ||
-        !minutes_id_text(minutes_field(ballot->root, "minute_id"), own, sizeof own) ||
-        !minutes_id_text(minutes_field(minutes->ballots[0].root, "minute_id"), first,
-                         sizeof first) ||
+    const char *own = label_in(ballot, ballot->root, "minute_id");
+    const char *first =
+        minutes->ballot_count == 0 ? NULL : label_in(ballot, minutes->ballots[0].root, "minute_id");
+    if (first == NULL || minutes_map(minutes, ballot->file) != NULL || own == NULL ||
         minutes_same_question(own, first)) {
         return true;
     }
@@ -231,15 +225,15 @@ static bool is_summary(const struct minutes *minutes, const char *name, const js
 static enum conclave_code read_ballot(struct minutes *minutes, const char *name,
                                       struct buffer *manifest)
 {
-    struct minutes_ballot ballot = {0};
-    buffer_init(&ballot.bytes, MINUTES_FILE_BYTES);
-    size_t size = strlen(name) + sizeof "votes/";
-    ballot.file = memory_allocate(size);
-    if (ballot.file == NULL) {
+    struct minutes_ballot ballot = {.scope = scope_child(&minutes->scope)};
+    struct buffer *bytes = ballot.scope == NULL ? NULL
+                                                : scope_buffer(ballot.scope, MINUTES_FILE_BYTES);
+    if (bytes == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
-    snprintf(ballot.file, size, "votes/%s", name);
-    ballot.root = minutes_load(minutes, ballot.file, false, manifest, &ballot.bytes);
+    ballot.file = scope_format(ballot.scope, "votes/%s", name);
+    ballot.root = minutes_load(minutes, ballot.scope, ballot.file, false, manifest, bytes);
+    ballot.bytes = buffer_slice(bytes);
     bool is_valid = false;
     if (ballot.root != NULL && minutes_skips(minutes, ballot.file)) {
         minutes_add_problem(minutes, ballot.file, NULL, NULL, "--skip names it");
@@ -251,12 +245,12 @@ static enum conclave_code read_ballot(struct minutes *minutes, const char *name,
                    minutes_read_answers(minutes, &ballot);
     }
     if (!is_valid) {
-        minutes_close_ballot(&ballot);
+        scope_clear(ballot.scope);
         return CONCLAVE_OK;
     }
     const char *timestamp = json_string_value(minutes_field(ballot.root, "timestamp|date"));
     ballot.timestamp = timestamp == NULL ? "" : timestamp;
-    auth_sha256(buffer_slice(&ballot.bytes), ballot.sha256);
+    auth_sha256(ballot.bytes, ballot.sha256);
     minutes->ballots[minutes->ballot_count++] = ballot;
     return CONCLAVE_OK;
 }
@@ -267,10 +261,10 @@ static bool ends_in_json(const char *name)
     return end != NULL && strcasecmp(end, ".json") == 0;
 }
 
-static int is_visible(const struct dirent *entry)
+static bool is_visible(const char *name)
 {
-    return entry->d_name[0] != '.' && strcasecmp(entry->d_name, "thumbs.db") != 0 &&
-           strcasecmp(entry->d_name, "desktop.ini") != 0;
+    return name[0] != '.' && strcasecmp(name, "thumbs.db") != 0 &&
+           strcasecmp(name, "desktop.ini") != 0;
 }
 
 /* Returns whether the name of a file beside the ballots shows that it is not a ballot, but a text
@@ -293,7 +287,7 @@ static bool is_no_ballot(const char *name)
 
 /* Returns whether a file is a backup, a picture or an explanation of a ballot that is there:
  * "ada.json~" or "ada.png" beside "ada.json". */
-static bool is_copy(const struct minutes *minutes, const char *name)
+static bool is_copy(const struct minutes *minutes, struct scope *scope, const char *name)
 {
     static const char *const ends[] = {".bak", ".orig", ".png", ".jpg", ".jpeg", ".pdf", ".md"};
     const char *end = strrchr(name, '.');
@@ -304,10 +298,9 @@ static bool is_copy(const struct minutes *minutes, const char *name)
         found = end != NULL && strcasecmp(end, ends[i]) == 0;
         size = found ? (size_t)(end - name) : size;
     }
-    char path[MINUTES_PATH_BYTES + 512];
     bool json = size > 5 && strncasecmp(name + size - 5, ".json", 5) == 0;
-    snprintf(path, sizeof path, "%s/votes/%.*s%s", minutes->directory, (int)size, name,
-             json ? "" : ".json");
+    const char *path = scope_format(scope, "%s/votes/%.*s%s", minutes->directory, (int)size, name,
+                                    json ? "" : ".json");
     return found && access(path, F_OK) == 0;
 }
 
@@ -315,9 +308,9 @@ static bool is_copy(const struct minutes *minutes, const char *name)
  * ("ada.json.txt", "ada.csv") or have ballots in it ("round2"), else a note. */
 static void pass_over(struct minutes *minutes, const char *name)
 {
-    char file[256 + sizeof "votes/"];
-    snprintf(file, sizeof file, "votes/%s", name);
-    if (!is_no_ballot(name) && !is_copy(minutes, name)) {
+    struct scope scope = {.parent = &minutes->scope};
+    const char *file = scope_format(&scope, "votes/%s", name);
+    if (!is_no_ballot(name) && !is_copy(minutes, &scope, name)) {
         minutes_add_problem(minutes, file, NULL, NULL,
                             "not read, because ballots are files in votes/ that end in .json: save "
                             "it so, or leave it out with --skip %s",
@@ -325,36 +318,30 @@ static void pass_over(struct minutes *minutes, const char *name)
     } else {
         minutes_note(minutes, file, "passed over: ballots are files that end in .json");
     }
+    scope_clear(&scope);
 }
 
 enum conclave_code minutes_read_ballots(struct minutes *minutes, struct buffer *manifest)
 {
-    char path[MINUTES_PATH_BYTES + 16];
-    struct dirent **entries = NULL;
-    snprintf(path, sizeof path, "%s/votes", minutes->directory);
-    int count = scandir(path, &entries, is_visible, alphasort);
-    if (count < 0) {
+    struct scope *scope = &minutes->scope;
+    struct directory votes;
+    if (!directory_read(scope, scope_format(scope, "%s/votes", minutes->directory), is_visible,
+                        &votes)) {
         minutes_add_problem(minutes, "votes", NULL, NULL,
                             "the folder with the ballots cannot be read: %s", strerror(errno));
         return CONCLAVE_OK;
     }
-    enum conclave_code code = CONCLAVE_OK;
-    if (count > 0) {
-        minutes->ballots = memory_allocate_zeroed((size_t)count, sizeof *minutes->ballots);
-        code = minutes->ballots == NULL ? CONCLAVE_NO_MEMORY : CONCLAVE_OK;
-    }
-    for (int i = 0; i < count; i++) {
-        if (code != CONCLAVE_OK || i >= (int)MINUTES_BALLOTS) {
-            /* skip the entry, which is freed below */
-        } else if (ends_in_json(entries[i]->d_name)) {
-            code = read_ballot(minutes, entries[i]->d_name, manifest);
+    size_t count = votes.count < MINUTES_BALLOTS ? votes.count : MINUTES_BALLOTS;
+    minutes->ballots = scope_allocate(scope, count, sizeof *minutes->ballots);
+    enum conclave_code code = minutes->ballots == NULL ? CONCLAVE_NO_MEMORY : CONCLAVE_OK;
+    for (size_t i = 0; i < count && code == CONCLAVE_OK; i++) {
+        if (ends_in_json(votes.names[i])) {
+            code = read_ballot(minutes, votes.names[i], manifest);
         } else {
-            pass_over(minutes, entries[i]->d_name);
+            pass_over(minutes, votes.names[i]);
         }
-        free(entries[i]);
     }
-    free(entries);
-    if (count > (int)MINUTES_BALLOTS) {
+    if (votes.count > MINUTES_BALLOTS) {
         minutes_add_problem(minutes, "votes", NULL, NULL,
                             "more than %u ballots: the rest is not read", MINUTES_BALLOTS);
     }

@@ -9,15 +9,8 @@
 #include <errno.h>
 #include <string.h>
 
-#include "common/base/memory.h"
 #include "common/json/convert.h"
 #include "import/minutes/minutes_internal.h"
-
-static const char *text_of(const json_t *object, const char *key)
-{
-    const char *text = json_string_value(json_object_get(object, key));
-    return text == NULL ? "" : text;
-}
 
 static bool hash_is(struct slice bytes, const char *expected_hex)
 {
@@ -28,29 +21,17 @@ static bool hash_is(struct slice bytes, const char *expected_hex)
            memcmp(found, expected, sizeof found) == 0;
 }
 
-static bool block_hash_holds(const json_t *block)
+static bool block_hash_holds(struct minutes *minutes, const json_t *block)
 {
-    struct buffer joined;
-    buffer_init(&joined, MINUTES_FILE_BYTES);
-    char index[32];
-    snprintf(index, sizeof index, "%lld",
-             (long long)json_integer_value(json_object_get(block, "index")));
-    const char *const parts[] = {index,
-                                 text_of(block, "timestamp"),
-                                 text_of(block, "previous_hash"),
-                                 text_of(block, "type"),
-                                 text_of(block, "model"),
-                                 text_of(block, "vote_file"),
-                                 text_of(block, "vote_file_hash")};
-    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
-        if (i > 0) {
-            buffer_append(&joined, "|", 1);
-        }
-        buffer_append(&joined, parts[i], strlen(parts[i]));
-    }
-    bool holds = joined.status == CONCLAVE_OK &&
-                 hash_is(buffer_slice(&joined), text_of(block, "block_hash"));
-    buffer_close(&joined);
+    struct scope scope = {.parent = &minutes->scope};
+    const char *joined =
+        scope_format(&scope, "%" JSON_INTEGER_FORMAT "|%s|%s|%s|%s|%s|%s",
+                     json_integer_value(json_object_get(block, "index")),
+                     convert_text(block, "timestamp"), convert_text(block, "previous_hash"),
+                     convert_text(block, "type"), convert_text(block, "model"),
+                     convert_text(block, "vote_file"), convert_text(block, "vote_file_hash"));
+    bool holds = hash_is(slice_of_text(joined), convert_text(block, "block_hash"));
+    scope_clear(&scope);
     return holds;
 }
 
@@ -96,8 +77,8 @@ static bool name_is_inside(const char *file)
 
 static enum file_match match_file(const struct minutes *minutes, const json_t *block)
 {
-    const char *file = text_of(block, "vote_file");
-    const char *expected = text_of(block, "vote_file_hash");
+    const char *file = convert_text(block, "vote_file");
+    const char *expected = convert_text(block, "vote_file_hash");
     struct buffer contents;
     struct buffer windows;
     buffer_init(&contents, MINUTES_FILE_BYTES);
@@ -120,24 +101,24 @@ static enum file_match match_file(const struct minutes *minutes, const json_t *b
     return match;
 }
 
-static json_t *examine_block(const struct minutes *minutes, const json_t *block,
+static json_t *examine_block(struct minutes *minutes, const json_t *block,
                              const char *previous_hash)
 {
     json_t *why = json_array();
-    if (!block_hash_holds(block)) {
+    if (!block_hash_holds(minutes, block)) {
         (void)json_array_append_new(why, json_string("its hash is not that of its fields"));
     }
-    if (strcmp(text_of(block, "previous_hash"), previous_hash) != 0) {
+    if (strcmp(convert_text(block, "previous_hash"), previous_hash) != 0) {
         (void)json_array_append_new(
             why, json_string("it does not name the hash of the block before it"));
     }
     enum file_match match = match_file(minutes, block);
     if (match == FILE_DIFFERS) {
         (void)json_array_append_new(why, json_sprintf("%s has another hash than the block says",
-                                                      text_of(block, "vote_file")));
+                                                      convert_text(block, "vote_file")));
     } else if (match == FILE_MISSING) {
         (void)json_array_append_new(
-            why, json_sprintf("there is no file %s", text_of(block, "vote_file")));
+            why, json_sprintf("there is no file %s", convert_text(block, "vote_file")));
     }
     const char *status = json_array_size(why) > 0        ? "unverifiable"
                          : match == FILE_MATCHES_AS_LF   ? "verified_after_crlf_to_lf"
@@ -148,14 +129,14 @@ static json_t *examine_block(const struct minutes *minutes, const json_t *block,
                      json_is_integer(index)
                          ? json_sprintf("%" JSON_INTEGER_FORMAT, json_integer_value(index))
                          : json_null(),
-                     "model", text_of(block, "model"), "type", text_of(block, "type"), "status",
-                     status, "why", why);
+                     "model", convert_text(block, "model"), "type", convert_text(block, "type"),
+                     "status", status, "why", why);
 }
 
 /* Reports a problem if a block names a ballot that is missing, or withdraws one. */
 static void examine_ballot(struct minutes *minutes, const json_t *block)
 {
-    const char *file = text_of(block, "vote_file");
+    const char *file = convert_text(block, "vote_file");
     struct buffer contents;
     bool missing = false;
     if (strncmp(file, "votes/", 6) != 0 || !name_is_inside(file)) {
@@ -167,12 +148,12 @@ static void examine_ballot(struct minutes *minutes, const json_t *block)
                             "it names the ballot %s, which is missing: add the file, or leave the "
                             "ballot out with --skip '%s'",
                             file, file);
-    } else if (minutes_key_has(text_of(block, "type"),
+    } else if (minutes_key_has(convert_text(block, "type"),
                                "withdraw|revok|revoc|retract|replac|supersed|invalid")) {
         minutes_add_problem(minutes, "voting_chain.json", file, NULL,
                             "a block of the type \"%s\" takes back %s: leave it out with --skip "
                             "'%s', or remove the block if the ballot counts",
-                            text_of(block, "type"), file, file);
+                            convert_text(block, "type"), file, file);
     }
     buffer_close(&contents);
 }
@@ -198,6 +179,6 @@ void minutes_examine_chain(struct minutes *minutes)
         } else {
             (void)json_array_append_new(minutes->chain, found);
         }
-        previous_hash = text_of(block, "block_hash");
+        previous_hash = convert_text(block, "block_hash");
     }
 }

@@ -7,37 +7,27 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "common/base/memory.h"
-#include "common/json/convert.h"
 #include "import/minutes/minutes_internal.h"
 
-#define PATH_BYTES (MINUTES_PATH_BYTES + 512u)
-
-/* Replaces the file name in `path`, which does not exist, by the only name in the directory that
- * differs in letter case. Returns false if there is none, or more than one. */
-static bool find_other_case(char path[PATH_BYTES])
+/* Returns the path of the only file whose name differs from that in `path` in letter case. Returns
+ * NULL if there is none, or more than one. */
+static const char *find_other_case(struct scope *scope, const char *path)
 {
-    char *name = strrchr(path, '/') + 1;
-    size_t size = strlen(name);
-    char found[256];
+    const char *name = strrchr(path, '/') + 1;
+    const char *folder = scope_copy(scope, slice_of(path, (size_t)(name - path)));
+    const char *found = NULL;
     size_t count = 0;
-    name[-1] = '\0';
-    DIR *directory = opendir(path);
-    name[-1] = '/';
+    DIR *directory = opendir(folder);
     if (directory == NULL) {
-        return false;
+        return NULL;
     }
     for (const struct dirent *entry; (entry = readdir(directory)) != NULL;) {
-        if (strcasecmp(entry->d_name, name) == 0) {
-            memcpy(found, entry->d_name, size + 1);
-            count++;
+        if (strcasecmp(entry->d_name, name) == 0 && count++ == 0) {
+            found = scope_format(scope, "%s%s", folder, entry->d_name);
         }
     }
     closedir(directory);
-    if (count == 1) {
-        memcpy(name, found, size + 1);
-    }
-    return count == 1;
+    return count == 1 ? found : NULL;
 }
 
 static bool read_all(int descriptor, struct buffer *contents)
@@ -58,31 +48,29 @@ static bool read_all(int descriptor, struct buffer *contents)
     }
 }
 
-static int open_file(char path[PATH_BYTES])
+/* Returns a file descriptor, or -1 with errno set. */
+static int open_file(const char *directory, const char *file)
 {
+    struct scope scope = {0};
     int flags = O_RDONLY | O_CLOEXEC | O_NONBLOCK; /* do not block on a FIFO */
+    const char *path = scope_format(&scope, "%s/%s", directory, file);
     int descriptor = open(path, flags);
-    if (descriptor >= 0 || errno != ENOENT) {
-        return descriptor;
+    int error = errno;
+    if (descriptor < 0 && error == ENOENT && !scope.failed &&
+        (path = find_other_case(&scope, path)) != NULL) {
+        descriptor = open(path, flags);
+        error = errno;
     }
-    if (!find_other_case(path)) {
-        errno = ENOENT;
-        return -1;
-    }
-    return open(path, flags);
+    scope_clear(&scope);
+    errno = scope.failed ? ENOMEM : error;
+    return descriptor;
 }
 
 bool minutes_read_file(const struct minutes *minutes, const char *file, struct buffer *contents,
                        bool *missing)
 {
-    char path[PATH_BYTES];
     *missing = false;
-    int length = snprintf(path, sizeof path, "%s/%s", minutes->directory, file);
-    if (length < 0 || (size_t)length >= sizeof path) {
-        errno = ENAMETOOLONG;
-        return false;
-    }
-    int descriptor = open_file(path);
+    int descriptor = open_file(minutes->directory, file);
     if (descriptor < 0) {
         *missing = errno == ENOENT;
         return false;
@@ -104,20 +92,14 @@ bool minutes_read_file(const struct minutes *minutes, const char *file, struct b
 }
 
 /* Adds a file to the manifest, as a line of sha256sum: "HASH  FILE". */
-static void add_to_manifest(struct buffer *manifest, const char *file, struct slice contents)
+static void add_to_manifest(struct scope *scope, struct buffer *manifest, const char *file,
+                            struct slice contents)
 {
     uint8_t sha256[AUTH_SHA256_BYTES];
     auth_sha256(contents, sha256);
-    char *hex = convert_hex(slice_of(sha256, sizeof sha256));
-    if (hex == NULL) {
-        manifest->status = CONCLAVE_NO_MEMORY;
-        return;
-    }
-    buffer_append(manifest, hex, strlen(hex));
-    buffer_append(manifest, "  ", 2);
-    buffer_append(manifest, file, strlen(file));
-    buffer_append(manifest, "\n", 1);
-    memory_free(hex);
+    const char *line =
+        scope_format(scope, "%s  %s\n", scope_hex(scope, slice_of(sha256, sizeof sha256)), file);
+    buffer_append(manifest, line, strlen(line));
 }
 
 /* Returns the offset in bytes of a line and column. */
@@ -154,7 +136,7 @@ static json_t *parse(struct minutes *minutes, const char *file, struct slice byt
     return root;
 }
 
-json_t *minutes_load(struct minutes *minutes, const char *file, bool optional,
+json_t *minutes_load(struct minutes *minutes, struct scope *scope, const char *file, bool optional,
                      struct buffer *manifest, struct buffer *bytes)
 {
     bool missing;
@@ -163,7 +145,7 @@ json_t *minutes_load(struct minutes *minutes, const char *file, bool optional,
     struct buffer *contents = bytes == NULL ? &own : bytes;
     json_t *root = NULL;
     if (minutes_read_file(minutes, file, contents, &missing)) {
-        add_to_manifest(manifest, file, buffer_slice(contents));
+        add_to_manifest(scope, manifest, file, buffer_slice(contents));
         root = parse(minutes, file, buffer_slice(contents));
     } else if (errno == EFBIG) {
         minutes_add_problem(minutes, file, NULL, NULL, "larger than %u KiB: shorten its comments",
@@ -172,5 +154,5 @@ json_t *minutes_load(struct minutes *minutes, const char *file, bool optional,
         minutes_add_problem(minutes, file, NULL, NULL, "cannot be read: %s", strerror(errno));
     }
     buffer_close(&own);
-    return root;
+    return root == NULL ? NULL : scope_json(scope, root);
 }

@@ -3,18 +3,16 @@
  * of a voter without one in votes/, or a threshold that is missing in what was read. Reports, and
  * texts that repeat what was read, are no problem. --skip with the file's name answers the problem.
  * Files in folders are examined one level deep. */
-#include <dirent.h>
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
+#include "files/directory.h"
 #include "import/minutes/minutes_id.h"
 #include "import/minutes/minutes_internal.h"
 
 #define BALLOT_DEPTH 8u /* levels of JSON that are searched for a ballot */
 #define FILES_MAX    1000u
-#define NAME_BYTES   600u
-#define LINE_BYTES   80u /* of a line that is shown */
+#define LINE_BYTES   79u /* of a line that is shown */
 
 /* --- Rules --- */
 
@@ -192,8 +190,7 @@ static void examine_text(struct minutes *minutes, const char *file, struct buffe
             return;
         }
         if (is_rule_line(line)) {
-            char shown[LINE_BYTES];
-            minutes_copy_line(line, shown, sizeof shown);
+            const char *shown = minutes_line(&minutes->scope, line, LINE_BYTES);
             minutes_add_problem(minutes, file, NULL, &place,
                                 "\"%s\" looks like a rule, and is not read: write it into "
                                 "proposals.json as approval_threshold or as the proposal's "
@@ -221,13 +218,13 @@ static void examine_file(struct minutes *minutes, const char *file)
     buffer_close(&text);
 }
 
-static int is_other(const struct dirent *entry)
+static bool is_other(const char *name)
 {
     static const char *const known[] = {"proposals.json", "results.json", "voting_chain.json",
                                         "votes"};
-    bool found = entry->d_name[0] == '.';
+    bool found = name[0] == '.';
     for (size_t i = 0; i < sizeof known / sizeof *known && !found; i++) {
-        found = strcasecmp(entry->d_name, known[i]) == 0;
+        found = strcasecmp(name, known[i]) == 0;
     }
     return !found;
 }
@@ -235,26 +232,23 @@ static int is_other(const struct dirent *entry)
 /* Examines the files in a folder of the minutes. Returns false if it is not a folder. */
 static bool examine_folder(struct minutes *minutes, const char *folder)
 {
-    char path[MINUTES_PATH_BYTES + NAME_BYTES];
-    struct dirent **entries = NULL;
-    snprintf(path, sizeof path, "%s/%s", minutes->directory, folder);
-    int count = scandir(path, &entries, is_other, alphasort);
-    for (int i = 0; i < count; i++) {
-        char file[NAME_BYTES];
-        snprintf(file, sizeof file, "%s%s%s", folder, *folder == '\0' ? "" : "/",
-                 entries[i]->d_name);
-        if (i < (int)FILES_MAX && (*folder != '\0' || !examine_folder(minutes, file))) {
+    struct scope scope = {.parent = &minutes->scope};
+    struct directory files;
+    bool is_folder = directory_read(
+        &scope, scope_format(&scope, "%s/%s", minutes->directory, folder), is_other, &files);
+    for (size_t i = 0; i < files.count && i < FILES_MAX; i++) {
+        const char *file = scope_join(&scope, "/", folder, files.names[i]);
+        if (*folder != '\0' || !examine_folder(minutes, file)) {
             examine_file(minutes, file);
         }
-        free(entries[i]);
     }
-    free(entries);
-    if (count > (int)FILES_MAX) {
+    if (files.count > FILES_MAX) {
         minutes_note(minutes, *folder == '\0' ? "." : folder,
                      "more than %u files: the others are not searched for ballots and rules",
                      FILES_MAX);
     }
-    return count >= 0;
+    scope_clear(&scope);
+    return is_folder;
 }
 
 void minutes_examine_files(struct minutes *minutes)

@@ -4,6 +4,8 @@
 
 #include "import/minutes/minutes.h"
 
+#define MINUTES_NAME_BYTES 127u /* limit of the id of a question as it is written in a file */
+
 /* Adds a note about a file. Unlike a problem, a note needs no action by the user. */
 void minutes_note(struct minutes *minutes, const char *file, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
@@ -25,25 +27,25 @@ void minutes_note_mapped(struct minutes *minutes, const char *what, const char *
 bool minutes_read_file(const struct minutes *minutes, const char *file, struct buffer *contents,
                        bool *missing);
 
-/* Parses a JSON file and adds it to the manifest. `bytes`, unless NULL, gets the original file.
- * Returns NULL if the file cannot be used, and reports a problem unless the file is `optional` and
- * missing. */
-json_t *minutes_load(struct minutes *minutes, const char *file, bool optional,
+/* Parses a JSON file and adds it to the manifest. The scope owns the result. `bytes`, unless NULL,
+ * gets the original file. Returns NULL if the file cannot be used, and reports a problem unless the
+ * file is `optional` and missing. */
+json_t *minutes_load(struct minutes *minutes, struct scope *scope, const char *file, bool optional,
                      struct buffer *manifest, struct buffer *bytes);
 
-/* Copies an id, which may be a text or a number. Returns false if it is neither, empty or too
- * long. */
-bool minutes_id_text(const json_t *value, char *text, size_t size);
+/* Returns an id, which may be a text or a number, as a text. Returns NULL if it is neither, empty
+ * or longer than `most_bytes`. */
+const char *minutes_id_text(struct scope *scope, const json_t *value, size_t most_bytes);
 
-char *minutes_copy(const char *text);
+/* Returns a value as JSON, for a message. */
+const char *minutes_json_text(struct scope *scope, const json_t *value);
 
 /* Finds the questions for the ids in one file. places[i] becomes the index of the question of
  * ids[i], or -1. Ids in another spelling match only if every id in the file has a question. */
-void minutes_find_questions(struct minutes *minutes, const char *file, char *const *ids,
+void minutes_find_questions(struct minutes *minutes, const char *file, const char *const *ids,
                             size_t count, int *places);
 
 enum conclave_code minutes_read_ballots(struct minutes *minutes, struct buffer *manifest) MUST_USE;
-void minutes_close_ballot(struct minutes_ballot *ballot);
 
 /* Returns whether a voter's name is an unfilled placeholder: "[YOUR NAME]", "<model>", "". */
 bool minutes_is_placeholder(const char *name);

@@ -1,12 +1,10 @@
 /* Reads the published results: the entries in results.json and their questions. */
 #include <string.h>
 
-#include "common/base/memory.h"
 #include "common/json/convert.h"
 #include "import/minutes/minutes_internal.h"
 
 #define ENTRIES_MAX 10000u
-#define ID_BYTES    128u
 
 static const struct {
     const char *list;   /* the key in results.json */
@@ -28,77 +26,68 @@ static const char *own_status(const json_t *entry)
                                                       : "rejected";
 }
 
-/* Adds a published result, and copies its id to `ids`. The entry may be the status alone
- * ("approved"), or the figure. `status` is that of its list, or NULL. */
-static enum conclave_code add_entry(struct minutes *minutes, const char *id, json_t *entry,
-                                    const char *status, char **ids, size_t *count)
+/* Adds a published result. The entry may be the status alone ("approved"), or the figure. `status`
+ * is that of its list, or NULL. */
+static void add_entry(struct minutes *minutes, const char *id, json_t *entry, const char *status)
 {
     json_t *object = json_is_object(entry)    ? json_incref(entry)
                      : json_is_string(entry)  ? json_pack("{s:O}", "status", entry)
                      : json_is_boolean(entry) ? json_pack("{s:O}", "approved", entry)
                                               : json_pack("{s:O}", "score", entry);
-    ids[*count] = object == NULL ? NULL : minutes_copy(id);
-    if (ids[*count] == NULL) {
-        json_decref(object);
-        return CONCLAVE_NO_MEMORY;
-    }
-    (*count)++;
+
     status = status != NULL ? status : own_status(object);
-    (void)json_array_append_new(minutes->published,
-                                json_pack("{s:s, s:s, s:o}", "id", id, "status",
-                                          status == NULL ? "" : status, "entry", object));
-    return CONCLAVE_OK;
+    json_t *published = json_pack("{s:s, s:s, s:o}", "id", id, "status",
+                                  status == NULL ? "" : status, "entry", object);
+    if (json_array_append_new(minutes->published, published) != 0) {
+        scope_fail(&minutes->scope);
+    }
+}
+
+static bool is_full(const struct minutes *minutes)
+{
+    return json_array_size(minutes->published) == ENTRIES_MAX;
 }
 
 /* Adds the results in an object such as {"P-1": {"status": "approved"}, "P-2": "rejected"}. Ignores
  * keys that are not questions. */
-static enum conclave_code add_map(struct minutes *minutes, const json_t *map, char **ids,
-                                  size_t *count)
+static void add_map(struct minutes *minutes, const json_t *map)
 {
     const char *key;
     json_t *entry;
-    enum conclave_code code = CONCLAVE_OK;
     json_object_foreach((json_t *)map, key, entry)
     {
-        if (code == CONCLAVE_OK && minutes_question_like(minutes, key) >= 0 &&
-            *count < ENTRIES_MAX) {
-            code = add_entry(minutes, key, entry, NULL, ids, count);
+        if (minutes_question_like(minutes, key) >= 0 && !is_full(minutes)) {
+            add_entry(minutes, key, entry, NULL);
         }
     }
-    return code;
 }
 
-/* Adds all entries to `published`, and copies their ids to `ids`. */
-static enum conclave_code add_entries(struct minutes *minutes, char **ids, size_t *count)
+/* Adds all entries to `published`. */
+static void add_entries(struct minutes *minutes)
 {
+    struct scope round = {.parent = &minutes->scope};
     for (size_t list = 0; list < LISTS; list++) {
         size_t i;
         json_t *entry;
         const json_t *entries = minutes_field(minutes->results, lists[list].list);
         json_array_foreach(entries, i, entry)
         {
-            char id[ID_BYTES];
             const json_t *named = json_is_object(entry) || lists[list].status == NULL
                                       ? minutes_field(entry, "proposal_id|temp_id|id|proposal")
                                       : entry; /* "approved": ["P-1"] */
-            if (!minutes_id_text(named, id, sizeof id) || *count == ENTRIES_MAX) {
+            const char *id = minutes_id_text(&round, named, MINUTES_NAME_BYTES);
+            if (id == NULL || is_full(minutes)) {
                 minutes_note(minutes, "results.json", "an entry of \"%s\" names no proposal",
                              lists[list].status == NULL ? "results" : lists[list].list);
-                continue;
+            } else {
+                add_entry(minutes, id, named == entry ? scope_json(&round, json_object()) : entry,
+                          lists[list].status);
             }
-            json_t *object = named == entry ? json_object() : json_incref(entry);
-            enum conclave_code code =
-                add_entry(minutes, id, object, lists[list].status, ids, count);
-            json_decref(object);
-            if (code != CONCLAVE_OK) {
-                return code;
-            }
+            scope_clear(&round);
         }
     }
-    enum conclave_code code = add_map(minutes, minutes->results, ids, count);
-    return code != CONCLAVE_OK
-               ? code
-               : add_map(minutes, minutes_field(minutes->results, lists[0].list), ids, count);
+    add_map(minutes, minutes->results);
+    add_map(minutes, minutes_field(minutes->results, lists[0].list));
 }
 
 /* Reports a problem if a question was published as withdrawn. Adds a note if the status is unknown,
@@ -129,41 +118,37 @@ enum conclave_code minutes_read_results(struct minutes *minutes)
         }
         return CONCLAVE_OK;
     }
-    size_t count = 0;
-    char **ids = memory_allocate_zeroed(ENTRIES_MAX, sizeof *ids);
-    int *places = memory_allocate_zeroed(ENTRIES_MAX, sizeof *places);
-    enum conclave_code code = ids == NULL || places == NULL ? CONCLAVE_NO_MEMORY
-                                                            : add_entries(minutes, ids, &count);
-    if (code == CONCLAVE_OK) {
-        minutes_find_questions(minutes, "results.json", ids, count, places);
-        for (size_t i = 0; i < count; i++) {
-            (void)json_object_set_new(json_array_get(minutes->published, i), "question",
-                                      json_integer(places[i]));
-            const char *status;
-            if (places[i] >= 0 &&
-                minutes_published(minutes, (uint32_t)places[i], &status) !=
-                    json_object_get(json_array_get(minutes->published, i), "entry")) {
-                minutes_note(minutes, "results.json",
-                             "%s is published twice: the first entry is compared with the count",
-                             ids[i]);
-            } else if (places[i] >= 0) {
-                examine_status(minutes, minutes->questions[places[i]].id,
-                               json_array_get(minutes->published, i));
-            }
+    add_entries(minutes);
+    size_t count = json_array_size(minutes->published);
+    const char **ids = scope_allocate(&minutes->scope, count, sizeof *ids);
+    int *places = scope_allocate(&minutes->scope, count, sizeof *places);
+    if (ids == NULL || places == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    for (size_t i = 0; i < count; i++) {
+        ids[i] = convert_text(json_array_get(minutes->published, i), "id");
+    }
+    minutes_find_questions(minutes, "results.json", ids, count, places);
+    for (size_t i = 0; i < count; i++) {
+        json_t *published = json_array_get(minutes->published, i);
+        const char *status;
+        (void)json_object_set_new(published, "question", json_integer(places[i]));
+        if (places[i] >= 0 && minutes_published(minutes, (uint32_t)places[i], &status) !=
+                                  json_object_get(published, "entry")) {
+            minutes_note(minutes, "results.json",
+                         "%s is published twice: the first entry is compared with the count",
+                         ids[i]);
+        } else if (places[i] >= 0) {
+            examine_status(minutes, minutes->questions[places[i]].id, published);
         }
     }
-    if (code == CONCLAVE_OK && count == 0) {
+    if (count == 0) {
         minutes_note(
             minutes, "results.json",
             "no published results were found in it, so none are compared with the count: "
             "write \"results\": [{\"proposal_id\": \"001\", \"status\": \"approved\"}, ...]");
     }
-    for (size_t i = 0; i < count; i++) {
-        memory_free(ids[i]);
-    }
-    memory_free(ids);
-    memory_free(places);
-    return code;
+    return CONCLAVE_OK;
 }
 
 /* Returns "approved", "rejected" or "vetoed" if the status means one of them, else the status as

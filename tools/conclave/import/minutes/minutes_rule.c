@@ -4,16 +4,14 @@
  * question. The most specific threshold counts. It is a problem if two files contradict each other,
  * or if an unknown key looks like a rule.
  */
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
-#include "common/base/memory.h"
 #include "import/minutes/minutes_id.h"
 #include "import/minutes/minutes_internal.h"
 
-#define STATE_VERSION_MAX 1000u
-#define NAME_BYTES        128u
+#define RULES_MAX      1000u
+#define CATEGORY_BYTES 128u /* of a normalised category, with the NUL; a longer one is cut */
 
 enum rule_for {
     RULE_ALL,
@@ -23,8 +21,8 @@ enum rule_for {
 
 struct rule {
     enum rule_for level;
-    char key[NAME_BYTES];  /* the category, or the question's id */
-    char name[NAME_BYTES]; /* the name for --skip and --map */
+    const char *key;  /* the category, or the question's id */
+    const char *name; /* the name for --skip and --map */
     const char *file;
     struct minutes_share share;
     bool chosen; /* the value is from --map */
@@ -32,6 +30,7 @@ struct rule {
 
 struct rules {
     struct minutes *minutes;
+    struct scope *scope; /* owns `items`, and the texts of the rules */
     struct rule *items;
     uint32_t count;
     /* The first text such as "simple majority" for all questions, and the first for a single one. A
@@ -43,11 +42,11 @@ struct rules {
 
 /* Normalises the name of a category: "Security", "security_proposals" and "Security proposals" all
  * become "security". */
-static void plain_category(const char *text, char plain[NAME_BYTES])
+static void plain_category(const char *text, char plain[CATEGORY_BYTES])
 {
     size_t used = 0;
     bool gap = false;
-    for (; *text != '\0' && used + 2 < NAME_BYTES; text++) {
+    for (; *text != '\0' && used + 2 < CATEGORY_BYTES; text++) {
         char letter = *text >= 'A' && *text <= 'Z' ? (char)(*text - 'A' + 'a') : *text;
         bool joint = strchr(" _-&/,.+", letter) != NULL;
         if (!joint) {
@@ -92,6 +91,12 @@ static bool share_word(const char *left, const char *right)
 
 /* --- Reading thresholds --- */
 
+/* Returns the name of a key for --skip and --map. A long name is cut, so that it can be typed. */
+static const char *name_of(struct scope *scope, const char *prefix, const char *key)
+{
+    return scope_format(scope, "%.*s", (int)MINUTES_NAME_BYTES, scope_join(scope, "", prefix, key));
+}
+
 static void add_rule(struct rules *rules, const struct rule *wanted, const json_t *value)
 {
     struct minutes *minutes = rules->minutes;
@@ -105,23 +110,23 @@ static void add_rule(struct rules *rules, const struct rule *wanted, const json_
                             wanted->name);
         return;
     }
+    struct scope scope = {.parent = &minutes->scope};
     json_t *said = mapped == NULL ? NULL : json_string(mapped);
     struct rule rule = *wanted;
     rule.chosen = said != NULL;
     const char *why = minutes_share(said != NULL ? said : value, &rule.share);
     if (why != NULL) {
-        char *shown = json_dumps(said != NULL ? said : value, JSON_ENCODE_ANY);
         minutes_add_problem(minutes, rule.file, rule.name, NULL,
                             "%s: %.60s %s, here or as --map '%s=VALUE'", rule.name,
-                            shown == NULL ? "?" : shown, why, rule.name);
-        free(shown);
-    } else if (rules->count == STATE_VERSION_MAX) {
+                            minutes_json_text(&scope, said != NULL ? said : value), why, rule.name);
+    } else if (rules->count == RULES_MAX) {
         minutes_add_problem(minutes, rule.file, rule.name, NULL, "more than %u thresholds",
-                            STATE_VERSION_MAX);
+                            RULES_MAX);
     } else {
         rules->items[rules->count++] = rule;
     }
     json_decref(said);
+    scope_clear(&scope);
 }
 
 /* Returns the id of the question that a key in special_thresholds names, or NULL. */
@@ -149,7 +154,7 @@ static const char *text_like(const json_t *value, const char *key)
     {
         found = found == NULL ? text_like(item, key) : found;
     }
-    char plain[NAME_BYTES];
+    char plain[CATEGORY_BYTES];
     const char *text = json_string_value(value);
     if (text != NULL && strlen(text) < sizeof plain) {
         plain_category(text, plain);
@@ -188,29 +193,31 @@ static void read_special(struct rules *rules, const char *file, const json_t *sp
 {
     const char *key;
     json_t *value;
-    if (json_object_size(special) > STATE_VERSION_MAX) {
+    if (json_object_size(special) > RULES_MAX) {
         minutes_add_problem(rules->minutes, file, "special_thresholds", NULL,
-                            "more than %u thresholds", STATE_VERSION_MAX);
+                            "more than %u thresholds", RULES_MAX);
         return;
     }
     json_object_foreach((json_t *)special, key, value)
     {
         struct rule rule = {.level = RULE_QUESTION, .file = file};
         const char *question = question_of(rules->minutes, key);
-        snprintf(rule.name, sizeof rule.name, "special_thresholds/%s", key);
+        rule.name = name_of(rules->scope, "special_thresholds/", key);
         if (question != NULL) {
-            snprintf(rule.key, sizeof rule.key, "%s", question);
+            rule.key = question;
             if (strcmp(key, question) != 0) {
                 minutes_note_mapped(rules->minutes, "question", key, question, file);
             }
             add_rule(rules, &rule, value);
             continue;
         }
+        char plain[CATEGORY_BYTES];
+        plain_category(key, plain);
         rule.level = RULE_CATEGORY;
-        plain_category(key, rule.key);
+        rule.key = scope_copy(rules->scope, slice_of_text(plain));
         bool known = false;
         for (uint32_t i = 0; i < rules->minutes->question_count && !known; i++) {
-            char category[NAME_BYTES];
+            char category[CATEGORY_BYTES];
             plain_category(rules->minutes->questions[i].category, category);
             known = strcmp(category, rule.key) == 0;
         }
@@ -274,7 +281,7 @@ static bool read_simple_majority(struct rules *rules, const char *file, const ch
                    !minutes_key_has(name, "quorum");
     for (size_t i = 0; decides && text != NULL && i < sizeof words / sizeof *words; i++) {
         if (strcasecmp(text, words[i]) == 0) {
-            snprintf(simple->name, sizeof simple->name, "%s", name);
+            simple->name = scope_copy(rules->scope, slice_of_text(name));
             simple->file = file;
             return true;
         }
@@ -308,26 +315,27 @@ static void read_unknown(struct rules *rules, const char *file, const char *pref
     json_t *value;
     json_object_foreach((json_t *)object, key, value)
     {
-        if (minutes_is_rule(key, value) && value != known && value != special) {
-            char name[NAME_BYTES];
-            snprintf(name, sizeof name, "%s%s", prefix, key);
-            if (read_simple_majority(rules, file, name, value)) {
-                continue;
-            }
+        if (!minutes_is_rule(key, value) || value == known || value == special) {
+            continue;
+        }
+        struct scope round = {.parent = rules->scope};
+        const char *name = name_of(&round, prefix, key);
+        if (!read_simple_majority(rules, file, name, value)) {
             minutes_add_problem(
                 rules->minutes, file, name, NULL,
                 "%s looks like a rule, and only approval_threshold and special_thresholds, "
                 "outside of other objects, are read",
                 name);
         }
+        scope_clear(&round);
     }
 }
 
-static bool is_voter(const struct minutes *minutes, const json_t *name)
+static bool is_voter(const struct minutes *minutes, struct scope *scope, const json_t *name)
 {
-    char text[NAME_BYTES];
+    const char *text = minutes_id_text(scope, name, MINUTES_NAME_BYTES);
     char id[LIMIT_ID_BYTES + 1];
-    if (!minutes_id_text(name, text, sizeof text) || !minutes_id(text, id, sizeof id)) {
+    if (text == NULL || !minutes_id(text, id, sizeof id)) {
         return false;
     }
     for (size_t i = 0; i < minutes->ballot_count; i++) {
@@ -346,22 +354,23 @@ static void read_scale(struct rules *rules, const char *file, const char *prefix
     static const char names[] = "scale|score_scale|rating_scale|score_range|max_score|"
                                 "maximum_score|score_max|max_points";
     struct minutes_number weight;
-    char name[NAME_BYTES];
+    struct scope scope = {.parent = rules->scope};
     if (rules->minutes->method == MINUTES_SCORE && strcmp(file, "results.json") != 0 &&
         !minutes_scale_fits(minutes_field(object, names))) {
-        snprintf(name, sizeof name, "%sscale", prefix);
+        const char *name = name_of(&scope, prefix, "scale");
         minutes_add_problem(rules->minutes, file, name, NULL,
                             "%s: the scores seem to have another scale than 1 to 10, by which they "
                             "are counted: convert them",
                             name);
     }
-    if (is_voter(rules->minutes, minutes_field(object, "id|model|voter|member|name")) &&
+    if (is_voter(rules->minutes, &scope, minutes_field(object, "id|model|voter|member|name")) &&
         minutes_number(minutes_field(object, "weight"), &weight) &&
         (weight.digits != 1 || weight.decimals > 0)) {
-        snprintf(name, sizeof name, "%sweight", prefix);
+        const char *name = name_of(&scope, prefix, "weight");
         minutes_add_problem(rules->minutes, file, name, NULL,
                             "%s is not 1, and imported votes weigh 1 each", name);
     }
+    scope_clear(&scope);
 }
 
 /* Returns whether a key names a statistic of a vote: "turnout", but not "minimum_turnout". */
@@ -403,22 +412,21 @@ static void read_nested(struct rules *rules, const char *file, const char *above
     json_t *value;
     json_object_foreach((json_t *)object, key, value)
     {
-        char prefix[NAME_BYTES];
         bool other = value != special && !minutes_key_is(key, lists);
         size_t count = !other ? 0 : json_is_object(value) ? 1 : json_array_size(value);
         for (size_t i = 0; i < count; i++) {
             const json_t *inner = json_is_array(value) ? json_array_get(value, i) : value;
-            if (json_is_array(value)) {
-                snprintf(prefix, sizeof prefix, "%.40s%.40s/%zu/", above, key, i + 1);
-            } else {
-                snprintf(prefix, sizeof prefix, "%.60s%.60s/", above, key);
-            }
+            struct scope round = {.parent = rules->scope};
+            const char *prefix = json_is_array(value)
+                                     ? scope_format(&round, "%.40s%.40s/%zu/", above, key, i + 1)
+                                     : scope_format(&round, "%.60s%.60s/", above, key);
             read_unknown(rules, file, prefix, inner, NULL, NULL);
             /* In statistics, a maximum is the highest score that was given, not the scale. */
             if (!minutes_key_has(key, "statistic|stats|summary")) {
                 read_scale(rules, file, prefix, inner);
             }
             read_nested(rules, file, prefix, inner, NULL);
+            scope_clear(&round);
         }
     }
 }
@@ -443,11 +451,10 @@ static void read_own(struct rules *rules)
     for (uint32_t i = 0; i < rules->minutes->question_count; i++) {
         const struct minutes_question *question = &rules->minutes->questions[i];
         struct rule rule = {.level = RULE_QUESTION, .file = "proposals.json"};
-        char prefix[NAME_BYTES];
         json_t *own = minutes_field(question->proposal, "threshold|approval_threshold");
-        snprintf(rule.key, sizeof rule.key, "%s", question->id);
-        snprintf(rule.name, sizeof rule.name, "%s/threshold", question->id);
-        snprintf(prefix, sizeof prefix, "%s/", question->id);
+        const char *prefix = scope_format(rules->scope, "%s/", question->id);
+        rule.key = question->id;
+        rule.name = name_of(rules->scope, prefix, "threshold");
         add_rule(rules, &rule, own);
         read_unknown(rules, "proposals.json", prefix, question->proposal, own, NULL);
         read_nested(rules, "proposals.json", prefix, question->proposal, NULL);
@@ -486,9 +493,10 @@ static void read_blocks(struct rules *rules)
     const json_t *root = rules->minutes->chain_root;
     json_array_foreach(json_is_array(root) ? root : minutes_field(root, "chain"), i, block)
     {
-        char prefix[NAME_BYTES];
-        snprintf(prefix, sizeof prefix, "chain/%zu/", i + 1);
-        read_unknown(rules, "voting_chain.json", prefix, block, NULL, NULL);
+        struct scope round = {.parent = rules->scope};
+        read_unknown(rules, "voting_chain.json", scope_format(&round, "chain/%zu/", i + 1), block,
+                     NULL, NULL);
+        scope_clear(&round);
     }
 }
 
@@ -501,16 +509,14 @@ static void read_published(struct rules *rules)
         const json_t *entry;
         json_array_foreach(minutes_field(rules->minutes->results, lists[list]), i, entry)
         {
-            char id[NAME_BYTES];
             struct rule rule = {.level = RULE_QUESTION, .file = "results.json"};
-            const char *question =
-                minutes_id_text(minutes_field(entry, "proposal_id|temp_id|id|proposal"), id,
-                                sizeof id)
-                    ? question_of(rules->minutes, id)
-                    : NULL;
+            const char *id = minutes_id_text(
+                rules->scope, minutes_field(entry, "proposal_id|temp_id|id|proposal"),
+                MINUTES_NAME_BYTES);
+            const char *question = id == NULL ? NULL : question_of(rules->minutes, id);
             if (question != NULL) {
-                snprintf(rule.key, sizeof rule.key, "%s", question);
-                snprintf(rule.name, sizeof rule.name, "%s/threshold", question);
+                rule.key = question;
+                rule.name = scope_format(rules->scope, "%s/threshold", question);
                 add_rule(rules, &rule, minutes_field(entry, "threshold|approval_threshold"));
             }
         }
@@ -535,7 +541,7 @@ static bool is_for(const struct rule *rule, const struct minutes_question *quest
 static void choose(struct rules *rules, struct minutes_question *question, bool *asked)
 {
     const struct rule *best = NULL;
-    char category[NAME_BYTES];
+    char category[CATEGORY_BYTES];
     plain_category(question->category, category);
     for (uint32_t i = 0; i < rules->count; i++) {
         const struct rule *rule = &rules->items[i];
@@ -556,18 +562,19 @@ static void choose(struct rules *rules, struct minutes_question *question, bool 
     if (best != NULL) {
         question->pass = best->share;
         question->pass_file = best->file;
-        question->pass_name = best->chosen ? NULL : minutes_copy(best->name);
+        question->pass_name =
+            best->chosen ? NULL : scope_copy(&rules->minutes->scope, slice_of_text(best->name));
     }
 }
 
 enum conclave_code minutes_read_rules(struct minutes *minutes)
 {
-    struct rules rules = {.minutes = minutes};
-    bool *asked = memory_allocate_zeroed(STATE_VERSION_MAX, sizeof *asked);
-    rules.items = memory_allocate_zeroed(STATE_VERSION_MAX, sizeof *rules.items);
+    struct scope scope = {.parent = &minutes->scope};
+    struct rules rules = {.minutes = minutes, .scope = &scope};
+    bool *asked = scope_allocate(&scope, RULES_MAX, sizeof *asked);
+    rules.items = scope_allocate(&scope, RULES_MAX, sizeof *rules.items);
     if (rules.items == NULL || asked == NULL) {
-        memory_free(asked);
-        memory_free(rules.items);
+        scope_clear(&scope);
         return CONCLAVE_NO_MEMORY;
     }
     read_own(&rules);
@@ -590,7 +597,6 @@ enum conclave_code minutes_read_rules(struct minutes *minutes)
     for (uint32_t i = 0; i < minutes->question_count; i++) {
         choose(&rules, &minutes->questions[i], asked);
     }
-    memory_free(asked);
-    memory_free(rules.items);
+    scope_clear(&scope);
     return CONCLAVE_OK;
 }
