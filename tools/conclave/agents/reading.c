@@ -15,7 +15,7 @@ static void add_poll_arguments(json_t *properties, json_t *required)
     (void)required;
     add_argument(properties, "count", "boolean", "Also show the count before you have voted");
     add_argument(properties, "after", "string",
-                 "The next part of a long poll: `next.after` of the part before");
+                 "The next part of a long poll: `next.after` of the previous part");
 }
 
 static void add_ballot_arguments(json_t *properties, json_t *required)
@@ -37,7 +37,7 @@ static void add_proposal_arguments(json_t *properties, json_t *required)
     (void)required;
     add_argument(properties, "reviews", "boolean", "Also show the reviews with their reasons");
     add_argument(properties, "from", "integer",
-                 "The rest of a long text: `next.from` of the answer before");
+                 "The rest of a long text: `next.from` of the previous answer");
 }
 
 static void add_report_arguments(json_t *properties, json_t *required)
@@ -46,7 +46,7 @@ static void add_report_arguments(json_t *properties, json_t *required)
     add_argument(
         properties, "period", "string",
         "day, week (default), month, quarter, all, or such as 2026-12-24, 2026-W52 or 2026-Q4");
-    add_argument(properties, "zone", "string", "Of its days, such as Europe/Berlin (default UTC)");
+    add_argument(properties, "zone", "string", "Time zone, such as Europe/Berlin (default UTC)");
 }
 
 static void add_request_arguments(json_t *properties, json_t *required)
@@ -69,10 +69,10 @@ static void add_receipt_arguments(json_t *properties, json_t *required)
 const struct agent_tool agent_reading[] = {
     {.name = "todo",
      .title = "What waits for you",
-     .description =
-         "Begin here. Shows what waits for you, the soonest deadline first. Each item "
-         "says what to `do`, which tool to `read` with first, and which one can `settle` it, "
-         "with your own arguments added.",
+     .description = "Begin here. Lists what waits for you, sorted by deadline. In each item, `do` "
+                    "is the task, "
+                    "`read` is the tool to call first, and `settle` is the tool that completes it "
+                    "once you add your own arguments.",
      .run = reading_todo},
     {.name = "poll_list",
      .title = "List polls",
