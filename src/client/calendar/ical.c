@@ -3,7 +3,6 @@
 
 #include <libical/ical.h>
 #include <limits.h>
-#include <stdio.h>
 #include <string.h>
 #include <time.h>
 
@@ -17,7 +16,6 @@
 #define TEXT_MAX_BYTES \
     (512u * 1024u) /* an escape has up to four times the bytes of its character */
 #define EVENTS_MAX_BYTES (256u * 1024u * 1024u)
-#define TZID_BYTES       (LIMIT_ZONE_NAME_BYTES + 24u)
 #define LAST_LINE        "END:VCALENDAR\r\n"
 
 #define ICAL_FUNCTIONS(F)               \
@@ -192,24 +190,22 @@ static struct zone *zones_of(const struct ical *ical, size_t *count)
     return (struct zone *)(void *)ical->zones.data;
 }
 
-/* Writes the TZID of zones[place]: its name, in which use_zone has replaced the characters that
+/* Returns the TZID of zones[place]: its name, in which use_zone has replaced the characters that
  * would need quotes. Two zones can have the same name but different offsets, if the zones of only
  * some meetings were renewed. Then a number is appended to the later zone's TZID. */
-static void write_tzid(const struct zone *zones, size_t place, char tzid[TZID_BYTES])
+static const char *tzid_of(struct scope *scope, const struct zone *zones, size_t place)
 {
     size_t number = 1;
     for (size_t i = 0; i < place; i++) {
         number += strcmp(zones[i].name, zones[place].name) == 0;
     }
-    int size = snprintf(tzid, TZID_BYTES, "%s", zones[place].name);
-    if (number > 1) {
-        (void)snprintf(tzid + size, TZID_BYTES - (size_t)size, " (%zu)", number);
-    }
+    return number == 1 ? zones[place].name
+                       : scope_format(scope, "%s (%zu)", zones[place].name, number);
 }
 
-/* Adds the zone to the calendar, or merges it into a compatible zone of the same name. Writes its
- * TZID. */
-static void use_zone(struct ical *ical, struct zone zone, char tzid[TZID_BYTES])
+/* Adds the zone to the calendar, or merges it into a compatible zone of the same name. Returns its
+ * TZID, which is valid until the next call. */
+static const char *use_zone(struct ical *ical, struct zone zone)
 {
     size_t count;
     size_t place = 0;
@@ -226,9 +222,7 @@ static void use_zone(struct ical *ical, struct zone zone, char tzid[TZID_BYTES])
         zones = zones_of(ical, &count);
     }
     ical->failed = ical->failed || place == count;
-    if (place < count) {
-        write_tzid(zones, place, tzid);
-    }
+    return place < count ? tzid_of(&ical->texts, zones, place) : "";
 }
 
 /* All changes of a zone from one offset to another: an observance in RFC 5545 (3.6.5). */
@@ -238,9 +232,9 @@ struct observance {
     int64_t onsets_s[2u * LIMIT_ZONE_CHANGES]; /* local times, with the offset `from_s` */
 };
 
-/* Writes a recurrence rule such as "the last Sunday of March". Returns whether all onsets follow
- * this rule, for more than ZONE_AGREE_YEARS years. Some calendar programs read only such rules. */
-static bool find_rule(const struct observance *observance, char *rule, size_t size)
+/* Returns a recurrence rule such as "the last Sunday of March" if all onsets follow it, for more
+ * than ZONE_AGREE_YEARS years, or else NULL. Some calendar programs read only such rules. */
+static const char *find_rule(struct scope *scope, const struct observance *observance)
 {
     static const char *const days[] = {"SU", "MO", "TU", "WE", "TH", "FR", "SA"};
     struct tm first = {0};
@@ -258,15 +252,17 @@ static bool find_rule(const struct observance *observance, char *rule, size_t si
         is_nth = is_nth && (date.tm_mday - 1) / 7 == (first.tm_mday - 1) / 7;
         is_last = is_last && week_later.tm_mon != date.tm_mon;
     }
-    (void)snprintf(rule, size, "FREQ=YEARLY;BYMONTH=%d;BYDAY=%d%s", first.tm_mon + 1,
-                   is_last ? -1 : (first.tm_mday + 6) / 7, days[first.tm_wday]);
-    return is_yearly && (is_nth || is_last);
+    if (!is_yearly || !(is_nth || is_last)) {
+        return NULL;
+    }
+    return scope_format(scope, "FREQ=YEARLY;BYMONTH=%d;BYDAY=%d%s", first.tm_mon + 1,
+                        is_last ? -1 : (first.tm_mday + 6) / 7, days[first.tm_wday]);
 }
 
 static void put_observance(struct ical *ical, icalcomponent *definition,
                            const struct observance *observance)
 {
-    char rule[64];
+    const char *rule = find_rule(&ical->texts, observance);
     icalcomponent *component = lib.icalcomponent_new(observance->to_s > observance->from_s
                                                          ? ICAL_XDAYLIGHT_COMPONENT
                                                          : ICAL_XSTANDARD_COMPONENT);
@@ -277,7 +273,7 @@ static void put_observance(struct ical *ical, icalcomponent *definition,
     put(ical, component, lib.icalproperty_new_dtstart(local_time_of(observance->onsets_s[0])));
     put(ical, component, lib.icalproperty_new_tzoffsetfrom(observance->from_s));
     put(ical, component, lib.icalproperty_new_tzoffsetto(observance->to_s));
-    if (find_rule(observance, rule, sizeof rule)) {
+    if (rule != NULL) {
         put(ical, component, lib.icalproperty_new_rrule(lib.icalrecurrencetype_from_string(rule)));
     } else if (observance->count > 1) {
         /* The first onset is repeated, because ical.js ignores DTSTART if there is an RDATE. */
@@ -464,14 +460,11 @@ static void add_component(struct ical *ical, const struct event *event,
 
 void ical_add(struct ical *ical, const struct event *event)
 {
-    char tzid[TZID_BYTES] = "";
     ASSERT(ical->calendar != NULL || ical->failed);
     if (!fits(event, event->begins_ms)) {
         return;
     }
-    if (event->has_zone) {
-        use_zone(ical, event->zone, tzid);
-    }
+    const char *tzid = event->has_zone ? use_zone(ical, event->zone) : "";
     add_component(ical, event, NULL, tzid);
     for (size_t i = 0; i < event->exception_count; i++) {
         const struct event_exception *exception = &event->exceptions[i];
@@ -480,6 +473,7 @@ void ical_add(struct ical *ical, const struct event *event)
         }
     }
     ical->events++;
+    scope_clear(&ical->texts);
 }
 
 bool ical_write(struct ical *ical, struct buffer *buffer)
@@ -495,13 +489,12 @@ bool ical_write(struct ical *ical, struct buffer *buffer)
     buffer->size -= end_size;
     ASSERT(memcmp(buffer->data + buffer->size, LAST_LINE, end_size) == 0);
     for (size_t i = 0; i < zone_count; i++) {
-        char tzid[TZID_BYTES];
-        write_tzid(zones, i, tzid);
-        put_zone(ical, &zones[i], tzid, buffer);
+        put_zone(ical, &zones[i], tzid_of(&ical->texts, zones, i), buffer);
+        scope_clear(&ical->texts);
     }
     buffer_append(buffer, ical->event_lines.data, ical->event_lines.size);
     buffer_append(buffer, LAST_LINE, end_size);
-    return !ical->failed && buffer->status == CONCLAVE_OK;
+    return !ical->failed && !ical->texts.failed && buffer->status == CONCLAVE_OK;
 }
 
 void ical_close(struct ical *ical)

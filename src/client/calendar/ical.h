@@ -20,6 +20,7 @@ struct ical {
     struct buffer event_lines; /* as text, which needs a tenth of the memory of components */
     struct buffer zones;       /* each struct zone that the events use */
     struct buffer text;
+    struct scope texts; /* cleared after each event and each zone */
     uint64_t remind_ms;
     size_t events;
     bool failed; /* memory ran out */

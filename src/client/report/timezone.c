@@ -9,6 +9,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "client/answer/scope.h"
+
 #define MACHINE_ZONE    "/etc/localtime"
 #define DIRECTORY       "/usr/share/zoneinfo"
 #define DAY_S           INT64_C(86400)
@@ -37,16 +39,17 @@ static bool is_utc(const char *zone)
 bool timezone_installed(const char *zone)
 {
     ASSERT(zone != NULL);
-    char path[PATH_MAX];
+    struct scope scope = {0};
     char magic[4];
     if (!isupper((unsigned char)zone[0]) || zone[strspn(zone, NAME_CHARACTERS)] != '\0' ||
         strlen(zone) >= TIMEZONE_BYTES || strstr(zone, "//") != NULL) {
         return false;
     }
     const char *directory = getenv("TZDIR");
-    (void)snprintf(path, sizeof path, "%s/%s",
-                   directory == NULL || directory[0] == '\0' ? DIRECTORY : directory, zone);
+    const char *path = scope_format(
+        &scope, "%s/%s", directory == NULL || directory[0] == '\0' ? DIRECTORY : directory, zone);
     FILE *file = fopen(path, "rbe");
+    scope_clear(&scope);
     if (file == NULL) {
         return false;
     }

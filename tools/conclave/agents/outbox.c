@@ -184,7 +184,7 @@ static json_t *repeat_same(struct agent *agent, struct outbox_call *call,
     buffer_clear(call->command);
     buffer_append(call->command, entry->command.data, entry->command.size);
     call->is_repeated = true;
-    return answer_keep(reply.scope, reply).json;
+    return reply.json;
 }
 
 /* Does steps 1 and 2 of outbox.h while the directory is locked. Reads the last command of the slot
@@ -256,18 +256,19 @@ static json_t *send_new(struct agent *agent, struct outbox_call *call,
     }
     enum conclave_code code =
         conclave_submit_signed(agent->cli->client, entry.command.data, entry.command.size, &packed);
-    json_t *answer = packed.size == 0 ? NULL
-                                      : convert_packed_to_json(slice_of(packed.data, packed.size));
+    json_t *answer = packed.size == 0
+                         ? NULL
+                         : scope_json(agent_scope(agent),
+                                      convert_packed_to_json(slice_of(packed.data, packed.size)));
     if (code == CONCLAVE_OK) {
         entry.reply = answer;
         if (answer != NULL) { /* otherwise the next call gets the reply again */
             outbox_entry_add_reply(&entry);
         }
-        reply = scope_json(agent_scope(agent), json_incref(answer));
+        reply = answer;
         goto done;
     }
     agent_fail_client(agent, answer, result);
-    json_decref(answer);
     if (packed.size == 0 && (code == CONCLAVE_UNKNOWN_OUTCOME || code == CONCLAVE_NO_MEMORY)) {
         fail_unsettled(call, true, result);
     } else if (last->reply != NULL) {
@@ -298,6 +299,7 @@ static bool open_place(struct agent *agent, struct outbox_place *place, struct m
     }
     struct conclave_time time;
     conclave_time(agent->cli->client, &time);
+    place->scope = agent_scope(agent);
     place->cluster_ms = time.known ? time.now_ms : 0;
     return outbox_place_open(place, cluster_id, agent->cli->author, agent->cli->timeout_ms, result);
 }

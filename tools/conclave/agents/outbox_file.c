@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
 #include <sys/stat.h>
@@ -23,24 +24,18 @@
 
 /* --- The directory --- */
 
-/* Writes `directory`/`name` to `path`. Returns false if it is too long. */
-static bool join(char path[CLI_PATH_BYTES], const char *directory, const char *name)
+/* Sets the path of the member's directory, and creates the directory if it is missing. */
+static enum conclave_code make_directory(struct outbox_place *place, const uint8_t *cluster_id,
+                                         const char *member)
 {
-    int size = snprintf(path, CLI_PATH_BYTES, "%s/%s", directory, name);
-    return size > 0 && size < (int)CLI_PATH_BYTES;
-}
-
-/* Writes the path of the member's directory, and creates the directory if it is missing. */
-static enum conclave_code make_directory(const uint8_t *cluster_id, const char *member,
-                                         char path[CLI_PATH_BYTES])
-{
-    char name[2 * CONCLAVE_CLUSTER_ID_BYTES + LIMIT_ID_BYTES + 8];
-    char *cluster = convert_hex(slice_of(cluster_id, CONCLAVE_CLUSTER_ID_BYTES));
-    if (cluster == NULL) {
+    char *path = scope_allocate(place->scope, CLI_PATH_BYTES, 1);
+    const char *name = scope_format(
+        place->scope, "mcp/%s/%s",
+        scope_hex(place->scope, slice_of(cluster_id, CONCLAVE_CLUSTER_ID_BYTES)), member);
+    if (place->scope->failed) {
         return CONCLAVE_NO_MEMORY;
     }
-    (void)snprintf(name, sizeof name, "mcp/%s/%s", cluster, member);
-    memory_free(cluster);
+    place->path = path;
     enum conclave_code code = kept_path(name, path, CLI_PATH_BYTES);
     return code == CONCLAVE_OK ? kept_directory_make(path) : code;
 }
@@ -67,14 +62,17 @@ static bool is_expired(const struct outbox_place *place, const char *name)
  * cluster's time, because this machine's clock can be wrong. */
 static bool remove_old(const char *name, void *context)
 {
-    const struct outbox_place *place = context;
-    char path[CLI_PATH_BYTES];
+    struct outbox_place place = *(const struct outbox_place *)context;
+    struct scope round = {.parent = place.scope};
+    const char *path = scope_format(&round, "%s/%s", place.path, name);
     struct stat status;
-    if (name[0] != '.' && strcmp(name, LOCK_NAME) != 0 && join(path, place->path, name) &&
-        stat(path, &status) == 0 && S_ISREG(status.st_mode) &&
-        status.st_mtime < time(NULL) - KEEP_S && is_expired(place, name)) {
+    place.scope = &round;
+    if (name[0] != '.' && strcmp(name, LOCK_NAME) != 0 && stat(path, &status) == 0 &&
+        S_ISREG(status.st_mode) && status.st_mtime < time(NULL) - KEEP_S &&
+        is_expired(&place, name) && !round.failed) {
         (void)unlink(path);
     }
+    scope_clear(&round);
     return true;
 }
 
@@ -96,11 +94,11 @@ bool outbox_place_open(struct outbox_place *place,
                        uint64_t timeout_ms, struct mcp_result *result)
 {
     ASSERT(place != NULL && cluster_id != NULL && member != NULL && result != NULL);
-    char path[CLI_PATH_BYTES];
     place->lock = -1;
-    enum conclave_code code = make_directory(cluster_id, member, place->path);
-    if (code == CONCLAVE_OK && join(path, place->path, LOCK_NAME)) {
-        place->lock = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+    enum conclave_code code = make_directory(place, cluster_id, member);
+    if (code == CONCLAVE_OK) {
+        place->lock = open(scope_format(place->scope, "%s/" LOCK_NAME, place->path),
+                           O_RDWR | O_CREAT | O_CLOEXEC, 0600);
     }
     if (place->lock < 0) {
         agent_fail(
@@ -140,9 +138,9 @@ void outbox_place_close(struct outbox_place *place)
 static void entry_init(const struct outbox_place *place, const char *slot,
                        struct outbox_entry *entry)
 {
-    *entry = (struct outbox_entry){.reply = NULL};
+    *entry = (struct outbox_entry){.scope = place->scope,
+                                   .path = scope_format(place->scope, "%s/%s", place->path, slot)};
     buffer_init(&entry->command, FILE_BYTES_MAX);
-    (void)snprintf(entry->path, sizeof entry->path, "%.3800s/%s", place->path, slot);
 }
 
 bool outbox_entry_read(const struct outbox_place *place, const char *slot,
@@ -152,18 +150,19 @@ bool outbox_entry_read(const struct outbox_place *place, const char *slot,
     struct buffer bytes;
     entry_init(place, slot, entry);
     buffer_init(&bytes, FILE_BYTES_MAX);
-    enum conclave_code code = kept_file_read(entry->path, &bytes);
-    json_t *file = bytes.size == 0 ? NULL
+    enum conclave_code code = entry->scope->failed ? CONCLAVE_NO_MEMORY
+                                                   : kept_file_read(entry->path, &bytes);
+    json_t *json = bytes.size == 0 ? NULL
                                    : json_loadb((const char *)bytes.data, bytes.size, 0, NULL);
+    struct answer file =
+        answer_borrow(entry->scope, json == NULL ? NULL : scope_json(entry->scope, json));
     buffer_close(&bytes);
-    const json_t *reply = json_object_get(file, "reply");
-    const char *context = convert_text(file, "context");
-    entry->context = strdup(context);
-    bool is_good = code == CONCLAVE_OK && entry->context != NULL &&
-                   convert_base64_parse(convert_text(file, "command"), &entry->command) &&
+    json_t *reply = answer_at(file, "reply").json;
+    entry->context = answer_text(file, "context");
+    entry->reply = json_is_object(reply) ? reply : NULL;
+    bool is_good = code == CONCLAVE_OK &&
+                   convert_base64_parse(answer_text(file, "command"), &entry->command) &&
                    entry->command.size > 0;
-    entry->reply = json_is_object(reply) ? json_incref((json_t *)(uintptr_t)reply) : NULL;
-    json_decref(file);
     if (!is_good && code != CONCLAVE_NOT_FOUND) {
         agent_fail(
             result,
@@ -179,20 +178,16 @@ bool outbox_entry_read(const struct outbox_place *place, const char *slot,
 /* Writes the file. Returns false with errno set on failure. */
 static bool write_file(const struct outbox_entry *entry)
 {
-    char *command = convert_base64(buffer_slice(&entry->command));
-    json_t *file = json_pack("{s:s, s:s, s:s, s:O?}", "schema", "conclave.outbox.v1", "context",
-                             entry->context, "command", command == NULL ? "" : command, "reply",
-                             entry->reply);
-    char *text = command == NULL ? NULL : json_dumps(file, JSON_INDENT(1));
+    struct scope *scope = entry->scope;
+    const char *command =
+        scope_own(scope, convert_base64(buffer_slice(&entry->command)), memory_free);
+    json_t *file = scope_json(scope, json_pack("{s:s, s:s, s:s, s:O?}", "schema",
+                                               "conclave.outbox.v1", "context", entry->context,
+                                               "command", command, "reply", entry->reply));
+    const char *text = scope_own(scope, json_dumps(file, JSON_INDENT(1)), free);
     errno = ENOMEM;
-    bool is_written = text != NULL &&
-                      kept_file_write(entry->path, slice_of_text(text)) == CONCLAVE_OK;
-    int cause = errno;
-    free(text);
-    json_decref(file);
-    memory_free(command);
-    errno = cause;
-    return is_written;
+    return text != NULL && entry->path[0] != '\0' &&
+           kept_file_write(entry->path, slice_of_text(text)) == CONCLAVE_OK;
 }
 
 bool outbox_entry_new(const struct outbox_place *place, const char *slot, const char *context,
@@ -200,9 +195,9 @@ bool outbox_entry_new(const struct outbox_place *place, const char *slot, const 
 {
     ASSERT(place != NULL && slot != NULL && context != NULL && command.size > 0 && entry != NULL);
     entry_init(place, slot, entry);
-    entry->context = strdup(context);
+    entry->context = context;
     buffer_append(&entry->command, command.data, command.size);
-    if (entry->context == NULL || entry->command.status != CONCLAVE_OK || !write_file(entry)) {
+    if (entry->command.status != CONCLAVE_OK || !write_file(entry)) {
         agent_fail(result,
                    "this call has sent nothing, because the file %.1000s cannot be written: %s",
                    entry->path, strerror(errno));
@@ -226,7 +221,5 @@ void outbox_entry_remove(const struct outbox_entry *entry)
 void outbox_entry_close(struct outbox_entry *entry)
 {
     ASSERT(entry != NULL);
-    json_decref(entry->reply);
-    free(entry->context);
     buffer_close(&entry->command);
 }

@@ -6,9 +6,10 @@
 
 /* The directory of a member in a cluster, locked for this process. */
 struct outbox_place {
-    uint64_t cluster_ms;       /* the cluster's time, set by the caller; 0: unknown */
-    int lock;                  /* file descriptor of the lock file; -1: not locked */
-    char path[CLI_PATH_BYTES]; /* of the directory */
+    uint64_t cluster_ms; /* the cluster's time, set by the caller; 0: unknown */
+    int lock;            /* file descriptor of the lock file; -1: not locked */
+    struct scope *scope; /* set by the caller; owns the texts of the place and its entries */
+    const char *path;    /* of the directory */
 };
 
 /* Creates the member's directory if it is missing, and locks it. Waits up to `timeout_ms` while
@@ -21,9 +22,10 @@ void outbox_place_close(struct outbox_place *place);
 
 /* The contents of a file: the last command of a slot. */
 struct outbox_entry {
-    char path[CLI_PATH_BYTES];
+    struct scope *scope;
+    const char *path;
     struct buffer command; /* the signed bytes; empty: there is no file */
-    char *context;         /* outbox_call.context; owned */
+    const char *context;   /* outbox_call.context */
     json_t *reply;         /* the cluster's reply if it accepted the command; NULL: unknown */
 };
 

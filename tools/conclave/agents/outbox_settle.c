@@ -55,7 +55,7 @@ static enum outbox_settled ask_reply(struct agent *agent, struct outbox_entry *e
     enum outbox_settled settled = strcmp(state, "unknown") == 0 ? OUTBOX_LOST : OUTBOX_NOTHING;
     if (strcmp(state, "committed") == 0) {
         if (answer_is(answer, "reply.code", "ok")) {
-            entry->reply = json_incref(answer_at(answer, "reply").json);
+            entry->reply = answer_at(answer, "reply").json;
             settled = OUTBOX_ACCEPTED;
         }
     } else if (!is_permanent(code)) {
@@ -73,7 +73,8 @@ enum outbox_settled outbox_settle(struct agent *agent, struct outbox_entry *entr
     enum conclave_code code = conclave_submit_signed(agent->cli->client, entry->command.data,
                                                      entry->command.size, &reply);
     if (code == CONCLAVE_OK) {
-        entry->reply = convert_packed_to_json(slice_of(reply.data, reply.size));
+        entry->reply =
+            scope_json(entry->scope, convert_packed_to_json(slice_of(reply.data, reply.size)));
         if (entry->reply == NULL) {
             agent_fail(result, "%s", conclave_code_text(CONCLAVE_NO_MEMORY));
             return OUTBOX_UNKNOWN;

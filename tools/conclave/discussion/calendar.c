@@ -16,7 +16,7 @@
 /* Chooses the member whose calendar is written. Sets `member` to NULL for the calendar of
  * everybody. Without --mine and --all, it is the user's own calendar if there is a key file.
  * Returns 0 or the exit status. */
-static int choose_member(struct cli *cli, char id[LIMIT_ID_BYTES + 1], const char **member)
+static int choose_member(struct cli *cli, const char **member)
 {
     bool all = args_given(&cli->args, "all");
     bool mine = args_given(&cli->args, "mine");
@@ -35,8 +35,7 @@ static int choose_member(struct cli *cli, char id[LIMIT_ID_BYTES + 1], const cha
                          "name your key file with --key FILE or CONCLAVE_KEY, or use --all",
                          "whose calendar? There is no key file %s", cli->key_path);
     }
-    *member = id;
-    return todo_own_id(cli, id);
+    return todo_own_id(cli, member);
 }
 
 static int parse_reminder(struct cli *cli, uint64_t *remind_ms)
@@ -87,11 +86,10 @@ static int deliver(struct cli *cli, const struct buffer *text, size_t events)
 
 static int run_calendar(struct cli *cli)
 {
-    char id[LIMIT_ID_BYTES + 1];
     struct calendar_options options;
     struct buffer text;
     size_t events;
-    int status = choose_member(cli, id, &options.member);
+    int status = choose_member(cli, &options.member);
     if (status == 0) {
         status = parse_reminder(cli, &options.remind_ms);
     }

@@ -46,7 +46,10 @@ static int read_options(struct cli *cli, struct recipient *recipient)
     if (problem != NULL) {
         return cli_usage(cli, "%s", problem);
     }
-    return todo_own_id(cli, recipient->member);
+    const char *member = "";
+    int status = todo_own_id(cli, &member);
+    (void)snprintf(recipient->member, sizeof recipient->member, "%s", member);
+    return status;
 }
 
 /* Reads the recipients from the file or from the options. Returns 0 or the exit status. */

@@ -23,32 +23,41 @@ static bool has_text(const struct draft *draft)
     return false;
 }
 
-/* Writes `text` to a new file. Returns false with `why` set on failure. */
-static bool save(const char *poll, const char *text, char path[CLI_PATH_BYTES], const char **why)
+/* Returns a draft as JSON text, or NULL if memory runs out. `flags` are those of json_dumps. */
+static const char *text_of(const struct draft *draft, size_t flags)
 {
+    return scope_own(draft->scope, json_dumps(draft_json(draft), JSON_INDENT(2) | flags), free);
+}
+
+/* Writes a draft to a new file. Returns its path, or NULL with `why` set. */
+static const char *save(const struct draft *draft, const char **why)
+{
+    const char *text = text_of(draft, 0);
+    if (text == NULL) {
+        *why = "out of memory";
+        return NULL;
+    }
     char directory[CLI_PATH_BYTES];
     enum conclave_code code = kept_path("ballots", directory, sizeof directory);
     if (code != CONCLAVE_OK) {
         *why = code == CONCLAVE_NOT_FOUND ? "HOME names no directory" : "the path is too long";
-        return false;
+        return NULL;
     }
     if (kept_directory_make(directory) != CONCLAVE_OK) {
         *why = strerror(errno);
-        return false;
+        return NULL;
     }
     uint64_t time_ms = clock_wall_ms(&clock_system);
+    const char *path;
     bool saved;
     do { /* another ballot may have been saved in the same millisecond */
-        int size =
-            snprintf(path, CLI_PATH_BYTES, "%s/%s.%" PRIu64 ".json", directory, poll, time_ms++);
-        if (size < 0 || size >= (int)CLI_PATH_BYTES) {
-            *why = "the path is too long";
-            return false;
-        }
-        saved = whole_file_write(path, slice_of_text(text), 0600, WHOLE_FILE_NEW);
-    } while (!saved && errno == EEXIST);
-    *why = saved ? NULL : strerror(errno);
-    return saved;
+        path =
+            scope_format(draft->scope, "%s/%s.%" PRIu64 ".json", directory, draft->poll, time_ms++);
+        saved = path[0] != '\0' &&
+                whole_file_write(path, slice_of_text(text), 0600, WHOLE_FILE_NEW);
+    } while (!saved && !draft->scope->failed && errno == EEXIST);
+    *why = saved ? NULL : errno == ENAMETOOLONG ? "the path is too long" : strerror(errno);
+    return saved ? path : NULL;
 }
 
 /* Returns whether the ballot was refused because the poll is closed. */
@@ -74,24 +83,19 @@ void ballot_keep(struct cli *cli, const struct draft *draft)
     if (!has_text(draft)) {
         return;
     }
-    json_t *ballot = draft_json(draft);
-    char *text = ballot == NULL ? NULL : json_dumps(ballot, JSON_INDENT(2));
-    char path[CLI_PATH_BYTES];
-    const char *why = "out of memory";
-    if (text != NULL && save(draft->poll, text, path, &why)) {
+    const char *why;
+    const char *path = save(draft, &why);
+    if (path != NULL) {
         say_kept(cli, draft, path);
     } else {
         /* Print ASCII only, because terminals obey some other characters. */
-        char *shown = ballot == NULL ? NULL
-                                     : json_dumps(ballot, JSON_INDENT(2) | JSON_ENSURE_ASCII);
+        const char *shown = text_of(draft, JSON_ENSURE_ASCII);
         (void)fflush(cli->output.file);
         fprintf(cli->output.error,
                 "conclave: your ballot could not be saved to a file (%s):\n"
                 "%s\n",
                 why, shown == NULL ? "" : shown);
-        free(shown);
     }
-    free(text);
 }
 
 /* --- While the ballot is being sent --- */
@@ -100,10 +104,10 @@ static const int ends[] = {SIGHUP, SIGINT, SIGQUIT, SIGTERM};
 
 #define ENDS (sizeof ends / sizeof ends[0])
 
-/* The saved copy of the ballot that is being sent; an empty path: none. */
+/* The saved copy of the ballot that is being sent; its texts belong to the scope of the draft. */
 static struct {
-    char path[CLI_PATH_BYTES];
-    char message[CLI_PATH_BYTES + 64];
+    const char *path; /* NULL: none */
+    const char *message;
     struct sigaction before[ENDS];
 } sending;
 
@@ -119,19 +123,15 @@ static void on_end(int number)
 void ballot_keep_begin(const struct draft *draft)
 {
     ASSERT(draft != NULL);
-    json_t *ballot = has_text(draft) ? draft_json(draft) : NULL;
-    char *text = ballot == NULL ? NULL : json_dumps(ballot, JSON_INDENT(2));
     const char *why;
-    bool saved = text != NULL && save(draft->poll, text, sending.path, &why);
-    free(text);
-    if (!saved) {
-        sending.path[0] = '\0'; /* ballot_keep_end tries again, and reports a failure */
-        return;
+    sending.path = has_text(draft) ? save(draft, &why) : NULL;
+    if (sending.path == NULL) {
+        return; /* ballot_keep_end tries again, and reports a failure */
     }
-    snprintf(sending.message, sizeof sending.message,
-             "\n"
-             "conclave: your ballot was saved to %s\n",
-             sending.path);
+    sending.message = scope_format(draft->scope,
+                                   "\n"
+                                   "conclave: your ballot was saved to %s\n",
+                                   sending.path);
     const struct sigaction action = {.sa_handler = on_end, .sa_flags = (int)SA_RESETHAND};
     for (size_t i = 0; i < ENDS; i++) {
         (void)sigaction(ends[i], &action, &sending.before[i]);
@@ -145,7 +145,7 @@ void ballot_keep_begin(const struct draft *draft)
 void ballot_keep_end(struct cli *cli, const struct draft *draft, bool cast)
 {
     ASSERT(cli != NULL && draft != NULL);
-    if (sending.path[0] == '\0') {
+    if (sending.path == NULL) {
         if (!cast) {
             ballot_keep(cli, draft);
         }
@@ -159,5 +159,5 @@ void ballot_keep_end(struct cli *cli, const struct draft *draft, bool cast)
     } else {
         say_kept(cli, draft, sending.path);
     }
-    sending.path[0] = '\0';
+    sending.path = NULL;
 }

@@ -18,12 +18,12 @@
 
 #define TELL_MS 1000u /* how long todo_tell may take */
 
-int todo_own_id(struct cli *cli, char id[LIMIT_ID_BYTES + 1])
+int todo_own_id(struct cli *cli, const char **id)
 {
     ASSERT(cli != NULL && id != NULL);
     struct key_file file = {.locked = false};
     if (cli->key_loaded) {
-        (void)snprintf(id, LIMIT_ID_BYTES + 1, "%s", cli->author);
+        *id = cli->author;
         return 0;
     }
     if (access(cli->key_path, F_OK) != 0) {
@@ -34,7 +34,7 @@ int todo_own_id(struct cli *cli, char id[LIMIT_ID_BYTES + 1])
     }
     int status = session_read_key(cli, cli->key_path, &file);
     if (status == 0) {
-        (void)snprintf(id, LIMIT_ID_BYTES + 1, "%s", file.member_id);
+        *id = scope_copy(&cli->scope, slice_of_text(file.member_id));
     }
     key_file_wipe(&file);
     return status;
@@ -104,11 +104,11 @@ void todo_print_list(const struct cli *cli, const char *member, struct answer an
 
 /* Finds the member whose key is used, without printing anything. Returns false if there is no
  * readable key file. `prompts` is set if using the key needs a passphrase. */
-static bool find_own(const struct cli *cli, char id[LIMIT_ID_BYTES + 1], bool *prompts)
+static bool find_own(struct cli *cli, const char **id, bool *prompts)
 {
     struct key_file file = {.locked = false};
     bool found = cli->key_loaded || key_file_read(cli->key_path, &file) == CONCLAVE_OK;
-    (void)snprintf(id, LIMIT_ID_BYTES + 1, "%s", cli->key_loaded ? cli->author : file.member_id);
+    *id = cli->key_loaded ? cli->author : scope_copy(&cli->scope, slice_of_text(file.member_id));
     *prompts = !cli->key_loaded && file.locked;
     key_file_wipe(&file);
     return found;
@@ -116,18 +116,18 @@ static bool find_own(const struct cli *cli, char id[LIMIT_ID_BYTES + 1], bool *p
 
 static int run_todo(struct cli *cli)
 {
-    char own_id[LIMIT_ID_BYTES + 1] = "";
+    const char *own_id = "";
     const char *member = args_word(&cli->args, 0);
     bool prompts;
     enum conclave_code code;
-    int status = member == NULL ? todo_own_id(cli, own_id) : member_id_resolve(cli, &member);
+    int status = member == NULL ? todo_own_id(cli, &own_id) : member_id_resolve(cli, &member);
     if (status == 0) {
         status = session_connect(cli);
     }
     if (status != 0) {
         return status;
     }
-    bool own = member == NULL || (find_own(cli, own_id, &prompts) && strcmp(member, own_id) == 0);
+    bool own = member == NULL || (find_own(cli, &own_id, &prompts) && strcmp(member, own_id) == 0);
     member = member == NULL ? own_id : member;
     struct answer answer = todo_ask(cli, &cli->scope, member, &code);
     if (answer.json == NULL) {
@@ -171,10 +171,10 @@ static void print_summary(struct cli *cli, struct answer answer)
 void todo_tell(struct cli *cli, bool says_nothing)
 {
     const struct output *output = &cli->output;
-    char member[LIMIT_ID_BYTES + 1];
+    const char *member;
     bool prompts;
     enum conclave_code code;
-    if (!output->terminal || output->json || output->quiet || !find_own(cli, member, &prompts) ||
+    if (!output->terminal || output->json || output->quiet || !find_own(cli, &member, &prompts) ||
         prompts || session_connect(cli) != 0) {
         return;
     }

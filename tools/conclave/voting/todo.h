@@ -5,7 +5,7 @@
 #include "frame/cli.h"
 
 /* Finds the member whose key is used, without a passphrase. Returns 0 or the exit status. */
-int todo_own_id(struct cli *cli, char id[LIMIT_ID_BYTES + 1]) MUST_USE;
+int todo_own_id(struct cli *cli, const char **id) MUST_USE;
 
 /* Asks for the list of a member, without printing anything. cli->client must be open. If the query
  * fails, the answer is missing and `code` has the reason. */

@@ -29,7 +29,7 @@
 #define CHANGE_COLUMN 17u /* after "17:00  reminder  " */
 
 struct following {
-    char member[LIMIT_ID_BYTES + 1];
+    const char *member;
     uint64_t changes_left;
     uint64_t until_ms;    /* monotonic */
     uint64_t read_ms;     /* monotonic time of the last reading */
@@ -291,7 +291,7 @@ int todo_watch(struct cli *cli, uint64_t changes_left, uint64_t until_ms)
     if (args_given(&cli->args, "from")) {
         return cli_usage(cli, "--mine starts with your whole to-do list: leave out --from");
     }
-    int status = todo_own_id(cli, following.member);
+    int status = todo_own_id(cli, &following.member);
     if (status == 0) {
         status = session_connect(cli);
     }
