@@ -218,4 +218,14 @@ questions:
     assert.deepEqual([question.title, question.method, question.none, question.order], ['Which logo?', 'ranked', 'Keep it', 'shuffled']);
     assert.deepEqual(question.options.map(({ id, title, proposal }) => [id, title, proposal]), [['fox', 'A fox', null], ['P-20', 'An owl', 'P-20']]);
   });
+
+  await t.test('the example after poll open has no more options than a ballot may have', async () => {
+    for (const [most, example] of [[1, 'a  (one option, or none)'], [2, 'a,b  (at most 2 that you approve, or none)']]) {
+      const id = `most-${most}`;
+      await cluster.json(['policy', 'put', id, write(`${id}.json`, JSON.stringify({ method: 'approval', most, pass: [0, 1, '>='] }))]);
+      const opened = await cluster.conclave(['poll', 'open', id, '--title', 'Which?', '--policy', id, '--for', '2d', '--option', 'a=A', '--option', 'b=B', '--option', 'c=C']);
+      assert.equal(opened.out.split('\n')[1], `vote with: conclave vote ${id} ${example}`, opened.error);
+      await cluster.json(['vote', id, example.split(' ')[0], '--key', path.join(cluster.directory, 'keys/ada.key')]);
+    }
+  });
 });

@@ -264,8 +264,14 @@ static const char *example_of(struct answer question, const char **meaning)
         *meaning = "a score for each option";
         return answer_format(question, "{options.0.id}:{rule.max},...");
     }
-    *meaning = answer_is(question, "rule.method", "approval") ? "all that you approve, or none"
-                                                              : "the best first";
+    uint64_t most = answer_u64(question, "rule.most");
+    if (most == 1) {
+        *meaning = "one option, or none";
+        return answer_text(question, "options.0.id");
+    }
+    *meaning = !answer_is(question, "rule.method", "approval") ? "the best first"
+               : most > 0 ? answer_format(question, "at most {rule.most} that you approve, or none")
+                          : "all that you approve, or none";
     return answer_format(question, "{options.0.id}[,{options.1.id}]");
 }
 
