@@ -55,21 +55,21 @@ static bool has_offset(const char *text)
 bool past_parse(const char *text, uint64_t now_ms, bool starts, uint64_t *time_ms)
 {
     ASSERT(text != NULL && time_ms != NULL);
-    char day[32];
+    struct scope scope = {0};
     struct until found;
     bool named = !isdigit((unsigned char)text[0]);
     /* avoids an underflow if the clock is not set */
     now_ms = now_ms > 30u * DAY_MS ? now_ms : 30u * DAY_MS;
     bool valid;
-    if (strncasecmp(text, YESTERDAY, strlen(YESTERDAY)) == 0 && strlen(text) < sizeof day) {
-        (void)snprintf(day, sizeof day, "today%s", text + strlen(YESTERDAY));
-        text = day;
-        valid = until_parse(text, end_of_day_before(now_ms), &found);
+    if (strncasecmp(text, YESTERDAY, strlen(YESTERDAY)) == 0) {
+        const char *day = scope_format(&scope, "today%s", text + strlen(YESTERDAY));
+        valid = until_parse(day, end_of_day_before(now_ms), &found);
     } else if (strncasecmp(text, "to", 2) == 0) { /* "today" or "tomorrow" */
         valid = until_parse(text, now_ms, &found);
     } else {
         valid = parse_last(text, now_ms - (named ? 8u : 2u) * DAY_MS, now_ms, &found);
     }
+    scope_clear(&scope);
     if (!valid) {
         return false;
     }

@@ -172,22 +172,17 @@ static bool parse_day_name(const char *text, uint64_t now_ms, uint64_t *time_ms,
 /* Parses a time of day, such as "17:00". Finds the next time at which clocks show it. */
 static bool parse_clock(const char *text, uint64_t now_ms, uint64_t *time_ms)
 {
-    static const char *const days[] = {"today", "tomorrow"};
-    char day[32];
+    struct scope scope = {0};
     bool whole_day;
-    if (strlen(text) > strlen("12:00 pm")) {
-        return false;
+    bool valid =
+        strlen(text) <= strlen("12:00 pm") &&
+        parse_day_name(scope_format(&scope, "today %s", text), now_ms, time_ms, &whole_day);
+    if (valid && *time_ms <= now_ms) {
+        valid =
+            parse_day_name(scope_format(&scope, "tomorrow %s", text), now_ms, time_ms, &whole_day);
     }
-    for (size_t i = 0; i < sizeof days / sizeof days[0]; i++) {
-        snprintf(day, sizeof day, "%s %s", days[i], text);
-        if (!parse_day_name(day, now_ms, time_ms, &whole_day)) {
-            return false;
-        }
-        if (*time_ms > now_ms) {
-            break;
-        }
-    }
-    return true;
+    scope_clear(&scope);
+    return valid;
 }
 
 bool until_parse_duration(const char *text, uint64_t *duration_ms)

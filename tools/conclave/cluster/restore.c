@@ -28,7 +28,6 @@
 struct restoring {
     struct init init;
     struct genesis_former former;
-    char name[LIMIT_NAME_BYTES + 1];
     char backup[CLI_PATH_BYTES]; /* absolute path */
     uint64_t despite_index;      /* --despite-entry; 0: not given */
     bool disputed;
@@ -101,15 +100,14 @@ static int read_head(struct cli *cli, struct restoring *restoring)
         head = answer_own(&cli->scope, head.json);
     }
     const char *given = args_text(&cli->args, "name");
-    snprintf(restoring->name, sizeof restoring->name, "%s",
-             given != NULL ? given : answer_text(head, "name"));
+    restoring->init.name = scope_format(&cli->scope, "%.*s", (int)LIMIT_NAME_BYTES,
+                                        given != NULL ? given : answer_text(head, "name"));
     copy_recovery(&restoring->former, head);
     buffer_close(&text);
     if (file != NULL) {
         (void)fclose(file);
     }
-    restoring->init.name = restoring->name;
-    return cli->scope.failed ? cli_no_memory(cli) : init_check_name(cli, restoring->name);
+    return cli->scope.failed ? cli_no_memory(cli) : init_check_name(cli, restoring->init.name);
 }
 
 static int check_chair(struct cli *cli, struct audit *audit)

@@ -93,6 +93,13 @@ int64_t own_clock_offset(const struct cli *cli, struct answer reply)
     return time.known || log_ms == 0 ? time.offset_ms : (int64_t)(time.now_ms - log_ms);
 }
 
+static const char *offset_text(struct scope *scope, int64_t offset_ms)
+{
+    char text[DURATION_CLOCK_BYTES];
+    duration_clock_words(offset_ms, text);
+    return scope_copy(scope, slice_of_text(text));
+}
+
 void own_clock_say(struct cli *cli, int64_t offset_ms, bool opens_poll)
 {
     ASSERT(cli != NULL);
@@ -100,12 +107,10 @@ void own_clock_say(struct cli *cli, int64_t offset_ms, bool opens_poll)
         duration_size(offset_ms) <= (opens_poll ? OFF_FOR_POLLS_MS : OFF_MS)) {
         return;
     }
-    char words[DURATION_CLOCK_BYTES];
-    duration_clock_words(offset_ms, words);
     cli->clock_said = true;
     (void)fflush(cli->output.file);
-    fprintf(cli->output.error, "conclave: your clock is %s%s\n", words,
-            opens_poll ? ", by which the poll closes" : "");
+    fprintf(cli->output.error, "conclave: your clock is %s%s\n",
+            offset_text(&cli->scope, offset_ms), opens_poll ? ", by which the poll closes" : "");
 }
 
 void own_clock_add(json_t *reply, int64_t offset_ms)
@@ -120,8 +125,6 @@ const char *own_clock_hint(struct scope *scope, int64_t offset_ms)
     if (duration_size(offset_ms) <= OFF_MS) {
         return NULL;
     }
-    char words[DURATION_CLOCK_BYTES];
-    duration_clock_words(offset_ms, words);
     return scope_format(scope, "your clock is %s: correct the clock that is wrong, and try again",
-                        words);
+                        offset_text(scope, offset_ms));
 }

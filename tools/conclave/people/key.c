@@ -17,23 +17,21 @@
 bool key_make_parents(const char *path)
 {
     ASSERT(path != NULL);
-    char part[CLI_PATH_BYTES];
-    size_t size = strlen(path);
-    if (size >= sizeof part) {
+    if (strlen(path) >= CLI_PATH_BYTES) {
         errno = ENAMETOOLONG;
         return false;
     }
-    memcpy(part, path, size + 1);
-    for (char *at = part + (size > 0); *at != '\0'; at++) {
-        if (*at == '/') {
-            *at = '\0';
-            if (mkdir(part, 0700) != 0 && errno != EEXIST) {
-                return false;
-            }
-            *at = '/';
+    struct scope scope = {0};
+    int cause = 0;
+    for (size_t i = 0; cause == 0 && path[i] != '\0'; i++) {
+        if (i > 0 && path[i] == '/' && mkdir(scope_copy(&scope, slice_of(path, i)), 0700) != 0 &&
+            errno != EEXIST) {
+            cause = scope.failed ? ENOMEM : errno;
         }
+        scope_clear(&scope);
     }
-    return true;
+    errno = cause;
+    return cause == 0;
 }
 
 int key_create(struct cli *cli, const char *path, const char *id, struct auth_key *key,

@@ -360,14 +360,12 @@ static json_t *labels_json(const char *labels, uint32_t count)
 }
 
 /* Returns the fields with which a person would be admitted, as a new reference. */
-static json_t *describe(const struct admission *admission, const struct person *person)
+static json_t *describe(struct scope *scope, const struct admission *admission,
+                        const struct person *person)
 {
     const char *classes = (const char *)admission->people.labels.data + person->labels;
     const char *roles = classes + labels_size(classes, person->class_count);
-    char key[AUTH_PUBLIC_KEY_TEXT_BYTES] = "";
-    if (person->has_key) {
-        auth_public_key_text(person->key, key);
-    }
+    const char *key = person->has_key ? key_public_text(scope, person->key) : "";
     return json_pack("{s:s, s:s, s:s, s:s, s:o, s:o, s:o, s:s}", "id", person->id, "name",
                      person->name[0] == '\0' ? person->id : person->name, "kind",
                      person->kind[0] == '\0' ? "model" : person->kind, "status",
@@ -397,7 +395,7 @@ static int show_missing(struct admission *admission)
     struct output_table table;
     listing_table_init(&table, columns);
     for (size_t i = 0; i < admission->missing_count; i++) {
-        struct answer member = answer_own(&row, describe(admission, admission->missing[i]));
+        struct answer member = answer_own(&row, describe(&row, admission, admission->missing[i]));
         if (cli->output.json) {
             (void)json_array_append(members, member.json);
         } else {
