@@ -64,7 +64,7 @@ static int complete_option(struct cli *cli, json_t *option)
                       .json != NULL;
     scope_clear(&scope);
     if (!exists && cli_source(cli)->code != CONCLAVE_UNKNOWN_PROPOSAL) {
-        return cli_failure(cli, NULL);
+        return cli_query_failure(cli, cli_source(cli)->code);
     }
     (void)json_object_set_new(option, exists ? "proposal" : "title", json_string(id));
     return 0;

@@ -52,7 +52,7 @@ static struct answer find_voter(struct cli *cli, const char *poll)
         }
     }
     cli->status = roll.code != CONCLAVE_OK && roll.code != CONCLAVE_UNKNOWN_MEMBER
-                      ? cli_failure(cli, NULL)
+                      ? cli_query_failure(cli, roll.code)
                       : cli_error(cli, CONCLAVE_NOT_ON_ROLL, NULL,
                                   "%s is not on the roll of the poll %s", cli->author, poll);
     return answer_borrow(&cli->scope, NULL);
