@@ -25,7 +25,7 @@
  *      (governance/poll/roll_share.h)
  *    - the record of a poll names the chair who ended it early (governance/poll/decision.h)
  *    - an index sorts lists by what is open and newest (governance/state/recent.h)
- *    - refusals are stored as data, without a sentence (common/codec/refusals.h)
+ *    - refusals are stored as data, without a sentence (common/codec/refusals/)
  *    - the events of each entry are stored (governance/state/event_record.h)
  * 5  no single command, node or member harms everybody:
  *    - the number 2^64-1 is refused in all bodies (governance/state/body.h)

@@ -39,7 +39,7 @@ static const struct detail {
 
 #define DETAILS (sizeof all_details / sizeof all_details[0])
 
-/* The sets of details that the rows of REFUSALS name. */
+/* The sets of details that the rows name. */
 enum {
     WITH_NOTHING = 0,
 #define X(upper, name, type) WITH_##upper = UINT64_C(1) << DETAIL_##upper,
@@ -52,9 +52,10 @@ static const struct row {
     const char *sentence;
     uint64_t details; /* WITH_* */
     enum conclave_code code;
-} rows[] = {{"", "", WITH_NOTHING, CONCLAVE_INTERNAL},
+} rows[] = {
+    {"", "", WITH_NOTHING, CONCLAVE_INTERNAL},
 #define X(reason, name, code, details, sentence) {name, sentence, details, CONCLAVE_##code},
-            REFUSALS(X)
+#include "common/codec/refusals/all.def"
 #undef X
 };
 
@@ -217,7 +218,7 @@ static const struct detail *find_detail(struct slice name)
     while (i < DETAILS && !slice_is_text(name, all_details[i].name)) {
         i++;
     }
-    ASSERT(i < DETAILS); /* every name in a sentence of refusals.h is a detail */
+    ASSERT(i < DETAILS); /* every name in a sentence is a detail */
     return &all_details[i];
 }
 

@@ -1,6 +1,6 @@
 /* Refusals as data: a reason and its details.
  *
- * A handler or a decoder names a row of common/codec/refusals.h, and gives the details of that row
+ * A handler or a decoder names a row of common/codec/refusals/, and gives the details of that row
  * by name:
  *
  *     return codec_refuse(error, REFUSAL_FIELD_MISSING, .field = slice_of_text("title"));
@@ -17,12 +17,52 @@
 
 #include "common/base/assert.h"
 #include "common/base/slice.h"
-#include "common/codec/refusals.h"
+
+/* The details: X(NAME, name, TYPE). TEXT: struct slice; INTEGER: int64_t; the others: uint64_t.
+ * They are stored in this order, so add new ones at the end. */
+#define REFUSAL_DETAILS(X)                                        \
+    X(FIELD, field, TEXT) /* of a body */                         \
+    X(KIND, kind, TEXT)   /* of a command */                      \
+    X(MEMBER, member, TEXT)                                       \
+    X(POLL, poll, TEXT)                                           \
+    X(QUESTION, question, TEXT)                                   \
+    X(PROPOSAL, proposal, TEXT)                                   \
+    X(POLICY, policy, TEXT)                                       \
+    X(DECISION, decision, TEXT)                                   \
+    X(LABEL, label, TEXT) /* a class, a role or a domain */       \
+    X(VALUE, value, TEXT) /* as in the command */                 \
+    X(OTHER, other, TEXT) /* the other member or decision */      \
+    X(STATE, state, TEXT) /* of a poll, member, proposal, etc. */ \
+    X(SCORE, score, INTEGER)                                      \
+    X(GOT, got, NUMBER)     /* the actual number */               \
+    X(LEAST, least, NUMBER) /* the lowest allowed number */       \
+    X(LIMIT, limit, NUMBER) /* the highest allowed number */      \
+    X(EXPECTED, expected, NUMBER)                                 \
+    X(CURRENT, current, NUMBER)                                   \
+    X(MIN, min, NUMBER)                                           \
+    X(MAX, max, NUMBER)                                           \
+    X(NUMERATOR, numerator, NUMBER)                               \
+    X(DENOMINATOR, denominator, NUMBER)                           \
+    X(COUNT, count, NUMBER)                                       \
+    X(TOTAL, total, NUMBER)                                       \
+    X(POSITION, position, NUMBER)                                 \
+    X(ENTRY, entry, NUMBER)                                       \
+    X(NODE, node, NUMBER)                                         \
+    X(BYTE, byte, BYTE) /* shown as a hexadecimal number */       \
+    X(TIME, time, TIME)                                           \
+    X(NOW, now, TIME)                                             \
+    X(GOT_MS, got_ms, DURATION)                                   \
+    X(LIMIT_MS, limit_ms, DURATION)                               \
+    X(COMMENT, comment, NUMBER)                                   \
+    X(TASK, task, NUMBER)                                         \
+    X(TRACK, track, TEXT)                                         \
+    X(STEP, step, TEXT) /* of a track */                          \
+    X(MEETING, meeting, TEXT)
 
 enum refusal_reason {
     REFUSAL_NONE, /* there is only a code or a text */
 #define X(reason, name, code, details, sentence) REFUSAL_##reason,
-    REFUSALS(X)
+#include "common/codec/refusals/all.def"
 #undef X
     REFUSAL_COUNT
 };

@@ -92,7 +92,7 @@ struct command {
     const struct role_rule *rule;        /* who may send the command; part of `schema` */
 };
 
-/* Refuses the current command for a reason in common/codec/refusals.h, and returns the reason's
+/* Refuses the current command for a reason in common/codec/refusals/, and returns the reason's
  * code: return refuse(context, REFUSAL_POLL_UNKNOWN, .poll = id); */
 #define refuse(context_, reason_, ...) \
     refuse_with(context_, reason_, &(const struct refusal_details){__VA_ARGS__})

@@ -1,7 +1,7 @@
 /* The sentences of refusals as state machine versions 2 and 3 store them. They must never change,
  * because nodes of the first release and old logs have the same bytes.
  * tests/unit/governance/test_refusals_3.c compares them with the texts of that release.
- * common/codec/refusals.h has the sentences that people read today.
+ * common/codec/refusals/ has the sentences that people read today.
  */
 #ifndef GOVERNANCE_SENTENCES_3_H
 #define GOVERNANCE_SENTENCES_3_H

@@ -81,9 +81,11 @@ static void every_refusal_is_stored_as_data(void **state)
 {
     (void)state;
     const struct refusal_details details = sample();
+    bool has_case[REFUSAL_COUNT] = {[REFUSAL_NONE] = true};
     assert_int_equal(sizeof cases / sizeof cases[0], REFUSAL_COUNT - 1);
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        assert_int_equal(cases[i].reason, i + 1);
+        assert_false(has_case[cases[i].reason]);
+        has_case[cases[i].reason] = true;
         json_t *reply = reply_under(STATE_VERSION_4, cases[i].reason, &details);
         machine_expect(reply,
                        "{'code': '%s', 'reason': '%s', 'details': %s, 'index': 9, 'position': 0, "
