@@ -24,7 +24,7 @@ const analyzerLimit = process.env.CONCLAVE_LONG_TESTS === '1' ? [] : ['-Xclang',
 const tools = {
   'clang-tidy': {
     build: 'build/clang',
-    settings: '.clang-tidy',
+    settings: '*.clang-tidy',
     batch: 3,
     options: ['-p', 'build/clang', '--quiet', ...analyzerLimit.map((argument) => `--extra-arg=${argument}`)],
   },
@@ -110,7 +110,8 @@ async function check(files, commands, number) {
 }
 
 mkdirSync(cache, { recursive: true });
-const common = [execFileSync(name, ['--version'], { encoding: 'utf8' }), hashOf(tool.settings), ...tool.options].join('\n');
+const settings = execFileSync('git', ['ls-files', tool.settings], { encoding: 'utf8' }).trim().split('\n');
+const common = [execFileSync(name, ['--version'], { encoding: 'utf8' }), ...settings.map(hashOf), ...tool.options].join('\n');
 const commands = readCommands();
 const dependencies = readDependencies();
 const files = name === 'cppcheck' ? [...commands.keys()] : named;
