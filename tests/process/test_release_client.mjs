@@ -19,10 +19,11 @@ const version = Number(process.env.CONCLAVE_OLD_VERSION);
 const support = path.join(sourceDirectory, 'tests/process/support');
 
 // Fails if `now` lacks something that `before` has. Both are lists of [step, output]. Ignores steps that `now` left out.
-function assertKept(promise, before, now) {
+// `reworded` has, for each step, the paths of texts that may have other words now.
+function assertKept(promise, before, now, reworded = {}) {
   const outputs = new Map(now);
   const broken = before.filter(([step]) => outputs.has(step))
-    .flatMap(([step, output]) => differences(output, outputs.get(step)).map((line) => `${step}: ${line}`));
+    .flatMap(([step, output]) => differences(output, outputs.get(step), reworded[step]).map((line) => `${step}: ${line}`));
   assert.ok(broken.length === 0, `broken promise: ${promise}\n${broken.join('\n')}`);
 }
 
@@ -208,10 +209,11 @@ test('programs of the release with new nodes', { timeout: 1_500_000 }, async (t)
 
   if (version >= 4) {
     await t.test('the HTTP routes and MCP tools of the release have the same answers', async () => {
-      for (const ask of [askGateway, askAgentServer]) {
+      const sentencesOfTools = { todo: ['.items[].do'], poll_get: ['.questions[].rule'] }; // they come from the catalogue
+      for (const [ask, reworded] of [[askGateway, {}], [askAgentServer, sentencesOfTools]]) {
         const before = neutral(model, await ask(release, model));
         for (const programs of [release, binaryDirectory]) {
-          assertKept(`${ask.name}, with the programs in ${programs}`, before, neutral(underLatest(), await ask(programs, underLatest())));
+          assertKept(`${ask.name}, with the programs in ${programs}`, before, neutral(underLatest(), await ask(programs, underLatest())), reworded);
         }
       }
     });

@@ -1,7 +1,7 @@
 // Compares the output of a program with what the release's program printed for the same commands. New fields and new elements are allowed.
 
 // Texts for people. They may be added or reworded, but not become empty.
-const PROSE = new Set(['message', 'hint', 'text', 'why', 'reason', 'do', 'rule']);
+const PROSE = new Set(['message', 'hint', 'text', 'why', 'reason']);
 
 // Numbers, hashes and keys differ between two clusters, so only their form counts. Words must be the same.
 function form(value) {
@@ -12,23 +12,24 @@ const isObject = (value) => value !== null && typeof value === 'object';
 const isTuple = (value) => value.length > 0 && !value.some(isObject);
 
 // Returns a line for each value in `before` that is missing or different in `now`. The elements of a list may be in another order, because
-// two clusters may have different leaders.
-export function differences(before, now, at = '') {
+// two clusters may have different leaders. `reworded` has the paths of further texts for people, such as ".items[].do".
+export function differences(before, now, reworded = [], at = '') {
   if (before === null) return []; // the release had no value here
   const changed = [`${at || 'the output'} was ${JSON.stringify(before)}, and is ${JSON.stringify(now)}`];
   if (!isObject(before) || !isObject(now)) {
-    const isSame = PROSE.has(at.replace(/.*\./, '')) ? before === '' || typeof now === 'string' && now !== '' : form(before) === form(now);
+    const isProse = PROSE.has(at.replace(/.*\./, '')) || reworded.includes(at.replace(/\[\d+\]/g, '[]'));
+    const isSame = isProse ? before === '' || typeof now === 'string' && now !== '' : form(before) === form(now);
     return isSame ? [] : changed;
   }
   if (Array.isArray(before) !== Array.isArray(now)) return changed;
   if (!Array.isArray(before)) {
-    return Object.keys(before).flatMap((key) => (key in now ? differences(before[key], now[key], `${at}.${key}`) : [`${at}.${key} is gone`]));
+    return Object.keys(before).flatMap((key) => (key in now ? differences(before[key], now[key], reworded, `${at}.${key}`) : [`${at}.${key} is gone`]));
   }
   if (isTuple(before)) return before.length === now.length && before.every((element, i) => form(element) === form(now[i])) ? [] : changed;
   return before.flatMap((element, i) => {
     let nearest = [`${at}[${i}] is gone`];
     for (const candidate of now) {
-      const found = differences(element, candidate, `${at}[${i}]`);
+      const found = differences(element, candidate, reworded, `${at}[${i}]`);
       if (found.length === 0) return [];
       if (isObject(candidate) && (nearest[0].endsWith(`[${i}] is gone`) || found.length < nearest.length)) nearest = found;
     }
