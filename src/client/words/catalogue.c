@@ -3,9 +3,12 @@
 
 #include <fnmatch.h>
 #include <inttypes.h>
+#include <regex.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+#include "common/base/bounded_file.h"
 
 #define ID_BYTES      64u /* holds the longest id with its suffix */
 #define PATTERN_BYTES 32u
@@ -138,7 +141,30 @@ static const char *check_text(struct scope *scope, const char *text, const char 
                                 english);
         }
     }
+    for (const char *at = strchr(english, '{'); at != NULL && text[0] != '\0';
+         at = strchr(at + 1, '{')) {
+        const char *name = scope_copy(scope, slice_of(at, strcspn(at, "}") + 1));
+        if (strstr(text, name) == NULL && strcmp(name, "{count}") != 0) { /* "a day" needs none */
+            return scope_format(scope, "lacks the value %s; the English text is: %s", name,
+                                english);
+        }
+    }
     return NULL;
+}
+
+/* Returns whether `text` is a language, with an optional script, region and variant (RFC 5646,
+ * section 2.1). Browsers throw an exception for a malformed tag. */
+static bool is_language_tag(const char *text)
+{
+    static const char pattern[] = "^[a-z]{2,3}(-[a-z]{4})?(-[a-z]{2}|-[0-9]{3})?"
+                                  "(-[a-z0-9]{5,8}|-[0-9][a-z0-9]{3})?$";
+    regex_t tag;
+    if (regcomp(&tag, pattern, REG_EXTENDED | REG_ICASE | REG_NOSUB) != 0) {
+        return false;
+    }
+    bool is_tag = regexec(&tag, text, 0, NULL, 0) == 0;
+    regfree(&tag);
+    return is_tag;
 }
 
 /* Returns an error message for an invalid entry of a translation, or NULL. */
@@ -155,9 +181,9 @@ static const char *check_entry(struct scope *scope, const json_t *file, const ch
                    : "is not a list of patterns for numbers, such as \"1 *[!1]1\"";
     }
     if (strcmp(id, "language") == 0) {
-        return text[strspn(text, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-")]
-                   ? "is not a language tag, such as \"de\" or \"pt-BR\""
-                   : NULL;
+        return text[0] == '\0' || is_language_tag(text)
+                   ? NULL
+                   : "is not a language tag, such as \"de\" or \"pt-BR\"";
     }
     const char *stem = plural_stem(scope, id);
     const char *english = stem == NULL ? find_english(id)
@@ -179,16 +205,43 @@ static void unload(void *file)
     json_decref(file);
 }
 
+/* Parses the file, which may begin with a byte order mark. Returns NULL, or an error message. */
+static const char *read_file(struct scope *scope, const char *path, json_t **json)
+{
+    enum conclave_code code;
+    char why[FILE_OWNER_TEXT_BYTES];
+    FILE *file = bounded_file_open(path, BOUNDED_FILE_SETTINGS_BYTES, NULL, &code, why);
+    if (file == NULL) {
+        return scope_format(scope, "%s cannot be read: %s", path, why);
+    }
+    unsigned char start[3];
+    size_t size = fread(start, 1, sizeof start, file);
+    bool is_utf16 = size >= 2 && (start[0] >= 0xfe || start[0] == 0 || start[1] == 0);
+    if (size < sizeof start || memcmp(start, "\xef\xbb\xbf", sizeof start) != 0) {
+        rewind(file);
+    }
+    json_error_t error;
+    *json = json_loadf(file, JSON_REJECT_DUPLICATES, &error);
+    (void)fclose(file);
+    if (*json != NULL) {
+        return NULL;
+    }
+    if (is_utf16 || json_error_code(&error) == json_error_invalid_utf8) {
+        return scope_format(scope, "%s is %s: save it as UTF-8", path,
+                            is_utf16 ? "in UTF-16" : "in another encoding");
+    }
+    return scope_format(scope, "%s, line %d: invalid JSON: %s", path, error.line, error.text);
+}
+
 const char *catalogue_load(struct scope *scope, const char *path)
 {
     if (path == NULL || path[0] == '\0') {
         return NULL;
     }
-    json_error_t error;
-    json_t *file = json_load_file(path, JSON_REJECT_DUPLICATES, &error);
-    if (file == NULL) {
-        return error.line > 0 ? scope_format(scope, "%s, line %d: %s", path, error.line, error.text)
-                              : scope_format(scope, "%s", error.text);
+    json_t *file = NULL;
+    const char *unreadable = read_file(scope, path, &file);
+    if (unreadable != NULL) {
+        return unreadable;
     }
     if (scope_own(scope, file, unload) == NULL) {
         return "out of memory";

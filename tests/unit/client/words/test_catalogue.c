@@ -103,6 +103,12 @@ static void bad_translations_are_refused(void **state)
         {"{'time.hours_few': 'godziny'}", "needs the entry \"plural.few\""},
         {"{'plural.few': 'n % 10 = 2'}", "is not a list of patterns for numbers"},
         {"{'language': 'po polsku'}", "is not a language tag"},
+        {"{'language': 'p'}", "is not a language tag"},
+        {"{'language': 'pl-'}", "is not a language tag"},
+        {"{'time.in': 'zaraz'}", "lacks the value {duration}; the English text is: in {dur"},
+        {"\xff\xfe{", "words.json is in UTF-16: save it as UTF-8"},
+        {"{'time.now': 'f\xfcr'}", "words.json is in another encoding: save it as UTF-8"},
+        {"teraz", "words.json, line 1: invalid JSON: "},
     };
     struct scope scope = {0};
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
@@ -117,6 +123,15 @@ static void bad_translations_are_refused(void **state)
     scope_clear(&scope);
 }
 
+static void a_byte_order_mark_is_skipped(void **state)
+{
+    (void)state;
+    struct scope scope = {0};
+    assert_null(load(&scope, "\xef\xbb\xbf{'language': 'pl-PL', 'time.now': 'teraz'}"));
+    assert_string_equal(catalogue_find("time.now"), "teraz");
+    scope_clear(&scope);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -124,6 +139,7 @@ int main(void)
         cmocka_unit_test(a_translation_has_its_own_plural_forms),
         cmocka_unit_test(missing_and_empty_messages_stay_english),
         cmocka_unit_test(bad_translations_are_refused),
+        cmocka_unit_test(a_byte_order_mark_is_skipped),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

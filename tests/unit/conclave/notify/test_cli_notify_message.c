@@ -178,7 +178,8 @@ static void a_translated_subject_stays_ascii(void **state)
     char path[SCRATCH_PATH_BYTES];
     scratch_make(directory);
     scratch_join(path, directory, "words.json");
-    json_t *translation = json_pack("{s:s}", "todo.mail_subject", "żżżżżżżżżżżżżżżżżżżż");
+    json_t *translation = json_pack("{s:s, s:s}", "todo.mail_subject", "{text}",
+                                    "todo.waiting_other", "żżżżżżżżżżżżżżżżżżżż");
     assert_int_equal(json_dump_file(scope_json(&scope, translation), path, 0), 0);
     assert_null(catalogue_load(&scope, path));
     scratch_remove(directory);
