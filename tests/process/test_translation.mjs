@@ -46,18 +46,30 @@ const withoutPaths = (code) => code.replace(/\b(answer_\w+|words_number) ?\((?:[
 
 const sources = ['src/client', 'tools/conclave', 'tools/conclave-web/server'].flatMap((folder) => sourcesIn(folder, /\.c$/))
   .filter(({ code }) => code.includes('#include "client/words/'));
+const families = new Set([...messages.keys()].map((id) => id.split('.')[0]));
+const described = new Set(sourcesIn('src/common/schema', /\.[ch]$/).flatMap(({ code }) => literalsOf(code)));
+
+// The ids that the pages name. Of `step.end.${end}`, this is the prefix.
+const idsInPages = sourcesIn('tools/conclave-web/pages', /(?<!\.d)\.tsx?$/).filter(({ code }) => /\/(words\.ts|time\.tsx)'/.test(code))
+  .flatMap(({ code }) => [...code.matchAll(/['"`]([a-z]+\.[\w.]*)(?:['"`]|\$\{)/g)].map(([, id]) => id))
+  .filter((id) => families.has(id.split('.')[0]) && !described.has(id)) // commands and events have similar names
+  .flatMap((id) => (id === 'time.' ? ['years', 'months', 'days', 'hours', 'minutes', 'seconds'].map((unit) => id + unit) : [id]));
 
 test('each message of the catalogue is used', () => {
   const worded = sources.filter(({ file }) => !file.startsWith('tools/conclave-web/')); // the gateway's prefixes only pass messages on
-  const used = new Set(worded.flatMap(({ code }) => literalsOf(withoutPaths(code))).flatMap(idsOf));
-  const pages = sourcesIn('tools/conclave-web/pages/lib', /^time\.tsx$/)[0].code;
-  const isInPages = (id) => pages.includes(`'${id}'`) || pages.includes(`'${id.replace(/^time\.(\w+)s$/, '$1')}'`);
-  assert.deepEqual([...messages.keys()].filter((id) => !used.has(id) && !isInPages(id)), []);
+  const idsIn = (code) => literalsOf(withoutPaths(code)).filter((text) => !text.endsWith('.') || /words_(id|lookup)\(/.test(code)); // others are no prefixes of ids
+  const used = new Set(worded.flatMap(({ code }) => idsIn(code)).flatMap(idsOf));
+  for (const id of idsInPages.flatMap(idsOf)) used.add(id);
+  assert.deepEqual([...messages.keys()].filter((id) => !used.has(id)), []);
+});
+
+test('each id in the pages has a message, which the gateway sends', () => {
+  const sent = literalsOf(/prefixes\[\] = \{[^}]*/.exec(sourcesIn('tools/conclave-web/server/api', /^words\.c$/)[0].code)[0]);
+  assert.ok(idsInPages.length > 20);
+  assert.deepEqual(idsInPages.filter((id) => idsOf(id).length === 0 || !sent.some((prefix) => id.startsWith(prefix))), []);
 });
 
 test('each id in the sources has a message, which gets all its values', () => {
-  const families = new Set([...messages.keys()].map((id) => id.split('.')[0]));
-  const described = new Set(sourcesIn('src/common/schema', /\.[ch]$/).flatMap(({ code }) => literalsOf(code)));
   const isOtherName = (text) => described.has(text) || text.split('.').every((key) => described.has(key) || /^\d+$/.test(key));
   const problems = [];
   for (const { file, code } of sources) {

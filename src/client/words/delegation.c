@@ -8,7 +8,7 @@ static const char *with_weight(const char *text, struct answer heads, struct ans
 {
     return answer_u64(heads, "") == answer_u64(weight, "")
                ? text
-               : words_say(heads.scope, "delegation.weight", "text", text, "weight",
+               : words_say(heads.scope, "count.weight", "text", text, "weight",
                            words_number(weight, ""));
 }
 

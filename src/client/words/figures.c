@@ -13,13 +13,21 @@ static uint64_t least(struct answer tally, const char *share, const char *of)
     return result_least(answer_at(tally, share), answer_u64(tally, of));
 }
 
+const char *words_voted(struct scope *scope, uint64_t voted, uint64_t roll)
+{
+    return words_count(scope, "count.voted", voted, "roll", phrase_number(scope, roll));
+}
+
+const char *words_voted_share(struct scope *scope, uint64_t voted, uint64_t roll)
+{
+    return words_note(scope, words_voted(scope, voted, roll), phrase_share(scope, voted, roll));
+}
+
 const char *words_turnout(struct answer tally)
 {
     struct scope *scope = tally.scope;
-    uint64_t voted = result_voted(tally);
-    const char *text = words_count(scope, "figures.turnout", voted, "roll",
-                                   words_number(tally, "roll.heads"), "share",
-                                   phrase_share(scope, voted, answer_u64(tally, "roll.heads")));
+    const char *text =
+        words_voted_share(scope, result_voted(tally), answer_u64(tally, "roll.heads"));
     if (!answer_has(tally, "rule.quorum")) {
         return text;
     }
@@ -63,7 +71,9 @@ const char *words_vetoes(struct answer tally)
         return "";
     }
     if (answer_u64(tally, "verdict.veto.1") == 0) {
-        return words_say(scope, "figures.no_vetoers", "class", class);
+        bool of_answers = answer_is(tally, "rule.veto.share_of", "answered");
+        return words_say(scope, of_answers ? "figures.no_vetoer_answered" : "figures.no_vetoers",
+                         "class", class);
     }
     return words_count(scope, revise < reject ? "figures.vetoes_revise" : "figures.vetoes",
                        answer_u64(tally, "verdict.veto.0"), "of",

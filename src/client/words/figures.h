@@ -5,6 +5,10 @@
 
 #include "client/words/question.h"
 
+/* These return "2 of 8 voted" and "2 of 8 voted (25 %)". */
+const char *words_voted(struct scope *scope, uint64_t voted, uint64_t roll);
+const char *words_voted_share(struct scope *scope, uint64_t voted, uint64_t roll);
+
 /* Returns how many members voted, and whether they meet the quorum. */
 const char *words_turnout(struct answer tally);
 

@@ -67,7 +67,7 @@ static const char *active_step(struct answer step, uint64_t now_ms)
     }
     if (due_ms > 0 && now_ms > 0) {
         bool is_late = answer_has(step, "late") || due_ms < now_ms;
-        words_add(parts, words_say(scope, is_late ? "step.was_due" : "step.due", "day",
+        words_add(parts, words_say(scope, is_late ? "time.was_due" : "time.due", "time",
                                    words_day(scope, due_ms, now_ms, true)));
     }
     const char *text = words_list_join(parts, words_comma());

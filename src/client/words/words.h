@@ -2,7 +2,7 @@
  * these functions to word one fact each, for the command line, MCP, reports, notifications and
  * pages:
  *
- *     words_say(scope, "step.due", "day", day)          "due Friday"
+ *     words_say(scope, "time.due", "time", day)         "due Friday"
  *     words_count(scope, "time.days", 3)                "3 days"
  *
  * A message begins with a small letter and has no full stop, so that it fits into a field or into

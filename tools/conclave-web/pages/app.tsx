@@ -3,11 +3,11 @@
 import { render, type ComponentType } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { useArrival } from './lib/arrival.ts';
-import { follow } from './lib/live.ts';
+import { follow, watchState } from './lib/live.ts';
 import { followLinks, match, useLocation } from './lib/router.ts';
 import { useToken } from './lib/token.ts';
 import { showInvisible } from './lib/visible.ts';
-import { loadWords } from './lib/words.ts';
+import { loadWords, wordsLoaded } from './lib/words.ts';
 import { Boundary, Frame } from './parts/frame.tsx';
 import { NewKeys } from './parts/new_keys.tsx';
 import { Heading } from './parts/parts.tsx';
@@ -104,6 +104,11 @@ function App() {
       left = true;
     };
   }, [path]);
+  useEffect(() => {
+    // If the cluster was slow or down, the catalogue arrives after the page.
+    wordsLoaded.then(() => show((present) => present && { ...present }));
+    return watchState((state) => state === 'live' && loadWords());
+  }, []);
   useArrival(shown?.path);
   return (
     <Frame path={path}>

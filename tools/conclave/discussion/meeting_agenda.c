@@ -7,6 +7,7 @@
 #include <inttypes.h>
 #include <time.h>
 
+#include "client/words/figures.h"
 #include "client/words/outcome.h"
 #include "client/words/step.h"
 #include "client/words/time.h"
@@ -172,17 +173,20 @@ static const char *remark(const struct agenda *agenda, enum section_number secti
 {
     switch (section) {
     case VOTES:
-        return scope_format(item.scope, "%s, closes %s",
-                            answer_format(item, "{voted} of {roll.heads} have voted"),
-                            due_text(agenda, item, "closes_at"));
+        return words_commas(
+            item.scope,
+            words_voted(item.scope, answer_u64(item, "voted"), answer_u64(item, "roll.heads")),
+            words_say(item.scope, "time.closes", "time", due_text(agenda, item, "closes_at")));
     case DISCUSSIONS:
         return discussion_counts_text(item);
     case STEPS:
         return words_step(answer_at(item, "step"), agenda->now_ms);
     case TASKS:
-        return scope_format(item.scope, "%s, %s%s", answer_text(item, "owner"),
-                            answer_u64(item, "due") < agenda->now_ms ? "" : "due ",
-                            due_text(agenda, item, "due"));
+        return words_commas(
+            item.scope, answer_text(item, "owner"),
+            answer_u64(item, "due") < agenda->now_ms
+                ? due_text(agenda, item, "due")
+                : words_say(item.scope, "time.due", "time", due_text(agenda, item, "due")));
     default:
         return words_outcome(item.scope, answer_text(item, "outcome"));
     }

@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "client/answer/phrase.h"
+#include "client/words/figures.h"
 #include "frame/own_clock.h"
 #include "terminal/prompt.h"
 #include "frame/session.h"
@@ -15,9 +16,10 @@ static int ask(struct cli *cli, struct answer poll, uint64_t left_ms)
     struct prompt prompt;
     bool yes = false;
     output_safe(output, OUTPUT_BOLD, answer_text(poll, "id"));
-    output_print(output, OUTPUT_PLAIN, " is open for another %s; %s have voted.\n",
-                 phrase_duration(poll.scope, left_ms),
-                 answer_format(poll, "{ballots} of {roll.heads}"));
+    output_print(
+        output, OUTPUT_PLAIN, " is open for another %s; %s.\n",
+        phrase_duration(poll.scope, left_ms),
+        words_voted(poll.scope, answer_u64(poll, "ballots"), answer_u64(poll, "roll.heads")));
     prompt_open(&prompt, output, stdin);
     bool answered = prompt_confirm(&prompt, "Close it now? This cannot be undone. [y/N]: ", &yes);
     int signal_number = prompt_close(&prompt);

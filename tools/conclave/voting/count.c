@@ -25,23 +25,31 @@ enum output_style count_outcome_style(const char *outcome)
                                                  : OUTPUT_BAD;
 }
 
-/* Prints the number of voters and their weight, or one number if both are equal because each voter
- * has the weight 1. `carried` counts the voters for whom a delegate voted. */
+/* Adds the weight to a text about `heads` voters, unless each voter has the weight 1. */
+static const char *with_weight(const char *text, uint64_t heads, struct answer weight)
+{
+    return answer_u64(weight, "") == heads ? text
+                                           : words_say(weight.scope, "count.weight", "text", text,
+                                                       "weight", answer_format(weight, "{|0}"));
+}
+
+static const char *amount_of(struct answer voters)
+{
+    return with_weight(answer_format(voters, "{0|0}"), answer_u64(voters, "0"),
+                       answer_at(voters, "1"));
+}
+
+/* Prints the number of voters and their weight. `carried` counts the voters for whom a delegate
+ * voted. */
 static void print_amount(const struct output *output, struct answer voters, struct answer carried)
 {
-    const struct answer parts[] = {voters, carried};
-    for (size_t i = 0; i < 2; i++) {
-        uint64_t heads = answer_u64(parts[i], "0");
-        uint64_t weight = answer_u64(parts[i], "1");
-        if (i == 0 || heads > 0) {
-            output_print(output, OUTPUT_PLAIN, "%s%" PRIu64, i == 0 ? "" : ", and ", heads);
-            if (heads != weight) {
-                output_print(output, OUTPUT_PLAIN, " (weight %" PRIu64 ")", weight);
-            }
-            output_print(output, OUTPUT_PLAIN, "%s", i == 0 ? "" : " by delegates");
-        }
+    struct scope *scope = voters.scope;
+    const char *text = amount_of(voters);
+    if (answer_u64(carried, "0") > 0) {
+        text = words_say(scope, "count.and", "text", text, "more",
+                         words_say(scope, "count.by_delegates", "votes", amount_of(carried)));
     }
-    output_print(output, OUTPUT_PLAIN, "\n");
+    output_print(output, OUTPUT_PLAIN, "%s\n", text);
 }
 
 /* Returns the width of bars. They are shorter beside numbers of carried votes. */
@@ -72,23 +80,23 @@ static void print_answers(const struct output *output, struct answer tally)
         uint64_t sum = answer_u64(tally, "score_sum") + answer_u64(tally, "carried.score_sum");
         count_name(output, "sum");
         output_bar(output, sum, answer_u64(support, "1"), bar_columns(output, tally), OUTPUT_GOOD);
-        output_print(output, OUTPUT_PLAIN, "%" PRIu64 " of %" PRIu64 "\n", sum,
-                     answer_u64(support, "1"));
+        output_print(output, OUTPUT_PLAIN, "%s\n",
+                     words_say(tally.scope, "count.of", "have",
+                               scope_format(tally.scope, "%" PRIu64, sum), "of",
+                               answer_format(support, "{1|0}")));
     } else {
         print_bar(output, "yes", tally, "yes", OUTPUT_GOOD);
         print_bar(output, "no", tally, "no", OUTPUT_BAD);
         print_bar(output, "abstain", tally, "abstain", OUTPUT_DIM);
     }
     count_name(output, "answers");
+    const char *text = words_say(
+        tally.scope, "count.answers", "answers", answer_format(tally, "{answers|0}"), "ballots",
+        answer_format(tally, "{ballots|0}"), "left_out", answer_format(tally, "{left_out|0}"),
+        "roll", answer_format(tally, "{roll.heads|0}"));
     output_words(
         output, COUNT_TEXT,
-        scope_join(tally.scope, " ",
-                   answer_format(
-                       tally, "{answers|0} of {ballots|0} ballots answer this question; "
-                              "{left_out|0} leave it out; {roll.heads|0} members are on the roll"),
-                   answer_u64(tally, "roll.weight") == answer_u64(tally, "roll.heads")
-                       ? ""
-                       : answer_format(tally, "(weight {roll.weight|0})")));
+        with_weight(text, answer_u64(tally, "roll.heads"), answer_at(tally, "roll.weight")));
 }
 
 /* Prints the conditions of the rule, such as "57/100 >= 60/100: no", one a line. */
@@ -102,10 +110,11 @@ static void print_conditions(const struct output *output, struct answer tally)
         count_name(output, condition->name);
         for (size_t j = 0; j < condition->part_count; j++) {
             const struct condition_part *part = &condition->parts[j];
-            column += text_width(part->text) + strlen(part->holds ? "; : yes" : "; : no");
+            const char *verdict =
+                words_say(tally.scope, part->holds ? "count.holds" : "count.fails");
+            column += text_width(part->text) + strlen("; : ") + text_width(verdict);
             output_print(output, OUTPUT_PLAIN, "%s%s: ", j == 0 ? "" : "; ", part->text);
-            output_print(output, part->good ? OUTPUT_GOOD : OUTPUT_BAD, "%s",
-                         part->holds ? "yes" : "no");
+            output_print(output, part->good ? OUTPUT_GOOD : OUTPUT_BAD, "%s", verdict);
         }
         if (condition->note[0] != '\0') {
             bool fits = output->width == 0 || column + text_width(condition->note) <= output->width;
@@ -134,7 +143,8 @@ static void print_outcome(const struct output *output, struct answer tally, bool
     bool is_counted = final || !result_has_options(tally) || !result_is(tally, "stv");
     count_name(output, final ? "outcome" : "as of now");
     output_safe(output, is_counted ? count_outcome_style(outcome) : OUTPUT_DIM,
-                is_counted ? words_outcome(tally.scope, outcome) : "not counted yet");
+                is_counted ? words_outcome(tally.scope, outcome)
+                           : words_say(tally.scope, "outcome.not_counted"));
     output_print(output, OUTPUT_PLAIN, "\n");
     if (result_has_options(tally)) {
         count_texts(output, "why", words_result(words_question(tally, final)));

@@ -33,9 +33,10 @@ static const char *number_of(const struct bars *bars, const char *id)
     struct scope *scope = bars->tally.scope;
     const char *votes = phrase_number(scope, result_votes(bars->tally, id));
     uint64_t carried = result_carried(bars->tally, id);
-    return carried == 0
-               ? votes
-               : scope_format(scope, "%s (%s by delegates)", votes, phrase_number(scope, carried));
+    return carried == 0 ? votes
+                        : words_note(scope, votes,
+                                     words_say(scope, "count.by_delegates", "votes",
+                                               phrase_number(scope, carried)));
 }
 
 static size_t greater(size_t a, size_t b)
@@ -54,7 +55,7 @@ static void measure(struct bars *bars)
         const char *option = bars->ids.ids[i];
         id = greater(id, strlen(option));
         title = greater(title, text_width(count_title(bars->tally, option)));
-        number = greater(number, strlen(number_of(bars, option)));
+        number = greater(number, text_width(number_of(bars, option)));
         mark =
             greater(mark, text_width(words_mark(words_question(bars->tally, bars->final), option)));
     }
@@ -132,11 +133,11 @@ static void print_line(const struct bars *bars)
 {
     struct count_line line = {.output = bars->output};
     struct scope *scope = bars->tally.scope;
-    const char *text = scope_format(scope, "%s of %s%s needed", phrase_number(scope, bars->needed),
-                                    phrase_number(scope, bars->of),
-                                    result_is(bars->tally, "score") ? " points" : "");
+    const char *text = words_say(
+        scope, result_is(bars->tally, "score") ? "count.points_needed" : "count.votes_needed",
+        "needed", phrase_number(scope, bars->needed), "of", phrase_number(scope, bars->of));
     size_t column = bars->bar + columns_of(bars, bars->needed);
-    bool fits = column + 2 + strlen(text) <= count_width(bars->output);
+    bool fits = column + 2 + text_width(text) <= count_width(bars->output);
     if (!fits) {
         count_put_right(&line, column - 1, OUTPUT_PLAIN, text);
     }

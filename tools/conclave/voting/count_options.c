@@ -2,8 +2,8 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "client/answer/phrase.h"
 #include "client/words/count.h"
+#include "client/words/words.h"
 #include "common/base/memory.h"
 #include "terminal/text.h"
 #include "voting/count_draw.h"
@@ -66,7 +66,7 @@ void count_put(struct count_line *line, size_t column, enum output_style style, 
 
 void count_put_right(struct count_line *line, size_t end, enum output_style style, const char *text)
 {
-    size_t width = strlen(text);
+    size_t width = text_width(text);
     count_put(line, end > width ? end - width : 0, style, text);
 }
 
@@ -98,25 +98,33 @@ static void print_turnout(const struct output *output, struct answer tally)
      * weight is the number of ballots. */
     bool is_recount = answer_is(tally, "policy", "");
     uint64_t abstained = answer_u64(tally, is_recount ? "abstain.1" : "abstain.0");
-    uint64_t left_out = answer_u64(tally, "left_out");
     uint64_t weight = answer_u64(tally, "roll.weight");
-    struct builder text = builder_begin(tally.scope);
-    builder_add(&text, is_recount ? phrase_count(tally.scope, weight, "ballot", "ballots")
-                                  : answer_format(tally, "{ballots|0} of {roll.heads|0} members"));
+    struct scope *scope = tally.scope;
+    const char *text = is_recount ? words_count(scope, "count.ballots", weight)
+                                  : words_say(scope, "count.members", "have",
+                                              answer_format(tally, "{ballots|0}"), "of",
+                                              answer_text(tally, "roll.heads"));
     if (weight != answer_u64(tally, "roll.heads") && !is_recount) {
-        builder_format(&text, " (weight %" PRIu64 " in all)", weight);
+        text = words_say(scope, "count.weight_in_all", "text", text, "weight",
+                         answer_text(tally, "roll.weight"));
     }
     if (by_delegates > 0) {
-        builder_format(&text, ", and %" PRIu64 " by delegates", by_delegates);
+        text = words_say(scope, "count.and", "text", text, "more",
+                         words_say(scope, "count.by_delegates", "votes",
+                                   scope_format(scope, "%" PRIu64, by_delegates)));
     }
+    struct answer parts = words_list(scope);
+    words_add(parts, text);
     if (abstained > 0) {
-        builder_format(&text, "; %" PRIu64 " abstained", abstained);
+        words_add(parts, words_say(scope, "count.votes.abstain", "number",
+                                   scope_format(scope, "%" PRIu64, abstained)));
     }
-    if (left_out > 0) {
-        builder_format(&text, "; %" PRIu64 " left this question out", left_out);
+    if (answer_u64(tally, "left_out") > 0) {
+        words_add(parts,
+                  words_say(scope, "count.left_out", "number", answer_text(tally, "left_out")));
     }
     count_name(output, "voted");
-    output_words(output, COUNT_TEXT, text.text);
+    output_words(output, COUNT_TEXT, words_list_join(parts, "; "));
 }
 
 static void add_title(struct answer titles, struct answer tally, const char *id)

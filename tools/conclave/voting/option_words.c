@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "client/words/words.h"
 #include "voting/option_answer.h"
 
 /* Returns the title of an option, or its id if the question does not have it. */
@@ -15,13 +16,16 @@ static const char *title_of(struct answer question, const char *id)
     return title[0] == '\0' ? id : title;
 }
 
-/* Returns the titles as "Fox, Owl and Cat". */
+/* Returns the titles as "Fox, Owl and Cat". Unlike words_and, it names all of a long list. */
 static const char *titles_of(struct answer question, struct answer ids)
 {
     struct builder text = builder_begin(question.scope);
     answer_foreach (id, ids, "") {
-        builder_add_item(&text, id_index + 1 == answer_count(ids, "") ? " and " : ", ",
-                         title_of(question, answer_text(id, "")));
+        const char *title = title_of(question, answer_text(id, ""));
+        if (id_index > 0 && id_index + 1 == answer_count(ids, "")) {
+            return words_say(question.scope, "text.and", "items", text.text, "last", title);
+        }
+        builder_add_item(&text, words_comma(), title);
     }
     return text.text;
 }
@@ -51,33 +55,32 @@ static struct answer find_unranked(struct answer question, struct answer ranking
     return ids;
 }
 
-const char *option_words_unranked(struct answer question, bool single)
+const char *option_words_unranked(struct answer question, size_t count)
 {
-    if (answer_is(question, "method", "stv")) {
-        return single ? "never gets your vote" : "never get your vote";
-    }
-    if (answer_is(question, "rule.unranked", "skip")) {
-        return single ? "is not compared with the others" : "are not compared with the others";
-    }
-    return single ? "counts as last" : "count as last";
+    const char *id = answer_is(question, "method", "stv")           ? "ranking.never"
+                     : answer_is(question, "rule.unranked", "skip") ? "ranking.skip"
+                                                                    : "ranking.last";
+    return words_count(question.scope, id, count);
 }
 
 static const char *describe_ranking(struct answer question, struct answer ranking)
 {
-    struct builder text = builder_begin(question.scope);
+    struct scope *scope = question.scope;
+    struct builder text = builder_begin(scope);
     answer_foreach (rank, ranking, "") {
-        builder_format(&text, "%s%zu. %s%s", rank_index == 0 ? "" : ", ", rank_index + 1,
-                       json_is_array(rank.json) ? titles_of(question, rank)
-                                                : title_of(question, answer_text(rank, "")),
-                       answer_count(rank, "") > 1 ? " equal" : "");
+        const char *titles = json_is_array(rank.json) ? titles_of(question, rank)
+                                                      : title_of(question, answer_text(rank, ""));
+        builder_format(&text, "%s%zu. %s", rank_index == 0 ? "" : words_comma(), rank_index + 1,
+                       answer_count(rank, "") > 1
+                           ? words_say(scope, "ranking.equal", "options", titles)
+                           : titles);
     }
     struct answer unranked = find_unranked(question, ranking);
     size_t count = answer_count(unranked, "");
-    if (count > 0) {
-        builder_format(&text, "; not ranked: %s, which %s", titles_of(question, unranked),
-                       option_words_unranked(question, count == 1));
-    }
-    return text.text;
+    return count == 0 ? text.text
+                      : words_say(scope, "ranking.unranked", "text", text.text, "options",
+                                  titles_of(question, unranked), "effect",
+                                  option_words_unranked(question, count));
 }
 
 static const char *describe_scores(struct answer question, struct answer scores)

@@ -14,8 +14,7 @@
  * Titles are not escaped. */
 const char *option_words(struct answer question, const json_t *choice) MUST_USE;
 
-/* Returns how options that a ranking leaves out are counted: "count as last", or for a single
- * option "counts as last". */
-const char *option_words_unranked(struct answer question, bool single);
+/* Returns how `count` options that a ranking leaves out are counted: "count as last". */
+const char *option_words_unranked(struct answer question, size_t count);
 
 #endif

@@ -109,9 +109,12 @@ static void print_poll(struct cli *cli, struct answer poll)
                  answer_format(poll, "{opened_at:time} by {author|the track} (log {index})"));
     if (answer_has(poll, "closed_at")) {
         const char *early = words_closed_early(poll);
+        const char *cause = answer_text(poll, "closed_by");
         output_field(output, "closed",
                      scope_format(poll.scope, "%s (%s)", end_of(poll, NULL),
-                                  early[0] == '\0' ? answer_text(poll, "closed_by") : early));
+                                  early[0] == '\0'
+                                      ? words_lookup(poll.scope, "outcome.closed_by.", cause, cause)
+                                      : early));
     } else {
         const char *left =
             words_time_left(poll.scope, answer_u64(poll, "closes_at"), own_clock_cluster_ms(cli));

@@ -57,7 +57,7 @@ static void explain(const struct output *output, struct answer question)
         output_print(output, OUTPUT_DIM, ", or %s if two are equal", example_of(question, true));
     }
     output_print(output, OUTPUT_DIM, ".\n  Those that you leave out %s.\n",
-                 option_words_unranked(question, false));
+                 option_words_unranked(question, 2));
 }
 
 static void print_problem(const struct prompt *prompt, const char *problem)

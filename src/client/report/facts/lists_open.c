@@ -42,16 +42,19 @@ static bool is_open(struct answer proposal)
 /* Returns the state of a proposal: "in technical review, 1 of 2 approvals". */
 static const char *state_of(struct answer proposal)
 {
+    struct scope *scope = proposal.scope;
     if (has_running_step(proposal)) {
         const char *step = words_step(answer_at(proposal, "step"), 0);
-        return scope_join(
-            proposal.scope, "",
-            answer_format(proposal, "[superseded by {standing.superseded_by}, but still ]"), step);
+        const char *later = answer_text(proposal, "standing.superseded_by");
+        return later[0] == '\0'
+                   ? step
+                   : words_say(scope, "step.superseded", "proposal", later, "text", step);
     }
-    return answer_is(proposal, "stage", "voting")
-               ? answer_format(proposal, "under vote, poll {poll}")
-           : answer_is(proposal, "stage", "revision") ? "waits for a revision by its author"
-                                                      : "submitted, waits for a poll";
+    if (answer_is(proposal, "stage", "voting")) {
+        return words_say(scope, "step.none.voting", "poll", answer_text(proposal, "poll"));
+    }
+    return words_say(scope, answer_is(proposal, "stage", "revision") ? "step.none.revision"
+                                                                     : "step.none.submitted");
 }
 
 /* Returns the deadline of the proposal's current step, or of its vote. Returns 0 if there is

@@ -6,6 +6,7 @@
 #include "client/answer/phrase.h"
 #include "client/report/label.h"
 #include "client/report/compose.h"
+#include "client/words/figures.h"
 #include "client/words/outcome.h"
 
 /* --- Decisions --- */
@@ -143,17 +144,19 @@ static const char *describe_day(const struct layout *layout, const char *label, 
 static void write_poll(struct layout *layout, struct answer poll)
 {
     bool lacks_quorum = answer_u64(poll, "quorum_missing") > 0;
-    const char *turnout = scope_format(
-        layout->scope, "closes %s, %s voted (%s)", layout_time(layout, poll, "closes"),
-        answer_format(poll, "{voted:number} of {of:number}"),
-        phrase_share(layout->scope, answer_u64(poll, "voted"), answer_u64(poll, "of")));
-    const char *facts = scope_join(
-        layout->scope, ", ", turnout, describe_expected(answer_at(poll, "expected")),
-        lacks_quorum ? answer_format(poll, "{quorum_missing:number} more needed for the quorum")
-                     : "");
+    struct scope *scope = layout->scope;
+    const char *facts = words_commas(
+        scope, words_say(scope, "time.closes", "time", layout_time(layout, poll, "closes")),
+        words_voted_share(scope, answer_u64(poll, "voted"), answer_u64(poll, "of")),
+        describe_expected(answer_at(poll, "expected")),
+        lacks_quorum
+            ? words_say(scope, "count.quorum_needs", "needed", words_number(poll, "quorum_missing"))
+            : "");
     const struct layout_item item = {.title = answer_text(poll, "title"),
                                      .id = answer_text(poll, "id"),
-                                     .status = lacks_quorum ? "no quorum yet" : "vote",
+                                     .status = lacks_quorum
+                                                   ? words_outcome_so_far(scope, "no_quorum")
+                                                   : words_say(scope, "todo.short.vote"),
                                      .tone = lacks_quorum ? LAYOUT_WARN : LAYOUT_PLAIN,
                                      .details = {facts}};
     layout->form->item(layout, &item);

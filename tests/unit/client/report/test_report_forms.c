@@ -176,7 +176,7 @@ static void the_text_has_every_section(void **state)
         "  passed: Free tea [tea/q]\n"
         "      7 of 9 voted (77 %); 5 of 7 in favour, 4 needed\n"
         "      closed 15 Dec 2026, proposal P-2, replaces P-1\n",
-        "  no quorum yet: Free tea [lunch]\n"
+        "  too few votes yet: Free tea [lunch]\n"
         "      closes 21 Dec 2026, 17:00 UTC, 2 of 9 voted (22 %), 5 to 7 expected, 3\n"
         "      more needed for the quorum\n",
         "\nLate\n  late: Free tea [P-3]\n      Free tea\n      by ann\n",

@@ -82,7 +82,7 @@ static void experts_outside_the_electorate_are_not_counted(void **state)
     assert_int_equal(meeting_agenda_run(&cli), 0);
     cli_release(&cli);
     assert_int_equal(fclose(file), 0);
-    assert_non_null(strstr(text, "\n  lunch  Lunch: 3 of 5 have voted, closes "));
+    assert_non_null(strstr(text, "\n  lunch  Lunch: 3 of 5 voted, closes "));
     free(text);
     conclave_close(cli.client);
     fake_node_stop(node);

@@ -1,7 +1,7 @@
 // Formats times for people, in the time zone and the date format of their browser. All times are
 // milliseconds since 1970.
 import { useEffect, useState } from 'preact/hooks';
-import { counted, message } from './words.ts';
+import { capital, counted, message } from './words.ts';
 
 const UNITS = [
   ['year', 31_557_600_000],
@@ -64,7 +64,7 @@ export function dayOf(ms: number) {
   const days = Math.round((midnight(ms) - midnight(Date.now())) / 86_400_000);
   const id = ['time.yesterday', 'time.today', 'time.tomorrow'][days + 1];
   const name = id && message(id);
-  return name ? name[0].toUpperCase() + name.slice(1) : day.format(ms);
+  return name ? capital(name) : day.format(ms);
 }
 
 /** Formats a duration in its largest unit: "3 hours", "2 days". */
@@ -114,5 +114,26 @@ export function Time({ at }: { at: string | number }) {
     <time dateTime={new Date(ms).toISOString()} title={absolute.format(ms)}>
       {fromNow(ms)}
     </time>
+  );
+}
+
+/** Shows a text of the catalogue with a time in the place of `{time}`: "closes in 2 hours". */
+export function TimeIn({
+  id,
+  at,
+  isFirst,
+}: {
+  id: string;
+  at: string | number;
+  isFirst?: boolean;
+}) {
+  const text = message(id, { time: '{time}' }) ?? '{time}';
+  const [before, after] = (isFirst ? capital(text) : text).split('{time}');
+  return (
+    <>
+      {before}
+      <Time at={at} />
+      {after}
+    </>
   );
 }

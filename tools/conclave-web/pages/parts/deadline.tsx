@@ -1,6 +1,6 @@
 // The remaining time of a poll.
 import { useEffect, useState } from 'preact/hooks';
-import { dayAndTime, Time } from '../lib/time.tsx';
+import { dayAndTime, TimeIn } from '../lib/time.tsx';
 
 const MINUTE_MS = 60_000;
 
@@ -20,7 +20,7 @@ export function Deadline({ at, isExact = false }: { at: string; isExact?: boolea
   });
   return (
     <span>
-      {left > 0 ? 'closes' : 'the time ended'} <Time at={at} />
+      <TimeIn id={left > 0 ? 'time.closes' : 'time.over'} at={at} />
       {isExact && ` (${dayAndTime(Number(at))})`}
     </span>
   );

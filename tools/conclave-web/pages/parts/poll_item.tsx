@@ -1,23 +1,27 @@
 // A poll in a list.
 import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
-import { Time } from '../lib/time.tsx';
-import { outcomeTone, type Tone } from '../lib/tone.ts';
+import { TimeIn } from '../lib/time.tsx';
+import { outcomeTone } from '../lib/tone.ts';
+import { capital, say, votedWords } from '../lib/words.ts';
 import { Deadline } from './deadline.tsx';
 import { Badge } from './parts.tsx';
 
-const OWN = {
-  missing: { tone: 'warn', text: 'Your vote is missing' },
-  voted: { tone: 'good', text: 'You have voted' },
-  none: { tone: '', text: 'You have no vote here' },
-} as Record<string, { tone: Tone; text: string }>;
+function Own({ state }: { state: string }) {
+  if (state === 'missing') return <Badge tone="warn">{capital(say('todo.text.vote'))}</Badge>;
+  return state === 'voted' ? (
+    <Badge tone="good">You have voted</Badge>
+  ) : (
+    <Badge tone="">You have no vote here</Badge>
+  );
+}
 
 function Outcomes({ decisions }: { decisions: Api.Decision[] }) {
   const passed = decisions.filter(({ outcome }) => outcome === 'passed').length;
   if (decisions.length > 1)
     return (
       <Badge tone={passed > 0 ? 'good' : ''}>
-        {passed} of {decisions.length} passed
+        {say('count.passed', { have: passed, of: decisions.length })}
       </Badge>
     );
   return decisions.map(({ outcome, words }) => (
@@ -44,17 +48,15 @@ export function PollItem({
         <a href={`/${pathOf('polls', poll.id)}`}>{poll.title}</a>
       </p>
       <p class="row small">
-        {own && <Badge tone={OWN[own].tone}>{OWN[own].text}</Badge>}
+        {own && <Own state={own} />}
         <Outcomes decisions={decisions} />
         <span class="quiet">
           {poll.closed_at === null ? (
             <Deadline at={poll.closes_at} />
           ) : (
-            <>
-              ended <Time at={poll.closed_at} />
-            </>
+            <TimeIn id="time.ended" at={poll.closed_at} />
           )}{' '}
-          · {poll.voted} of {poll.roll.heads} voted
+          · {votedWords(poll)}
         </span>
       </p>
     </li>

@@ -5,6 +5,7 @@ import { NONE, titleOf, type OptionTally } from '../lib/options.ts';
 import { own } from '../lib/own.ts';
 import { passingShare } from '../lib/tally.ts';
 import { outcomeTone } from '../lib/tone.ts';
+import { say } from '../lib/words.ts';
 import { Badge } from './parts.tsx';
 import { Bar } from './tally_bar.tsx';
 
@@ -87,10 +88,10 @@ function Bars({ tally, open }: { tally: OptionTally; open: boolean }) {
   const share = passingShare(rule);
   const figures = approvals ?? sums ?? first ?? {};
   const textOf = (id: string) => {
-    if (method !== 'score') return `${figures[id]} of ${total}`;
-    if (total === 0) return 'no score yet';
+    if (method !== 'score') return say('count.of', { have: figures[id], of: total });
+    if (total === 0) return say('count.no_score');
     const average = Math.round((100 * Number(rule.max) * Number(figures[id])) / total) / 100;
-    return `average ${average} of ${rule.max}`;
+    return say('count.average', { average, max: Number(rule.max) });
   };
   const carriedOf = (id: string) => Number(own(carried?.votes, id) ?? 0);
   return (
@@ -109,7 +110,9 @@ function Bars({ tally, open }: { tally: OptionTally; open: boolean }) {
                 <span>
                   {textOf(id)}
                   {method !== 'score' && carriedOf(id) > 0 && (
-                    <span class="quiet">, {carriedOf(id)} by delegates</span>
+                    <span class="quiet">
+                      , {say('count.by_delegates', { votes: carriedOf(id) })}
+                    </span>
                   )}
                 </span>
               </p>

@@ -7,7 +7,7 @@ import { needMember } from '../lib/member_id.ts';
 import { useProblem } from '../lib/problem.ts';
 import type { Reader } from '../lib/reader.ts';
 import { submitOnce } from '../lib/submit_once.ts';
-import { dateTime, Time } from '../lib/time.tsx';
+import { dateTime, Time, TimeIn } from '../lib/time.tsx';
 import { pageOf } from '../lib/todo.ts';
 import type { Tone } from '../lib/tone.ts';
 import { Member } from './comment.tsx';
@@ -166,7 +166,7 @@ function Item({
         <Member id={task.owner} />
         {isUnfinished(task) && task.due !== '0' && (
           <>
-            , {isOverdue(task) ? 'was due' : 'due'} <Time at={task.due} />
+            , <TimeIn id={isOverdue(task) ? 'time.was_due' : 'time.due'} at={task.due} />
           </>
         )}
         {showSubject && (

@@ -1,6 +1,6 @@
 // Lists of the ballots with their reasons, and of the members who have not voted.
 import { useState } from 'preact/hooks';
-import { useLoaded } from '../lib/answer.ts';
+import { useAnswer, useLoaded } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { answerWords, type Given } from '../lib/entries.ts';
@@ -13,7 +13,27 @@ import { Badge, Empty, Loaded, Section } from './parts.tsx';
 const PAGE = 200; // ballots that are loaded before the reader asks for more
 const SHOWN = 10;
 
-const Member = ({ id }: { id: string }) => <a href={`/${pathOf('members', id)}`}>{id}</a>;
+/**
+ * Links to a member by name. Shows the id if the name could mean another member, and in a team of
+ * more than PAGE members.
+ */
+function Member({ id }: { id: string }) {
+  const team = useAnswer('members', { limit: PAGE }, ({ type }) => type === 'member.changed').value;
+  const members = team && !team.more ? team.items : [];
+  const name = members.find((member) => member.id === id)?.name;
+  const isClear =
+    name &&
+    !members.some(
+      (other) =>
+        other.id !== id &&
+        [other.id, other.name].some((text) => text.toLowerCase() === name.toLowerCase()),
+    );
+  return (
+    <a href={`/${pathOf('members', id)}`} title={id}>
+      {isClear ? name : id}
+    </a>
+  );
+}
 
 /** Shows the member who cast a ballot, and the AI model if the ballot names one. */
 const Voter = ({ ballot: { member, by } }: { ballot: Api.Ballot }) => (

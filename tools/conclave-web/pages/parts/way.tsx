@@ -2,20 +2,9 @@
 import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { nameWords, phaseOf } from '../lib/steps.ts';
-import { Time } from '../lib/time.tsx';
+import { Time, TimeIn } from '../lib/time.tsx';
+import { message } from '../lib/words.ts';
 import { Loaded } from './parts.tsx';
-
-/** Texts for the ways in which a step can end. The names are those of src/common/schema/track.h. */
-const ENDS: Record<string, string> = {
-  done: 'done',
-  late: 'its time was over',
-  returned: 'returned to the author',
-  revised: 'begun anew after a revision',
-  rejected: 'rejected',
-  decided: 'decided by another poll',
-  moved: 'moved on by',
-  withdrawn: 'withdrawn',
-};
 
 /** Shows when the present step ends. */
 const Deadline = ({ step }: { step: Api.Step }) =>
@@ -23,12 +12,10 @@ const Deadline = ({ step }: { step: Api.Step }) =>
     <p class="small">
       {step.late ? (
         <b class="late">
-          Late: it was due <Time at={step.due} />
+          <TimeIn id="time.was_due" at={step.due} isFirst />
         </b>
       ) : (
-        <>
-          Ends <Time at={step.due} />
-        </>
+        <TimeIn id="time.ends" at={step.due} isFirst />
       )}
     </p>
   );
@@ -87,9 +74,7 @@ function History({ id }: { id: string }) {
             <li>
               <b>{nameWords(step.step)}</b>, <Time at={step.since} />
               {step.end && (
-                <>
-                  : {ENDS[step.end] ?? step.end} {step.by}
-                </>
+                <>: {message(`step.end.${step.end}`, { member: step.by ?? '' }) ?? step.end}</>
               )}
               {step.why && <> – {step.why}</>}
             </li>

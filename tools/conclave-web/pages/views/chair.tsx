@@ -4,8 +4,9 @@ import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { useIdentity } from '../lib/keys.ts';
 import { list } from '../lib/pages.ts';
-import { Time } from '../lib/time.tsx';
+import { Time, TimeIn } from '../lib/time.tsx';
 import { todoPage } from '../lib/todo.ts';
+import { votedWords } from '../lib/words.ts';
 import { ChairsOnly } from '../parts/chairs_only.tsx';
 import { Empty, Loaded, Section, Shortened } from '../parts/parts.tsx';
 
@@ -71,7 +72,7 @@ function OpenPolls() {
                   <a href={`/${pathOf('polls', poll.id)}`}>{poll.title}</a>
                   <span class="row tight">
                     <span class="quiet small">
-                      {poll.voted} of {poll.roll.heads} voted, closes <Time at={poll.closes_at} />
+                      {votedWords(poll)}, <TimeIn id="time.closes" at={poll.closes_at} />
                     </span>
                     <a
                       class="button"

@@ -5,6 +5,7 @@ import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { Time } from '../lib/time.tsx';
 import { outcomeTone } from '../lib/tone.ts';
+import { votedWords } from '../lib/words.ts';
 import { Act } from '../parts/act.tsx';
 import { ChairsOnly } from '../parts/chairs_only.tsx';
 import { Input } from '../parts/input.tsx';
@@ -19,8 +20,7 @@ function Ending({ poll }: { poll: Api.Poll }) {
     <div class="narrow stack wide">
       <Section title="Close it now">
         <p>
-          {poll.voted} of {poll.roll.heads} members have voted. The poll closes by itself{' '}
-          <Time at={poll.closes_at} />.
+          {votedWords(poll)}. The poll closes by itself <Time at={poll.closes_at} />.
         </p>
         <p>If it closed now:</p>
         <ul class="list">

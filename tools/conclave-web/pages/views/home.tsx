@@ -7,7 +7,7 @@ import { decisionsOf } from '../lib/decided.ts';
 import { allPending } from '../lib/draft.ts';
 import { useIdentity, useWaiting } from '../lib/keys.ts';
 import { useReader } from '../lib/reader.ts';
-import { Time } from '../lib/time.tsx';
+import { Time, TimeIn } from '../lib/time.tsx';
 import { todoPage } from '../lib/todo.ts';
 import { outcomeTone } from '../lib/tone.ts';
 import { Badge, Empty, Loaded, Section } from '../parts/parts.tsx';
@@ -31,7 +31,13 @@ function Waiting({ item }: { item: Api.TodoItem }) {
               {' '}
               ·{' '}
               <span class={isLate ? 'wrong' : ''}>
-                {isLate ? 'late:' : due} <Time at={item.due} />
+                {isLate ? (
+                  <TimeIn id="time.was_due" at={item.due} />
+                ) : (
+                  <>
+                    {due} <Time at={item.due} />
+                  </>
+                )}
               </span>
             </>
           )}
@@ -80,7 +86,7 @@ function Idle({ member, status }: { member: string; status: string }) {
 function Todo({ member, todo }: { member: string; todo: Loading<Api.Paths['todo']> }) {
   const { member: me } = useReader();
   return (
-    <Section title="Waits for you">
+    <Section title="Your to-do list">
       {me?.status === 'suspended' && (
         <p class="note warn">
           You are suspended: you can vote only in polls that were open before. A chair can end this.

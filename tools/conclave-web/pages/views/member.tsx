@@ -12,7 +12,7 @@ import { useReader } from '../lib/reader.ts';
 import { navigate } from '../lib/router.ts';
 import { fromHex } from '../lib/sign.ts';
 import { STAGES } from '../lib/steps.ts';
-import { Time } from '../lib/time.tsx';
+import { Time, TimeIn } from '../lib/time.tsx';
 import { answerTone } from '../lib/tone.ts';
 import { Delegations } from '../parts/delegations.tsx';
 import { keysInForce } from '../parts/new_keys.tsx';
@@ -221,7 +221,7 @@ function Tasks({ member }: { member: string }) {
                       {TASK_STATES[task.status].name}
                       {task.due !== '0' && (task.status === 'open' || task.status === 'doing') && (
                         <>
-                          , due <Time at={task.due} />
+                          , <TimeIn id="time.due" at={task.due} />
                         </>
                       )}
                     </span>

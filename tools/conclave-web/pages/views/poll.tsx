@@ -7,11 +7,11 @@ import { resume } from '../lib/cast.ts';
 import { readDraft } from '../lib/draft.ts';
 import { answersOf, entriesOf } from '../lib/entries.ts';
 import { useIdentity } from '../lib/keys.ts';
-import { plural } from '../lib/numbers.ts';
 import { shuffledFor } from '../lib/option_order.ts';
 import { fromHex } from '../lib/sign.ts';
-import { Time } from '../lib/time.tsx';
+import { TimeIn } from '../lib/time.tsx';
 import { useTitle } from '../lib/title.ts';
+import { say, votedWords } from '../lib/words.ts';
 import { Answers, Ballot } from '../parts/ballot.tsx';
 import { Carried } from '../parts/carried.tsx';
 import { Deadline } from '../parts/deadline.tsx';
@@ -194,13 +194,6 @@ function Results({ poll }: { poll: Api.Poll }) {
   );
 }
 
-const CLOSED_BY: Record<string, string> = {
-  deadline: 'at its deadline',
-  settled: 'because no further vote could change the result',
-  chair: 'by a chair',
-  cancelled: 'without a decision',
-};
-
 function About({ poll }: { poll: Api.Poll }) {
   return (
     <p class="row quiet">
@@ -211,12 +204,11 @@ function About({ poll }: { poll: Api.Poll }) {
         </>
       ) : (
         <span>
-          Closed <Time at={poll.closed_at} /> {poll.closed_by && CLOSED_BY[poll.closed_by]}
+          <TimeIn id="time.closed" at={poll.closed_at} isFirst />{' '}
+          {say(`outcome.closed_by.${poll.closed_by}`)}
         </span>
       )}
-      <span>
-        {poll.voted} of {plural(poll.roll.heads, 'member')} voted
-      </span>
+      <span>{votedWords(poll)}</span>
     </p>
   );
 }

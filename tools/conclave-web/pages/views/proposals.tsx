@@ -8,7 +8,7 @@ import { readList, usePages } from '../lib/pages.ts';
 import { navigate } from '../lib/router.ts';
 import { saveTable } from '../lib/save.ts';
 import { nameWords, phaseOf, PHASES, STAGES } from '../lib/steps.ts';
-import { Time } from '../lib/time.tsx';
+import { Time, TimeIn } from '../lib/time.tsx';
 import { Action, Badge, Empty, Heading, Loaded, Section } from '../parts/parts.tsx';
 
 /** The selections that the page offers, with the parameters of their queries. */
@@ -81,7 +81,12 @@ const Row = ({ proposal, mine }: { proposal: Api.Proposal; mine: boolean }) => (
       )}
       {proposal.step?.state === 'active' && proposal.step.due !== '0' && (
         <>
-          {proposal.step.late ? 'Was due' : 'Ends'} <Time at={proposal.step.due} />.{' '}
+          <TimeIn
+            id={proposal.step.late ? 'time.was_due' : 'time.ends'}
+            at={proposal.step.due}
+            isFirst
+          />
+          .{' '}
         </>
       )}
       By {proposal.author}, <Time at={proposal.time} />.

@@ -7,7 +7,7 @@ import { get, pathOf, Problem } from '../lib/api.ts';
 import { kindOf, periodAt, periodBeside, titleOf } from '../lib/period.ts';
 import { navigate } from '../lib/router.ts';
 import { saveAnswer, saveTable } from '../lib/save.ts';
-import { dateOf, dateTime, lengthOf, Time, timeZone, zoneOffset } from '../lib/time.tsx';
+import { dateOf, dateTime, lengthOf, TimeIn, timeZone, zoneOffset } from '../lib/time.tsx';
 import { Action, Empty, Field, Figures, Heading, Loaded, Section, Table } from '../parts/parts.tsx';
 import { ActivityChart, AgreementChart, DurationChart, TurnoutChart } from './report_charts.tsx';
 import { Decided } from './report_decided.tsx';
@@ -189,7 +189,7 @@ function Open({ open, late }: { open: Api.Report['open']; late: Api.Report['task
             </span>
             {due > 0 && (
               <span class="small">
-                due <Time at={due} />
+                <TimeIn id="time.due" at={due} />
               </span>
             )}
           </li>

@@ -146,10 +146,12 @@ static void add_to_todo(struct answer item)
 }
 
 /* Adds the messages that the pages fill in themselves: times, which change while a page is open,
- * and the words for codes that arrive in events. */
+ * the labels of charts, and the words for codes. */
 static void add_to_hello(struct answer hello)
 {
-    static const char *const prefixes[] = {"time.", "outcome.final.", "step.stuck."};
+    static const char *const prefixes[] = {
+        "time.",       "count.",    "text.",     "outcome.final.", "outcome.closed_by.",
+        "step.stuck.", "step.end.", "todo.text."};
     struct answer words = begin_words(hello);
     struct answer messages = answer_own(hello.scope, json_object());
     for (size_t i = 0; i < sizeof prefixes / sizeof prefixes[0]; i++) {
