@@ -136,7 +136,7 @@ test('programs of the release with new nodes', { timeout: 1_500_000 }, async (t)
   const started = Date.now();
   // The release's `conclave init` makes a cluster with the release's state machine version.
   const mixed = fs.mkdtempSync('/tmp/conclave-old-');
-  t.after(() => fs.rmSync(mixed, { recursive: true }));
+  process.once('exit', () => fs.rmSync(mixed, { recursive: true })); // stopping the cluster needs these programs
   fs.symlinkSync(path.join(release, 'conclave'), path.join(mixed, 'conclave'));
   fs.symlinkSync(path.join(binaryDirectory, 'conclaved'), path.join(mixed, 'conclaved'));
   const [former, cluster] = await Promise.all([release, mixed].map((programs) => Cluster.start(t, 3, { programs })));
