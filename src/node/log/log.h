@@ -6,8 +6,8 @@
  * value has a version and a checksum (XXH3-64), which every read verifies. So damage is always
  * reported as CORRUPT.
  *
- * log_append may run on its own thread, one call at a time. A concurrent log_read sees the state
- * before it. The caller must not change the entries until log_append returns.
+ * log_append may run on its own thread, one call at a time. A concurrent log_read sees the log as
+ * it was before the append. The caller must not change the entries until log_append returns.
  *
  * The data of old entries may be moved to archive files (log_archive.h). Their headers stay in the
  * log, and reads find the data in the file. ARCHIVED means that the file is missing. Nothing is
@@ -15,7 +15,7 @@
  *
  * Errors: NO_MEMORY; DISK_FULL; IO (a failed write or sync: the node must stop, never retry);
  * CORRUPT; NOT_FOUND. After a failed write none of its data is stored. After DISK_FULL the same
- * write, with the same entries, may be repeated. Entries leave some disk space free, so that terms
+ * write, with the same entries, may be repeated. Appends leave some disk space free, so that terms
  * and votes can still be written on a full disk.
  */
 #ifndef LOG_LOG_H
@@ -42,15 +42,16 @@ struct log_entry {
     struct slice data; /* may be empty */
 };
 
-/* Entries whose data is in an archive file. */
+/* Archives: ranges of entries whose data was moved to a file. */
 #define LOG_ARCHIVE_HASH_BYTES 32u
-/* The first entries stay in the log, because every start reads them. */
+/* Number of entries at the start of the log that are never archived, because every start of the
+ * node reads them. */
 #define LOG_ARCHIVE_KEEPS 2u
 #define LOG_ARCHIVE_NAME  "archive/%020" PRIu64 "-%020" PRIu64 /* path in the data directory */
 struct log_archive {
     uint64_t first, last;
-    uint64_t keep;                          /* another entry whose data stays in the log; 0: none */
-    uint8_t sha256[LOG_ARCHIVE_HASH_BYTES]; /* of the whole file */
+    uint64_t keep; /* index of one more entry that is never archived; 0: none */
+    uint8_t sha256[LOG_ARCHIVE_HASH_BYTES]; /* hash of the whole archive file */
 };
 
 struct log_vote {
@@ -145,11 +146,11 @@ static inline MUST_USE enum conclave_code log_repair(struct log *log, uint64_t i
     return log->operations->repair(log, index, entry);
 }
 
-/* Moves the data of batches to an existing archive file (log_archive_write). Each entry is compared
- * with the file, and then only its header stays in the log. After a failure the finished part stays
- * valid, and another call continues. Nobody else may use the log meanwhile. Errors: CORRUPT if the
- * file or the log is damaged, or the file belongs to another log; NOT_FOUND if the file or an entry
- * is missing; errors of a write. */
+/* Moves the data of command entries to an existing archive file (log_archive_write). Each entry is
+ * compared with the file, and then only its header stays in the log. After a failure the entries
+ * moved so far stay archived, and another call moves the rest. Nobody else may use the log
+ * meanwhile. Errors: CORRUPT if the file or the log is damaged, or the file belongs to another log;
+ * NOT_FOUND if the file or an entry is missing; errors of a write. */
 static inline MUST_USE enum conclave_code log_archive(struct log *log,
                                                       const struct log_archive *archive)
 {
@@ -167,8 +168,9 @@ static inline MUST_USE enum conclave_code log_archive_of(struct log *log, uint64
 }
 
 /* Records that everything up to `index` is committed: stored on a majority, and never replaced. The
- * value is stored with the next write, at the latest with a vote. So log_committed may return less
- * after the log is opened again, and 0 if an older release without this value wrote last. */
+ * index becomes durable only with a later write, at the latest when a vote is saved. So after the
+ * log is opened again, log_committed may return a lower index. It returns 0 if the last write was
+ * made by an older release, which does not store the index. */
 static inline void log_note_committed(struct log *log, uint64_t index)
 {
     log->operations->note_committed(log, index);

@@ -70,7 +70,7 @@ static enum conclave_code read_at(int file, uint64_t offset, void *bytes, size_t
             return CONCLAVE_IO;
         }
         if (got == 0) {
-            return CONCLAVE_CORRUPT; /* cut off */
+            return CONCLAVE_CORRUPT; /* the file is truncated */
         }
         done += got > 0 ? (size_t)got : 0;
     }
@@ -81,7 +81,7 @@ static enum conclave_code read_at(int file, uint64_t offset, void *bytes, size_t
 
 struct writing {
     FILE *file;
-    uint64_t offset; /* of the next record */
+    uint64_t offset; /* file offset of the next record */
 };
 
 static enum conclave_code write_entry(void *context, uint64_t index, const struct log_entry *entry)

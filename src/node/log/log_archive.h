@@ -4,10 +4,11 @@
  *   48 XXH3-64 of bytes 0 to 47   56 the complete records (log_record.h), one after the other
  *   then the table: the offset of each record, and the end of the last one
  *
- * A record's own checksums verify that it belongs to its index, so the table needs none. Committed
- * entries are equal on all nodes, and so are the archive files: one SHA-256 is valid for all
- * copies. A read opens the file, and reads two offsets and one record. Nothing is cached, so memory
- * use does not depend on the length of the log, and a file that was put back is found at once.
+ * The table needs no checksum, because a record's own checksums show whether it belongs to the
+ * index. Committed entries are equal on all nodes, and so are the archive files: one SHA-256 is
+ * valid for all copies. A read opens the file, and reads two offsets and one record. Nothing is
+ * cached, so memory use does not depend on the length of the log, and a file that was put back is
+ * found at once.
  */
 #ifndef LOG_LOG_ARCHIVE_H
 #define LOG_LOG_ARCHIVE_H
@@ -28,7 +29,7 @@ enum conclave_code log_archive_write(struct log *log, const char *path, struct l
     MUST_USE;
 
 /* Reads the record of an entry. The caller frees `*bytes` by memory_free. Errors: ARCHIVED if the
- * file is missing; CORRUPT if the file is a different one, or its data of the entry is damaged; IO;
+ * file is missing; CORRUPT if the file holds another archive, or the entry's record is damaged; IO;
  * NO_MEMORY. */
 enum conclave_code log_archive_read(const char *path, const struct log_archive *archive,
                                     uint64_t index, uint8_t **bytes, size_t *size) MUST_USE;

@@ -96,8 +96,8 @@ static size_t wanted_map_bytes(const struct log_environment *environment, const 
     return wanted;
 }
 
-/* Checks that enough address space is free for the new map, because LMDB removes the old map
- * first. */
+/* Checks that enough address space is free for the new map, because LMDB unmaps the old one before
+ * it knows whether the new one fits. */
 static bool can_map(size_t map_bytes)
 {
     void *tried =

@@ -18,8 +18,8 @@ struct log_environment {
     size_t page_bytes;
     int lock_file;             /* open and locked by flock */
     pthread_rwlock_t map_lock; /* read lock: transactions; write lock: growth */
-    bool map_lost;             /* growth has failed and left no map */
-    /* Reserved disk space of the data file; used within a write transaction. */
+    bool map_lost;             /* resizing has failed, so LMDB has no memory map any more */
+    /* Disk space reserved for the data file. Used only within a write transaction. */
     struct file_space space;
 };
 
@@ -34,18 +34,19 @@ void log_environment_close(struct log_environment *environment);
 enum conclave_code log_environment_enter(struct log_environment *environment) MUST_USE;
 void log_environment_leave(struct log_environment *environment);
 
-/* Doubles the map if more than six tenths of it are in use, or in any case if `full` is set. Not
- * within a transaction. Errors: DISK_FULL if the map cannot grow; NO_MEMORY if no map is left. */
+/* Doubles the map if more than six tenths of it are in use, or in any case if `full` is set. Do not
+ * call it within a transaction. Errors: DISK_FULL if the map cannot grow; NO_MEMORY if no map is
+ * left. */
 enum conclave_code log_environment_grow(struct log_environment *environment, bool full) MUST_USE;
 
-/* Reserves disk space for `bytes` more than are in use. Only within a write transaction. Errors:
- * DISK_FULL, IO. */
+/* Reserves disk space so that the data file can grow by `bytes` beyond its used part. Call it only
+ * within a write transaction. Errors: DISK_FULL, IO. */
 enum conclave_code log_environment_reserve_space(struct log_environment *environment,
                                                  uint64_t bytes) MUST_USE;
 
-/* Commits, and returns LMDB's result. If writing the meta page fails, restores the file. LMDB
- * itself restores only the transaction number in that page, which then looks like a newer page with
- * a damaged number. */
+/* Commits, and returns LMDB's result. If writing the meta page fails, restores the page's former
+ * contents. LMDB itself restores only the page's transaction number, so the page would look like a
+ * newer one whose number is damaged. */
 int log_environment_commit(struct log_environment *environment, MDB_txn *txn);
 
 /* Returns the code for an error of LMDB. */

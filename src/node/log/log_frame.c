@@ -146,7 +146,7 @@ static bool sector_sequence(struct slice bytes, uint64_t id, uint64_t offset, ui
     return is_zero(sector);
 }
 
-/* Number of sectors by state, where the frame `sequence` is expected. */
+/* The sectors at the place of an expected frame, counted by what they contain. */
 struct sectors {
     unsigned of_frame, older, unreadable;
     bool damaged; /* a sector is corrupt, or belongs to a later frame */
@@ -171,8 +171,8 @@ static struct sectors count_sectors(struct slice bytes, uint64_t id, uint64_t of
     return sectors;
 }
 
-/* Determines the state without a valid first sector. The frame's length is then unknown, but it has
- * at least one block. */
+/* Determines the state of a frame whose first sector is unreadable. Its length is then unknown, so
+ * only its first block is examined. */
 static enum log_frame_state look_without_first(struct slice bytes, uint64_t id, uint64_t offset,
                                                uint64_t sequence)
 {

@@ -29,7 +29,7 @@
 /* The first block of a file. */
 struct log_frame_file {
     uint64_t id;    /* random */
-    uint64_t bytes; /* of the whole file */
+    uint64_t bytes; /* size of the whole file */
 };
 void log_frame_write_file(uint8_t block[LOG_FRAME_BLOCK_BYTES], const struct log_frame_file *file);
 enum conclave_code log_frame_read_file(const uint8_t block[LOG_FRAME_BLOCK_BYTES],
@@ -50,15 +50,16 @@ void log_frame_add(struct log_frame_writer *writer, struct slice record);
 void log_frame_end(struct log_frame_writer *writer, uint64_t id, uint64_t sequence,
                    uint64_t offset);
 
-/* Marks a sector in memory that the disk could not read. */
+/* Marks a sector in the buffer as unreadable, after the disk has failed to read it. */
 void log_frame_mark_unreadable(uint8_t sector[LOG_FRAME_SECTOR_BYTES]);
 
-/* Determines what is at `offset`, where the frame `sequence` is expected next. `bytes` is the whole
- * file. */
+/* What log_frame_look finds at `offset`, where the frame with the number `sequence` is expected
+ * next. Its argument `bytes` is the whole file. */
 enum log_frame_state {
     LOG_FRAME_NONE, /* older data, or nothing */
-    /* Incomplete because of a crash. Some of its sectors may be unreadable, but at least one must
-     * show that the write did not end. Otherwise the frame may have been acknowledged. */
+    /* A crash interrupted the write: at least one sector still has older data, so the frame was
+     * never acknowledged. Other sectors may be unreadable. A frame with unreadable sectors but no
+     * older data counts as DAMAGED, because it may have been acknowledged. */
     LOG_FRAME_TORN,
     LOG_FRAME_WHOLE, /* complete, with `*frame_bytes` bytes */
     LOG_FRAME_DAMAGED

@@ -168,8 +168,8 @@ static enum conclave_code append_frame(struct log_journal *journal, uint64_t fir
     }
     log_frame_end(&writer, journal->file.head.id, journal->sequence, offset);
     code = log_journal_file_write(&journal->file, journal->frame, (size_t)size, offset);
-    /* After DISK_FULL, the same frame is written again. So its sectors are the same whether they
-     * come from the first attempt or the second. */
+    /* DISK_FULL is not fatal, because the caller then writes the same frame again. So it does no
+     * harm if the first attempt has written some of its sectors. */
     atomic_store(&journal->full, code == CONCLAVE_DISK_FULL);
     if (code != CONCLAVE_OK) {
         if (code != CONCLAVE_DISK_FULL) {
@@ -181,7 +181,8 @@ static enum conclave_code append_frame(struct log_journal *journal, uint64_t fir
     return CONCLAVE_OK;
 }
 
-/* Writes entries directly to LMDB. The journal must be empty, so this waits for it. */
+/* Writes entries directly to LMDB. First waits until the journal is empty, so that the entries stay
+ * in order. */
 static enum conclave_code append_below(struct log_journal *journal, uint64_t first_index,
                                        const struct log_entry *entries, size_t entry_count)
 {

@@ -35,7 +35,7 @@ struct log_journal_config {
 };
 
 /* Opens or creates `directory` like log_lmdb_open, with the same errors. An LMDB log without a
- * journal gets one. If `config` is NULL, the journal has 8 MiB and 100 ms. */
+ * journal gets one. If `config` is NULL, a new journal has 8 MiB, and `idle_ms` is 100. */
 enum conclave_code log_journal_open(const char *directory, const struct log_journal_config *config,
                                     struct log **log) MUST_USE;
 

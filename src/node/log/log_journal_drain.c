@@ -34,8 +34,7 @@ static void round_close(struct round *round)
     memory_free(round->records);
 }
 
-/* Collects the entries appended so far, without those that were replaced since. The mark describes
- * the same state. */
+/* Collects the entries of the tail, and the mark that covers exactly these entries. */
 static enum conclave_code round_begin(struct log_journal *journal, bool open, struct round *round)
 {
     const struct log_tail *tail = &journal->tail;
@@ -64,8 +63,8 @@ static enum conclave_code round_begin(struct log_journal *journal, bool open, st
     return CONCLAVE_OK;
 }
 
-/* Moves the entries to LMDB once. The lock is held at the begin and at the end, but not during the
- * write. */
+/* Moves the entries to LMDB once. The lock is held at the beginning and at the end, but not during
+ * the write. */
 enum conclave_code journal_drain_once(struct log_journal *journal, bool open)
 {
     struct round round;

@@ -19,7 +19,7 @@
 static enum conclave_code code_of_error(void)
 {
     enum conclave_code code = log_environment_code(errno);
-    /* Map errors of memory or missing files to IO, because a write can have neither. */
+    /* A write can only fail with DISK_FULL or IO, so report any other error as IO. */
     return code == CONCLAVE_DISK_FULL ? code : CONCLAVE_IO;
 }
 
@@ -158,7 +158,7 @@ static enum conclave_code check_head(int descriptor, struct log_frame_file *head
     }
     enum conclave_code code = read_all(descriptor, block, sizeof block);
     if (code == CONCLAVE_IO) {
-        return CONCLAVE_CORRUPT; /* the disk works, because LMDB's file was just read from it */
+        return CONCLAVE_CORRUPT; /* damage, not a missing disk: LMDB's file was just read from it */
     }
     if (code == CONCLAVE_OK) {
         code = log_frame_read_file(block, head);

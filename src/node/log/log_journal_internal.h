@@ -15,8 +15,8 @@
 #include "node/log/log_tail.h"
 
 #define JOURNAL_FRAMES_AT LOG_FRAME_BLOCK_BYTES /* offset of the first frame */
-/* Entries are moved to LMDB when this share of the file, or this many bytes, are in use. So each
- * move is short, and delays concurrent appends only a little. */
+/* Entries are moved to LMDB when their frames fill 1 / JOURNAL_DRAIN_SHARE of the file, or
+ * JOURNAL_DRAIN_BYTES. So each move is short, and delays concurrent appends only a little. */
 #define JOURNAL_DRAIN_SHARE 4u
 #define JOURNAL_DRAIN_BYTES (128u * 1024u)
 
@@ -28,7 +28,7 @@ struct log_journal {
     _Atomic uint64_t last_index;
     _Atomic bool poisoned;
     _Atomic bool full; /* there was no disk space for the last frame */
-    bool opened;       /* the thread is running */
+    bool opened;       /* the thread that moves entries to LMDB is running */
 
     /* Used by the appending thread only. */
     struct log_tail_entry **made;
@@ -44,15 +44,16 @@ struct log_journal {
     bool ending;
     bool drain_now;
     bool draining;
-    uint64_t rounds;               /* completed rounds */
+    uint64_t rounds; /* completed rounds; a round is one move of the waiting entries to LMDB */
     enum conclave_code round_code; /* result of the last round */
     uint64_t appends;
     struct log_tail tail;
-    uint64_t drain_limit; /* entries after this one have changed since the current round began */
-    uint64_t sequence;    /* of the next frame */
-    uint64_t offset;      /* offset of the next frame, if it fits there */
-    /* Size of the frames that are not in LMDB yet, with the skipped space at the end of the file.
-     */
+    /* last entry of the current round that has not been replaced since the round began */
+    uint64_t drain_limit;
+    uint64_t sequence; /* sequence number of the next frame */
+    uint64_t offset;   /* offset of the next frame, if it fits there */
+    /* Bytes of the file in use: the frames that are not in LMDB yet, plus any space at the end of
+     * the file that was skipped because a frame did not fit. */
     uint64_t used;
 };
 
@@ -92,8 +93,8 @@ static inline bool journal_drain_due(const struct log_journal *journal)
            journal->used >= (share < JOURNAL_DRAIN_BYTES ? share : JOURNAL_DRAIN_BYTES);
 }
 
-/* Moves all entries appended so far to LMDB. Releases the lock meanwhile. `open`: more entries may
- * be appended. */
+/* Moves all entries appended so far to LMDB. Releases the lock meanwhile. `open` is stored in the
+ * mark, and is false only if no more entries will be appended. */
 enum conclave_code journal_drain_once(struct log_journal *journal, bool open) MUST_USE;
 
 /* Waits for the end of a round that begins after this call. */

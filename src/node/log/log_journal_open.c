@@ -46,7 +46,8 @@ static enum conclave_code replay_frame(struct log_journal *journal, const struct
     return records.size == 0 ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
-/* Looks for the next frame, at `*offset` or, if it did not fit there, at the begin of the file. */
+/* Looks for the next frame, at `*offset` or, if it did not fit there, at the beginning of the
+ * file. */
 static enum log_frame_state look(struct slice bytes, uint64_t id, uint64_t sequence,
                                  uint64_t *offset, uint64_t *size)
 {

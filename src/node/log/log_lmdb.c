@@ -8,7 +8,7 @@
  *   write from a failed one.
  * - A failed write or sync. Every later write then fails with IO, because after a failed sync the
  *   contents of the disk are unknown.
- * - Damage. The records' checksums find it, and LMDB's own checks a part of it.
+ * - Damage. The records' checksums detect it. LMDB's own checks detect some of it too.
  */
 #include <conclave/limits.h>
 #include <errno.h>
@@ -17,7 +17,7 @@
 #include "common/base/memory.h"
 #include "node/log/log_lmdb_internal.h"
 
-#define GROW_TRIES 64u /* each attempt doubles the map, so there cannot be more */
+#define GROW_TRIES 64u /* most attempts at a write; each doubles the map, so 64 always suffice */
 
 /* Upper limits for the space of records in the tree. Small records may leave half of a page empty,
  * and a record larger than half a page has its own pages. TREE_EXTRA_BYTES is for the other changes
@@ -57,10 +57,12 @@ static uint64_t lmdb_committed(struct log *log)
 
 /* --- Writing --- */
 
-/* Disk space reserved before a write. 0: the write may use the reserve. */
+/* The disk space to reserve before a write. If `bytes` is 0, nothing is reserved, and the write may
+ * use the space kept for votes (LIMIT_DISK_RESERVE_BYTES). */
 struct write_room {
     uint64_t bytes;
-    bool opening; /* may use the reserve if no other space is left */
+    /* the log is being opened: may use the space kept for votes if the disk is full */
+    bool opening;
 };
 
 static uint64_t disk_space_of_record(uint64_t record_bytes)
@@ -203,7 +205,7 @@ enum conclave_code log_lmdb_write(struct log_lmdb *lmdb, log_lmdb_work work, con
 
 struct append {
     uint64_t first_index;
-    uint64_t last_index; /* before this append */
+    uint64_t last_index; /* last index of the log before this append */
     const struct log_entry *entries;
     size_t entry_count;
 };
@@ -344,7 +346,7 @@ static enum conclave_code lmdb_save_identity(struct log *log, struct slice ident
 
 struct drain {
     uint64_t first_index;
-    uint64_t last_index; /* before this transaction */
+    uint64_t last_index; /* last index of the log before this transaction */
     const struct slice *records;
     size_t record_count;
     const struct log_mark *mark;

@@ -2,8 +2,9 @@
  *
  * Databases: `entries` (64-bit index, big-endian -> record) and `meta` (vote and identity, as
  * records). log_record.h has the format. The number of the last commit is stored beside them, to
- * detect the tree of an earlier commit. The map is doubled before a write if more than six tenths
- * of it are in use, and when a write does not fit. Doubling waits for readers on other threads.
+ * detect a damaged pointer that leads to the B-tree of an earlier commit. The map is doubled before
+ * a write if more than six tenths of it are in use, and when a write does not fit. Doubling waits
+ * for readers on other threads.
  *
  * After a failed write or sync, every later write fails with IO until the log is opened again.
  * Reads still work. A full disk is not such a failure: disk space for entries is reserved before
@@ -21,9 +22,10 @@
 enum conclave_code log_lmdb_open(const char *directory, size_t map_bytes, struct log **log)
     MUST_USE;
 
-/* For the journal (log_journal.h): works like log_append, but with entries as stored records, and
- * also stores the mark, in one durable transaction. Without records, no entries are removed either.
- * `opening`: may use the space reserved for votes. */
+/* Stores entries from the journal (log_journal.h), together with the journal's mark, in one durable
+ * transaction. Works like log_append, but takes the entries as encoded records. If `record_count`
+ * is 0, only the mark is stored and no entry is removed. With `opening`, the write may use the disk
+ * space reserved for votes. */
 enum conclave_code log_lmdb_drain(struct log *log, uint64_t first_index,
                                   const struct slice *records, size_t record_count,
                                   const struct log_mark *mark, bool opening) MUST_USE;

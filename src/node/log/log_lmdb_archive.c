@@ -12,9 +12,11 @@
 #include "node/log/log_archive.h"
 #include "node/log/log_lmdb_internal.h"
 
-#define CHUNK_ENTRIES  256u
-#define NOTE_KEY_BYTES 15u /* prefix and last index, big-endian, so that keys sort in log order */
-#define NOTE_BYTES     48u /* first and last index, SHA-256 */
+#define CHUNK_ENTRIES 256u
+/* key of an archive in `meta`: a prefix, then the last index big-endian, so that keys sort in log
+ * order */
+#define NOTE_KEY_BYTES 15u
+#define NOTE_BYTES     48u /* its value: first index, last index, SHA-256 */
 
 static void note_key(uint64_t last_index, uint8_t key[NOTE_KEY_BYTES])
 {

@@ -21,7 +21,7 @@ struct log_lmdb {
     _Atomic uint64_t committed; /* value of log_note_committed */
     _Atomic bool poisoned;
     _Atomic bool full;        /* there was no disk space for the last entries */
-    _Atomic(MDB_txn *) spare; /* a read transaction after mdb_txn_reset, or NULL */
+    _Atomic(MDB_txn *) spare; /* a read transaction kept for reuse (mdb_txn_reset), or NULL */
 };
 
 extern const struct log_operations log_lmdb_operations;
@@ -44,9 +44,9 @@ static inline MDB_val log_lmdb_val(struct slice slice)
 int log_lmdb_put_record(MDB_txn *txn, MDB_dbi database, MDB_val key, uint64_t index,
                         const struct log_record *record, unsigned flags);
 
-/* Stores the number of this commit, and the index up to which the log is known to be committed. The
- * number detects a valid page of an earlier commit that LMDB reaches through a damaged pointer.
- * This needs no extra page, because every commit writes the root. Returns 0 or an error of LMDB. */
+/* Stores the number of this LMDB commit, and Raft's commit index as far as it is known. The number
+ * shows when a damaged pointer has led LMDB to a valid page of an earlier commit. This needs no
+ * extra page, because every commit writes the root. Returns 0 or an error of LMDB. */
 int log_lmdb_put_commit(struct log_lmdb *lmdb, MDB_txn *txn);
 
 /* The work of one write, within its transaction. It is repeated if the map had to grow. */

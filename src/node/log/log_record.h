@@ -5,7 +5,7 @@
  *   24 XXH3-64 of bytes 0 to 23, seeded with the index
  *
  * Flag 1: archived. Only the header is stored. The data, with that size and checksum, is in an
- * archive file (log_archive.h). Only non-empty batches are archived.
+ * archive file (log_archive.h). Only non-empty command entries are archived.
  *
  * The header's checksum covers that of the data. So a record with a wrong index, term, type or data
  * is detected, and the term can be trusted without reading the data.
@@ -18,7 +18,7 @@
 #define LOG_RECORD_HEAD_BYTES 32u
 #define LOG_RECORD_DATA_MAX   (UINT32_MAX - LOG_RECORD_HEAD_BYTES)
 
-/* Types in addition to enum log_entry_type. Their index is 0. */
+/* Types of the records that are not entries (see enum log_entry_type). Their index is 0. */
 enum log_record_type {
     LOG_RECORD_VOTE = 16,
     LOG_RECORD_IDENTITY = 17,
@@ -65,18 +65,17 @@ enum conclave_code log_record_check_origin(struct slice stored, uint64_t index,
 void log_record_pack_vote(uint8_t data[LOG_RECORD_VOTE_BYTES], struct log_vote vote);
 struct log_vote log_record_unpack_vote(const uint8_t data[LOG_RECORD_VOTE_BYTES]);
 
-/* The data of the record with the number of the commit. Its header has the index up to which the
- * log is known to be committed, in the field of the term. Older releases write 0 there, and ignore
- * the field. */
+/* Encode and decode the data of a LOG_RECORD_COMMIT: the number of the LMDB commit. The term field
+ * of its header holds Raft's commit index. Older releases write 0 there, and ignore the field. */
 void log_record_pack_commit(uint8_t data[LOG_RECORD_COMMIT_BYTES], uint64_t commit);
 uint64_t log_record_unpack_commit(const uint8_t data[LOG_RECORD_COMMIT_BYTES]);
 
-/* The mark: up to which frame the journal's entries are in LMDB. */
+/* The journal's mark, stored in LMDB. It says which frames have been moved to LMDB. */
 struct log_mark {
     uint64_t journal_id;
-    uint64_t sequence; /* of the first frame that is not in LMDB */
-    uint64_t offset;   /* place of that frame in the journal's file, written or not */
-    bool open;         /* there may be such frames, so the log is incomplete without the journal */
+    uint64_t sequence; /* sequence number of the first frame that is not in LMDB */
+    uint64_t offset; /* offset of that frame in the journal's file, even if it is not written yet */
+    bool open;       /* the journal may have frames that LMDB lacks, so its file must exist */
 };
 #define LOG_RECORD_MARK_BYTES 25u
 void log_record_pack_mark(uint8_t data[LOG_RECORD_MARK_BYTES], const struct log_mark *mark);

@@ -18,9 +18,10 @@ struct log_tail_entry {
 struct log_tail {
     struct log_tail_entry **ring; /* capacity is a power of two, or 0 */
     size_t capacity;
-    size_t head; /* index of the first entry in the ring */
+    size_t head; /* position of the first entry in `ring` */
     size_t count;
-    uint64_t first_index; /* index of the first entry, or of the next one if the tail is empty */
+    /* log index of the first entry, or of the next one if the tail is empty */
+    uint64_t first_index;
 };
 
 void log_tail_init(struct log_tail *tail, uint64_t first_index);
@@ -33,7 +34,7 @@ enum conclave_code log_tail_reserve(struct log_tail *tail, size_t count) MUST_US
 void log_tail_push(struct log_tail *tail, struct log_tail_entry *entry);
 
 /* Removes the entries from `index` on. The next entry pushed has that index, which may be less than
- * the first one. */
+ * `first_index`. */
 void log_tail_truncate(struct log_tail *tail, uint64_t index);
 
 /* Removes the entries up to `index`. */
