@@ -19,16 +19,15 @@
 #define TRANSACTION_ENTRIES    64u
 #define TRANSACTION_BYTES      (4u * 1024u * 1024u)
 #define ITERATION_TRANSACTIONS 4u
-/* time limit of one iteration, because other events wait */
+/* time limit for applying entries in one iteration, so that other events do not wait long */
 #define ITERATION_US 20000u
-/* size of the entries that a follower collects, some 60 ballots */
+/* bytes of committed entries that a follower collects for one transaction: some 60 ballots */
 #define COLLECT_BYTES (16u * 1024u)
 #define COLLECT_MS    10u /* longest time that a follower waits for more entries */
 #define EVENT_BYTES   (64u * 1024u * 1024u)
 
 /* The decision of a command that is pending on this node. It is reported once the transaction is
- * committed. Reporting it earlier would save a single client 0.1 ms, but need two notions of the
- * applied index. */
+ * committed. apply.h says why not earlier. */
 struct decision {
     struct decision *next;
     struct pending_record *record;
@@ -44,7 +43,7 @@ struct applying {
     size_t bytes;
     bool configured;            /* the last entry was a configuration */
     bool has_internal;          /* an entry had internal commands */
-    enum conclave_code failure; /* error of a sink function */
+    enum conclave_code failure; /* error in a callback of the state machine (machine_sink) */
 
     const struct batch *batch; /* the entry being applied */
     struct slice data;         /* its bytes, or those of the amended entry */
@@ -54,7 +53,7 @@ struct applying {
     struct parts parts;
     struct guard_failure assertion;
     uint64_t warrant_index; /* index of the entry's last warrant; 0: none */
-    bool buggy;             /* applying has failed, and the store is not the cause */
+    bool buggy;             /* applying has failed because of a bug, not because of the store */
     bool emptied;           /* an entry was set aside as a whole */
     uint64_t term;          /* term of the entry being applied */
 
@@ -66,7 +65,8 @@ struct applying {
 /* Set while this thread runs the state machine, for replica_applying. */
 static _Thread_local const struct applying *volatile running;
 
-/* False only in conclaved-without-record, with which bench/record compares. */
+/* False only in conclaved-without-record, a build that bench/record uses to measure the cost of the
+ * transparency log. */
 #ifdef CONCLAVE_WITHOUT_RECORD
 #define KEEPS_RECORD false
 #else
@@ -91,7 +91,7 @@ static void sink_begin(void *context, uint64_t time_ms, const struct batch *batc
     }
 }
 
-/* Adds the leaf of a command. */
+/* Adds the leaf of a command to the Merkle tree. */
 static enum conclave_code add_leaf(struct applying *applying, const struct machine_decided *decided,
                                    struct slice command)
 {
@@ -466,8 +466,8 @@ static void apply_some(struct replica *replica, uint64_t last_index, unsigned en
     }
     end_decisions(&applying, rv == CONCLAVE_OK);
     if (replica->halt.at.place.entry != 0) {
-        /* Commands forwarded by peers never expire here. They could fill the table, and keep out
-         * the chair's cluster.set-aside. */
+        /* On a halted node, commands forwarded by peers never expire. Drop them, because they could
+         * fill the table of pending commands and keep out the chair's cluster.set-aside. */
         pending_drop_remote(&replica->pending);
     }
     if (rv == CONCLAVE_OK && applying.emptied) {

@@ -2,9 +2,9 @@
  * several entries, together with the applied index and a digest of all writes.
  *
  * The digest is chained entry by entry, so it does not depend on how entries are grouped into
- * transactions. Replies and events are sent only after the transaction is committed. Earlier
- * replies would save a single client 0.1 ms, but the replica would need two notions of the applied
- * index.
+ * transactions. Replies and events are sent only after the transaction is committed. Replying
+ * earlier would save a single client 0.1 ms, but the replica would then have to track two applied
+ * indexes.
  */
 #ifndef CONSENSUS_APPLY_H
 #define CONSENSUS_APPLY_H
@@ -15,8 +15,8 @@
  * responsive. Sets work_pending if there are more. */
 void apply_run(struct replica *replica);
 
-/* Returns when a follower applies the entries that it has collected, or UINT64_MAX if there are
- * none. */
+/* Returns the time at which a follower applies the committed entries that it has been collecting
+ * into one transaction, or UINT64_MAX if there are none. */
 uint64_t apply_deadline_ms(const struct replica *replica);
 
 /* Loads the values of the state that the replica caches: log time, state machine version, the next

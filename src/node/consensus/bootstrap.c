@@ -9,13 +9,16 @@
 
 #define IDENTITY_VERSION  2u
 #define IDENTITY_ELEMENTS 7u
-/* Format of restored clusters: adds the index of the entry that founds the cluster. */
+/* Format of the identity in a restored cluster: adds the index of the entry that founds the
+ * cluster. */
 #define IDENTITY_RESTORED_VERSION  3u
 #define IDENTITY_RESTORED_ELEMENTS 8u
-/* Format of disks that replace a lost one: adds the index before which the node does not vote. */
+/* Format of the identity of a disk that replaces a lost one: adds the index before which the node
+ * does not vote. */
 #define IDENTITY_AGAIN_VERSION  4u
 #define IDENTITY_AGAIN_ELEMENTS 9u
-/* Format of the first releases, which did not count starts: lacks the last two elements. */
+/* Format of the identity in the first releases, which did not count starts: lacks the last two
+ * elements. */
 #define IDENTITY_FIRST_VERSION  1u
 #define IDENTITY_FIRST_ELEMENTS 5u
 #define FIRST_TERM              1u

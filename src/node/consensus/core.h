@@ -35,9 +35,9 @@
 #include "governance/machine.h"
 #include "proof/record/tree.h"
 
-/* The forwarded attempts of a peer that have arrived: a sliding window over their numbers. It
- * ensures that an attempt answered with `busy` is never accepted later (RFC 4303, section
- * 3.4.3). */
+/* Records which attempts of a peer to forward a command have arrived, as a sliding window over the
+ * attempts' numbers (RFC 4303, section 3.4.3). So an attempt that was answered with `busy` is never
+ * accepted if it arrives again. */
 struct forward_window {
     uint64_t node_id; /* 0: free */
     uint64_t incarnation;
@@ -71,15 +71,17 @@ struct replica {
     /* --- Timer (driver.c) --- */
     uint64_t timer_ms;     /* when RAFT_TIMEOUT is due */
     uint64_t timed_out_ms; /* when RAFT_TIMEOUT was last given to the core; 0: never */
-    bool restarted_late;   /* the last timeout came late, so it restarted the election timer */
+    /* this node was delayed at the last timeout, so the election timer was restarted */
+    bool restarted_late;
 
     struct election election;
     struct disk_space disk_space;
     struct repair repair;
-    /* last entry that a query needed although its archive file is missing */
+    /* the last entry that a query could not read because its archive file is missing */
     uint64_t archived_index;
     struct lost_log_report lost_logs[LIMIT_NODES]; /* reports of lost logs (lost_log.c) */
-    uint64_t votes_after; /* this disk does not vote before its log has this entry */
+    /* after a lost log: the node does not vote until its log has this entry */
+    uint64_t votes_after;
     struct catchup catchup;
 
     /* --- The leader, as known to this node (replica.c) --- */
@@ -87,7 +89,7 @@ struct replica {
     uint64_t leader_term;
     uint64_t leader_announced_term; /* term of the last leader.changed event */
 
-    uint64_t commit_index;      /* M7: the highest commit index seen so far */
+    uint64_t commit_index;      /* the highest commit index seen so far (M7, mitigation.h) */
     uint64_t core_commit_index; /* the commit index that the core last reported */
     uint64_t ready_index;       /* leader: serves requests once this entry is committed */
     uint64_t term_index; /* leader: index of its term's first entry, even if not written yet */
@@ -98,7 +100,7 @@ struct replica {
     struct state state;
     struct merkle_tree tree; /* Merkle tree over the applied entries */
     struct tree_append tree_append;
-    /* when a follower applies the entries that it has collected; 0: none */
+    /* follower: when to apply the committed entries that it has collected; 0: there are none */
     uint64_t collect_ms;
     struct machine_times times; /* log time of the last entry */
     uint32_t state_version;     /* version in force (common/base/state_version.h) */
@@ -108,7 +110,7 @@ struct replica {
 
     struct pending pending;
     uint64_t incarnation; /* random number of this process, sent with forwarded commands */
-    uint64_t attempts;    /* number of forwards so far */
+    uint64_t attempts;    /* number of attempts to forward a command so far */
     struct forward_window windows[2 * LIMIT_NODES];
 
     struct signatures signatures;
@@ -120,12 +122,13 @@ struct replica {
     struct clocks clocks;
 
     /* --- Batches of this node as leader (batch.c) --- */
-    uint64_t stamp_ms;                        /* last timestamp given in this leadership */
-    uint64_t due_index;                       /* last batch that closes polls or runs timers */
-    uint64_t internal_index;                  /* last batch with an internal command */
-    uint64_t long_indexes[WORK_LONG_ENTRIES]; /* last batches that take long to apply: a ring */
-    uint32_t long_count;                      /* number of such batches in this leadership */
-    struct buffer internal_command;           /* waits for the next batch; empty: none */
+    uint64_t stamp_ms;       /* timestamp of the last batch that this node proposed in this term */
+    uint64_t due_index;      /* log index of the last batch that closes polls or runs timers */
+    uint64_t internal_index; /* log index of the last batch with an internal command */
+    /* ring of the log indexes of the last batches that take long to apply (work.h) */
+    uint64_t long_indexes[WORK_LONG_ENTRIES];
+    uint32_t long_count;            /* number of such batches in this leadership */
+    struct buffer internal_command; /* waits for the next batch; empty: none */
     /* no batch closes polls or runs timers before this time (monotonic) */
     uint64_t due_retry_ms;
     struct buffer batch;       /* scratch */
@@ -154,7 +157,8 @@ struct replica {
  * the failure. */
 void replica_fail(struct replica *replica, enum conclave_code code, const char *what);
 
-/* Returns the `what` of replica_fail for an error in applying entries or reading the state. */
+/* Returns the description to pass to replica_fail for an error in applying entries or reading the
+ * state. */
 const char *replica_reason(enum conclave_code code);
 
 /* Quarantines this node, because its Merkle tree differs from the cluster's. */

@@ -138,8 +138,8 @@ void disk_space_transfer(struct replica *replica)
         return;
     }
     uint64_t transfer_target_id = membership_transfer_target(replica, space->transferred_id);
-    /* The pause includes the time that the core spends on this transfer. The next attempt has
-     * another target, if there is one. */
+    /* The pause is extended by the time that the core may spend on this transfer. The next attempt
+     * goes to another voter, if there is one. */
     space->transfer_ms = wait_longer(replica, &space->transfer_wait_ms, TRANSFER_MOST_MS) +
                          2u * (uint64_t)replica->config.election_ms;
     if (transfer_target_id != 0) {

@@ -9,9 +9,8 @@
  * full disk rejects a leadership transfer, but stands for election like any other: if all disks are
  * full, reads still need a leader.
  *
- * The log has a reserve for term and vote. If they cannot be saved all the same, the replica is
- * suspended (phase.h) until they are: it neither sends nor handles messages, and acknowledges
- * nothing.
+ * The log has a reserve for term and vote. If even they cannot be saved, the replica is suspended
+ * (phase.h) until saving succeeds: it neither sends nor handles messages, and acknowledges nothing.
  */
 #ifndef CONSENSUS_DISK_SPACE_H
 #define CONSENSUS_DISK_SPACE_H
@@ -22,11 +21,12 @@ struct disk_space {
     bool full;       /* the disk counts as full; checked once for each event */
     bool state_full; /* the state could not reserve its disk space */
     bool held;       /* applying is paused, because the state lacks disk space */
-    bool written;    /* a write of the log has ended while the replica was suspended */
+    /* a log write ended while the replica was suspended: the core does not know yet */
+    bool written;
     unsigned state_wait_ms, vote_wait_ms, write_wait_ms, transfer_wait_ms;
     uint64_t state_ms, vote_ms, write_ms; /* time of the next attempt; 0: none is needed */
     uint64_t transfer_ms;                 /* no leadership transfer before this time */
-    uint64_t transferred_id;              /* target of the last transfer */
+    uint64_t transferred_id;              /* target node of the last leadership transfer */
 };
 
 /* Checks the disk space, and repeats the attempts that are due. Called once for each event. */

@@ -21,7 +21,7 @@
 #define ENTRIES_BUFFER_BYTES (LIMIT_APPEND_BYTES + 2u * BATCH_BUFFER_BYTES)
 #define INFLIGHT_ENTRIES     64u
 
-/* Size of a signed envelope with its wrapping. */
+/* Largest size of a command: an envelope, its signature and their MessagePack headers. */
 #define COMMAND_BYTES_MAX (LIMIT_COMMAND_BYTES + 128u)
 
 #define TEXT_OF_NAME(name_) #name_
@@ -137,7 +137,7 @@ static void update_leader(struct replica *replica)
 
 /* --- Work after an event --- */
 
-/* Ends the requests whose deadlines have passed, on a replica that does nothing else. */
+/* Ends the requests whose deadlines have passed, in a phase that allows no other work. */
 static void expire_requests(struct replica *replica)
 {
     replica->work_pending = false;

@@ -1,4 +1,4 @@
-/* A replica is one node's share of the cluster: consensus, state machine and queries. It takes
+/* A replica is the part of a node that runs consensus, the state machine and queries. It takes
  * events and produces effects.
  *
  * It does no I/O of its own. The log store, the key-value store, the clock and the random numbers
@@ -95,8 +95,8 @@ struct replica_host {
     void (*save)(void *context, struct slice bytes);
     /* Reports that a corrupt log entry has been repaired. May be NULL. */
     void (*repaired)(void *context, uint64_t index);
-    /* Reports that a node has reached this term and has stored this committed entry. Its log must
-     * never again have less (known_progress.h). May be NULL. */
+    /* Reports that a node has reached this term and has stored this committed entry. If its log is
+     * ever behind that again, it has lost data (known_progress.h). May be NULL. */
     void (*logged)(void *context, uint64_t node_id, uint64_t term, uint64_t index);
     /* Returns false if the host knows that a message to this node cannot arrive. NULL: every node
      * counts as reachable. */
@@ -130,7 +130,7 @@ struct replica_signer {
 struct replica_catchup_config {
     uint64_t behind_entries; /* a node that lacks more entries than this is far behind */
     uint64_t bytes_a_second; /* rate limit for the entries that this node sends */
-    size_t chunk_bytes;      /* size that this node requests at once */
+    size_t chunk_bytes;      /* size of the chunks that this node requests */
 };
 
 /* The entries in which this node has found no forged signature: all up to `index`, except those in
@@ -145,7 +145,8 @@ struct replica_checked {
     struct replica_range except[REPLICA_CHECKED_RANGES];
 };
 
-/* A part of a log entry at which the state machine works, or has failed. */
+/* The part of a log entry (a command, for example) that the state machine is applying, or has
+ * failed to apply. */
 struct replica_place {
     uint64_t entry; /* 0: none */
     struct part part;
@@ -187,7 +188,8 @@ struct replica_config {
     struct replica_catchup_config catchup;
     /* an earlier value of replica_checked for this log; copied. NULL: none */
     const struct replica_checked *checked;
-    uint32_t signature_results; /* how many results of checks are kept; 0: enough for full load */
+    /* how many results of signature checks are cached; 0: enough for full load */
+    uint32_t signature_results;
 };
 
 /* Returns true if these bytes are a complete, undamaged copy of what host->save was given. */
@@ -252,9 +254,9 @@ struct replica_identity {
 };
 enum conclave_code replica_identity(struct log *log, struct replica_identity *identity) MUST_USE;
 
-/* Counts a start: raises the generation, draws its random number, and makes both durable. Call it
- * once in each process, before any other node hears from this one. Returns NOT_FOUND if there is no
- * identity, or log errors. */
+/* Counts a start: raises the generation, generates the start's random number, and makes both
+ * durable. Call it once in each process, before any other node hears from this one. Returns
+ * NOT_FOUND if there is no identity, or log errors. */
 enum conclave_code replica_count_start(struct log *log, const struct random *random,
                                        struct replica_identity *identity) MUST_USE;
 
@@ -291,8 +293,8 @@ void replica_receive(struct replica *replica, uint64_t node_id, struct slice mes
  * sends a message first. This is only a hint: a missing or wrong report does no harm. */
 void replica_peer_lost(struct replica *replica, uint64_t node_id);
 
-/* Reports the latest state machine version that a node supports (common/base/state_version.h). It
- * holds until the connection is lost. */
+/* Reports the latest state machine version that a node supports (common/base/state_version.h). The
+ * replica remembers it until the connection is lost. */
 void replica_peer_runs(struct replica *replica, uint64_t node_id, uint32_t version);
 
 /* Returns true if the node has recently reported that its log is lost. It takes no part in the
@@ -367,7 +369,7 @@ struct machine_author;
 enum conclave_code replica_author(struct replica *replica, struct slice author,
                                   struct machine_author *out) MUST_USE;
 
-/* machine_reply, machine_screen and machine_reads_public, on the present state. */
+/* Call machine_reply, machine_screen and machine_reads_public on the present state. */
 enum conclave_code replica_reply(struct replica *replica, struct slice author, struct slice nonce,
                                  struct slice envelope, struct buffer *reply) MUST_USE;
 enum conclave_code replica_screen(struct replica *replica, struct slice command,
@@ -390,12 +392,12 @@ bool replica_vouches(struct replica *replica, uint64_t node_id, struct slice tok
 /* Returns true if a committed command has removed this node from the cluster. */
 bool replica_has_removed(const struct replica *replica, uint64_t node_id);
 
-/* Returns true if this disk may replace the node's former one: the node has reported that it lost
- * that disk, and the state contains the token that the new disk shows. A disk is created from a
- * token only after a majority has the token in its state (lost_log.h); `votes_after` is the last
- * entry that was committed then. A state that has applied less, because it lags or is being
- * rebuilt, may lack the token. The disk must then be accepted: the other node may be the source of
- * this node's log, and could not serve as one if its disk were refused. */
+/* Returns true if the disk `disk_id` may replace the former disk of the peer `node_id`: the peer
+ * has reported the loss of that disk, and the state contains the token that the new disk presents.
+ * A disk is created from a token only after a majority has the token in its state (lost_log.h);
+ * `votes_after` is the last entry that was committed then. If this node has not applied that entry,
+ * because it lags or rebuilds its state, it may lack the token. It must accept the disk anyway,
+ * because it may need to fetch its log from that peer. */
 bool replica_vouches_again(struct replica *replica, uint64_t node_id, struct slice token,
                            const uint8_t disk_id[16], uint64_t votes_after) MUST_USE;
 
@@ -414,10 +416,10 @@ struct replica_peer {
     uint64_t forgeries; /* forged commands that it has sent or proposed (signature/blame.h) */
 };
 
-/* Counted since the replica opened. */
+/* Counters of catch-up, since the replica opened. */
 struct replica_catchup_counts {
     uint64_t begun, ended, given_up;
-    uint64_t chunks, bytes; /* received */
+    uint64_t chunks, bytes; /* chunks received, and their size */
     uint64_t damaged, refused, timeouts;
     uint64_t sources; /* changes of the source */
     uint64_t served_chunks, served_bytes;
@@ -429,7 +431,7 @@ struct replica_catchup {
     uint64_t source_id;   /* source node; 0: none yet, or all entries are here and being applied */
     uint64_t begun_index; /* last entry at the beginning of the catch-up */
     uint64_t target_index;
-    uint64_t bytes; /* received since the beginning */
+    uint64_t bytes; /* bytes received in this catch-up */
     uint64_t bytes_a_second;
     uint64_t seconds_left; /* UINT64_MAX: unknown */
     struct replica_catchup_counts counts;
@@ -442,20 +444,20 @@ struct replica_status {
     uint64_t last_index, commit_index, applied_index;
     uint64_t time_ms;    /* log time of the last entry */
     bool checks_ballots; /* every node checks the signatures of ballots */
-    /* Log time that an entry written now would get; `not_after` of commands is compared with it. If
-     * not_after is not later than epoch_until_ms, the nonce must end with the epoch. 0: log time
-     * was never set back. */
+    /* `log_now_ms` is the log time that an entry written now would get; a command's `not_after` is
+     * compared with it. If `not_after` is at most `epoch_until_ms`, the command's nonce must end
+     * with `epoch`. `epoch_until_ms` is 0 if log time was never set back. */
     uint64_t log_now_ms;
     uint64_t epoch_until_ms;
     uint8_t epoch[6];
     /* The cluster's time: the median of the voters' wall clocks, as known to this node. If fewer
      * than a majority of them are known, `has_clock` is false and `clock_ms` is this node's clock.
-     * The offset is that of this node's clock. If it exceeds LIMIT_CLOCK_OFFSET_MS, this node
-     * leaves leadership to others. */
+     * `clock_offset_ms` is this node's clock minus the cluster's time. If the offset exceeds
+     * LIMIT_CLOCK_OFFSET_MS, this node leaves leadership to others. */
     uint64_t clock_ms;
     bool has_clock;
     int64_t clock_offset_ms;
-    /* state machine version in force; latest one that this node supports */
+    /* the state machine version in force, and the latest one that this node supports */
     uint32_t state_version, state_version_max;
     uint8_t digest[16];
     bool member, voter; /* whether this node is in the configuration, and whether it votes */
@@ -465,7 +467,7 @@ struct replica_status {
     uint64_t record_size;    /* number of leaves of the Merkle tree */
     uint8_t record_root[32]; /* root of the Merkle tree */
     uint64_t final_size;     /* size of the newest final checkpoint known here; 0: none */
-    /* no checkpoint has become final for long, although there is more to sign */
+    /* no checkpoint has become final for a long time, although the tree has grown */
     bool final_stuck;
     /* The tree size at which this node's root differs from one that another node signed; the node
      * is quarantined then. 0: no difference. */

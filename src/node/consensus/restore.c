@@ -202,7 +202,8 @@ enum conclave_code replica_restore_finish(struct replica_restore *restore,
                         (unsigned long long)restore->genesis.former.index);
         return CONCLAVE_BAD_REQUEST;
     }
-    /* Log time must not go back, whatever clock the signer of the command has. */
+    /* Log time must not go back, even if the command was signed on a machine whose clock is
+     * behind. */
     uint64_t time_ms = restore->genesis.created_ms > restore->time_ms ? restore->genesis.created_ms
                                                                       : restore->time_ms;
     uint64_t term = restore->last_term + 1;

@@ -238,7 +238,8 @@ enum conclave_code start_run(struct replica *replica)
     uint64_t last_index = log_last_index(log);
     bool fresh = identity.joined && last_index == 0;
     if ((!fresh && (vote.term == 0 || last_index == 0)) || last_index > UINT32_MAX) {
-        /* an identity without the entries that bootstrap writes before it */
+        /* the log has an identity, but lacks the entries that bootstrap writes before the
+         * identity */
         return CONCLAVE_CORRUPT;
     }
     rv = load_state(replica, identity.joined);

@@ -9,9 +9,9 @@
 #include "common/kv/kv.h"
 #include "common/kv/kv_digest.h"
 
-/* A voter, and the index of the configuration that gave it its vote. If the following
- * configurations only changed addresses, it is the index of the newest of them, so that the leader
- * still checks whether the voter has received it (membership.c). */
+/* A voter, and the index of the configuration that gave it its vote. If the configurations since
+ * then changed only addresses, `since_index` is that of the newest one, so that the leader still
+ * checks whether the voter has received it (membership.c). */
 struct state_voter {
     uint64_t node_id;
     uint64_t since_index;

@@ -73,7 +73,7 @@ void catchup_hold(struct replica *replica, uint64_t node_id, uint64_t hold_ms)
             break;
         }
     }
-    if (place != NULL) { /* else the node also gets the entries from the leader */
+    if (place != NULL) { /* if the table is full, the leader keeps sending entries to the node */
         uint64_t ms = hold_ms < HOLD_MS ? hold_ms : HOLD_MS;
         *place = (struct catchup_held){.node_id = node_id, .until_ms = replica->now_ms + ms};
     }
@@ -114,8 +114,8 @@ void catchup_learn_commit(struct replica *replica, uint64_t commit_index)
     struct catchup *catchup = &replica->catchup;
     uint64_t last_index = raft_last_index(&replica->raft);
     if (catchup->active) {
-        /* A new leader may know of fewer committed entries, and need this node's acknowledgement to
-         * commit more. */
+        /* Accept a lower target too: a new leader may know of fewer committed entries, and need
+         * this node's acknowledgement to commit more. */
         catchup->target_index = commit_index;
         return;
     }
@@ -282,8 +282,8 @@ static void ask(struct replica *replica, uint64_t source_id)
     replica_send(replica, source_id);
 }
 
-/* Returns true if the next chunk may be requested: at most one chunk is being written at that
- * time. */
+/* Returns true if the next chunk may be requested: the disk is not full, and all chunks but the
+ * last one are stored. */
 static bool may_request_more(const struct replica *replica)
 {
     return replica->raft.last_stored >= replica->catchup.write_index && !replica->disk_space.full;

@@ -29,7 +29,7 @@
  *
  * The sender serves one chunk at a time, in the order of the requests, and at most
  * `bytes_a_second`. It slows down while people vote, because a chunk takes disk, processor and
- * network time on the way to the state machine, and votes wait for that. But it is always faster
+ * network time on the way to the state machine, and votes wait for that. But it always sends faster
  * than the log grows. While nothing is being committed it sends at full speed, because the cluster
  * may need the receiver for a majority. The host reads the log outside the event loop
  * (replica_host.read_log).
@@ -52,7 +52,7 @@ struct catchup_avoided {
 struct catchup_asking {
     uint64_t node_id;
     struct message_catchup_ask ask;
-    bool early; /* it made the request before the next chunk was allowed by the rate limit */
+    bool early; /* the request came before the rate limit allowed the next chunk */
 };
 
 /* A node that receives no entries from this leader, because it gets them from another source. */
@@ -78,7 +78,7 @@ struct catchup {
     /* --- Receiver --- */
     bool active;
     uint64_t target_index; /* commit index of the leader */
-    uint64_t source_id;    /* present or last source; 0: none yet */
+    uint64_t source_id;    /* the node that chunks are, or were last, requested from; 0: none yet */
     uint64_t asked_index;  /* first entry of the pending request; 0: no request is pending */
     uint64_t ask_ms;       /* time of the next request, or deadline of the pending one */
     uint64_t hold_ms;      /* when to ask the leader again to send no entries */
@@ -88,12 +88,12 @@ struct catchup {
     uint64_t end_index;    /* last entry received by catch-up; 0: none */
     /* the leader is the source until this time, because another source did not answer */
     uint64_t leader_ms;
-    /* the log may end with other entries than the source's: request from the commit index on */
+    /* request entries from the commit index on, because later ones may differ from the source's */
     bool from_commit;
-    uint64_t quiet_ms; /* no new catch-up before this time */
+    uint64_t quiet_ms; /* no new catch-up begins before this time */
     uint64_t begun_ms, begun_index;
-    uint64_t bytes; /* received since the beginning */
-    /* beginning of the period over which the rates are measured */
+    uint64_t bytes; /* bytes received in this catch-up */
+    /* time, log index and `bytes` at the start of the period over which the rates are measured */
     uint64_t window_ms, window_index, window_bytes;
     uint64_t bytes_a_second, entries_a_second;
     struct catchup_avoided avoided[LIMIT_NODES];
@@ -102,9 +102,10 @@ struct catchup {
     struct catchup_asking asking[LIMIT_NODES];
     unsigned asking_count;
     uint64_t serve_ms; /* earliest time of the next chunk, by the rate limit */
-    /* the commit index, and when it last advanced or no entry was uncommitted */
+    /* The commit index, and when it last advanced or no entry was uncommitted. They show whether
+     * commits are stalled. */
     uint64_t commit_index, commit_ms;
-    /* time and size of the log when its growth was last measured */
+    /* time and cache.pushed_bytes when the log's growth was last measured */
     uint64_t grown_ms, grown_bytes;
     uint64_t growth_bytes_a_second; /* growth of the log in the last measured period */
     struct replica_log_read reading;
@@ -151,7 +152,8 @@ void catchup_hold(struct replica *replica, uint64_t node_id, uint64_t hold_ms);
 /* Returns true while chunks arrive, or while their entries are being applied. */
 bool catchup_shows(const struct replica *replica);
 
-/* The sender's part of catchup_run, and the end of reading a chunk (catchup_source.c). */
+/* In catchup_source.c. catchup_serve is the sender's part of catchup_run. catchup_read_done sends a
+ * chunk once it has been read from the log. */
 void catchup_serve(struct replica *replica);
 void catchup_read_done(struct replica *replica);
 uint64_t catchup_serve_deadline_ms(const struct replica *replica);

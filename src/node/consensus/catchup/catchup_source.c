@@ -89,10 +89,10 @@ static uint64_t rate_now(const struct replica *replica)
 }
 
 /* Returns the size limit of a chunk: at most the bytes of a quarter of a second, so that no other
- * node waits long. A node that asks early has a short round trip and gets small chunks, because
- * votes wait while a chunk is stored and applied: their 99th percentile was 4.8 ms with chunks of
- * 32 KiB, and 8.5 ms with 512 KiB. Over a long round trip, small chunks would not use the allowed
- * rate. */
+ * node waits long. A node that asks before the rate limit allows the next chunk has a short round
+ * trip. It gets small chunks, because ballots wait while a chunk is stored and applied: the 99th
+ * percentile of their latency was 4.8 ms with chunks of 32 KiB, and 8.5 ms with 512 KiB. Over a
+ * long round trip, small chunks would not use the allowed rate. */
 static size_t bytes_of(const struct replica *replica, const struct catchup_asking *asking)
 {
     uint64_t most = rate_now(replica) / 4u;
@@ -125,8 +125,8 @@ static void begin(struct replica *replica)
     reading->chunk = (struct message_catchup_chunk){.term = raft_current_term(&replica->raft),
                                                     .first_index = next.ask.first_index,
                                                     .commit_index = known_index};
-    /* Answer without entries if this node has not even committed the entry before the first
-     * requested one. */
+    /* Answer without entries if this node lags: it has not even committed the entry before the
+     * first requested one. */
     if (next.ask.first_index > last_index + 1) {
         message_write_catchup_body(&reading->body, &reading->chunk, slice_of(NULL, 0));
         reading->code = reading->body.status;

@@ -27,7 +27,8 @@ bool repair_request(struct replica *replica, uint64_t index)
     if (repair->index == index) {
         return true;
     }
-    /* Only one entry is repaired at a time. Another one is found again at its next read. */
+    /* Only one entry is repaired at a time. Damage in a second entry is found again when that entry
+     * is next read. */
     if (repair->index != 0 || replica->raft.configuration.n < 2 ||
         look(replica, index) != CONCLAVE_CORRUPT ||
         log_read_header(replica->config.log, index, &term, &type) != CONCLAVE_OK) {

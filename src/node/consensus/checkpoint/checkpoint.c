@@ -13,7 +13,7 @@
 #include "node/consensus/core.h"
 #include "node/consensus/halt/lookahead.h"
 
-/* how long a proposal waits for a majority before a newer one replaces it */
+/* how long a checkpoint waits for a majority's signatures before a newer one replaces it */
 #define PATIENCE_MS 5000u
 #define STUCK_MS    15000u /* time without a final checkpoint until checkpoint_stuck reports it */
 #define TEXT_BYTES  (CHECKPOINT_ORIGIN_BYTES + 128u)
@@ -243,8 +243,9 @@ static void become_final(struct replica *replica, const struct checkpoint_claim 
     checkpoints->final_note = saved;
     checkpoint_pace_finished(replica, claim->size - checkpoints->final.size);
     checkpoints->final = *claim;
-    /* Withdraw the signed root now. After a restart, this final checkpoint would keep
-     * checkpoint_amending from excusing it again. */
+    /* The last signed root may predate an amendment, so withdraw it now. After a restart,
+     * checkpoint_amending would see this final checkpoint and no longer set `signed_excused`, and
+     * the old root would cause a quarantine. */
     if (checkpoints->signed_excused) {
         checkpoints->signed_last.root = (struct merkle_hash){{0}};
     }
@@ -513,8 +514,8 @@ void checkpoint_offered(struct replica *replica, uint64_t node_id, struct slice 
         /* this node has just joined and has no genesis yet; the checkpoint will be offered again */
         return;
     }
-    /* Answer an older checkpoint without verification, because its signers may have been
-     * replaced. */
+    /* Do not verify a checkpoint that is no newer than this node's, because its signers may have
+     * been replaced. Just answer it. */
     bool sized = read_size(note, &size);
     if (sized && size <= checkpoints->final.size) {
         confirm_final(replica, node_id);
@@ -533,8 +534,9 @@ void checkpoint_offered(struct replica *replica, uint64_t node_id, struct slice 
         return;
     }
     if (checkpoints->offered.size > checkpoints->final.size) {
-        /* Keep the earlier offer, because a node that lags would never reach the newest one. This
-         * node is offered the newest checkpoint again when it confirms the earlier one. */
+        /* Keep the earlier offer. If each new offer replaced it, a node that lags would never reach
+         * the offered size. This node is offered the newest checkpoint again when it confirms the
+         * earlier one. */
         return;
     }
     buffer_clear(&checkpoints->offered_note);

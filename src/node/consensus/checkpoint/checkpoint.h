@@ -6,8 +6,8 @@
  * the signatures of a majority the checkpoint is final, and the leader sends it to every node.
  *
  * The signers are the nodes of genesis, or of a later set (signer_set.h). If the leader is not a
- * signer, or has lost its key, its followers that are signers make the checkpoints: the first of
- * them soon, each of the others only if those before it do not.
+ * signer, or has lost its key, its followers that are signers make the checkpoints: they take
+ * turns, and each acts only if the signers before it have not.
  *
  * The failure modes are:
  * - A message is lost: the leader asks again every second.
@@ -79,39 +79,40 @@ struct checkpoint_waiter {
 
 struct checkpoints {
     struct buffer genesis;         /* the genesis command, for receipts */
-    struct checkpoint_nodes nodes; /* present signers */
-    /* index of this node among them; nodes.count: it is not a signer */
+    struct checkpoint_nodes nodes; /* the nodes that sign checkpoints now */
+    /* index of this node in `nodes`; nodes.count if it is not a signer */
     unsigned position;
 
     struct checkpoint_claim signed_last;
-    bool signed_checked; /* compared with the tree since the start */
-    /* the last signed root may cover an entry that was amended later, and so differ from the
-     * tree */
+    bool signed_checked; /* `signed_last` has been compared with the tree since the node started */
+    /* `signed_last` may cover an entry that was amended afterwards, so a difference from the tree
+     * is no reason for a quarantine */
     bool signed_excused;
     struct checkpoint_promise promise;
     struct checkpoint_claim final;
     struct buffer final_note;
-    bool diverged;                      /* `own` and `other` differ; saved across restarts */
-    struct checkpoint_claim own, other; /* two roots of the same size */
+    bool diverged; /* this node's root differs from another node's; saved across restarts */
+    struct checkpoint_claim own, other; /* if `diverged`: the two roots, for the same tree size */
 
     bool saving;     /* host->save is in progress */
     bool save_again; /* new data must be saved when host->save has ended */
 
     struct checkpoint_claim asked; /* a request to cosign; waits until the tree has its size */
     uint64_t asked_by;
-    uint64_t asked_ms;          /* time of the last request */
+    uint64_t asked_ms;          /* when the last request to cosign arrived */
     struct buffer offered_note; /* a received final checkpoint; waits for the tree to grow */
     struct checkpoint_claim offered;
     uint64_t offered_by;
     struct checkpoint_answer answer;
 
-    /* the log begins with the genesis of a former cluster; the entry that founds this one is not
-     * applied yet */
+    /* The cluster was restored from a backup, and this node has not yet applied the entry that
+     * founds it. */
     bool awaits_restore;
     uint64_t led_term; /* last term in which this node made checkpoints */
     struct checkpoint_proposal proposal;
     struct checkpoint_pace pace;
-    /* when a checkpoint last became final here, or this state last lagged far behind */
+    /* checkpoint_stuck counts from this time at the earliest: when a checkpoint last became final,
+     * or the state last lagged far behind the commit index */
     uint64_t patient_ms;
     uint64_t grown_ms; /* since when the tree is larger than the final checkpoint; 0: it is not */
     /* the newest final checkpoint of each other node */
@@ -119,7 +120,7 @@ struct checkpoints {
 
     struct checkpoint_waiter *waiters;
     size_t waiter_count;
-    /* the last root in replica_status, saved because computing it costs some hashes */
+    /* the root last reported by replica_status, cached to save hashing */
     struct checkpoint_claim shown;
     uint64_t disagreements; /* how often another node reported a different root */
 };
@@ -150,8 +151,9 @@ void checkpoint_run(struct replica *replica);
 /* Handles the end of host->save. */
 void checkpoint_saved(struct replica *replica, enum conclave_code code);
 
-/* checkpoint_serve answers the waiters whose checkpoint is final, checkpoint_expire those whose
- * deadlines have passed, and checkpoint_give_up all of them, as if their deadlines had passed. */
+/* checkpoint_serve answers the waiters whose checkpoint is final. checkpoint_expire also answers
+ * those whose deadlines have passed. checkpoint_give_up answers all waiters, as if their deadlines
+ * had passed. */
 void checkpoint_serve(struct replica *replica);
 void checkpoint_expire(struct replica *replica);
 void checkpoint_give_up(struct replica *replica);

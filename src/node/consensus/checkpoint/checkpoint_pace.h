@@ -16,11 +16,13 @@
 struct replica;
 
 struct checkpoint_pace {
-    uint64_t wanted_size; /* a client of some node has waited for a checkpoint of this size */
-    uint64_t sought_size; /* this node has asked for the commit index to reach this size */
-    uint64_t last_ms;     /* when this node last made or repeated a checkpoint */
-    uint64_t next_ms;     /* earliest time of the next checkpoint or repetition */
-    uint64_t hurried_ms;  /* replaces `next_ms` while a client waits */
+    /* largest tree size for which a client of any node has awaited a checkpoint */
+    uint64_t wanted_size;
+    /* largest checkpoint size for which checkpoint_pace_run has asked for the commit index */
+    uint64_t sought_size;
+    uint64_t last_ms;    /* when this node last made or repeated a checkpoint */
+    uint64_t next_ms;    /* earliest time of the next checkpoint or repetition */
+    uint64_t hurried_ms; /* replaces `next_ms` while a client waits */
 };
 
 /* Records that this node makes or repeats a checkpoint now. */
@@ -36,9 +38,9 @@ void checkpoint_pace_expedite(struct replica *replica, uint64_t size);
 /* Handles another node's message that a client waits for a checkpoint of `size` leaves. */
 void checkpoint_pace_wanted(struct replica *replica, uint64_t size);
 
-/* While a client waits, asks for the commit index if this node's tree is smaller than that of a
- * checkpoint that it has received. A follower usually has the entries by then, but would apply them
- * only after the next heartbeat. */
+/* Asks the leader for its commit index if a client waits, and this node has received a checkpoint
+ * that is ahead of its own tree. A follower usually has the missing entries by then, but would
+ * learn that they are committed only with the next heartbeat. */
 void checkpoint_pace_run(struct replica *replica);
 
 /* Returns the earliest time at which this node may make or repeat a checkpoint. */

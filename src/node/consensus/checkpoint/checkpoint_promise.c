@@ -1,5 +1,6 @@
 /* A signer's promise not to apply an entry unless a part of it is set aside (halt/endorse.h). It is
- * saved together with the last signed root, because each of the two rules out the other. */
+ * saved together with the last signed root, because a signer must never both promise this and sign
+ * a root that covers the entry. */
 #include "node/consensus/checkpoint/checkpoint_saved.h"
 
 bool checkpoint_final_is_ahead(const struct replica *replica)
@@ -37,7 +38,8 @@ bool checkpoint_promise(struct replica *replica, uint64_t entry, struct part par
 void checkpoint_end_promise(struct replica *replica)
 {
     replica->checkpoints.promise = (struct checkpoint_promise){0};
-    if (replica->checkpoints.nodes.count > 0) { /* else saving would lose the signed root */
+    /* saving before the saved state is loaded would lose the signed root */
+    if (replica->checkpoints.nodes.count > 0) {
         checkpoint_save(replica);
     }
 }

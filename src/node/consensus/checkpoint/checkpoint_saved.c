@@ -2,8 +2,8 @@
  *
  * The saved bytes are [1, payload: bin, SHA-256 of the payload: bin]. The payload is [cluster id:
  * bin, signed size, signed root: bin, final note: bin or nil, [size, own root, other root] or nil].
- * While the node has a promise, [entry, part: str] follows. Releases that could not keep the
- * promise refuse such bytes.
+ * While the node has a promise, [entry, part: str] follows. Older releases refuse such a payload,
+ * which is intended, because they could not keep the promise.
  */
 #include "node/consensus/checkpoint/checkpoint_saved.h"
 
@@ -300,7 +300,7 @@ static enum conclave_code parse_genesis(struct replica *replica, struct slice co
     return checkpoints->genesis.status;
 }
 
-/* Reads a command that founds a cluster from its entry. */
+/* The context for reading the command that founds a cluster from its log entry. */
 struct founding {
     struct replica *replica;                      /* receives the genesis; or NULL */
     uint8_t cluster_id[CHECKPOINT_CLUSTER_BYTES]; /* id of the cluster that it founds */

@@ -37,15 +37,16 @@ bool checkpoint_is_withdrawn(const struct checkpoint_claim *claim);
  * entry, or has promised something else. */
 bool checkpoint_promise(struct replica *replica, uint64_t entry, struct part part);
 
-/* Ends the promise, because the warrant is committed or a final checkpoint covers the entry. */
+/* Ends the promise. Call it when the warrant is committed, or a final checkpoint covers the
+ * entry. */
 void checkpoint_end_promise(struct replica *replica);
 
 /* Loads only the promise, at the start. A node that fetches its log loads the other saved data
  * later. Errors: NO_MEMORY. */
 enum conclave_code checkpoint_load_promise(struct replica *replica) MUST_USE;
 
-/* checkpoint_forget_tree reports that the state was emptied. checkpoint_amending reports that the
- * entry after `tree_size` leaves is amended. */
+/* Call checkpoint_forget_tree when the state was emptied for a rebuild. Call checkpoint_amending
+ * when an entry is amended; `tree_size` is the number of leaves before that entry. */
 void checkpoint_forget_tree(struct replica *replica);
 void checkpoint_amending(struct replica *replica, uint64_t tree_size);
 

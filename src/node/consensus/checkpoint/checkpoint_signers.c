@@ -49,7 +49,7 @@ void checkpoint_adopt_signers(struct replica *replica, const struct signer_set *
     if (signer != NULL && checkpoints->position < set->count &&
         memcmp(set->nodes[checkpoints->position].key, signer->public_key, NOTE_PUBLIC_KEY_BYTES) !=
             0) {
-        checkpoints->position = set->count; /* signer_set.c logs it */
+        checkpoints->position = set->count; /* wrong key, so not a signer; signer_set.c logs that */
     }
     /* Collected signatures and open requests belong to the former signers. */
     checkpoints->proposal.active = false;

@@ -12,7 +12,8 @@
 #include "governance/cluster/signers.h"
 
 #define PERIOD_MS 250u
-/* how long the leader waits for endorsements beyond a majority, which shorten the chain of links */
+/* How long the leader waits for more endorsements than a majority. Additional ones let proofs use a
+ * shorter chain of links. */
 #define PATIENCE_MS 500u
 /* longest time that new voters and departing nodes wait for the next set */
 #define VOTE_MS 5000u
@@ -149,7 +150,7 @@ static void remember_key(struct replica *replica, uint64_t node_id, struct slice
             place = known;
         }
     }
-    if (place != NULL) { /* else the node is in no configuration */
+    if (place != NULL) { /* no slot is left only if the node is in no configuration */
         place->node_id = node_id;
         memcpy(place->key, key.data, sizeof place->key);
     }
@@ -317,7 +318,7 @@ static void finish(struct replica *replica, unsigned majority, bool all)
                                    signing->endorsement_count);
     if (internal_command.status == CONCLAVE_OK &&
         batch_internal_command(replica, buffer_slice(&internal_command)) == CONCLAVE_OK) {
-        /* collect the endorsements again, in case this command is lost */
+        /* if the internal command is lost, the endorsements are collected again */
         signing->wanted.count = 0;
     }
     buffer_close(&internal_command);

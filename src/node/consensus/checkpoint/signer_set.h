@@ -14,7 +14,7 @@
  * - The wanted set changes meanwhile: the endorsements are collected again. A set that was endorsed
  *   already is still put in force, and the next one follows.
  * - No majority of the signers in force is left: no checkpoint becomes final. replica_status
- *   reports it, and a chair's command cluster.signers ends it.
+ *   reports it, and a chair can replace the signers with the command cluster.signers.
  */
 #ifndef CONSENSUS_SIGNER_SET_H
 #define CONSENSUS_SIGNER_SET_H
@@ -41,15 +41,17 @@ static inline void signing_links_init(struct signing_links *links)
 }
 
 struct signing {
-    bool changed;       /* internal commands were applied: check at once */
-    bool refused;       /* the state has another key for this node than the signer's */
-    uint64_t next_ms;   /* time of the next check */
-    uint64_t number;    /* number of the set in force, as used by this node */
-    uint64_t wait_ms;   /* since when new voters or departing nodes wait for the next set */
-    uint64_t waited_ms; /* when one of them last waited */
+    bool changed; /* the signers or their endorsements may have changed: check at once */
+    bool refused; /* the key that the state has for this node is not the one that it signs with */
+    uint64_t next_ms; /* time of the next check */
+    uint64_t number;  /* number of the signer set that this node has adopted */
+    /* since when a promotion or removal has been waiting for the next signer set */
+    uint64_t wait_ms;
+    uint64_t waited_ms; /* when such a change of the configuration was last attempted */
     uint64_t begun_ms;  /* since when the leader has been collecting endorsements of `wanted` */
-    struct signer keys[LIMIT_NODES]; /* keys received from their nodes */
-    struct signer_set wanted;        /* count 0: no set is being endorsed */
+    struct signer keys[LIMIT_NODES]; /* public keys, each received directly from its node */
+    /* the set for which the leader collects endorsements; count 0: none */
+    struct signer_set wanted;
     unsigned endorsement_count;
     struct signers_endorsement endorsements[LIMIT_NODES]; /* sorted by node id */
 
@@ -70,13 +72,14 @@ void signing_receive_key(struct replica *replica, uint64_t node_id,
 void signing_received(struct replica *replica, uint64_t node_id,
                       const struct message_signers *signers);
 
-/* Returns true if a standby may get its vote as far as its signing key is concerned. The voter that
- * it replaces then leaves the cluster, and if too many signers have left, the rest cannot endorse
- * another set. Delays a promotion by a few seconds at most. */
+/* Returns false while the promotion of a standby should wait until the standby is a signer. The
+ * promotion makes the replaced voter leave the cluster, and if too many signers have left, the rest
+ * cannot endorse another set. The wait lasts a few seconds at most. */
 bool signing_may_vote(struct replica *replica, uint64_t node_id);
 
 /* Returns true if a node that is up may leave the cluster. A signer should first endorse the next
- * set, because too few signers may stay. Delays the removal by a few seconds at most. */
+ * set, because too few signers may be left for that once it has gone. Delays the removal by a few
+ * seconds at most. */
 bool signing_may_leave(struct replica *replica, uint64_t node_id);
 
 /* Returns how many nodes of the set in force are in the cluster. */

@@ -97,7 +97,8 @@ static void refuse_command(struct replica *replica, struct pending_record *recor
                     slice_of_text(why));
     pending_record_free(record);
     replica->halt.endorsing = (struct endorsing){0};
-    /* Go on at once, because any member can queue invalid commands ahead of a chair's. */
+    /* Check the next command at once, because any member can queue invalid commands ahead of a
+     * chair's. */
     replica->work_pending = true;
 }
 

@@ -6,9 +6,9 @@
  * then signs -> with a majority of the signers, the leader proposes an entry with the warrant and
  * the command.
  *
- * A final checkpoint needs a majority of the signers too. So some signer would have to both sign a
- * root that covers the entry and endorse the command, which no signer does, in either order. A
- * command with a receipt therefore cannot be set aside.
+ * A final checkpoint needs a majority of the signers too. Any two majorities share a signer, and no
+ * signer both endorses the command and signs a root that covers the entry. So a command with a
+ * receipt cannot be set aside.
  *
  * The failure modes are:
  * - A message is lost, or a promise is not durable yet: the leader asks again.

@@ -143,8 +143,9 @@ enum conclave_code halt_refusal(struct replica *replica)
     return lookahead_expects(replica) ? CONCLAVE_NO_LEADER : CONCLAVE_HALTED;
 }
 
-/* Returns a random node of a majority that runs while this node is halted, or that is halted at an
- * entry at which this node is not. Returns 0 if there is none. */
+/* Returns a random voter of the majority if this node is not on the majority's side: this node is
+ * halted and the majority is not, or the majority is halted at an entry at which this node is not.
+ * Otherwise returns 0. */
 static uint64_t find_other_side(const struct replica *replica)
 {
     const struct sides sides = find_sides(replica);
@@ -159,8 +160,9 @@ static uint64_t find_other_side(const struct replica *replica)
     return 0;
 }
 
-/* Transfers leadership to the majority's side. A halted leader would stop nodes that can go on. A
- * leader that has applied the entry no longer has the state by which a warrant is checked. */
+/* Transfers leadership to the majority's side. If the majority is not halted, a halted leader would
+ * hold it up. If the majority is halted, a leader that has applied the entry could not check a
+ * warrant, because that needs the state before the entry. */
 static void follow_majority(struct replica *replica)
 {
     struct halt *halt = &replica->halt;
@@ -262,7 +264,8 @@ uint64_t halt_limit(struct replica *replica, uint64_t last_index)
 
 /* --- Rebuilding --- */
 
-/* Removes every key, in one transaction, so that a crash leaves either state whole. */
+/* Removes every key, in one transaction, so that a crash leaves either the old state or an empty
+ * one. */
 static enum conclave_code empty_store(struct replica *replica)
 {
     struct kv_transaction *transaction;

@@ -5,7 +5,7 @@
 #include "node/consensus/membership/lost_log.h"
 #include "governance/cluster/set_aside.h"
 
-/* Limits of one call, because other events wait. */
+/* Limits of one call of lookahead_run, so that other events do not wait long. */
 #define SCAN_ENTRIES 16384u
 #define SCAN_BYTES   (32u * 1024u * 1024u)
 
@@ -82,7 +82,7 @@ enum conclave_code lookahead_run(struct replica *replica, uint64_t last_index)
     size_t known = halt->warrants.count;
     enum conclave_code rv = scan(replica, &scanning, last_index);
     halt->scanned_index = scanning.index;
-    /* A rebuild empties the list, and begins the scan again. */
+    /* handle_warrant may start a rebuild, which empties the list and restarts the scan. */
     for (size_t i = known; i < halt->warrants.count && phase_allows(replica, PHASE_STEPS); i++) {
         handle_warrant(replica, halt->warrants.items[i].entry, halt->warrants.items[i].part);
     }

@@ -18,7 +18,8 @@ struct found_warrant {
     uint8_t bytes[LIMIT_NOTICE_BYTES];
 };
 
-/* Warrants in the order of the log. Only their form has been checked. Begins as zeros. */
+/* Warrants in the order of the log. Only their form has been checked. All zeros is an empty
+ * list. */
 struct warrants {
     struct found_warrant *items;
     size_t count;
@@ -39,8 +40,8 @@ enum conclave_code warrants_amend(const struct warrants *warrants,
                                   struct kv_transaction *transaction, uint64_t index,
                                   struct slice data, struct buffer *amended) MUST_USE;
 
-/* --- Amended entries, stored beside the state. The digest does not cover them, because the log of
- * a restored cluster has them in place of the originals. --- */
+/* --- Amended entries, stored beside the state. The state's digest does not cover them, because the
+ * log of a restored cluster has them in place of the originals. --- */
 
 /* Stores an amended entry. `warrant_index` is the entry with its last warrant. */
 enum conclave_code amended_save(struct kv_transaction *transaction, uint64_t index,

@@ -9,8 +9,8 @@ struct replica;
 
 struct contact {
     uint64_t node_id;     /* 0: free */
-    uint64_t last_ms;     /* last message; 0: none since the node reported a lost log */
-    uint64_t lost_log_ms; /* last report of a lost log; 0: never */
+    uint64_t last_ms;     /* time of the last message; 0: none since the node reported a lost log */
+    uint64_t lost_log_ms; /* time of the last report of a lost log; 0: never */
 };
 
 /* Records a message from a node. */

@@ -56,7 +56,7 @@ void lost_log_receive(struct replica *replica, uint64_t node_id, struct slice to
             (struct lost_log_report){.node_id = node_id, .term = raft_current_term(&replica->raft)};
         memcpy(report->token_hash, token_hash.data, sizeof report->token_hash);
     }
-    /* other nodes only need the time of the report (replica_status) */
+    /* Only the leader counts reports. Other nodes just need the time, for replica_status. */
     report->count += replica_leads(replica);
     report->reported_ms = replica->now_ms;
 }

@@ -2,16 +2,17 @@
  *
  * Such a node may have forgotten entries that it acknowledged, and votes that it gave. It takes no
  * part in the cluster any more, and repeatedly reports the loss to the others (message 19), with
- * the hash of a token that it has drawn. node/daemon/lost_log.h has the node's side. The leader
- * then does the following:
+ * the hash of a random token that it has generated. node/daemon/lost_log.h has the node's side. The
+ * leader then does the following:
  *
  *   1. It proposes an internal command (governance/cluster/node_lost.h) that writes the hash into
- *      the state. From then on only a disk that shows the token may replace the lost one.
+ *      the state. From then on only a disk that presents the token in its handshake may replace the
+ *      lost one.
  *   2. It removes the node from the Raft configuration. Once a majority has that configuration, the
  *      node is counted nowhere, so no majority depends on what it has forgotten.
  *   3. It adds the node again as a standby without a log. The node gets a vote when it has all
- *      committed entries. (Demoting it to a standby would not be enough,
- *      because the core would keep counting the entries that the node acknowledged before.)
+ *      committed entries. (Demoting it to a standby would not be enough, because the core would
+ *      keep counting the entries that the node acknowledged before.)
  *   4. It tells the node (message 20) its term and the last committed entry. Only now does the node
  *      create a new log.
  *
@@ -47,12 +48,12 @@ struct lost_log_report {
     uint8_t token_hash[MESSAGE_TOKEN_HASH_BYTES];
     uint64_t reported_ms;
     unsigned count; /* reports received while this node led */
-    bool has_token; /* the state has the token */
+    bool has_token; /* the replicated state has `token_hash` */
     bool removed;   /* the node has left the configuration since its report */
     bool logged;    /* the report was logged */
-    /* it was logged that the state machine version has no internal commands */
+    /* the error was logged that the state machine version is too old for the node's return */
     bool logged_version;
-    /* term of this node when it received the reports; a new term starts the count again */
+    /* the term in which `count` was counted; a new term resets the count */
     uint64_t term;
 };
 

@@ -18,8 +18,8 @@ static void add_node(struct members *members, uint64_t node_id, bool voter, stru
 }
 
 /* Adds the nodes that the state wants but the configuration lacks. A node that lost its log leaves
- * the configuration for a moment. A node that applies that part of the log later must stay
- * connected with it, because it may be the leader by then. */
+ * the configuration for a moment. A peer that applies that part of the log later must not
+ * disconnect from the node, which may be the leader by then. */
 static enum conclave_code add_wanted(struct replica *replica, struct members *members)
 {
     struct kv_transaction *transaction;
@@ -58,7 +58,8 @@ static bool is_reported(const struct replica *replica)
         (applied && !members->applied)) {
         return false;
     }
-    /* A node that the state wants but the configuration lacks can be removed by a command alone. */
+    /* The list also has nodes that only the state wants. A command can remove those without a new
+     * configuration, so any change of the state counts. */
     if (members->count > raft->configuration.n &&
         members->state_index != replica->state.applied_index) {
         return false;

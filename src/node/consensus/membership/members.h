@@ -10,7 +10,7 @@ struct members {
     unsigned count;
     uint64_t index;       /* index of the configuration from which the list was made */
     bool applied;         /* whether the state had applied that configuration */
-    uint64_t state_index; /* index of the state from which the wanted nodes were read */
+    uint64_t state_index; /* applied index of the state when the wanted nodes were read from it */
 };
 
 /* Gives the host the list of nodes if it has changed. */

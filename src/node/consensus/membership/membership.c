@@ -29,7 +29,7 @@ static bool knows_that_it_votes(const struct replica *replica, const struct stat
  *
  * Only voters of the last change are checked. The voters of genesis have known it from the start,
  * and the leader waited for those of earlier changes before the last one. They may lag or be down
- * by now, and can be replaced all the same.
+ * by now, and can still be replaced.
  *
  * `except_id` is not checked, because its vote is being taken away. Without this exception a node
  * that fails just after it got its vote would block every change until it is back.

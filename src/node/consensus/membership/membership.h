@@ -12,9 +12,9 @@
 struct replica;
 
 /* Proposes a new role for a node: 0 standby, 1 voter, 2 spare, -1 remove. Call it inside an event
- * of a running replica. M3: one change at a time, and only after all voters have the last one.
- * Returns NOT_LEADER, BUSY, BAD_VALUE (a new server must start as a standby or spare; the last
- * voter must stay) or NO_MEMORY. */
+ * of a running replica. Only one change is made at a time, and only after all voters have the last
+ * one (M3, mitigation.h). Returns NOT_LEADER, BUSY, BAD_VALUE (a new server must start as a standby
+ * or spare; the last voter must stay) or NO_MEMORY. */
 enum conclave_code membership_change(struct replica *replica, uint64_t node_id, const char *address,
                                      int role) MUST_USE;
 

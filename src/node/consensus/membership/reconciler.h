@@ -20,7 +20,8 @@ struct reconciler {
     uint64_t next_ms;            /* time of the next comparison */
     unsigned wait_ms;            /* pause after the last failed leadership transfer */
     uint64_t transfer_target_id; /* target of the last transfer */
-    uint64_t lead_after;         /* ignore requests for a specific leader up to this entry */
+    /* requests to make a certain node leader are ignored up to this log index */
+    uint64_t lead_after;
 };
 
 /* Takes the next step, if this node leads, it is time, and a step is possible. */

@@ -3,8 +3,8 @@
  *
  * The order of the changes keeps the cluster available:
  *
- *   1. A voter that is down and is to lose its vote loses it first, because as long as it counts, a
- *      majority needs more nodes.
+ *   1. A voter that is down and is no longer wanted as a voter is demoted first, because it
+ *      still counts towards the quorum.
  *   2. Nodes are added before others are removed. A new node first receives the log as a standby,
  *      and gets its vote when it has all committed entries.
  *   3. A node that is being replaced stays until its replacement votes.
@@ -31,18 +31,21 @@ enum reconciler_action {
 struct reconciler_step {
     enum reconciler_action action;
     uint64_t node_id;
-    int role; /* Raft's, or RECONCILER_REMOVE */
+    int role; /* a role of libraft, or RECONCILER_REMOVE */
     char address[LIMIT_ADDRESS_BYTES + 1];
 };
 
 /* What the leader knows about the other nodes. */
 struct reconciler_view {
     void *context;
-    uint64_t lead_after; /* requests for a specific leader count only after this entry */
+    /* requests to make a certain node leader are ignored up to this log index */
+    uint64_t lead_after;
     bool (*has_log)(void *context, uint64_t node_id); /* whether a standby may get its vote */
     bool (*is_up)(void *context, uint64_t node_id);
     enum lost_log_stage (*lost_log)(void *context, uint64_t node_id);
-    uint64_t unaware_id; /* membership_unaware: this voter must move or lose its vote first */
+    /* A voter that may not know that it votes (membership_unaware), or 0. Changing its address or
+     * demoting it comes before other changes. */
+    uint64_t unaware_id;
 };
 
 /* Finds the next step from `configuration` to what `list` wants. Nodes that no command has changed

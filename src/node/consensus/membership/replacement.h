@@ -35,8 +35,8 @@ struct replacement {
     struct replacement_node nodes[LIMIT_NODES];
 };
 
-/* Adds the time since the last check. `term` is that of this leadership, and a node counts as up
- * for `within_ms` after a message. */
+/* Adds the time since the last check to each node's `silent_ms` or `up_ms`. `term` is that of this
+ * leadership, and a node counts as up for `within_ms` after a message. */
 void replacement_count(struct replacement *replacement, uint64_t term,
                        const struct raft_configuration *configuration, uint64_t now_ms,
                        uint64_t within_ms,

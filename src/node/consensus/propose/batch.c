@@ -90,7 +90,7 @@ void batch_committed(struct replica *replica, uint64_t first_index, uint64_t las
 {
     uint64_t now_us = clock_monotonic_us(replica->config.clock);
     if (last_index >= first_index + CORE_PROPOSED_ENTRIES) {
-        /* earlier entries were not proposed by this node */
+        /* only the last CORE_PROPOSED_ENTRIES entries can have a time of proposal */
         first_index = last_index - CORE_PROPOSED_ENTRIES + 1;
     }
     for (uint64_t index = first_index; index <= last_index; index++) {
@@ -161,7 +161,7 @@ static struct collected collect(struct replica *replica)
         bool asks = record->approval != UPGRADE_APPROVAL_NONE && upgrade_writes(replica);
         if (!fits(collected.count + 1, bytes, us) || (asks && !record->approved) ||
             (capped && record->work != WORK_SMALL)) {
-            break; /* upgrade_run resumes after an approval, batch_applied after the cap */
+            break; /* upgrade_run or batch_applied continues when the command can be proposed */
         }
         replica->batch_items[collected.count++] = slice_of(record->bytes, record->size);
         collected.work_us = us;
@@ -186,9 +186,10 @@ static void mark_proposed(struct replica *replica, uint32_t count)
     }
 }
 
-/* Returns how many poll closings or timers an entry may have. After any set-aside the limit is so
- * low that each can be set aside singly. Otherwise the whole entry would have to be set aside, and
- * all of them would be due again. */
+/* Returns how many poll closings or timers an entry may have. Once any part of an entry has been
+ * set aside, the limit is so low that a chair can set each of them aside separately. With more, the
+ * chair would have to set the whole entry aside, and all its closings and timers would be due
+ * again. */
 static uint32_t due_most(bool after_halt, uint32_t usual)
 {
     const uint32_t few = PARTS_ASIDE_MOST / 2; /* leaves room for faulty commands */
@@ -395,8 +396,8 @@ uint64_t batch_deadline_ms(struct replica *replica)
     }
     uint64_t deadline_ms = replica->now_ms;
     if (replica->next_due_ms > batch_stamp_ms(replica) - replica->times.offset_ms) {
-        /* This node's clock must reach the deadline. It may be behind log time, which stands still
-         * until then. */
+        /* Count from this node's clock, not from log time. If the clock is behind, log time stands
+         * still until the clock has caught up. */
         deadline_ms += replica->next_due_ms - clocks_now(replica);
     }
     return deadline_ms < replica->due_retry_ms ? replica->due_retry_ms : deadline_ms;

@@ -1,6 +1,6 @@
 /* The leader's open batch: turns waiting commands into log entries.
  *
- * Batches close by arrival. While an entry is being replicated, new commands collect. When it is
+ * Batching needs no timer. While an entry is being replicated, new commands collect. When it is
  * committed, or when many commands wait and this node's own write has ended, they become one entry
  * or several. Each entry gets a timestamp from the leader's clock, never earlier than the previous
  * one. A batch also closes the polls that are due; it may contain nothing else. The work in an
@@ -11,7 +11,8 @@
 
 #include "node/consensus/core.h"
 
-/* M8: returns true if so many entries are uncommitted that no more may be proposed. */
+/* Returns true if so many entries are uncommitted that no more may be proposed (M8,
+ * mitigation.h). */
 bool batch_capped(struct replica *replica);
 
 /* Returns the timestamp that a batch would get now. */
@@ -33,8 +34,8 @@ enum conclave_code batch_internal_command(struct replica *replica, struct slice 
  * advanced. */
 void batch_committed(struct replica *replica, uint64_t first_index, uint64_t last_index);
 
-/* Schedules the next batch if a command waited for entries to be applied. Call it after each
- * transaction. */
+/* Schedules the next batch if a command was waiting for earlier entries to be applied. Call it
+ * after each transaction of the state. */
 void batch_applied(struct replica *replica);
 
 /* Returns when the next poll is due (monotonic), or UINT64_MAX if there is none or this node must

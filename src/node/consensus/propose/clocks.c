@@ -9,7 +9,7 @@
 #include "node/consensus/propose/upgrade.h"
 
 #define ASK_PERIOD_MS 1000u
-#define ASK_AGAIN_MS  100u   /* while a node has not answered yet */
+#define ASK_AGAIN_MS  100u   /* interval between requests to a node that has not answered yet */
 #define KEEP_MS       60000u /* a clock is forgotten this long after its node's last answer */
 #define FRESH_MS      3000u
 #define DRIFT_PART    1000u /* two clocks drift apart by at most one part in this many */
@@ -17,11 +17,14 @@
 /* A clock that is this far behind log time belongs to a machine that has lost its date. */
 #define LOST_DATE_MS 10000u
 
-/* Answers that took longer are ignored: the clock could be off by half of the round trip. */
+/* Answers with a longer round trip are ignored, because the measurement could be off by half of
+ * it. */
 #define ROUND_TRIP_MOST_US (2000u * LIMIT_CLOCK_OFFSET_MS)
 
-#define AWAIT_MS           1000u
-#define YIELD_AFTER_MS     2000u /* a clock that is off for a shorter time may just be being set */
+#define AWAIT_MS 1000u
+/* How long a leader's clock must be off before it transfers leadership. A shorter difference may
+ * just mean that somebody is setting the clocks. */
+#define YIELD_AFTER_MS     2000u
 #define YIELD_WAIT_MOST_MS 60000u
 
 /* --- Estimates --- */
@@ -406,6 +409,6 @@ void clocks_run(struct replica *replica)
 
 uint64_t clocks_deadline_ms(const struct replica *replica)
 {
-    /* If there are no others to ask, the next event is early enough. */
+    /* A node without peers has nobody to ask, so it needs no timer. */
     return replica->raft.configuration.n > 1 ? replica->clocks.due_ms : UINT64_MAX;
 }

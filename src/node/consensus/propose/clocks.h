@@ -36,7 +36,7 @@ struct clock_known {
     uint64_t answered_ms; /* time of the last answer; 0: none */
     uint64_t measured_ms; /* time of the measurement in use */
     uint64_t error_ms;    /* largest possible error of that measurement */
-    int64_t wall_ms;      /* the other clock at this node's monotonic time 0 */
+    int64_t wall_ms;      /* the other node's wall clock minus this node's monotonic clock */
     bool stale;           /* measured before this node became leader */
 };
 
@@ -51,12 +51,12 @@ struct clocks {
     bool votes;
 
     /* --- Leader --- */
-    uint64_t led_ms; /* beginning of this leadership */
+    uint64_t led_ms; /* when this node became leader */
     uint64_t off_ms; /* since when this node's clock is off; 0: it is right */
     bool off_logged;
     uint64_t yield_ms; /* no leadership transfer before this time */
     uint64_t yield_wait_ms;
-    uint64_t transfer_target_id; /* target of the last attempt */
+    uint64_t transfer_target_id; /* target node of the last leadership transfer */
 };
 
 /* Schedules a request to the node at once. If the table is full, the node replaces the one that has
@@ -93,8 +93,8 @@ struct clocks_view clocks_view(const struct replica *replica);
 uint64_t clocks_now(const struct replica *replica);
 
 /* Starts the measurements again when this node becomes leader. The other clocks may have been set
- * since the last answers. If a chair has also set log time back, an entry stamped by the old
- * answers would advance it again. */
+ * since the last answers. If a chair has also set log time back, a timestamp based on the old
+ * answers would move log time forward again. */
 void clocks_reset(struct replica *replica);
 
 /* Returns true if a new leader must delay its first entry until a majority of the voters has

@@ -84,7 +84,7 @@ static struct forward_window *window_of(struct replica *replica, uint64_t node_i
         }
     }
     if (free_window == NULL) {
-        free_window = &replica->windows[node_id % count]; /* more peers than the limit allows */
+        free_window = &replica->windows[node_id % count]; /* the table is full: reuse a slot */
     }
     *free_window = (struct forward_window){.node_id = node_id};
     return free_window;

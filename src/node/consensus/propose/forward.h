@@ -50,7 +50,7 @@ void forward_refuse_full(struct replica *replica);
 void forward_expire(struct replica *replica);
 void forward_give_up(struct replica *replica);
 
-/* Returns true if the limits allow one more command of this size. */
+/* Returns true if the limits on pending commands allow one more of this size. */
 bool forward_fits(const struct replica *replica, size_t size);
 
 #endif

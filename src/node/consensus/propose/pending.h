@@ -17,7 +17,8 @@
 #include "node/consensus/propose/work.h"
 #include "node/consensus/raft/message.h"
 
-/* Waits for the reply: a token of this node's host, or a forwarded attempt of a peer. */
+/* A receiver of the command's reply: a request of this node's host (`token`), or a peer that has
+ * forwarded the command. */
 struct pending_waiter {
     struct pending_waiter *next;
     uint64_t token; /* local waiters only */
@@ -35,13 +36,13 @@ struct pending_record {
     uint8_t id[MESSAGE_COMMAND_ID_BYTES];
     bool queued;   /* in the list `queued`, not `sent` */
     bool proposed; /* has been in a batch of this node */
-    bool approved; /* the leader has approved it; needed if `approval` is not UPGRADE_APPROVAL_NONE
-                    */
-    bool setting;  /* a cluster.set, which may change who checks ballots */
+    bool approved; /* the leader has given the approval that `approval` asks for */
+    /* the command is a cluster.set, which may turn checks of ballots' signatures on */
+    bool setting;
     enum upgrade_approval approval;
     enum work_kind work;
-    uint32_t forwards; /* number of forwards */
-    uint64_t attempt;  /* number of the latest forward */
+    uint32_t forwards; /* how often the command was forwarded to a leader */
+    uint64_t attempt;  /* attempt number with which it was last forwarded */
     uint64_t sent_ms;  /* time of the latest forward; 0: in a batch of this node */
     size_t size;
     uint8_t bytes[];
@@ -59,10 +60,10 @@ struct pending {
     struct pending_record **buckets;
     struct pending_list queued;
     struct pending_list sent;
-    size_t local_count;   /* waiting tokens */
+    size_t local_count;   /* number of local waiters */
     size_t bytes;         /* size of all records */
-    size_t approvals;     /* records that need the leader's approval */
-    size_t settings;      /* records of a cluster.set */
+    size_t approvals;     /* number of records that need the leader's approval */
+    size_t settings;      /* number of records with a cluster.set */
     uint64_t deadline_ms; /* at or before the earliest deadline of a waiter; UINT64_MAX: none */
 };
 

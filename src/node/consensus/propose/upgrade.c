@@ -76,7 +76,7 @@ uint32_t upgrade_runs(const struct replica *replica, uint64_t node_id)
 
 /* Why the cluster cannot change to a state machine version. */
 struct objection {
-    char text[MESSAGE_SENTENCE_BYTES]; /* empty: it can */
+    char text[MESSAGE_SENTENCE_BYTES]; /* empty: no objection */
 };
 
 static void add_text(struct objection *why, const char *format, ...)
@@ -186,7 +186,7 @@ static void check_time(const struct replica *replica, uint64_t wanted_ms, struct
     uint64_t time_ms = clocks_view(replica).time_ms;
     uint64_t off_ms = wanted_ms > time_ms ? wanted_ms - time_ms : time_ms - wanted_ms;
     if (replica->state_version >= STATE_VERSION_4 &&
-        off_ms > LIMIT_TIME_SET_MS) { /* before version 4, the state machine refuses the command */
+        off_ms > LIMIT_TIME_SET_MS) { /* earlier versions refuse the command anyway */
         add_text(why,
                  "log time can only be set to the cluster's time: that is %llu by the clocks of "
                  "its nodes, and not %llu",

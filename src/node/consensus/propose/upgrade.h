@@ -2,10 +2,11 @@
  * commands ask for one, which version each node supports, and when the leader accepts such a
  * command.
  *
- * Releases without state machine versions do not announce one, so a silent node supports only the
- * first version. A node that is not connected cannot be asked. So the leader accepts a
- * cluster.upgrade only when all nodes of the configuration are connected and support the requested
- * version. After that, only a node whose program is replaced by an older one stops at the command.
+ * Releases without state machine versions do not announce one, so a node that announces none
+ * supports only the first version. A node that is not connected cannot be asked. So the leader
+ * accepts a cluster.upgrade only when all nodes of the configuration are connected and support the
+ * requested version. A node then stops at that command only if its program is later replaced by an
+ * older one.
  */
 #ifndef CONSENSUS_UPGRADE_H
 #define CONSENSUS_UPGRADE_H
@@ -31,8 +32,8 @@ void upgrade_record(struct replica *replica, uint64_t node_id, uint32_t version)
 /* Returns the latest state machine version that a node, or this one, supports; 0: not connected. */
 uint32_t upgrade_runs(const struct replica *replica, uint64_t node_id);
 
-/* Returns true if this node supports batches of version 2. To an older program a cluster.upgrade is
- * just a command of an unknown kind. */
+/* Returns true if this node supports batch format 2, which an upgrade needs. To an older program a
+ * cluster.upgrade is just a command of an unknown kind. */
 bool upgrade_writes(const struct replica *replica);
 
 /* Approves or refuses the waiting commands that need approval. Does nothing unless this node

@@ -4,18 +4,19 @@
 #include <conclave/limits.h>
 
 #define SMALL_US       10u
-#define ROLL_CHANGE_US 5u /* records a change of a member in one roll */
+#define ROLL_CHANGE_US 5u /* time to record a change of a member in one roll */
 #define OPEN_US        50u
 #define CLOSE_US       400u
 /* Time of meeting.call, which counts up to LIMIT_MEETINGS meetings, and of delegation.set. The
  * latter reads up to LIMIT_DELEGATIONS delegations, and reads them again if it removes some. */
 #define CALL_US 100u
-/* members added to a new roll per microsecond; reading is faster, but the figure allows for the
- * disk space that they need */
+/* Members added to a new roll per microsecond. The real rate is higher, but the low figure also
+ * limits the disk space that one entry needs. */
 #define MEMBERS_A_US     2u
 #define BALLOTS_A_US     2u   /* ballots and delegations read per microsecond when a poll closes */
 #define TRACK_POLL_BYTES 100u /* size of the poll.open of a track's voting step */
-#define POLICIES_BYTE_US 2u   /* per byte: a 27-byte question copies a policy of up to 4 KiB */
+/* time per byte of a poll.open, because a 27-byte question copies a policy of up to 4 KiB */
+#define POLICIES_BYTE_US 2u
 
 enum work_kind work_kind(struct slice kind)
 {

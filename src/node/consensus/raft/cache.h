@@ -34,7 +34,7 @@ void cache_close(struct cache *cache);
 enum conclave_code cache_push(struct cache *cache, const struct log_entry *entry) MUST_USE;
 
 /* Drops the entry at `index` and all later ones. The next entry pushed gets that index, which may
- * be below the first one. */
+ * be less than `first_index`. */
 void cache_truncate(struct cache *cache, uint64_t index);
 
 /* Drops entries from the front, up to `index`, while the cache is larger than `bytes_max`. */

@@ -80,7 +80,8 @@ static void cache_new_entries(struct replica *replica, const struct raft_update 
 static void note_state(struct replica *replica, bool appended)
 {
     metric_add(&replica->metrics.candidacies, raft_state(&replica->raft) == RAFT_CANDIDATE);
-    /* The last timestamp may have been lost with its entry, and be ahead of all clocks by now. */
+    /* Forget the last timestamp, because its entry may be lost and the timestamp may be ahead of
+     * all clocks by now. */
     replica->stamp_ms = 0;
     if (raft_state(&replica->raft) != RAFT_LEADER) {
         return;
@@ -258,13 +259,13 @@ void driver_time_out(struct replica *replica)
 {
     struct raft *raft = &replica->raft;
     ASSERT(!replica_leads(replica));
-    /* The core's timer expires at the sum of two fields. The core sets both again when the timer
-     * has expired. */
+    /* The core's timer expires at its start time plus a random timeout, so move the start back. The
+     * core sets both values again when the timer has expired. */
     raft_time expires_ms = raft_timeout(raft);
     if (expires_ms > replica->now_ms) {
         raft_time early_ms = expires_ms - replica->now_ms;
         if (early_ms > raft->election_timer_start) {
-            return; /* the clock has only just started: the timeout will come by itself */
+            return; /* the start would be before time 0: wait for the normal timeout */
         }
         raft->election_timer_start -= early_ms;
     }

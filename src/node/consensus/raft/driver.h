@@ -37,7 +37,7 @@ void driver_learn_commit(struct replica *replica, uint64_t index, uint64_t term)
  * lead. */
 void driver_time_out(struct replica *replica);
 
-/* Restores the start of the election timer from before the last step. */
+/* Sets the start of the election timer back to `started_ms`, to undo a restart by the last step. */
 void driver_set_timer(struct replica *replica, raft_time started_ms);
 
 /* Makes a follower forget its leader until it receives an append. */

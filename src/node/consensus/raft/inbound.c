@@ -33,10 +33,11 @@ static void step_message(struct replica *replica, uint64_t node_id, struct raft_
 }
 
 /* Gives an append to the core. If it begins with a configuration, the previous configuration is
- * committed, whatever `leader_commit` says: no leader proposes a second one earlier (membership.c).
- * The core must know that, because it returns to the last committed configuration when it drops the
- * newest one. It normally learns of the commit when this node applies the entry, but ignores that
- * once it has a newer configuration (fault O, docs/internals/CONSENSUS.md). */
+ * committed, whatever `leader_commit` says: no leader proposes a configuration before the previous
+ * one is committed (membership.c). The core must know that, because it returns to the last
+ * committed configuration when it drops the newest one. It normally learns of the commit when this
+ * node applies the entry, but ignores that once it has a newer configuration (fault O,
+ * docs/internals/CONSENSUS.md). */
 static void step_append(struct replica *replica, uint64_t node_id, struct raft_message *message)
 {
     struct raft *raft = &replica->raft;
@@ -101,10 +102,10 @@ static bool step_part(struct replica *replica, uint64_t node_id, const struct ra
            raft_last_index(&replica->raft) >= part.append_entries.prev_log_index + count;
 }
 
-/* Refuses an append of an earlier term. Fault K: the core's own answer leaves the last index
- * uninitialised. If the append was for the start of the log, it also says "rejected: 0", which
- * means success. A peer that leads in our term by then would count entries that this node does not
- * have. */
+/* Refuses an append of an earlier term. Fault K (docs/internals/CONSENSUS.md): the core's own
+ * answer leaves the last index uninitialised. If the append was for the start of the log, it also
+ * says "rejected: 0", which means success. A peer that leads in our term by then would count
+ * entries that this node does not have. */
 static void refuse_append(struct replica *replica, uint64_t node_id,
                           const struct raft_append_entries *append)
 {
@@ -192,9 +193,9 @@ static void receive_vote_result(struct replica *replica, uint64_t node_id,
         replica->messages_dropped++;
         return;
     }
-    /* L: the core reads whether it is in a pre-vote from memory that only a candidate has
-     * initialised. In any other state it could mistake the term that a pre-vote asked about for the
-     * real term of a node. */
+    /* Fault L (docs/internals/CONSENSUS.md): the core reads whether it is in a pre-vote from memory
+     * that only a candidate has initialised. In any other state it could mistake the term that a
+     * pre-vote asked about for the real term of a node. */
     if (result->pre_vote && raft_state(&replica->raft) != RAFT_CANDIDATE) {
         replica->messages_dropped++;
         return;
@@ -267,7 +268,7 @@ static void dispatch(struct replica *replica, uint64_t node_id, struct message *
         break;
     case MESSAGE_TIMEOUT_NOW:
         if (replica->disk_space.full) {
-            break; /* refuse leadership: the sender could not transfer it back */
+            break; /* a node with a full disk refuses a leadership transfer */
         }
         step_message(replica, node_id, &message->raft);
         break;

@@ -218,7 +218,8 @@ static void decode_timeout_now(struct message *message, struct elements *element
 
 static void decode_forward(struct message *message, struct elements *elements)
 {
-    /* A signed envelope with its wrapping, as the other node's API admits it. */
+    /* The largest command that a node accepts from a client: an envelope, its signature and their
+     * MessagePack headers. */
     const size_t command_bytes_max = LIMIT_COMMAND_BYTES + 128u;
     message->forward.incarnation = next_u64(elements);
     message->forward.attempt = next_u64(elements);

@@ -60,7 +60,7 @@
 #define MESSAGE_VERSION          1u
 #define MESSAGE_COMMAND_ID_BYTES 16u
 #define MESSAGE_TOKEN_HASH_BYTES 32u
-#define MESSAGE_ENTRIES_MAX      4096u /* in one append or chunk */
+#define MESSAGE_ENTRIES_MAX      4096u /* most entries in one append or chunk */
 
 enum message_type {
     MESSAGE_APPEND = 1,
@@ -98,7 +98,7 @@ enum message_type {
 
 struct message_forward {
     uint64_t incarnation; /* random number of the sending process */
-    uint64_t attempt;     /* number of the forward in this incarnation, from 1 */
+    uint64_t attempt;     /* counts this process's attempts to forward a command, from 1 */
     struct slice command;
 };
 
@@ -199,20 +199,21 @@ struct message_endorsement {
 struct message {
     enum message_type type;
     union {
-        /* 1 to 6; the caller sets sender and address. The entries have no batch. */
+        /* Types 1 to 6. The caller sets the sender and its address. The entries' `batch` is not
+         * set. */
         struct raft_message raft;
         struct message_forward forward;
         struct message_forward_result forward_result;
         struct message_read_round read_round;
         struct message_read_ask read_ask;
-        struct message_checkpoint checkpoint; /* 13 and 14; 16 and 29 have only the size */
-        struct slice note;                    /* 15 */
-        struct message_repair repair;         /* 17 and 18 */
-        struct message_lost_log lost_log;     /* 19 and 20 */
+        struct message_checkpoint checkpoint; /* types 13 and 14; 16 and 29 have only the size */
+        struct slice note;                    /* type 15 */
+        struct message_repair repair;         /* types 17 and 18 */
+        struct message_lost_log lost_log;     /* types 19 and 20 */
         struct message_catchup_ask catchup_ask;
         struct message_catchup_chunk catchup_chunk;
-        uint64_t hold_ms;           /* 23 */
-        struct message_clock clock; /* 24 and 25 */
+        uint64_t hold_ms;           /* type 23 */
+        struct message_clock clock; /* types 24 and 25 */
         struct message_node_key node_key;
         struct message_signers signers;
         struct message_log_held log_held;
@@ -221,7 +222,7 @@ struct message {
     };
     struct raft_entry *entries; /* owned; entries of an append or a chunk */
     struct codec_tree tree;
-    struct codec_tree body; /* of a chunk */
+    struct codec_tree body; /* the decoded body of a chunk */
 };
 
 /* Decodes a message from node `sender`. Returns BAD_REQUEST, BAD_VERSION, NO_MEMORY, or CORRUPT if

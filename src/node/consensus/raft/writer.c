@@ -127,8 +127,8 @@ void writer_done(struct replica *replica)
     uint64_t stored = writer->acknowledge;
     writer->active = false;
     release_held(writer);
-    /* Nothing new is stored if the write was trimmed to nothing, or to entries that an earlier
-     * write has acknowledged. */
+    /* A truncation during the write may have replaced all of its entries, or all that were not
+     * acknowledged before. Then there is nothing to acknowledge. */
     if (stored > replica->raft.last_stored) {
         acknowledge(replica, stored);
     }

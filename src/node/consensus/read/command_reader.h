@@ -1,4 +1,4 @@
-/* Reads the bytes of single commands from the log, for the texts in the answer to a query.
+/* Reads single commands from the log, for queries whose answers contain texts from those commands.
  *
  * The reader keeps the last entry decoded, because one page of an answer often has many texts from
  * the same entry. */
@@ -10,7 +10,7 @@
 
 struct command_reader {
     struct replica *replica;
-    uint64_t index; /* of the entry in `batch`; 0: none */
+    uint64_t index; /* log index of the entry in `batch`; 0: none */
     struct batch batch;
     struct cache_entry *cached; /* holds the entry's bytes if they are in the cache, or NULL */
     struct buffer copy;         /* holds the entry's bytes if they were read from the log */

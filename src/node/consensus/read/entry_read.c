@@ -8,7 +8,7 @@ struct visiting {
     void *context;
     uint64_t index;
     struct log_entry entry;
-    enum conclave_code result; /* of the last visit */
+    enum conclave_code result; /* result of the last call of `visit` */
 };
 
 static enum conclave_code visit_amended(void *context)
@@ -22,7 +22,8 @@ static enum conclave_code visit_amended(void *context)
                              : rv;
 }
 
-/* Has a guard of its own, because a jump out of log_read would leave the log's transaction open. */
+/* Calls `visit`, and catches its failed assertions here. A jump out of log_read to the caller's
+ * guard would leave the log's transaction open. */
 static enum conclave_code visit_guarded(void *context, uint64_t index,
                                         const struct log_entry *entry)
 {

@@ -28,7 +28,7 @@ struct page {
     struct buffer items; /* packed entries */
     uint32_t count;
     enum conclave_code *codes; /* room for LIMIT_BATCH_COMMANDS codes */
-    /* log time was set back once, so it may differ from the timestamps */
+    /* log time has been set back, so it may differ from the entries' timestamps */
     bool set_back;
 };
 
@@ -286,8 +286,8 @@ struct answering {
     struct store_watch watch;
     struct command_reader reader;
     struct slice method;
-    const msgpack_object *params; /* of a query */
-    struct slice command;         /* to be screened */
+    const msgpack_object *params; /* the parameters, if this answers a query */
+    struct slice command;         /* the command, if this screens one (machine_screen) */
     struct buffer *answer;
     struct codec_error *error;
 };

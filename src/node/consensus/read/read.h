@@ -24,10 +24,10 @@
 
 struct read_request {
     struct read_request *next;
-    uint64_t node_id; /* 0: a token of this node's host; else a request of this peer */
-    uint64_t token;   /* for a peer: the number that it gave its request */
+    uint64_t node_id; /* the peer that has requested the read; 0: this node's host */
+    uint64_t token;   /* the host's token, or the number that the peer gave its request */
     uint64_t deadline_ms;
-    uint64_t index; /* may be served when this entry is applied */
+    uint64_t index; /* the read may be served once this entry is applied */
 };
 
 struct read_list {
@@ -36,18 +36,18 @@ struct read_list {
 };
 
 struct reads {
-    struct read_list waiting; /* for the next round or request */
-    struct read_list asked;   /* in the present round or request */
-    struct read_list indexed; /* with a known index */
+    struct read_list waiting; /* reads that wait for the next round or request */
+    struct read_list asked;   /* reads in the present round or request */
+    struct read_list indexed; /* reads that wait until their `index` is applied */
     size_t local_count;
     size_t remote_count;
     uint64_t deadline_ms; /* at or before the earliest deadline; UINT64_MAX: none */
 
     bool iteration_ends; /* the event loop's iteration ends, so a round or request may begin */
     bool active;         /* a round or request is in progress */
-    bool commit_wanted;  /* the next request begins even if no read waits */
+    bool commit_wanted;  /* ask the leader for its commit index even if no read waits */
     uint64_t number;
-    uint64_t again_ms; /* time of the next repetition */
+    uint64_t again_ms; /* when the present round or request is repeated */
     /* The present round: */
     uint64_t term;
     uint64_t index;

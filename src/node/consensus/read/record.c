@@ -63,7 +63,7 @@ static enum conclave_code answer_checkpoint(struct replica *replica,
         if (rv != CONCLAVE_OK && rv != CONCLAVE_NOT_FINAL) {
             return rv;
         }
-        final = rv == CONCLAVE_OK; /* otherwise no client could verify it yet */
+        final = rv == CONCLAVE_OK; /* without its links no client could verify the checkpoint */
     }
     bool linked = final && links->count > 0;
     codec_write_map(answer, 5 + linked);
@@ -473,7 +473,7 @@ enum conclave_code record_locate(struct replica *replica, struct kv_transaction 
     return rv;
 }
 
-/* A receipt in the making. */
+/* The data from which a receipt is built. */
 struct receipt_making {
     struct replica *replica;
     struct kv_transaction *transaction;

@@ -32,9 +32,9 @@ struct record_leaf {
 };
 typedef enum conclave_code (*record_on_leaf)(void *context, const struct record_leaf *leaf);
 
-/* Reads at most `limit` leaves, beginning with leaf `number`, and only from its entry. Sets `count`
- * to their number. Returns NOT_FOUND, or CORRUPT, also if a leaf does not match its hash in the
- * tree. */
+/* Reads at most `limit` leaves, beginning with leaf `number`, and stops at the end of that leaf's
+ * log entry. Sets `count` to their number. Returns NOT_FOUND, or CORRUPT, also if a leaf does not
+ * match its hash in the tree. */
 enum conclave_code record_read_leaves(struct replica *replica, struct kv_transaction *transaction,
                                       uint64_t number, uint64_t limit, record_on_leaf on_leaf,
                                       void *context, uint64_t *count) MUST_USE;

@@ -1,5 +1,5 @@
-/* See ahead.h. Errors are not reported here. The entry then lacks results, and the state machine
- * meets the same error, or checks by itself. */
+/* See ahead.h. Errors are not reported here, because they only leave an entry without results. The
+ * state machine then meets the same error, or checks the signatures itself. */
 #include "node/consensus/signature/ahead.h"
 
 #include "common/base/memory.h"
@@ -13,7 +13,7 @@
 struct starting {
     struct replica *replica;
     struct kv_transaction *transaction;
-    uint32_t commands; /* checked but not applied */
+    uint32_t commands; /* number of commands that are checked but not applied yet */
 };
 
 static enum conclave_code start_command(struct starting *starting, uint64_t index,
@@ -103,7 +103,8 @@ static void skip_to(struct signature_ahead *ahead, uint64_t index)
     }
 }
 
-/* Moves back if a new leader has replaced entries, and forward over entries that need no check. */
+/* Moves `ahead->index` back if a new leader has replaced entries, and forward over entries that
+ * need no check. */
 static void find_place(struct replica *replica, uint64_t last_index)
 {
     struct signature_ahead *ahead = &replica->signatures.ahead;

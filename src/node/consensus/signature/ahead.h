@@ -13,11 +13,11 @@
 
 struct signature_ahead {
     uint64_t index; /* last entry whose checks have started, or that needs none */
-    uint64_t term;  /* of that entry; 0: it was skipped */
+    uint64_t term;  /* term of the entry `index`; 0: the entry was skipped */
     struct {
         uint64_t index;
         uint32_t commands;
-    } started[AHEAD_ENTRIES]; /* a ring, addressed by log index */
+    } started[AHEAD_ENTRIES]; /* commands in each started entry, at index % AHEAD_ENTRIES */
     struct job_list jobs;
     uint64_t applied_index; /* applied index when checks were last started */
 };
@@ -25,7 +25,7 @@ struct signature_ahead {
 /* Starts the checks of new entries, and collects those that have ended. */
 void ahead_run(struct replica *replica);
 
-/* Returns the last entry that may be applied now, as far as its checks are concerned. */
+/* Returns the last entry that may be applied without waiting for a signature check. */
 uint64_t ahead_ready_index(const struct replica *replica);
 
 /* Schedules further checks after entries were applied. */

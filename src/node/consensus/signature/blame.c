@@ -7,10 +7,10 @@
 #include "node/consensus/core.h"
 #include "node/consensus/read/command_reader.h"
 
-#define NAMED_MS (24u * 3600u * 1000u) /* how long a node's last forgery is reported */
+#define NAMED_MS (24u * 3600u * 1000u) /* how long a node is blamed after its last forgery */
 
-/* Election timeouts for which a node is ignored: enough to elect another leader. It is not ignored
- * for good, because it may be repaired, and then be needed for a majority. */
+/* Number of election timeouts for which a node is ignored: enough to elect another leader. It is
+ * not ignored for good, because it may be repaired, and then be needed for a majority. */
 #define IGNORED_TIMEOUTS 5u
 
 #define SEARCHED_ENTRIES 4096u /* most entries that are searched for a forgery */

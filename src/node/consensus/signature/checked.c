@@ -68,7 +68,8 @@ void checked_open(struct replica *replica)
     if (saved != NULL && saved->index <= log_last_index(replica->config.log)) {
         checked->saved = *saved;
     }
-    /* The forgeries that were found after the last save are not known any more. */
+    /* The entries that were applied after the last save must be checked again, because it is no
+     * longer known whether they had forgeries. */
     if (replica->state.applied_index > checked->saved.index) {
         checked_except(checked, checked->saved.index + 1, replica->state.applied_index);
     }

@@ -1,9 +1,10 @@
 /* Tracks which entries of its log this node has checked and found free of forgeries, so that a
  * rebuild of the state need not check them again. The host saves this (replica_checked).
  *
- * An entry counts only when a final checkpoint agrees with this node about it. So a node that has
- * accepted a forgery checks it again, and refuses it, when it is rebuilt with a correct program.
- * An entry that was altered on disk since then changes the root, which the next checkpoint finds.
+ * An entry counts as checked only when a final checkpoint covers it and matches this node's tree.
+ * So a node that has accepted a forgery checks it again, and refuses it, when it is rebuilt with a
+ * correct program. An entry that was altered on disk since then changes the root, which the next
+ * checkpoint finds.
  */
 #ifndef CONSENSUS_SIGNATURE_CHECKED_H
 #define CONSENSUS_SIGNATURE_CHECKED_H
@@ -12,7 +13,8 @@
 
 struct signature_checked {
     struct replica_checked saved;
-    /* An applied entry and the size of the tree after it, which await a final checkpoint. */
+    /* The next value of saved.index, and the size of the tree after that entry. It takes effect
+     * when a final checkpoint has reached this size. */
     uint64_t next_index, next_size;
 };
 
@@ -20,7 +22,7 @@ struct signature_checked {
  * loaded. */
 void checked_open(struct replica *replica);
 
-/* Advances to the entries that the final checkpoint covers. */
+/* Marks the entries that the final checkpoint covers as checked. */
 void checked_run(struct replica *replica);
 
 /* Records that a rebuild must check these entries again. */

@@ -8,8 +8,8 @@
 
 bool forwarded_needs_check(const struct replica *replica, struct slice command)
 {
-    /* A cluster.set before the ballot may switch the checks on. The followers would then blame this
-     * node for the sender's forgery. */
+    /* Check a ballot also if a cluster.set may still be unapplied, because that command may turn on
+     * the checks of ballots. The followers would then blame this node for the sender's forgery. */
     uint64_t applied_index = replica->state.applied_index;
     bool may_change = replica->pending.settings > 0 || applied_index + 1 < replica->term_index ||
                       applied_index < replica->signatures.forwarded.setting_index;

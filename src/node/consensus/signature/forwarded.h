@@ -3,8 +3,9 @@
  *
  * The happy path is: forwarded_check -> the host checks the signature -> forward_accept, in the
  * order of arrival. A command that no key in force has signed is doubtful, because this node may
- * lag behind the sender. It waits until the entries that the log had then are applied. If it was
- * signed by no present or former key of its author, it is refused and its sender is blamed. */
+ * lag behind the sender. It waits until all entries that were in the log at its arrival are
+ * applied. If it was signed by no present or former key of its author, it is refused and its sender
+ * is blamed. */
 #ifndef CONSENSUS_SIGNATURE_FORWARDED_H
 #define CONSENSUS_SIGNATURE_FORWARDED_H
 
@@ -13,7 +14,7 @@
 struct signature_forwarded {
     struct job_list jobs;
     struct job_list doubtful;
-    uint64_t setting_index; /* last entry of this leader with a cluster.set */
+    uint64_t setting_index; /* log index of the last cluster.set that this leader proposed */
 };
 
 /* Returns true if a forwarded command must be checked. Only a ballot is exempt, if the state
@@ -28,7 +29,7 @@ enum conclave_code forwarded_check(struct replica *replica, uint64_t node_id,
 /* Accepts or refuses the commands whose checks have ended. */
 void forwarded_run(struct replica *replica);
 
-/* Schedules the doubtful commands that waited for the entries that were applied. */
+/* Schedules the doubtful commands whose wait has ended. Call it after entries were applied. */
 void forwarded_applied(struct replica *replica);
 
 #endif

@@ -117,7 +117,7 @@ enum conclave_code job_start(struct replica *replica, struct kv_transaction *tra
     struct codec_error error;
     enum conclave_code rv = envelope_decode(&envelope, command, &error);
     if (rv != CONCLAVE_OK) {
-        /* The state machine refuses the command for its form. */
+        /* A malformed command needs no check, because the state machine refuses it anyway. */
         return rv == CONCLAVE_NO_MEMORY ? rv : make_ended(command, JOB_PASSED, job);
     }
     rv = start_decoded(replica, transaction, command, &envelope, job);

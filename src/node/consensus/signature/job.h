@@ -1,5 +1,5 @@
-/* The check of one command's signature by the host. It tries the keys in force that the author has
- * in the present state, one after the other, and adds a valid signature to the results. */
+/* The check of one command's signature by the host. It tries the author's keys in force, one after
+ * the other, and adds a valid signature to the cache of results (results.h). */
 #ifndef CONSENSUS_SIGNATURE_JOB_H
 #define CONSENSUS_SIGNATURE_JOB_H
 
@@ -14,12 +14,15 @@ enum job_state {
 };
 
 struct signature_job {
-    struct auth_verification verification; /* the first member, by which the job is found */
+    /* must be first, so that its address is that of the job */
+    struct auth_verification verification;
     struct signature_job *next;
     enum job_state state;
-    uint64_t
-        index; /* the entry with the command (ahead.h), or the one that it awaits (forwarded.h) */
-    uint64_t node_id, term;         /* forwarded.h: the sender, and the term of the leader */
+    /* the log entry that contains the command (ahead.h), or that must be applied before a doubtful
+     * command is judged (forwarded.h) */
+    uint64_t index;
+    /* for a forwarded command: its sender, and the term in which it arrived */
+    uint64_t node_id, term;
     struct message_forward forward; /* its `command` is the job's own copy */
     uint8_t hash[AUTH_SHA256_BYTES];
     unsigned key_count, keys_tried;
@@ -30,7 +33,7 @@ struct signature_job {
 struct job_list {
     struct signature_job *first, *last;
     size_t count;
-    size_t bytes; /* of the commands */
+    size_t bytes; /* total size of the jobs' commands */
 };
 
 /* Starts the check of a command, which is copied. The job may have ended on return. The caller

@@ -7,7 +7,7 @@ struct signature_result {
     uint8_t hash[AUTH_SHA256_BYTES];
     uint8_t signature[AUTH_SIGNATURE_BYTES];
     uint8_t public_key[AUTH_PUBLIC_KEY_BYTES];
-    uint32_t next; /* place of the next result of its bucket, counted from 1; 0: none */
+    uint32_t next; /* position in `ring` of the next result in the bucket, plus 1; 0: none */
 };
 
 enum conclave_code results_open(struct signature_results *results, uint32_t capacity,

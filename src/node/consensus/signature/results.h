@@ -12,10 +12,10 @@ struct signature_result;
 
 struct signature_results {
     struct signature_result *ring;
-    uint32_t *buckets; /* place of the newest result of each bucket, counted from 1; 0: none */
-    uint32_t capacity; /* of both arrays */
+    uint32_t *buckets; /* position in `ring` of each bucket's newest result, plus 1; 0: none */
+    uint32_t capacity; /* number of elements in `ring` and in `buckets` */
     uint64_t added;
-    uint64_t secret; /* keeps an author from filling one bucket */
+    uint64_t secret; /* random factor of the hash, so that an author cannot aim at one bucket */
 };
 
 /* `secret` is a random number. Returns NO_MEMORY. */

@@ -55,7 +55,8 @@ static bool has_key(struct slice keys, const uint8_t *key)
 bool signatures_vouch(struct replica *replica, uint64_t index,
                       const struct machine_signature *signature)
 {
-    /* The earlier check found no forgery, but does not say whether the key was in force. */
+    /* The record of checked entries only shows that some key of the author signed. That is enough
+     * unless the key must be in force. */
     if (!signature->in_force && checked_covers(&replica->signatures.checked, index)) {
         return true;
     }
