@@ -104,7 +104,7 @@ static enum conclave_code fail(struct archiving *archiving, const char *what,
 
 /* --- Arguments --- */
 
-/* Opens the data directory named by `word`, or by the configuration file `word`. */
+/* Opens a data directory. `word` is its path, or that of a configuration file that names it. */
 static enum conclave_code open_named_directory(struct archiving *archiving, const char *word)
 {
     struct stat information;

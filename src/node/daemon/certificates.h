@@ -12,7 +12,7 @@
 
 #define CERTIFICATES_KEPT "cannot reload the certificates: keeping the old ones"
 
-/* The last warning about a certificate; all zeros: none so far. */
+/* When the node last warned that a certificate expires. All zeros: it has not warned yet. */
 struct certificates_warning {
     uint64_t every_ms;  /* interval between warnings; 0: none was due */
     uint64_t warned_ms; /* monotonic time of the last warning */
@@ -40,9 +40,9 @@ enum conclave_code certificates_open(const struct config *config, const uint8_t 
 /* Returns a number that changes when one of the files is replaced. */
 uint64_t certificates_stamp(const struct config *config);
 
-/* Returns true if the certificate files have changed since they had the stamp `read`, and have not
- * changed since the last call. The second condition waits for the end of a replacement, because the
- * files may be replaced one by one. `seen` keeps the stamp between calls. */
+/* Returns true if the certificate files have changed since certificates_stamp returned `read`, and
+ * have not changed since the last call. The second condition waits for the end of a replacement,
+ * because the files may be replaced one by one. `seen` keeps the stamp between calls. */
 bool certificates_replaced(const struct config *config, uint64_t read, uint64_t *seen) MUST_USE;
 
 /* Returns true if a warning about a certificate that expires at `ends_ms` is due, and records it in

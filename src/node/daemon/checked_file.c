@@ -17,7 +17,7 @@ struct contents {
     uint8_t cluster_id[16], disk_id[16];
     uint64_t index, except_count;
     struct replica_range except[REPLICA_CHECKED_RANGES];
-    uint8_t hash[AUTH_SHA256_BYTES]; /* of the bytes before it */
+    uint8_t hash[AUTH_SHA256_BYTES]; /* hash of the fields above */
 };
 
 static void compute_hash(const struct contents *contents, uint8_t hash[AUTH_SHA256_BYTES])

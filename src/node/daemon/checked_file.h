@@ -20,15 +20,16 @@ struct checked_file {
     bool busy;
     uv_work_t work;
     struct replica_checked next;
-    int why; /* errno, or 0 if it has succeeded */
+    int why; /* errno of the write, or 0 if it has succeeded */
 };
 
 /* Reads the file into `saved`. */
 void checked_file_open(struct checked_file *file, const char *data_dir,
                        const struct replica_identity *identity);
 
-/* Writes the file if `checked` covers more entries than it does, unless a write is in progress.
- * Uses a worker thread of `loop`, or the caller's thread if that is NULL. Logs a failure. */
+/* Writes `checked` to the file if it covers more entries than the file does, unless a write is in
+ * progress. Uses a worker thread of `loop`, or the caller's thread if `loop` is NULL. Logs a
+ * failure. */
 void checked_file_save(struct checked_file *file, uv_loop_t *loop,
                        const struct replica_checked *checked);
 

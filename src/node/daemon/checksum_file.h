@@ -7,8 +7,9 @@
 
 #define CHECKSUM_FILE_BYTES_MAX (128u * 1024u) /* enough for a line for each node id */
 
-/* Writes the file durably. `lines` end with a newline and contain no zeros. Any thread may call it,
- * but only one at a time for a file. Errors: IO, DISK_FULL, NO_MEMORY; `*why` is an errno, or 0. */
+/* Writes the file durably. `lines` end with a newline and contain no NUL bytes. Any thread may call
+ * it, but only one at a time for a file. Errors: IO, DISK_FULL, NO_MEMORY; `*why` is an errno, or
+ * 0. */
 enum conclave_code checksum_file_write(const char *path, struct slice lines, int *why) MUST_USE;
 
 /* Reads the file into `text`, without its checksum line, and appends a NUL. Errors: NOT_FOUND;

@@ -7,7 +7,8 @@
 
 struct clients;
 
-/* Connections beyond those that the RPC server serves. They are answered `busy` and closed. */
+/* Maximum number of connections that are accepted beyond the RPC server's limit, only to be
+ * answered `busy` and closed. */
 #define CLIENTS_TURNED_AWAY 64u
 #define CLIENTS_MOST        (LIMIT_CONNECTIONS + CLIENTS_TURNED_AWAY)
 

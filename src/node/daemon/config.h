@@ -1,8 +1,9 @@
 /* The configuration of a node, from flags, environment and an INI file. Flags override the
  * environment, which overrides the file.
  *
- * Each error is one line with the place, the fault and the likely correction. `--check-config` and
- * the start of a node use the same two functions, so they refuse the same configurations.
+ * Each error is one line that says where the setting was given, what is wrong with it, and the
+ * likely correction. `--check-config` and the start of a node use the same two functions, so they
+ * refuse the same configurations.
  */
 #ifndef DAEMON_CONFIG_H
 #define DAEMON_CONFIG_H
@@ -19,9 +20,9 @@ struct config {
     const char *restore;   /* --restore, or NULL; only with --bootstrap */
     struct settings settings;
     uint64_t node_id;
-    unsigned connection_rate, member_rate; /* per second; 0: no limit */
-    unsigned member_mib;                   /* per day; 0: no limit */
-    uint64_t idle_ms;                      /* 0: no limit */
+    unsigned connection_rate, member_rate; /* requests or commands per second; 0: no limit */
+    unsigned member_mib; /* disk space that a member's commands may use per day; 0: no limit */
+    uint64_t idle_ms;    /* idle time after which a client connection may be closed; 0: no limit */
     unsigned workers, heartbeat_ms, election_ms;
     uint64_t catch_up_entries, catch_up_bytes_a_second;
     bool tls; /* certificates are given */

@@ -70,8 +70,8 @@ enum conclave_code copy_check_start(const char *log, struct settings_error *erro
     place_path(path, log);
     enum conclave_code code = checksum_file_read(path, text, &why);
     if (code != CONCLAVE_OK || !parse(text, &noted)) {
-        if (code != CONCLAVE_NOT_FOUND) { /* NOT_FOUND: first start, or first one since a release
-                                             without this file */
+        /* The file is missing at the first start, and after an upgrade from an older release. */
+        if (code != CONCLAVE_NOT_FOUND) {
             LOG_WARN("cannot check whether the data directory is a copy", FIELD_TEXT("file", path),
                      FIELD_TEXT("reason", why != 0 ? strerror(why) : "it is damaged"));
         }

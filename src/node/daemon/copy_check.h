@@ -14,8 +14,9 @@
 
 #include "node/daemon/settings.h"
 
-/* Checks the directory of the log. Returns CONFIG with `error` set if it was copied while the node
- * was running or after it was killed. Only the operator knows which of the two is true. */
+/* Checks the directory of the log. Returns CONFIG with `error` set if it is a copy made while the
+ * node was running, or after the node was killed. The two cases look the same, so the operator must
+ * say which one applies (copy_check_run). */
 enum conclave_code copy_check_start(const char *log, struct settings_error *error) MUST_USE;
 
 /* Records that the node is running, or has stopped. Logs a failure. */

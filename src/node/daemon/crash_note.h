@@ -9,8 +9,9 @@
 
 #include "node/consensus/replica.h"
 
-/* Returns the place at which this program crashed with this data directory, with entry 0 if there
- * is none, and installs the handler. Call it on the thread that runs the replica. */
+/* Installs the crash handler. Returns the entry and part in which this program last crashed with
+ * this data directory, or entry 0 if it has not crashed. Call it on the thread that runs the
+ * replica. */
 struct replica_crash crash_note_open(const char *data_dir);
 
 #endif

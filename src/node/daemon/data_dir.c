@@ -38,7 +38,8 @@ static enum conclave_code sync_above(const char *path, struct settings_error *er
     if (folder >= 0) {
         (void)close(folder);
     }
-    /* EACCES: this user cannot have created `path`, so its name is already durable. */
+    /* Ignore EACCES: a user who may not open the parent directory has not created `path`, so its
+     * name is already durable. */
     if (failed != 0 && failed != EACCES) {
         settings_error_set(error, "%s: the directory above it cannot be synced: %s", path,
                            strerror(failed));

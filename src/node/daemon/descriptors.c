@@ -20,7 +20,7 @@
 #define LISTENERS     2u
 #define CLIENTS_LEAST 16u
 
-/* Descriptors needed for all limits together. */
+/* Descriptors needed if every kind of connection is at its limit. */
 #define WANTED (RESERVE + LISTENERS * LIMIT_HALF_OPEN + CLIENTS_TURNED_AWAY + LIMIT_CONNECTIONS)
 
 static uint32_t at_most(uint64_t value, uint32_t most)

@@ -1,7 +1,8 @@
 /* Distributes the file descriptors of the process.
  *
- * Clients get only the remainder. Otherwise a client that leaks connections would stop the node,
- * because peers, health probes and the data files need descriptors too.
+ * Clients get only what is left after a reserve for the node's own needs. Otherwise a client that
+ * leaks connections would stop the node, because peers, health probes and the data files need
+ * descriptors too.
  */
 #ifndef DAEMON_DESCRIPTORS_H
 #define DAEMON_DESCRIPTORS_H
@@ -9,7 +10,7 @@
 #include <stdint.h>
 
 struct descriptors {
-    uint64_t allowed;     /* by the process's soft limit */
+    uint64_t allowed;     /* descriptors that the process's soft limit allows */
     uint32_t clients;     /* connections served: at most LIMIT_CONNECTIONS */
     uint32_t turned_away; /* further connections, which are answered `busy` */
     uint32_t half_open;   /* unfinished TLS handshakes at each of the two listeners */

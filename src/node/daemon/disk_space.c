@@ -37,5 +37,5 @@ void disk_space_update(struct disk_space *space)
     space->begun_ms = now_ms;
     space->work.data = space;
     int rv = uv_queue_work(space->loop, &space->work, on_thread, on_loop);
-    ASSERT(rv == 0); /* fails only without a function */
+    ASSERT(rv == 0); /* uv_queue_work fails only if the callback is NULL */
 }

@@ -9,7 +9,7 @@
 
 #include "common/base/assert.h"
 
-/* Start with zeros, except `loop` and `directory`. */
+/* Set `loop` and `directory`, and initialise the other fields to zero. */
 struct disk_space {
     uv_loop_t *loop;
     const char *directory;
@@ -17,12 +17,12 @@ struct disk_space {
 
     uv_work_t work;
     bool busy;
-    uint64_t begun_ms;                           /* event-loop time */
+    uint64_t begun_ms; /* when the last measurement began, in event-loop time */
     uint64_t found_size_bytes, found_free_bytes; /* belong to the worker thread while `busy` */
 };
 
 /* Starts a measurement if the last one is old and none is in progress. Call it in each iteration of
- * the event loop, which ends only after the measurement. */
+ * the event loop. The loop cannot end while a measurement is in progress. */
 void disk_space_update(struct disk_space *space);
 
 #endif

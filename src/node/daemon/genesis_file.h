@@ -27,7 +27,7 @@ struct genesis_file {
     unsigned node_count;
     struct genesis_file_node nodes[LIMIT_NODES];
     bool restores;       /* the command is a cluster.restore, so the file belongs to a backup */
-    uint64_t created_ms; /* by the clock of the machine that created it */
+    uint64_t created_ms; /* when the genesis was created, by the clock of the creating machine */
 };
 
 /* Reads a genesis file. Returns CONFIG with `error` set ("FILE:LINE: what"). After success, the

@@ -18,7 +18,7 @@
 #define START_HEX  (2u * DISK_START_BYTES + 1u)
 #define SUM_HEX    (2u * AUTH_SHA256_BYTES + 1u)
 
-#define NUMBER_DIGITS  20u /* of 64 bits */
+#define NUMBER_DIGITS  20u /* most decimal digits of a 64-bit number */
 #define LINE_BYTES_MAX (2u * (NUMBER_DIGITS + 1u) + DISK_HEX + START_HEX)
 #define FILE_BYTES_MAX \
     (sizeof HEADING + KNOWN_DISKS_MAX * LINE_BYTES_MAX + sizeof "sha256 " + SUM_HEX)
@@ -159,7 +159,7 @@ static enum conclave_code read_file(struct known_disks *known, struct settings_e
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-/* Runs on a worker thread. Only this function changes `text` and `result` meanwhile. */
+/* Runs on a worker thread. The event loop does not touch `text` and `result` meanwhile. */
 static void write_file(uv_work_t *work)
 {
     struct known_disks *known = work->data;

@@ -1,7 +1,8 @@
 /* Stores the last known position in the log of each other node
  * (node/consensus/membership/known_progress.h). A small file is written on a libuv worker thread,
- * when a connection to a node is lost and at intervals. Missing positions only mean that this node
- * detects a disk restored from a snapshot less often. They never cause a wrong refusal.
+ * when a connection to a node is lost and at intervals. If positions are missing, this node may
+ * fail to notice that a peer's disk was restored from a snapshot. It never refuses a peer wrongly
+ * because of that.
  *
  *   conclave-logs-v1
  *   <node id> <disk id, hex> <term> <index>

@@ -22,5 +22,5 @@ void log_reader_begin(struct log_reader *log_reader, struct replica_log_read *lo
     log_reader->log_read = log_read;
     log_reader->work.data = log_reader;
     int rv = uv_queue_work(log_reader->loop, &log_reader->work, on_thread, on_loop);
-    ASSERT(rv == 0); /* fails only without a function */
+    ASSERT(rv == 0); /* uv_queue_work fails only if the callback is NULL */
 }

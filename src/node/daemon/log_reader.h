@@ -16,7 +16,8 @@ struct log_reader {
     void *context;
 };
 
-/* Starts a read. No other may be in progress. The event loop ends only after the read. */
+/* Starts a read. No other may be in progress. The event loop cannot end while the read is in
+ * progress. */
 void log_reader_begin(struct log_reader *log_reader, struct replica_log_read *log_read);
 
 #endif

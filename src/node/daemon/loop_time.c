@@ -50,8 +50,8 @@ const char *loop_time_reason(uint64_t iteration_ms, uint64_t ran_ms, uint64_t qu
                                      : "it waited for the disk, or for memory";
 }
 
-/* Returns the part of a counter that belongs to the iteration. The counters' start is up to READ_NS
- * older than the iteration, so the result is limited to the iteration's length. */
+/* Returns by how much a kernel counter has grown during the iteration. `since_ns` was read up to
+ * READ_NS before the iteration began, so the result is capped at the iteration's length. */
 static uint64_t share_ms(uint64_t since_ns, uint64_t now_ns, uint64_t iteration_ms)
 {
     uint64_t ms = (now_ns - since_ns) / MS_NS;

@@ -2,9 +2,9 @@
  *
  * All messages of a node leave from its event loop. If the loop of a leader is blocked for an
  * election timeout, the other nodes elect a new leader, and such changes are hard to explain from
- * outside. So an iteration longer than LIMIT_TURN_MS is counted and logged, with the use of its
- * time: work, waiting for a CPU (which the kernel counts for each thread), or waiting for something
- * else, which is the disk, or memory being read back from it.
+ * outside. So an iteration longer than LIMIT_TURN_MS is counted and logged, with how its time was
+ * spent: working, waiting for a CPU (which the kernel counts for each thread), or waiting for the
+ * disk, which includes page faults.
  */
 #ifndef DAEMON_LOOP_TIME_H
 #define DAEMON_LOOP_TIME_H
@@ -16,8 +16,9 @@
 struct loop_time {
     uv_loop_t *loop; /* must measure its idle time (UV_METRICS_IDLE_TIME) */
     struct metric_counter *late;
-    int file;                /* schedstat of the thread; -1: not available */
-    uint64_t at_ns, idle_ns; /* at the end of the last iteration */
+    int file; /* the thread's open schedstat file in /proc; -1: not available */
+    /* the clock and the loop's idle time at the end of the last iteration */
+    uint64_t at_ns, idle_ns;
     uint64_t read_ns, ran_ns, queued_ns;
     uint64_t logged_ns;
     unsigned unlogged; /* late iterations since the last log line */

@@ -33,14 +33,15 @@ struct lost {
     struct net *net;
     struct tls_context *tls;
     struct certificates_warnings certificates;
-    /* stamps of the files when loaded, and when last checked */
+    /* certificates_stamp of the files when last loaded, and when last checked */
     uint64_t certificates_read, certificates_seen;
     uint64_t certificates_checked_ms;
     struct known_disks *known_disks;
     struct peers *peers;
     struct monitoring_server *http; /* NULL: no HTTP address is configured */
     struct buffer message;
-    uint64_t receivers[LIMIT_NODES]; /* nodes that know the lost-log message; 0: free */
+    /* nodes whose releases understand MESSAGE_LOST_LOG; 0: free slot */
+    uint64_t receivers[LIMIT_NODES];
     uint8_t token_hash[AUTH_SHA256_BYTES];
     uint64_t logged_ms;
     bool closing;
@@ -296,9 +297,9 @@ static void on_remembered(void *context, uint64_t node_id, enum conclave_code co
     }
 }
 
-/* Accepts a new disk if its id was derived from the token shown with it. The correct token is in
- * the state, which this node has lost. A wrong refusal would do harm, because a node that is
- * refused by one node takes no part in the cluster. */
+/* Accepts a peer's new disk if the disk's id was derived from the token that it presents. This node
+ * cannot check the token itself, because it has lost its state. Refusing by mistake would do harm,
+ * because a single refusal keeps the peer out of the cluster. */
 static bool on_vouched_again(void *context, uint64_t node_id, struct slice token,
                              const uint8_t disk_id[DISK_ID_BYTES], uint64_t votes_after)
 {
@@ -314,7 +315,7 @@ static bool on_removed(void *context, uint64_t node_id)
 {
     (void)context;
     (void)node_id;
-    return false; /* the other nodes name only members of the cluster */
+    return false; /* a peer that the other nodes announce is still in the cluster */
 }
 
 static enum conclave_code open_peers(struct lost *lost)
@@ -339,7 +340,9 @@ static enum conclave_code open_peers(struct lost *lost)
         .received = on_message,
         .greeted = on_handshake,
         .remember = on_remember,
-        .vouched = NULL, /* the leader may have joined after this node's last contact */
+        /* accept any first disk, because the leader may have joined after this node's last
+         * contact */
+        .vouched = NULL,
         .vouched_again = on_vouched_again,
         .removed = on_removed,
         .context = lost,

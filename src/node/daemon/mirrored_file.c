@@ -28,7 +28,7 @@ static bool sync_directory(const char *path)
     return synced;
 }
 
-/* Overwrites the file, because its disk space is already allocated. */
+/* Overwrites the file in place, so that the write needs no new disk space. */
 static bool write_in_place(const char *path, struct slice bytes)
 {
     int file = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
@@ -42,8 +42,8 @@ static bool write_in_place(const char *path, struct slice bytes)
     return written;
 }
 
-/* Exchanges the two files. Renames if that fails: the first write has nothing to exchange, and some
- * file systems do not support it. */
+/* Exchanges the two files, or falls back to a rename. At the first write there is only one file,
+ * and some file systems cannot exchange files. */
 static bool move_into_place(const char *beside, const char *path)
 {
     return renameat2(AT_FDCWD, beside, AT_FDCWD, path, RENAME_EXCHANGE) == 0 ||

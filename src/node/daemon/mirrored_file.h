@@ -3,7 +3,7 @@
  *
  * A write overwrites and syncs the copy, exchanges the two files, and then overwrites the new copy.
  * Both files keep their disk space, so a write succeeds on a full disk. After a crash, `path` has
- * the old or the new contents. The copy has the same, the previous contents, or a part.
+ * the old or the new contents. The copy may have either too, or be partly written.
  */
 #ifndef DAEMON_MIRRORED_FILE_H
 #define DAEMON_MIRRORED_FILE_H

@@ -9,8 +9,9 @@
 struct node;
 
 struct monitoring {
-    bool asking;                     /* a read is in progress */
-    uint64_t asked_ms, published_ms; /* monotonic time, or 0 */
+    bool asking; /* a read is in progress */
+    /* monotonic times of the last read and the last view; 0: none yet */
+    uint64_t asked_ms, published_ms;
     bool read_known;
     uint64_t read_ok_ms;
 };

@@ -243,7 +243,7 @@ static void set_timer(struct node *node)
      * wait at least 1 ms. */
     uint64_t delay_ms = deadline_ms > now_ms ? deadline_ms - now_ms : 1;
     if (rpc_has_work(node->rpc)) {
-        delay_ms = 0; /* requests that gave way to other clients continue at once */
+        delay_ms = 0; /* requests that were postponed in favour of other clients continue at once */
     }
     int rv = uv_timer_start(&node->timer, on_timer, delay_ms, 0);
     ASSERT(rv == 0);
@@ -507,7 +507,7 @@ static enum conclave_code node_open(struct node *node)
     if (code != CONCLAVE_OK) {
         return code;
     }
-    /* Listen first, because a node that cannot be reached must not take part. */
+    /* Listen first, because a node that cannot be reached must not take part in the cluster. */
     code = listen_all(node);
     if (code == CONCLAVE_OK && node->probes->http != NULL) {
         monitoring_server_show_stores(node->probes->http, node->storage.log, node->storage.kv);

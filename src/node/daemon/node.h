@@ -7,7 +7,7 @@
 /* Exit statuses of conclaved. A service manager restarts it after NODE_FAILED only. */
 enum node_status {
     NODE_STOPPED = 0, /* on request, cleanly */
-    NODE_FAILED = 1,  /* a failure that may pass: port in use, damaged log */
+    NODE_FAILED = 1,  /* a failure that a restart may cure: port in use, damaged log */
     /* A restart does not help: the configuration is wrong, or the data does not match it or needs a
      * newer release. */
     NODE_CONFIG = 2,

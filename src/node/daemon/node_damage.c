@@ -20,7 +20,6 @@
 #define COMPLAIN_MS    1000
 #define FILES_CHECK_MS 1000
 
-/* Reports on standard error, and also in the log if the log goes elsewhere. */
 void node_report_error(const struct node *node, const char *message, const char *reason)
 {
     if (settings_text(&node->config->settings, SETTING_LOG_FILE)[0] != '\0') {
@@ -58,8 +57,6 @@ static unsigned add_guests(const struct node *node, struct join_node kept[LIMIT_
     return count;
 }
 
-/* Stores the nodes of the cluster outside the log, so that this node can report a lost log to
- * them. */
 void node_save_nodes(struct node *node, const struct peers_node *nodes, unsigned count)
 {
     struct join_node kept[LIMIT_NODES];
@@ -81,9 +78,6 @@ void node_save_nodes(struct node *node, const struct peers_node *nodes, unsigned
     }
 }
 
-/* After CORRUPT, finds out whether the log or the state is damaged, and records that for the next
- * start. The next start rebuilds a damaged state. It treats a log that no peer can repair as
- * lost. */
 void node_diagnose_damage(struct node *node, enum conclave_code code)
 {
     struct settings_error error;

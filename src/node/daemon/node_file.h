@@ -12,10 +12,10 @@
  *   sha256 <of all lines before, hex>
  *
  * The ticket has the token of this disk or, while the log is lost, the token of the next disk. The
- * line "# lost" then has the token of the lost disk. Older releases read that line as a comment of
- * the ticket, so they can read the file and see that the log is lost. A copy of this file is no
- * more dangerous than a copy of the whole disk. The other nodes detect both, because each start is
- * counted (common/net/disk.h).
+ * line "# lost" then has the token of the lost disk. Older releases skip that line as a comment of
+ * the ticket, so they can still read the file and see that the log is lost. A copy of this file is
+ * no more dangerous than a copy of the whole disk. The other nodes detect both, because each start
+ * is counted (common/net/disk.h).
  */
 #ifndef DAEMON_NODE_FILE_H
 #define DAEMON_NODE_FILE_H
@@ -38,7 +38,8 @@ struct node_file {
      * disk yet need it, and one of them may be the leader. */
     bool has_lost_token;
     uint8_t lost_token[JOIN_TOKEN_BYTES];
-    /* Only with NODE_FILE_LOG_FREE: the arguments of replica_come_back, and the time. */
+    /* Only with NODE_FILE_LOG_FREE: the arguments of replica_come_back, and when that step was
+     * reached. */
     uint64_t leader_id, term, votes_after, since_s;
 };
 

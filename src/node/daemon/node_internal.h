@@ -64,20 +64,21 @@ struct node {
     struct verifier *verifier;         /* for the RPC server */
     struct verifier *replica_verifier; /* for commands from other nodes */
     struct checked_file checked_file;
-    uint64_t checked_saved_ms; /* event-loop time */
+    uint64_t checked_saved_ms; /* when `checked_file` was last saved, in event-loop time */
     struct descriptors descriptors;
     struct clients *clients;
     struct peers *peers;
     struct known_disks *known_disks;
     struct new_addresses moved; /* new addresses of other nodes that the log does not have yet */
     struct known_logs *known_logs;
-    bool logs_changed, logs_due; /* unsaved changes of `known_logs`; save them at once */
-    uint64_t logs_saved_ms;      /* event-loop time */
-    bool refused;                /* other nodes refuse this node; logged */
-    bool disk_full, disk_hangs;  /* conditions that were last logged */
+    bool logs_changed, logs_due; /* `known_logs` has unsaved changes; they must be saved at once */
+    uint64_t logs_saved_ms;      /* when `known_logs` was last saved, in event-loop time */
+    bool refused;                /* other nodes refuse this node, and that has been logged */
+    /* the disk's problems as last logged, so that only changes are logged */
+    bool disk_full, disk_hangs;
     struct data_file log_file, state_file;
     bool files_lost;           /* `log_file` or `state_file` was deleted or replaced */
-    uint64_t files_checked_ms; /* event-loop time */
+    uint64_t files_checked_ms; /* when the two files were last checked, in event-loop time */
     struct replica_host replica_host;
     struct rpc_host rpc_host;
     struct replica *replica;
@@ -134,8 +135,8 @@ void node_report_error(const struct node *node, const char *message, const char 
 /* Reports node->error after a failed start. Returns the exit status. */
 enum node_status node_report(const struct node *node, enum conclave_code code);
 
-/* Stores the nodes of the cluster outside the log, so that this node can report a lost log to
- * them. */
+/* Stores the addresses of the cluster's nodes outside the log (node_file.h), so that this node can
+ * report a lost log to them. */
 void node_save_nodes(struct node *node, const struct peers_node *nodes, unsigned count);
 
 /* After CORRUPT, finds out whether the log or the state is damaged, and records that for the next

@@ -33,9 +33,9 @@ static enum conclave_code load_certificates(struct node *node, enum certificates
     return CONCLAVE_OK;
 }
 
-/* Loads replaced certificates. After a failure every later check tries again, because the stamp
- * does not show every correction. For example, the mode of the key file or the clock may have been
- * wrong. */
+/* Loads replaced certificates. After a failure every later check tries again, because the operator
+ * may fix the cause without changing certificates_stamp: the mode of the key file, for example, or
+ * the clock. */
 static bool replace_certificates(struct node *node, struct settings_error *error)
 {
     node->certificates_refused = load_certificates(node, CERTIFICATES_VALID_NOW, error) !=

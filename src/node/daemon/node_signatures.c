@@ -50,7 +50,8 @@ void node_run_signatures(struct node *node)
 {
     rpc_run(node->rpc);
     while (verifier_run(node->verifier)) {
-        /* Continue the request in this iteration, perhaps up to its next signature. */
+        /* A single signature was verified directly, so continue its request now. That may queue
+         * another signature. */
         rpc_run(node->rpc);
     }
     run_replica_verifier(node);

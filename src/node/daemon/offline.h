@@ -9,9 +9,9 @@ struct offline {
     struct data_dir directory;
 };
 
-/* Finds and locks the data directory `word`, or the one that the configuration file `word` names.
- * The directory must have a log. Errors, with `error` set: CONFIG; BUSY if the node is running; IO;
- * NO_MEMORY. */
+/* Finds and locks a data directory. `word` is its path, or that of a configuration file that names
+ * it. The directory must have a log. Errors, with `error` set: CONFIG; BUSY if the node is running;
+ * IO; NO_MEMORY. */
 enum conclave_code offline_open(struct offline *offline, const char *word,
                                 struct settings_error *error) MUST_USE;
 void offline_close(struct offline *offline);

@@ -5,10 +5,10 @@
  * each with the old address that it replaces. After the next start the node connects to the new
  * addresses while the log still has the old ones.
  *
- * If the log has another address (node.update), that one is tried first. The log's address may
- * still be an old one that this node had not read before it was stopped. So the new address is
- * tried too, until it appears in the log. An address that an accepted node announces is stored in
- * the same way. Otherwise two nodes that move one after the other could lose each other.
+ * If the log has a third address for the node (node.update), that one is tried first. But it may be
+ * outdated too, from an entry that this node had not read before it was stopped. So the new address
+ * is tried as well, until it appears in the log. An address that an accepted node announces is
+ * stored in the same way. Otherwise two nodes that move one after the other could lose each other.
  *
  * Safety does not depend on addresses, because each handshake checks the certificate, the cluster's
  * id and the disk's id.
@@ -27,8 +27,8 @@ struct settings_error;
 
 struct new_address {
     uint64_t node_id;
-    char old[LIMIT_ADDRESS_BYTES +
-             1]; /* address for peers in the log; "-": the log has changed since */
+    /* the address in the log that `peer` replaces; "-": none, or the log has changed since */
+    char old[LIMIT_ADDRESS_BYTES + 1];
     char peer[LIMIT_ADDRESS_BYTES + 1];
     char client[LIMIT_ADDRESS_BYTES + 1]; /* only needed for the node itself; "-": unknown */
 };
@@ -59,9 +59,9 @@ void new_addresses_apply(const struct new_addresses *addresses, struct peers_nod
  * then be saved. */
 bool new_addresses_learn(struct new_addresses *addresses, uint64_t node_id, const char *address);
 
-/* Compares the addresses with those in the log (`nodes`). Forgets those of other nodes that the log
- * now contains. For a node with a different address in the log, tries that address first. Returns
- * true if something changed, which must then be saved. */
+/* Compares the stored addresses of other nodes with those in the log (`nodes`). Forgets a new
+ * address once the log has it. If the log has a third address, neither old nor new, that one is
+ * tried first from now on. Returns true if something changed, which must then be saved. */
 bool new_addresses_settle(struct new_addresses *addresses, uint64_t self,
                           const struct peers_node *nodes, unsigned count);
 

@@ -41,7 +41,7 @@ enum recover_status {
 struct recover {
     bool dry_run, accept_loss;
     const char *out, *work;
-    uint64_t up_to; /* 0: the whole log */
+    uint64_t up_to; /* last entry to recover; 0: the whole log */
     char work_path[SETTINGS_VALUE_BYTES];
     unsigned count;
     struct recover_survivor survivors[LIMIT_NODES];
@@ -90,7 +90,7 @@ static void help(void)
 
 /* --- Arguments --- */
 
-/* Finds the data directory `word`, or the one that the configuration file `word` names. */
+/* Finds a data directory. `word` is its path, or that of a configuration file that names it. */
 static enum conclave_code directory_of(struct recover *recover, const char *word,
                                        char path[SETTINGS_VALUE_BYTES])
 {
@@ -367,7 +367,7 @@ static void print_report(const struct recover *recover, const char *lacks)
 
 /* --- The file --- */
 
-/* Writes the backup, which gets its name when it is complete. */
+/* Writes the backup. The file appears under its name only when it is complete. */
 static enum conclave_code write_backup(struct recover *recover)
 {
     struct whole_file whole;

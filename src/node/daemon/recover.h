@@ -1,4 +1,5 @@
-/* conclaved recover: recovers a backup after a permanent loss of the majority. */
+/* conclaved recover: makes a backup from a surviving node's log, after a majority of the nodes was
+ * lost for good. */
 #ifndef DAEMON_RECOVER_H
 #define DAEMON_RECOVER_H
 

@@ -105,7 +105,7 @@ static enum conclave_code expect_root(struct recover_record *record,
 struct reading {
     struct recover_record *record;
     struct settings_error *error;
-    uint64_t index; /* of the last entry read */
+    uint64_t index; /* index of the last entry read */
     struct warrants warrants;
 };
 
@@ -307,7 +307,7 @@ struct writing {
     struct recover_record *record;
     FILE *file;
     struct kv_transaction *transaction; /* reads the state after the last entry */
-    /* log time was set back, and may differ from the timestamps */
+    /* log time has been set back, so it may differ from the entries' timestamps */
     bool set_back;
     struct buffer line;
     enum conclave_code *codes; /* array of LIMIT_BATCH_COMMANDS */

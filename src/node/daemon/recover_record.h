@@ -22,7 +22,7 @@ struct recover_tail {
     uint64_t entries, commands;
     unsigned kind_count;
     struct recover_kind kinds[RECOVER_KINDS];
-    unsigned shown_count; /* the first commands, for the report */
+    unsigned shown_count; /* number of lines in `shown`, which describe the first commands */
     char shown[RECOVER_SHOWN][RECOVER_LINE_BYTES];
 };
 

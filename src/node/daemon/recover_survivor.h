@@ -11,11 +11,12 @@
 struct recover_survivor {
     char path[SETTINGS_VALUE_BYTES]; /* its data directory */
     char copy[DATA_DIR_PATH_BYTES];  /* the copy's temporary directory; "": none yet */
-    int folder, lock;                /* the locked directory and LOCK; -1: not open */
-    struct log *log;                 /* of the copy */
+    int folder, lock; /* descriptors of the locked directory and its file LOCK; -1: not open */
+    struct log *log;  /* the copy of the log */
     struct replica_identity identity;
     uint64_t last_index, last_term;
-    /* The last entry applied to its state, which was therefore decided; 0: no trusted state. */
+    /* The last entry that the node has applied, which proves that the entry was committed. 0: the
+     * node has no trusted state. */
     uint64_t applied_index;
     uint8_t digest[KV_DIGEST_BYTES];
     struct checkpoint_facts saved; /* checkpoints that this node has signed, and the final one */

@@ -21,7 +21,7 @@ struct scrub {
 
     uv_mutex_t lock; /* protects the fields below */
     uv_cond_t changed;
-    bool ending, told, waiting; /* `waiting`: until scrub_resume is called */
+    bool ending, told, waiting; /* `waiting`: paused until scrub_resume is called */
     uint64_t first_index;       /* entry at which the round continues; 0: start a new round */
     struct scrub_finding finding;
 };

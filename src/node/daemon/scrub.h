@@ -4,7 +4,7 @@
  * entries and the values of the state in chunks. The stores verify what they read. Pauses between
  * chunks limit the use of disk and CPU, and there is a longer pause between rounds. A finding is
  * reported on the event loop, and ends the round. Data in the kernel's page cache is read from
- * there, so damage below it is found only once the data is read from the disk again.
+ * there, so damage to its copy on the disk is found only once the data is read from the disk again.
  */
 #ifndef DAEMON_SCRUB_H
 #define DAEMON_SCRUB_H
@@ -21,7 +21,7 @@ enum scrub_store {
 struct scrub_finding {
     enum scrub_store store;
     bool in_trees;  /* damage in a B-tree, which may hide entries or values */
-    uint64_t index; /* log entry, if the damage is not in a B-tree */
+    uint64_t index; /* the damaged log entry, unless the damage is in a B-tree */
 };
 
 struct scrub_config {

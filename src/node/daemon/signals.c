@@ -68,7 +68,7 @@ static void *run(void *argument)
     for (;;) {
         (void)poll(files, 2, -1);
         if (files[0].revents != 0) {
-            return NULL; /* the event loop reads pending signals */
+            return NULL; /* the thread must end; pending signals are left for the event loop */
         }
         int number = files[1].revents != 0 ? read_signal() : 0;
         if (number != 0) {

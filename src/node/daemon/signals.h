@@ -35,8 +35,8 @@ enum conclave_code signals_open(void) MUST_USE;
  * logs `message` and ends the process with `status`. Another call changes both. */
 void signals_install(const char *message, int status);
 
-/* Lets an event loop handle the signals. Sends a SIGHUP again that the thread received, because the
- * owner of the loop may have to reload more than the log file. */
+/* Lets an event loop handle the signals. If the background thread has received a SIGHUP, sends it
+ * again, because the owner of the loop may have to reload more than the log file. */
 void signals_yield(struct signals *signals, uv_loop_t *loop,
                    void (*received)(void *context, int number), void *context);
 

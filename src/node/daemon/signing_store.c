@@ -115,8 +115,8 @@ static enum conclave_code load_key(struct signing_store *signing_store, const st
     char owner[LIMIT_ID_BYTES + 1];
     bool named = settings_text(&config->settings, SETTING_NODE_KEY)[0] != '\0';
     const struct genesis_file_node *node = genesis_file_find(genesis, config->node_id);
-    /* An empty log does not name the nodes of genesis, so a ticket decides whether this node joins
-     * later. A node whose log was lost may have a ticket too. */
+    /* Find out whether this node joined after genesis. If its log is still empty, only a join
+     * ticket shows that, unless the node has the ticket because it has lost its log. */
     bool joins = config->join != NULL && storage->identity.votes_after == 0;
     bool later = node == NULL && (genesis->node_count > 0 || joins);
     signing_store_find_key(config, path);

@@ -44,8 +44,8 @@ void signing_store_find_key(const struct config *config, char path[SIGNING_STORE
 /* Reads the key and the file. A node that joined after genesis and has no key creates one (mode
  * 0600), at the path in node_key or in the data directory. A node without a key signs nothing, and
  * logs a warning. That happens to a node of genesis if node_key is not set and no key is in the
- * usual places, and to a node that cannot create its key. A node of genesis then writes its
- * start note (start_note.h).
+ * usual places, and to a node that cannot create its key. A node of genesis also writes its start
+ * note (start_note.h).
  *
  * CONFIG with `error` set: the key cannot be read or differs from the key in genesis, or the file
  * cannot be read. NO_MEMORY. `done` is called on the event loop after each write that

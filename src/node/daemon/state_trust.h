@@ -7,11 +7,11 @@
  * state is deleted.
  *
  * With the same boot id, the page cache has survived if the volume stayed mounted and every
- * write-back succeeded (common/base/file_cache.h). To check this, the data file is marked, and a
- * second line of TRUST says so. If the mark is missing or a write-back has failed, the state is
- * deleted too. Checksums cannot replace this check, because a page that reverted to old contents is
- * valid by itself. Without the second line (earlier releases, kernels without marks) the boot id is
- * sufficient.
+ * write-back succeeded (common/base/file_cache.h). To check this, the data file gets a mark that
+ * disappears when the file leaves the page cache. A second line of TRUST says that the mark was
+ * set. If the mark is missing or a write-back has failed, the state is deleted too. Checksums
+ * cannot replace this check, because a page that reverted to old contents is valid by itself.
+ * Without the second line (earlier releases, kernels without marks) the boot id is sufficient.
  */
 #ifndef DAEMON_STATE_TRUST_H
 #define DAEMON_STATE_TRUST_H

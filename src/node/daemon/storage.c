@@ -18,8 +18,8 @@
 #include "common/kv/kv_lmdb.h"
 #include "node/log/log_journal.h"
 
-/* How far the time of a new genesis, where log time begins, may be ahead of this machine's
- * clock. */
+/* How far the time in a new genesis may be ahead of this machine's clock. Log time begins at that
+ * time. */
 #define GENESIS_AHEAD_MS 60000u
 
 static enum conclave_code refuse(struct settings_error *error, const char *path,
@@ -119,8 +119,8 @@ static enum conclave_code bootstrap(const struct config *config, struct storage 
     }
     uint64_t last_index = log_last_index(storage->log);
     if (last_index > REPLICA_BOOTSTRAP_ENTRIES) {
-        code =
-            CONCLAVE_CORRUPT; /* The node has taken part and has lost its identity: keep the log. */
+        /* The node has been in the cluster and has lost its identity: keep the log. */
+        code = CONCLAVE_CORRUPT;
     } else if (last_index > 0) {
         code = storage_start_log_over(storage);
     }
@@ -312,8 +312,8 @@ static enum conclave_code find_node_file(const struct config *config, struct sto
         *error = why;
         return code;
     }
-    /* The file may belong to another node or, with --bootstrap, to another cluster. The log
-     * decides. */
+    /* The file `seat` may belong to another node or, with --bootstrap, to another cluster. In
+     * doubt, the identity in the log counts. */
     storage->node_file_known = code == CONCLAVE_OK &&
                                storage->node_file.ticket.node_id == config->node_id;
     if (storage->node_file_known && storage->node_file.log == NODE_FILE_LOG_LOST) {

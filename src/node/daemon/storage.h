@@ -14,7 +14,7 @@ struct storage {
     struct log *log;
     struct kv *kv;
     struct replica_identity identity;
-    struct genesis_file genesis; /* without nodes, if the node joined and its log is empty */
+    struct genesis_file genesis; /* lists no nodes if this node has joined and its log is empty */
     bool joined;                 /* the node joined with `ticket` */
     struct join_ticket ticket;
     struct node_file node_file; /* what the node knows about itself without its log */

@@ -10,8 +10,8 @@
 
 #define VERIFIER_BATCH 32u
 
-/* Batches for each worker. While the event loop is busy with a long iteration, the workers continue
- * with the batches that wait in the pool. */
+/* Maximum number of batches in the thread pool for each worker. The workers continue with these
+ * while the event loop is busy with a long iteration. */
 #define VERIFIER_JOBS_PER_WORKER 16u
 
 struct job {
