@@ -50,8 +50,8 @@ void access_grant(struct rpc_connection *connection, struct slice member,
     memcpy(connection->member, member.data, member.size);
     connection->member_size = member.size;
     memcpy(connection->member_key, key, sizeof connection->member_key);
-    /* The key may have ended while its signature was checked. So the first request of the session
-     * looks up the member again. */
+    /* The key may have been revoked or replaced while its signature was checked. So the first
+     * request of the session looks up the member again. */
     connection->roles_known = false;
 }
 

@@ -2,9 +2,9 @@
  * member.
  *
  * `prove` binds a session to a member. The session lasts while the member is active or retired and
- * the key used to prove it is in force. The end of another key of the member does not matter.
- * Answers from the state are cached for at most a second, and until an event reports a change of
- * members or of the cluster.
+ * the key used to prove it is in force. Revoking another key of the member does not end the
+ * session. Roles and settings read from the state are cached for at most a second, and dropped
+ * earlier if an event reports a change of members or of the cluster.
  */
 #ifndef RPC_ACCESS_H
 #define RPC_ACCESS_H
@@ -27,7 +27,7 @@ bool access_reads_public(struct rpc *rpc, enum conclave_code *code);
  * only their sessions may, and nobody while the state cannot be read. */
 bool access_knows_members(struct rpc *rpc, struct rpc_connection *connection);
 
-/* Invalidates cached answers if the event, a packed map, may affect access. */
+/* Invalidates the cached roles and settings if the event, a packed map, may affect access. */
 void access_event(struct rpc *rpc, struct slice event);
 
 /* Closes the connections of watchers that may no longer watch. */

@@ -182,7 +182,8 @@ static const uint8_t *next_key(struct rpc_request *request)
 {
     const struct machine_author *keys = &request->keys;
     unsigned more = request->keys_tried;
-    unsigned old = more - keys->more_key_count; /* only used after the other keys in force */
+    /* index in `old_keys`, once all keys in force were tried */
+    unsigned old = more - keys->more_key_count;
     if (more < keys->more_key_count) {
         request->keys_tried++;
         return key_in_force(request, more + 1);
@@ -198,8 +199,8 @@ static const uint8_t *next_key(struct rpc_request *request)
     return NULL;
 }
 
-/* Notes which key in force signed the command, and the most checks that a node needs for it. The
- * other nodes try the keys in their order (node/consensus/signature/job.h). */
+/* Remembers which key in force signed the command, and how many keys a node may have to try for it.
+ * The other nodes try the keys in their stored order (node/consensus/signature/job.h). */
 static void note_signer(struct rpc_request *request)
 {
     unsigned place = place_of(request, request->keys_tried);

@@ -2,10 +2,10 @@
  * verify the signature on its threads, and handles failures.
  *
  * The happy path is: replica_author -> host->verify with a key in force -> checked(CURRENT). If
- * that key does not verify the signature, the member's other keys in force are tried. Then keys
- * that have ended are tried, the newest first, to distinguish an old key from a bad signature. If
- * no key verifies it, or the author is unknown, this node may lag. So it makes a linearizable read,
- * looks up the author again, and retries if the keys have changed.
+ * that key does not verify the signature, the member's other keys in force are tried. Then
+ * replaced, removed or revoked keys are tried, the newest first, to distinguish an old key from a
+ * bad signature. If no key verifies it, or the author is unknown, this node may lag. So it makes a
+ * linearizable read, looks up the author again, and retries if the keys have changed.
  *
  * If reads are restricted to members, a stranger must not learn who is a member. An unknown author
  * then causes the same steps with a key that nobody has, and the same refusal.
@@ -19,10 +19,11 @@
  * be set. Calls the method's `checked` or `failed` at the end. */
 void author_check(struct rpc_request *request);
 
-/* Makes a linearizable read, and then repeats the check. Needs !request->author_read. */
+/* Makes a linearizable read, and then repeats the check. Allowed once for each request, while
+ * request->author_read is false. */
 void author_check_again(struct rpc_request *request);
 
-/* Continue after the linearizable read, and after the signature check. */
+/* Resume the check: after the linearizable read, and after the host has verified a signature. */
 void author_readable(struct rpc_request *request);
 void author_verified(struct rpc_request *request);
 

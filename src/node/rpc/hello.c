@@ -72,7 +72,7 @@ void hello_handle(struct rpc_request *request)
     codec_write_text(answer, "protocol");
     codec_write_u64(answer, HELLO_PROTOCOL);
     codec_write_text(answer, "leader");
-    /* A node that the others refuse only knows the leader of an earlier time. */
+    /* Name no leader if the other nodes refuse this one, because its knowledge is outdated. */
     codec_write_u64(answer, view_refusal(rpc)[0] == '\0' ? status.leader_id : 0);
     codec_write_text(answer, "nodes");
     rv = view_write_nodes(answer, &cluster);

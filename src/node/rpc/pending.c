@@ -20,9 +20,9 @@ static struct rpc_request **bucket_of(struct rpc *rpc, uint64_t token)
     return &rpc->requests[token % STATE_REQUEST_BUCKETS];
 }
 
-/* Keeps the memory of ended short requests for new ones, each with the memory of its tree. Hundreds
- * of them come and go at once, more than malloc's caches hold. Off with sanitizers, which could not
- * detect a use of an ended request. */
+/* The memory of up to SPARES_MOST finished short requests and their parse trees is kept for reuse.
+ * Hundreds of requests come and go at once, more than malloc's caches hold. Builds with sanitizers
+ * keep none, so that they can detect a use after free. */
 #define SPARES_MOST (SANITIZED ? 0u : 1024u)
 #define SHORT_BYTES 256u
 

@@ -5,7 +5,8 @@
 #include "node/rpc/state.h"
 
 /* Creates a request on a connection, with a parsed copy of the message, which must be complete
- * (codec_scan). The request is not counted yet. Errors: NO_MEMORY, BAD_REQUEST (malformed). */
+ * (codec_scan). The request does not count against the limits of waiting requests until
+ * request_wait. Errors: NO_MEMORY, BAD_REQUEST (malformed). */
 enum conclave_code request_open(struct rpc *rpc, struct rpc_connection *connection,
                                 struct slice message, struct rpc_request **request) MUST_USE;
 

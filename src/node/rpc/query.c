@@ -50,7 +50,7 @@ static void refuse_unread(struct rpc_request *request, enum conclave_code code)
     ASSERT(code != CONCLAVE_OK);
     struct answer_error error;
     if (code == CONCLAVE_UNKNOWN_OUTCOME || code == CONCLAVE_NO_LEADER) {
-        /* A read that timed out had no effect, so nothing about it is unknown. */
+        /* Report a timeout as NO_LEADER. A read has no effect, so UNKNOWN_OUTCOME would mislead. */
         answer_error_set(&error, CONCLAVE_NO_LEADER,
                          "no leader confirmed the read within %" PRIu64
                          " ms: the cluster may have no quorum; `stale: true` reads what this node "
@@ -113,7 +113,8 @@ void query_readable(struct rpc_request *request)
         refuse_unread(request, request->outcome);
         return;
     }
-    /* Check the access again, now with every change acknowledged before the request. */
+    /* Check the access again, because the state now has every change that was acknowledged before
+     * the request. */
     if (access_check(request)) {
         answer_now(request);
     }

@@ -13,11 +13,12 @@
 #define MEMBER_SETS 4096u
 #define MEMBER_WAYS 4u
 
-#define BURST_CONNECTION_S     2u /* a full bucket has the tokens of this many seconds */
-#define BURST_MEMBER_S         10u
-#define TURN_US                2000u
-#define OVERLOADED_US          1000000u
-#define RATE_LIMIT_ANSWER_MOST 1000u /* limits the cost if the process was suspended meanwhile */
+#define BURST_CONNECTION_S 2u /* a connection's bucket holds the tokens of this many seconds */
+#define BURST_MEMBER_S     10u
+#define TURN_US            2000u
+#define OVERLOADED_US      1000000u
+/* most tokens charged for one answer, in case the process was suspended while it worked */
+#define RATE_LIMIT_ANSWER_MOST 1000u
 /* Shortest time for which a connection is held, because answering `rate_limited` and reading again
  * cost time too. */
 #define HOLD_LEAST_US 100000u
@@ -317,7 +318,7 @@ void rate_limit_release(struct rpc *rpc)
             link = &connection->held_next;
         } else {
             *link = connection->held_next;
-            append(rpc, connection); /* already paused by the host */
+            append(rpc, connection); /* the host has already paused reading from it */
         }
     }
 }

@@ -2,16 +2,15 @@
  *
  * Rates. Every connection has a token bucket. A request costs a token. An answer costs a token for
  * each 16 KiB, and a token for each 50 us of work. Bad signatures, unknown authors and commands
- * beyond their author's own limit cost many tokens. While the node is overloaded (within a second
+ * that exceed their author's rate cost many tokens. While the node is overloaded (within a second
  * after client work had to be postponed), a connection without tokens must wait. Otherwise only a
- * connection that owes tokens must wait.
- * A command with a valid signature is charged to its author: the connection gets its token back,
- * and the author pays one, unless the author is a chair. Authors with many keys pay up to four,
- * because nodes may have to try each key. So one connection can carry the ballots of thousands of
- * members, but a client without a key can cause only few signature checks.
- * A connection without tokens gets the error `rate_limited` once, with `retry_after_ms`, and is not
- * read until that time has passed. TCP's flow control stops the client meanwhile, at no cost for
- * the node.
+ * connection with a negative balance must wait. A command with a valid signature is charged to its
+ * author: the connection gets its token back, and the author pays one, unless the author is a
+ * chair. Authors with many keys pay up to four, because nodes may have to try each key. So one
+ * connection can carry the ballots of thousands of members, but a client without a key can cause
+ * only few signature checks. A connection without tokens gets the error `rate_limited` once, with
+ * `retry_after_ms`, and is not read until that time has passed. TCP's flow control stops the client
+ * meanwhile, at no cost for the node.
  *
  * Disk. Each author except chairs has a second bucket, of bytes. A command costs its size and
  * RATE_LIMIT_STATE_BYTES, whether it is accepted or refused. Applicants and suspended and retired
@@ -32,15 +31,16 @@
 
 #include "node/rpc/state.h"
 
-#define RATE_LIMIT_SHARE                 64u /* messages of one connection in a turn */
+#define RATE_LIMIT_SHARE                 64u /* most messages of one connection in a turn */
 #define RATE_LIMIT_ANSWER_BYTES          16384u
 #define RATE_LIMIT_ANSWER_US             50u
 #define RATE_LIMIT_COST_BAD_SIGNATURE    20u
 #define RATE_LIMIT_COST_UNKNOWN_AUTHOR   10u
 #define RATE_LIMIT_COST_MEMBER_OVER_RATE 10u
-#define RATE_LIMIT_CHECKS_OF_MEMBER      4u   /* signature checks that a member's token pays for */
-#define RATE_LIMIT_STATE_BYTES           512u /* estimate for a command's reply, leaf and records */
-#define RATE_LIMIT_INACTIVE_FACTOR       8u
+#define RATE_LIMIT_CHECKS_OF_MEMBER      4u /* signature checks that cost their author one token */
+/* estimated disk space for a command's reply, leaf and records */
+#define RATE_LIMIT_STATE_BYTES     512u
+#define RATE_LIMIT_INACTIVE_FACTOR 8u
 
 struct rate_limit_members;
 
@@ -69,8 +69,8 @@ bool rate_limit_writes_much(const struct rpc_request *request);
 
 /* --- Turns --- */
 
-/* rate_limit_turn_is_over returns true if clients have used their time. The first call begins the
- * turn. */
+/* rate_limit_turn_is_over returns true if the clients have used up their `turn_us`. The first call
+ * begins the turn, and rate_limit_end_turn ends it. */
 bool rate_limit_turn_is_over(struct rpc *rpc) MUST_USE;
 void rate_limit_end_turn(struct rpc *rpc);
 
@@ -84,7 +84,8 @@ bool rate_limit_hold_unread(struct rpc *rpc, struct rpc_connection *connection);
 /* Postpones the rest of the connection's input to a later turn. */
 void rate_limit_hold_for_turn(struct rpc *rpc, struct rpc_connection *connection);
 
-/* Releases the next waiting connection. Returns NULL if there is none. */
+/* Takes the next connection from the queue of those that wait for a turn, and ends its hold.
+ * Returns NULL if there is none. */
 struct rpc_connection *rate_limit_next(struct rpc *rpc);
 
 /* Moves rate-limited connections whose delay has expired to the queue of rate_limit_next. */

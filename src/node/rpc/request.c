@@ -168,7 +168,7 @@ static void count_stage(struct rpc_request *request)
                                                           [REQUEST_READ] = RPC_STAGE_READ};
     struct rpc *rpc = request->rpc;
     if (request->stage == REQUEST_FINAL) {
-        return; /* it waits for other nodes, at most a second */
+        return; /* the wait for a final checkpoint has no histogram */
     }
     metric_observe(&rpc->metrics.stage_us[stages[request->stage]],
                    rpc_now_us(rpc) - request->stage_us);

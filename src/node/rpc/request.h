@@ -15,8 +15,8 @@ void request_resume(struct rpc_request *request);
 /* Returns the method with this name, or NULL. */
 const struct rpc_method *request_method(struct slice name);
 
-/* Returns true if the other nodes accept this node (rpc_security). Otherwise refuses the request,
- * which needs them and would get no answer, and returns false. */
+/* Returns true if the other nodes accept this node (rpc_security). Otherwise refuses the request
+ * and returns false, because the request needs the other nodes and would never be answered. */
 bool request_check_part(struct rpc_request *request) MUST_USE;
 
 /* Decodes the parameters that all waiting methods share, and sets the deadline. If they are wrong,

@@ -147,7 +147,7 @@ void rpc_run(struct rpc *rpc)
 {
     ASSERT(rpc != NULL);
     (void)rpc_look_us(rpc);
-    rate_limit_end_turn(rpc); /* ends the turn of received data, and begins another */
+    rate_limit_end_turn(rpc); /* received data may have begun a turn; the work below gets its own */
     rate_limit_sweep(rpc);
     rate_limit_release(rpc);
     /* The loop ends, because a request returns at most once for each stage, and new requests come

@@ -28,7 +28,8 @@
 
 struct rpc;
 
-/* The error of a connected peer that has lost its log, and takes no part until it has a new one. */
+/* The value of rpc_peer.error for a connected peer that has lost its log. Such a peer takes no part
+ * in the cluster until it has a new log. */
 #define RPC_PEER_LOG_LOST "log_lost"
 
 /* The connection to a peer, for `status`. */
@@ -48,7 +49,7 @@ struct rpc_health {
     const char *state;       /* static text: "ok", "degraded", "not ready" */
     char why[RPC_WHY_BYTES]; /* reason; "" if the node is healthy */
     const char *http;        /* address of its HTTP server, or "" */
-    /* Of the disk with the data directory. 0 and 0 if they are not known. */
+    /* Size and free space of the disk with the data directory. Both are 0 if they are not known. */
     uint64_t disk_size_bytes, disk_free_bytes;
 };
 
@@ -89,8 +90,8 @@ struct rpc_host {
 
 /* Limits for clients. 0 means no limit. */
 struct rpc_limits {
-    struct rate_limit
-        connection;           /* requests on one connection; rate_limit.h has the higher costs */
+    /* requests on one connection; some count more than once (rate_limit.h) */
+    struct rate_limit connection;
     struct rate_limit member; /* commands of one member; chairs are exempt */
     struct rate_limit disk;   /* bytes that the commands of one member need; chairs are exempt */
     uint64_t idle_ms;         /* after this time without a request, a connection may be closed */
@@ -105,18 +106,18 @@ struct rpc_limits {
 /* Returns the limits of limits.h, with these rates (0: no limit) and this idle time. */
 struct rpc_limits rpc_limits_of(uint32_t connection_rate, uint32_t member_rate, uint64_t idle_ms);
 
-/* Returns the value of rpc_limits.disk for this many MiB a day (0: no limit), which a member may
- * also use at once. */
+/* Returns the value of rpc_limits.disk for this many MiB a day (0: no limit). A member may use a
+ * whole day's share at once. */
 #define RPC_DISK_MIB_MOST 4000u
 struct rate_limit rpc_disk_share(uint32_t mib_a_day);
 
 struct rpc_config {
     struct replica *replica; /* not owned */
-    const struct rpc_replica_operations
-        *operations; /* NULL: those of replica.h; tests pass others */
+    /* NULL: the functions of replica.h; tests pass others */
+    const struct rpc_replica_operations *operations;
     const struct clock *clock;
     const struct rpc_host *host;
-    const char *version;  /* of the program */
+    const char *version;  /* version of the program */
     const char *data_dir; /* for error messages about the disk; NULL: none */
     struct rpc_limits limits;
 };
@@ -142,7 +143,8 @@ void rpc_connection_closed(struct rpc *rpc, uint64_t connection_id);
 /* Hands a finished verification back to the RPC server, which only queues it. */
 void rpc_verified(struct rpc *rpc, struct auth_verification *verification);
 
-/* Forward the calls of the replica's host functions. Only queue the results. */
+/* The host calls these from the replica's host functions `decided`, `readable` and `event`. They
+ * only queue the results for rpc_run. */
 void rpc_decided(struct rpc *rpc, uint64_t token, enum conclave_code code, struct slice reply);
 void rpc_readable(struct rpc *rpc, uint64_t token, enum conclave_code code);
 void rpc_event(struct rpc *rpc, struct slice event);

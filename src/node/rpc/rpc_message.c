@@ -114,7 +114,7 @@ size_t rpc_message_least_bytes(const struct codec_scan *scan, struct slice input
         consume_number(&rest, 4, &declared)) {
         least += 4 + declared;
     }
-    /* The declared size ends within the input, but at least one byte is missing. */
+    /* The value is incomplete, so it needs at least one byte more than the input has. */
     if (least <= input.size) {
         least = (uint64_t)input.size + 1;
     }

@@ -12,8 +12,8 @@
 
 enum rpc_outcome {
     RPC_ANSWERED, /* answered or decided */
-    RPC_REFUSED,  /* by a rule, or as an invalid request */
-    RPC_FAILED,   /* by this node or the cluster: overload, no leader, disk, ... */
+    RPC_REFUSED,  /* refused by a rule, or as an invalid request */
+    RPC_FAILED,   /* this node or the cluster has failed: overload, no leader, disk, ... */
     RPC_UNKNOWN,  /* the command may have been decided or not */
     RPC_OUTCOMES
 };

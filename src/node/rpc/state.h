@@ -17,8 +17,8 @@
 #include "common/codec/reader.h"
 #include "governance/machine.h"
 
-/* Powers of two. Ids and tokens are consecutive numbers, so their low bits are evenly
- * distributed. */
+/* Sizes of hash tables, all powers of two. Ids and tokens are consecutive numbers, so their low
+ * bits are evenly distributed. */
 #define STATE_CONNECTION_BUCKETS 4096u
 #define STATE_REQUEST_BUCKETS    16384u
 
@@ -59,8 +59,10 @@ struct rpc_method {
 /* Why a connection's input is not processed. */
 enum rpc_hold {
     HOLD_NONE,
-    HOLD_TURN, /* has used its share, and waits for its next turn */
-    HOLD_RATE  /* has exceeded its rate, or does not read its answers; until `held_until_us` */
+    /* it has used up its messages for this turn, and waits for the next (rate_limit.h) */
+    HOLD_TURN,
+    /* it has exceeded its rate or does not read its answers, and waits until `held_until_us` */
+    HOLD_RATE
 };
 
 struct rpc_connection {
@@ -73,9 +75,10 @@ struct rpc_connection {
     uint64_t active_ms;   /* time of opening, or of the last complete message */
     uint64_t message_ms;  /* when the incomplete message began */
     size_t input_counted; /* this connection's share of rpc->input_bytes */
-    size_t queue_bytes;   /* total size of the requests below */
+    size_t queue_bytes;   /* total size of the messages in `requests` */
     struct rpc_connection *held_next;
-    struct rpc_connection *idle_next, *idle_previous; /* list, the longest idle first */
+    /* links of the list rpc->idle_first, the longest idle first */
+    struct rpc_connection *idle_next, *idle_previous;
     bool watching;
     bool challenged; /* `hello` has sent `challenge`, which is not signed yet */
     uint8_t challenge[STATEMENT_CHALLENGE_BYTES];
@@ -85,7 +88,7 @@ struct rpc_connection {
     bool roles_known;                          /* `roles` is set */
     role_set roles;
     uint64_t roles_generation, roles_checked_ms;
-    uint32_t under_way;     /* number of requests in the list below */
+    uint32_t under_way;     /* length of the list `requests` */
     struct buffer input;    /* start of an incomplete message; at most LIMIT_FRAME_BYTES */
     struct codec_scan scan; /* how far `input` was scanned */
     struct rpc_request *requests;
@@ -109,7 +112,7 @@ struct rpc_request {
     struct codec_tree tree;
     uint64_t timeout_ms;
     uint64_t deadline_ms; /* monotonic time */
-    /* For metrics: arrival of the request, and begin of the current stage. */
+    /* For metrics: arrival of the request, and start of the current stage. */
     uint64_t opened_us, stage_us;
 
     /* For submit and prove: slices of `message`. */
@@ -119,13 +122,15 @@ struct rpc_request {
     struct slice author;
     struct slice nonce;
     struct auth_verification verification;
-    uint8_t *statement;         /* for prove: the allocation with `envelope`; else NULL */
-    struct machine_author keys; /* of the author, from the last lookup */
+    uint8_t *statement; /* for prove: owns the memory that `envelope` points to; else NULL */
+    struct machine_author keys; /* the author's keys and roles, from the last lookup */
     bool keys_found;            /* the lookup found keys, which are being tried */
     unsigned keys_tried;        /* number of keys tried after the first */
     unsigned first_tried;       /* index of the key in force that is tried first */
-    unsigned checks_more; /* the most signature checks that a node needs for the command, minus 1 */
-    bool author_read;     /* the last lookup followed a linearizable read */
+    /* signature checks beyond the first that a node may need for this command; they count towards
+     * the author's rate limit */
+    unsigned checks_more;
+    bool author_read; /* the last lookup followed a linearizable read */
 
     /* Results of the last wait. */
     enum conclave_code outcome;
@@ -146,7 +151,7 @@ struct rpc {
     const char *version;
     const char *data_dir;
     uint64_t opened_at_ms;
-    /* zeros until the replica knows it; read it by view_cluster_id */
+    /* all zeros until the replica knows the id; read it with view_cluster_id */
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
     bool stopping;
     struct rpc_metrics metrics;
@@ -164,17 +169,17 @@ struct rpc {
     struct rpc_request *ready_first, *ready_last;
 
     struct rpc_limits limits;
-    bool turn_open; /* client work began at `turn_us`: see rate_limit.h */
+    bool turn_open; /* a turn of client work is in progress, since `turn_us` (rate_limit.h) */
     uint64_t turn_us, overloaded_until_us;
     struct rpc_connection *turn_first, *turn_last; /* connections with HOLD_TURN, in order */
     struct rpc_connection *rate_held;              /* connections with HOLD_RATE */
     struct rpc_connection *idle_first, *idle_last; /* all connections that are not closing */
     uint64_t closing_count, silent_count;
     uint64_t swept_ms;
-    size_t input_bytes; /* total of the inputs that are larger than usual */
+    size_t input_bytes; /* memory of all connections' input buffers that are larger than usual */
     struct rate_limit_members *members;
 
-    /* Cached answers from the state: access.h. */
+    /* Cache of what access checks have read from the state (access.h). */
     uint64_t access_generation; /* incremented by events that may affect access */
     uint64_t reads_generation, reads_checked_ms;
     bool reads_public;
@@ -182,9 +187,9 @@ struct rpc {
     const struct rpc_method *ruled_method; /* the last checked method, and its rule */
     const struct role_rule *rule;
 
-    /* For authors with several keys: the index of the key in force that signed last. It is tried
-     * first. The oldest key of the author selects the entry. Authors may share an entry, which only
-     * costs time. */
+    /* For authors with several keys in force: the index of the key that signed last, which is tried
+     * first. The table is indexed by a hash of the author's oldest key. A collision only costs
+     * time. */
     uint8_t last_signers[STATE_LAST_SIGNERS];
 
     struct rpc_connection *watchers;
@@ -196,8 +201,8 @@ struct rpc {
     struct buffer refusal; /* the error being written; its memory is allocated at the start */
 };
 
-/* Return the time of the last rpc_look_us, which is called at the begin of each call of the host
- * and after each piece of work. Reading the clock at every use would cost more than most uses. */
+/* Return the cached monotonic time, because reading the clock at every use would be too slow.
+ * rpc_look_us refreshes it whenever the host calls the server, and after each piece of work. */
 static inline uint64_t rpc_now_us(const struct rpc *rpc)
 {
     return rpc->now_us;
@@ -208,7 +213,7 @@ static inline uint64_t rpc_now_ms(const struct rpc *rpc)
     return rpc->now_us / 1000;
 }
 
-/* Reads the clock. */
+/* Reads the clock, and caches the time for rpc_now_us. */
 static inline uint64_t rpc_look_us(struct rpc *rpc)
 {
     rpc->now_us = clock_monotonic_us(rpc->clock);

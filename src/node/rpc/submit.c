@@ -96,7 +96,8 @@ void submit_failed(struct rpc_request *request, enum conclave_code code)
     if (code == CONCLAVE_DISK_FULL) {
         view_disk_full(request->rpc, &error, "the command is not in the log");
     } else if (code == CONCLAVE_HALTED) {
-        /* An earlier attempt may be in the log, and may even have caused the halt. */
+        /* Do not say that the command is not in the log: an earlier attempt may be there, and may
+         * even have caused the halt. */
         view_halted(request->rpc, &error, "they accept no command");
     } else {
         answer_error_set(&error, code, "%s; the command is not in the log: send it again",
