@@ -18,11 +18,11 @@
 /* A log write that takes longer is reported as a hanging disk. */
 #define HEALTH_WRITE_MS 2000u
 
-/* The longest time since the node's own last answered read. */
+/* The node is not ready if its own test read was last answered longer ago than this. */
 #define HEALTH_READ_MS 1500u
 
-/* The most by which log time may be ahead of the voters' clocks. A leader with a correct clock
- * stays below it. */
+/* How far log time may be ahead of the voters' clocks before that is reported. A leader with a
+ * correct clock stays below this limit. */
 #define HEALTH_LOG_AHEAD_MS 60000u
 
 /* The node is degraded for this long before a certificate expires. */

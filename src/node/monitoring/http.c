@@ -101,7 +101,8 @@ static const struct machine_overview *read_overview(struct monitoring_server *ht
         return &http->overview;
     }
     struct overview_reading reading = {.http = http};
-    /* A failed assertion leaks memory, so it is not risked again. */
+    /* After a failed assertion the overview is not read again, because each failure leaks
+     * memory. */
     enum conclave_code code = http->overview_failure.file != NULL
                                   ? CONCLAVE_INTERNAL
                                   : kv_begin(http->config.kv, false, &reading.transaction);
@@ -254,7 +255,7 @@ static enum MHD_Result on_request(void *context, struct MHD_Connection *connecti
         return send_answer(http, connection, MHD_HTTP_METHOD_NOT_ALLOWED, "text/plain");
     }
     if (*request == NULL) {
-        *request = http; /* marks the call after the headers */
+        *request = http; /* any value but NULL shows later calls that the headers were handled */
         return MHD_YES;
     }
     if (*body_size > 0) {

@@ -64,14 +64,15 @@ struct monitoring_view {
     /* When the certificates expire, ms since 1970; 0: connections are not encrypted. */
     uint64_t certificate_ends_ms, ca_ends_ms;
     uint64_t certificate_begins_ms;
-    bool certificates_refused; /* replaced files could not be loaded: the old ones are in use */
+    /* new certificate files could not be loaded: the old ones are in use */
+    bool certificates_refused;
 };
 
 struct monitoring_config {
     const struct sockaddr *address;
     socklen_t address_bytes;
-    const char *version;  /* of the program */
-    const char *data_dir; /* the disk to watch */
+    const char *version;  /* version of the program */
+    const char *data_dir; /* a directory on the disk whose free space is reported */
     uint64_t node_id;
     const struct clock *clock;
     struct log *log; /* log and kv are NULL until monitoring_server_show_stores */
@@ -104,7 +105,7 @@ void monitoring_server_publish(struct monitoring_server *http, const struct moni
 /* Ends the connections and the thread. NULL is allowed. */
 void monitoring_server_close(struct monitoring_server *http);
 
-/* Limits of this thread (those of the nodes' own protocol are in limits.h). */
+/* Limits of the HTTP server. Those of the nodes' own protocol are in limits.h. */
 #define MONITORING_CONNECTIONS      32u
 #define MONITORING_CONNECTION_MS    10000u /* longest duration of a connection */
 #define MONITORING_CONNECTION_BYTES 16384u /* memory for the request line and the headers */
