@@ -61,9 +61,10 @@ static const struct handler {
 #undef HANDLER
 };
 
-/* Returns whether the state machine version in force has this kind of command. A later kind is
- * refused as unknown, so that all releases decide alike. As an exception, cluster.upgrade is known
- * in batches that releases with only version 2 cannot read. */
+/* Returns whether the state machine version in force has this kind of command. A kind of a later
+ * version is refused as unknown, so that all releases decide alike. The exception is
+ * cluster.upgrade in a batch of the newer format. It is always known there, because releases that
+ * have only version 2 cannot read such a batch at all. */
 static bool is_known(const struct machine_context *context, const struct command *command)
 {
     return MUTANT(later_kind_known) || command->schema->since <= context->head.state_version ||
@@ -97,7 +98,8 @@ static void send_reply(struct machine_context *context, const struct envelope *e
     context->sink->reply(context->sink->context, &sent);
 }
 
-/* Packs the reply to a new decision, counts the decision and passes it to the sink. */
+/* Packs the reply to a command that was just decided, counts the command, and passes the reply to
+ * the sink. */
 static enum conclave_code conclude(struct machine_context *context, const struct envelope *envelope,
                                    enum conclave_code decided)
 {
@@ -159,8 +161,9 @@ static enum conclave_code load_author(struct machine_context *context, struct co
 static enum conclave_code decide(struct machine_context *context, struct command *command)
 {
     const struct envelope *envelope = command->envelope;
-    /* Uses the current offset, not head.time_ms. Otherwise a command that follows a cluster.time in
-     * this batch could stay valid after its reply is dropped. */
+    /* Computes log time from the current offset, because head.time_ms does not yet reflect a
+     * cluster.time earlier in this batch. With head.time_ms, a command could stay valid after its
+     * reply is dropped. */
     uint64_t now_ms = context->head.stamp_ms - context->head.offset_ms;
     if (envelope->not_after_ms > now_ms + LIMIT_NOT_AFTER_AHEAD_MS) {
         return refuse(context, REFUSAL_NOT_AFTER_TOO_FAR, .time = envelope->not_after_ms,
@@ -178,8 +181,8 @@ static enum conclave_code decide(struct machine_context *context, struct command
         command->rule = &command->schema->rule;
         bool known = is_known(context, command);
         if (!known && slice_is_text(envelope->kind, SET_ASIDE_KIND)) {
-            /* Once a part has been set aside, only programs that know this kind can follow the
-             * log. */
+            /* Once a part of an entry has been set aside, only programs that know cluster.set-aside
+             * can follow the log. So from then on it is known under every version. */
             enum conclave_code code = set_aside_any(context->transaction, &known);
             if (code != CONCLAVE_OK) {
                 return code;

@@ -67,7 +67,7 @@ enum conclave_code internal_apply(struct machine_context *context, uint32_t numb
 {
     struct codec_tree tree;
     if (warrant_is(bytes)) {
-        return CONCLAVE_OK; /* it acts before the entry that it names (cluster/set_aside.h) */
+        return CONCLAVE_OK; /* a warrant takes effect in the entry that it names (set_aside.h) */
     }
     if (context->head.state_version < STATE_VERSION_3) {
         return CONCLAVE_CORRUPT; /* version 2 has no internal commands */

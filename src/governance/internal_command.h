@@ -23,8 +23,8 @@ struct internal_command {
     uint32_t item_count;
 };
 
-/* Applies the packed internal command that has this `number` in its batch. Returns only failures
- * (store_failed). */
+/* Applies a packed internal command. `number` is its index among the internal commands of its
+ * batch. Returns only failures (store_failed). */
 enum conclave_code internal_apply(struct machine_context *context, uint32_t number,
                                   struct slice bytes) MUST_USE;
 

@@ -127,7 +127,7 @@ static enum conclave_code apply_batch(struct machine_context *context, const str
     if (code == CONCLAVE_OK) {
         code = batch_save(context, batch->command_count);
     }
-    head->time_ms = head->stamp_ms - head->offset_ms; /* cluster.time applies to the next batch */
+    head->time_ms = head->stamp_ms - head->offset_ms; /* a cluster.time takes effect only now */
     return code == CONCLAVE_OK ? head_save(context) : code;
 }
 

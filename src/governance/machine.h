@@ -46,8 +46,8 @@
 struct machine_decided {
     uint32_t position;
     enum conclave_code code;
-    bool repeated; /* sent again: `code` and `reply` are those of the first decision */
-    bool forged;   /* refused because no key that its author has or had signed it */
+    bool repeated; /* a duplicate: `code` and `reply` are those of the first decision */
+    bool forged;   /* refused because no present or former key of its author signed it */
     struct slice author;
     struct slice nonce;
     struct slice envelope_hash; /* SHA-256 of the envelope */
@@ -61,7 +61,7 @@ struct machine_signature {
     struct slice envelope_hash; /* SHA-256 of the envelope */
     struct slice signature;
     struct slice keys; /* the author's keys in force, 32 bytes each; none if it is revoked */
-    bool in_force;     /* one of `keys` must have signed; false: a key that has ended also passes */
+    bool in_force;     /* true: one of `keys` must have signed; false: a former key passes too */
 };
 
 /* Receives the effects of a batch other than writes, in the order of the commands. Slices are valid
@@ -125,12 +125,13 @@ enum conclave_code machine_cluster(struct kv_transaction *transaction,
 #define MACHINE_OLD_KEYS 8u
 struct machine_author {
     uint8_t public_key[32]; /* the oldest key in force */
-    uint32_t number;        /* of the member; stays the same when keys change */
+    uint32_t number;        /* the member number; stays the same when keys change */
     role_set roles;         /* from the member's status and own roles */
-    uint64_t key_index;     /* log index from which the newest of these keys is or was valid */
+    uint64_t key_index;     /* log index from which the author's newest key is or was valid */
     uint8_t more_keys[LIMIT_KEYS_IN_FORCE - 1][32]; /* the other keys in force */
     unsigned more_key_count;
-    uint8_t old_keys[MACHINE_OLD_KEYS][32]; /* the keys that ended last, the latest first */
+    /* Replaced, removed or revoked keys; the latest first. */
+    uint8_t old_keys[MACHINE_OLD_KEYS][32];
     unsigned old_key_count;
 };
 enum conclave_code machine_author(struct kv_transaction *transaction, struct slice author,
@@ -192,8 +193,8 @@ enum conclave_code machine_time(struct kv_transaction *transaction, uint64_t *ti
 #define MACHINE_EPOCH_BYTES 6u
 struct machine_times {
     uint64_t time_ms, stamp_ms, offset_ms;
-    /* A command with a not_after up to this time must have a nonce that ends with `epoch`
-     * (cluster/cluster_time.c). */
+    /* A command that expires by this time must have a nonce that ends with `epoch`, to prove that
+     * it was signed after log time was set back (cluster/cluster_time.c). */
     uint64_t epoch_until_ms;
     uint8_t epoch[MACHINE_EPOCH_BYTES];
     uint32_t open_polls; /* polls that are not closed yet */

@@ -60,7 +60,8 @@ static enum conclave_code check_status(struct machine_context *context,
     if ((schema->rule.allowed & ROLES_VOTERS) != 0) {
         return check_roll(context, command);
     }
-    /* An applicant may be the author of a proposal or comment, which only the handler finds out. */
+    /* An applicant may be the author of the proposal or comment that the command names. Only the
+     * handler can tell, so assume here that they are. */
     bool applies = author.status == MEMBER_APPLICANT;
     role_set roles = (role_set)(member_roles(&author) | (applies ? ROLE_SET(ROLE_AUTHOR) : 0u));
     if (role_allows(&schema->rule, roles, false)) {
@@ -99,7 +100,8 @@ static enum conclave_code check(struct machine_context *context, const struct en
     if (cluster_time_is_old(&context->head, envelope)) {
         return refuse(context, REFUSAL_COMMAND_BEFORE_TIME_SET);
     }
-    /* An empty body withdraws an earlier command by using up its nonce, which needs the log. */
+    /* A client withdraws a pending command by sending one with the same nonce and an empty body.
+     * That command must enter the log to use up the nonce. */
     bool withdraws = envelope->body->via.map.size == 0;
     return context->head.state_version < STATE_VERSION_5 || withdraws
                ? CONCLAVE_OK

@@ -239,8 +239,8 @@ enum conclave_code cluster_apply_genesis(struct machine_context *context, struct
         {"rules", CODEC_U64, false, offsetof(struct genesis_body, rules), STATE_VERSION_2,
          UINT32_MAX},
     };
-    /* `rules`, the last field, exists only in batches of version 2, which older releases cannot
-     * read. */
+    /* The last field, `rules`, is allowed only in batches of format version 2, which older releases
+     * cannot read. */
     size_t field_count = sizeof fields / sizeof fields[0] -
                          (context->batch_version < BATCH_WITH_INTERNAL_COMMANDS);
     ASSERT(!context->has_cluster && context->head.members == 0);

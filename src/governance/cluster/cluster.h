@@ -28,11 +28,12 @@ const char *cluster_ballot_checks_name(const struct machine_head *head);
 enum conclave_code cluster_parse_reads(struct machine_context *context, struct slice text,
                                        enum cluster_reads *reads) MUST_USE;
 
-/* Returns NOT_FOUND before genesis. The slices point into the store. */
+/* Loads the record of the cluster. Returns NOT_FOUND before genesis. The slices point into the
+ * store. */
 enum conclave_code cluster_load(struct kv_transaction *transaction, struct cluster_record *cluster)
     MUST_USE;
 
-/* The slices of `cluster` must not point into the store. */
+/* Writes the record of the cluster. The slices of `cluster` must not point into the store. */
 enum conclave_code cluster_save(struct machine_context *context,
                                 const struct cluster_record *cluster) MUST_USE;
 

@@ -65,8 +65,8 @@ static enum conclave_code send_event(struct machine_context *context)
                                : code;
 }
 
-/* Sets `ballot_checks`. It has its own event, because the event of the other settings is frozen in
- * state machine version 4. */
+/* Sets `ballot_checks`. It has an event of its own, because the event of the other settings belongs
+ * to state machine version 4 and must not change. */
 static enum conclave_code set_ballot_checks(struct machine_context *context, struct slice name)
 {
     const struct checks_changed_event event = {.ballot_checks = name};

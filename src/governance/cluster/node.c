@@ -171,8 +171,8 @@ enum conclave_code node_save(struct machine_context *context, const struct node_
     return store_put(context->transaction, &key, record);
 }
 
-/* Writes the record before it sends the event, so that the event shows the stored node. The first
- * write invalidates slices into the store, so the addresses are copied. */
+/* Writes the record first and sends the event afterwards, so that the event shows the stored node.
+ * The addresses are copied, because the write invalidates slices into the store. */
 enum conclave_code node_change(struct machine_context *context, const struct node_record *node)
 {
     uint8_t peer[LIMIT_ADDRESS_BYTES];

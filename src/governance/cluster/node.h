@@ -22,17 +22,18 @@ enum node_role {
 struct node_record {
     uint64_t id;
     enum node_role role; /* the wanted role */
-    bool commanded;      /* a node.* command changed it; false: as in genesis */
+    bool commanded;      /* a node.* command changed the node; false: it is as in genesis */
     struct slice peer, client;
     struct slice key; /* public key for checkpoints; empty: unknown (signers.h) */
-    bool forced;      /* change its role even if no majority would then be up */
+    bool forced;      /* change the node's role even if that leaves no majority running */
     bool held_back;   /* a standby that must not replace a voter automatically (replacement.h) */
     bool has_token;
     /* SHA-256 of the token that a new disk of this node must present */
     uint8_t token[NODE_TOKEN_BYTES];
-    uint64_t replaces;   /* node that this one replaces; its own id after a lost log; 0: none */
-    uint64_t index;      /* of the log entry that added it */
-    uint64_t lead_index; /* of the latest node.lead for it; 0: none */
+    /* Id of the node that this one replaces; its own id if it lost its log; 0: none. */
+    uint64_t replaces;
+    uint64_t index;      /* index of the log entry that added the node */
+    uint64_t lead_index; /* log index of the latest node.lead that named this node; 0: none */
 };
 
 /* All nodes that are or were in the cluster, ordered by id. */

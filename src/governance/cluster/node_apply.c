@@ -11,7 +11,8 @@
 
 #define VOTERS_LEAST 2u
 
-/* Limit on all nodes that ever were in the cluster, before STATE_VERSION_4. */
+/* Before STATE_VERSION_4: the most nodes that a cluster can ever have had, including removed
+ * ones. */
 #define NODE_IDS_FIRST 64u
 
 struct node_body {
@@ -140,8 +141,9 @@ static enum conclave_code read_new(struct change *change, struct node_record *no
     return check_new(change, node);
 }
 
-/* Refuses to replace a node that does not exist, or that is the only voter. The new node becomes a
- * voter first. The old node could then not be removed, because two voters must not become one. */
+/* Refuses to replace a node that does not exist, or that is the only voter. Replacing the only
+ * voter could never finish: the new node would become the second voter, and two voters must not be
+ * reduced to one. */
 static enum conclave_code check_replaced(struct change *change, uint64_t replaces)
 {
     struct node_record old = {0};
@@ -285,9 +287,9 @@ enum conclave_code node_apply_remove(struct machine_context *context, const stru
         code = find_present(&change, change.body.id, &node);
     }
     if (code == CONCLAVE_OK) {
-        /* With `force`, one remaining voter is enough. Otherwise a wanted voter that never joined
-         * could not be removed. An actual voter keeps its vote until another node has one
-         * (node/consensus/membership/reconciler.c). */
+        /* With `force`, one remaining voter is enough. Without this exception, a second voter that
+         * was added but never joined could not be removed. A node that really is a voter in Raft
+         * keeps its vote until another node has one (node/consensus/membership/reconciler.c). */
         bool forced = change.body.force && context->head.state_version >= STATE_VERSION_3;
         code = check_voters(&change, &node, forced ? 1 : VOTERS_LEAST);
     }

@@ -41,7 +41,7 @@ enum conclave_code node_lost_apply(struct machine_context *context,
     memcpy(node.token, hash.data, sizeof node.token);
     if (context->head.state_version >= STATE_VERSION_4 && node.role == NODE_VOTER &&
         node.replaces == 0) {
-        node.replaces = node.id; /* a standby may replace it (replacement.h) */
+        node.replaces = node.id; /* lets a standby replace this voter (replacement.h) */
     }
     return node_change(context, &node);
 }

@@ -10,14 +10,14 @@ struct machine_overview {
     uint64_t ballots;         /* ever accepted, including revotes */
     uint64_t commands;        /* ever decided */
     uint64_t refused;         /* how many of `commands` were refused */
-    uint64_t voters_replaced; /* voters that standbys have ever replaced (replacement.h) */
+    uint64_t voters_replaced; /* voters that a standby has replaced so far (replacement.h) */
     uint64_t auto_replace_s;
 
     /* About the open polls: */
     uint64_t open;
     uint64_t overdue; /* past their deadline, but not closed yet */
     uint64_t overdue_ms_max;
-    uint64_t slow;   /* after half of their time, less than half of their roll has voted */
+    uint64_t slow;   /* polls that are half over while less than half of their roll has voted */
     uint64_t voted;  /* members who have voted, summed over the polls */
     uint64_t rolled; /* members who may vote, summed over the polls */
 };

@@ -14,14 +14,15 @@
 #define REPLACEMENT_INTERNAL_TYPE 2u /* [2, voter id, standby id] */
 
 struct replacement_record {
-    uint32_t auto_replace_s; /* 0: never replace, until a chair sets another time */
-    uint64_t taken;          /* voters replaced so far */
+    /* Seconds for which a voter must be unreachable; 0: never replace one. */
+    uint32_t auto_replace_s;
+    uint64_t taken; /* voters replaced so far */
 };
 
 enum conclave_code replacement_load(struct kv_transaction *transaction,
                                     struct replacement_record *record) MUST_USE;
 
-/* Refuses a time that chairs may not set, with BAD_VALUE. */
+/* Refuses a value of `auto_replace_s` that is out of range, with BAD_VALUE. */
 enum conclave_code replacement_check(struct machine_context *context, uint64_t auto_replace_s)
     MUST_USE;
 enum conclave_code replacement_set(struct machine_context *context, uint32_t auto_replace_s)

@@ -7,7 +7,7 @@
 #include "governance/member/member_key.h"
 
 #define RESTORE_VERSION   1u
-#define RECOVERED_VERSION 2u /* adds three numbers at the end */
+#define RECOVERED_VERSION 2u /* record version that adds the three numbers of a recovery */
 
 enum conclave_code restore_load(struct kv_transaction *transaction, struct restore_record *record)
 {
@@ -58,7 +58,8 @@ static enum conclave_code save_record(struct machine_context *context,
     return store_put(context->transaction, &key, record);
 }
 
-/* Refuses a command that does not continue exactly this state. */
+/* Refuses a cluster.restore that was made for another cluster or another end of the log than this
+ * state has. */
 static enum conclave_code check_former(struct machine_context *context,
                                        const struct genesis_former *former)
 {
@@ -122,7 +123,8 @@ static void pack_nodes(struct buffer *packed, const struct genesis *genesis)
     }
 }
 
-/* Removes the changes of nodes, because they are about nodes of the former cluster. */
+/* Removes the records that node.* commands wrote, because they are about nodes of the former
+ * cluster. */
 static enum conclave_code forget_nodes(struct machine_context *context)
 {
     struct node_list list;
@@ -170,8 +172,8 @@ enum conclave_code restore_apply(struct machine_context *context, struct command
         return refuse(context, REFUSAL_GENESIS_AGAIN);
     }
     if (genesis.former.recovered && context->batch_version < BATCH_WITH_INTERNAL_COMMANDS) {
-        /* Older releases can read this batch, and refuse the field as unknown. All releases must
-         * decide alike, so this release refuses it too. */
+        /* Older releases can read this batch, and refuse the field `recovery` as unknown. All
+         * releases must decide alike, so this release refuses it too. */
         return refuse(context, REFUSAL_FIELD_UNKNOWN, .field = slice_of_text("recovery"));
     }
     code = check_former(context, &genesis.former);

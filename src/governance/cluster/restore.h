@@ -8,10 +8,12 @@
 
 /* The origin of a restored cluster. */
 struct restore_record {
-    uint64_t index; /* of the latest cluster.restore */
+    uint64_t index; /* log index of the latest cluster.restore */
     uint32_t count;
-    uint8_t clusters[GENESIS_FORMER_MAX][ENVELOPE_CLUSTER_BYTES]; /* former ids, oldest first */
-    bool recovered; /* no majority is known to have had the last restored entries (genesis.h) */
+    uint8_t clusters[GENESIS_FORMER_MAX][ENVELOPE_CLUSTER_BYTES]; /* earlier ids, oldest first */
+    /* The backup's last entries came from a single node, and a majority may never have had them.
+     * The next three fields are then set (common/auth/genesis.h). */
+    bool recovered;
     uint64_t recovered_node, decided_index, signed_leaves;
 };
 

@@ -108,7 +108,8 @@ static struct slice bytes_of(const msgpack_object *object)
 
 /* --- Amending --- */
 
-/* The valid warrants of an entry. The first `own_count` are in the entry already. */
+/* The valid warrants for an entry. The first `own_count` are in the entry already; the others come
+ * from later entries. */
 struct amendment {
     struct parts parts;
     struct slice warrants[PARTS_ASIDE_MOST + 1];

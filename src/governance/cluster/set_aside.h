@@ -19,9 +19,10 @@
 enum conclave_code set_aside_check_chair(struct kv_transaction *transaction,
                                          const struct warrant *warrant) MUST_USE;
 
-/* The nodes whose endorsements count. A majority of each set is needed. The sets differ while the
- * signers are about to change: the log may already have the change after the named entry, and the
- * next set could then sign a checkpoint that covers the entry. */
+/* The nodes whose endorsements of a warrant count. A majority of each of the two signer sets is
+ * needed. The sets differ while the signers are about to change. The next set must agree too,
+ * because the log may already have the change after the faulty entry, and that set could then sign
+ * a checkpoint that covers the entry. */
 struct set_aside_signers {
     struct signer_set in_force, next;
 };

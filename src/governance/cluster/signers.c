@@ -194,9 +194,9 @@ static bool is_endorsed(const struct signers_link *link, const struct signer_set
     return count >= signers_majority(set);
 }
 
-/* Finds the earliest signer set from which a verifier can follow the link: a majority of that set
- * has signed it, and a majority of each set after it. Not every verifier starts from genesis: an
- * auditor starts from the last set in its log. */
+/* Finds the earliest signer set from which a verifier can jump directly to the link's set. A
+ * majority of that set must have signed the link. So must a majority of every set in between,
+ * because a verifier may start from any of them: an auditor starts from the last set in its log. */
 static enum conclave_code find_earliest(struct kv_transaction *transaction,
                                         const struct signers_link *link, uint64_t *from)
 {
@@ -254,7 +254,7 @@ enum conclave_code signers_load_keys(struct kv_transaction *transaction, struct 
     struct slice rest;
     struct slice value;
     enum conclave_code code;
-    uint32_t at = 0; /* both are ordered by id */
+    uint32_t at = 0; /* index into `list`; the list and the scan are both ordered by node id */
     key_begin(&prefix, KEY_NODE_KEY);
     scan_begin(&scan, &prefix);
     while ((code = scan_next(transaction, &scan, &rest, &value)) == CONCLAVE_OK) {

@@ -35,9 +35,10 @@ enum conclave_code signers_wanted(struct kv_transaction *transaction, struct sig
 enum conclave_code signers_load_number(struct kv_transaction *transaction, uint64_t number,
                                        struct signer_set *set) MUST_USE;
 
-/* Calls `on_link` with the links from genesis to set `number`, in order. Skips sets that the
- * signatures make unnecessary. A verifier that starts from a later set than genesis can follow the
- * links whose numbers are greater. The slices point into the store. */
+/* Calls `on_link` with the chain of links from genesis to the signer set `number`, in order. A link
+ * has the signatures that put a set in force. The chain skips a set if a majority of the set before
+ * it has also signed a later link. A verifier that starts from a later set than genesis can follow
+ * the links whose numbers are greater. The slices point into the store. */
 typedef void (*signers_on_link)(void *context, struct slice link);
 enum conclave_code signers_path(struct kv_transaction *transaction, uint64_t number,
                                 signers_on_link on_link, void *context) MUST_USE;

@@ -23,9 +23,9 @@ struct delegation_scope {
 
 struct delegation {
     uint32_t member;
-    uint32_t to;       /* member number; 0: nobody */
+    uint32_t to;       /* the delegate's member number; 0: nobody */
     uint64_t until_ms; /* the last moment in force; 0: no end */
-    uint64_t index;    /* of the log entry that set it */
+    uint64_t index;    /* index of the log entry that set the delegation */
     uint64_t time_ms;
 };
 
@@ -69,8 +69,8 @@ enum conclave_code delegation_list_next(struct kv_transaction *transaction, stru
                                         struct delegation_scope *scope,
                                         struct delegation *delegation) MUST_USE;
 
-/* Reads the delegation at a key of delegation_list_begin's scan. `rest` is the key without the
- * prefix of the scan. */
+/* Reads the delegation that a key found by delegation_list_begin's scan stands for. `rest` is the
+ * key without the prefix of the scan. */
 enum conclave_code delegation_read(struct kv_transaction *transaction, enum key_space space,
                                    uint32_t member, struct slice rest,
                                    struct delegation_scope *scope, struct delegation *delegation)

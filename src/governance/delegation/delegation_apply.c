@@ -63,9 +63,9 @@ static enum conclave_code emit(struct machine_context *context, const struct com
     return event_emit(context, "delegation.changed", &event);
 }
 
-/* Refuses a change if a poll under `prefix` in the index DUE is past its deadline. With `waiting`,
- * the prefix ends with POLL_DUE_NEVER and all its polls are checked. Otherwise only the polls that
- * are due by now are checked. */
+/* Refuses a change of delegations if a poll under `prefix` in the index DUE is past its deadline.
+ * With `waiting`, the prefix selects the polls whose closing was set aside (POLL_DUE_NEVER), and
+ * all of them are checked. Otherwise only the polls that are due by now are checked. */
 static enum conclave_code check_due(struct machine_context *context, const struct key *prefix,
                                     bool waiting)
 {
@@ -90,8 +90,8 @@ static enum conclave_code check_due(struct machine_context *context, const struc
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-/* Refuses a change while any poll is past its deadline, but not closed yet. The ballots are public
- * by then, so choosing a delegate would be a vote after the deadline. */
+/* Refuses a change of delegations while any poll is past its deadline, but not closed yet. The
+ * ballots are public by then, so choosing a delegate would be a vote after the deadline. */
 static enum conclave_code check_closing(struct machine_context *context)
 {
     struct key prefix;

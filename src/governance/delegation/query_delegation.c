@@ -66,7 +66,7 @@ static enum conclave_code write_delegation(const struct query *query, void *cont
     return code;
 }
 
-/* Continues the scan after the place "MEMBER/SCOPE". */
+/* Continues the scan after the delegation that `after` names, in the form "MEMBER/SCOPE". */
 static enum conclave_code start_after(const struct query *query, const struct listing *listing,
                                       struct slice after, struct scan *scan)
 {

@@ -17,27 +17,27 @@ enum comment_kind {
 struct comment {
     uint64_t number;
     uint8_t kind;
-    struct slice on; /* the reference of its subject */
+    struct slice on; /* what the comment is about, such as "proposal/P-001" */
     struct slice author;
-    uint64_t reply_to;     /* 0: none */
-    struct slice voter;    /* the voter whose rationale it answers; empty: none */
-    struct slice mentions; /* member numbers, 4 bytes each, in the order of the text */
-    uint64_t place;        /* its place in the thread, from 1 */
+    uint64_t reply_to;     /* number of the comment that this one replies to; 0: none */
+    struct slice voter;    /* id of the voter whose rationale the comment answers; empty: none */
+    struct slice mentions; /* numbers of the mentioned members, 4 bytes each, in text order */
+    uint64_t place;        /* the comment's position in its thread, from 1 */
     uint64_t index;
     uint64_t time_ms;
-    uint32_t versions;   /* number of texts so far; the last one is current */
-    uint64_t text_index; /* place in the log of the command with the last text */
+    uint32_t versions;   /* number of versions of the text; the last one is current */
+    uint64_t text_index; /* log index of the command with the current text */
     uint32_t text_position;
     uint64_t text_ms;
     struct slice resolved_by; /* empty: not resolved */
     uint64_t resolved_ms;
     struct slice hidden_by; /* empty: visible */
     uint64_t hidden_ms;
-    uint64_t hidden_index; /* place of the command with the reason */
+    uint64_t hidden_index; /* log index of the command with the reason for hiding */
     uint32_t hidden_position;
 };
 
-/* An earlier text of a comment. */
+/* An earlier version of a comment's text: where the log has it, and when it was written. */
 struct comment_text {
     uint64_t index;
     uint32_t position;
@@ -92,7 +92,7 @@ void thread_key(struct key *key, enum key_space space, const struct subject *sub
 void thread_member_key(struct key *key, enum key_space space, uint32_t member,
                        const struct subject *subject);
 
-/* Appends the number to a key that ends with a subject. */
+/* Appends a comment's number, or its position in the thread, to a key that ends with a subject. */
 void thread_key_number(struct key *key, uint64_t number);
 
 /* Reads the number of a comment at the end of a key. Returns CORRUPT if `rest` is too short. */
@@ -105,6 +105,6 @@ enum conclave_code thread_save(struct machine_context *context, const struct sub
  */
 #define OPEN_ADDRESSED 0x100u /* a question that mentions somebody */
 #define OPEN_ANSWERED  0x200u /* a question that its subject's owner has answered */
-#define OPEN_UNLISTED  0x400u /* exceeds its author's share: not in the owner's to-do list */
+#define OPEN_UNLISTED  0x400u /* not on the owner's to-do list: its author's quota was used up */
 
 #endif

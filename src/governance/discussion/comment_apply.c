@@ -12,7 +12,8 @@
 
 /* --- comment.add --- */
 
-/* Refuses a voter unless the subject is a poll in which they have voted. */
+/* Refuses a comment on the rationale of `voter`, unless the subject is a poll in which that member
+ * has voted. */
 static enum conclave_code check_voter(struct machine_context *context,
                                       const struct subject *subject, struct slice voter)
 {

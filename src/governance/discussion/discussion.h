@@ -8,8 +8,8 @@
 struct discussion_counts {
     uint64_t comments;
     uint64_t hidden;
-    uint64_t questions; /* open ones */
-    uint64_t concerns;  /* open ones */
+    uint64_t questions; /* questions that are still open */
+    uint64_t concerns;  /* concerns that are still open */
 };
 
 /* Reads the counts, without a scan. All are 0 if nobody has commented. */

@@ -5,7 +5,7 @@
 #include "governance/member/member_spelling.h"
 #include "governance/state/context.h"
 
-/* The members, in the form of comment->mentions. */
+/* The mentioned members as in comment->mentions: their numbers, 4 bytes each. */
 struct mentioned {
     uint8_t members[4u * (LIMIT_MENTIONS + 1u)];
     size_t size;

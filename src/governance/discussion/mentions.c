@@ -10,7 +10,7 @@
 
 #define FENCE_LEAST  3u
 #define FENCE_INDENT 3u  /* a fence may be indented by at most this many spaces */
-#define RUN_BYTES    64u /* longer runs of backticks are plain text */
+#define RUN_BYTES    64u /* a longer run of backticks is plain text, not a code span */
 
 struct finder {
     const uint8_t *text;
@@ -162,7 +162,7 @@ static void search_paragraph(struct finder *finder, size_t start, size_t end)
 size_t mentions_find(struct slice text, struct slice names[LIMIT_MENTIONS])
 {
     struct finder finder = {.text = text.data, .size = text.size, .names = names};
-    size_t start = 0; /* of the current paragraph */
+    size_t start = 0; /* offset of the current paragraph */
     for (size_t at = 0; at < text.size;) {
         size_t end = line_after(&finder, at);
         bool fence = opens_fence(&finder, at, end);

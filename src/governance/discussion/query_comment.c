@@ -29,7 +29,8 @@ static enum conclave_code load_subject(const struct query *query, struct slice o
     return code;
 }
 
-/* Reads a text field of the command at this place. `text` points into `bytes`. */
+/* Reads a text field of the command at `index` and `position` in the log. `text` points into
+ * `bytes`. */
 static enum conclave_code read_text(const struct query *query, const char *field, uint64_t index,
                                     uint32_t position, struct buffer *bytes, struct slice *text)
 {
@@ -45,7 +46,8 @@ static enum conclave_code read_text(const struct query *query, const char *field
     return code;
 }
 
-/* Writes the pair `key` with a field of the command at this place. Writes nil without a log. */
+/* Writes the pair `key` with a text field of the command at `index` and `position` in the log.
+ * Writes nil if the query has no access to the log. */
 static enum conclave_code write_text(const struct query *query, struct buffer *buffer,
                                      const char *key, const char *field, uint64_t index,
                                      uint32_t position)
@@ -208,7 +210,7 @@ enum conclave_code query_comment_get(const struct query *query)
 
 /* --- comment.list --- */
 
-/* Finds the comment at a place of the thread. */
+/* Loads the comment at position `place` of the subject's thread. */
 static enum conclave_code load_place(const struct query *query, const struct subject *subject,
                                      uint64_t place, struct comment *comment)
 {

@@ -13,8 +13,8 @@ static void skip_subject(struct scan *scan, const struct subject *subject)
 {
     struct key key;
     thread_key(&key, KEY_THREAD_OPEN, subject);
-    /* In the index, this id is followed by a zero byte, and a longer id continues with a character.
-     * A byte 1 sorts between the two. */
+    /* The keys of this subject continue with a zero byte after the id. The keys of a longer id
+     * continue with a character. The byte 1 sorts between the two. */
     key_u8(&key, 1);
     scan_after(scan, &key);
 }

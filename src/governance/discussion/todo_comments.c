@@ -8,18 +8,18 @@
 #include "governance/member/member.h"
 #include "governance/state/todo.h"
 
-/* The most comments that are read from each index: one more than an answer can have, so that the
- * answer says that there are more. */
+/* The most comments that are read from each index. It is one more than fits into an answer, so that
+ * the answer can report that there are more. */
 #define COMMENTS_MOST (LIMIT_PAGE_ITEMS + 1)
 
 struct source {
     const struct todo *todo;
     struct thread_about about;
-    char on[SUBJECT_BYTES + 1]; /* the subject of `about` */
+    char on[SUBJECT_BYTES + 1]; /* the subject for which `about` was loaded */
     size_t loaded;              /* number of comments read from the current index */
 };
 
-/* Loads the title of the comment's subject, unless the last comment had the same one. */
+/* Loads the title of the comment's subject, unless the previous comment had the same subject. */
 static enum conclave_code load_title(struct source *source, const struct comment *comment)
 {
     if (slice_is_text(comment->on, source->on)) {
@@ -185,7 +185,7 @@ enum conclave_code todo_comments(const struct todo *todo)
 {
     struct source source = {.todo = todo};
     if (!member_contributes(todo->member)) {
-        return CONCLAVE_OK; /* the member may not comment */
+        return CONCLAVE_OK; /* a member who may not comment cannot act on any comment */
     }
     enum conclave_code code = add_mentions(&source);
     if (code == CONCLAVE_OK) {

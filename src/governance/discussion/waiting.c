@@ -9,8 +9,8 @@
 #include "governance/proposal/proposal.h"
 #include "governance/state/share.h"
 
-/* Loads only the frozen part of a poll. The other part may not exist yet, because the batch that
- * opens the poll writes it at the end. */
+/* Loads only the part of a poll that is fixed when it opens. Its progress record may not exist yet,
+ * because the batch that opens the poll writes that record last. */
 static enum conclave_code load_frozen(struct kv_transaction *transaction, struct slice id,
                                       struct poll *poll)
 {
@@ -208,8 +208,8 @@ static enum conclave_code add_mention(struct machine_context *context,
                                         : code;
 }
 
-/* Adds the comment to the indexes of all members in `mentions` who are not in `but`, or removes
- * it. */
+/* Puts the comment on the to-do list of each member who is in `mentions` but not in `but`. If
+ * `waits` is false, removes it from these lists. */
 static enum conclave_code set_mentions(struct machine_context *context,
                                        const struct comment *comment, struct slice mentions,
                                        struct slice but, bool waits)

@@ -25,7 +25,7 @@
 struct thread_about {
     struct slice owner; /* empty: none */
     struct slice title;
-    bool is_dropped;   /* a proposal that was rejected or withdrawn */
+    bool is_dropped;   /* the subject is a proposal that was rejected or withdrawn */
     struct poll *poll; /* memory for a poll; NULL at first, and freed by the caller */
 };
 enum conclave_code thread_about(struct kv_transaction *transaction, const struct subject *subject,
@@ -39,8 +39,9 @@ enum conclave_code waiting_begin(struct machine_context *context, const struct c
 enum conclave_code waiting_end(struct machine_context *context, const struct comment *comment,
                                struct discussion_counts *counts) MUST_USE;
 
-/* Replaces the members whom the comment mentions. The comment does not wait again for members whom
- * it mentioned before. `mentions` has the form of comment->mentions. */
+/* Updates the to-do lists when an edit changes whom the comment mentions. Members who were
+ * mentioned before are not alerted again. `mentions` is the new list, in the form of
+ * comment->mentions. */
 enum conclave_code waiting_change(struct machine_context *context, const struct comment *comment,
                                   struct slice mentions) MUST_USE;
 

@@ -64,8 +64,9 @@ enum conclave_code event_search(const struct query *query, uint64_t first, uint6
     return code;
 }
 
-/* The search finds an entry whose log time is at least `until_ms` plus the offset. The log time of
- * a later entry can be earlier than that by the offset at most. */
+/* Searches for an entry whose log time is at least `until_ms` plus the offset, which is how far log
+ * time was set back in total. A later entry can be older than that entry by at most the offset, so
+ * it is not before `until_ms`. */
 enum conclave_code event_search_end(const struct query *query, uint64_t first, uint64_t until_ms,
                                     uint64_t *index)
 {

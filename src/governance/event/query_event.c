@@ -7,7 +7,8 @@
 #include "governance/state/query.h"
 #include "governance/state/replies.h"
 
-/* The most entries that one page reads. Many entries may have no events. */
+/* The most log entries that are read for one page. This limits the work if many entries have no
+ * events. */
 #define PAGE_ENTRIES 4096u
 
 /* The place of the first event after the page. */

@@ -4,7 +4,8 @@
 #include "common/base/mutant.h"
 #include "governance/state/recent.h"
 
-/* The _LOCAL versions are written only for meetings that have a zone or exceptions. */
+/* Versions of the stored records. The _LOCAL ones are written only for meetings that have a time
+ * zone or exceptions. */
 #define MEETING_VERSION              1u
 #define MEETING_VERSION_LOCAL        2u
 #define MEETING_COMING_VERSION       1u

@@ -34,14 +34,14 @@ struct meeting {
     struct slice author; /* the chair who called it */
     uint8_t status;      /* enum meeting_status */
     struct slice reason; /* why it was cancelled; empty: none */
-    uint32_t sequence;   /* number of its changes */
+    uint32_t sequence;   /* number of changes to the meeting so far */
     uint64_t index;      /* log index of the command that called it */
     uint64_t time_ms;
     uint64_t changed_ms;
 };
 
-/* Return the name of a repetition ("weekly", "monthly" or "never"), and the repetition with a name,
- * or 0 if there is none. */
+/* Convert between an enum meeting_repeat and its name: "weekly", "monthly" or "never". An unknown
+ * name gives 0. */
 const char *meeting_repeat_name(uint8_t repeat);
 uint8_t meeting_repeat_from_name(struct slice name);
 

@@ -229,8 +229,8 @@ enum conclave_code meeting_load_coming(struct machine_context *context, struct s
     return CONCLAVE_OK;
 }
 
-/* Returns the regular day from which the new `times` continue the old ones, `was`. If the
- * repetition changes, this is the day of the occurrence that begins next, or of an earlier
+/* Returns the scheduled day of the old series, `was`, with which the changed series `times` begins.
+ * If the repetition changes, this is the day of the occurrence that begins next, or of an earlier
  * unchanged occurrence that is not over. If only the zone changes, it is the first day whose
  * occurrence is neither cancelled nor over, so that all later exceptions are kept. */
 static uint64_t day_to_come(const struct meeting_times *was, const struct meeting_times *times,
@@ -269,8 +269,8 @@ static enum conclave_code continue_from(struct machine_context *context,
         at_ms = meeting_regular(was, day);
         local_ms = meeting_regular_local(was, day);
     }
-    /* A local time that occurs twice means the earlier instant, so it cannot stand for the later
-     * one. */
+    /* Keep the local time only if it identifies the same instant. When clocks go back, a local time
+     * occurs twice and always means the earlier instant. */
     if (!is_same_zone || !meeting_zone_given(&was->zone) ||
         meeting_zone_to_utc(&was->zone, local_ms) != at_ms) {
         return set_first(context, at_ms, SCHEMA_ABSENT, times);
@@ -282,7 +282,8 @@ static enum conclave_code continue_from(struct machine_context *context,
     return code == CONCLAVE_OK ? set_first(context, renewed_ms, local_ms, times) : code;
 }
 
-/* Returns the day that the first occurrence of `times` has in the zone of `was`. */
+/* Returns the local day on which the first occurrence of the new `times` falls in the old time
+ * zone, that of `was`. */
 static uint64_t first_day_before(const struct meeting_times *was, const struct meeting_times *times,
                                  bool has_at, uint64_t now_ms)
 {
@@ -293,9 +294,10 @@ static uint64_t first_day_before(const struct meeting_times *was, const struct m
                   : day_to_come(was, times, now_ms);
 }
 
-/* Keeps the exceptions whose days are regular days of the changed meeting. In another zone their
- * days shift as the first day does. If the command names the first occurrence, that one loses its
- * exception. Refuses to drop any other moved occurrence that has not ended. */
+/* Copies the exceptions (cancelled or moved occurrences) whose days the changed meeting still has.
+ * If the zone changes, their days shift by as much as the first day does. If the command has `at`,
+ * the first occurrence loses its exception. Refuses the command if it would drop any other moved
+ * occurrence that has not ended. */
 static enum conclave_code keep_exceptions(struct machine_context *context,
                                           const struct meeting_times *was, bool has_at,
                                           struct buffer *packed, struct meeting *meeting)

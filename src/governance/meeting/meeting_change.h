@@ -10,7 +10,7 @@
 enum conclave_code meeting_load_coming(struct machine_context *context, struct slice id,
                                        struct buffer *copy, struct meeting *meeting) MUST_USE;
 
-/* Refuses a beginning that is not after log time, or too far ahead. */
+/* Refuses a start time that is not after the current log time, or is too far ahead. */
 enum conclave_code meeting_check_beginning(struct machine_context *context, uint64_t at_ms)
     MUST_USE;
 

@@ -9,8 +9,8 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#define DAYS_TO_1970   719468u /* from 0000-03-01 */
-#define DAYS_IN_400    146097u /* in 400 years */
+#define DAYS_TO_1970   719468u /* days from 0000-03-01 to 1970-01-01 */
+#define DAYS_IN_400    146097u /* days in 400 years */
 #define MONTHS_A_YEAR  12u
 #define DAYS_BEFORE(m) ((153u * (m) + 2u) / 5u) /* days of a year before month `m`; 0 is March */
 

@@ -17,7 +17,7 @@ static uint64_t first_day(const struct meeting_times *times)
     return meeting_local(times) / MEETING_DAY_MS;
 }
 
-/* Returns the first regular day that is not before `day`. */
+/* Returns the first day from `day` on for which an occurrence is scheduled. */
 static uint64_t day_from(const struct meeting_times *times, uint64_t day)
 {
     uint64_t first = first_day(times);
@@ -34,7 +34,8 @@ static uint64_t day_from(const struct meeting_times *times, uint64_t day)
         (struct meeting_date){.month = date.month + (date.day > wanted), .day = wanted});
 }
 
-/* Returns the regular day before `day`, which is a regular day but not the first. */
+/* Returns the day of the occurrence before that on `day`. `day` must be a scheduled day, but not
+ * the first. */
 static uint64_t day_before(const struct meeting_times *times, uint64_t day)
 {
     struct meeting_date date = meeting_date_of(day);
@@ -57,7 +58,7 @@ uint64_t meeting_regular(const struct meeting_times *times, uint64_t day)
     return meeting_zone_to_utc(&times->zone, meeting_regular_local(times, day));
 }
 
-/* Returns the first regular day whose regular beginning is after `time_ms`. */
+/* Returns the day of the first occurrence that is scheduled to begin after `time_ms`. */
 static uint64_t day_after(const struct meeting_times *times, uint64_t time_ms)
 {
     /* A local day differs by at most one from the day in UTC. So the search starts one day earlier.
@@ -73,7 +74,7 @@ bool meeting_has_ended(const struct meeting_times *times, uint64_t begin_ms, uin
     return now_ms >= begin_ms && now_ms - begin_ms >= times->for_ms;
 }
 
-/* Returns the first regular day whose regular time has not ended. */
+/* Returns the day of the first occurrence whose scheduled time is not over. Ignores exceptions. */
 static uint64_t day_not_ended(const struct meeting_times *times, uint64_t now_ms)
 {
     return now_ms < times->for_ms ? first_day(times) : day_after(times, now_ms - times->for_ms);

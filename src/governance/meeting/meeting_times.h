@@ -26,15 +26,15 @@ enum meeting_repeat {
 };
 
 struct meeting_times {
-    uint64_t at_ms;  /* the regular beginning of the first occurrence */
+    uint64_t at_ms;  /* scheduled start of the first occurrence, even if that one is moved */
     uint64_t for_ms; /* duration of each occurrence, at most a week or MEETING_ENDLESS_MS */
     uint8_t repeat;  /* enum meeting_repeat */
     /* From STATE_VERSION_5 on: */
     struct meeting_zone zone;
-    /* `at_ms` as a local time; 0 without a zone. It is stored, because this local time may fall
-     * into a daylight saving gap. */
+    /* `at_ms` as a local time; 0 without a zone. It cannot be derived from `at_ms`, because it may
+     * be a time that is skipped when clocks go forward. */
     uint64_t local_ms;
-    struct slice exceptions; /* in the order of their days; see meeting_exception_write */
+    struct slice exceptions; /* cancelled and moved occurrences, by day (meeting_exception_write) */
 };
 
 enum meeting_occurrence_status {
@@ -46,7 +46,7 @@ enum meeting_occurrence_status {
 struct meeting_occurrence {
     uint64_t day;
     uint8_t status;      /* enum meeting_occurrence_status */
-    uint64_t at_ms;      /* its beginning; the regular one unless it is moved */
+    uint64_t at_ms;      /* when the occurrence begins: as scheduled, unless it is moved */
     struct slice reason; /* empty: none */
 };
 
@@ -56,11 +56,12 @@ uint64_t meeting_local(const struct meeting_times *times);
 /* Returns whether the meeting repeats, and has an occurrence with this regular day. */
 bool meeting_has_day(const struct meeting_times *times, uint64_t day);
 
-/* Return the regular beginning of the occurrence of a day, as a local time and in UTC. */
+/* Return the scheduled start of the occurrence on `day`, ignoring exceptions: as a local time, and
+ * in UTC. */
 uint64_t meeting_regular_local(const struct meeting_times *times, uint64_t day);
 uint64_t meeting_regular(const struct meeting_times *times, uint64_t day);
 
-/* Returns the occurrence of a day that the meeting has. */
+/* Returns the occurrence that is scheduled for `day`, which must be one of the meeting's days. */
 struct meeting_occurrence meeting_occurrence_on(const struct meeting_times *times, uint64_t day);
 
 /* Returns whether an occurrence that begins at `begin_ms` has ended. */

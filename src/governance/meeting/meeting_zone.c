@@ -13,7 +13,8 @@
 #define DAY_MS        UINT64_C(86400000)
 #define YEAR_10000_MS UINT64_C(253402300800000)
 #define PERIOD_BYTES  12u
-/* Two offsets differ by less than this, so changes have the same order in UTC and in local time. */
+/* The shortest time between two changes of the offset. Any two offsets differ by less than this, so
+ * the changes have the same order in UTC and in local time. */
 #define PERIOD_MIN_MS (2u * DAY_MS)
 
 static size_t period_count(const struct meeting_zone *zone)

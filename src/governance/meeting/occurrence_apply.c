@@ -4,7 +4,8 @@
 #include "governance/state/events.h"
 #include "common/schema/meeting.h"
 
-/* Fills `wanted` from the command. Its beginning is valid only if the occurrence is moved. */
+/* Fills `wanted`, the occurrence as the command wants it. wanted->at_ms is valid only if the
+ * command moves the occurrence. */
 static enum conclave_code parse_wanted(struct machine_context *context,
                                        const struct meeting_set_occurrence_body *body,
                                        struct meeting_occurrence *wanted)
@@ -78,7 +79,8 @@ static enum conclave_code find_replaced(struct machine_context *context,
                               : CONCLAVE_OK;
 }
 
-/* Packs the exceptions of `times` with `wanted`, and without that of the day `replaced`. */
+/* Packs the new list of exceptions: those of `times`, plus `wanted`, minus the one on the day
+ * `replaced`. */
 static void pack(const struct meeting_times *times, const struct meeting_occurrence *wanted,
                  uint64_t replaced, struct buffer *packed)
 {

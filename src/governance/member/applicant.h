@@ -12,7 +12,7 @@
 struct applicant {
     uint32_t member;       /* member number */
     uint64_t since_ms;     /* when the member became an applicant */
-    struct slice proposal; /* id of the latest one that they submitted as an applicant, or empty */
+    struct slice proposal; /* id of the latest proposal submitted as an applicant, or empty */
 };
 
 /* Add a member to the list, and remove a member from it. */

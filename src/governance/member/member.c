@@ -8,7 +8,7 @@
 #include "governance/state/events.h"
 #include "governance/task/task_abandoned.h"
 
-#define MEMBER_VERSION  3u /* version 3 has the model, if it is known */
+#define MEMBER_VERSION  3u /* record version 3 adds the name of the model, if it is known */
 #define MEMBER_ID_BYTES 5u /* size of a MEMBER_ID value */
 
 struct name_of {

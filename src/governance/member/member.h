@@ -32,12 +32,12 @@ struct member {
     uint32_t keys;                        /* number of keys that the member has or has had */
     uint64_t key_index;                   /* log index from which `public_key` is valid */
     uint32_t weight;                      /* 1..LIMIT_WEIGHT */
-    uint32_t class_set; /* number of the class set with `classes` (state/labels.h) */
+    uint32_t class_set; /* the number under which `classes` is stored (state/labels.h) */
     struct labels classes;
     struct labels roles;
-    uint64_t index; /* of the log entry that admitted the member */
+    uint64_t index; /* index of the log entry that admitted the member */
     uint64_t time_ms;
-    struct slice model; /* the model that the member is, from STATE_VERSION_4 on; empty: unknown */
+    struct slice model; /* name of the member's AI model; empty: unknown. From STATE_VERSION_4 on */
 };
 
 const char *member_kind_name(enum member_kind kind);

@@ -145,8 +145,8 @@ enum conclave_code member_apply_admit(struct machine_context *context,
     return CONCLAVE_OK;
 }
 
-/* Adds and removes single classes and roles. Refuses this for a set that the same command also
- * replaces. */
+/* Adds and removes single classes and roles. Refuses a command that both changes single labels of a
+ * list and replaces that whole list. */
 static enum conclave_code change_labels(struct machine_context *context,
                                         const struct member_body *body, struct member *member)
 {

@@ -6,7 +6,7 @@
 
 #define KEYS_VERSION          1u
 #define OLD_KEY_VERSION       1u
-#define OLD_KEY_NAMED_VERSION 2u /* records with the key's name */
+#define OLD_KEY_NAMED_VERSION 2u /* record version that adds the key's name */
 
 const char *member_key_end_name(enum member_key_end how)
 {

@@ -15,12 +15,12 @@ enum member_key_end {
     MEMBER_KEY_REMOVED = 3 /* from STATE_VERSION_4 on */
 };
 
-/* A key that has ended. The slices point into the record. */
+/* A former key: one that was replaced, removed or revoked. The slices point into the record. */
 struct member_old_key {
     uint8_t public_key[MEMBER_KEY_BYTES];
     uint64_t from_index;  /* log index from which it was valid */
-    uint64_t until_index; /* log index of its end */
-    uint64_t until_ms;    /* log time of its end */
+    uint64_t until_index; /* log index at which it stopped being valid */
+    uint64_t until_ms;    /* log time at which it stopped being valid */
     enum member_key_end how;
     struct slice reason; /* why it was removed or revoked; may be empty */
     struct slice name;   /* may be empty */
@@ -41,7 +41,7 @@ struct member_keys {
     uint32_t count;
     uint32_t ended[MACHINE_OLD_KEYS]; /* numbers of the keys that ended last, the latest first */
     uint32_t ended_count;
-    bool stored; /* the keys have their own record, because the member has added a key */
+    bool stored; /* there is a MEMBER_KEYS record, as there is once the member has added a key */
 };
 
 const char *member_key_end_name(enum member_key_end how);
@@ -55,11 +55,11 @@ static inline struct slice member_key_name(const struct member_key *key)
 enum conclave_code member_keys_load(struct kv_transaction *transaction, const struct member *member,
                                     struct member_keys *keys) MUST_USE;
 
-/* Returns the place of a public key in `keys`, or the number of keys if it is not there. */
+/* Returns the index of a public key in `keys`, or keys->count if it is not there. */
 uint32_t member_keys_find(const struct member_keys *keys,
                           const uint8_t public_key[MEMBER_KEY_BYTES]);
 
-/* Returns the place of the key that signed the command, or the number of keys if none did. */
+/* Returns the index in `keys` of the key that signed the command, or keys->count if none did. */
 uint32_t member_keys_signer(const struct member_keys *keys, const struct envelope *envelope);
 
 /* Saves the keys in force after a change, if they have their own record. Copies the oldest one to

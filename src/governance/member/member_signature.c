@@ -30,7 +30,7 @@ struct ended_keys {
     uint32_t count;
 };
 
-/* Loads the keys that have ended, the latest end first. */
+/* Loads the member's former keys, the most recently ended first. */
 static enum conclave_code load_ended(struct kv_transaction *transaction,
                                      const struct member *member, struct ended_keys *keys)
 {
@@ -57,9 +57,10 @@ static enum conclave_code load_ended(struct kv_transaction *transaction,
     return CONCLAVE_OK;
 }
 
-/* Tries the keys in force, then the ended keys, the most recently ended first. An honest node
- * accepts an ended key only while it lags behind, so such a key has ended recently. In another
- * order, a member with many keys could stall all nodes. */
+/* Tries the keys in force, then the former keys, the most recently ended first. An honest node
+ * accepts a former key only while it lags behind, so that key has ended recently and is found
+ * early. In another order, a member with many former keys could stall all nodes with signature
+ * checks. */
 static enum conclave_code find_signer(struct kv_transaction *transaction,
                                       const struct signatory *author,
                                       const struct envelope *envelope, enum machine_signer *signer)

@@ -1,7 +1,8 @@
 /* See member_spelling.h. */
 #include "governance/member/member_spelling.h"
 
-/* Bounds the cost even if many ids begin with other spellings of the wanted one. */
+/* The most seeks in one search. Bounds the cost if many ids begin with other spellings of the
+ * wanted id. */
 #define SEEKS_MAX (2u * LIMIT_ID_BYTES)
 
 static uint8_t upper_case(uint8_t letter)
@@ -9,7 +10,7 @@ static uint8_t upper_case(uint8_t letter)
     return letter >= 'a' && letter <= 'z' ? (uint8_t)(letter - 'a' + 'A') : letter;
 }
 
-/* Returns the size of the beginning that `a` and `b` share if letter case is ignored. */
+/* Returns the length of the common prefix of `a` and `b`, ignoring letter case. */
 static size_t common_size(struct slice a, struct slice b)
 {
     size_t size = 0;

@@ -12,7 +12,7 @@
 #define MEMBER_SPELLINGS_MAX 8u
 
 struct member_spellings {
-    uint32_t members[MEMBER_SPELLINGS_MAX]; /* their numbers, in the order of their ids */
+    uint32_t members[MEMBER_SPELLINGS_MAX]; /* member numbers, sorted by the members' ids */
     uint32_t count;
     bool more; /* the search ended at one of its limits, so there may be others */
 };

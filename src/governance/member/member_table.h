@@ -10,8 +10,8 @@
 struct member_row {
     uint32_t member; /* member number */
     uint32_t weight;
-    uint32_t class_set; /* number of a class set (state/labels.h) */
-    uint32_t role_set;  /* the member's roles, stored as a class set too */
+    uint32_t class_set; /* the number under which its classes are stored (state/labels.h) */
+    uint32_t role_set;  /* the number under which its roles are stored, in the same way */
     bool active;
 };
 

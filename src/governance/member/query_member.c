@@ -55,7 +55,7 @@ static void write_key(struct buffer *buffer, const struct member_key *key)
 static enum conclave_code write_keys(const struct query *query, const struct member *member)
 {
     struct member_keys in_force;
-    uint32_t next = 0; /* place of the next key in force; these are in the same order */
+    uint32_t next = 0; /* index of the next key in `in_force`, which is also sorted by number */
     enum conclave_code code = member_keys_load(query->transaction, member, &in_force);
     codec_write_text(query->answer, "keys");
     codec_write_array(query->answer, member->keys);

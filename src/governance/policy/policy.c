@@ -193,7 +193,8 @@ static enum conclave_code parse_method(struct machine_context *context,
     return code == CONCLAVE_OK ? parse_tie(context, map, policy) : code;
 }
 
-/* Reads `pass`. Only ranked has a default: a majority prefers the option to `none`. */
+/* Reads the threshold `pass`. Only the method `ranked` has a default: more than half must prefer
+ * the option to `none`. */
 static enum conclave_code parse_pass(struct machine_context *context, const struct policy_map *map,
                                      struct policy *policy)
 {
@@ -281,8 +282,9 @@ static enum conclave_code parse_conduct(struct machine_context *context,
     return CONCLAVE_OK;
 }
 
-/* Refuses a rule that tally_rule_valid has rejected. The fault is the trigger score or the order of
- * the veto shares, because the parser has refused all others. */
+/* Refuses a rule that tally_rule_valid has rejected. Either the trigger score is out of range or
+ * the two veto shares are in the wrong order, because the parser has already refused every other
+ * fault. */
 static enum conclave_code refuse_rule(struct machine_context *context,
                                       const struct tally_rule *rule)
 {
@@ -328,7 +330,7 @@ enum conclave_code policy_parse(struct machine_context *context, const msgpack_o
         POLICY_FIELD(policy_map, "rationale", CODEC_MAP, false, rationale),
         POLICY_FIELD(policy_map, "revote", CODEC_STRING, false, revote),
         POLICY_FIELD(policy_map, "early_close", CODEC_MAP, false, early_close),
-        /* The last FIELDS_SINCE_4 fields: */
+        /* The remaining fields exist from STATE_VERSION_4 on. FIELDS_SINCE_4 counts them. */
         POLICY_FIELD(policy_map, "most", CODEC_U64, false, most),
         POLICY_FIELD(policy_map, "unranked", CODEC_STRING, false, unranked),
         POLICY_FIELD(policy_map, "none", CODEC_ANY, false, none),

@@ -21,18 +21,18 @@ struct policy {
     struct slice title;
     struct slice purpose; /* key "for": the proposals that the policy is meant for */
     struct tally_rule rule;
-    struct slice veto_class;    /* rule.has_veto only */
-    uint32_t justification_min; /* bytes; rule.has_veto only */
-    struct slice expert_domain; /* rule.has_experts only */
+    struct slice veto_class;    /* the class whose members may veto; only if rule.has_veto */
+    uint32_t justification_min; /* fewest bytes that justify a veto; only if rule.has_veto */
+    struct slice expert_domain; /* the domain whose experts review; only if rule.has_experts */
     enum rationale_mode rationale;
-    uint32_t rationale_min; /* bytes */
+    uint32_t rationale_min; /* shortest rationale, in bytes */
     uint32_t rationale_max;
     uint32_t section_count;
     struct slice sections[LIMIT_SECTIONS];
     bool revote_allowed;
     bool early_close;
-    uint64_t min_open_ms; /* early_close only */
-    bool by_required;     /* a ballot of a model must say which model it is (key "by") */
+    uint64_t min_open_ms; /* the poll stays open at least this long; only if `early_close` */
+    bool by_required;     /* an AI model's ballot must name the model, in the key "by" */
 };
 
 /* Reads and checks a policy map. Refuses it with BAD_REQUEST, BAD_VALUE or LIMIT_REACHED. */

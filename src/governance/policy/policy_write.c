@@ -74,8 +74,8 @@ static bool has_pass(const struct tally_rule *rule)
     return rule->method <= TALLY_APPROVAL || (rule->method == TALLY_RANKED && rule->has_none);
 }
 
-/* Returns whether to write the field `tie`. `score` and `yesno` leave out its default, because
- * releases without questions with several options do not write the field. */
+/* Returns whether to write the field `tie`. The methods `score` and `yesno` omit it if it has its
+ * default value, so that their maps are the same as in releases that lack the field. */
 static bool has_tie(const struct tally_rule *rule)
 {
     return rule->method >= TALLY_APPROVAL || rule->tie != TALLY_TIE_SAID;
@@ -173,7 +173,7 @@ static struct tally_fraction decode_fraction(struct decoder *decoder)
     return fraction;
 }
 
-/* Flag in the byte of the method: an extension follows at the end of the record. Releases with
+/* A flag in the record's method byte: more fields follow at the end of the record. Releases with
  * state machine versions 2 and 3 never set it. */
 #define EXTENDED 0x80u
 
@@ -224,7 +224,8 @@ static void encode_rule(struct buffer *buffer, const struct tally_rule *rule, bo
     encode_u32(buffer, rule->expert_objections);
 }
 
-/* Reads the rule of a policy. Returns whether an extension follows at the end of the record. */
+/* Reads the rule of a policy. Returns whether more fields follow at the end of the record
+ * (EXTENDED). */
 static bool decode_rule(struct decoder *decoder, struct tally_rule *rule)
 {
     uint8_t method = decode_u8(decoder);

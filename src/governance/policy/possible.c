@@ -38,7 +38,7 @@ enum conclave_code possible_policy(struct machine_context *context, struct slice
     if (context->head.state_version < STATE_VERSION_4) {
         return CONCLAVE_OK;
     }
-    bool has_pass = rule->pass.denominator > 0; /* some methods have none */
+    bool has_pass = rule->pass.denominator > 0; /* some methods have no pass threshold */
     if (has_pass && rule->comparison == TALLY_GREATER &&
         rule->pass.numerator == rule->pass.denominator) {
         return refuse(context, REFUSAL_POLICY_NEVER_PASSES, .policy = id,

@@ -12,7 +12,7 @@
 enum conclave_code possible_policy(struct machine_context *context, struct slice id,
                                    const struct policy *policy) MUST_USE;
 
-/* Returns the bytes that the policy's sections need in a rationale. */
+/* Returns how many bytes a rationale needs just to name the sections that the policy requires. */
 uint32_t possible_sections_bytes(const struct policy *policy);
 
 #endif

@@ -1,13 +1,13 @@
 /* The records of ballots. ballot_apply.c has the command. */
 #include "governance/poll/ballot.h"
 
-/* Version 2 can have answers with options. */
+/* Record version 2 can hold answers to questions with options. */
 #define BALLOT_VERSION      2u
 #define BALLOT_HEADER_BYTES 34u
 #define BALLOT_ANSWER_BYTES 4u
-#define BALLOT_MASKS_BYTES  12u /* vetoes, approvals and objections by option */
+#define BALLOT_MASKS_BYTES  12u /* three 32-bit sets of options: vetoes, approvals, objections */
 
-/* The longest answer to a question with options. */
+/* The size of the longest stored answer about the options of a question. */
 #define BALLOT_OPTIONS_BYTES (2u * CONTEST_PLACES + BALLOT_MASKS_BYTES)
 
 enum {
@@ -52,7 +52,8 @@ static size_t values_bytes(enum value_form form, uint32_t count)
     return form == FORM_BITS ? 4u : form == FORM_U8 ? count : form == FORM_U16 ? 2u * count : 0;
 }
 
-/* Finds the smallest form, and the number of values without the zeros at the end. */
+/* Returns the smallest form that holds the options' values. Sets `count` to the number of values
+ * without the trailing zeros. */
 static enum value_form form_of(const struct contest_answer *options, uint32_t *count)
 {
     uint16_t greatest = 0;

@@ -6,12 +6,12 @@
 #include "governance/poll/poll.h"
 
 struct ballot {
-    uint64_t index; /* its place in the log */
+    uint64_t index; /* log index of the ballot's command */
     uint32_t position;
     uint64_t time_ms;
     uint32_t number; /* 1 for the member's first ballot in this poll */
     bool has_claimed;
-    uint64_t claimed_at_ms; /* time on the voter's clock, which is only shown */
+    uint64_t claimed_at_ms; /* when the voter says the ballot was cast; only for display */
     uint32_t answer_count;  /* number of questions in the poll */
     struct tally_answer answers[LIMIT_QUESTIONS];
     /* The answers, vetoes and reviews about the options of each question; zeros for a question

@@ -53,8 +53,8 @@ static enum conclave_code check_imported(struct machine_context *context,
     return CONCLAVE_OK;
 }
 
-/* Refuses a ballot if the poll is closed at this log time, or if only one of poll and ballot is
- * imported. */
+/* Refuses a ballot if the poll is closed at this log time. Also refuses an imported ballot in an
+ * ordinary poll, and an ordinary ballot in an imported poll. */
 static enum conclave_code check_poll(struct machine_context *context, const struct poll *poll,
                                      const struct cast_body *body)
 {

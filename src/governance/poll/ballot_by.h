@@ -1,5 +1,5 @@
-/* Checks where the vote of a model comes from: the key `by` of a ballot
- * (docs/reference/SEMANTICS.md, "Votes of models"). */
+/* Checks the key `by` of a ballot, in which an AI model states which model it is and which
+ * questions it read (docs/reference/SEMANTICS.md, "Votes of models"). */
 #ifndef GOVERNANCE_BALLOT_BY_H
 #define GOVERNANCE_BALLOT_BY_H
 

@@ -10,7 +10,7 @@ struct answer_body {
     struct slice why;
     bool veto;
     struct slice review;
-    /* In polls with options, a veto and a review may be about single options. */
+    /* Used instead in polls with options, where a veto or a review may name single options. */
     const msgpack_object *any_veto;
     const msgpack_object *any_review;
 };
@@ -292,8 +292,8 @@ static bool mask_has(uint64_t mask, uint8_t label)
     return label != POLL_NO_LABEL && (mask >> label & 1u) != 0;
 }
 
-/* Returns the question's index in the poll. Most ballots answer in the poll's order, so the nth
- * question is tried first. */
+/* Returns the index in the poll of the question `id`. `nth` is the answer's position in the ballot.
+ * That index is tried first, because most ballots answer in the poll's order. */
 static uint32_t find_question(const struct poll *poll, struct slice id, uint32_t nth)
 {
     bool there = nth < poll->question_count && slice_equal(poll->questions[nth].id, id);

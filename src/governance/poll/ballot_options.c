@@ -1,8 +1,9 @@
 /* See ballot_options.h. */
 #include "governance/poll/ballot_options.h"
 
-/* Finds the place of an option. `none` has the place after the last option, if the policy lets it
- * be ranked. Refuses an unknown option, and an answer that is no id. */
+/* Finds the index of the option that `value` names. If the policy lets voters rank `none`, its
+ * index follows that of the last option. Refuses an unknown option, and a value that is not an
+ * id. */
 static enum conclave_code find_place(const struct options_check *check, const msgpack_object *value,
                                      uint32_t *place)
 {
@@ -89,8 +90,8 @@ static enum conclave_code read_ranking(const struct options_check *check,
     uint32_t ranked = 0;
     enum conclave_code code = CONCLAVE_OK;
     for (uint32_t i = 0; code == CONCLAVE_OK && i < count; i++) {
-        /* A ranking with more ranks than there are options names an option twice. So set_rank
-         * refuses it, whatever the rank. */
+        /* Cap the rank so that it fits. A ranking that reaches the cap must name some option twice,
+         * so set_rank refuses it anyway. */
         uint16_t rank = (uint16_t)(i < CONTEST_PLACES ? i + 1 : CONTEST_PLACES);
         if (items[i].type == MSGPACK_OBJECT_ARRAY) {
             code = read_equals(check, &items[i], rank, &ranked);

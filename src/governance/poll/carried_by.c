@@ -6,15 +6,15 @@
 #define CARRIED_BY_VERSION 1u
 #define CARRIERS_VERSION   1u
 #define CHUNK_VOTERS       1024u
-#define VOTER_BYTES        8u /* member, and its delegate or the reason why it has none */
+#define VOTER_BYTES        8u /* two u32: the member, and its delegate or the reason for none */
 
-/* In place of a delegate's number, a value above this is the reason why the vote was lost (enum
- * carry_result). */
+/* The field for the delegate's number can hold a reason instead: a value above this encodes why the
+ * vote was lost (enum carry_result). */
 #define FIRST_REASON (UINT32_MAX - CARRY_RESULTS)
 _Static_assert(LIMIT_MEMBERS < FIRST_REASON, "reasons and member numbers differ");
 
-/* The list of carriers has the member number 0 in its key, which no member has. The keys of the
- * other records have the number of their first voter. */
+/* Makes the key of the poll's list of delegates with the most votes. It has the member number 0,
+ * which no member has. The poll's other CARRIED_BY records have the number of their first voter. */
 static void carriers_key(struct key *key, uint32_t poll)
 {
     key_of_u32_u32(key, KEY_CARRIED_BY, poll, 0);
@@ -30,7 +30,8 @@ static bool carries_more(const struct carrier *one, const struct carrier *other)
     return one->heads != other->heads ? one->heads > other->heads : one->member < other->member;
 }
 
-/* Inserts a carrier at its place, and drops the last one if the list is full. */
+/* Inserts a delegate into the list, which is sorted by carried weight. Drops the last one if the
+ * list is full. */
 static void insert(struct carrier *carriers, uint32_t *count, const struct carrier *carrier)
 {
     if (*count == CARRIERS_MAX && !carries_more(carrier, &carriers[CARRIERS_MAX - 1])) {

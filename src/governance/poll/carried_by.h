@@ -1,4 +1,5 @@
-/* The delegates of absent voters in a closed poll, and the votes that each delegate carried. */
+/* The delegates of absent voters in a closed poll, and the votes that each delegate carried, that
+ * is, cast by proxy. */
 #ifndef GOVERNANCE_CARRIED_BY_H
 #define GOVERNANCE_CARRIED_BY_H
 

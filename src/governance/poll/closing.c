@@ -78,7 +78,7 @@ static bool has_stv(const struct poll *poll)
     return false;
 }
 
-/* Allocates the results and the papers of questions with options. */
+/* Allocates the result, and the lists of stv ballots, for the poll's questions with options. */
 static enum conclave_code prepare_contests(const struct poll *poll, struct closing *closing)
 {
     if (poll->contest_count == 0) {

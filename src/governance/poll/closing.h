@@ -17,9 +17,9 @@ struct closing_voter {
 
 /* The effect of delegations on one member of the electorate. */
 struct closing_line {
-    uint32_t heads;    /* number of absent voters whose vote this member carries */
-    uint64_t carries;  /* their weight */
-    uint32_t delegate; /* index of the voter who carries this member's vote, or CARRY_TO_NOBODY */
+    uint32_t heads;    /* number of absent voters for whom this member's ballot counts */
+    uint64_t carries;  /* total weight of those absent voters */
+    uint32_t delegate; /* index of the voter whose ballot counts for this one, or CARRY_TO_NOBODY */
     uint8_t result;    /* enum carry_result */
 };
 
@@ -28,7 +28,7 @@ struct closing {
     struct closing_line *lines;   /* one for each voter; NULL if the poll has no delegations */
     uint32_t voter_count;
     struct stv_papers *papers;     /* one for each question with options; used by stv only */
-    struct contest_result *result; /* of the latest question with options */
+    struct contest_result *result; /* result of the question with options that was decided last */
 };
 
 /* Reads the ballots and delegations that the decisions on an open poll need. Sets poll->carried and

@@ -59,8 +59,8 @@ static enum conclave_code read_lines(struct machine_context *context, const stru
     const struct delegation_scope scopes[] = {{DELEGATION_ALL, slice_of("", 0)},
                                               {DELEGATION_CATEGORY, poll->category},
                                               {DELEGATION_POLL, poll->id}};
-    /* Delegations count if they are in force when the poll ends. The closing entry can be long
-     * after the deadline, so then the deadline decides. */
+    /* Delegations count if they are in force when the poll ends: now, or at its deadline if that is
+     * earlier. The entry that closes the poll can come long after the deadline. */
     uint64_t now_ms = context->head.time_ms;
     uint64_t at_ms = now_ms < poll->closes_at_ms || MUTANT(delegation_expires_at_close)
                          ? now_ms

@@ -5,8 +5,8 @@
 #include "governance/state/encoding.h"
 #include "governance/tally/contest.h"
 
-/* Encode and decode a result without its verdict and leaders. Set these before decoding. Decoding
- * fails if the result names options that the contest does not have. */
+/* Encode and decode a result, except for its verdict and leaders. The caller sets those two before
+ * decoding. Decoding fails if the result names options that the question does not have. */
 void contest_result_encode(struct buffer *buffer, const struct contest *contest,
                            const struct contest_result *result);
 void contest_result_decode(struct decoder *decoder, const struct contest *contest,

@@ -16,7 +16,7 @@
 #include "governance/state/events.h"
 #include "governance/state/query.h"
 
-/* Version 2 adds the result of a question with options. */
+/* Record version 2 adds the result of a question with options. */
 #define DECISION_VERSION 2u
 
 bool decision_id_split(struct slice id, struct slice *poll, struct slice *question)
@@ -242,8 +242,9 @@ enum conclave_code decision_close(struct machine_context *context, struct poll *
     poll->closed_at_ms = context->head.time_ms;
     poll->closed_index = context->index;
     poll->reason = end->reason;
-    /* Closing an imported poll is never early, because all its ballots are in. A chair can cancel a
-     * poll after its deadline if its closing was set aside. */
+    /* Record who ended the poll only if it ended early. An imported poll never does, because all
+     * its ballots are in. Nor does a poll that a chair cancels after its deadline, which is
+     * possible if its closing was set aside. */
     bool early = !poll->imported && poll->closed_at_ms <= poll->closes_at_ms;
     if (context->head.state_version >= STATE_VERSION_4 && early) {
         poll->ended_by = end->author;
@@ -261,7 +262,7 @@ enum conclave_code decision_close(struct machine_context *context, struct poll *
         code = decide_all(context, poll, by, decisions);
     }
     if (code == CONCLAVE_OK) {
-        /* Write it now, because the slices of `end` point into the command. */
+        /* Save the poll now, because `reason` and `ended_by` point into the command. */
         code = poll_flush(context);
     }
     if (code != CONCLAVE_OK) {

@@ -12,7 +12,7 @@ struct decision {
     uint64_t index;
     uint64_t time_ms;
     struct tally_verdict verdict;
-    struct slice text; /* the arithmetic as it was stored; answers use decision_write_text */
+    struct slice text; /* the stored explanation of the count; answers use decision_write_text */
     /* For a question with options: the options that the count elects, before quorum, vetoes and
      * reviews are checked. They win if the outcome is passed. `figures` has the rest of the result
      * (contest_record.h). */

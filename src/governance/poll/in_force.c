@@ -6,8 +6,8 @@
 #include "governance/proposal/proposal.h"
 #include "governance/proposal/standing.h"
 
-/* The numbers are inverted, so that the newest decision comes first. The poll's number tells
- * decisions of the same log entry apart. */
+/* Makes a decision's key in the index. The numbers are bitwise inverted, so that the newest
+ * decision sorts first. The poll's number tells decisions of the same log entry apart. */
 static void index_key(struct key *key, uint64_t index, uint32_t poll, uint32_t question)
 {
     ASSERT(question < LIMIT_QUESTIONS);
@@ -200,8 +200,8 @@ enum conclave_code in_force_has_others(struct machine_context *context, struct s
 
 /* --- The upgrade --- */
 
-/* Sets `newer` if the decision is later than the one that accepted the proposal according to the
- * records so far. */
+/* Sets `newer` unless the proposal's standing already names this decision or a later one as the one
+ * that accepted it. */
 static enum conclave_code is_newer(struct machine_context *context, struct slice proposal,
                                    const struct decision *decision, bool *newer)
 {
@@ -257,7 +257,7 @@ static enum conclave_code begin_decision(struct machine_context *context, struct
     if (code != CONCLAVE_OK || decision.verdict.outcome != TALLY_PASSED) {
         return code;
     }
-    if (poll->number != decision.poll) { /* the decisions of a poll follow each other */
+    if (poll->number != decision.poll) { /* consecutive decisions often share a poll */
         code = poll_load(context->transaction, decision.poll, poll);
     }
     if (code != CONCLAVE_OK || decision.question >= poll->question_count) {

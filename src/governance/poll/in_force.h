@@ -1,5 +1,5 @@
 /* The index of the decisions in force: those that passed and were not superseded
- * (docs/reference/SEMANTICS.md, "What holds today"). Only state machine version 4 has it. */
+ * (docs/reference/SEMANTICS.md, "What holds today"). It exists from state machine version 4 on. */
 #ifndef GOVERNANCE_IN_FORCE_H
 #define GOVERNANCE_IN_FORCE_H
 
@@ -16,8 +16,8 @@ enum conclave_code in_force_decided(struct machine_context *context, const struc
 enum conclave_code in_force_add(struct machine_context *context, struct slice decision) MUST_USE;
 enum conclave_code in_force_drop(struct machine_context *context, struct slice decision) MUST_USE;
 
-/* Sets `others` if another winner of the decision is still in force. A decision with several
- * winners holds until the last of them is replaced. */
+/* Sets `others` if a winner of the decision other than `proposal` is still in force. A decision
+ * with several winners holds until the last of them is replaced. */
 enum conclave_code in_force_has_others(struct machine_context *context, struct slice decision,
                                        struct slice proposal, bool *others) MUST_USE;
 

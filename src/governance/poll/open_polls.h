@@ -14,8 +14,8 @@ struct open_polls {
     uint32_t member;
     bool may_vote; /* false if the member's key was revoked */
     struct scan scan;
-    struct poll *poll; /* the current one, with the fields that poll_load_head reads */
-    uint32_t roll;     /* the roll in which the member was looked up; 0: none */
+    struct poll *poll; /* the current poll; only the fields that poll_load_head reads are set */
+    uint32_t roll;     /* number of the roll for which `on_roll` was looked up; 0: none yet */
     bool on_roll;
 };
 

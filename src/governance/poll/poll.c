@@ -169,7 +169,7 @@ void poll_encode(struct buffer *buffer, const struct poll *poll)
     }
 }
 
-/* Decodes the fields from the version up to `imported`. */
+/* Decodes the start of a record POLL: its version, and the fields up to `imported`. */
 static enum conclave_code decode_head(struct decoder *decoder, struct poll *poll, uint8_t *found)
 {
     uint8_t version = decode_u8(decoder);

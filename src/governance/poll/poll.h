@@ -16,8 +16,9 @@
 _Static_assert(CONTEST_OPTIONS_MAX == LIMIT_OPTIONS, "polls have no wide contests");
 
 #define POLL_SHA256_BYTES 32u
-#define POLL_NO_LABEL     0xffu /* the question has no veto class, or no expert domain */
-#define POLL_CHANGES_ALL  UINT32_MAX
+/* `veto_label` or `expert_label` of a question without such a rule. */
+#define POLL_NO_LABEL    0xffu
+#define POLL_CHANGES_ALL UINT32_MAX
 
 enum poll_state {
     POLL_STATE_OPEN = 1,
@@ -41,7 +42,7 @@ struct poll_option {
     uint32_t proposal_revision;
 };
 
-/* A question, as frozen. All slices point into the poll's bytes. */
+/* A question as it was fixed when the poll opened. All slices point into poll.bytes. */
 struct poll_question {
     struct slice id;
     struct slice title;
@@ -49,9 +50,9 @@ struct poll_question {
     uint32_t proposal_revision;
     struct slice policy_id;
     uint32_t policy_version;
-    struct slice supersedes; /* "poll/question", or empty */
-    /* A question with several options (governance/tally/contest.h). Otherwise all of these are
-     * zeros. */
+    struct slice supersedes; /* the decision to supersede, as "poll/question"; empty: none */
+    /* The next six fields are for a question with several options (governance/tally/contest.h).
+     * Otherwise they are zeros. */
     uint32_t option_count;
     uint32_t first_option; /* index into poll.options */
     uint32_t seats;
@@ -66,13 +67,14 @@ struct poll_question {
 /* The sums of one question, which change with each ballot. */
 struct poll_count {
     struct tally tally;
-    /* Members of the veto class, and experts, who have a valid ballot in the poll. It may omit this
-     * question. */
+    /* How many members of the question's veto class, and how many of its experts, have a ballot in
+     * the poll, even if that ballot omits this question. */
     uint64_t veto_heads;
     uint64_t expert_heads;
 };
 
-/* The sums of the options of one question. */
+/* The sums of the options of one question: from the voters' own ballots, and from the votes that
+ * delegates carried for absent voters. */
 struct poll_sums {
     struct contest_sums cast;
     struct contest_sums carried;
@@ -80,8 +82,9 @@ struct poll_sums {
 
 /* How votes were delegated in a poll that has ended. */
 struct poll_carried {
-    uint64_t heads, weight;       /* voters whose vote a delegate carried */
-    uint64_t lost[CARRY_RESULTS]; /* voters whose delegated vote was lost, by reason */
+    uint64_t heads, weight; /* number and weight of the voters for whom a delegate voted */
+    /* Number of delegated votes that were lost, by enum carry_result. */
+    uint64_t lost[CARRY_RESULTS];
     struct tally tallies[LIMIT_QUESTIONS];
 };
 
@@ -104,46 +107,51 @@ struct poll {
     struct slice domains[LIMIT_QUESTIONS];
     uint32_t question_count;
     struct poll_question questions[LIMIT_QUESTIONS];
-    uint32_t option_count;            /* of all questions */
-    uint32_t contest_count;           /* questions with options */
-    struct slice category;            /* for delegations; empty: none */
-    uint32_t delegation_steps;        /* 0: delegations do not count */
-    bool delegation_quorum;           /* carried votes count for the quorum */
-    bool has_asked;                   /* false if the poll opened in state machine version 2 or 3 */
+    uint32_t option_count;  /* number of options in all questions together */
+    uint32_t contest_count; /* number of questions with options */
+    struct slice category;  /* selects the delegations by category that apply; empty: none */
+    /* Longest chain of delegates that counts; 0: delegations do not count. */
+    uint32_t delegation_steps;
+    bool delegation_quorum; /* votes by delegates count for the quorum */
+    /* `asked` is set; false if the poll opened under state machine version 2 or 3. */
+    bool has_asked;
     uint8_t asked[POLL_SHA256_BYTES]; /* hash of the questions (poll_asked.c) */
-    bool early_close;                 /* the policies of all questions allow it */
+    /* The poll may close once it is settled: all its questions' policies allow that. */
+    bool early_close;
     uint64_t min_open_ms;
 
-    /* Sums of the roll, frozen too. */
-    uint32_t roll;       /* the number of the poll for which the roll was frozen */
-    uint64_t roll_heads; /* members of the electorate */
+    /* The roll (the list of voters) and its totals, also frozen when the poll opens. */
+    uint32_t roll; /* number of the poll that froze the roll: an earlier poll if it is shared */
+    uint64_t roll_heads; /* number of members who may vote */
     uint64_t roll_weight;
-    uint64_t veto_heads[LIMIT_QUESTIONS];   /* for each veto class */
-    uint64_t expert_heads[LIMIT_QUESTIONS]; /* for each domain */
+    uint64_t veto_heads[LIMIT_QUESTIONS];   /* number of voters in each of `veto_classes` */
+    uint64_t expert_heads[LIMIT_QUESTIONS]; /* number of experts in each of `domains` */
 
     /* Progress. */
     enum poll_state state;
     enum poll_closed_by closed_by;
     uint64_t closed_at_ms;
     uint64_t closed_index;
-    struct slice reason;   /* for a cancelled poll */
+    struct slice reason;   /* why the poll was cancelled; otherwise empty */
     struct slice ended_by; /* the chair who closed or cancelled it early; otherwise empty */
     uint64_t due_ms;       /* for an open poll: a batch at this log time or later closes it */
     bool settled;
-    uint32_t roll_changes; /* number of changes while open; POLL_CHANGES_ALL: every change */
-    uint32_t voters;       /* members with a valid ballot */
-    uint64_t cast_heads;   /* how many of `voters` are in the electorate */
-    uint64_t cast_weight;  /* the weight of `cast_heads` */
+    /* How many of the roll's recorded changes (roll_change.h) happened before the poll ended;
+     * POLL_CHANGES_ALL: all of them. */
+    uint32_t roll_changes;
+    uint32_t voters;      /* number of members with a valid ballot */
+    uint64_t cast_heads;  /* how many of `voters` are in the electorate */
+    uint64_t cast_weight; /* total weight of the voters in `cast_heads` */
     struct poll_count counts[LIMIT_QUESTIONS];
     struct poll_sums *sums;      /* one for each question with options */
     struct poll_carried carried; /* zeros while the poll is open */
 
-    /* Not stored. */
+    /* Only in memory, not stored. */
     uint32_t sums_capacity;
-    uint64_t sums_dirty;          /* bit i: sums[i] must be written */
-    bool held;                    /* the fields above are those of a loaded poll */
-    bool dirty;                   /* PROGRESS must be written */
-    struct buffer bytes;          /* the record into which the frozen slices point */
+    uint64_t sums_dirty; /* bit i: sums[i] must be written */
+    bool held;           /* the struct holds a loaded poll; false: it is empty */
+    bool dirty;          /* the progress has changed, so the record PROGRESS must be written */
+    struct buffer bytes; /* the record into which the frozen slices point */
     struct buffer progress_bytes; /* the record into which `reason` and `ended_by` point */
 
     /* The options of all questions, which are frozen and stored. Only the first `option_count` are
@@ -187,9 +195,9 @@ enum conclave_code poll_hold(struct machine_context *context, struct slice id, s
  * settled, and when it is due. */
 enum conclave_code poll_flush(struct machine_context *context) MUST_USE;
 
-/* Return the totals of one question's roll, and of the members who can still answer it. The latter
- * are the members without a ballot, so poll_question_outstanding is only valid for polls without
- * revotes. */
+/* Return the totals of the roll for one question, and the totals of the members who can still
+ * answer it. poll_question_outstanding counts only members without a ballot, so it is valid only
+ * for polls without revotes. */
 struct tally_roll poll_question_roll(const struct poll *poll, uint32_t question);
 struct tally_outstanding poll_question_outstanding(const struct poll *poll, uint32_t question);
 
@@ -211,7 +219,8 @@ enum poll_text {
 void poll_explain(const struct poll *poll, uint32_t question, const struct contest_result *result,
                   enum poll_text kind, char text[CONTEST_TEXT_BYTES]);
 
-/* Returns the contest of a question with options. It points into `poll`. */
+/* Returns the rule, the number of options and the seats of a question with options, as the counting
+ * code needs them. The result points into `poll`. */
 struct contest poll_contest(const struct poll *poll, uint32_t question);
 
 /* Returns the options of a question. */
@@ -228,7 +237,8 @@ uint32_t poll_option_find(const struct poll *poll, const struct poll_question *q
 /* Returns the index of the question with this id, or UINT32_MAX. */
 uint32_t poll_question_find(const struct poll *poll, struct slice id);
 
-/* Write and remove the poll's keys in POLL_STATE and DUE. */
+/* Write, move and remove the poll's keys in the indexes by state (POLL_STATE) and by due time
+ * (DUE). */
 enum conclave_code poll_put_state(struct kv_transaction *transaction, const struct poll *poll)
     MUST_USE;
 enum conclave_code poll_move_state(struct kv_transaction *transaction, const struct poll *poll,
@@ -238,8 +248,9 @@ enum conclave_code poll_put_due(struct kv_transaction *transaction, const struct
 enum conclave_code poll_remove_due(struct kv_transaction *transaction, const struct poll *poll)
     MUST_USE;
 
-/* The due time of an open poll whose closing was set aside. It waits until a chair ends it.
- * Its stored record can still have the old due time, so poll_hold also reads its key in DUE. */
+/* The due time of an open poll whose closing a chair has set aside (cluster/set_aside.h). Such a
+ * poll stays open until a chair ends it. Its stored record can still have the old due time, so
+ * poll_hold also reads its key in the index DUE. */
 #define POLL_DUE_NEVER UINT64_MAX
 
 static inline bool poll_waits(const struct poll *poll)

@@ -51,8 +51,8 @@ enum conclave_code poll_apply_close(struct machine_context *context, const struc
     if (code != CONCLAVE_OK) {
         return code;
     }
-    /* After the deadline, the chair's command only closes the poll a little earlier than the leader
-     * would. */
+    /* After the deadline, the leader is about to close the poll anyway. So it counts as closed by
+     * its deadline, not by the chair. */
     bool past = context->head.time_ms > poll->closes_at_ms;
     struct buffer decisions;
     buffer_init(&decisions, KV_VALUE_BYTES);

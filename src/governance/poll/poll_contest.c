@@ -181,7 +181,7 @@ enum conclave_code poll_clear_sums(struct poll *poll)
     return CONCLAVE_OK;
 }
 
-/* The destination or the source of figures. Exactly one of the two pointers is set. */
+/* A record of sums that is being written or read. Exactly one of the two pointers is set. */
 struct figure_record {
     struct buffer *written;
     struct decoder *read;

@@ -13,7 +13,7 @@ void poll_decode_options(struct decoder *decoder, struct poll *poll);
 /* Zeroes the fields that poll_decode_options reads, for a record without them. */
 void poll_clear_options(struct poll *poll);
 
-/* Provides empty sums for all questions with options. Returns NO_MEMORY on failure. */
+/* Allocates and zeroes poll->sums for all questions with options. Returns NO_MEMORY on failure. */
 enum conclave_code poll_clear_sums(struct poll *poll) MUST_USE;
 
 /* Load and save the sums of the options (records CONTEST), and the carried votes of a closed poll

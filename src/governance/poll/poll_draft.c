@@ -210,8 +210,8 @@ static enum conclave_code write_subject(struct machine_context *context, const s
                : code;
 }
 
-/* Updates the proposals that the poll asks about, and reserves the decisions that it may
- * supersede. */
+/* Updates the proposals that the poll asks about. Reserves the decisions that it may supersede, so
+ * that no other open poll can supersede them. */
 static enum conclave_code write_links(struct machine_context *context, const struct poll *poll)
 {
     for (uint32_t i = 0; i < poll->question_count; i++) {

@@ -14,12 +14,12 @@
 struct poll_draft_question {
     struct slice id;
     struct slice proposal; /* empty: none */
-    struct slice title;    /* empty: that of the proposal */
+    struct slice title;    /* empty: use the proposal's title */
     struct slice policy;
-    struct slice supersedes; /* "poll/question", or empty */
+    struct slice supersedes; /* the decision to supersede, as "poll/question"; empty: none */
     /* For a question with several options (draft_options.h): */
     const msgpack_object *options; /* an array, or NULL */
-    uint64_t winners;              /* UINT64_MAX: the default */
+    uint64_t winners;              /* number of seats; UINT64_MAX: not given */
     struct slice none;
     struct slice order;
 };

@@ -47,7 +47,8 @@ enum conclave_code poll_remove_due(struct kv_transaction *transaction, const str
     return store_remove(transaction, &key);
 }
 
-/* Finds the poll's key in DUE without its record. Returns NOT_FOUND if the poll is not open. */
+/* Finds the poll's key in the index DUE by a scan, without loading the poll. Returns NOT_FOUND if
+ * the poll is not open. */
 static enum conclave_code find_due(struct kv_transaction *transaction, struct slice id,
                                    uint64_t *due_ms, uint32_t *number)
 {
@@ -90,7 +91,8 @@ enum conclave_code poll_let_wait(struct machine_context *context, struct slice i
     return code == CONCLAVE_OK ? kv_put(context->transaction, key_slice(&key), id) : code;
 }
 
-/* Corrects the due time of a loaded poll if poll_let_wait has moved its key. */
+/* Sets the due time of a loaded poll to POLL_DUE_NEVER if its closing was set aside. poll_let_wait
+ * changes only the index DUE, not the poll's record. */
 static enum conclave_code note_waiting(struct kv_transaction *transaction, struct poll *poll)
 {
     struct key key;
@@ -195,8 +197,8 @@ enum conclave_code poll_flush(struct machine_context *context)
     if (!context->poll->held || !context->poll->dirty) {
         return CONCLAVE_OK;
     }
-    /* If earlier commands changed the poll, a failure to save it is attributed to the last of
-     * them. */
+    /* If saving fails, the failure is attributed to the last command that changed the poll, not to
+     * the part of the entry that happens to save it. */
     const struct part current = parts->current;
     if (!parts->uses_poll && parts->unsaved.kind == PART_COMMAND) {
         parts->current = parts->unsaved;

@@ -93,7 +93,8 @@ enum conclave_code poll_open_requested(struct machine_context *context,
     if (code != CONCLAVE_OK) {
         return code;
     }
-    /* The caller may be closing the current poll, so it must stay as it is. */
+    /* The caller may be in the middle of closing context->poll, so open the new poll in a temporary
+     * struct. */
     struct poll *current = context->poll;
     context->poll = poll_new();
     if (context->poll == NULL) {

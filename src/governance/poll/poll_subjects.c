@@ -68,8 +68,8 @@ uint32_t poll_count_proposals(const struct poll *poll)
     return count;
 }
 
-/* Sets `own` if the question's decision rejected its proposal. Other outcomes leave a rejected
- * proposal as it was. */
+/* Sets `own` if this question's decision is the one that rejected its proposal. After any other
+ * outcome, a rejected proposal was rejected by an earlier poll. */
 static enum conclave_code is_own_rejection(struct kv_transaction *transaction,
                                            const struct poll *poll,
                                            const struct poll_question *question, bool *own)
@@ -86,8 +86,8 @@ static enum conclave_code is_own_rejection(struct kv_transaction *transaction,
  *
  * - The poll has the proposal as an option.
  * - The poll has a question about the proposal alone, which did not reject it, and which names no
- *   decision to supersede. Such a question needs an earlier poll that rejected the proposal as an
- *   option. */
+ *   decision to supersede. Such a question is allowed only if an earlier poll rejected the proposal
+ *   as an option. */
 static enum conclave_code was_rejected_as_option(struct kv_transaction *transaction,
                                                  const struct poll *poll, struct slice proposal,
                                                  bool *was)

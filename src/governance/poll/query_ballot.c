@@ -10,12 +10,13 @@
 
 #define BALLOT_PAIRS 11u
 
-/* Writes the options in the order of their ranks. Equal ones are an array. */
+/* Writes the options in the order of their ranks. Options with the same rank are written as an
+ * inner array. */
 static void write_ranking(struct buffer *buffer, const struct poll *poll,
                           const struct poll_question *question, const uint16_t *ranks)
 {
     uint32_t places = question->option_count + (question->policy.rule.has_none ? 1 : 0);
-    uint32_t counts[CONTEST_PLACES + 1] = {0}; /* options with each rank */
+    uint32_t counts[CONTEST_PLACES + 1] = {0}; /* number of options with each rank */
     uint32_t ranked = 0;
     for (uint32_t i = 0; i < places; i++) {
         ASSERT(ranks[i] <= CONTEST_PLACES);

@@ -6,18 +6,18 @@
 #include "governance/member/member.h"
 #include "governance/poll/carried_by.h"
 
-/* The question whose result is written. */
+/* The state while the result of one question is written. */
 struct writing {
     struct buffer *buffer;
     const struct poll_question *question;
     const struct poll_option *options;
     const struct contest_result *result;
-    struct contest_sums sums; /* with carried votes */
+    struct contest_sums sums; /* direct and delegated votes together */
 };
 
 /* --- Options --- */
 
-/* Writes the id of the option at this place, or `none`. */
+/* Writes the id of the option with the index `place`, or `none`. */
 static void write_id(const struct writing *writing, uint32_t place)
 {
     if (place == writing->question->option_count) {
@@ -39,7 +39,8 @@ static void write_set(const struct writing *writing, const char *key, uint32_t o
     }
 }
 
-/* Writes the leaders that are in the set, in the order of election. */
+/* Writes the leaders (the options that the count elected) that are in the set `options`, in the
+ * order of election. */
 static void write_leaders(const struct writing *writing, const char *key, uint32_t options)
 {
     const struct contest_result *result = writing->result;
@@ -95,7 +96,7 @@ static void write_seat_tie(const struct writing *writing, const struct contest_t
     write_set(writing, tie->out ? "out" : "to", tie->chosen);
 }
 
-/* Returns the options that share a place in the order. */
+/* Returns the set of options that have this place in the ranked result. */
 static uint32_t options_at(const struct contest_result *result, uint32_t place)
 {
     uint32_t options = 0;

@@ -64,7 +64,7 @@ static enum conclave_code drop_link_from_elsewhere(const struct query *query, st
     return code;
 }
 
-/* Writes the proposal that replaced the decision's own, or nil. */
+/* Writes the id of the proposal that replaced this decision's proposal, or nil. */
 static enum conclave_code write_replaced_by(const struct query *query, struct buffer *buffer,
                                             struct slice id, struct slice proposal)
 {
@@ -182,7 +182,7 @@ static enum conclave_code load_poll(const struct query *query, uint32_t number, 
 /* The context of write_item, write_recent and write_in_force. */
 struct decision_items {
     uint64_t since_ms, until_ms;
-    struct poll *poll;  /* of the previous item */
+    struct poll *poll;  /* the previous item's poll, kept to avoid loading it again */
     struct buffer seen; /* "poll/question" of the current item */
     struct scan scan;
     uint64_t offset_ms; /* how far chairs have set log time back */

@@ -125,7 +125,7 @@ struct poll_items {
     uint64_t until_ms;  /* only polls that are open or ended before this time */
     int state;          /* only polls in this state; 0: all */
     uint32_t member;    /* only polls with this member on their roll; 0: all */
-    uint32_t roll;      /* the roll in which the member was looked up; 0: none */
+    uint32_t roll;      /* number of the roll for which `on_roll` was looked up; 0: none yet */
     bool on_roll;
 };
 

@@ -16,8 +16,8 @@ static bool is_replaced_by(const struct standing *standing, struct slice proposa
     return slice_is_text(proposal, standing->replaced_by);
 }
 
-/* Loads the standing of a replaced proposal, which must exist, because it was checked when the poll
- * opened. */
+/* Loads the standing of a proposal that is to be replaced. The record must exist, because the
+ * proposal was checked when the poll opened. */
 static enum conclave_code load_known(struct machine_context *context, const char *id,
                                      struct standing *standing)
 {
@@ -142,7 +142,7 @@ enum conclave_code replace_claim(struct machine_context *context, const struct p
         struct slice decision = slice_of_text(standing.decision);
         code = supersede_load(context->transaction, decision, &links);
         if (code == CONCLAVE_OK) {
-            links.superseded_by = slice_of("", 0); /* clears an old link from another matter */
+            links.superseded_by = slice_of("", 0); /* drop a link from an unrelated question */
             links.claimed_by = supersede_id(poll->id, question->id, bytes);
             code = supersede_save(context, decision, &links);
         }
@@ -175,7 +175,7 @@ static bool is_revoked(const struct poll *poll, enum tally_outcome outcome)
     return poll->imported && outcome != TALLY_PASSED;
 }
 
-/* Updates one replaced proposal. */
+/* Applies the outcome of the vote to one of the proposals that were to be replaced. */
 static enum conclave_code settle_one(struct machine_context *context, const struct poll *poll,
                                      const struct poll_question *question, const char *name,
                                      enum tally_outcome outcome)

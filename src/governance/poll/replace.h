@@ -14,7 +14,8 @@ enum conclave_code replace_check_own(struct machine_context *context, struct sli
  * poll or another open one is about to change. */
 enum conclave_code replace_check(struct machine_context *context, const struct poll *poll) MUST_USE;
 
-/* Reserves the decisions that a question of a new poll may supersede by replacing. */
+/* Reserves the decisions that accepted the proposals which the question's proposal would replace,
+ * so that no other open poll can supersede them. */
 enum conclave_code replace_claim(struct machine_context *context, const struct poll *poll,
                                  const struct poll_question *question) MUST_USE;
 

@@ -24,7 +24,7 @@ struct roll_voter {
     uint32_t weight;
     uint32_t class_set;   /* number of a class set (state/labels.h) */
     bool elector;         /* may vote; false: may only review, as an expert */
-    uint64_t veto_mask;   /* bit i: has the veto of poll.veto_classes[i] */
+    uint64_t veto_mask;   /* bit i: the member is in the class poll.veto_classes[i] */
     uint64_t expert_mask; /* bit i: is an expert of poll.domains[i] */
 };
 

@@ -31,8 +31,8 @@ void roll_change_add(struct roll_change_set *set, enum roll_change_kind kind);
 enum conclave_code roll_change_note(struct machine_context *context, uint32_t member,
                                     const struct roll_change_set *set) MUST_USE;
 
-/* Stores in the closing poll how many changes its roll has. Later changes do not concern this
- * poll. */
+/* Stores in a closing poll how many changes its roll has had so far. If other polls share the roll,
+ * later changes concern only them. */
 enum conclave_code roll_change_end(struct machine_context *context, struct poll *poll) MUST_USE;
 
 struct roll_change {

@@ -137,7 +137,8 @@ static enum conclave_code enrol_records(struct machine_context *context, struct 
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-/* Caches the rights for a class set and a role set, because many members have the same two sets. */
+/* A cache entry: the rights that follow from one combination of classes and roles. Many members
+ * have the same combination. */
 struct known_standing {
     uint32_t class_set, role_set; /* 0: this entry is unused */
     struct standing standing;

@@ -10,7 +10,7 @@ struct roll_draft {
     struct buffer voters; /* packed as in the chunks of a roll */
     uint32_t veto_bytes;  /* size of a voter's veto mask */
     uint32_t expert_bytes;
-    bool any_status; /* include inactive electors (roll_ignores_status) */
+    bool any_status; /* also include members who are not active (roll_ignores_status) */
 };
 
 void roll_draft_open(struct roll_draft *draft);

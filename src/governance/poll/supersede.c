@@ -6,7 +6,7 @@
 #include "governance/poll/poll_subjects.h"
 #include "governance/proposal/proposal.h"
 
-#define LINK_VERSION  1u /* has one link; for state machine versions 2 and 3 */
+#define LINK_VERSION  1u /* record of state machine versions 2 and 3, with a single link */
 #define LINKS_VERSION 2u
 
 enum {
@@ -70,8 +70,8 @@ enum conclave_code supersede_save(struct machine_context *context, struct slice 
     struct key key;
     key_of_id(&key, KEY_SUPERSEDES, id);
     if (links->superseded_by.size + links->claimed_by.size + links->upheld_count == 0) {
-        /* If a poll replaces two winners of one decision, the record was removed for the first one
-         * already. */
+        /* The record may be gone already: if a poll replaces two winners of one decision, this runs
+         * once for each of them. */
         return store_remove_if_present(context->transaction, &key);
     }
     struct buffer *record;
@@ -109,7 +109,7 @@ struct decided {
     enum tally_outcome outcome;
     struct slice proposal;
     struct slice supersedes;
-    bool has_options; /* some of its options have a proposal */
+    bool has_options; /* the question has options, and at least one of them is a proposal */
     struct poll *poll;
 };
 
@@ -370,7 +370,7 @@ enum conclave_code supersede_claim(struct machine_context *context, struct slice
     if (code != CONCLAVE_OK) {
         return code;
     }
-    links.superseded_by = slice_of("", 0); /* drop a link from another matter (check_free) */
+    links.superseded_by = slice_of("", 0); /* drop a link from an unrelated question */
     links.claimed_by = supersede_id(poll, question->id, bytes);
     return supersede_save(context, question->supersedes, &links);
 }

@@ -14,12 +14,13 @@
 
 /* The links of one decision. Each slice is "poll/question" and points into the store. */
 struct supersede_links {
-    struct slice superseded_by; /* empty: none */
+    struct slice superseded_by; /* the question that superseded the decision; empty: none */
     struct slice claimed_by; /* the question of an open poll that may supersede it; empty: none */
     uint32_t upheld_count;
-    struct slice upheld_by[SUPERSEDE_UPHELD_MAX]; /* failed attempts, oldest first */
-    /* Written under state machine version 2 or 3: `superseded_by` may be about another matter, and
-     * then does not count from version 4 on. */
+    /* Questions that failed to supersede it, oldest first. */
+    struct slice upheld_by[SUPERSEDE_UPHELD_MAX];
+    /* The record was written under state machine version 2 or 3. These allowed `superseded_by` to
+     * be a question about another proposal. Such a link does not count from version 4 on. */
     bool any_matter;
 };
 
@@ -51,7 +52,8 @@ enum conclave_code supersede_check_imported(struct machine_context *context, str
 enum conclave_code supersede_is_about(struct kv_transaction *transaction, struct slice id,
                                       struct slice proposal, bool *same) MUST_USE;
 
-/* Reserves the decision for a question of a new poll. */
+/* Reserves the decision that a question of a new poll names in `supersedes`, so that no other open
+ * poll can supersede it. */
 enum conclave_code supersede_claim(struct machine_context *context, struct slice poll,
                                    const struct poll_question *question) MUST_USE;
 

@@ -8,7 +8,8 @@
 
 #define DETAIL_BYTES (LIMIT_ID_BYTES + 128u)
 
-/* Returns when chairs begin to see a poll without a quorum: after three quarters of its time. */
+/* Returns the time from which chairs are warned that the poll lacks a quorum: when three quarters
+ * of its duration have passed. */
 static uint64_t warn_from_ms(const struct poll *poll)
 {
     ASSERT(poll->closes_at_ms >= poll->opened_at_ms);
@@ -56,8 +57,8 @@ static void write_detail(const struct poll *poll, uint32_t count, uint32_t first
     ASSERT(size > 0 && (size_t)size < DETAIL_BYTES);
 }
 
-/* Adds the poll if it is in the last quarter of its time and a question has no quorum yet. `whole`
- * is reused for each poll. */
+/* Adds the poll if it is in the last quarter of its time and a question has no quorum yet. `head`
+ * has only the poll's first fields; `whole` is memory into which all of it is loaded. */
 static enum conclave_code add_quorum(const struct todo *todo, const struct poll *head,
                                      struct poll *whole)
 {

@@ -25,13 +25,13 @@ struct proposal {
     enum proposal_stage stage;
     enum proposal_stage stage_before; /* VOTING only: stage to return to if nothing is decided */
     uint32_t revision;                /* number of the newest revision, from 1 */
-    uint8_t sha256[PROPOSAL_SHA256_BYTES]; /* of the newest body */
-    uint64_t index;                        /* of the log entry that submitted it */
+    uint8_t sha256[PROPOSAL_SHA256_BYTES]; /* hash of the newest revision's body */
+    uint64_t index;                        /* index of the log entry that submitted the proposal */
     uint64_t time_ms;
-    struct slice poll; /* the latest poll about it; empty: none */
+    struct slice poll; /* id of the latest poll about the proposal; empty: none */
 };
 
-/* One revision. */
+/* One revision of a proposal, as stored. */
 struct proposal_revision {
     struct slice title;
     struct slice category;

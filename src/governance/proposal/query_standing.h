@@ -11,7 +11,7 @@
 enum conclave_code query_write_replaces(const struct query *query, struct buffer *buffer,
                                         struct slice proposal, uint32_t revision) MUST_USE;
 
-/* Writes `replaces` of the revision in proposal->revision, and `standing`. */
+/* Writes two pairs: `replaces`, for the revision proposal->revision, and `standing`. */
 enum conclave_code query_write_standing(const struct query *query, struct buffer *buffer,
                                         const struct proposal *proposal) MUST_USE;
 

@@ -5,7 +5,8 @@
 
 #include "governance/state/context.h"
 
-/* The ids are copies, so they stay valid after writes. */
+/* The ids of the proposals that one revision replaces. They are copies, so they stay valid after
+ * writes. */
 struct replaces {
     uint32_t count;
     char ids[LIMIT_REPLACES][LIMIT_ID_BYTES + 1];

@@ -1,19 +1,19 @@
 /* The standing of accepted proposals: in force, or replaced by another one
- * (docs/reference/SEMANTICS.md, "Replacing a proposal"). Only state machine version 4 has these
- * records. */
+ * (docs/reference/SEMANTICS.md, "Replacing a proposal"). These records exist from state machine
+ * version 4 on. */
 #ifndef GOVERNANCE_STANDING_H
 #define GOVERNANCE_STANDING_H
 
 #include "governance/state/context.h"
 
-#define STANDING_ID_BYTES (2u * LIMIT_ID_BYTES + 1u) /* "poll/question" */
+#define STANDING_ID_BYTES (2u * LIMIT_ID_BYTES + 1u) /* the longest "poll/question" */
 
-/* The texts are copies, so they stay valid after writes. */
+/* The standing of one accepted proposal. The texts are copies, so they stay valid after writes. */
 struct standing {
     char decision[STANDING_ID_BYTES + 1]; /* "poll/question" that accepted the proposal */
     char replaced_by[LIMIT_ID_BYTES + 1]; /* the proposal that replaced it; "": in force */
-    /* The latest attempt that failed: a proposal that was to replace it, or "poll/question" of a
-     * vote on the proposal itself; "": none. */
+    /* The latest failed attempt to overturn the proposal: the id of a proposal that was to replace
+     * it, or "poll/question" of a new vote on the proposal itself; "": none. */
     char upheld_by[STANDING_ID_BYTES + 1];
     uint32_t upheld; /* number of such attempts */
 };
@@ -27,7 +27,7 @@ enum conclave_code standing_save(struct machine_context *context, struct slice p
 /* Copies an id to a text of the record, which has room for `size_max` bytes and NUL. */
 void standing_set_text(char *text, size_t size_max, struct slice id);
 
-/* Records a failed attempt (see `upheld_by`). */
+/* Records a failed attempt to overturn the proposal: counts it, and sets `upheld_by`. */
 void standing_uphold(struct standing *standing, struct slice by);
 
 /* Refuses a proposal that is not accepted, or that another one has replaced. */

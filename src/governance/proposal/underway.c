@@ -2,7 +2,7 @@
 #include "governance/proposal/underway.h"
 
 #define STAGES  3u
-#define INDEXES (STAGES + 1u) /* the last one is RUN_OPEN */
+#define INDEXES (STAGES + 1u) /* one index for each undecided stage, and RUN_OPEN */
 
 static const enum proposal_stage undecided[STAGES] = {PROPOSAL_SUBMITTED, PROPOSAL_VOTING,
                                                       PROPOSAL_REVISION};

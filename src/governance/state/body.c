@@ -85,8 +85,9 @@ enum conclave_code body_decode_until(struct machine_context *context, const stru
     return decode(context, command, known, body);
 }
 
-/* Returns whether the value is or contains SCHEMA_ABSENT. Sets `key` to the innermost key of a map
- * that leads to it. The decoder has limited the depth to LIMIT_NESTING. */
+/* Returns whether the value is or contains SCHEMA_ABSENT. Sets `key` to the innermost map key on
+ * the path to that number. The recursion is bounded, because the decoder has limited the depth to
+ * LIMIT_NESTING. */
 static bool find_absent(const msgpack_object *value, const msgpack_object **key)
 {
     if (value->type == MSGPACK_OBJECT_MAP) {

@@ -4,9 +4,9 @@
 
 #include "governance/state/context.h"
 
-/* Decodes and checks the body. `body` is the struct of the command's description, such as `struct
- * proposal_withdraw_body`. Refuses a malformed body with BAD_REQUEST, as schema_decode does.
- * Refuses an invalid new id, and a value that is too short, too long or out of range, with
+/* Decodes and checks the body. `body` is the struct that the schema declares for the command, such
+ * as `struct proposal_withdraw_body`. Refuses a malformed body with BAD_REQUEST, as schema_decode
+ * does. Refuses an invalid new id, and a value that is too short, too long or out of range, with
  * BAD_VALUE and the field's name. The handler checks enumerated values, labels, and whether ids
  * exist. */
 enum conclave_code body_decode(struct machine_context *context, const struct command *command,

@@ -27,29 +27,31 @@
 
 /* Log time and the counters of the state (record HEAD). */
 struct machine_head {
-    uint32_t state_version; /* the version in force (common/base/state_version.h) */
+    uint32_t state_version; /* the state machine version in force (common/base/state_version.h) */
     uint64_t time_ms;       /* log time: stamp_ms - offset_ms */
-    uint32_t members;       /* ever admitted; their numbers are 1..members */
+    uint32_t members;       /* members ever admitted; their numbers are 1..members */
     uint32_t proposals;
     uint32_t polls;
     uint32_t class_sets;
     uint32_t open_polls;
     uint32_t active_chairs;
-    uint64_t ballots;         /* accepted, including revotes */
-    uint64_t commands;        /* decided */
+    uint64_t ballots;         /* ballots ever accepted, including revotes */
+    uint64_t commands;        /* commands ever decided, accepted or refused */
     uint64_t refused;         /* how many of `commands` were refused */
-    uint64_t replies_dropped; /* removed from the table of replies */
+    uint64_t replies_dropped; /* old replies removed from the table of replies so far */
     /* From STATE_VERSION_3 on: */
-    uint64_t internal_commands;         /* applied or ignored */
+    uint64_t internal_commands;         /* internal commands so far, whether applied or ignored */
     uint64_t internal_commands_ignored; /* how many of them were invalid or outdated */
     /* From STATE_VERSION_4 on. Under earlier versions log time is `stamp_ms`. */
-    uint64_t stamp_ms;                  /* the latest timestamp of a batch; never decreases */
-    uint64_t offset_ms;                 /* set by cluster.time; never decreases */
-    uint8_t epoch[MACHINE_EPOCH_BYTES]; /* suffix that nonces need after a cluster.time (epoch.h) */
-    uint64_t epoch_until_ms; /* commands that expire by this time need that suffix; 0: none do */
-    uint64_t member_changes; /* changes of members that can affect a roll */
-    /* From STATE_VERSION_5 on: */
-    bool checks_ballots; /* `ballot_checks` is `every_node`, not `receiver` */
+    uint64_t stamp_ms;  /* the latest timestamp of a batch; never decreases */
+    uint64_t offset_ms; /* how far chairs have set log time back in total; never decreases */
+    /* Suffix that nonces need after log time was set back (epoch.h). */
+    uint8_t epoch[MACHINE_EPOCH_BYTES];
+    /* Commands that expire by this time need `epoch` in their nonce; 0: none do. */
+    uint64_t epoch_until_ms;
+    uint64_t member_changes; /* counts the changes of members that can affect a poll's roll */
+    /* From STATE_VERSION_5 on: every node verifies ballots' signatures, not only their receiver. */
+    bool checks_ballots;
 };
 
 struct poll;
@@ -60,35 +62,38 @@ struct machine_context {
     struct kv_transaction *transaction;
     const struct machine_sink *sink;
     uint64_t index;
-    uint32_t state_version_max; /* the latest version that this node may use */
-    uint32_t batch_version;     /* of the current batch */
+    uint32_t state_version_max; /* the latest state machine version that this node may use */
+    uint32_t batch_version;     /* format version of the current batch */
     uint32_t position;          /* of the current command in the batch */
-    struct parts *parts;        /* which part is being applied (parts.h) */
+    struct parts *parts;        /* the part of the entry that is being applied (parts.h) */
     struct machine_head head;
     bool has_cluster; /* false before genesis */
     uint8_t cluster_id[ENVELOPE_CLUSTER_BYTES];
     struct poll *poll; /* the current poll with changes that are not yet written (poll/poll.h) */
     uint8_t envelope_hash[REPLY_HASH_BYTES]; /* SHA-256 of the current command's envelope */
-    struct buffer result; /* of the current command, packed; empty means an empty map */
+    struct buffer result; /* the current command's result, packed; empty means an empty map */
     struct buffer reply;
     struct buffer event;
-    size_t ballot_head_bytes; /* size of the ballot.in head that `event` begins with; 0: none */
-    struct event_list events; /* of this batch */
+    /* Size of the common fields of a ballot.in event that `event` still holds from the previous
+     * ballot; 0: it holds none. */
+    size_t ballot_head_bytes;
+    struct event_list events; /* the events of this batch */
     struct buffer record;     /* for building a record; every function may overwrite it */
-    struct buffer replies;    /* keys that this batch added to the table of replies */
+    struct buffer replies;    /* the keys that this batch added to the table of replies */
     struct buffer refusals;   /* the codes of refused commands, for machine_codes */
     uint32_t refusal_count;
     struct codec_error error;
 };
 
-/* A command that has passed the checks before its handler. */
+/* A command that has passed the checks common to all kinds (command.c), as its handler gets it. */
 struct command {
     const struct envelope *envelope;
-    uint32_t author;       /* member number */
+    uint32_t author;       /* the author's member number */
     bool author_key_ended; /* a key of the author was replaced, removed or revoked */
-    bool signed_in_force;  /* a key in force is known to have signed */
-    role_set author_roles; /* own roles; the poll's roll or the proposal may add others */
-    const struct schema_command *schema; /* the description of its kind */
+    bool signed_in_force;  /* a key in force has been verified as the signer */
+    /* The author's roles as a member; a poll's roll or a proposal may add others. */
+    role_set author_roles;
+    const struct schema_command *schema; /* the schema of this kind of command */
     const struct role_rule *rule;        /* who may send the command; part of `schema` */
 };
 
@@ -99,11 +104,13 @@ struct command {
 enum conclave_code refuse_with(struct machine_context *context, enum refusal_reason reason,
                                const struct refusal_details *details) MUST_USE;
 
-/* Returns the name of a field for the details of a refusal. Under state machine versions 2 and 3
- * this is `before`, the first release's wording, because these versions store the sentence. */
+/* Returns the name by which a refusal refers to a field: `name`, or `before` under state machine
+ * versions 2 and 3. These versions store the refusal's sentence, so they must keep the first
+ * release's wording. */
 const char *field_name(const struct machine_context *context, const char *name, const char *before);
 
-/* Prints a slice with "%.*s": at most 64 bytes, and only whole characters. */
+/* Expands to the two arguments that "%.*s" needs for a slice. Prints at most 64 bytes, and only
+ * whole characters. */
 #define TEXT_ARGUMENTS(slice_) text_shown_bytes(slice_), (const char *)(slice_).data
 int text_shown_bytes(struct slice text);
 
@@ -118,7 +125,7 @@ enum conclave_code check_text(struct machine_context *context, const char *field
                               size_t size_min, size_t size_max)
     MUST_USE; /* no control characters */
 
-/* Starts a new record with its version byte in context->record. */
+/* Starts a new record in context->record, and writes its version byte. */
 struct buffer *record_begin(struct machine_context *context, uint8_t version);
 
 #endif

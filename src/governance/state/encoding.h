@@ -47,7 +47,7 @@ void encode_u8(struct buffer *buffer, uint8_t value);
 void encode_u16(struct buffer *buffer, uint16_t value);
 void encode_u32(struct buffer *buffer, uint32_t value);
 void encode_u64(struct buffer *buffer, uint64_t value);
-void encode_bytes(struct buffer *buffer, const void *bytes, size_t size); /* without a length */
+void encode_bytes(struct buffer *buffer, const void *bytes, size_t size); /* no length prefix */
 void encode_slice(struct buffer *buffer,
                   struct slice slice); /* u16 length (asserted to fit), then the bytes */
 

@@ -16,8 +16,9 @@ static uint64_t epoch_number(const uint8_t epoch[MACHINE_EPOCH_BYTES])
 }
 
 /* Derives the first epoch from a hash, in the lower half of the range, so that 2^31 more can
- * follow. The hash covers the timestamp to make the epoch unpredictable: commands from before an
- * upgrade to version 5 may have lost their replies, so their nonces must not end with it. */
+ * follow. The hash includes the timestamp, so that nobody can predict this epoch. Otherwise a
+ * command from before the upgrade to version 5 could have it in its nonce, and take effect again
+ * after its reply was dropped. */
 static uint64_t draw_first(const struct machine_context *context)
 {
     uint8_t stamp[sizeof(uint64_t)];

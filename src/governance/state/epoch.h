@@ -1,5 +1,5 @@
-/* The epochs that cluster.time begins (cluster/cluster_time.c). A nonce ends with an epoch to show
- * that its command is younger than that cluster.time.
+/* Epochs. Each cluster.time command, which sets log time back, begins one (cluster/cluster_time.c).
+ * A nonce ends with an epoch to show that its command is younger than that cluster.time.
  *
  * Under state machine version 4 an epoch is a part of the command's hash. So an author who sees the
  * command early can put its epoch into an earlier command, which can then take effect twice.

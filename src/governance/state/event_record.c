@@ -1,12 +1,13 @@
 /* See event_record.h. */
 #include "governance/state/event_record.h"
 
-/* The forms of a stored event. Each comment lists the fields after the form. */
+/* The forms of a stored event. Its first byte is the form; each comment lists the fields that
+ * follow. */
 enum event_form {
     FORM_PACKED = 0, /* size u32, the packed event */
     FORM_BALLOT = 1, /* poll, member u32, ballot u32, ballots u32 */
     /* The next two forms omit the poll, which is that of the previous ballot. */
-    FORM_NEXT_BALLOT = 2, /* member u32; its first ballot, so `ballots` is greater by 1 */
+    FORM_NEXT_BALLOT = 2, /* member u32; a first ballot, so `ballots` grows by 1 */
     FORM_REVOTE = 3       /* member u32, ballot u32; `ballots` is the same */
 };
 

@@ -18,13 +18,13 @@
 struct event_ballot {
     struct slice poll;
     struct slice member;    /* the member's id; not set in a stored event */
-    uint32_t member_number; /* not in the packed event */
-    uint32_t ballot;        /* number of the member's ballots in this poll */
-    uint32_t ballots;       /* number of members with a ballot in this poll */
+    uint32_t member_number; /* stored instead of the id; watchers do not receive it */
+    uint32_t ballot;  /* 1 for the member's first ballot in this poll, 2 for the next, and so on */
+    uint32_t ballots; /* number of members with a ballot in this poll */
 };
 
-#define EVENT_RECORD_BYTES (1024u * 1024u) /* a record of this size gets no more events */
-#define EVENT_RECORDS_MAX  64u             /* of one entry */
+#define EVENT_RECORD_BYTES (1024u * 1024u) /* once a record has this size, another one begins */
+#define EVENT_RECORDS_MAX  64u             /* most records for the events of one log entry */
 #define EVENT_LIST_BYTES   ((EVENT_RECORDS_MAX - 1u) * EVENT_RECORD_BYTES)
 
 /* The events of the current batch. */
@@ -36,16 +36,17 @@ struct event_list {
         size_t offset;
         uint32_t position;
     } records[EVENT_RECORDS_MAX];
-    uint32_t last_record; /* the record BATCH is 0 */
-    size_t poll_offset;   /* place of the last ballot's poll in `stored` */
-    size_t poll_size;     /* 0: there was no ballot yet */
+    uint32_t last_record; /* index of the last used item of `records`; item 0 is the record BATCH */
+    size_t poll_offset;   /* offset in `stored` of the poll id of the latest ballot */
+    size_t poll_size;     /* size of that poll id; 0: the current record has no ballot yet */
     uint32_t ballots;     /* the field `ballots` of the last ballot's event */
 };
 
 void event_list_add(struct event_list *list, struct slice packed);
 void event_list_add_ballot(struct event_list *list, const struct event_ballot *ballot);
 
-/* Writes the end of the record with this number, 0..last_record. */
+/* Appends the log time and the events of one record to `record`. `number` is the record's index in
+ * list->records, from 0 to last_record. */
 void event_list_encode(struct buffer *record, const struct event_list *list, uint32_t number,
                        uint64_t time_ms);
 
@@ -53,13 +54,13 @@ void event_list_encode(struct buffer *record, const struct event_list *list, uin
 struct event_reader {
     struct decoder decoder;
     uint64_t time_ms;  /* log time of the entry */
-    uint32_t position; /* of the next event */
+    uint32_t position; /* position of the next event among the events of its entry */
     struct event_ballot last;
 };
 
 struct stored_event {
     uint32_t position;
-    struct slice packed; /* the packed event; no data: the event is in `ballot` */
+    struct slice packed; /* the packed event; without data for a ballot.in, which is in `ballot` */
     struct event_ballot ballot;
 };
 

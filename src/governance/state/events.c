@@ -3,7 +3,7 @@
 
 #include "common/schema/all.h"
 
-#define COMMON_PAIRS 4u /* type, index, time, position */
+#define COMMON_PAIRS 4u /* map pairs in every event: type, index, time, position */
 #define BALLOT_PAIRS 4u
 
 /* Writes the pairs that all events of an entry have in common. `pairs` more follow them. */
@@ -11,7 +11,7 @@ static void write_head(struct buffer *event, const char *type, uint64_t index, u
                        uint32_t pairs)
 {
     codec_write_map(event, COMMON_PAIRS + pairs);
-    codec_write_text(event, "type"); /* the first pair, see node/rpc/access.c */
+    codec_write_text(event, "type"); /* must be the first pair: node/rpc/access.c relies on it */
     codec_write_text(event, type);
     codec_write_text(event, "index");
     codec_write_u64(event, index);
@@ -64,7 +64,7 @@ static enum conclave_code end(struct machine_context *context)
 
 enum conclave_code events_begin(struct machine_context *context)
 {
-    bool is_genesis = context->head.commands == 0; /* entries before it have no events */
+    bool is_genesis = context->head.commands == 0; /* entries before genesis have no events */
     struct key key;
     key_begin(&key, KEY_EVENTS);
     buffer_clear(&context->record);
@@ -183,7 +183,8 @@ enum conclave_code event_poll_opened(struct machine_context *context, struct sli
     return event_emit(context, "poll.opened", &event);
 }
 
-/* Appends a map key in its packed form. This saves time, because nearly all events are ballots. */
+/* Appends a map key that is already packed as MessagePack. This shortcut is worthwhile for
+ * ballot.in, because nearly all events are ballots. */
 #define PACKED_KEY(event_, head_, key_) buffer_append((event_), head_ key_, sizeof(head_ key_) - 1)
 
 static void write_ballot(struct buffer *event, uint32_t position, const struct event_ballot *ballot)
@@ -216,7 +217,7 @@ enum conclave_code event_ballot_in(struct machine_context *context,
         write_head(event, "ballot.in", context->index, context->head.time_ms, BALLOT_PAIRS);
         context->ballot_head_bytes = event->size;
     }
-    event->size = context->ballot_head_bytes; /* the same for all ballots of a batch */
+    event->size = context->ballot_head_bytes; /* reuse the common fields of the previous ballot */
     write_ballot(event, context->events.count, ballot);
     event_list_add_ballot(&context->events, ballot);
     return emit(context);

@@ -44,10 +44,12 @@ enum conclave_code event_poll_closed(struct machine_context *context, struct sli
 void event_write_ballot(struct buffer *event, uint64_t index, uint64_t time_ms, uint32_t position,
                         const struct event_ballot *ballot);
 
-/* Records that the state has the events of this batch and of all later ones. */
+/* Records the log index from which events are stored in the state: that of this batch, or 1 at
+ * genesis. */
 enum conclave_code events_begin(struct machine_context *context) MUST_USE;
 
-/* Reads the first index with stored events. Returns NOT_FOUND before state machine version 4. */
+/* Reads the log index from which events are stored. Returns NOT_FOUND before state machine version
+ * 4. */
 enum conclave_code events_first(struct kv_transaction *transaction, uint64_t *index) MUST_USE;
 
 #endif

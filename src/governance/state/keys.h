@@ -198,7 +198,7 @@ void key_u32(struct key *key, uint32_t value);
 void key_u64(struct key *key, uint64_t value);
 void key_bytes(struct key *key, struct slice bytes);
 
-/* Build whole keys of the common shapes. */
+/* Build a complete key of one of the common shapes in a single call. */
 void key_of_id(struct key *key, enum key_space space, struct slice id);
 void key_of_u32(struct key *key, enum key_space space, uint32_t number);
 void key_of_u64(struct key *key, enum key_space space, uint64_t number);

@@ -25,10 +25,11 @@ enum conclave_code labels_parse(struct machine_context *context, const char *fie
                                 const msgpack_object *array, uint32_t count_max,
                                 struct labels *labels) MUST_USE;
 
-/* A change of one label set by member.update. `add` and `remove` are arrays of labels, or NULL. */
+/* A change of a member's classes or roles by member.update. `add` and `remove` are arrays of
+ * labels, or NULL. */
 struct labels_change {
-    const char *field; /* "classes" */
-    const char *one;   /* "class" */
+    const char *field; /* name of the list in refusals, such as "classes" */
+    const char *one;   /* its singular, such as "class" */
     const msgpack_object *add, *remove;
 };
 

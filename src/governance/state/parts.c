@@ -15,7 +15,8 @@ enum conclave_code part_begin(struct machine_context *context, enum part_kind ki
 {
     struct parts *parts = context->parts;
     const struct part part = {.kind = kind, .number = number};
-    if (context->events.stored.status != CONCLAVE_OK) { /* an earlier part caused this */
+    /* An earlier part failed to store an event. */
+    if (context->events.stored.status != CONCLAVE_OK) {
         return store_buffer_failure(&context->events.stored);
     }
     parts->outer = parts->current;

@@ -1,12 +1,13 @@
-/* Notes which part of an entry is being applied (common/codec/part.h), so that a failure can be
- * named, and tells the state machine which parts are set aside. */
+/* Tracks which part of a log entry is being applied: a command, the closing of a poll, a timer or
+ * an internal command (common/codec/part.h). So a failure can name the part that caused it. Also
+ * tells the state machine to skip the parts that a chair has set aside. */
 #ifndef GOVERNANCE_PARTS_H
 #define GOVERNANCE_PARTS_H
 
 #include "governance/state/context.h"
 
-/* Marks work on a command that is attributed to the whole entry, not to one part. Returns OK,
- * unless a test has injected a fault. */
+/* A point at which tests can inject a fault that is attributed to the whole entry, not to one part.
+ * Called before each command. Returns OK, unless a test has injected a fault. */
 enum conclave_code part_outside(struct machine_context *context, struct slice command) MUST_USE;
 
 /* Begins a part. `subject` is the command, or the id of the poll. Returns OK; SET_ASIDE if the

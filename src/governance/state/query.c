@@ -8,7 +8,7 @@
 #include "common/schema/schema.h"
 
 #define PAGE_ITEMS_DEFAULT 100u
-#define AFTER_BYTES_MAX    (2u * LIMIT_ID_BYTES + 1u) /* "poll/question" */
+#define AFTER_BYTES_MAX    (2u * LIMIT_ID_BYTES + 1u) /* the longest `after`: "poll/question" */
 
 enum conclave_code query_refuse(const struct query *query, enum conclave_code code,
                                 const char *format, ...)

@@ -10,9 +10,9 @@
 #include "governance/state/context.h"
 
 struct query {
-    const struct schema_query *schema; /* its description */
+    const struct schema_query *schema; /* the schema of the query's parameters and items */
     struct kv_transaction *transaction;
-    const struct machine_log *log; /* NULL: bodies, rationales and origins are answered as nil */
+    const struct machine_log *log; /* NULL: texts that only the log stores are answered as nil */
     const msgpack_object *params;
     uint64_t applied_index;
     struct slice digest;
@@ -48,7 +48,7 @@ enum conclave_code query_scan_after(const struct query *query, struct scan *scan
  * reached. */
 struct page {
     struct buffer items;
-    struct buffer item; /* the current item */
+    struct buffer item; /* the item that is being packed */
     uint32_t count;
     uint32_t limit;
     bool more;
@@ -63,8 +63,7 @@ void page_close(struct page *page);
  * next item. */
 bool page_full(struct page *page);
 
-/* Adds the packed item to the page. Returns false if it does not fit, because then the page is
- * full. */
+/* Adds page->item to the page. Returns false if it does not fit; the page is then full. */
 bool page_claim_item(struct page *page);
 
 /* Writes the whole answer {index, items, more}. */
@@ -93,8 +92,8 @@ enum conclave_code query_list_matching(const struct query *query, uint64_t limit
                                        query_write_item *write, void *context,
                                        const struct buffer *seen) MUST_USE;
 
-/* Writes an item with the fields in the query's description. `item` is the struct of these fields,
- * such as `struct poll_waiting_item`. */
+/* Writes one item of a list, with the fields that the query's schema names. `item` is the struct of
+ * these fields, such as `struct poll_waiting_item`. */
 void query_put_item(const struct query *query, const void *item, struct buffer *buffer);
 
 /* Write one pair of a map. */

@@ -7,7 +7,7 @@
 
 #define PLACE_BYTES  13u
 #define PLACE_DIGITS (2u * PLACE_BYTES)
-#define ID_BYTES_MAX (2u * LIMIT_ID_BYTES + 1u) /* "poll/question" */
+#define ID_BYTES_MAX (2u * LIMIT_ID_BYTES + 1u) /* the longest id: "poll/question" */
 
 static void group_key(struct key *key, enum recent_list list, uint32_t group)
 {
@@ -28,7 +28,8 @@ static void item_key(struct key *key, const struct recent_item *item, uint32_t g
     key_bytes(key, item->id);
 }
 
-/* Puts or removes the keys of an item. */
+/* Applies `change`, a put or a remove, to the item's key in group 0 and to that in its own
+ * group. */
 static enum conclave_code change_keys(struct kv_transaction *transaction,
                                       const struct recent_item *item,
                                       enum conclave_code (*change)(struct kv_transaction *,
@@ -66,7 +67,8 @@ enum conclave_code recent_exists(const struct query *query, bool *exists)
     return code;
 }
 
-/* The text of `next`: the place in hexadecimal digits, and then the id. */
+/* The text of an answer's field `next`: an item's place in the index in hexadecimal digits, and
+ * then its id. */
 struct cursor {
     size_t size;
     char text[PLACE_DIGITS + ID_BYTES_MAX + 1];

@@ -1,6 +1,6 @@
 /* The index RECENT: polls, decisions, proposals, tasks and meetings in the order in which people
  * want to see them. Open items come first, and then those that have ended. Both parts are sorted by
- * time, the latest first. Only state machine version 4 has the index.
+ * time, the latest first. The index exists from state machine version 4 on.
  *
  * A key is: list u8, group u32, place, id. A place is: ended u8, ~time u64, ~number u32. Each item
  * is in group 0, and can be in one other group, so that a list with a filter reads only the items
@@ -12,19 +12,19 @@
 #include "governance/state/query.h"
 
 enum recent_list {
-    RECENT_POLLS = 1, /* groups: the states */
+    RECENT_POLLS = 1, /* one group for each state of a poll */
     RECENT_DECISIONS,
-    RECENT_PROPOSALS, /* groups: the stages */
-    RECENT_TASKS,     /* groups: the numbers of the owners */
+    RECENT_PROPOSALS, /* one group for each stage */
+    RECENT_TASKS,     /* one group for each owner, by member number */
     RECENT_MEETINGS
 };
 
-/* The time of an item that matches every `since`, such as an open poll. */
+/* The `time_ms` of an item that every time filter lets through, such as an open poll. */
 #define RECENT_ALWAYS UINT64_MAX
 
 struct recent_item {
     enum recent_list list;
-    uint32_t group; /* 0: only in the whole list */
+    uint32_t group; /* the item's group besides group 0, which has all items; 0: none */
     bool ended;
     uint64_t time_ms;
     uint32_t number; /* breaks ties: among items with the same time, the highest comes first */
@@ -36,7 +36,7 @@ struct recent_item {
 enum conclave_code recent_put(struct machine_context *context, const struct recent_item *was,
                               const struct recent_item *item) MUST_USE;
 
-/* Sets `exists` to whether the version in force has the index. */
+/* Sets `exists` to whether the state machine version in force has the index RECENT. */
 enum conclave_code recent_exists(const struct query *query, bool *exists) MUST_USE;
 
 /* The part of the index that a query asks for. */

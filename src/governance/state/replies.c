@@ -36,7 +36,7 @@ static enum conclave_code write_sentence_3(struct machine_context *context,
     struct refusal_details details;
     struct codec_tree tree;
     const char *sentence = sentences_3[refusal->reason];
-    if (sentence == NULL) { /* the decoder of genesis commands sets only a text */
+    if (sentence == NULL) { /* the decoder of genesis commands has its own error texts */
         struct slice whole = text_whole(
             refusal->reason == REFUSAL_NONE ? context->error.text : refusal_name(refusal->reason));
         memcpy(text, whole.data, whole.size);
@@ -91,7 +91,7 @@ enum conclave_code reply_pack(struct machine_context *context, enum conclave_cod
         codec_write_map(reply, 6);
         codec_write_text(reply, "code");
         codec_write_text(reply, "ok");
-        codec_write_text(reply, "message"); /* empty, but part of the reply's hash */
+        codec_write_text(reply, "message"); /* always empty; needed because the reply is hashed */
         codec_write_text(reply, "");
     } else {
         code = write_refusal(context, decided);
@@ -152,7 +152,7 @@ enum conclave_code reply_save(struct machine_context *context, const struct comm
     return store_put(context->transaction, &key, record);
 }
 
-/* Drops the replies that one batch made. */
+/* Drops the replies that one batch has stored. `keys` are their keys. */
 static enum conclave_code drop_batch(struct machine_context *context, struct slice keys)
 {
     for (size_t i = 0; i < keys.size; i += REPLY_KEY_BYTES) {
@@ -229,8 +229,8 @@ static enum conclave_code save_more_events(struct machine_context *context)
     for (uint32_t i = 1; code == CONCLAVE_OK && i <= events->last_record; i++) {
         struct key key;
         struct buffer *record = record_begin(context, BATCH_WITH_EVENTS);
-        encode_u32(record, 0); /* commands */
-        encode_u32(record, 0); /* refusals */
+        encode_u32(record, 0); /* number of commands */
+        encode_u32(record, 0); /* number of refusals */
         event_list_encode(record, events, i, context->head.time_ms);
         key_of_u64(&key, KEY_BATCH, context->index);
         key_u32(&key, events->records[i].position);

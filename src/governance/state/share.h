@@ -14,10 +14,10 @@
 #include "governance/state/context.h"
 
 enum share_kind {
-    SHARE_PROPOSALS = 1, /* submitted proposals that are on their tracks; no scope */
-    SHARE_GIVEN_TASKS,   /* unfinished tasks; scope: their owner u32 */
-    SHARE_SUBJECT_TASKS, /* added tasks; scope: their subject */
-    SHARE_TASK_CHANGES,  /* changes; scope: the task u32 */
+    SHARE_PROPOSALS = 1, /* an author's proposals that are still on their tracks; no scope */
+    SHARE_GIVEN_TASKS,   /* unfinished tasks that an author assigned; scope: their owner u32 */
+    SHARE_SUBJECT_TASKS, /* tasks that an author added; scope: their subject */
+    SHARE_TASK_CHANGES,  /* an author's changes to a task; scope: the task u32 */
     SHARE_MENTIONS,      /* comments that wait for a mentioned member; scope: this member u32 */
     SHARE_OPEN_COMMENTS  /* questions and concerns that wait for an owner; scope: this owner u32 */
 };
@@ -28,17 +28,19 @@ struct share_item {
     uint32_t member; /* the mentioned member for SHARE_MENTIONS, otherwise 0 */
 };
 
-/* Starts the key of a share. The caller appends the scope. */
+/* Starts the key of a share, an author's quota of one kind. The caller appends the scope (see enum
+ * share_kind). */
 void share_key(struct key *share, enum share_kind kind, uint32_t author);
 
 /* Sets `full` to whether the share has at least `limit` items. */
 enum conclave_code share_is_full(struct kv_transaction *transaction, const struct key *share,
                                  uint32_t limit, bool *full) MUST_USE;
 
-/* Counts an item that never ends. */
+/* Adds 1 to the share, for an item that is never released. */
 enum conclave_code share_add(struct machine_context *context, const struct key *share) MUST_USE;
 
-/* Counts an item until it is released. No share may have the item yet. */
+/* Adds 1 to the share, until share_release is called for `item`. The item must not be in any share
+ * yet. */
 enum conclave_code share_hold(struct machine_context *context, const struct key *share,
                               const struct share_item *item) MUST_USE;
 

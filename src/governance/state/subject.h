@@ -6,7 +6,7 @@
 
 #include "governance/state/context.h"
 
-/* The longest reference. */
+/* The size of the longest reference, which is that of a decision. */
 #define SUBJECT_BYTES (sizeof "decision//" - 1 + 2u * LIMIT_ID_BYTES)
 
 enum subject_kind {

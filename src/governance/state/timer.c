@@ -5,7 +5,8 @@
 #include "common/base/state_version.h"
 #include "governance/state/parts.h"
 
-#define TIMER_KEY_BYTES (8u + 1u + 4u) /* after the key space */
+/* Time, kind and number; without the byte of the key space. */
+#define TIMER_KEY_BYTES (8u + 1u + 4u)
 
 struct timer {
     uint64_t run_ms; /* the first log time at which it is due: one millisecond after its `due_ms` */

@@ -37,9 +37,10 @@ struct todo {
 };
 
 struct todo_waiting {
-    const char *kind;   /* one of the words of `kind` in common/schema/todo.h */
-    struct slice id;    /* id of the object to act on, such as a poll */
-    struct slice on;    /* its subject, such as "proposal/P-001" (state/subject.h); empty: none */
+    const char *kind; /* one of the words of `kind` in common/schema/todo.h */
+    struct slice id;  /* id of the object to act on, such as a poll */
+    /* The object's subject, such as "proposal/P-001" (state/subject.h), or empty. */
+    struct slice on;
     struct slice title; /* one line for people; cut to LIMIT_TITLE_BYTES */
     const char *detail; /* a few more words, such as "2 answers are missing"; NULL: none */
     uint32_t from;      /* number of the member who caused it; 0: the cluster or a chair */
@@ -47,12 +48,13 @@ struct todo_waiting {
     uint64_t due_ms;    /* its deadline; 0: none */
 };
 
-/* Adds an item, and copies its texts. If there are too many items, the list keeps the votes, and of
- * each originating member the items that are due soonest. */
+/* Adds an item to the to-do list, and copies its texts. If the list gets too long, it keeps the
+ * polls that wait for a vote. Of the other items that any one member has caused, it keeps those
+ * that are due soonest. */
 enum conclave_code todo_add(const struct todo *todo, const struct todo_waiting *item) MUST_USE;
 
-/* Returns false if the list is full, so that it would drop an item from this member with
- * these times. A source can then save the reads for the item. `due_ms` is 0 for no deadline. */
+/* Returns false if the list is so full that it would drop an item that the member `from` caused,
+ * with these times. A source can then skip loading the item. `due_ms` is 0 for no deadline. */
 bool todo_has_room(const struct todo *todo, uint32_t from, uint64_t due_ms, uint64_t since_ms);
 
 #define DECLARE_SOURCE(function_) enum conclave_code function_(const struct todo *todo) MUST_USE;

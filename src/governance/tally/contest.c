@@ -10,7 +10,8 @@ static void change(uint64_t *sum, uint64_t by, bool adds)
     ASSERT(!overflow);
 }
 
-/* Sorts the places by their rank, the unranked ones last. Returns how many are ranked. */
+/* Fills `sorted` with the options in the order of their ranks, the unranked ones last. Returns how
+ * many are ranked. */
 static uint32_t sort_places(const struct contest_answer *answer, uint32_t places,
                             contest_index sorted[CONTEST_PLACES])
 {
@@ -37,7 +38,7 @@ static void change_pairs(struct contest_sums *sums, const struct contest *contes
     uint32_t places = contest->options + (rule->has_none ? 1 : 0);
     uint32_t ranked = sort_places(answer, places, sorted);
     uint32_t compared = rule->unranked == TALLY_UNRANKED_LAST ? places : ranked;
-    uint32_t worse = 0; /* the first of `sorted` with a worse rank than x */
+    uint32_t worse = 0; /* index in `sorted` of the first option that is ranked behind x */
     for (uint32_t x = 0; x < ranked; x++) {
         uint64_t *pairs = sums->pairs[sorted[x]];
         while (worse < ranked && answer->values[sorted[worse]] <= answer->values[sorted[x]]) {

@@ -15,13 +15,13 @@
 #include "governance/tally/contest_set.h"
 #include "governance/tally/tally.h"
 
-#define CONTEST_PLACES   (CONTEST_OPTIONS_MAX + 1u) /* the options, and `none` */
+#define CONTEST_PLACES   (CONTEST_OPTIONS_MAX + 1u) /* all options, plus one for `none` */
 #define CONTEST_TIES_MAX (2u * CONTEST_OPTIONS_MAX)
 
 struct contest {
     const struct tally_rule *rule;
-    uint32_t options; /* 1..CONTEST_OPTIONS_MAX */
-    uint32_t seats;   /* 1..options */
+    uint32_t options; /* number of options, 1..CONTEST_OPTIONS_MAX */
+    uint32_t seats;   /* number of winners, 1..options */
 };
 
 /* One voter's answer about the options of a contest, with vetoes and reviews.
@@ -36,12 +36,12 @@ struct contest_answer {
 
 /* The figures of the options of one contest. */
 struct contest_sums {
-    /* By weight. approval: approvals; score: sums of score x weight; ranked: ballots that rank the
-     * option; stv: first places. */
+    /* The votes of each option, by weight. What counts depends on the method. approval: approvals;
+     * score: sums of score x weight; ranked: ballots that rank the option; stv: first places. */
     uint64_t votes[CONTEST_OPTIONS_MAX];
     /* ranked: pairs[x][y] is the weight of the ballots that prefer x to y. */
     uint64_t pairs[CONTEST_PLACES][CONTEST_PLACES];
-    uint64_t vetoes[CONTEST_OPTIONS_MAX]; /* numbers of voters, here and in the next two fields */
+    uint64_t vetoes[CONTEST_OPTIONS_MAX]; /* by number of voters, not weight, as are the next two */
     uint64_t approvals[CONTEST_OPTIONS_MAX];
     uint64_t objections[CONTEST_OPTIONS_MAX];
 };
@@ -54,7 +54,7 @@ enum contest_tie_by {
 
 /* A tie in the count. */
 struct contest_tie {
-    contest_index stage; /* number of the stv stage that began with this choice; otherwise 0 */
+    contest_index stage; /* stv: the stage, from 1, whose transfer the tie decided; otherwise 0 */
     contest_index seats; /* number of seats for which the options tied; stv: 0 */
     uint8_t by;          /* enum contest_tie_by */
     bool out;            /* `chosen` was excluded; false: `chosen` won the tie */
@@ -72,8 +72,9 @@ enum contest_stage_kind {
 struct contest_stage {
     uint8_t kind; /* enum contest_stage_kind */
     contest_index option;
-    contest_set elected;                 /* options elected at this stage */
-    uint64_t votes[CONTEST_OPTIONS_MAX]; /* of the options in `passes`, after this stage */
+    contest_set elected; /* options elected at this stage */
+    /* Each option's votes after this stage, if it is in `passes`. */
+    uint64_t votes[CONTEST_OPTIONS_MAX];
     uint64_t spent; /* votes of exhausted papers, which rank no further option */
     uint64_t lost;  /* votes lost by rounding down */
 };
@@ -82,20 +83,23 @@ struct contest_stage {
 
 /* The outcome of a contest with the figures behind it. */
 struct contest_result {
-    /* The outcome, and the gates for the first of `leaders`. `support` is that option's votes. */
+    /* The outcome. Its figures for support, vetoes and reviews are those of the first of
+     * `leaders`. */
     struct tally_verdict verdict;
-    uint64_t of;        /* approval, score: the total with which `votes` are compared */
-    contest_set passes; /* options that may win: those that reach `pass`, or that somebody ranked */
+    uint64_t of; /* approval, score: the total of which an option's votes are a share */
+    /* Options that may win: those that reach the pass threshold or, in a ranking without one, that
+     * somebody ranked. */
+    contest_set passes;
     contest_index leader_count;
     contest_index leaders[CONTEST_OPTIONS_MAX]; /* options with a seat by the count alone, in order
                                        of election. They win if the outcome is passed */
     contest_index tie_count;
     struct contest_tie ties[CONTEST_TIES_MAX];
-    /* ranked only. */
-    contest_index order[CONTEST_OPTIONS_MAX]; /* place in the order, from 1; 0: not in `passes` */
+    /* ranked only. `order` has each option's final place, from 1, or 0 if it is not in `passes`. */
+    contest_index order[CONTEST_OPTIONS_MAX];
     uint64_t paths[CONTEST_OPTIONS_MAX][CONTEST_OPTIONS_MAX]; /* strengths of the strongest paths */
     /* stv only. `of` is the weight of the valid ballots. */
-    uint64_t quota; /* in whole votes */
+    uint64_t quota; /* votes that elect an option, in whole votes */
     contest_index stage_count;
     struct contest_stage stages[CONTEST_STAGES_MAX];
 };
@@ -107,7 +111,8 @@ void contest_add(struct contest_sums *sums, const struct contest *contest,
 void contest_remove(struct contest_sums *sums, const struct contest *contest,
                     const struct contest_answer *answer, uint64_t weight);
 
-/* The votes of a contest in two parts, like struct tally_parts. */
+/* The votes of a contest in two parts: those cast directly, and those that delegates carried for
+ * absent voters. */
 struct contest_parts {
     struct tally_parts tally;
     const struct contest_sums *cast;

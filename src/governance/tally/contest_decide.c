@@ -195,7 +195,8 @@ static bool seat_by_order(const struct contest *contest, struct contest_result *
 
 /* --- The outcome --- */
 
-/* Sets the gates for the leading option. Only contests for one seat have vetoes and reviews. */
+/* Evaluates quorum, vetoes and expert reviews for the leading option. Only contests for one seat
+ * have vetoes and reviews. */
 static void decide_gates(const struct contest_parts *parts, const struct contest *contest,
                          const struct tally_roll *roll, const struct contest_result *result,
                          struct tally_verdict *verdict)
@@ -212,7 +213,8 @@ static void decide_gates(const struct contest_parts *parts, const struct contest
     tally_decide_gates(&gated, contest->rule, roll, verdict);
 }
 
-/* Sets the support of the leading option, if the method has such a figure. */
+/* Sets verdict.support and support_of for the leading option. The method stv has no such
+ * figures. */
 static void decide_support(const struct contest *contest, const struct contest_sums *sums,
                            struct contest_result *result)
 {

@@ -6,12 +6,12 @@
 
 /* The totals with which the votes of one option are compared. */
 struct contest_base {
-    uint64_t answered; /* weight of those who answered, without abstentions */
+    uint64_t answered; /* total weight of the voters who answered, without abstentions */
     uint64_t abstained;
     uint64_t roll;
 };
 
-/* Returns the total for the share of an option (approval and score). */
+/* Returns the total of which an option's votes are a share (approval and score). */
 uint64_t contest_base_of(const struct tally_rule *rule, const struct contest_base *base);
 
 /* Returns whether an option with these votes may win (approval and score). */

@@ -14,7 +14,7 @@
 #ifndef CONTEST_WIDE
 
 #define CONTEST_OPTIONS_MAX LIMIT_OPTIONS
-typedef uint8_t contest_index; /* the place of an option, or a number of options or stages */
+typedef uint8_t contest_index; /* the index of an option, or a number of options or stages */
 typedef uint32_t contest_set;
 #define CONTEST_SET_WORDS(set) (set)
 
@@ -112,7 +112,7 @@ static inline bool contest_set_is_empty(const contest_set *set)
     return contest_set_next(set, 0) == CONTEST_OPTIONS_MAX;
 }
 
-/* Returns the set of all options of a contest that has `count`. */
+/* Returns the set of the options 0 to `count` - 1. */
 static inline contest_set contest_set_all(uint32_t count)
 {
     contest_set all = CONTEST_SET_EMPTY;

@@ -19,8 +19,8 @@ enum completion {
     AGAINST
 };
 
-/* Computes the gates for the option, assuming that all outstanding voters vote as in
- * `completion`. */
+/* Evaluates quorum, vetoes and expert reviews for the option, assuming that all voters without a
+ * ballot vote as in `completion`. */
 static void complete_gates(const struct contest_parts *parts, const struct contest *contest,
                            const struct tally_roll *roll,
                            const struct tally_outstanding *outstanding, uint8_t option,
@@ -47,7 +47,8 @@ static void complete_gates(const struct contest_parts *parts, const struct conte
     tally_decide_gates(&(const struct tally_parts){.cast = &cast}, contest->rule, roll, verdict);
 }
 
-/* Returns whether vetoes and reviews have the same result for the option in every completion. */
+/* Returns whether vetoes and reviews have the same result for the option, however the voters
+ * without a ballot vote. */
 static bool gates_settled(const struct contest_parts *parts, const struct contest *contest,
                           const struct tally_roll *roll,
                           const struct tally_outstanding *outstanding, uint8_t option)
@@ -129,7 +130,7 @@ static bool order_settled(const struct contest *contest, const struct contest_su
 bool contest_settled(const struct contest_parts *parts, const struct contest *contest,
                      const struct tally_roll *roll, const struct tally_outstanding *outstanding)
 {
-    ASSERT(parts->tally.carried == NULL); /* votes are carried when the poll closes */
+    ASSERT(parts->tally.carried == NULL); /* delegated votes are added only when the poll closes */
     const struct tally *cast = parts->tally.cast;
     struct contest_result result = {0};
     struct tally_verdict all;

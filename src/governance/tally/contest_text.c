@@ -9,13 +9,13 @@
  * space for WINNERS_BYTES, so that it names at least the first winner. */
 #define LISTS_BYTES   292u
 #define WINNERS_BYTES 128u
-#define NOTE_BYTES    64u /* for the list in a note on ties */
+#define NOTE_BYTES    64u /* space for the list of options in a note on ties */
 
 struct text {
     char *bytes;
     size_t size;
     size_t lists_end; /* at this size of the text, lists are truncated */
-    bool is_summary;  /* false: the text that decisions store */
+    bool is_summary;  /* for contest_summarize; false: for contest_explain */
 };
 
 static void add(struct text *text, const char *format, ...) __attribute__((format(printf, 2, 3)));
@@ -120,7 +120,7 @@ static void add_out(struct text *text, const struct contest_result *result,
     }
 }
 
-/* Writes the leaders from `begin` to `end`. */
+/* Writes the ids of result->leaders from index `begin` up to `end`. */
 static void add_leaders(struct text *text, const struct contest_result *result, uint32_t begin,
                         uint32_t end, const struct slice *ids)
 {
@@ -205,7 +205,8 @@ static void add_note(struct text *text, const char *words, const contest_set *op
     add_set(text, options, ids);
 }
 
-/* Names the last tie that matters, and counts the others. Returns false if there is none. */
+/* Names the last resolved tie that may have changed the winners, and counts the other such ties.
+ * Returns false if there is none. */
 static bool add_broken_ties(struct text *text, const struct contest_result *result,
                             const struct contest *contest, const struct slice *ids)
 {

@@ -26,9 +26,9 @@ static struct moment moment_of(const struct contest_result *result, const struct
     return moment;
 }
 
-/* Returns the size of the smallest group of last options that could be excluded at once: together
- * they have fewer votes than the next option, and enough others stay for the seats. Returns 0 if
- * there is no such group. */
+/* Returns the size of the smallest group of the weakest options that could be excluded at once:
+ * together they have fewer votes than the next option, and enough others remain to fill the seats.
+ * Returns 0 if there is no such group. */
 static uint32_t count_excludable(const struct moment *moment)
 {
     contest_set rest = moment->continuing;
@@ -59,15 +59,17 @@ bool contest_tie_matters(const struct contest_result *result, const struct conte
     if (tie->stage < 2 || tie->stage > result->stage_count) {
         return tie->by != CONTEST_BY_NOBODY;
     }
-    /* The next `moves` stages happen in any case, and the tie only decides their order. */
+    /* The next `moves` stages (exclusions or transfers of surplus) happen however the tie is
+     * resolved. The tie only decides their order. */
     uint32_t before = tie->stage - 1u;
     struct moment moment = moment_of(result, contest, before);
     uint32_t moves = tie->out ? count_excludable(&moment) : contest_set_count(&tie->options);
     if (moves == 0) {
         return true;
     }
-    /* The order decides which votes an option has when it reaches the quota, and so where its
-     * surplus goes. The surplus of the last seat goes nowhere. */
+    /* That order matters if an option reaches the quota during these stages, because it decides
+     * which papers make up the option's surplus. It does not matter for the last seat, whose
+     * surplus is never transferred. */
     for (uint32_t i = before; moment.seats > 1 && i < before + moves && i < result->stage_count;
          i++) {
         CONTEST_SET_EACH (option, &result->stages[i].elected) {

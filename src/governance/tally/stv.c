@@ -51,7 +51,7 @@ enum conclave_code stv_papers_add(struct stv_papers *papers, const struct contes
         }
     }
     contest_index *order = papers->orders + (size_t)papers->count * papers->options;
-    memset(order, 0xff, papers->options * sizeof *order); /* STV_END */
+    memset(order, 0xff, papers->options * sizeof *order); /* fills the ranking with STV_END */
     for (uint32_t i = 0; i < papers->options; i++) {
         uint16_t rank = answer->values[i];
         ASSERT(rank <= papers->options && (rank == 0 || order[rank - 1] == STV_END));
@@ -68,9 +68,9 @@ enum conclave_code stv_papers_add(struct stv_papers *papers, const struct contes
 
 /* A paper during the count. The papers of an option form a list. */
 struct paper {
-    uint32_t next;    /* in the list, or NO_PAPER */
-    uint32_t value;   /* transfer value: units for each vote of the paper's weight */
-    contest_index at; /* index of the present option in the paper's order */
+    uint32_t next;    /* the next paper in the option's list, or NO_PAPER */
+    uint32_t value;   /* transfer value for each unit of weight; STV_UNITS is a full vote */
+    contest_index at; /* index in the paper's ranking of the option that holds it now */
 };
 
 struct count {
@@ -82,7 +82,7 @@ struct count {
     contest_set continuing;              /* options that are neither elected nor excluded */
     contest_set surplus;                 /* elected options whose surplus was not transferred yet */
     uint64_t quota;                      /* in units of 1/STV_UNITS of a vote */
-    struct contest_stage now;            /* votes, spent and lost at present */
+    struct contest_stage now;            /* the running totals: `votes`, `spent` and `lost` */
 };
 
 /* Gives the paper to its first continuing option from index `at` on, at its present value. */
@@ -142,7 +142,7 @@ static contest_index choose(struct count *count, const contest_set *options, boo
     }
     uint32_t chosen = contest_set_next(&left, 0);
     CONTEST_SET_EACH (i, &left) {
-        chosen = most ? chosen : i; /* excludes the last one listed */
+        chosen = most ? chosen : i; /* to exclude, choose the option that is listed last */
     }
     ASSERT(chosen < CONTEST_OPTIONS_MAX);
     if (contest_set_count(&equal) > 1) {
@@ -266,7 +266,7 @@ enum conclave_code stv_count(const struct contest *contest, const struct stv_pap
     if (count.states == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
-    memset(count.lists, 0xff, sizeof count.lists); /* NO_PAPER */
+    memset(count.lists, 0xff, sizeof count.lists); /* fills the lists with NO_PAPER */
     for (uint32_t i = 0; i < papers->count; i++) {
         count.states[i].value = STV_UNITS;
         place_paper(&count, i, 0);

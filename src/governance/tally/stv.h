@@ -15,7 +15,7 @@
 
 /* The ballots of a contest, each with its weight. Ballots that abstain are not among them. */
 struct stv_papers {
-    uint32_t options; /* of the contest */
+    uint32_t options; /* number of options in the contest */
     uint32_t count, capacity;
     contest_index *orders; /* `options` slots for each paper: its ranking, then STV_END */
     uint64_t *weights;

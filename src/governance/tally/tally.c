@@ -5,7 +5,7 @@
 
 #include "common/base/mutant.h"
 
-/* All figures of a tally. */
+/* Applies the macro X to each field of struct tally. */
 #define FIGURES(X)      \
     X(yes_heads)        \
     X(yes_weight)       \
@@ -51,7 +51,7 @@ static void assert_fits(const struct tally_rule *rule, const struct tally_voter 
     ASSERT(answer->review == TALLY_REVIEW_NONE || rule->has_experts);
 }
 
-/* Returns the figures of a single answer. */
+/* Returns a tally that contains only this answer. */
 static struct tally figures_of(const struct tally_rule *rule, const struct tally_voter *voter,
                                const struct tally_answer *answer)
 {

@@ -65,29 +65,32 @@ struct tally_fraction {
 struct tally_rule {
     enum tally_method method;
     uint32_t score_min;   /* score only */
-    uint32_t score_max;   /* score only; > score_min, <= LIMIT_SCORE */
-    enum tally_base base; /* yesno and approval only */
-    /* yesno, score and approval; also ranked, if `has_none` */
+    uint32_t score_max;   /* score only; above score_min, at most LIMIT_SCORE */
+    enum tally_base base; /* the total of which support is a share; yesno and approval only */
+    /* The share of support that is needed to pass. For yesno, score and approval; also for ranked
+     * if `has_none`. */
     struct tally_fraction pass;
     enum tally_comparison comparison;
-    uint32_t most;                /* approval only: the most options on a ballot; 0: all of them */
+    uint32_t most; /* approval only: most options that a ballot may approve; 0: no limit */
     enum tally_unranked unranked; /* ranked only */
     bool has_none;                /* ranked only: "none of these" can be ranked, too */
     enum tally_tie tie;           /* questions with several options only */
-    enum tally_quorum quorum;     /* NONE: no quorum */
-    struct tally_fraction quorum_share; /* reached if the share is at least this */
+    enum tally_quorum quorum;     /* whether the quorum counts voters or weight, or there is none */
+    struct tally_fraction quorum_share; /* the quorum is met if at least this share has answered */
     bool has_veto;
     enum tally_trigger trigger;
-    /* For TALLY_TRIGGER_SCORE (method score): a score up to this triggers; within
+    /* For TALLY_TRIGGER_SCORE: a score of at most this triggers a veto. It lies within
      * score_min..score_max. */
     uint32_t trigger_score;
     enum tally_share_of veto_share_of;
-    struct tally_fraction veto_reject; /* > 0; a share of at least this: rejected_by_veto */
-    /* > 0, <= reject; a share of at least this, but below reject: to_revision. */
+    /* Vetoes from at least this share reject the question; above 0. */
+    struct tally_fraction veto_reject;
+    /* Vetoes from at least this share, but less than `veto_reject`, send the proposal back for
+     * revision. Above 0, and at most `veto_reject`. */
     struct tally_fraction veto_revise;
     bool has_experts;
-    uint32_t expert_approvals;  /* required number; <= LIMIT_MEMBERS */
-    uint32_t expert_objections; /* allowed number; <= LIMIT_MEMBERS */
+    uint32_t expert_approvals;  /* fewest approvals needed from experts; at most LIMIT_MEMBERS */
+    uint32_t expert_objections; /* most objections allowed from experts; at most LIMIT_MEMBERS */
 };
 
 /* The totals of a question's roll, which is frozen when the poll opens. */
@@ -119,8 +122,8 @@ enum tally_review {
 struct tally_answer {
     enum tally_choice choice;
     uint32_t score; /* only for TALLY_SCORED; within the rule's range */
-    /* Counts as a veto, which is decided when the ballot is accepted (class, trigger and
-     * justification). */
+    /* The answer counts as a veto. The voter's class, the trigger and the justification were
+     * checked when the ballot was accepted. */
     bool veto;
     enum tally_review review;
 };
@@ -136,7 +139,7 @@ struct tally {
     uint64_t yes_heads, yes_weight;
     uint64_t no_heads, no_weight;
     uint64_t abstain_heads, abstain_weight;
-    uint64_t scored_heads, scored_weight; /* for several options: answers except abstentions */
+    uint64_t scored_heads, scored_weight; /* scored answers; with options: all but abstentions */
     uint64_t score_sum;                   /* sum of score * weight */
     uint64_t veto_heads;                  /* number of vetoes */
     uint64_t veto_class_heads; /* members of the veto's class who answered, including abstentions */
@@ -165,12 +168,14 @@ static inline bool tally_decides(enum tally_outcome outcome)
  * decided. */
 struct tally_verdict {
     enum tally_outcome outcome;
-    uint64_t support, support_of; /* compared with rule->pass */
+    uint64_t support, support_of; /* support / support_of is compared with rule->pass */
     bool support_passes;
-    /* Answers and eligible voters: by weight if the quorum uses weight, otherwise by number. */
+    /* The voters who answered, and all who may vote: their weight if the quorum counts weight,
+     * otherwise their number. */
     uint64_t quorum_have, quorum_of;
-    bool quorum_met;                 /* true without a quorum rule */
-    uint64_t veto_have, veto_of;     /* number of voters; both 0 without a veto rule */
+    bool quorum_met; /* true without a quorum rule */
+    /* Vetoes, and the voters of which they are a share; both 0 without a veto rule. */
+    uint64_t veto_have, veto_of;
     bool veto_rejects, veto_revises; /* at most one is true */
     uint64_t approvals, objections;
     bool experts_met; /* true without a rule for experts */
@@ -202,7 +207,7 @@ struct tally_parts {
     bool carried_in_quorum;      /* carried votes count for the quorum, too */
 };
 
-/* Decides like tally_decide, with both parts. */
+/* Decides like tally_decide, from direct and delegated votes together. */
 void tally_decide_parts(const struct tally_parts *parts, const struct tally_rule *rule,
                         const struct tally_roll *roll, struct tally_verdict *verdict);
 

@@ -33,7 +33,7 @@ static int explain_support(const struct tally_verdict *verdict, const struct tal
 {
     const char *answer = "yes";
     if (!verdict->support_passes) {
-        /* If the share alone would pass, say why it did not. */
+        /* If the share reaches the threshold and the question still failed, the text says why. */
         bool reaches = tally_share_reaches(verdict->support, verdict->support_of, rule->pass,
                                            rule->comparison);
         answer = !reaches ? "no" : verdict->support == 0 ? "no, nothing in favour" : "no, a tie";

@@ -203,7 +203,8 @@ enum conclave_code query_task_list(const struct query *query)
     task_order_key(&prefix, params.on, owner);
     scan_begin(&scan, &prefix);
     if (params.finished_since != SCHEMA_ABSENT) {
-        /* No task has the number 0, so the scan includes all tasks with this deadline. */
+        /* Start after task number 0, which no task has, so that the scan includes all tasks with
+         * exactly this deadline. */
         struct key key = prefix;
         task_place_append(&key,
                           &(struct task_place){.finished = true, .due_ms = params.finished_since});

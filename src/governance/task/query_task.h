@@ -1,4 +1,5 @@
-/* Places in lists by deadline. Only files in this folder include this header.
+/* Paging cursors ("places") for lists that are sorted by deadline. Only files in this folder
+ * include this header.
  *
  * A place is the end of an item's key, in hexadecimal digits. A list can continue after a place
  * even if the deadline of that item has changed. */
@@ -10,8 +11,8 @@
 /* Writes the pair "place". */
 void query_write_place(struct buffer *buffer, struct slice place);
 
-/* Continues a scan after the place in the parameter `after`, whose places have `size` bytes. Does
- * nothing if it is empty. */
+/* Continues a scan after the cursor `after`, which must encode `size` bytes. Does nothing if
+ * `after` is empty. */
 enum conclave_code query_scan_after_place(const struct query *query, struct scan *scan,
                                           struct slice after, size_t size) MUST_USE;
 

@@ -4,7 +4,7 @@
 
 #include "governance/task/task.h"
 
-/* The value of an optional deadline in the indexes, so that tasks without one come last. */
+/* Stands for "no deadline" in the indexes, so that such tasks sort last. */
 #define TASK_NEVER UINT64_MAX
 
 /* A task, as stored. The slices point into the record. */
@@ -12,11 +12,11 @@ struct task {
     uint32_t number;
     struct slice on; /* its subject, such as "decision/lunch/pizza" */
     struct slice title;
-    uint32_t owner;   /* member number */
-    uint32_t author;  /* the member who added it */
+    uint32_t owner;   /* member number of the member who does the task */
+    uint32_t author;  /* member number of the member who added the task */
     uint8_t status;   /* enum task_status */
     uint64_t due_ms;  /* its deadline; 0: none */
-    uint32_t changes; /* number of its changes, including the first, which added it */
+    uint32_t changes; /* number of changes in the task's history; adding the task is the first */
     uint64_t time_ms; /* when it was added */
     uint64_t changed_ms;
 };
@@ -33,8 +33,8 @@ struct task_change {
     uint32_t position;
 };
 
-/* The state of a subject. `due_ms` and `due_task` are those of its unfinished task with the
- * earliest deadline, or TASK_NEVER and 0. */
+/* The summary of the tasks on one subject. `due_ms` and `due_task` are the deadline and the number
+ * of the unfinished task that is due first, or TASK_NEVER and 0. */
 struct task_subject {
     uint32_t tasks;
     uint32_t unfinished;
@@ -60,7 +60,7 @@ enum conclave_code task_change_load(struct kv_transaction *transaction, uint32_t
 enum conclave_code task_load_copy(struct kv_transaction *transaction, uint32_t number,
                                   struct buffer *copy, struct task *task) MUST_USE;
 
-/* Loads the state of a subject. Without a record, the subject has no tasks. */
+/* Loads the summary of the tasks on a subject. Without a record, the subject has no tasks. */
 enum conclave_code task_subject_load(struct kv_transaction *transaction, struct slice on,
                                      struct task_subject *subject) MUST_USE;
 

@@ -5,7 +5,7 @@
 
 #include "governance/state/subject.h"
 
-/* Proposals, by id. */
+/* A list of proposal ids. */
 struct task_proposals {
     uint32_t count;
     char ids[LIMIT_OPTIONS][LIMIT_ID_BYTES + 1];

@@ -7,7 +7,7 @@
 #include "governance/task/task_record.h"
 #include "governance/task/task_subject.h"
 
-/* Adds a task. `detail` may be NULL. */
+/* Adds a task to the to-do list. `detail` may be NULL. */
 static enum conclave_code add(const struct todo *todo, const char *kind, const struct task *task,
                               const char *detail)
 {
@@ -58,13 +58,13 @@ static enum conclave_code add_own(const struct todo *todo, const struct member *
     return add(todo, "task", task, NULL);
 }
 
-/* Adds at most one task more than an answer can have, so that the answer says that there are
- * more. */
+/* Adds the member's unfinished tasks. Stops at one more than fits into an answer, so that the
+ * answer can report that there are more. */
 enum conclave_code todo_tasks(const struct todo *todo)
 {
     uint32_t left = LIMIT_PAGE_ITEMS + 1;
     return member_contributes(todo->member) ? for_each_task(todo, todo->member, &left, add_own)
-                                            : CONCLAVE_OK; /* the member may not change tasks */
+                                            : CONCLAVE_OK; /* the member could not act on them */
 }
 
 /* --- Abandoned tasks --- */
@@ -89,8 +89,8 @@ static enum conclave_code add_abandoned(const struct todo *todo, const struct me
     return add(todo, "reassign", task, detail);
 }
 
-/* Reads at most one abandoned task more than an answer can have, because this scan runs for the
- * to-do list of every member. */
+/* Adds the abandoned tasks that the member can reassign. Reads at most one task more than fits into
+ * an answer, because this scan runs for the to-do list of every member. */
 enum conclave_code todo_abandoned_tasks(const struct todo *todo)
 {
     struct key prefix;

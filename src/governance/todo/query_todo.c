@@ -21,21 +21,23 @@
 /* An item, packed in the list's buffer. */
 struct entry {
     uint64_t group;
-    size_t turn;     /* 0 for votes; set by keep_first */
-    uint64_t due_ms; /* UINT64_MAX: none */
+    size_t turn;     /* priority, the lowest first; 0 for votes. Set by keep_first */
+    uint64_t due_ms; /* the item's deadline; UINT64_MAX: none */
     uint64_t since_ms;
     size_t offset, size;
 };
 
 struct todo_list {
     struct buffer items;
-    struct entry *entries; /* room for twice `limit`, and LIMIT_OPEN_POLLS */
+    struct entry *entries; /* array of 2 * limit + LIMIT_OPEN_POLLS entries */
     size_t count, limit;
-    bool all_votes;    /* votes do not count towards `limit` */
-    size_t extra;      /* number of votes that do not count towards `limit` */
-    uint32_t source;   /* number of the source that is adding items, from 1 */
-    size_t sorted;     /* entries kept by the last drop, in the order by_group; 0: no drop yet */
-    struct entry last; /* the sorted entry with the lowest priority */
+    bool all_votes;  /* votes do not count towards `limit` */
+    size_t extra;    /* number of votes that do not count towards `limit` */
+    uint32_t source; /* number of the source that is adding items, from 1 */
+    /* How many entries keep_first kept last time; they come first, sorted by_group. 0: it has not
+     * run yet. */
+    size_t sorted;
+    struct entry last; /* the kept entry with the lowest priority */
 };
 
 static enum conclave_code (*const sources[])(const struct todo *todo) = {
@@ -119,7 +121,7 @@ static enum conclave_code make_room(struct todo_list *list)
         buffer_append(&kept, list->items.data + entry->offset, entry->size);
         entry->offset = offset;
     }
-    list->last.offset = 0; /* a new entry with the same times comes after it */
+    list->last.offset = 0; /* so that a new entry with the same times sorts after it */
     sort(list, by_group);
     buffer_close(&list->items);
     list->items = kept;

@@ -71,13 +71,13 @@ enum conclave_code workflow_write(struct kv_transaction *transaction,
 
 /* --- Lists --- */
 
-/* Data that the items of one list share. */
+/* The state of a query that lists the past steps or the reviews of one proposal. */
 struct history {
     uint32_t proposal;
-    uint32_t revision; /* the newest one */
+    uint32_t revision; /* number of the proposal's newest revision */
     struct workflow_run run;
     struct track_version version;
-    struct buffer command; /* the command with the current item's reason */
+    struct buffer command; /* the command, read from the log, that has the current item's reason */
 };
 
 /* Loads the workflow run of a proposal. Returns NOT_FOUND if it is on the track `direct`. */

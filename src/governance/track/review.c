@@ -50,7 +50,8 @@ static enum conclave_code open_named(struct workflow *workflow, struct machine_c
 {
     enum conclave_code code = proposal_load(context->transaction, id, proposal);
     if (code != CONCLAVE_OK) {
-        *workflow = (struct workflow){.context = context}; /* for workflow_close */
+        /* Initialise it first, so that workflow_close is safe after an error. */
+        *workflow = (struct workflow){.context = context};
         return code == CONCLAVE_NOT_FOUND
                    ? refuse(context, REFUSAL_PROPOSAL_UNKNOWN, .proposal = id)
                    : code;

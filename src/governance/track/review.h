@@ -16,9 +16,9 @@ enum review_verdict {
 struct review {
     uint8_t verdict; /* enum review_verdict */
     uint32_t revision;
-    uint8_t step; /* its place in the track, from 0 */
+    uint8_t step; /* index of the review step in the track */
     uint64_t time_ms;
-    uint64_t index; /* place in the log of the command with the reason */
+    uint64_t index; /* log index of the command with the reviewer's reason */
     uint32_t position;
 };
 

@@ -11,7 +11,7 @@
 #include "governance/task/task.h"
 #include "governance/track/authors.h"
 
-#define KNOWN_SETS 1024u /* class sets to remember; most clusters have fewer */
+#define KNOWN_SETS 1024u /* most class sets in the cache; most clusters have fewer */
 
 /* Adds the tasks of the subject "KIND/ID". */
 static enum conclave_code add_tasks(struct kv_transaction *transaction, const char *kind,
@@ -65,7 +65,7 @@ bool reviewer_is(const struct member *member, struct slice by)
 struct known_sets {
     struct slice label;
     struct {
-        uint32_t number; /* of the set; 0: none, because sets are counted from 1 */
+        uint32_t number; /* the class set's number, from 1; 0: this entry is unused */
         bool has;
     } sets[KNOWN_SETS];
 };

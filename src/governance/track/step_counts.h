@@ -7,8 +7,8 @@
 #include "governance/track/workflow_run.h"
 
 struct step_counts {
-    uint64_t concerns;   /* open ones on the proposal */
-    uint64_t tasks;      /* on the proposal, and on the decision that accepted it */
+    uint64_t concerns;   /* open concerns about the proposal */
+    uint64_t tasks;      /* tasks on the proposal, and on the decision that accepted it */
     uint64_t unfinished; /* how many of `tasks` are unfinished */
 };
 

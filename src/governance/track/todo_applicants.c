@@ -10,7 +10,7 @@
 #include "governance/state/todo.h"
 #include "governance/track/workflow_run.h"
 
-/* Chairs see an applicant who has had no open application for this time. */
+/* An applicant appears on the chairs' to-do lists after this time without an open application. */
 #define PATIENCE_MS  (UINT64_C(7) * 24 * 3600 * 1000)
 #define DETAIL_BYTES (LIMIT_ID_BYTES + 64u)
 
@@ -140,8 +140,8 @@ static enum conclave_code remind(const struct todo *todo)
                                                  .since_ms = applicant.since_ms});
 }
 
-/* Adds at most one applicant more than an answer can have, so that the answer says that there are
- * more. */
+/* Adds the items about applicants. Stops at one more than fits into an answer, so that the answer
+ * can report that there are more. */
 enum conclave_code todo_applicants(const struct todo *todo)
 {
     struct scan scan;

@@ -9,7 +9,7 @@
 #include "governance/track/review.h"
 #include "governance/track/step_counts.h"
 
-#define DETAIL_BYTES (LIMIT_NAME_BYTES + 64u) /* the name of a step, and the reason */
+#define DETAIL_BYTES (LIMIT_NAME_BYTES + 64u) /* space for a step's name and a reason */
 
 static enum conclave_code load_proposal(const struct todo *todo, const struct workflow_run *run,
                                         struct proposal *proposal)
@@ -18,7 +18,7 @@ static enum conclave_code load_proposal(const struct todo *todo, const struct wo
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
-/* Adds a proposal. `detail` may be NULL. */
+/* Adds a proposal to the to-do list, with these times. `detail` may be NULL. */
 static enum conclave_code add_due(const struct todo *todo, const char *kind,
                                   const struct workflow_run *run, struct slice title,
                                   const char *detail, uint64_t since_ms, uint64_t due_ms)
@@ -36,7 +36,8 @@ static enum conclave_code add_due(const struct todo *todo, const char *kind,
                                                  .due_ms = due_ms});
 }
 
-/* Adds a proposal with the beginning and the deadline of its present step. `detail` may be NULL. */
+/* Adds a proposal to the to-do list, with the start and the deadline of its present step. `detail`
+ * may be NULL. */
 static enum conclave_code add(const struct todo *todo, const char *kind,
                               const struct workflow_run *run, struct slice title,
                               const char *detail)

@@ -24,7 +24,7 @@ const char *step_late_name(enum step_late late)
     return late_names[late - 1];
 }
 
-/* Returns the place of a name, counted from 1, or 0. */
+/* Returns the position of `name` in `names`, counted from 1, or 0 if it is not there. */
 static int find_name(const char *const *names, size_t count, struct slice name)
 {
     for (size_t i = 0; i < count; i++) {
@@ -135,7 +135,7 @@ static const struct codec_field work_fields[] = {
 static const struct {
     const struct codec_field *fields;
     size_t count;
-    const char *within; /* the name of the field for within_ms */
+    const char *within; /* the key from which this kind of step reads `within_ms` */
 } kinds[] = {
     {review_fields, COUNT_OF(review_fields), "within"},
     {discussion_fields, COUNT_OF(discussion_fields), "at_most"},

@@ -50,7 +50,7 @@ struct step_policy {
 struct track_step {
     struct slice name;
     enum step_kind kind;
-    uint64_t within_ms; /* `within`, `at_most` or `open_for` */
+    uint64_t within_ms; /* the step's time limit: key `within`, `at_most` or `open_for`, by kind */
     enum step_late late;
 
     /* Only in a review step. */
@@ -59,15 +59,16 @@ struct track_step {
     uint32_t objections; /* objections allowed; one more returns the proposal to its author */
     bool keep_reviews;   /* reviews count for later revisions too */
 
-    uint64_t at_least_ms; /* discussion: minimum duration */
-    uint64_t report_ms;   /* work: time between two reports; 0: none */
+    uint64_t at_least_ms; /* only in a discussion step: its minimum duration */
+    uint64_t report_ms;   /* only in a work step: time between progress reports; 0: none */
 
     /* Only in a vote step. */
-    struct slice policy; /* default for categories that are not in `policies` */
+    struct slice policy; /* the policy for categories that are not in `policies` */
     uint32_t policy_count;
     struct step_policy policies[LIMIT_STEP_POLICIES];
-    struct labels classes;     /* who votes; empty: all active members */
-    uint32_t delegation_steps; /* as in struct poll; 0: delegations do not count */
+    struct labels classes; /* the classes that may vote; empty: all active members */
+    /* Longest chain of delegates that counts; 0: delegations do not count. */
+    uint32_t delegation_steps;
     bool delegation_quorum;
 };
 
@@ -78,7 +79,7 @@ struct track {
     uint32_t category_count;
     struct slice categories[LIMIT_TRACK_CATEGORIES];
     bool admits;         /* a proposal that passes its vote makes its author an active member */
-    uint32_t step_count; /* 0: only the preset "direct" */
+    uint32_t step_count; /* 0 only for the preset track "direct" */
     struct track_step steps[LIMIT_STEPS];
 };
 

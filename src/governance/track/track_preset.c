@@ -7,8 +7,8 @@
     }
 #define DAYS(days_) (UINT64_C(24) * 3600 * 1000 * (days_))
 
-/* No preset lists categories. So proposals of programs that do not know tracks stay on `direct`,
- * whatever their category is. */
+/* No preset lists categories. So proposals from clients that do not know about tracks stay on the
+ * track `direct`, whatever their category is. */
 static const struct track_preset presets[] = {
     {TRACK_DIRECT,
      {.title = TEXT("Direct"),

@@ -72,7 +72,8 @@ static enum conclave_code check_categories(struct machine_context *context, stru
     return CONCLAVE_OK;
 }
 
-/* Replaces the categories of the version before by those of the new one. */
+/* Updates the index of categories: removes those of the track's previous version, and adds those of
+ * the new one. */
 static enum conclave_code write_categories(struct machine_context *context, struct slice id,
                                            const struct track *before, const struct track *track)
 {

@@ -6,8 +6,8 @@
 #include "governance/state/share.h"
 #include "governance/track/workflow_step.h"
 
-/* Counts a new workflow run for the member who submitted the proposal. A transfer does not move it
- * to the new author's share, because the new author has not consented. */
+/* Counts a new workflow run towards the quota (share) of the member who submitted the proposal. It
+ * stays there after a transfer, because the new author has not consented. */
 static enum conclave_code hold_share(struct machine_context *context,
                                      const struct workflow_run *run)
 {
@@ -32,7 +32,7 @@ enum conclave_code workflow_begin(struct machine_context *context, const struct 
     buffer_init(&workflow.workflow_run_bytes, KV_VALUE_BYTES);
     buffer_init(&workflow.track_bytes, KV_VALUE_BYTES);
     if (code == CONCLAVE_OK) {
-        /* `track` may point into the store. */
+        /* Copy `track`, because it may point into the store. */
         buffer_append(&workflow.workflow_run_bytes, track.data, track.size);
         code = workflow.workflow_run_bytes.status;
     }
@@ -142,8 +142,8 @@ static enum conclave_code passed(struct workflow *workflow)
     return workflow_to(workflow, next, &(struct departure){.end = end});
 }
 
-/* Handles a poll that did not pass. Imported minutes can correct earlier ones, so that a rejected
- * proposal returns to its author. */
+/* Handles a poll that did not pass. Even a rejected proposal can return to its author here, because
+ * imported minutes can correct earlier ones. */
 static enum conclave_code not_passed(struct workflow *workflow)
 {
     struct proposal proposal;

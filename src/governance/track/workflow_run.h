@@ -20,8 +20,8 @@ enum workflow_run_state {
 /* Why a proposal cannot go forward without a chair. */
 enum workflow_run_stuck {
     STUCK_NOT = 0,
-    STUCK_NO_REVIEWERS, /* fewer members may review it than must approve */
-    STUCK_OBJECTIONS,   /* too many objections, but its stage does not allow a revision */
+    STUCK_NO_REVIEWERS, /* fewer members may review the proposal than must approve it */
+    STUCK_OBJECTIONS,   /* too many objections, but the proposal's stage allows no revision */
     STUCK_NO_POLL,      /* the poll could not be opened */
     STUCK_NO_QUORUM,    /* the poll had no quorum */
     STUCK_CANCELLED,    /* the poll was cancelled */
@@ -41,34 +41,35 @@ enum step_end {
     END_DECIDED /* a poll passed before the track came to its vote */
 };
 
-/* The slices point into the store or into a copy of the record. */
+/* The progress of one proposal on its track. The slices point into the store or into a copy of the
+ * record. */
 struct workflow_run {
-    uint32_t number;    /* of the proposal */
-    struct slice id;    /* of the proposal */
-    uint32_t author;    /* member number of its author */
-    struct slice track; /* its id */
-    uint32_t version;   /* of the track */
+    uint32_t number;    /* the proposal's number */
+    struct slice id;    /* the proposal's id */
+    uint32_t author;    /* member number of the proposal's author */
+    struct slice track; /* the track's id */
+    uint32_t version;   /* the version of the track that the proposal follows */
     uint8_t state;      /* enum workflow_run_state */
     uint8_t stuck;      /* enum workflow_run_stuck */
-    uint8_t lists;      /* one bit for each list that contains the run */
-    uint8_t admits;     /* 1: an application that has not passed a vote (application.c) */
+    uint8_t lists;      /* bit i: the run is in list i (enum workflow_run_list) */
+    uint8_t admits;     /* 1: an application for membership that has not passed a vote yet */
 
     /* The present step, or the last one. */
-    uint8_t step; /* its place in the track, from 0 */
+    uint8_t step; /* the step's index in the track */
     uint8_t of;   /* number of steps in the track */
     uint8_t kind; /* enum step_kind */
-    uint8_t late; /* 1: its time is over */
+    uint8_t late; /* 1: the step's time is over */
     struct slice name;
-    uint32_t steps; /* number of steps so far, which is the step's number in the history */
+    uint32_t steps; /* steps taken so far, including this one: its number in the history */
     uint64_t since_ms;
-    uint64_t due_ms;    /* 0: none */
+    uint64_t due_ms;    /* the step's deadline; 0: none */
     uint64_t timer_ms;  /* when the next timer is due; 0: none is set */
     uint64_t report_ms; /* when the next report on the work is due; 0: none */
     uint64_t asked_ms;  /* when the oldest missing report was due; 0: none is missing */
 
     /* Only in a review step. */
     struct slice by;
-    uint32_t round; /* number of the step in which the count of reviews began */
+    uint32_t round; /* history number of the step in which the current count of reviews began */
     uint32_t approvals;
     uint32_t needed;
     uint32_t objections;
@@ -79,12 +80,12 @@ struct workflow_run {
 
 /* A step that has ended. */
 struct past_step {
-    uint8_t step; /* its place in the track, from 0 */
+    uint8_t step; /* the step's index in the track */
     uint8_t end;  /* enum step_end */
     uint64_t since_ms;
     uint64_t until_ms;
     struct slice by;    /* the chair who moved the proposal; empty: none */
-    uint64_t why_index; /* place in the log of the command with the chair's reason */
+    uint64_t why_index; /* log index of the command with the chair's reason */
     uint32_t why_position;
 };
 

@@ -63,7 +63,7 @@ enum conclave_code workflow_set_timer(struct workflow *workflow)
     const struct track_step *step = &workflow->version.track.steps[run->step];
     uint64_t soonest_ms = 0;
     enum conclave_code code = clear_timer(workflow);
-    if (code != CONCLAVE_OK || step->kind == STEP_VOTE) { /* the poll has its own deadline */
+    if (code != CONCLAVE_OK || step->kind == STEP_VOTE) { /* a vote uses its poll's deadline */
         return code;
     }
     /* A discussion never ends in the command that begins it, so it needs a timer even if at_least

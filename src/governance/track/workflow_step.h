@@ -9,8 +9,8 @@
 /* The poll of a vote step that is beginning. */
 struct workflow_vote {
     uint8_t id[LIMIT_ID_BYTES];
-    size_t id_size;     /* 0: there is none */
-    uint64_t closes_ms; /* 0: unknown, because a chair opened it */
+    size_t id_size;     /* 0: the step has no poll */
+    uint64_t closes_ms; /* the poll's deadline; 0: unknown, because a chair opened the poll */
 };
 
 /* A workflow run with its track. Both have their own copies of the records, so their slices stay
