@@ -427,7 +427,8 @@ enum conclave_code audit_entry(struct audit *audit, const struct audit_entry *en
             code = audit_record_link(audit, entry->internal_commands[i], false);
         }
     }
-    if (code == CONCLAVE_OK) { /* checked before the tree, for a more specific error */
+    /* Check the commands before the tree: their errors are more specific. */
+    if (code == CONCLAVE_OK) {
         code = process_commands(audit, entry);
     }
     if (code == CONCLAVE_OK && !audit->proof_only) {

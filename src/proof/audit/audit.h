@@ -35,9 +35,9 @@ struct audit;
 /* The first error found. */
 struct audit_fault {
     bool found;
-    uint64_t index; /* log entry; 0: none */
+    uint64_t index; /* index of the log entry with the error; 0: none */
     bool has_position;
-    uint32_t position; /* of the command in the entry */
+    uint32_t position; /* position of the faulty command in that entry */
     char text[AUDIT_FAULT_BYTES];
 };
 
@@ -55,7 +55,8 @@ struct audit_entry {
     uint32_t close_count;
     const struct audit_command *commands;
     uint32_t command_count;
-    bool with_internal_commands; /* a batch of version 2 */
+    /* The batch has format version 2, which can hold internal commands. */
+    bool with_internal_commands;
     const struct slice *internal_commands;
     uint32_t internal_count;
 };
@@ -65,29 +66,31 @@ struct audit_entry {
 struct audit_published {
     struct slice poll, question, outcome;
     uint64_t index;
-    struct audit_figures figures; /* its `outcome` is ignored */
+    struct audit_figures figures; /* the published figures; figures.outcome is ignored */
 };
 
 struct audit_summary {
-    uint8_t cluster_id[16]; /* of the current cluster */
-    uint32_t former_count;  /* number of earlier clusters whose log was restored; oldest first */
+    uint8_t cluster_id[16]; /* id of the current cluster */
+    /* Number of ids in `former`: clusters whose log this one continues, oldest first. */
+    uint32_t former_count;
     uint8_t former[GENESIS_FORMER_MAX][16];
-    /* The last recovery after the loss of a majority (genesis.h); 0: never. */
+    /* About the last recovery after the loss of a majority (common/auth/genesis.h).
+     * `recovered_index` is 0 if there was none. */
     uint64_t recovered_index, recovered_node, decided_index, signed_leaves;
     uint64_t entries, commands, refused, signatures, ballots, internal_commands;
     uint64_t polls, questions, decisions;
     uint64_t last_index;
-    uint64_t leaves; /* size of the tree computed from the log */
+    uint64_t leaves; /* size of the Merkle tree computed from the log */
     /* Leaves covered by the checkpoint that came with the log; 0: no checkpoint. */
     uint64_t final_size;
-    uint64_t covered_index;   /* last entry whose leaves it covers; 0: none */
-    uint64_t covered_time_ms; /* log time of that entry */
+    uint64_t covered_index;   /* last entry whose leaves that checkpoint covers; 0: none */
+    uint64_t covered_time_ms; /* log time of the entry `covered_index` */
     uint64_t expected;        /* number of leaves and roots that the log was compared with */
     uint64_t time_ms;         /* log time at the end of the log */
     uint64_t entry_ms;        /* log time of the last batch */
-    bool set_back;            /* log time was set back in an earlier batch */
+    bool set_back;            /* a chair set log time back before the last batch */
     uint8_t digest[16];       /* digest of the final state, as nodes report it (cluster.get) */
-    struct merkle_hash root;  /* of the tree */
+    struct merkle_hash root;  /* root of the Merkle tree computed from the log */
 };
 
 /* A deferred check of a command's signature. It passes if one of `keys` verifies the signature. */
@@ -95,11 +98,11 @@ struct audit_signature {
     uint64_t index;
     uint32_t position;
     uint32_t key_count;
-    /* the author's keys at this point in the log */
+    /* The author's public keys at this point in the log. */
     uint8_t keys[LIMIT_KEYS_IN_FORCE][AUTH_PUBLIC_KEY_BYTES];
     uint8_t signature[AUTH_SIGNATURE_BYTES];
     struct slice envelope;
-    struct slice kind, author; /* parts of `envelope` */
+    struct slice kind, author; /* the command's kind and author; they point into `envelope` */
 };
 
 /* Takes over the checks of signatures, for example to run them on other threads. The auditor
@@ -108,7 +111,8 @@ struct audit_signature {
  * fails, call audit_signature_fault for the first failure. */
 struct audit_checker {
     void *context;
-    /* `signature` is valid during the call. NULL: the auditor checks each signature at once. */
+    /* Receives a signature to check later. `signature` is valid during the call. If NULL, the
+     * auditor checks each signature at once. */
     void (*defer)(void *context, const struct audit_signature *signature);
 };
 
@@ -128,7 +132,7 @@ struct audit_options {
      * audit. NULL: memory. */
     struct kv *store;
     struct paged *heap; /* allocator of the auditor's records; NULL: ordinary memory */
-    bool proof_only;    /* skip the second opinion; read keys from the replayed state */
+    bool proof_only;    /* skip the auditor's own recount; read keys from the replayed state */
 };
 
 /* Starts an audit. Errors: NO_MEMORY. */
@@ -144,9 +148,11 @@ enum conclave_code audit_expect_note(struct audit *audit, struct slice note) MUS
 enum conclave_code audit_expect_proven(struct audit *audit, const struct audit_expected *expected)
     MUST_USE;
 
-/* Adds a link that came with a checkpoint (common/auth/signers.h). Before the first entry, it means
- * that the checkpoint is signed by a later signer set, which the log itself will name. Before
- * audit_covered, the link may be later than the end of the log. Errors are those of audit_entry. */
+/* Adds a link (a signed change of the signer set, common/auth/signers.h) that came with a
+ * checkpoint. A call before the first entry only notes that a later signer set than the first has
+ * signed the checkpoint; the log itself will name that set. After the last entry and before
+ * audit_covered, the link may be one that comes after the end of the log. Errors are those of
+ * audit_entry. */
 enum conclave_code audit_expect_link(struct audit *audit, struct slice link) MUST_USE;
 
 /* Check an entry or a decision. After NOT_PROVEN, audit_fault returns the fault. Other errors:

@@ -10,16 +10,17 @@ enum audit_scope {
     AUDIT_SCOPE_ALL,
     AUDIT_SCOPE_CATEGORY,
     AUDIT_SCOPE_POLL,
-    AUDIT_SCOPE_NONE /* marks the head of a member's list, which is not a delegation */
+    AUDIT_SCOPE_NONE /* not a delegation: the dummy head of a member's list */
 };
 
 /* The delegation of one member for one scope. */
 struct audit_delegation {
     uint32_t member;
-    uint8_t scope;                 /* enum audit_scope */
-    char id[LIMIT_ID_BYTES + 1];   /* of the poll or category; "": all polls */
-    const struct audit_person *to; /* NULL: nobody votes for the member in this scope */
-    uint64_t until_ms;             /* the last moment in force; 0: no end */
+    uint8_t scope;               /* enum audit_scope */
+    char id[LIMIT_ID_BYTES + 1]; /* id of the poll or category; "": all polls */
+    /* The delegate; NULL: nobody votes for the member in this scope. */
+    const struct audit_person *to;
+    uint64_t until_ms; /* the last moment in force; 0: no end */
     bool ended;
     struct audit_delegation *next;
     struct audit_delegation *next_of_member;
@@ -27,7 +28,7 @@ struct audit_delegation {
 
 struct audit_delegations {
     struct paged *heap;          /* allocator of the records; NULL: ordinary memory */
-    struct audit_index by_scope; /* by member, scope and id */
+    struct audit_index by_scope; /* finds a delegation by member, scope and id */
     struct audit_delegation *first;
 };
 
@@ -47,12 +48,13 @@ void audit_delegations_revoke(struct audit_delegations *delegations, uint32_t me
 
 /* A closing poll in which delegations count. */
 struct audit_closing {
-    const char *poll, *category; /* "": no category */
-    uint64_t steps;              /* limit of delegates between a voter and the ballot that counts */
-    uint64_t time_ms;            /* when it closed, or its deadline if earlier */
+    const char *poll, *category; /* the poll's id, and its category or "" */
+    uint64_t steps;              /* longest chain of delegates that counts */
+    uint64_t time_ms;            /* when the poll closed, or its deadline if that is earlier */
 };
 
-/* Sets `delegate` or `lost` of each voter without a ballot. */
+/* Follows the delegations of each voter without a ballot. Sets the voter's `delegate`, or `lost` to
+ * the reason why no delegate's ballot counts. */
 void audit_delegations_resolve(const struct audit_delegations *delegations,
                                const struct audit_closing *closing, struct audit_roll *roll);
 

@@ -54,8 +54,8 @@ static void add_gates(const struct audit_contest *contest, const struct audit_ma
     }
 }
 
-/* Returns the assumed ballot of an absent voter who supports all options, or opposes all. A ranking
- * against them has `none` in the first place, and all options share the next rank. */
+/* Returns the assumed ballot of an absent voter who supports all options (`favour`), or opposes
+ * all. In a ranking, all options share one rank, and `none` comes after or before them. */
 static struct audit_marks marks_of_rest(const struct audit_rule *rule,
                                         const struct audit_contest *contest,
                                         const struct audit_voter *voter, unsigned question,
@@ -201,7 +201,7 @@ static void fill_seats(const struct audit_rule *rule, const struct audit_contest
 
 /* --- The outcome --- */
 
-/* Sets the support of the leading option, if the method has such a figure. */
+/* Sets the figure `support` for the leading option, if the method has such a figure. */
 static void set_support(const struct audit_rule *rule, const struct audit_contest *contest,
                         struct audit_result *result)
 {
@@ -303,7 +303,7 @@ static bool same_gates(const struct audit_rule *rule, const struct audit_result 
  * option, and with all of them opposing every option. */
 struct scenarios {
     struct audit_result now, favour, against;
-    uint64_t rest; /* weight of the voters without a ballot */
+    uint64_t rest; /* total weight of the voters without a ballot */
 };
 
 /* Returns whether approvals or scores can no longer change who wins. */

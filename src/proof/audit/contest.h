@@ -7,9 +7,9 @@
 #include "proof/audit/count.h"
 
 struct audit_contest {
-    uint32_t options; /* 0: the question has no options */
+    uint32_t options; /* number of options; 0: the question has none */
     uint32_t seats;
-    uint32_t number; /* index into the marks of a ballot */
+    uint32_t number; /* index among the poll's questions with options, and into a ballot's marks */
 };
 
 enum audit_tie_by {
@@ -20,7 +20,7 @@ enum audit_tie_by {
 
 /* A tie for seats, or for the next transfer or exclusion of an stv count. */
 struct audit_tie {
-    uint32_t stage; /* stv: number of the stage; 0: the tie was for the last seats */
+    uint32_t stage; /* stv: the stage, from 1, whose transfer the tie decided; otherwise 0 */
     uint32_t seats; /* number of seats for which the options tied; not set for stv */
     enum audit_tie_by by;
     bool out; /* `chosen` was excluded; false: `chosen` won the tie */
@@ -44,24 +44,26 @@ struct audit_stage {
 /* The result of a question with several options. Figures by option are weights. */
 struct audit_result {
     struct audit_figures figures;
-    /* Depends on the method: approvals, sums of scores, ballots that rank the option, or first
-     * places. */
+    /* The votes of each option. By method: approvals, sums of scores, ballots that rank the option,
+     * or first places. */
     uint64_t votes[LIMIT_OPTIONS];
     uint64_t carried[LIMIT_OPTIONS]; /* the part of `votes` that delegates carried */
-    uint64_t vetoes[LIMIT_OPTIONS], approvals[LIMIT_OPTIONS], objections[LIMIT_OPTIONS]; /* heads */
-    uint64_t of;                     /* the greatest possible value of `votes` */
-    uint32_t passes;                 /* the options that may win */
+    /* Each option's vetoes and expert reviews, by number of voters, not by weight. */
+    uint64_t vetoes[LIMIT_OPTIONS], approvals[LIMIT_OPTIONS], objections[LIMIT_OPTIONS];
+    uint64_t of;                     /* the total of which an option's votes are a share */
+    uint32_t passes;                 /* bit mask of the options that may win */
     uint32_t leaders[LIMIT_OPTIONS]; /* options with a seat by the count alone, in order */
     uint32_t leader_count;
     bool tied; /* seats depend on a tie that nothing resolves */
     struct audit_tie ties[AUDIT_TIES_MAX];
     uint32_t tie_count;
-    /* ranked */
+    /* For the method `ranked`: */
     uint64_t pairs[AUDIT_PLACES][AUDIT_PLACES]; /* pairs[x][y]: ballots that prefer x to y */
     uint64_t paths[LIMIT_OPTIONS][LIMIT_OPTIONS];
-    uint32_t place[LIMIT_OPTIONS]; /* from 1; 0: not in `passes`. Also set for approval and score */
-    /* stv */
-    uint64_t quota; /* votes */
+    /* Each option's final place, from 1; 0: not in `passes`. Also set for approval and score. */
+    uint32_t place[LIMIT_OPTIONS];
+    /* For the method `stv`: */
+    uint64_t quota; /* votes that elect an option, in whole votes */
     struct audit_stage stages[AUDIT_STAGES_MAX];
     uint32_t stage_count;
 };
@@ -71,7 +73,8 @@ void audit_contest_count(const struct audit_roll *roll, const struct audit_rule 
                          const struct audit_contest *contest, unsigned question, bool cancelled,
                          struct audit_result *result);
 
-/* Returns true if this question permits the poll to close early. */
+/* Returns true if no further ballot can change the result, so that this question lets the poll
+ * close early. */
 bool audit_contest_settled(const struct audit_roll *roll, const struct audit_rule *rule,
                            const struct audit_contest *contest, unsigned question);
 

@@ -11,11 +11,12 @@
 #include "proof/audit/times.h"
 #include "proof/audit/tracks.h"
 
-/* Stands in for the auditor's own records in an audit without a second opinion (replayed.c). */
+/* Member data read from the replayed state. Used instead of the auditor's own records if the audit
+ * is `proof_only` (replayed.c). */
 struct audit_replayed {
-    struct audit_person member; /* the result of the last audit_member */
-    struct buffer keys;         /* its keys */
-    bool within_entry;          /* the commands of the last replayed entry are being checked */
+    struct audit_person member; /* the member that audit_member returned last */
+    struct buffer keys;         /* the array to which member.keys points */
+    bool within_entry;          /* true while the commands of the last replayed entry are checked */
     struct buffer new_keys;     /* the keys that the entry's accepted commands have named so far */
     char chair_role[1][LIMIT_LABEL_BYTES + 1];
 };
@@ -23,13 +24,13 @@ struct audit_replayed {
 struct audit {
     bool proof_only;
     struct audit_replayed replayed;
-    bool has_cluster; /* genesis was read */
+    bool has_cluster; /* the genesis command has been read */
     bool wants_cluster;
     uint8_t wanted_id[AUTH_CLUSTER_ID_BYTES];
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
     struct audit_checker checker;
-    uint64_t founded_index; /* last entry that founded or restored a cluster */
-    uint64_t batch_index;   /* last batch */
+    uint64_t founded_index; /* index of the last entry that founded or restored a cluster */
+    uint64_t batch_index;   /* index of the last entry that was a batch */
     struct audit_people people;
     struct audit_policies policies;
     struct audit_polls polls;
@@ -40,15 +41,16 @@ struct audit {
     struct audit_replay replay;
     struct audit_signers founders; /* signer set at the start of the current cluster */
     struct audit_signers signers;  /* signer set at the current entry */
-    bool note_linked;              /* the checkpoint is signed by a later signer set */
-    bool note_proven;              /* that signer set was found in the log */
-    bool note_waits;               /* the checkpoint belongs to a later cluster */
-    struct codec_error no_note;    /* why the checkpoint could not be verified */
-    struct codec_error no_nodes;   /* why there is no valid signer set */
-    struct buffer note;            /* checkpoint that came with the log; empty: none */
-    struct buffer batch;           /* temporary buffer */
-    struct slice *items;           /* temporary array of LIMIT_BATCH_COMMANDS */
-    struct audit_key_check key_checks[LIMIT_BATCH_COMMANDS]; /* of the present entry */
+    bool note_linked; /* the checkpoint `note` is signed by a later signer set than `founders` */
+    bool note_proven; /* a signer set from the log has verified that checkpoint */
+    /* The checkpoint names another cluster, so it waits for a restore in the log. */
+    bool note_waits;
+    struct codec_error no_note;  /* why the checkpoint could not be verified */
+    struct codec_error no_nodes; /* why there is no valid signer set */
+    struct buffer note;          /* checkpoint that came with the log; empty: none */
+    struct buffer batch;         /* temporary buffer */
+    struct slice *items;         /* temporary array of LIMIT_BATCH_COMMANDS slices */
+    struct audit_key_check key_checks[LIMIT_BATCH_COMMANDS]; /* one for each command of the entry */
     struct audit_summary summary;
     struct audit_fault fault;
 };
@@ -59,14 +61,14 @@ struct audit_case {
     uint64_t index;
     uint32_t position;
     struct slice bytes;
-    enum conclave_code code; /* as exported and as replayed */
+    enum conclave_code code; /* the command's result, on which the export and the replay agree */
     const struct envelope *envelope;
     struct audit_person *author;
-    struct audit_key *signer; /* the key that signed a member.rotate-key */
+    struct audit_key *signer; /* the key that signed; set only for member.rotate-key */
     struct codec_error error;
 };
 
-/* Record the first error. Return NOT_PROVEN. */
+/* Record the audit's first error, at a command or at a log entry. Both return NOT_PROVEN. */
 enum conclave_code audit_fault_of(const struct audit_case *command, const char *text);
 enum conclave_code audit_fault_at(struct audit *audit, uint64_t index, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
@@ -168,7 +170,8 @@ enum conclave_code audit_workflow_run_finish(struct audit *audit) MUST_USE;
 enum conclave_code audit_settle(struct audit *audit, const struct audit_poll *poll) MUST_USE;
 enum conclave_code audit_check_people(struct audit *audit) MUST_USE;
 
-/* Updates how far the checkpoint covers the log. Called after each batch. */
+/* Updates `covered_index` and `covered_time_ms` of the summary: how far the checkpoint covers the
+ * log. Called after each batch. */
 void audit_note_covered(struct audit *audit, uint64_t index);
 
 /* Compare the tree with what nodes have signed, after an entry and at the end of the log. */

@@ -18,11 +18,11 @@ enum audit_choice {
 struct audit_answer {
     uint8_t choice; /* enum audit_choice */
     bool veto;
-    int8_t review; /* 1 approve, -1 object */
+    int8_t review; /* an expert's review: 1 approves, -1 objects, 0: none */
     uint16_t score;
 };
 
-#define AUDIT_PLACES (LIMIT_OPTIONS + 1u) /* the options of a question, and `none` after them */
+#define AUDIT_PLACES (LIMIT_OPTIONS + 1u) /* all options of a question, plus one for `none` */
 
 /* A voter's answer, vetoes and reviews about the options of a question. Options are named by their
  * place in the listed order. A set of options is a mask. */
@@ -47,14 +47,14 @@ enum audit_lost {
 /* An entry of a poll's roll. */
 struct audit_voter {
     uint32_t member; /* member number */
-    bool elector;    /* false: only an expert */
+    bool elector;    /* may vote; false: may only review, as an expert */
     uint8_t lost;    /* enum audit_lost; set when the poll closes */
     uint64_t weight;
     uint64_t vetoer; /* bit q: in the veto class of question q */
     uint64_t expert; /* bit q: expert in the domain of question q */
     /* The answers in the voter's valid ballot, one for each question; NULL without a ballot. */
     struct audit_answer *answers;
-    struct audit_marks *marks; /* of the valid ballot, one for each question with options */
+    struct audit_marks *marks; /* the ballot's marks, one for each question with options */
     /* The voter whose ballot also counts for this one, or NULL. Set when the poll closes. */
     const struct audit_voter *delegate;
 };
@@ -66,8 +66,8 @@ struct audit_roll {
     struct paged *heap;     /* allocator of the voters and their ballots; NULL: ordinary memory */
 };
 
-/* Returns the voter at a place of the roll. Loops use it, because it enforces the limit on resident
- * memory (common/base/resident.h). */
+/* Returns the voter with the index `place` on the roll. Loops over the roll use this function,
+ * because it enforces the limit on resident memory (common/base/resident.h). */
 static inline struct audit_voter *audit_roll_at(const struct audit_roll *roll, size_t place)
 {
     if (roll->heap != NULL) {
@@ -79,7 +79,7 @@ static inline struct audit_voter *audit_roll_at(const struct audit_roll *roll, s
 /* Returns the voter with this member number, or NULL. */
 struct audit_voter *audit_roll_find(const struct audit_roll *roll, uint32_t member);
 
-/* The number of voters with each answer, and their weight. */
+/* For each answer: [0] is the number of voters who gave it, and [1] their weight. */
 struct audit_votes {
     uint64_t yes[2], no[2], abstain[2], scored[2], score_sum;
 };
@@ -92,9 +92,9 @@ struct audit_figures {
     uint64_t roll_heads, roll_weight, roll_veto_class, roll_experts;
     uint64_t support[2], quorum[2], veto[2]; /* each is a fraction: numerator and denominator */
     uint64_t approvals, objections;
-    uint64_t veto_answered;     /* answers of members in the veto's class */
+    uint64_t veto_answered;     /* number of members of the veto class who answered */
     struct audit_votes carried; /* votes that delegates cast for voters without a ballot */
-    const char *outcome;        /* static text of count.c or contest.c */
+    const char *outcome;        /* the outcome's name, such as "passed"; a static string */
 };
 
 /* Counts a question without options. */
@@ -122,7 +122,8 @@ void audit_count_answers(const struct audit_roll *roll, const struct audit_rule 
 bool audit_count_quorate(const struct audit_roll *roll, const struct audit_rule *rule,
                          struct audit_figures *figures);
 
-/* Returns the outcome that the vetoes lead to, or NULL. Sets the denominator in figures->veto. */
+/* Returns the outcome that the vetoes lead to, or NULL if there are too few. Sets the denominator
+ * in figures->veto. */
 const char *audit_count_vetoed(const struct audit_rule *rule, struct audit_figures *figures);
 bool audit_count_reviewed(const struct audit_rule *rule, const struct audit_figures *figures);
 

@@ -1,5 +1,5 @@
-/* Implements the expectations. They are kept sorted, because each of many leaves is looked up among
- * few expectations. */
+/* See expect.h. The expected hashes are kept sorted, because every leaf of the log is looked up
+ * among them. */
 #include "proof/audit/expect.h"
 
 #include <string.h>
@@ -33,7 +33,7 @@ enum conclave_code audit_expect_add(struct audit_expect *expect, const struct au
     return CONCLAVE_OK;
 }
 
-/* Finds the first expectation at `at` or later. */
+/* Returns the index of the first expectation whose `at` is at least this one. */
 static size_t first_from(const struct audit_expect *expect, uint64_t at)
 {
     size_t low = 0;

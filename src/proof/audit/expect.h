@@ -11,13 +11,13 @@
 #define AUDIT_EXPECT_NAME_BYTES 128u
 
 struct audit_expected {
-    bool is_leaf; /* false: a root */
+    bool is_leaf; /* `hash` is that of a leaf; false: of a root */
     uint64_t at;  /* number of the leaf, or size of the tree */
     struct merkle_hash hash;
-    char name[AUDIT_EXPECT_NAME_BYTES]; /* source of the expectation, for users */
+    char name[AUDIT_EXPECT_NAME_BYTES]; /* where the hash came from, for error messages */
 };
 
-/* A list of expectations. Start with zeros. */
+/* The expected hashes, sorted by `at`. A struct of zeros is an empty list. */
 struct audit_expect {
     struct audit_expected *items; /* owned */
     size_t count, capacity;

@@ -18,7 +18,7 @@ enum conclave_code audit_figures_write(struct buffer *buffer, const struct audit
 /* The first difference between the auditor's count and the replayed state. */
 struct audit_mismatch {
     char path[AUDIT_PATH_BYTES]; /* such as "result.pairs.a.b"; "": no difference */
-    char said[64], is[64];       /* the two differing values, as text */
+    char said[64], is[64];       /* the replayed state's value and the auditor's, as text */
 };
 
 /* Compares the written count with the answer to decision.get. Errors: NO_MEMORY. */

@@ -255,10 +255,11 @@ static void write_carried(const struct writing *writing)
 /* A delegate whose ballot also counted for absent members. */
 struct carrier {
     uint32_t member;
-    uint64_t carried[2]; /* heads and weight */
+    uint64_t carried[2]; /* number and weight of those absent members */
 };
 
-/* Orders carriers by weight, then by heads, then by admission. */
+/* Orders delegates by the weight that they carried, then by the number of votes, then by member
+ * number. */
 static int compare_carriers(const void *left, const void *right)
 {
     const struct carrier *one = left;

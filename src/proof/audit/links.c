@@ -5,7 +5,7 @@
 
 #include "proof/audit/replaced.h"
 
-#define RULES_UNSAID    2u /* default for a genesis without a version */
+#define RULES_UNSAID    2u /* state machine version of a genesis that names none */
 #define RULES_UPHOLDING 4u /* first version in which only a passed question supersedes */
 
 void audit_links_close(struct audit_links *links)
@@ -231,9 +231,10 @@ static enum conclave_code settle(const struct audit_links *links, const struct a
         return CONCLAVE_OK;
     }
     if (strcmp(old->proposal, matter->proposal) != 0) {
-        return CONCLAVE_OK; /* the poll was opened under an earlier version, about another matter */
+        return CONCLAVE_OK; /* versions 2 and 3 let a question name an unrelated decision */
     }
-    /* A poll opened under an earlier version may name a question without a decision. */
+    /* Only a decision in force can be upheld. A poll that opened under version 2 or 3 may name one
+     * that is not. */
     bool upheld = matter->proposal[0] == '\0' ? old->in_force : matter->was_in_force;
     if (strcmp(outcome, "passed") == 0 || !upheld || matter->imported) {
         old->superseded_by = matter;

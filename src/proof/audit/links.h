@@ -16,7 +16,7 @@
 #include "common/codec/envelope.h"
 
 #define AUDIT_LINK_ID_BYTES (2u * LIMIT_ID_BYTES + 2u) /* "poll/question", with its NUL */
-#define AUDIT_UPHELD_MAX    100u                       /* the oldest ones are kept */
+#define AUDIT_UPHELD_MAX    100u /* most items in `upheld_by`; later ones are dropped */
 
 /* The numbers of tasks on a decision or proposal. */
 struct audit_work {
@@ -28,25 +28,27 @@ struct audit_work {
 struct audit_matter {
     char id[AUDIT_LINK_ID_BYTES];
     char proposal[LIMIT_ID_BYTES + 1]; /* "": none */
-    bool imported;                     /* its poll is imported: it supersedes without passing */
-    bool decided;                      /* its poll was closed or cancelled */
+    bool imported; /* from imported minutes, so it supersedes even if it does not pass */
+    bool decided;  /* its poll was closed or cancelled */
     bool passed;
-    /* Whether a decision is in force on the question's proposal: before its poll opened, and now.
-     * Without a proposal: whether the question itself is such a decision. */
+    /* For a question about a proposal: whether any decision on that proposal was in force before
+     * the poll opened, and whether one is now. For other questions, `in_force` says whether the
+     * question itself is a decision in force. */
     bool was_in_force, in_force;
     bool as_option; /* the decision in force rejected the proposal as one of several options */
-    struct audit_matter *supersedes; /* the decision that it names, or NULL */
+    struct audit_matter *supersedes; /* the decision that the question asks to supersede, or NULL */
     const struct audit_matter *superseded_by;
-    const char *replaced_by; /* the proposal of superseded_by, if it replaced this one; or NULL */
-    const struct audit_matter **upheld_by; /* owned; the oldest first */
+    const char *replaced_by; /* id of the proposal that replaced this one's proposal, or NULL */
+    /* Owned; failed attempts to supersede it, oldest first. */
+    const struct audit_matter **upheld_by;
     uint32_t upheld_count;
     struct audit_work work;
     /* For an option, the record of its question. For a question, this record itself. */
     struct audit_matter *question;
-    uint32_t option;                  /* place of the option in its question */
-    struct audit_matter *next_option; /* the question's options with proposals, in order */
+    uint32_t option;                  /* for an option: its index in the question */
+    struct audit_matter *next_option; /* list of the question's options that have a proposal */
     bool has_free_winner;             /* an option without a proposal won */
-    struct audit_matter *next;        /* in the order of opening */
+    struct audit_matter *next;        /* list of all records, in the order of opening */
 };
 
 struct audit_links {

@@ -6,8 +6,8 @@
 static const char not_an_option[] = "it names something that is no option";
 static const char named_twice[] = "it names an option twice";
 
-/* Returns the place of an option. `none` has the place after the last option, if it can be
- * ranked. */
+/* Returns the index of the option `id`. If `none` can be ranked, its index follows that of the last
+ * option. */
 static uint32_t place_of(const struct audit_question *question, const msgpack_object *id)
 {
     for (uint32_t i = 0; i < question->contest.options; i++) {

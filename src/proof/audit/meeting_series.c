@@ -159,7 +159,8 @@ bool audit_series_is_pending(const struct audit_series *series,
 /* Returns the first regular day that has no exception, and whose occurrence is not over. */
 static int64_t next_regular_day(const struct audit_series *series, int64_t now_ms)
 {
-    /* An occurrence lasts at most a week, and an offset is less than a day. */
+    /* Start 9 days ago. No earlier occurrence can still be running, because one lasts at most a
+     * week, and a zone's offset is less than a day. */
     bool is_endless = series->for_ms == ENDLESS_MS;
     int64_t number = is_endless ? 0 : number_near(series, now_ms / AUDIT_DAY_MS - 9);
     int64_t day;

@@ -21,7 +21,7 @@ enum audit_meeting_repeat {
     AUDIT_MEETING_MONTHLY
 };
 
-/* All zeros: no zone, which counts as UTC. */
+/* A time zone, as a list of offsets from UTC. All zeros mean no zone, which counts as UTC. */
 struct audit_zone {
     char name[LIMIT_ZONE_NAME_BYTES + 1];
     uint32_t change_count;
@@ -31,11 +31,11 @@ struct audit_zone {
 
 struct audit_exception {
     int64_t day;
-    int64_t moved_ms; /* 0: cancelled */
+    int64_t moved_ms; /* new start of the occurrence; 0: it is cancelled */
 };
 
 struct audit_series {
-    int64_t at_ms, local_ms; /* the first occurrence */
+    int64_t at_ms, local_ms; /* start of the first occurrence, in UTC and as a local time */
     uint64_t for_ms;
     enum audit_meeting_repeat repeat;
     struct audit_zone zone;
@@ -53,7 +53,8 @@ int64_t audit_day_of_month(int64_t day);
 /* Returns whether the meeting repeats, and has an occurrence with this regular day. */
 bool audit_series_has_day(const struct audit_series *series, int64_t day);
 
-/* Return the regular beginning of the occurrence of a day, as a local time and in UTC. */
+/* Return the scheduled start of the occurrence on `day`, ignoring exceptions: as a local time, and
+ * in UTC. */
 int64_t audit_series_local(const struct audit_series *series, int64_t day);
 int64_t audit_series_regular(const struct audit_series *series, int64_t day);
 

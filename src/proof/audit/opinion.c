@@ -162,8 +162,9 @@ enum conclave_code audit_opinion_command(struct audit_case *command)
     return command->code == CONCLAVE_OK ? handle_accepted(command) : handle_refused(command);
 }
 
-/* Adds the polls that the cluster opened before the command. A command about a proposal can open a
- * poll itself. Such a poll is added before the next command, or at the end of the entry. */
+/* Adds the polls that the cluster opened before this command. A command about a proposal can itself
+ * cause a poll to open. That poll is added only before the next command, or at the end of the
+ * entry. */
 enum conclave_code audit_opinion_before(const struct audit_case *command)
 {
     struct slice kind = command->envelope->kind;

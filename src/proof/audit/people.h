@@ -28,8 +28,8 @@ struct audit_person {
     bool revoked;
     uint64_t weight;
     bool active;
-    bool applies;  /* an applicant */
-    bool historic; /* can only vote in imported polls */
+    bool applies;  /* the member is an applicant */
+    bool historic; /* author of imported ballots, who can vote only in imported polls */
     bool is_model;
     char *model; /* owned; the name of the model, or NULL */
     struct audit_labels classes, roles;

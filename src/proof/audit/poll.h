@@ -14,7 +14,7 @@
 #include "common/base/buffer.h"
 #include "common/kv/kv.h"
 
-/* The first 80 bytes of a text, for "%.*s". */
+/* Expands to the two arguments that "%.*s" needs for a slice. Prints at most 80 bytes. */
 #define SHOWN(text) (int)((text).size < 80 ? (text).size : 80), (const char *)(text).data
 
 struct audit_option {
@@ -29,9 +29,9 @@ struct audit_question {
     struct audit_rule rule;
     struct audit_contest contest;
     struct audit_option *options; /* owned, in the listed order; NULL: the question has none */
-    const char *outcome;          /* static text, set when the poll is no longer open */
-    uint32_t winners;             /* the options that won by the count alone */
-    bool published;               /* its decision was compared */
+    const char *outcome;          /* the outcome's name, a static string; set when the poll ends */
+    uint32_t winners; /* bit mask of the options that lead before quorum, vetoes and reviews */
+    bool published;   /* the published decision has been compared with this count */
 };
 
 enum audit_poll_state {
@@ -59,8 +59,8 @@ struct audit_poll {
     uint64_t delegation_steps; /* 0: delegations do not count */
     bool carried_in_quorum;    /* votes carried by delegates count for the quorum */
     uint32_t roll;             /* number of its roll (roll.h) */
-    size_t voter_count;        /* on the roll */
-    uint64_t cast_count;       /* ballots, including those that were replaced */
+    size_t voter_count;        /* number of members on the roll */
+    uint64_t cast_count;       /* number of ballots, including those that a revote replaced */
     uint8_t asked[32];         /* hash of the questions; set by audit_record_asked */
     struct audit_poll *next;   /* in the order of opening */
 };
@@ -69,7 +69,7 @@ struct audit_polls {
     struct kv *store;   /* stores rolls, ballots and counts (notes.h) */
     struct paged *heap; /* allocator of the polls, shared with the members */
     const struct audit_people *people;
-    size_t sheet_bytes; /* memory for the answers of a poll while it is counted */
+    size_t sheet_bytes; /* memory budget for the answers of a poll while it is counted */
     struct audit_index by_id;
     struct audit_poll *first, **last;
     size_t count;

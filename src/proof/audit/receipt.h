@@ -18,9 +18,10 @@ enum conclave_code audit_genesis(struct slice command, struct checkpoint_nodes *
 struct audit_signers {
     struct checkpoint_nodes nodes;     /* current signers */
     struct signer_set set;             /* the same nodes, with the number of the set */
-    char by_chair[LIMIT_ID_BYTES + 1]; /* the chair who last signed a link; "": none */
+    char by_chair[LIMIT_ID_BYTES + 1]; /* the last chair who signed a change of the set; "": none */
     char first_chair[LIMIT_ID_BYTES + 1];
-    /* The first chair, whose key is proven by the cluster id, and a chair named by the user. */
+    /* The keys of the chairs who are trusted to change the set: the first chair, whose key the
+     * cluster id proves, and optionally one that the user names. */
     struct signers_chair chairs[2];
     unsigned chair_count;
 };

@@ -12,7 +12,7 @@ struct replaying {
     struct audit_replay *replay;
     uint64_t index, time_ms;
     const struct batch *batch;
-    uint32_t decided; /* commands so far */
+    uint32_t decided; /* number of the batch's commands decided so far */
     enum conclave_code failure;
 };
 
@@ -180,7 +180,8 @@ static enum conclave_code note_ended_step(struct audit_workflows *workflows, uin
     return CONCLAVE_OK;
 }
 
-/* Returns true if the packed event begins with `start`, the pair that has its type. */
+/* Returns true if the packed event begins with `start`, the packed key "type" and its value. This
+ * tells the event's type without decoding it. */
 static bool begins_with(struct slice event, const char *start)
 {
     size_t size = strlen(start);

@@ -16,7 +16,8 @@
 #include "proof/record/leaf.h"
 #include "proof/record/tree.h"
 
-/* A poll that an entry opened. `position` counts the entry's commands that were decided before. */
+/* A poll that an entry opened. `position` is the number of the entry's commands that were decided
+ * before the poll opened. */
 struct audit_opened_poll {
     uint32_t position;
     char id[LIMIT_ID_BYTES + 1];
@@ -32,7 +33,7 @@ struct audit_opened {
 /* A change that the state machine made to a proposal's step, from the event proposal.step. A step
  * ended, another one began, or both. */
 struct audit_ended_step {
-    uint32_t position; /* as in struct audit_opened_poll */
+    uint32_t position; /* number of the entry's commands decided before this change */
     char proposal[LIMIT_ID_BYTES + 1];
     char end[16];                  /* why a step ended; "": no step ended */
     char step[LIMIT_ID_BYTES + 1]; /* the step that began; "": no step began */
@@ -46,10 +47,10 @@ struct audit_workflows {
 };
 
 /* A signature check that the state machine (governance/member/member_signature.h) leaves to the
- * auditor, because the auditor checks all signatures anyway, in parallel. The state machine looks
- * for a forgery only where the export says `bad_signature`. If a key of the author is no longer in
- * force and the export shows the command as accepted, the state machine only lists the keys that it
- * would try. */
+ * auditor, which checks all signatures anyway, in parallel. The state machine itself checks for a
+ * forgery only where the export says `bad_signature`. It also has to check that a key in force
+ * signed, if the author has former keys. For a command that the export shows as accepted, it puts
+ * the keys in force into `keys` instead. */
 struct audit_key_check {
     bool accepted;      /* the export shows the command as accepted; set before the replay */
     bool disputed;      /* the export says `bad_signature`; set before the replay */
@@ -62,23 +63,26 @@ struct audit_key_check {
 struct audit_replay {
     struct kv *kv;  /* stores the replayed state */
     struct kv *own; /* equals `kv` if the replay opened it and must close it; else NULL */
-    /* Not owned; one for each command of the entry. NULL: the state machine runs its checks. */
+    /* One for each command of the entry; not owned. If NULL, the state machine checks all
+     * signatures itself. */
     struct audit_key_check *key_checks;
     /* Results of the last entry. */
     uint32_t command_count;
     enum conclave_code codes[LIMIT_BATCH_COMMANDS];
     uint64_t entry_ms;  /* log time of the entry */
-    uint64_t time_ms;   /* log time after the entry */
-    struct parts parts; /* the parts that verified warrants have set aside */
+    uint64_t time_ms;   /* log time after the entry; earlier than `entry_ms` if it was set back */
+    struct parts parts; /* the parts of the entry that a chair has validly set aside */
     struct audit_opened opened;
     struct audit_workflows workflows;
 
     struct audit_expect expect;
     struct merkle_tree tree;
-    /* The first expectation that the tree does not meet, and the leaf that broke it. NULL: none. */
+    /* The first expected hash that the tree does not match, or NULL. `broken_at` is the number of
+     * the leaf at which this was found. */
     const struct audit_expected *broken;
     uint64_t broken_at;
-    /* Position of that leaf's command; UINT32_MAX: the leaf has no command. */
+    /* Position of the command of the leaf `broken_at` in its entry; UINT32_MAX: the leaf has no
+     * command. */
     uint32_t broken_position;
     struct buffer leaf;      /* temporary buffer */
     struct merkle_tree kept; /* a second copy of the tree, as nodes store it in their state */

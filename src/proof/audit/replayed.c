@@ -31,8 +31,8 @@ static bool is_new_key(const struct audit_replayed *replayed, struct slice key)
 /* Adds a key from the answer to member.get, which shows the state after the whole entry.
  *
  * A key that this entry adds is left out until its command has been checked. Otherwise a stranger
- * could sign the command that adds their key with that key. A key that this entry ends still
- * counts, because the state machine itself checks the commands after its end. */
+ * could add their own key by a command signed with that same key. A key that this entry ends still
+ * counts, because the state machine itself checks the commands that come after the key's end. */
 static void add_key(struct audit *audit, const msgpack_object *item)
 {
     struct audit_replayed *replayed = &audit->replayed;
@@ -82,7 +82,7 @@ enum conclave_code audit_member(struct audit *audit, struct slice id, struct aud
     }
     codec_tree_close(&tree);
     buffer_close(&answer);
-    /* If the member has no keys yet, a later command of this entry admits them. */
+    /* A member without keys at this point is admitted only by a later command of this entry. */
     bool found = code == CONCLAVE_OK && audit->replayed.member.key_count > 0;
     *person = found ? &audit->replayed.member : NULL;
     return audit_is_failure(code) ? code : CONCLAVE_OK;

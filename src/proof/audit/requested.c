@@ -94,7 +94,7 @@ static void write_delegation(struct buffer *body, const msgpack_object *delegati
     codec_write_bool(body, value_true(value_get(delegation, "quorum")));
 }
 
-/* Writes the poll as the body of a poll.open. */
+/* Converts the poll from the replayed state into the body of a poll.open that would open it. */
 static void write_body(struct buffer *body, const msgpack_object *poll)
 {
     struct slice category = value_bytes(value_get(poll, "category"));

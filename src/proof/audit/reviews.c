@@ -37,7 +37,7 @@ static enum conclave_code set_review(struct audit *audit, struct audit_authorshi
     return audit_note_write(audit->replay.kv, key, slice_of(&verdict, sizeof verdict));
 }
 
-/* Returns why the author may not give this review now, or NULL. */
+/* Returns why the command's author may not review the proposal now, or NULL if they may. */
 static const char *object_to_review(const struct audit_workflow_run *run,
                                     const struct audit_person *author, const msgpack_object *body)
 {

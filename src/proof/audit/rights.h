@@ -34,30 +34,30 @@ struct audit_workflow_run {
     uint64_t version;
     struct audit_step step; /* the present step, or the last one */
     uint32_t place;         /* index of the step in its track */
-    uint32_t vote;          /* index of the track's vote; UINT32_MAX: the track has none */
+    uint32_t vote;          /* index of the track's vote step; UINT32_MAX: the track has none */
     struct audit_reviews reviews;
     bool late; /* the step's deadline has passed and was handled */
     uint64_t since_ms;
     uint64_t report_ms; /* when the next report on the work is due; 0: never */
     uint64_t timer_ms;  /* the next deadline of the step; UINT64_MAX: none */
-    bool listed;        /* in the list of workflow runs with a deadline */
+    bool listed;        /* the run is in the list audit_rights.first_listed */
     struct audit_authorship *next_listed;
 };
 
 /* A proposal, with its author, its reviews and its workflow run. */
 struct audit_authorship {
     char id[LIMIT_ID_BYTES + 1];
-    uint32_t author;  /* number of the member */
+    uint32_t author;  /* the author's member number */
     uint32_t *former; /* owned; member numbers of its former authors */
     uint32_t former_count;
-    char *title;        /* owned; of the newest revision */
-    uint8_t sha256[32]; /* of its text */
+    char *title;        /* owned; the title of the newest revision */
+    uint8_t sha256[32]; /* hash of the newest revision's body */
     uint8_t category[LIMIT_NAME_BYTES];
     size_t category_size;
     bool withdrawn;
-    bool admits; /* an application that has not passed a vote */
+    bool admits; /* an application for membership that has not passed a vote yet */
     struct audit_authorship *next_application;
-    uint64_t moves; /* how often chairs moved it */
+    uint64_t moves; /* how often chairs have moved the proposal to another step */
     struct audit_workflow_run run;
     uint64_t concerns;                      /* number of open concerns about the proposal */
     struct audit_work work;                 /* tasks on the proposal itself */
@@ -73,11 +73,11 @@ enum audit_comment_state {
 };
 
 struct audit_comment {
-    const void *subject;                /* identifies the subject: equal for all comments on it */
+    const void *subject; /* the record of the comment's subject; only compared, never read */
     struct audit_authorship *concerned; /* the proposal, if this is a concern about one; or NULL */
     uint32_t author;
     uint8_t state;
-    uint8_t texts; /* number of versions */
+    uint8_t texts; /* number of versions of the comment's text */
     bool hidden;
 };
 
@@ -106,9 +106,10 @@ struct audit_rights {
     struct audit_authorship *first_proposal;
     struct audit_authorship *first_application;
     uint32_t proposal_count;
-    struct audit_authorship *first_listed; /* workflow runs that may have a deadline */
-    /* The proposal on which the last command resolved a concern, finished a task or changed the
-     * reviews; or NULL. */
+    /* List of the proposals whose step may have a deadline. */
+    struct audit_authorship *first_listed;
+    /* The proposal whose step the last command may have ended, by resolving a concern, finishing a
+     * task or changing the reviews; or NULL. */
     struct audit_authorship *relieved;
     /* The decision on which the last command finished a task, or NULL. */
     const struct audit_matter *carried_out;
@@ -154,10 +155,11 @@ struct audit_action {
 
 /* What a comment or a task is about. */
 struct audit_subject {
-    const void *identity;              /* NULL: there is no such subject */
-    struct audit_authorship *proposal; /* the subject itself or the decision's proposal, or NULL */
-    const struct audit_poll *poll;     /* only if the subject is a poll */
-    struct audit_matter *decision;     /* only if the subject is a decision */
+    const void *identity; /* the subject's record, only for comparisons; NULL: it does not exist */
+    /* The proposal that is the subject, or that the decision is about; or NULL. */
+    struct audit_authorship *proposal;
+    const struct audit_poll *poll; /* only if the subject is a poll */
+    struct audit_matter *decision; /* only if the subject is a decision */
 };
 
 /* Writes to action->error why the command should have been refused. Returns BAD_REQUEST. */

@@ -106,8 +106,9 @@ static enum conclave_code continue_series(const struct audit_action *action,
                : CONCLAVE_OK;
 }
 
-/* Copies the exceptions of the earlier series `was` to `series`, if they fall on its days.
- * `old_day` is the first day of `series` in the zone of `was`. */
+/* Copies the exceptions of the old series `was` to the changed `series`, if it still has their
+ * days. `old_day` is the day on which the first occurrence of `series` falls in the old time
+ * zone. */
 static enum conclave_code carry_exceptions(const struct audit_action *action,
                                            const struct audit_series *was, int64_t old_day,
                                            struct audit_series *series)

@@ -90,7 +90,8 @@ static enum conclave_code add(const struct audit_action *action)
 static void finish(struct audit_rights *rights, const struct audit_task *task)
 {
     if (task->work != NULL) {
-        task->work->unfinished += task->finished ? UINT64_MAX : 1; /* UINT64_MAX subtracts 1 */
+        /* Adding UINT64_MAX subtracts 1. */
+        task->work->unfinished += task->finished ? UINT64_MAX : 1;
     }
     if (task->finished) {
         rights->relieved = task->proposal;
@@ -112,7 +113,7 @@ static enum conclave_code update(const struct audit_action *action, struct audit
     if (task->finished && !opens) {
         return audit_action_wrong(action, "the task was finished");
     }
-    /* The owner must pass this check even if the command names the present owner again. */
+    /* The named owner must be active or an applicant, even if the task already belongs to them. */
     if (owner != NULL && (to == NULL || !audit_contributes(to))) {
         return audit_action_wrong(action, "its new owner was not an active member");
     }

@@ -10,8 +10,8 @@
  * members of any status. */
 #define RULES_ANY_STATUS 4u
 
-/* Voters with consecutive member numbers and equal rights. A run lies within one chunk. It has no
- * padding, because runs are hashed. */
+/* A run of the run-length encoded roll: voters with consecutive member numbers and equal rights. A
+ * run lies within one chunk. The struct has no padding, because its bytes are hashed. */
 struct run {
     uint32_t member; /* member number of the first voter */
     uint16_t count, elector;
@@ -50,7 +50,7 @@ static bool has_class(const struct audit_person *person, const msgpack_object *c
     return value_count(classes) == 0;
 }
 
-/* Returns a run with only this person's weight and rights. */
+/* Returns a run that consists of this one person, with their weight and rights. */
 static struct run place_of(const struct audit_poll *poll, const struct audit_person *person,
                            const msgpack_object *classes)
 {
@@ -230,7 +230,7 @@ struct loading {
     const struct audit_poll *poll;
     unsigned questions, contests; /* how many of each are on the sheet */
     size_t ballots, ballots_max;
-    size_t place; /* position on the roll of the last ballot's author */
+    size_t place; /* index on the roll of the voter whose ballot was loaded last */
 };
 
 /* Chooses the questions of the sheet: `first`, and as many after it as fit into `bytes_max`. */
@@ -279,7 +279,7 @@ static void load_ballot(void *context, uint32_t member, struct slice ballot)
 {
     struct loading *loading = context;
     const struct audit_sheet *sheet = loading->sheet;
-    /* Ballots come in the order of the roll. */
+    /* Ballots come in the order of the roll, so the search continues at the previous voter. */
     while (loading->place < sheet->roll.count &&
            audit_roll_at(&sheet->roll, loading->place)->member != member) {
         loading->place++;
@@ -307,8 +307,9 @@ static void follow_delegations(struct audit_sheet *sheet, const struct audit_pol
     audit_delegations_resolve(&polls->delegations, &closing, &sheet->roll);
 }
 
-/* Allocates the arrays of the sheet. They are in the temporary file if a single question may need
- * more than polls->sheet_bytes. Smaller rolls are counted faster in ordinary memory. */
+/* Allocates the arrays of the sheet. They are in polls->heap, which a temporary file backs, if a
+ * single question may need more than polls->sheet_bytes. Smaller rolls are counted faster in
+ * ordinary memory. */
 static enum conclave_code allocate_sheet(const struct loading *loading,
                                          const struct audit_polls *polls)
 {

@@ -35,9 +35,9 @@ enum conclave_code audit_roll_answers(const struct audit_polls *polls,
 
 /* --- Counting --- */
 
-/* A roll as an array, with the answers to the questions from `first` up to `end`. On the sheet,
- * these questions and their marks are numbered from 0. The sheet of a large roll is in polls->heap.
- * A struct of zeros is an empty sheet. */
+/* A sheet: a roll loaded as an array, with each voter's answers to the questions from `first` up to
+ * `end`. Within the sheet, these questions and their marks are numbered from 0. The sheet of a
+ * large roll is in polls->heap. A struct of zeros is an empty sheet. */
 struct audit_sheet {
     struct audit_roll roll;
     unsigned first, end;

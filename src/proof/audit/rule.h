@@ -38,13 +38,13 @@ struct audit_rule {
     enum audit_method method;
     uint64_t min, max; /* range of scores */
     enum audit_base base;
-    uint64_t most;         /* approval: the most options on one ballot; 0: all of them */
+    uint64_t most;         /* approval: most options that a ballot may approve; 0: no limit */
     bool skips_unranked;   /* ranked: unranked options are not compared; false: they are last */
     bool none;             /* ranked: "none of these" can be ranked */
-    bool listed;           /* the listed order resolves ties */
-    bool wants_provenance; /* models must say in `by` how they came to their vote */
+    bool listed;           /* a tie goes to the option that is listed first */
+    bool wants_provenance; /* an AI model's ballot must have the key `by`, which names the model */
     struct audit_share pass;
-    bool at_least; /* the share must be at least `pass`; false: greater */
+    bool at_least; /* a share equal to `pass` is enough; false: it must be greater */
     enum audit_quorum quorum;
     struct audit_share quorum_share;
     bool veto, veto_explicit, veto_of_roll;

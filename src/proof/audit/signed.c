@@ -17,9 +17,9 @@ enum conclave_code audit_expect_note(struct audit *audit, struct slice note)
     return audit->note.status;
 }
 
-/* Adds the key that signed a chair's link to the trusted keys in `signers`. With `now`, the author
- * must be an active chair and the key must be in force. Otherwise any key that the author has had
- * is accepted. */
+/* Trusts the key with which a chair signed a change of the signer set (`link`), by adding it to
+ * `signers`. With `now`, the author must be an active chair and the key must be in force. Otherwise
+ * any present or former key of the author is accepted. */
 static enum conclave_code trust_chair(struct audit *audit, struct audit_signers *signers,
                                       const struct signers_link *link, bool now)
 {
@@ -44,13 +44,13 @@ enum conclave_code audit_expect_link(struct audit *audit, struct slice bytes)
     struct signers_link link;
     struct codec_error error;
     if (audit->summary.entries == 0) {
-        audit->note_linked = true; /* ignore the link, because the log itself has it */
+        audit->note_linked = true; /* the link itself is read from the log later */
         return CONCLAVE_OK;
     }
     enum conclave_code code =
         signers_read_link(&link, bytes, audit->signers.nodes.cluster_id, &error);
     if (code == CONCLAVE_OK && link.set.number <= audit->signers.set.number) {
-        return CONCLAVE_OK; /* the log already had it */
+        return CONCLAVE_OK; /* the log has already reached this signer set */
     }
     if (code == CONCLAVE_OK) {
         code = trust_chair(audit, &audit->signers, &link, true);
@@ -258,7 +258,8 @@ enum conclave_code audit_covered(struct audit *audit, struct slice note,
             (unsigned long long)size, (unsigned long long)verdict.checkpoint.size);
     }
     if (audit->summary.final_size > size) {
-        /* The export began before the checkpoint was made, so the log ends before it. */
+        /* The checkpoint that came with the log covers more leaves than the export has, so its root
+         * cannot be compared. The consistency proof has replaced that check. */
         audit_expect_forget(&audit->replay.expect, note_name);
     }
     audit->summary.final_size = size;

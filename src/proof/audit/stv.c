@@ -4,7 +4,7 @@
  * preference through all transfers so far, and adds up where the ballots are. */
 #include "proof/audit/contest.h"
 
-#define UNITS  UINT64_C(100000) /* of one vote */
+#define UNITS  UINT64_C(100000) /* units in one vote */
 #define NOBODY UINT32_MAX
 
 /* A transfer of the papers of one option to the continuing options. */

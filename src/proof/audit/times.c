@@ -25,7 +25,7 @@ void audit_times_enter(struct audit_times *times, uint64_t stamp_ms)
 static void count_epoch(struct audit_times *times, const uint8_t hash[AUTH_SHA256_BYTES])
 {
     uint8_t *epoch = times->epoch;
-    uint32_t number; /* the last four bytes, big-endian */
+    uint32_t number; /* the last four bytes of the epoch, big-endian */
     memcpy(&number, epoch + 2, sizeof number);
     if (epoch[0] == 0xff && epoch[1] == 0xff && number != UINT32_MAX) {
         number = htobe32(be32toh(number) + 1);

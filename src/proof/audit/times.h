@@ -12,11 +12,12 @@
 
 struct audit_times {
     uint64_t now_ms;    /* log time of the current entry */
-    uint64_t latest_ms; /* latest timestamp */
-    uint64_t next_ms;   /* log time from the next entry on, as of `latest_ms` */
-    bool was_set;       /* log time was set by a cluster.time, which began this epoch */
+    uint64_t latest_ms; /* latest timestamp of an entry so far */
+    uint64_t next_ms;   /* log time at `latest_ms`, after any cluster.time in the current entry */
+    bool was_set;       /* a chair has set log time back, so `epoch` is valid */
     uint8_t epoch[AUDIT_EPOCH_BYTES];
-    /* A command that expires by this time needs a nonce that ends with the epoch. */
+    /* A command that expires by this time needs a nonce that ends with `epoch`, to prove that it
+     * was signed after log time was set back. */
     uint64_t closed_ms;
 };
 

@@ -11,7 +11,7 @@ static const struct preset {
     const char *id;
     struct {
         const char *category, *policy;
-    } policies[4]; /* other categories use PRESET_POLICY */
+    } policies[4]; /* by category; other categories use PRESET_POLICY */
     struct audit_track_steps steps;
 } presets[] = {
     {"charter",
@@ -69,7 +69,7 @@ static const struct preset *find_preset(struct slice id)
 
 struct audit_track {
     char id[LIMIT_ID_BYTES + 1];
-    struct slice *versions; /* owned; the envelope of each track.put */
+    struct slice *versions; /* owned; for each version, the envelope of its track.put */
     size_t count, capacity;
     struct audit_track *next;
 };

@@ -33,21 +33,21 @@ enum audit_step_kind {
 
 /* What happens to a proposal whose step is late. */
 enum audit_late {
-    AUDIT_LATE_STAYS, /* `remind` and `escalate` */
+    AUDIT_LATE_STAYS, /* it stays in the step (`remind` and `escalate`) */
     AUDIT_LATE_RETURNS,
-    AUDIT_LATE_GOES_ON /* `next` */
+    AUDIT_LATE_GOES_ON /* the next step begins (`next`) */
 };
 
 struct audit_step {
     char name[LIMIT_ID_BYTES + 1];
     enum audit_step_kind kind;
-    uint64_t at_least_ms; /* 0 except for a discussion */
-    uint64_t within_ms;   /* `within`, or `at_most` of a discussion; 0 for a vote */
+    uint64_t at_least_ms; /* minimum duration of a discussion; 0 for other steps */
+    uint64_t within_ms;   /* time limit: `within`, or `at_most` of a discussion; 0 for a vote */
     uint64_t report_ms;   /* time between reports on the work; 0: none */
     enum audit_late late;
     char by[LIMIT_LABEL_BYTES + 1]; /* the class or role that reviews; "": the step is no review */
-    uint64_t approvals;             /* needed */
-    uint64_t objections;            /* allowed */
+    uint64_t approvals;             /* approvals that a review step needs */
+    uint64_t objections;            /* objections that a review step allows */
     bool keeps_reviews;
 };
 
@@ -64,9 +64,9 @@ enum conclave_code audit_tracks_steps(const struct audit_tracks *tracks, struct 
 
 /* A poll that the cluster itself opened, for the vote step of a track. */
 struct audit_asked {
-    struct slice track; /* of its proposal */
+    struct slice track; /* id of the track of the poll's proposal */
     uint64_t version;
-    struct slice category; /* of its proposal; empty: none */
+    struct slice category; /* category of the poll's proposal; empty: none */
     struct slice policy;
     uint64_t open_for_ms;
     const msgpack_object *classes;    /* array of the classes in its electorate */

@@ -37,8 +37,8 @@ static bool follows(const struct audit_workflow *workflow, uint32_t place)
     if (ended(workflow, "decided")) {
         return place == place_accepted(workflow);
     }
-    /* If corrected minutes send a rejected proposal back for revision, it repeats a step after the
-     * revision. */
+    /* Imported minutes can correct a rejection. The proposal then repeats a step after its
+     * revision, or continues as accepted. */
     if (ended(workflow, "rejected")) {
         return place <= workflow->place || place == place_accepted(workflow);
     }

@@ -6,10 +6,10 @@
 #include "proof/audit/rights.h"
 #include "proof/audit/tracks.h"
 
-/* The steps that a proposal has taken so far. */
+/* The state of the check of one proposal's history of steps. */
 struct audit_workflow {
     const struct audit_track_steps *track;
-    bool was_set_back; /* log time was set back, so that a step can begin before the last one */
+    bool was_set_back; /* log time was set back, so the times of steps may overlap */
     uint32_t place;    /* index of the latest step in the track */
     uint64_t steps, moves;
     uint64_t until_ms; /* when the latest step ended; 0: it is still running */

@@ -10,7 +10,8 @@
 #include "proof/audit/core.h"
 #include "common/base/memory.h"
 
-/* The internal command [TIMERS, most] (docs/reference/PROTOCOL.md, "Batches"). */
+/* The type of the internal command that runs timers, [TIMERS, most], and the limit for `most`
+ * (docs/reference/PROTOCOL.md, "Batches"). */
 #define TIMERS      5u
 #define TIMERS_MOST 1000u
 
@@ -172,7 +173,7 @@ static enum conclave_code refute(struct audit *audit)
     const struct audit_workflows *workflows = &audit->replay.workflows;
     struct audit_authorship *proposal = audit_authorship_find(
         &audit->rights, slice_of_text(workflows->steps[workflows->taken].proposal));
-    if (proposal == NULL) { /* a later command of the entry submits it */
+    if (proposal == NULL) { /* the proposal is submitted by a later command of the entry */
         return audit_fault_at(audit, audit->summary.last_index,
                               "proposal \"%s\" began a step before it was submitted",
                               workflows->steps[workflows->taken].proposal);
@@ -229,7 +230,8 @@ enum conclave_code audit_workflow_run_vote(struct audit *audit, struct audit_aut
                    ? CONCLAVE_OK
                    : expect(audit, proposal, votes ? "done" : "decided");
     }
-    /* If no decision is in force, the proposal needs a revision. */
+    /* The vote did not pass. If it left no decision in force, the proposal returns for a
+     * revision. */
     enum audit_workflow_run_state next = matter->in_force ? AUDIT_RUN_REJECTED : AUDIT_RUN_RETURNED;
     if (run->state == AUDIT_RUN_OVER || run->state == next ||
         (matter->in_force && proposal->accepted_by != NULL)) {
