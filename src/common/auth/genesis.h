@@ -19,7 +19,8 @@ struct genesis_node {
     struct slice key; /* AUTH_PUBLIC_KEY_BYTES; verifies the node's checkpoints */
 };
 
-/* How often a log may be restored. Each restore lists all earlier clusters. */
+/* The most restores in the history of a log. Each cluster.restore lists the ids of all earlier
+ * clusters. */
 #define GENESIS_FORMER_MAX   16u
 #define GENESIS_DIGEST_BYTES 16u
 #define GENESIS_HASH_BYTES   32u
@@ -31,18 +32,21 @@ struct genesis_former {
     uint32_t count;
     uint8_t clusters[GENESIS_FORMER_MAX][AUTH_CLUSTER_ID_BYTES]; /* oldest first */
     uint64_t index;                       /* last entry of the backup; this command follows it */
-    uint8_t digest[GENESIS_DIGEST_BYTES]; /* digest of the state after that entry */
-    /* Size of the transparency log after that entry; `root` is its root. */
+    uint8_t digest[GENESIS_DIGEST_BYTES]; /* digest of the state after entry `index` */
+    /* The number of leaves in the transparency log after entry `index`. `root` is its Merkle
+     * root. */
     uint64_t leaves;
     uint8_t root[GENESIS_HASH_BYTES];
     uint8_t backup[GENESIS_HASH_BYTES]; /* the SHA-256 in the backup's last line */
-    /* The end of the backup comes from a single node, and is not known to be signed by a majority.
-     * Either the majority was lost (`conclaved recover`), or no checkpoint was made in time. */
+    /* True if the backup's last entries come from a single node, and no majority is known to have
+     * signed them. Either the majority was lost (`conclaved recover`), or no checkpoint was made in
+     * time. */
     bool recovered;
     uint64_t recovered_node; /* that single node, or GENESIS_NODE_UNKNOWN */
     /* `decided_index` is the last entry that a majority is known to have had. Later entries may
-     * never have been decided. `signed_leaves` is the size of the tree that nodes are known to have
-     * signed. If it exceeds `leaves`, the other leaves are lost. */
+     * never have been decided. `signed_leaves` is the largest size of the transparency log that
+     * nodes are known to have signed. If it exceeds `leaves`, the backup lacks the leaves in
+     * between, and they are lost. */
     uint64_t decided_index, signed_leaves;
 };
 

@@ -21,7 +21,7 @@
 #include "common/base/buffer.h"
 
 #define JOIN_TOKEN_BYTES  32u
-#define JOIN_TICKET_BYTES 8192u /* limit of a file's size */
+#define JOIN_TICKET_BYTES 8192u /* the largest size of a ticket file */
 
 struct join_node {
     uint64_t node_id;
@@ -48,8 +48,9 @@ enum conclave_code join_ticket_parse(struct slice text, struct join_ticket *tick
     MUST_USE;
 
 /* Adds the nodes of `other` that `ticket` lacks. A ticket has space for LIMIT_NODES - 1 nodes. If
- * the two lists do not fit, each gets half of the space, because either may be outdated. A single
- * reachable node is enough, because it lists the others. */
+ * the two lists do not fit together, each gets half of the space, because either may be outdated.
+ * Dropping nodes is harmless as long as one listed node is reachable, because it reports the
+ * others. */
 void join_ticket_add_nodes(struct join_ticket *ticket, const struct join_ticket *other);
 
 /* Computes the hash of a token, which the cluster stores. */

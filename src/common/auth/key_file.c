@@ -21,8 +21,8 @@
 #define MODE           (S_IRUSR | S_IWUSR)
 #define MODE_OTHERS    (S_IRWXG | S_IRWXO)
 
-/* Limits for the cost in a file. Unlocking a file with a higher cost would only waste memory and
- * time. */
+/* The accepted range of a file's Argon2id parameters, so that a bad file cannot make unlocking take
+ * excessive memory and time. */
 #define PASSES_MAX     64u
 #define MEMORY_MIN_KIB 8u
 #define MEMORY_MAX_KIB (2u * 1024u * 1024u)
@@ -87,7 +87,7 @@ enum conclave_code key_file_unlock(struct key_file *file, struct slice passphras
     if (code == CONCLAVE_OK) {
         auth_key_from_seed(&opened, seed);
         if (memcmp(opened.public_key, file->key.public_key, AUTH_PUBLIC_KEY_BYTES) != 0) {
-            code = CONCLAVE_BAD_REQUEST; /* the file claims a different public key */
+            code = CONCLAVE_BAD_REQUEST; /* the seed does not match the file's public key */
         } else {
             file->key = opened;
             file->locked = false;
@@ -241,7 +241,7 @@ static bool parse_locked(struct slice text, struct key_file *file)
         return false;
     }
     file->locked = true;
-    format_head(file); /* the cipher authenticates exactly this form of the lines */
+    format_head(file); /* rebuild the authenticated lines as they were written, with LF */
     return true;
 }
 

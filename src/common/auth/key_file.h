@@ -30,7 +30,8 @@
 #define KEY_FILE_SEALED_BYTES (24u + 32u + 16u)
 #define KEY_FILE_TEXT_BYTES   512u
 
-/* The cost of unlocking a file. A higher cost also slows down guessing. */
+/* The Argon2id parameters of a file. Higher values slow down both unlocking the file and guessing
+ * its passphrase. */
 struct key_file_cost {
     uint64_t passes;
     uint64_t memory_kib;
@@ -46,7 +47,8 @@ struct key_file {
     struct key_file_cost cost;
     uint8_t salt[KEY_FILE_SALT_BYTES];
     uint8_t sealed[KEY_FILE_SEALED_BYTES];
-    char head[KEY_FILE_TEXT_BYTES]; /* of an encrypted file: the lines before the seed */
+    /* An encrypted file's first three lines, which the cipher authenticates as additional data. */
+    char head[KEY_FILE_TEXT_BYTES];
     size_t head_size;
 };
 

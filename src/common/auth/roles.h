@@ -1,11 +1,11 @@
 /* Roles, and the rules that say which roles may use a method or send a command. Each method and
- * command has a rule in its description (common/schema/schema.h). The api applies the rules of
- * methods, and the state machine applies those of commands.
+ * command has a rule in its description (common/schema/schema.h). The RPC layer applies the rules
+ * of methods, and the state machine applies those of commands.
  *
- * Every session and every author of a command has a set of roles. One of the first seven roles is
- * always in the set, and follows from the member's status. The others are added to it. Some of them
- * depend on the object of the command, because a member is a voter or an expert of a poll, and the
- * author of a proposal. A rule allows everybody who has at least one of its roles.
+ * Every session and every author of a command has a set of roles. The set always has one of the
+ * first seven roles, which follows from the member's status. The other roles may be added.
+ * ROLE_VOTER, ROLE_EXPERT and ROLE_AUTHOR depend on the poll or proposal that the command is about.
+ * A rule allows everybody who has at least one of its roles.
  */
 #ifndef AUTH_ROLES_H
 #define AUTH_ROLES_H
@@ -14,7 +14,7 @@
 #include <stdint.h>
 
 enum role {
-    ROLE_NOBODY,    /* an unknown author, or a session without a proof */
+    ROLE_NOBODY,    /* an unknown author, or an unauthenticated session */
     ROLE_REVOKED,   /* a member whose key was revoked */
     ROLE_SUSPENDED, /* a suspended member */
     ROLE_RETIRED,   /* a retired member */

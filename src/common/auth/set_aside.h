@@ -1,6 +1,7 @@
-/* The warrant that sets a part of a log entry aside: a chair's command cluster.set-aside, with the
- * endorsements of the signers. docs/internals/CONSENSUS.md, "Halting", is the contract. The log has
- * a warrant as an internal command:
+/* A warrant lets halted nodes skip ("set aside") the part of a log entry that they cannot apply. It
+ * is a chair's command cluster.set-aside, with the signatures ("endorsements") of the nodes that
+ * sign checkpoints. docs/internals/CONSENSUS.md, "Halting", is the contract. The log has a warrant
+ * as an internal command:
  *
  *   [6, command: bin, [[node id, signature: bin 64], ...]]
  *
@@ -14,10 +15,11 @@
 
 #define SET_ASIDE_INTERNAL_TYPE 6u
 #define SET_ASIDE_KIND          "cluster.set-aside"
-/* Limit of the command, so that a warrant has at most LIMIT_NOTICE_BYTES. */
+/* The largest size of the chair's command, chosen so that a warrant with its endorsements fits into
+ * LIMIT_NOTICE_BYTES. */
 #define SET_ASIDE_COMMAND_BYTES 448u
 
-/* The slices point into the bytes that were read. */
+/* A decoded warrant. The slices point into the bytes that were read. */
 struct warrant {
     uint64_t entry;
     struct part part;

@@ -1,9 +1,9 @@
-/* Signer sets: which nodes' keys count for checkpoints. docs/reference/RECORD.md, "Signers", is the
- * contract.
+/* Signer sets: the nodes, with their keys, whose signatures make a checkpoint final.
+ * docs/reference/RECORD.md, "Signers", is the contract.
  *
- * Set 0 is that of the genesis command. Each later set is endorsed by a majority of an earlier one,
- * or by a chair. The set with its endorsement is called a link. The log has it as an internal
- * command, or as the command cluster.signers:
+ * Set 0 is that of the genesis command. Each later set is signed ("endorsed") by a majority of an
+ * earlier one, or by a chair. The set with its endorsement is called a link. The log has it as an
+ * internal command, or as the command cluster.signers:
  *
  *   [4, [number, [[node id, key: bin 32], ...]], [[node id, signature: bin 64], ...]]
  *   [envelope, signature]
@@ -23,7 +23,8 @@
 
 #define SIGNERS_INTERNAL_TYPE 4u /* type of the internal command */
 #define SIGNERS_KIND          "cluster.signers"
-/* Limit of a link; an internal command has at most LIMIT_NOTICE_BYTES. */
+/* The largest size of an encoded link. A link that is an internal command is also limited to
+ * LIMIT_NOTICE_BYTES. */
 #define SIGNERS_LINK_BYTES 4096u
 #define SIGNERS_SET_BYTES  512u
 
@@ -32,7 +33,7 @@ struct signer {
     uint8_t key[AUTH_PUBLIC_KEY_BYTES];
 };
 
-/* Sorted by node id, without duplicate ids or keys. */
+/* A signer set. `nodes` is sorted by node id, and has no duplicate ids or keys. */
 struct signer_set {
     uint64_t number; /* 0: the set of genesis */
     unsigned count;
@@ -101,9 +102,9 @@ enum conclave_code signers_read_link(struct signers_link *link, struct slice byt
                                      const uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES],
                                      struct codec_error *error) MUST_USE;
 
-/* Returns true if the link's set may follow `set` in the log: it has the next number, and an
- * internal command is only endorsed by nodes of `set`. So endorsements by other nodes need no
- * verification. */
+/* Returns true if the link may directly follow `set` in the log: its set has the next number, and
+ * all its endorsements are by nodes of `set`. Verifies no signatures. The second condition ensures
+ * that the log has no endorsements that signers_check_endorsed would ignore. */
 bool signers_may_succeed(const struct signers_link *link, const struct signer_set *set);
 
 /* Checks that a majority of `set` has endorsed the internal command. Ignores endorsements by other
@@ -119,9 +120,9 @@ struct signers_chair {
     uint8_t key[AUTH_PUBLIC_KEY_BYTES];
 };
 
-/* Follows a link: replaces the proven `set` by the link's set, which must have a greater number.
- * Returns NOT_PROVEN with `error` set if neither a majority of `set` nor one of the chairs has
- * signed the link. Other errors: NO_MEMORY. */
+/* Verifies a link against the trusted `set`, and then replaces `set` by the link's set, which must
+ * have a greater number. Returns NOT_PROVEN with `error` set if neither a majority of `set` nor one
+ * of `chairs` has signed the link. Other errors: NO_MEMORY. */
 enum conclave_code signers_follow(struct signer_set *set, const struct signers_link *link,
                                   const uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES],
                                   const struct signers_chair *chairs, unsigned chair_count,

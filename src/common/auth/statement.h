@@ -1,6 +1,6 @@
-/* The texts that keys sign, other than commands. Each text begins with its own line. So a signature
- * for one text is never valid for another one, or for a command, which begins with the header of an
- * array. docs/reference/PROTOCOL.md, "Statements", describes them. */
+/* The texts that keys sign, other than commands. Each kind of text begins with a different fixed
+ * line. So a signature for one text is never valid for another one, or for a command, which begins
+ * with the header of an array. docs/reference/PROTOCOL.md, "Statements", describes them. */
 #ifndef AUTH_STATEMENT_H
 #define AUTH_STATEMENT_H
 
@@ -22,8 +22,8 @@ void statement_new_key(struct buffer *text, const uint8_t cluster_id[AUTH_CLUSTE
                        struct slice member, const uint8_t new_key[AUTH_PUBLIC_KEY_BYTES]);
 
 /* Writes the statement by which a client proves that its session belongs to a member. `challenge`
- * is the one of `hello` on this connection. `binding` is the connection's TLS exporter value (RFC
- * 9266), or empty without TLS. */
+ * comes from the node's answer to `hello` on this connection. `binding` is the connection's TLS
+ * exporter value (RFC 9266), or empty without TLS. */
 void statement_session(struct buffer *text, const uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES],
                        uint64_t node_id, const uint8_t challenge[STATEMENT_CHALLENGE_BYTES],
                        struct slice binding, struct slice member);

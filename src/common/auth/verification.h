@@ -1,4 +1,5 @@
-/* A signature that the host of a node verifies for the api or the replica, on any thread. */
+/* A request to verify a signature. The RPC layer or the replica passes it to its host (the daemon
+ * or the simulator), which may verify it on any thread. */
 #ifndef AUTH_VERIFICATION_H
 #define AUTH_VERIFICATION_H
 
@@ -11,7 +12,7 @@ struct auth_verification {
     struct slice message;
     uint8_t signature[AUTH_SIGNATURE_BYTES];
     bool valid;
-    struct auth_verification *next; /* for the host's queue */
+    struct auth_verification *next; /* links the requests in the host's queue */
 };
 
 #endif

@@ -65,7 +65,7 @@ enum conclave_code bounded_file_finish(struct bounded_file *input)
     uint8_t piece[PIECE_BYTES];
     while (bounded_file_next(input, piece, sizeof piece) > 0) {
     }
-    sodium_memzero(piece, sizeof piece); /* the file may be a key */
+    sodium_memzero(piece, sizeof piece); /* the file may contain a secret key */
     if (input->status != CONCLAVE_OK || input->rest == NULL) {
         return input->status;
     }
@@ -74,7 +74,7 @@ enum conclave_code bounded_file_finish(struct bounded_file *input)
     if (to == NULL) {
         return input->contents->status;
     }
-    errno = ENODATA; /* the cause if the file has shrunk since the first reading */
+    errno = ENODATA; /* reported if fread comes up short because the file has shrunk */
     if (fseeko(input->rest, input->rest_offset, SEEK_SET) != 0 ||
         fread(to, 1, size, input->rest) != size) {
         return CONCLAVE_IO;
@@ -88,7 +88,7 @@ void bounded_file_close(struct bounded_file *input)
     ASSERT(input != NULL);
     int why = errno;
     if (input->rest != NULL && !input->is_regular) {
-        (void)fclose(input->rest); /* its bytes are not needed any more */
+        (void)fclose(input->rest); /* an error is harmless: the data is discarded */
     }
     input->rest = NULL;
     errno = why;
@@ -151,7 +151,7 @@ static enum conclave_code read_path(const char *path, struct stat *info, struct 
                                   ? bounded_file_read(file, contents->limit, contents)
                                   : CONCLAVE_IO;
     int why = code == CONCLAVE_NO_MEMORY ? ENOMEM : code == CONCLAVE_TOO_LARGE ? EFBIG : errno;
-    (void)fclose(file); /* it was only read */
+    (void)fclose(file); /* an error is harmless: nothing was written */
     errno = why;
     return code;
 }

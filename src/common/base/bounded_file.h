@@ -1,9 +1,9 @@
 /* Reads files, pipes and devices that may be of any size, up to a limit.
  *
  * A regular file that is too large is refused by its size, before any of it is read. Other input is
- * read until it passes the limit. Only its first BOUNDED_FILE_MEMORY_BYTES are in memory until its
- * end is known, and the rest waits in a temporary file. So a refusal needs little memory under any
- * limit. docs/reference/LIMITS.md has the limits of all readers. */
+ * read until it ends or exceeds the limit. Meanwhile only its first BOUNDED_FILE_MEMORY_BYTES are
+ * kept in memory, and the rest goes to a temporary file. So input that is too large takes little
+ * memory, even if the limit is high. docs/reference/LIMITS.md has the limits of all readers. */
 #ifndef BASE_BOUNDED_FILE_H
 #define BASE_BOUNDED_FILE_H
 
@@ -32,7 +32,7 @@ enum conclave_code bounded_file_read_line(FILE *file, struct buffer *line) MUST_
 FILE *bounded_file_open(const char *path, size_t limit, struct stat *info, enum conclave_code *code,
                         char why[FILE_OWNER_TEXT_BYTES]) MUST_USE;
 
-/* Writes a limit for a message, and returns `text`: "256 MiB", "64 KiB", "1000 bytes". */
+/* Formats a size for a message, and returns `text`: "256 MiB", "64 KiB", "1000 bytes". */
 const char *bounded_file_size_text(size_t bytes, char text[BOUNDED_FILE_SIZE_BYTES]);
 
 /* --- For callers that check a file piece by piece, before it is in memory --- */
@@ -40,9 +40,11 @@ const char *bounded_file_size_text(size_t bytes, char text[BOUNDED_FILE_SIZE_BYT
 struct bounded_file {
     FILE *file;
     struct buffer *contents;
-    size_t limit, size; /* `size` counts the bytes in `contents` and in `rest` */
+    size_t limit, size; /* `size`: bytes read so far, also those not in memory */
     bool is_regular;
-    FILE *rest; /* source of the bytes that are not in memory: `file`, a temporary file, or NULL */
+    /* Where the bytes that were read but not kept in memory can be read again, from `rest_offset`
+     * on: `file` if it is regular, else a temporary file. NULL: all bytes are in memory. */
+    FILE *rest;
     off_t rest_offset;
     enum conclave_code status; /* the first failure */
 };

@@ -15,7 +15,7 @@ struct buffer {
     uint8_t *data;
     size_t size;
     size_t capacity;
-    size_t limit;              /* limit of `size` */
+    size_t limit;              /* the largest allowed `size` */
     enum conclave_code status; /* OK, NO_MEMORY, or TOO_LARGE if the limit was exceeded */
 };
 
@@ -43,8 +43,9 @@ static inline void buffer_append(struct buffer *buffer, const void *data, size_t
     }
 }
 
-/* Reserves memory for `size` more bytes. Returns their place, or NULL on failure, with `status`
- * set. The caller writes at most `size` bytes there, and adds their number to buffer->size. */
+/* Reserves memory for `size` more bytes. Returns a pointer to them, or NULL on failure, with
+ * `status` set. The caller writes at most `size` bytes there, and adds their number to
+ * buffer->size. */
 uint8_t *buffer_reserve(struct buffer *buffer, size_t size) MUST_USE;
 
 /* Removes the first `size` bytes. */

@@ -27,7 +27,7 @@ void duration_words(uint64_t duration_ms, char text[DURATION_BYTES])
 {
     ASSERT(text != NULL);
     for (size_t i = 0; i < UNITS; i++) {
-        bool alone = i + 2 >= UNITS; /* seconds and milliseconds are shown alone */
+        bool alone = i + 2 >= UNITS; /* seconds and milliseconds get no second unit */
         uint64_t value_ms = rounded(duration_ms, alone ? units[i].ms : units[i + 1].ms);
         if ((alone ? duration_ms : value_ms) < units[i].ms && i + 1 < UNITS) {
             continue;

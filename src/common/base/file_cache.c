@@ -5,8 +5,8 @@
 #include <fcntl.h>
 #include <stdint.h>
 
-/* The write hint that marks a file. It means "short lifetime", which is true, because pages are
- * often overwritten. */
+/* The write hint that marks a file. It tells the disk that the data has a short lifetime. That is
+ * true, because the file's pages are often overwritten. */
 #define MARK RWH_WRITE_LIFE_SHORT
 
 bool file_cache_mark(int file)

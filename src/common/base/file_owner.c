@@ -12,7 +12,7 @@
 #define USER_BYTES 64u
 #define PATH_BYTES 4096u
 
-/* Returns the name of a user, or the number if there is none. */
+/* Returns a user's name, or the numeric id as text if the user has no name. */
 static const char *user_text(uid_t user, char text[USER_BYTES])
 {
     char bytes[PATH_BYTES];

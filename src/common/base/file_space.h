@@ -17,8 +17,8 @@ struct file_space {
     uint64_t end; /* the bytes before this offset have disk space */
 };
 
-/* Reserves disk space up to `wanted`, and up to `ahead` bytes more if possible. Nobody may write
- * after the file's end meanwhile. Errors: DISK_FULL, IO. */
+/* Reserves disk space up to the offset `wanted`, and up to `ahead` bytes more if possible. Nobody
+ * may write after the file's end meanwhile. Errors: DISK_FULL, IO. */
 enum conclave_code file_space_reserve(struct file_space *space, int file, uint64_t wanted,
                                       uint64_t ahead) MUST_USE;
 

@@ -14,7 +14,7 @@
 
 /* A failed assertion. */
 struct guard_failure {
-    const char *file; /* without its folders; NULL: no assertion has failed */
+    const char *file; /* the source file's base name; NULL: no assertion has failed */
     int line;
 };
 

@@ -74,7 +74,8 @@ bool log_repeat_due(const char *message, uint64_t subject, struct logger_field *
     static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
     static struct log_repeats repeats;
     uint64_t left_out = 0;
-    uint64_t now_ms = clock_monotonic_ms(&clock_system) + 1; /* 0 means never */
+    /* + 1, because the time 0 means "never" */
+    uint64_t now_ms = clock_monotonic_ms(&clock_system) + 1;
     int rv = pthread_mutex_lock(&lock);
     ASSERT(rv == 0);
     bool due = log_repeats_count(&repeats, message, subject, now_ms, &left_out);

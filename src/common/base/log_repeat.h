@@ -25,10 +25,10 @@
 
 struct log_repeat {
     uint64_t key;
-    uint64_t seen_ms; /* 0: never */
+    uint64_t seen_ms; /* when the event last occurred; 0: never */
     uint64_t written_ms;
     uint64_t wait_ms;
-    uint64_t left_out; /* since the last written line */
+    uint64_t left_out; /* lines suppressed since the last written one */
 };
 
 /* The recently logged lines. Initialise it with zeros. */

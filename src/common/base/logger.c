@@ -39,7 +39,7 @@ static const char *const level_names[] = {"debug", "info", "warn", "error", "off
 struct line {
     char data[LOGGER_LINE_BYTES];
     size_t size;
-    bool full; /* a field did not fit and was removed */
+    bool full; /* a field did not fit into the line, and was left out */
     enum logger_format format;
 };
 

@@ -42,7 +42,7 @@ enum logger_field_type {
 
 struct logger_field {
     enum logger_field_type type;
-    const char *key; /* [a-z0-9_]+ */
+    const char *key; /* must match [a-z0-9_]+ */
     union {
         uint64_t u64;
         int64_t i64;

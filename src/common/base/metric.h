@@ -1,8 +1,8 @@
 /* Counters and histograms that any thread may update or read.
  *
- * An update is one or two relaxed atomic additions, without locks, allocations or system calls. A
- * reader may see a histogram between its two additions. Each number is correct, and the next
- * reading is complete.
+ * An update is one or two relaxed atomic additions, without locks, allocations or system calls. So
+ * a reader may see a histogram in which only one of bucket and sum has been updated. The next
+ * reading includes both.
  *
  * Histograms have fixed buckets (a scale), so that readings of several nodes and times can be added
  * and subtracted. The code that publishes them adds names and text.
@@ -21,7 +21,8 @@ struct metric_counter {
 void metric_add(struct metric_counter *counter, uint64_t count);
 uint64_t metric_value(const struct metric_counter *counter);
 
-/* The buckets of a histogram: the greatest value of each. The last bucket has no bound. */
+/* A scale lists the inclusive upper bound of each bucket of a histogram. The last bucket has no
+ * upper bound. */
 #define METRIC_BUCKETS_MAX 20u
 struct metric_scale {
     unsigned bound_count; /* less than METRIC_BUCKETS_MAX */
@@ -34,7 +35,8 @@ extern const struct metric_scale metric_scale_count;
 
 struct metric_histogram {
     const struct metric_scale *scale;
-    struct metric_counter buckets[METRIC_BUCKETS_MAX]; /* not cumulative */
+    /* the count of each bucket alone, not cumulative */
+    struct metric_counter buckets[METRIC_BUCKETS_MAX];
     struct metric_counter sum;
 };
 

@@ -16,7 +16,8 @@
 
 #include "common/base/memory.h"
 
-/* The classes are the multiples of STEP_BYTES up to SMALL_BYTES, and then the powers of two. */
+/* The size classes of blocks are the multiples of STEP_BYTES up to SMALL_BYTES, and then the powers
+ * of two. */
 #define STEP_BYTES  16u
 #define SMALL_BYTES 1024u
 #define CLASSES     (SMALL_BYTES / STEP_BYTES + 30u)
@@ -26,8 +27,8 @@
 
 /* The header of a block. */
 union block {
-    size_t size_class;      /* while it is in use */
-    union block *next_free; /* of the same class */
+    size_t size_class;      /* while the block is allocated */
+    union block *next_free; /* while it is free: the next free block of its size class */
 };
 
 /* The header of a segment. */
@@ -40,13 +41,13 @@ struct paged {
     int file;
     size_t file_size;
     struct segment *last;
-    size_t used; /* bytes of the last segment */
+    size_t used; /* bytes of the last segment that are already cut into blocks */
     union block *free_blocks[CLASSES];
     struct resident_limit *limit;
     enum conclave_code failure;
 };
 
-/* Returns the size of a class, with the header. */
+/* Returns the block size of a size class, including the block header. */
 static size_t class_bytes(size_t size_class)
 {
     const size_t small = SMALL_BYTES / STEP_BYTES;
@@ -98,11 +99,12 @@ void paged_close(struct paged *heap)
         int rv = munmap(segment, segment->size);
         ASSERT(rv == 0);
     }
-    (void)close(heap->file); /* its contents are not needed */
+    (void)close(heap->file); /* an error is harmless: the data is discarded */
     memory_free(heap);
 }
 
-/* Adds a segment with room for `bytes`. Segments grow with the file, so that they stay few. */
+/* Adds a segment with room for `bytes`. The larger the file, the larger each new segment, so that
+ * the number of mappings stays small. */
 static bool add_segment(struct paged *heap, size_t bytes)
 {
     size_t wanted = sizeof(struct segment) + bytes + heap->file_size / 8;
@@ -127,7 +129,8 @@ static bool add_segment(struct paged *heap, size_t bytes)
 
 /* --- Blocks --- */
 
-/* Copies `size` bytes, or writes zeros if `from` is NULL, within the resident limit. */
+/* Copies `size` bytes, or writes zeros if `from` is NULL. Enforces the limit on resident memory as
+ * it goes. */
 static void fill(struct paged *heap, uint8_t *to, const uint8_t *from, size_t size)
 {
     for (size_t done = 0; done < size; done += COPY_BYTES) {

@@ -21,7 +21,7 @@ struct rate_limit {
 };
 
 struct rate_bucket {
-    uint64_t full_at; /* in 1/1024 of a microsecond */
+    uint64_t full_at; /* when the bucket will be full again, in 1/1024 microseconds */
 };
 
 /* Removes `tokens` from the bucket. If the bucket has fewer, it goes into debt. */

@@ -8,7 +8,8 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-/* A page fault maps up to 64 KiB, so this many calls exceed the limit by about 16 MiB at most. */
+/* The memory is measured once in this many calls. A page fault maps up to 64 KiB, so the limit is
+ * exceeded by about 16 MiB at most between two measurements. */
 #define CALLS_BETWEEN_LOOKS 256u
 
 void resident_limit_open(struct resident_limit *limit, uint64_t bytes)

@@ -12,8 +12,9 @@
 
 struct kv_transaction;
 
-/* `place` is "query", "saving" (of a poll) or the kind of a part (common/codec/part.h), and
- * `subject` the bytes being handled. `output` is a buffer that the fault may fill. */
+/* `place` names the injection point: "query", "saving" (of a poll), or the kind of a part of a log
+ * entry (common/codec/part.h). `subject` is the data being processed there. `output` is a buffer
+ * that the fault may fill up. */
 enum conclave_code seeded_fault(const char *place, struct slice subject,
                                 struct kv_transaction *transaction, struct buffer *output);
 

@@ -12,7 +12,7 @@
 _Static_assert(SHA256_BYTES == crypto_hash_sha256_BYTES, "one SHA-256");
 
 static pthread_once_t started = PTHREAD_ONCE_INIT;
-static EVP_MD *algorithm;         /* never freed; NULL: not available */
+static EVP_MD *algorithm;         /* OpenSSL's SHA-256, never freed; NULL: not available */
 static pthread_key_t thread_ends; /* frees the context when a thread ends */
 static _Thread_local EVP_MD_CTX *own_context;
 

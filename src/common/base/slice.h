@@ -1,4 +1,4 @@
-/* A slice: bytes owned by somebody else. */
+/* A slice: a pointer and a length. It does not own the bytes. */
 #ifndef BASE_SLICE_H
 #define BASE_SLICE_H
 

@@ -3,14 +3,15 @@
  *
  * 2  the first version
  * 3  batches of version 2 with internal commands ("notices"); cluster.upgrade, which raises the
- *    version (docs/internals/ARCHITECTURE.md, "Versions"); cluster.archive; forced node.remove when
- * one voter is left 4  votes and proposals:
+ *    version (docs/internals/ARCHITECTURE.md, "Versions"); cluster.archive; forced node.remove
+ *    when one voter is left
+ * 4  votes and proposals:
  *    - only a question on the same matter that passes supersedes a decision; imported minutes
  *      correct imported ones with any outcome (governance/poll/supersede.h)
  *    - a proposal can replace others (governance/poll/replace.h)
  *    - settings that can never work are refused (governance/policy/possible.h)
- *    - proposals move through the steps of a track (governance/track/track.h), with deadlines on
- * log time (governance/state/timer.h)
+ *    - proposals move through the steps of a track (governance/track/track.h), with deadlines
+ *      on log time (governance/state/timer.h)
  *    - comments (governance/discussion/comment.h) and tasks (governance/task/task.h)
  *    - meetings (governance/meeting/meeting.h)
  *    - applicants and historic members (governance/member/member.h)
@@ -27,11 +28,11 @@
  *    - an index sorts lists by what is open and newest (governance/state/recent.h)
  *    - refusals are stored as data, without a sentence (common/codec/refusals/)
  *    - the events of each entry are stored (governance/state/event_record.h)
- * 5  no single command, node or member harms everybody:
+ * 5  protection against a single bad command, node or member:
  *    - the number 2^64-1 is refused in all bodies (governance/state/body.h)
  *    - every node checks signatures (governance/member/member_signature.h)
  *    - each author has a share of open polls, tasks and to-do lists (governance/state/share.h)
- *    - no command takes effect twice around a cluster.time (governance/state/epoch.h)
+ *    - no command takes effect twice after log time is set back (governance/state/epoch.h)
  *    names and times:
  *    - a mention finds its member in any letter case (governance/member/member_spelling.h)
  *    - meetings have a time zone, and single occurrences can be cancelled or moved

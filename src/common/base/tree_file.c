@@ -28,8 +28,8 @@ static bool is_of_this_boot(const struct stat *data)
 }
 
 /* Counts the processes in a row that ended soon after opening the data file. The marker file's
- * modification time is that of the last opening. Its size is the count before that opening, or at
- * least EARLY_EXITS if damage is suspected. */
+ * modification time is that of the last opening. The marker's file size stores the count before
+ * that opening, and is at least EARLY_EXITS if damage is suspected. */
 static off_t count_early_exits(int folder, const struct stat *data)
 {
     struct stat mark;
@@ -57,7 +57,7 @@ void tree_file_closes(const char *directory)
     struct stat mark;
     int folder = open_folder(directory);
     if (folder < 0) {
-        return; /* if the mark stays, the next check only takes longer */
+        return; /* a leftover marker file only makes the next check take longer */
     }
     if (fstatat(folder, TREE_FILE_MARK, &mark, 0) == 0 && mark.st_size < EARLY_EXITS) {
         (void)unlinkat(folder, TREE_FILE_MARK, 0);
@@ -121,7 +121,8 @@ static enum conclave_code prepare_file(int folder, int file)
         (void)unlinkat(folder, TREE_FILE_MARK, 0);
         return CONCLAVE_OK;
     }
-    /* Without the mark, repeated crashes could not be noticed, so check everything. */
+    /* If the marker file cannot be written, repeated crashes would go unnoticed, so check the whole
+     * file now. */
     bool marked = leave_mark(folder, skips ? young_deaths : 0);
     return marked || !skips ? CONCLAVE_OK : walk(file, false, &has_large);
 }

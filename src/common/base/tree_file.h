@@ -5,13 +5,12 @@
  * are 7 GB, which take seconds to read. So the upper levels are always checked, and the bottom of a
  * large tree only in these cases:
  * - The machine was restarted after the last write, so the data comes from the disk.
- * - Three processes in a row ended within a minute after opening the file. LMDB's reads may have
- *   crashed them.
+ * - The last three processes died within a minute of opening the file, so it may be damaged.
  * - Damage was found or suspected before.
  *
- * One kind of damage can remain: a damaged key above the leaves that is still in order among its
- * neighbours, and hides entries. The scrub finds it, because it checks the whole file in parts
- * while the store is open (node/daemon/scrub.h).
+ * If the leaves are skipped, one kind of damage to the upper levels goes unnoticed: a changed key
+ * that still sorts between its neighbours, but hides entries below it. The scrub finds it, because
+ * it checks the whole file step by step while the store is open (node/daemon/scrub.h).
  */
 #ifndef BASE_TREE_FILE_H
 #define BASE_TREE_FILE_H
@@ -27,9 +26,9 @@
 
 /* The page size of new files. LMDB's default is the machine's page size. With larger pages than
  * this, LMDB refuses some valid writes (MDB_PAGE_FULL): mdb_page_split divides a page of 32 or more
- * nodes by their number. If nearly all bytes are in one half, a new node of up to a sixteenth of
- * the page may not fit there. With 4,096 bytes the smaller half always has enough space. Existing
- * files with other page sizes are opened as they are. */
+ * nodes by node count, not by size. If nearly all bytes end up in one half, a new node of up to a
+ * sixteenth of the page may not fit there. With 4,096 bytes the smaller half always has enough
+ * space. Existing files with other page sizes are opened as they are. */
 #define TREE_FILE_PAGE_BYTES 4096u
 
 /* Checks the data file in an open directory. Creates an empty one if there is none. Errors:

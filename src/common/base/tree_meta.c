@@ -43,7 +43,7 @@ enum conclave_code tree_meta_make(int file, uint32_t page_bytes)
     if (written == (ssize_t)size) {
         return CONCLAVE_OK;
     }
-    /* Remove a partial write, which would be a damaged file. */
+    /* Truncate the file, because a partial write would later look like damage. */
     return ftruncate(file, 0) == 0 && full ? CONCLAVE_DISK_FULL : CONCLAVE_IO;
 }
 
@@ -107,8 +107,9 @@ static enum conclave_code find_last_list(int file, const struct tree_meta *meta,
     return CONCLAVE_OK;
 }
 
-/* Checks the last lists of free pages. A transaction that frees no pages has no list. So the last
- * list may belong to an earlier transaction than the meta page, but not to a later one. */
+/* Checks each meta page against its newest list of free pages, whose key is the number of the
+ * transaction that freed them. A transaction that frees no pages writes no list. So that key may be
+ * less than the meta page's transaction number, but never greater. */
 static enum conclave_code check_lists(int file, const struct tree_meta *before,
                                       const struct tree_meta *after)
 {
@@ -118,8 +119,8 @@ static enum conclave_code check_lists(int file, const struct tree_meta *before,
         return CONCLAVE_NO_MEMORY;
     }
     enum conclave_code code = find_last_list(file, after, page, &last_after);
-    /* After a failed write of a meta page, LMDB restores only its transaction number and last
-     * page. */
+    /* After a failed write of a meta page, LMDB restores only its transaction number and last page,
+     * not its roots. So the older meta page's list is not read if the file has grown since. */
     bool taken_back = before->last_page < after->last_page;
     if (code == CONCLAVE_OK && !taken_back) {
         code = find_last_list(file, before, page, &last_before);

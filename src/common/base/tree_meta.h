@@ -2,9 +2,9 @@
  * its trees. Only for tree_walk.c and tree_file.c.
  *
  * Transactions write them alternately: transaction n writes page n mod 2, and leaves the other page
- * as transaction n - 1 wrote it. LMDB uses the page with the greater number. So a flipped bit in
- * that number can bring back the previous commit, which is valid by itself. The list of free pages
- * reveals this, because transaction n stores the pages that it freed under the key n.
+ * as transaction n - 1 wrote it. LMDB uses the page with the greater transaction number. So a
+ * flipped bit in that number can bring back the previous commit, which is valid by itself. The list
+ * of free pages reveals this, because transaction n stores the pages that it freed under the key n.
  */
 #ifndef BASE_TREE_META_H
 #define BASE_TREE_META_H

@@ -17,7 +17,7 @@
 #define TREE_PAGE_OVERFLOW 0x04u
 #define TREE_PAGE_META     0x08u
 
-#define TREE_NODE_BIG 0x01u /* the value has pages of its own */
+#define TREE_NODE_BIG 0x01u /* the value is stored in overflow pages */
 #define TREE_NODE_SUB 0x02u /* the value is the header of another tree */
 
 /* LMDB uses the machine's page size, up to this maximum, because offsets have 16 bits. */
@@ -70,15 +70,16 @@ static inline uint16_t tree_page_count(const uint8_t *page)
     return (uint16_t)((tree_load16(page + 12) - TREE_PAGE_HEAD) / 2);
 }
 
-/* Returns true if a page has this type and is valid: it has nodes, and they fill it after its free
- * space, without gaps. LMDB writes new nodes at the end of the free space. If that offset were
- * wrong, they would overwrite others. */
+/* Returns true if a page has the type `flags` and is valid: it has nodes, and they fill the space
+ * from the end of the free space to the end of the page, without gaps. This also verifies the
+ * offset at which the free space ends. LMDB puts new nodes there, so a wrong offset would make it
+ * overwrite existing ones. */
 bool tree_page_is_valid(const uint8_t *page, size_t page_bytes, uint16_t flags);
 
 /* Returns a node of a valid page. */
 struct tree_node tree_page_node(const uint8_t *page, size_t page_bytes, uint16_t index);
 
-/* Returns the number of the page below a branch's node. */
+/* Returns the number of the child page that a node of a branch page points to. */
 static inline uint64_t tree_node_child(const struct tree_node *node)
 {
     return (uint64_t)node->low | (uint64_t)node->flags << 32;

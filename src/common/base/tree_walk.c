@@ -19,43 +19,48 @@
 /* Limit of attempts to read the meta pages without a concurrent commit. */
 #define SNAPSHOT_TRIES 16u
 
-#define LEVELS_MAX (2u * DEPTH_MAX) /* twice, because a tree may be within another */
+#define LEVELS_MAX (2u * DEPTH_MAX) /* a sub-tree's depth adds to the main tree's */
 
 static atomic_uint whole_percent; /* see tree_walk_percent */
 
 struct look {
     int file;
     bool is_whole;              /* report the progress by tree_walk_percent */
-    enum conclave_code failure; /* reading has failed, or there was no memory */
-    uint8_t *copies; /* copies of the pages from a root to the current one; LEVELS_MAX pages */
+    enum conclave_code failure; /* IO or NO_MEMORY; stays OK if the file is corrupt */
+    /* A stack of LEVELS_MAX pages: copies of those on the path from the root to the current
+     * page. */
+    uint8_t *copies;
     unsigned level;
     uint64_t page_bytes;
     uint64_t page_count; /* number of pages in the file */
     uint64_t last_page;  /* last page ever allocated */
     uint8_t *seen;       /* bitmap of the visited pages */
     uint64_t taken;      /* number of visited pages */
-    bool skips;          /* skip the lower parts of large trees */
-    bool has_large;      /* there is a large tree */
+    bool skips;          /* skip the leaves and long values of large trees */
+    bool has_large;      /* a tree exceeds TREE_WALK_LARGE_PAGES */
 
-    uint64_t bytes, bytes_max; /* bytes read, and the limit of this part */
-    bool enough;               /* the limit was reached, and more remains */
-    struct tree_place *place;  /* where this part begins, and then where it ended */
+    uint64_t bytes, bytes_max; /* bytes read so far, and the limit for this call */
+    bool enough;               /* `bytes_max` was reached: stop until the next call */
+    struct tree_place *place;  /* in: where this call starts; out: where it stopped */
 };
 
 enum tree_kind {
     TREE_FREE_LIST,
-    TREE_MAIN, /* may contain other trees */
+    TREE_MAIN, /* its values may be the headers of sub-trees */
     TREE_SUB
 };
 
-/* The check of one tree, with the counts so far. */
+/* The state of one tree's check. `tree` has the totals stored in the tree's header, and `met` the
+ * pages and entries counted so far. */
 struct walk {
     struct look *look;
     struct tree tree, met;
     enum tree_kind kind;
-    struct tree_key *done; /* end of the previous part; NULL: the tree is checked at once */
+    /* The last key that earlier calls have checked. NULL for the list of free pages, which each
+     * call checks in full. */
+    struct tree_key *done;
     bool skips_leaves;
-    bool skips_big; /* count values with pages of their own, but do not read them */
+    bool skips_big; /* count the overflow pages of long values without reading them */
 };
 
 /* Marks a page as visited. Returns false if it was visited before, because each page may have only
@@ -79,7 +84,7 @@ static bool read_at(struct look *look, uint64_t page, uint8_t *bytes, size_t siz
         look->failure = CONCLAVE_IO;
         return false;
     }
-    look->bytes += size < look->page_bytes ? look->page_bytes : size; /* a disk reads whole pages */
+    look->bytes += size < look->page_bytes ? look->page_bytes : size; /* count a whole page */
     if (look->is_whole) {
         atomic_store_explicit(&whole_percent, (unsigned)(100 * look->taken / look->last_page),
                               memory_order_relaxed);
@@ -120,7 +125,8 @@ struct bounds {
 static bool key_fits(const struct walk *walk, struct slice key, const struct bounds *bounds,
                      struct slice before)
 {
-    /* LMDB treats a list with the key 0 as missing, and would reuse its pages repeatedly. */
+    /* The key of a list of free pages must not be 0. LMDB would take such a list for missing, and
+     * allocate its pages more than once. */
     bool sized = walk->kind == TREE_FREE_LIST
                      ? key.size == sizeof(uint64_t) && tree_load64(key.data) > 0
                      : key.size > 0 && key.size <= TREE_KEY_BYTES;
@@ -173,9 +179,9 @@ static void end_part(struct walk *walk, struct slice last)
 
 /* --- Values --- */
 
-/* Visits the pages of a long value. The first page has a header with their number. There may be
- * more pages than the value needs, because LMDB keeps them when a shorter value replaces it in the
- * same transaction. */
+/* Visits the overflow pages of a long value. The header of the first one has the page count. There
+ * may be more pages than the value needs, because LMDB keeps them when a shorter value replaces it
+ * in the same transaction. */
 static bool visit_overflow(struct walk *walk, const struct tree_node *node, uint64_t *number)
 {
     struct look *look = walk->look;
@@ -209,8 +215,9 @@ static bool visit_overflow(struct walk *walk, const struct tree_node *node, uint
     return true;
 }
 
-/* Visits the free pages in a list: their number, and then the page numbers, the greatest first. A
- * list may be empty, because LMDB keeps a record that turned out not to be needed. */
+/* Visits the pages in a list of free pages. The list has a count, and then the page numbers in
+ * descending order. A list may be empty, because LMDB keeps a record that turned out not to be
+ * needed. */
 static bool visit_free_pages(struct look *look, const uint8_t *value, size_t size)
 {
     if (size < sizeof(uint64_t) || size % sizeof(uint64_t) != 0) {
@@ -359,7 +366,7 @@ static bool walk_page(struct walk *walk, uint64_t number, unsigned depth,
     return valid;
 }
 
-/* Checks the tree's counts against its header. */
+/* Returns true if the counted pages and entries match the totals in the tree's header. */
 static bool counts_fit(const struct walk *walk)
 {
     const struct tree *met = &walk->met, *tree = &walk->tree;
@@ -404,7 +411,7 @@ static enum conclave_code walk_trees(struct look *look, const struct tree_meta *
     look->page_bytes = meta->page_bytes;
     look->page_count = (uint64_t)status.st_size / look->page_bytes;
     look->last_page = meta->last_page;
-    /* A larger difference cannot come from unwritten pages, so it is damage. */
+    /* The file may end before the last allocated page, but only by a few unwritten pages. */
     if (look->last_page < 1 || look->last_page > look->page_count + UNWRITTEN_PAGES) {
         return CONCLAVE_CORRUPT;
     }
@@ -415,7 +422,8 @@ static enum conclave_code walk_trees(struct look *look, const struct tree_meta *
         return CONCLAVE_NO_MEMORY;
     }
     bool valid = walk_tree(look, meta->free_list, TREE_FREE_LIST);
-    /* A part reads at least twice as much of the trees as of the list of free pages. */
+    /* Each call reads the whole list of free pages again. Allow twice as many bytes for the other
+     * trees, so that the check makes progress even if that list is long. */
     look->bytes_max += 2 * look->bytes;
     valid = valid && walk_tree(look, meta->main, TREE_MAIN);
     memory_free(look->copies);

@@ -26,13 +26,14 @@
 #include "common/base/assert.h"
 
 /* A tree is large if it has more leaves, or more pages of long values, than this. That is 128 MB,
- * which are checked in a tenth of a second. */
+ * which take a tenth of a second to check. */
 #define TREE_WALK_LARGE_PAGES 32768u
 
 struct tree_found {
-    bool has_large; /* there are large trees */
-    /* Leaked pages, which LMDB never uses again. A flipped bit in a list of free pages or in the
-     * number of the last page causes them, and does no other harm. 0 if leaves were skipped. */
+    bool has_large; /* a tree exceeds TREE_WALK_LARGE_PAGES */
+    /* The number of leaked pages: neither in a tree nor free, so LMDB never uses them again. A
+     * flipped bit in a list of free pages or in the number of the last page causes such a leak, and
+     * does no other harm. 0 if leaves were skipped. */
     uint64_t lost_pages;
 };
 
@@ -44,13 +45,13 @@ enum conclave_code tree_walk_whole(int file, bool skips_large, struct tree_found
  * it. */
 unsigned tree_walk_percent(void);
 
-#define TREE_KEY_BYTES 511u /* limit of LMDB */
+#define TREE_KEY_BYTES 511u /* LMDB's maximum key size */
 struct tree_key {
     size_t size; /* 0: before all keys */
     uint8_t bytes[TREE_KEY_BYTES];
 };
 
-/* The place where a check in parts continues. Start with zeros. */
+/* The position at which the next call of tree_walk_part continues. Start with zeros. */
 struct tree_place {
     struct tree_key main; /* the main tree is checked up to this key */
     /* If `is_within` is set, the tree stored under `main` is checked only up to this key. */
@@ -67,8 +68,9 @@ struct tree_store {
 };
 
 /* Checks the next part within the store's read transaction. Sets `bytes` to the number of bytes
- * read. Returns OK if more remains, NOT_FOUND after the last part, and BUSY if there were too many
- * writes; then try again. Other errors: CORRUPT, IO, NO_MEMORY, and those of `renew`. */
+ * read. Returns OK if more remains, NOT_FOUND after the last part, and BUSY if concurrent commits
+ * kept it from reading the meta page; then try again. Other errors: CORRUPT, IO, NO_MEMORY, and
+ * those of `renew`. */
 enum conclave_code tree_walk_part(const struct tree_store *store, struct tree_place *place,
                                   uint64_t *bytes) MUST_USE;
 

@@ -48,9 +48,9 @@ static bool is_temporary_of(const char *name, const char *base)
            strcmp(name + size + 1 + TEMPORARY_DIGITS, TEMPORARY_SUFFIX) == 0;
 }
 
-/* Syncs the directory, so that a rename survives a power failure. Ignores that some file systems do
- * not support it, and that a writable directory may be unreadable, because the file is already in
- * place. */
+/* Syncs the directory, so that a rename survives a power failure. It is not an error if the file
+ * system cannot sync directories, or if the directory is writable but not readable, because the
+ * file is already in place. */
 static bool sync_parent(const char *path)
 {
     char parent[PATH_MAX];
@@ -80,7 +80,7 @@ static void block_signals(sigset_t *before)
 
 /* --- Opening and writing --- */
 
-/* Creates a file without a name. Fails if it could not be given one later. */
+/* Creates a file without a name (O_TMPFILE). Fails if linkat could not give it a name later. */
 static bool open_unnamed(struct whole_file *file, mode_t mode)
 {
     char parent[PATH_MAX];
@@ -163,7 +163,7 @@ static bool link_into_place(struct whole_file *file, enum whole_file_place place
         if (errno != EEXIST || place == WHOLE_FILE_NEW) {
             return false;
         }
-        /* Only a rename can replace a file. */
+        /* linkat cannot replace an existing file, so link to a temporary name and rename it. */
         if (!name_temporary(file->path, file->temporary) ||
             linkat(AT_FDCWD, own, AT_FDCWD, file->temporary, AT_SYMLINK_FOLLOW) != 0) {
             file->temporary[0] = '\0';

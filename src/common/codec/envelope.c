@@ -6,11 +6,11 @@
 #include "common/codec/writer.h"
 
 #define ENVELOPE_ELEMENTS 7u
-#define ENVELOPE_KIND     5u /* number of elements before the kind */
-#define BATCH_ELEMENTS    4u /* version 2 has one more */
+#define ENVELOPE_KIND     5u /* index of the kind in the envelope's array */
+#define BATCH_ELEMENTS    4u /* elements of a batch of version 1; version 2 has one more */
 
-/* Bytes of a command beyond its envelope: the head of the array, the head of the envelope's bin,
- * and the signature with its head. */
+/* The most bytes that a command adds to its envelope: the MessagePack headers of the array and of
+ * the two bins, and the signature. */
 #define COMMAND_OVERHEAD_BYTES (1u + 5u + 5u + ENVELOPE_SIGNATURE_BYTES)
 
 static bool is_letter_or_digit(uint8_t byte)
@@ -192,10 +192,11 @@ static bool skip_values(struct slice *rest, unsigned count)
     return true;
 }
 
-/* Finds the kind if all heads have their shortest encoding. Returns false otherwise. */
+/* The fast path of envelope_kind: finds the kind without parsing. Returns false unless the
+ * MessagePack headers have the usual, shortest encoding. */
 static bool find_kind(struct slice command, struct slice *kind)
 {
-    static const uint8_t size_bytes[] = {1, 2, 4}; /* of a bin's length */
+    static const uint8_t size_bytes[] = {1, 2, 4}; /* length bytes of bin 8, bin 16 and bin 32 */
     struct slice rest = command;
     if (!skip_head(&rest, 0x92) || rest.size == 0 || rest.data[0] < 0xc4 || rest.data[0] > 0xc6 ||
         !skip_bytes(&rest, 1u + size_bytes[rest.data[0] - 0xc4]) ||

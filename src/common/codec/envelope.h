@@ -5,9 +5,9 @@
  *   version 1   [1, time ms, [poll id, ...], [command, ...]]
  *   version 2   [2, time ms, [poll id, ...], [command, ...], [internal command, ...]]
  *
- * The poll ids are those of polls that the leader found to be due. Each command is a bin with
- * [envelope, signature]. Each internal command is a bin with [type, ...], a fact that the leader
- * found (governance/internal_command.h).
+ * The poll ids name the polls that are due to close. Each command is a bin with [envelope,
+ * signature]. Each internal command is a bin with [type, ...], which the leader adds without a
+ * member's signature (governance/internal_command.h).
  *
  * Releases that know only version 1 stop at a batch of version 2. So version 2 is written only if
  * the state machine version needs it (common/base/state_version.h).

@@ -3,7 +3,7 @@
 
 #include "common/codec/utf8.h"
 
-#define MAP_FIELDS_MAX      64u /* a bit set marks the fields that were found */
+#define MAP_FIELDS_MAX      64u /* a 64-bit mask records which fields were found */
 #define MAP_KEY_SHOWN_BYTES 48u /* bytes of an unknown key that an error shows */
 
 static enum conclave_code wrong_type(const struct codec_field *field, struct codec_error *error)

@@ -1,4 +1,5 @@
-/* The parts of a log entry: what a chair can set aside if the nodes cannot apply it
+/* The parts of a log entry: its commands, poll closings, timers and internal commands. If the nodes
+ * cannot apply a part, a chair can make them skip it, or "set it aside"
  * (docs/internals/CONSENSUS.md, "Halting"). A part is named by its kind and its position among the
  * parts of that kind in the entry, from 0: "command:2". The name "entry" stands for everything
  * else.
@@ -31,13 +32,16 @@ struct part {
  * entry as a whole. */
 #define PARTS_ASIDE_MOST 8u
 
-/* The progress of the state machine in one entry. All zeros before the entry. */
+/* Tracks which part of an entry is being applied, so that a failure can be attributed to it. Set it
+ * to zeros before each entry. */
 struct parts {
-    struct part current;  /* the part to which a failure is now attributed */
-    struct part outer;    /* the internal command, while one of its timers runs */
-    struct part unsaved;  /* the last accepted command that used the poll held in memory */
-    bool uses_poll;       /* `current` has used the poll held in memory */
-    uint32_t timer_count; /* timers so far */
+    struct part current; /* the part to which a failure is now attributed */
+    struct part outer;   /* while a timer runs: the internal command that fired it */
+    /* The last accepted command that used the poll cached in memory. A failure to save that poll
+     * later is attributed to this command. */
+    struct part unsaved;
+    bool uses_poll;       /* `current` has used the poll cached in memory */
+    uint32_t timer_count; /* timers run so far in this entry */
     uint32_t aside_count;
     struct part aside[PARTS_ASIDE_MOST + 1]; /* parts that are set aside */
 };

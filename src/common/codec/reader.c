@@ -10,8 +10,8 @@
 #define ZONE_LEAST_BYTES 512u
 #define ZONE_MOST_BYTES  8192u
 
-/* Returns the size of the memory blocks for a tree. Most messages are small. For them malloc reuses
- * small blocks, which costs a tenth of the 8 KiB that msgpack-c allocates by default. */
+/* Returns the chunk size for a tree's msgpack_zone. Most messages are small and get small chunks,
+ * which malloc provides at a tenth of the cost of msgpack-c's default of 8 KiB. */
 static size_t zone_bytes(size_t input_bytes)
 {
     size_t bytes = input_bytes < ZONE_MOST_BYTES / 4 ? 4 * input_bytes : ZONE_MOST_BYTES;

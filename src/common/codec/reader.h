@@ -39,7 +39,7 @@ enum codec_scan_result codec_scan(struct codec_scan *scan, struct slice input) M
 
 /* A parsed value and the memory of its arrays and maps. */
 struct codec_tree {
-    msgpack_zone *zone; /* NULL: there is none */
+    msgpack_zone *zone; /* msgpack-c's allocation arena; NULL: not allocated */
     msgpack_object root;
 };
 
@@ -87,7 +87,8 @@ struct codec_field {
     const char *name;
     enum codec_field_type type;
     bool required;
-    /* of the value in the caller's struct, which stays unchanged if an optional field is missing */
+    /* The offset of the value in the caller's struct. The value stays unchanged if an optional
+     * field is missing. */
     size_t offset;
     /* minimum: bytes of STRING and BYTES, items of ARRAY and MAP, or the value of U64 */
     size_t size_min;

@@ -39,7 +39,7 @@ static const struct detail {
 
 #define DETAILS (sizeof all_details / sizeof all_details[0])
 
-/* The sets of details that the rows name. */
+/* One bit for each detail. A row combines these bits to list the details that its refusal has. */
 enum {
     WITH_NOTHING = 0,
 #define X(upper, name, type) WITH_##upper = UINT64_C(1) << DETAIL_##upper,
@@ -50,7 +50,7 @@ enum {
 static const struct row {
     const char *name;
     const char *sentence;
-    uint64_t details; /* WITH_* */
+    uint64_t details; /* a bit set of WITH_* */
     enum conclave_code code;
 } rows[] = {
     {"", "", WITH_NOTHING, CONCLAVE_INTERNAL},

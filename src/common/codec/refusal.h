@@ -1,7 +1,7 @@
 /* Refusals as data: a reason and its details.
  *
- * A handler or a decoder names a row of common/codec/refusals/, and gives the details of that row
- * by name:
+ * Each reason is a row of the table in common/codec/refusals/. A handler or a decoder names the
+ * reason, and passes the details that its row lists:
  *
  *     return codec_refuse(error, REFUSAL_FIELD_MISSING, .field = slice_of_text("title"));
  *
@@ -21,7 +21,7 @@
 /* The details: X(NAME, name, TYPE). TEXT: struct slice; INTEGER: int64_t; the others: uint64_t.
  * They are stored in this order, so add new ones at the end. */
 #define REFUSAL_DETAILS(X)                                        \
-    X(FIELD, field, TEXT) /* of a body */                         \
+    X(FIELD, field, TEXT) /* in a command's body */               \
     X(KIND, kind, TEXT)   /* of a command */                      \
     X(MEMBER, member, TEXT)                                       \
     X(POLL, poll, TEXT)                                           \
@@ -30,7 +30,7 @@
     X(POLICY, policy, TEXT)                                       \
     X(DECISION, decision, TEXT)                                   \
     X(LABEL, label, TEXT) /* a class, a role or a domain */       \
-    X(VALUE, value, TEXT) /* as in the command */                 \
+    X(VALUE, value, TEXT) /* the refused value */                 \
     X(OTHER, other, TEXT) /* the other member or decision */      \
     X(STATE, state, TEXT) /* of a poll, member, proposal, etc. */ \
     X(SCORE, score, INTEGER)                                      \
@@ -80,8 +80,8 @@ struct refusal_details {
 #undef X
 };
 
-#define REFUSAL_TEXT_BYTES    64u  /* longest text in the details, cut to whole characters */
-#define REFUSAL_DETAILS_BYTES 400u /* longest packed details, with at most five texts */
+#define REFUSAL_TEXT_BYTES    64u  /* longer texts are cut at a character boundary */
+#define REFUSAL_DETAILS_BYTES 400u /* enough for packed details with up to five texts */
 
 /* A refusal with its details as a MessagePack map. */
 struct refusal {

@@ -6,7 +6,8 @@
 #include "common/codec/utf8.h"
 #include "common/codec/writer.h"
 
-/* first byte of a map with up to 15 pairs; the low bits have their number */
+/* MessagePack fixmap: the first byte of a map with up to 15 pairs. The low four bits are the number
+ * of pairs. */
 #define MAP_HEAD       0x80u
 #define MAP_PAIRS_MOST 15u
 

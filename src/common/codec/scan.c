@@ -1,8 +1,8 @@
 /* Finds the end of one MessagePack value in a growing input, without allocating.
  *
  * msgpack-c's unpacker cannot do this safely, because it allocates as many elements as an array
- * declares before it has read any of them. A value that this scan found complete contains what it
- * declares.
+ * declares before it has read any of them. Once this scan has found a value complete, all its
+ * declared lengths are backed by real input.
  */
 #include "common/codec/reader.h"
 
@@ -34,8 +34,7 @@ enum scan_shape {
 
 static const struct {
     enum scan_shape shape;
-    uint8_t
-        argument_bytes; /* size of the number that follows: a value for FIXED, otherwise a length */
+    uint8_t argument_bytes; /* bytes of the value (FIXED) or length after the first byte */
 } scan_formats[32] = {
     [0x00] = {SHAPE_FIXED, 0},   /* nil */
     [0x02] = {SHAPE_FIXED, 0},   /* false */

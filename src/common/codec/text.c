@@ -99,8 +99,8 @@ static bool may_select(uint32_t before, uint32_t selector, uint32_t after)
            (selector <= 0xfe02 || (selector >= 0xe0100 && selector <= 0xe011f));
 }
 
-/* Returns the size of the flag of England, Scotland or Wales at the start of `text`, or 0. No other
- * emoji has tag characters. */
+/* Returns the length in bytes of the flag emoji of England, Scotland or Wales at the start of
+ * `text`, or 0. No other emoji has tag characters. */
 static size_t flag_size(struct slice text)
 {
     static const char *const flags[] = {

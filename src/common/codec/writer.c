@@ -6,11 +6,12 @@
 #include <endian.h>
 #include <string.h>
 
-#define HEAD_BYTES 9u /* the longest head: a format and 64 bits */
+#define HEAD_BYTES 9u /* the longest header: a format byte and a 64-bit number */
 
-/* The formats of one type. Small numbers are part of the first byte. */
+/* The MessagePack format bytes of one type, by the size of the number (a value or a length) that
+ * follows. */
 struct formats {
-    uint8_t fixed;       /* first byte, to which a small number is added */
+    uint8_t fixed;       /* base of the one-byte format; the number is added to it */
     uint8_t fixed_count; /* numbers below this one fit into the first byte */
     uint8_t bits_8;      /* format with an 8-bit number; 0: the type has none */
     uint8_t bits_16, bits_32, bits_64;
@@ -49,8 +50,8 @@ static inline size_t put_head(uint8_t *at, const struct formats *formats, uint64
     return put_long(at, formats->bits_64, number, 8);
 }
 
-/* Writes a value when the buffer may lack space for the longest head. Then the actual size of the
- * value decides whether it fits. */
+/* The slow path, for a buffer that may lack space for the longest header. Appends the value at its
+ * exact size, so that it fails only if the value really does not fit. */
 static __attribute__((noinline)) void write_near_end(struct buffer *buffer,
                                                      const struct formats *formats, uint64_t number,
                                                      struct slice payload)

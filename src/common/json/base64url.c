@@ -1,7 +1,7 @@
 /* See base64url.h. */
 #include "common/json/base64url.h"
 
-/* The value of each digit, plus 1. Other bytes have 0. */
+/* Maps each base64url digit to its value plus 1, and every other byte to 0. */
 static const uint8_t digits[256] = {
     ['A'] = 1,  ['B'] = 2,  ['C'] = 3,  ['D'] = 4,  ['E'] = 5,  ['F'] = 6,  ['G'] = 7,  ['H'] = 8,
     ['I'] = 9,  ['J'] = 10, ['K'] = 11, ['L'] = 12, ['M'] = 13, ['N'] = 14, ['O'] = 15, ['P'] = 16,

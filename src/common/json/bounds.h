@@ -14,9 +14,9 @@
 #define BOUNDS_PROBLEM_BYTES 160u
 
 struct bounds_limits {
-    size_t value_bytes; /* of a single text or number */
-    size_t items;       /* of a single list or map */
-    size_t values;      /* of the whole text; the keys of maps do not count */
+    size_t value_bytes; /* most bytes of a single text or number */
+    size_t items;       /* most items of a single list or map */
+    size_t values;      /* most values in the whole text; map keys do not count */
 };
 
 enum bounds_fault {
@@ -29,10 +29,10 @@ enum bounds_fault {
 
 struct bounds {
     struct bounds_limits limits;
-    enum bounds_fault fault; /* the first one; nothing is counted after it */
+    enum bounds_fault fault; /* the first limit exceeded; counting stops there */
     uint32_t line;           /* from 1: the current line, or that of the fault */
     size_t depth, values;
-    size_t items[BOUNDS_DEPTH + 1]; /* of the open lists and maps, by depth */
+    size_t items[BOUNDS_DEPTH + 1]; /* items so far in each open list or map, by depth */
     /* The state of bounds_scan_json. */
     size_t value_bytes;
     bool in_string, escaped, in_item;
@@ -48,7 +48,7 @@ void bounds_value(struct bounds *bounds);
 void bounds_open(struct bounds *bounds);
 void bounds_close(struct bounds *bounds);
 
-/* Writes the fault with its limit, and returns `text`. */
+/* Writes a message that says which limit was exceeded, and returns `text`. */
 const char *bounds_problem(const struct bounds *bounds, char text[BOUNDS_PROBLEM_BYTES]);
 
 #endif

@@ -154,7 +154,8 @@ void convert_restore_integers(json_t *value, const char *const *text_keys)
         }
         number = restored(item);
         if (number != NULL) {
-            /* The key exists, so the object's order does not change. */
+            /* Safe during the iteration: setting an existing key does not change the object's
+             * order. */
             (void)json_object_set_new(value, key, number);
         } else {
             convert_restore_integers(item, text_keys);

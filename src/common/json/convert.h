@@ -17,8 +17,8 @@ json_t *convert_to_json(const msgpack_object *object);
 /* Like convert_to_json, for packed bytes. Returns NULL also if they are malformed. */
 json_t *convert_packed_to_json(struct slice packed);
 
-/* Appends `value` as MessagePack. Returns false, with the reason in `what`, for a real number and
- * for a negative integer below the range of int64. */
+/* Appends `value` as MessagePack. Returns false, with the reason in `what`, if it contains a real
+ * number. */
 bool convert_to_msgpack(struct buffer *buffer, const json_t *value, const char **what) MUST_USE;
 
 /* Changes strings of decimal digits in `value` to integers, so that the output of --json can be

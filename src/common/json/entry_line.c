@@ -11,9 +11,10 @@
 #include "common/json/base64url.h"
 #include "common/json/entry_json.h"
 
-#define MAP_PAIRS_MAX  LIMIT_QUESTIONS /* the search for repeated keys takes quadratic time */
+/* Larger maps are not recognised, because the search for repeated keys takes quadratic time. */
+#define MAP_PAIRS_MAX  LIMIT_QUESTIONS
 #define KEY_BYTES_MAX  LIMIT_ID_BYTES
-#define HEX_BYTES_MAX  64u /* a signature */
+#define HEX_BYTES_MAX  64u /* the longest hexadecimal value is a signature */
 #define U64_TEXT_BYTES sizeof "18446744073709551615"
 
 /* Compares the output of the generator with a line. */
@@ -175,7 +176,7 @@ static uint64_t consume_number(struct comparison *comparison, const char *key)
 
 /* --- Lines --- */
 
-/* Expects the members that entry_json_expand adds to a command. */
+/* Expects the JSON fields that entry_json_expand adds to a command. */
 static void expect_envelope(struct comparison *comparison, const struct envelope *envelope)
 {
     char request[LIMIT_ID_BYTES + 1 + 2 * ENVELOPE_NONCE_BYTES + 1];

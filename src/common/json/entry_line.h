@@ -1,12 +1,12 @@
-/* Recognises the usual line of an entry in an export or backup, much faster than parsing it.
+/* A fast path for reading the JSON line of a log entry in an export or backup, without parsing it.
  *
- * A line shows each command twice: as its bytes, and as JSON that follows from them (entry_json.h).
+ * A line shows each command twice: as its bytes, and as the JSON decoded from them (entry_json.h).
  * This module takes the bytes from the line, lets yajl write the line that Conclave writes for
  * them, and compares the two byte by byte. If they are equal, the line is valid JSON, and all its
  * fields agree with the bytes.
  *
  * A line that is not recognised need not be wrong, and the caller must parse it. This happens if it
- * has other white space or another order of members, if the entry is no batch, closes polls or has
+ * has other white space or another order of keys, if the entry is not a batch, closes polls or has
  * internal commands, or if a command is malformed. */
 #ifndef JSON_ENTRY_LINE_H
 #define JSON_ENTRY_LINE_H
@@ -15,14 +15,14 @@
 
 #include "common/base/buffer.h"
 
-/* A batch of commands. */
+/* The contents of a recognised line: a batch of commands. */
 struct entry_line {
     uint64_t index, term, time_ms;
     bool has_log_time;
     uint64_t log_time_ms;
     bool with_internal_commands; /* a batch of version 2 with no internal commands */
     uint32_t command_count;
-    struct slice commands[LIMIT_BATCH_COMMANDS]; /* parts of `bytes` */
+    struct slice commands[LIMIT_BATCH_COMMANDS]; /* point into `bytes` */
     enum conclave_code codes[LIMIT_BATCH_COMMANDS];
     struct buffer bytes;
 };

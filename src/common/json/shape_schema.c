@@ -68,7 +68,8 @@ static void add_property(json_t *object, const char *name, bool required, json_t
     }
 }
 
-/* `items` adds nothing to `prefixItems` here, but is all that older tools understand. */
+/* Returns the schema of a tuple. Its keyword `items` is redundant beside `prefixItems`, but older
+ * tools understand only `items`. */
 static json_t *tuple_of(json_t *items)
 {
     json_int_t count = (json_int_t)json_array_size(items);
@@ -128,7 +129,7 @@ static json_t *convert_plain_field(struct converter converter, const struct sche
         return bytes_schema(converter, field->min == field->max ? field->min : 0);
     }
     if (field->type == SCHEMA_LIST || field->type == SCHEMA_MAP) {
-        ASSERT(!converter.is_input); /* the command needs a row BODY for this field */
+        ASSERT(!converter.is_input); /* fails if no BODY row in answers/ describes this field */
         return named_schema(converter, field->name);
     }
     if (!converter.is_input && schema_is_number(field->type)) {
@@ -277,7 +278,7 @@ json_t *shape_schema_named(json_t *named, const char *name)
 json_t *shape_schema_answer(json_t *named, const struct schema_query *query)
 {
     const struct shape *shape = shape_find(SHAPE_OF_ANSWER, query->rule.name);
-    ASSERT(shape != NULL); /* each method needs a row ANSWER */
+    ASSERT(shape != NULL); /* fails if no ANSWER row in answers/ describes this method */
     const struct shape_field *first = shape->type->fields;
     bool is_only_named = first->presence == SHAPE_INCLUDED && first[1].type == NULL;
     return convert_type((struct converter){named, false},

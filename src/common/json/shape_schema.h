@@ -2,9 +2,9 @@
  * (draft 2020-12). OpenAPI, the types of the web pages and the tests of answers are made from it.
  *
  * Each function returns a new reference. It adds the named schemas that its result refers to, and
- * no others, to the object `named`, which OpenAPI has as "#/components/schemas".
+ * no others, to the object `named`, which becomes "#/components/schemas" in the OpenAPI document.
  *
- * Answers are described as JSON has them (convert.h): integers and bytes are strings, with the
+ * Answers are described in their JSON form (convert.h): integers and bytes are strings, with the
  * named schemas `integer`, `time`, `hex` and `base64`. Bodies are always MessagePack, so their
  * integers are integers, and their bytes have the named schema `bytes`. A shape in a body is named
  * NAME_input.

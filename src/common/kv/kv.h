@@ -9,7 +9,7 @@
  *
  * The store owns the slices returned by kv_get, kv_seek and kv_seek_last. They are valid until the
  * next kv_put or kv_remove in that transaction, or its end. They may be passed to that kv_put or
- * kv_remove. A pointer for a returned value may be NULL.
+ * kv_remove. Callers that do not need a returned value may pass NULL for it.
  *
  * Errors: NOT_FOUND; NO_MEMORY; DISK_FULL; IO; CORRUPT. After a write has failed with an error
  * other than NOT_FOUND, the transaction can only be aborted: kv_commit then aborts it and returns
@@ -31,7 +31,8 @@
 struct kv;
 struct kv_transaction;
 
-/* Disk space: the size up to which the store can grow without a larger map, and the used part. */
+/* The size of the memory map, up to which the store can grow without remapping, and the bytes in
+ * use. */
 struct kv_usage {
     uint64_t map_bytes, used_bytes;
 };

@@ -1,8 +1,8 @@
 /* A write transaction that adds every put and remove, in order, to a running digest (XXH3-128).
  *
- * Replicas that make the same writes from the same start have the same digest. So invariant I3
- * (equal state digests at an applied index) can be checked. The digest detects accidents, not
- * attacks.
+ * Replicas that make the same writes from the same start have the same digest. So comparing the
+ * digests at the same applied index shows whether their states are equal (invariant I3). The digest
+ * detects accidents, not attacks.
  */
 #ifndef KV_KV_DIGEST_H
 #define KV_KV_DIGEST_H

@@ -13,7 +13,8 @@ struct kv_environment {
     MDB_env *env;
     MDB_dbi database; /* the unnamed database */
     size_t page_bytes;
-    bool map_lost;           /* growth has failed and left no map: LMDB must not be used any more */
+    /* A failed resize has left no memory map, so LMDB must not be called any more. */
+    bool map_lost;
     struct file_space space; /* reserved disk space of the data file */
 };
 
@@ -24,7 +25,7 @@ void kv_environment_close(struct kv_environment *environment);
 
 /* Doubles the map if more than six tenths of it are in use, or in any case if `full` is set. No
  * transaction may be open. If the map cannot grow, the result is still OK, and the write that needs
- * the space fails. Returns NO_MEMORY if no map is left. */
+ * the space fails. Returns NO_MEMORY if a failed resize has lost the old map too. */
 enum conclave_code kv_environment_grow(struct kv_environment *environment, bool full) MUST_USE;
 
 /* kv_environment_end returns the number of bytes in use. kv_environment_reserve_space reserves disk

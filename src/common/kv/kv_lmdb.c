@@ -1,11 +1,11 @@
 /* The LMDB backend of kv.h.
  *
- * The happy path is: begin a transaction (a read renews a spare one) -> each operation is one call
+ * The happy path is: begin a transaction (a read reuses a cached one) -> each operation is one call
  * of LMDB -> commit writes to the page cache. The failure modes are: a full map (the transaction
  * fails, and the next write begins with a larger map), a full or broken disk (LMDB aborts the whole
- * transaction), and a damaged data file. For the last, the file is extended when it is opened, so
- * that no read can fault. LMDB detects a part of the damage. A checksum of key and value after each
- * value detects the rest, so a wrong value is never returned.
+ * transaction), and a damaged data file. A truncated file is extended when it is opened, so that no
+ * read causes SIGBUS. LMDB detects some damage itself. Each value ends with a checksum of key and
+ * value, which detects the rest, so a wrong value is never returned.
  */
 #include "common/kv/kv_lmdb.h"
 
@@ -38,7 +38,7 @@ struct kv_lmdb {
     _Atomic bool map_full;             /* the last write did not fit into the map */
     pthread_mutex_t mutex;             /* protects the fields below */
     uint32_t transaction_count;        /* open transactions */
-    struct lmdb_transaction *spare;    /* a read transaction after mdb_txn_reset, or NULL */
+    struct lmdb_transaction *spare;    /* a reset read transaction for reuse, or NULL */
     struct kv_environment environment; /* the mutex protects its growth */
 };
 
@@ -160,7 +160,7 @@ static void leave(struct kv_lmdb *lmdb, struct lmdb_transaction *spare)
     }
 }
 
-/* Does not hold the mutex while waiting for LMDB's lock of writers. */
+/* Begins a transaction. Releases the mutex first, because LMDB may wait for its writer lock. */
 static enum conclave_code lmdb_begin(struct kv *kv, bool write, struct kv_transaction **transaction)
 {
     struct kv_lmdb *lmdb = lmdb_of(kv);
@@ -234,8 +234,8 @@ static enum conclave_code lmdb_commit(struct kv_transaction *base)
 
 /* --- Reading --- */
 
-/* Returns the code for the result of a read. Keeps the first failure, because after damage LMDB
- * rejects all later calls without a reason. */
+/* Returns the code for the result of a read. Remembers the transaction's first failure, because
+ * after damage LMDB rejects all later calls without a reason. */
 static enum conclave_code read_result(struct lmdb_transaction *transaction, int rv)
 {
     if (rv == 0 || rv == MDB_NOTFOUND) {

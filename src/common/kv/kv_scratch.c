@@ -15,16 +15,17 @@
 #include "common/base/memory.h"
 #include "common/kv/kv_environment.h"
 
-/* The map is doubled between commits, so it must have room for much more than CHANGED_BYTES. */
+/* The map can only grow between two transactions, so it must be much larger than the CHANGED_BYTES
+ * that one transaction may write. */
 #define FIRST_MAP_BYTES ((size_t)512 << 20)
 
-/* Commit once the dirty pages may have reached this size, assuming that each write dirties another
- * page. */
+/* Commit once the dirty pages may have reached this size, assuming that each write dirties a
+ * different page. */
 #define CHANGED_BYTES ((size_t)32 << 20)
 
 struct kv_scratch {
     struct kv base;
-    struct kv_transaction transaction; /* of the caller */
+    struct kv_transaction transaction; /* the handle that kv_begin returns */
     bool in_transaction, aborted;
     enum conclave_code failure;
     struct kv_environment environment;
@@ -278,7 +279,7 @@ static int open_environment(struct kv_environment *environment, const char *dire
     if (unlink(path) != 0 && rv == 0) {
         rv = errno;
     }
-    (void)close(file); /* nothing was written through it */
+    (void)close(file); /* an error is harmless: nothing was written to this descriptor */
     if (rv == 0) {
         rv = mdb_env_stat(environment->env, &pages);
         environment->page_bytes = pages.ms_psize;

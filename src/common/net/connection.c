@@ -182,7 +182,8 @@ void net_connection_send(struct net_connection *connection, struct slice bytes)
     if (connection->state >= CONNECTION_FINISHING || bytes.size == 0) {
         return;
     }
-    /* With TLS, the unsent bytes include a little overhead. */
+    /* With TLS, the unsent bytes include the overhead of encryption, so they may already exceed the
+     * limit. */
     size_t unsent = net_connection_unsent_bytes(connection);
     if (unsent > connection->output_limit_bytes ||
         bytes.size > connection->output_limit_bytes - unsent) {
@@ -218,8 +219,8 @@ void net_connection_pause(struct net_connection *connection, bool paused)
 
 /* --- Slow readers --- */
 
-/* Returns the connection with the most unsent output, among those with limits for slow readers.
- * Sets `total` to their unsent bytes. */
+/* Returns the connection with the most unsent output, among those that are subject to the limits
+ * for slow readers. Sets `total` to the sum of the unsent bytes of all these connections. */
 static struct net_connection *greatest_of(struct net *net, size_t *total)
 {
     struct net_connection *greatest = NULL;
@@ -268,7 +269,7 @@ static void on_deadline(uv_timer_t *timer)
 void connection_finish(struct net_connection *connection, enum net_error error)
 {
     ASSERT(connection->state < CONNECTION_FINISHING);
-    net_connection_pause(connection, false); /* read on, to notice when the other side closes */
+    net_connection_pause(connection, false); /* keep reading to notice when the other side closes */
     connection->state = CONNECTION_FINISHING;
     connection->error = error;
     int rv = uv_timer_start(&connection->timer, on_deadline, CONNECTION_LINGER_MS, 0);
@@ -350,7 +351,7 @@ enum conclave_code net_dial(struct net *net, const char *address, size_t output_
     made->connect.data = made;
     net_connection_set_deadline(made, timeout_ms);
     int rv = uv_tcp_connect(&made->connect, &made->tcp, &parsed.any, on_connected);
-    if (rv != 0) { /* no socket available: report it by `closed`, as other failures */
+    if (rv != 0) { /* no socket: report it by events.closed, like other failures */
         net_connection_close(made, connection_error_of(rv));
     }
     *connection = made;

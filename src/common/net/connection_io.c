@@ -47,7 +47,7 @@ static void connection_received(struct net_connection *connection, const struct 
 {
     int result = transfer->result;
     if (connection->state == CONNECTION_CLOSING || result == -EAGAIN || result == -EINTR) {
-        return; /* the event loop reports the data again */
+        return; /* after EAGAIN or EINTR, the next poll reports the socket again */
     }
     if (result <= 0) {
         connection_end_read(connection, result);
@@ -239,8 +239,8 @@ void connections_send(struct net *net)
         while (net->dirty != NULL && transfers->count < TRANSFERS_MAX) {
             struct net_connection *connection = net->dirty;
             net->dirty = connection->dirty_next;
-            /* Keep the connection marked as dirty until the data is sent, so that it is not listed
-             * twice in a round. A TLS failure marks it within this call. */
+            /* Leave `dirty` set until the data is sent. A TLS failure within connection_has_output
+             * marks the connection dirty, which would otherwise put it on the list twice. */
             if (connection_has_output(connection)) {
                 transfers_send(transfers, socket_of(connection),
                                buffer_slice(output_of(connection)), connection);

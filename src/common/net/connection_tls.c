@@ -131,7 +131,7 @@ void connection_decrypt(struct net_connection *connection, struct slice bytes)
         }
     }
     if (connection->sealed.size > 0 && connection->state != CONNECTION_CLOSING) {
-        connection_mark_dirty(connection); /* TLS has written a message of its own */
+        connection_mark_dirty(connection); /* send the protocol message that TLS has written */
     }
 }
 

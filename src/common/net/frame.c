@@ -3,8 +3,9 @@
 
 #include <conclave/limits.h>
 
-/* `input` has the frames already returned, followed by unread bytes. The first part is removed when
- * more bytes arrive, so that a burst of frames is moved once, not once for each frame. */
+/* `input` has the frames already returned, followed by unread bytes. The returned frames are
+ * removed only when more bytes arrive, so that a burst of frames costs one memmove, not one for
+ * each frame. */
 void frame_reader_init(struct frame_reader *reader, uint32_t size_max)
 {
     ASSERT(reader != NULL && size_max > 0 && size_max <= LIMIT_PEER_FRAME_BYTES);

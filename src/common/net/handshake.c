@@ -80,7 +80,8 @@ static bool read_number(const char **at, char end, uint64_t *number)
     return read;
 }
 
-/* Reads an address. Ignores an invalid one, because the address is dialled, logged and stored. */
+/* Reads the caller's announced address. Drops an invalid one, because it would otherwise be
+ * dialled, logged and stored. */
 static void read_address(const char *text, char address[LIMIT_ADDRESS_BYTES + 1])
 {
     union net_address parsed;

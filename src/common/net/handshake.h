@@ -13,10 +13,11 @@
  * first (common/base/state_version.h), "+rules.N" follows, where N is the latest one. In SemVer
  * that is build metadata. Older releases ignore it.
  *
- * Older releases read only the first HANDSHAKE_VERSION_BYTES of that text. The text before "+rules"
- * is padded with spaces to that size, and further fields follow. "+log.TERM.INDEX" is the caller's
- * log at its start (disk.h). For a disk that replaces a lost one, ".INDEX" follows, the entry after
- * which it votes. "+at.IP:PORT" is the address at which the caller listens.
+ * Older releases read only the first HANDSHAKE_VERSION_BYTES of `version`. So spaces are inserted
+ * before "+rules" to fill that size, and newer fields follow "+rules.N". "+log.TERM.INDEX" is the
+ * caller's term and last log index when it started (disk.h). If its disk replaces a lost one,
+ * ".INDEX" follows: the index that its log must reach before it votes. "+at.IP:PORT" is the address
+ * at which the caller listens.
  *
  * `token` is the one with which the node joined (common/auth/join.h), or empty. Errors are
  * "wrong_cluster", "unauthorised", "stale_disk" (disk.h), "removed" (from the cluster, by a

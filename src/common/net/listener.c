@@ -6,8 +6,8 @@
  * again, while connections wait in the kernel's queue), and no memory (the connection is closed).
  * Neither ends the listener.
  *
- * uv_listen is not used for that reason: without a free descriptor libuv (1.44, uv__server_io)
- * retries accept in a busy loop. It also stops accepting after a connection that its caller did not
+ * uv_listen is not used, because without a free descriptor libuv (1.44, uv__server_io) retries
+ * accept in a busy loop. It also stops accepting after a connection that its caller did not
  * accept. */
 #include <errno.h>
 #include <sys/socket.h>
@@ -17,10 +17,10 @@
 #include "common/base/memory.h"
 #include "common/net/net_internal.h"
 
-/* A thousand clients may connect at once, and a client that overflows the backlog must wait a
- * second. The kernel reduces the value to its own limit. */
+/* The backlog is large, because a thousand clients may connect at once, and one that finds the
+ * backlog full must wait a second. The kernel reduces the value to its own limit. */
 #define LISTENER_BACKLOG  4096
-#define LISTENER_AT_ONCE  256u /* connections accepted before the event loop continues */
+#define LISTENER_AT_ONCE  256u /* most connections accepted in one loop iteration */
 #define LISTENER_PAUSE_MS 100u /* pause after a failed accept */
 
 static void on_listener_closed(uv_handle_t *handle)
@@ -159,8 +159,8 @@ static void on_pause_ended(uv_timer_t *timer)
     start_polling(timer->data);
 }
 
-/* Pauses accepting. Polling would report the port as readable all the time, and keep the event loop
- * busy with failures. */
+/* Stops accepting for a moment after a failure. Otherwise polling would report the port as readable
+ * all the time, and keep the event loop busy with failures. */
 static void pause_accepting(struct net_listener *listener)
 {
     int rv = uv_poll_stop(&listener->poll);

@@ -8,8 +8,8 @@
  * wait for it. events.closed gets the reason.
  *
  * Memory: a connection belongs to the network, and is freed after events.closed has returned. Until
- * then pointers to it stay valid. No function of this header calls an event before it returns.
- * After net_connection_close, only events.closed is called.
+ * then pointers to it stay valid. Event callbacks are never called from within a function of this
+ * header. After net_connection_close, only events.closed is called.
  *
  * With certificates (net_set_tls) every connection uses TLS 1.3. The data sent in an iteration is
  * encrypted in as few records as possible, and the owner gets a connection only after its handshake
@@ -49,7 +49,7 @@ enum net_error {
     NET_NO_MEMORY,
     NET_TLS,         /* the other side does not use TLS 1.3, or a record was damaged */
     NET_CERTIFICATE, /* one side did not accept the other's certificate */
-    NET_BUSY,        /* the handshake was closed in favour of newer ones */
+    NET_BUSY,        /* too many handshakes: this one was closed to make room for newer ones */
     NET_ERROR_COUNT
 };
 
@@ -98,12 +98,12 @@ typedef void (*net_accepted)(void *context, struct net_connection *connection);
 
 /* Listens on `address`. Errors, with `error` set: BAD_VALUE (no address, or not a loopback address
  * without TLS), BUSY (in use), UNAUTHORISED (no permission for this port), IO, NO_MEMORY.
- * `output_limit_bytes` is the limit of each accepted connection. A handshake may take
- * LIMIT_HANDSHAKE_MS. Connections past LIMIT_HANDSHAKES_A_SECOND are closed at once. When more than
- * LIMIT_HALF_OPEN handshakes are under way, the oldest is closed. Normal handshakes take
- * milliseconds, so only a flood of connections is affected.
- * When the process has no descriptor or memory left, connections wait in the kernel's queue or are
- * closed, and the listener goes on as soon as there is some again. */
+ * `output_limit_bytes` limits the unsent output of each accepted connection. A handshake may take
+ * LIMIT_HANDSHAKE_MS. Connections beyond the rate LIMIT_HANDSHAKES_A_SECOND are closed at once.
+ * When more than LIMIT_HALF_OPEN handshakes are under way, the oldest is closed. Normal handshakes
+ * take milliseconds, so only a flood of connections is affected. When the process has no descriptor
+ * or memory left, connections wait in the kernel's queue or are closed, and the listener goes on as
+ * soon as there is some again. */
 enum conclave_code net_listen(struct net *net, const char *address, size_t output_limit_bytes,
                               net_accepted accepted, void *context, struct net_listener **listener,
                               struct codec_error *error) MUST_USE;
@@ -113,8 +113,8 @@ enum conclave_code net_listen(struct net *net, const char *address, size_t outpu
 void net_listener_require_certificates(struct net_listener *listener, bool required);
 
 /* Sets limits for slow readers on new connections. A connection that does not read its output
- * within `stalled_ms` is closed (NET_SLOW_READER). If all slow connections together have more than
- * `total_bytes` unsent, those with the most unsent bytes are closed too. */
+ * within `stalled_ms` is closed (NET_SLOW_READER). If all connections with these limits together
+ * have more than `total_bytes` unsent, those with the most unsent bytes are closed too. */
 void net_listener_limit_readers(struct net_listener *listener, uint64_t stalled_ms,
                                 size_t total_bytes);
 

@@ -20,18 +20,20 @@ struct net {
     uv_check_t check;     /* runs after the poll: receives */
     unsigned handles;     /* how many of `prepare` and `check` are still open */
     struct transfers transfers;
-    /* The connections to read in this round. A connection may be listed twice. */
+    /* The connections that the poll reported as readable, and that were not read yet. A connection
+     * may be listed twice. */
     struct net_connection *readable[TRANSFERS_MAX];
     unsigned readable_count;
-    struct net_input *input; /* array of TRANSFERS_MAX; its memory is used only when data arrives */
+    /* TRANSFERS_MAX read buffers. A buffer takes physical memory only once data is read into it. */
+    struct net_input *input;
     void (*before_poll)(void *context);
     void *before_poll_context;
-    struct net_connection *connections; /* list of all, linked by next and previous */
-    struct net_connection *dirty;       /* list of those with data to send */
+    struct net_connection *connections; /* all connections, linked by `next` and `previous` */
+    struct net_connection *dirty;       /* the connections with data to send */
     struct net_listener *listeners;
     struct tls_context *tls; /* for new connections; NULL: no encryption */
     unsigned half_open_most; /* limit of handshakes in progress at a listener */
-    uint64_t swept_ms;       /* last check for slow readers */
+    uint64_t swept_ms;       /* time of the last check for slow readers */
     bool closing;
     void (*closed)(void *context);
     void *closed_context;
@@ -47,7 +49,7 @@ struct net_listener {
     net_accepted accepted;
     void *context;
     bool certificates_required;
-    uint64_t stalled_ms; /* for slow readers; 0: no limit */
+    uint64_t stalled_ms; /* how long a write may stay unfinished; 0: no limit */
     size_t total_bytes;
     struct rate_bucket handshakes;
     /* Connections with a handshake in progress, the oldest first. */
@@ -66,7 +68,7 @@ enum connection_state {
     CONNECTION_SECURING,
     CONNECTION_OFFERED,
     CONNECTION_OPEN,
-    CONNECTION_FINISHING, /* the rest of the output is sent */
+    CONNECTION_FINISHING, /* sending the remaining output before closing */
     CONNECTION_LINGERING, /* this side has closed; incoming data is discarded */
     CONNECTION_CLOSING
 };
@@ -81,9 +83,9 @@ struct net_connection {
     uv_shutdown_t shutdown;
     struct net_events events;
     enum connection_state state;
-    enum net_error error;  /* for events.closed */
+    enum net_error error;  /* the reason that events.closed will get */
     struct buffer pending; /* data to be sent */
-    struct buffer sealed;  /* encrypted data and messages of TLS; unused without TLS */
+    struct buffer sealed;  /* encrypted output, ready to send; unused without TLS */
     struct buffer writing; /* data that `write` is sending; empty if there is none */
     bool secure;           /* uses TLS */
     /* NULL without TLS, and on an incoming connection until its first byte. */
@@ -91,13 +93,14 @@ struct net_connection {
     struct net_listener *listener; /* the listener while the handshake is in progress, else NULL */
     struct net_connection *half_open_next, *half_open_previous;
     size_t output_limit_bytes;
-    uint64_t stalled_ms;  /* limit for slow readers: duration of a write; 0: no limit */
-    size_t total_bytes;   /* limit for the unsent data of all slow readers */
+    uint64_t stalled_ms; /* how long a write may stay unfinished; 0: no limit */
+    /* limit for the unsent output of all connections that have a `stalled_ms` */
+    size_t total_bytes;
     uint64_t write_at_ms; /* when `write` began */
     bool paused;          /* reading is paused */
     bool stopped;         /* data arrived during the pause: libuv no longer polls the socket */
     bool end_read;        /* the other side has closed */
-    bool end_said;        /* the closing message of TLS was written */
+    bool end_said;        /* TLS close_notify was written */
     bool dirty;
     struct net_connection *dirty_next;
     struct net_connection *next, *previous;

@@ -72,7 +72,8 @@ static void peer_hang_up(struct peer *peer)
     }
 }
 
-/* Adds a node to the cluster's list, or updates it. Reconnects if its address has changed. */
+/* Marks a peer as part of the cluster, and updates its addresses. Reconnects if its address has
+ * changed. */
 static void peer_set(struct peer *peer, const struct peers_node *node)
 {
     bool moved = strcmp(peer->address, node->address) != 0;
@@ -86,7 +87,7 @@ static void peer_set(struct peer *peer, const struct peers_node *node)
     memcpy(peer->address, node->address, sizeof peer->address);
     peer->is_member = true;
     if (peer->outgoing != NULL) {
-        net_connection_close(peer->outgoing, NET_OK); /* its close event connects again */
+        net_connection_close(peer->outgoing, NET_OK); /* the close callback dials the new address */
     } else if (peer->peers->started) {
         peer_dial_soon(peer);
     }

@@ -7,9 +7,10 @@
  * jitter, or at once if that node connects to this one. Messages to a peer that is not connected or
  * reads too slowly are dropped, because Raft repeats what it needs.
  *
- * Moved nodes: a caller announces the address at which it listens, and every second attempt uses
- * that address. A node that was offline while others moved needs this, because it has only their
- * old addresses until it can reach the leader.
+ * Moved nodes: a caller announces the address at which it listens. If that differs from its
+ * configured address, attempts to connect to it alternate between the two. A node that was offline
+ * while others moved needs this, because it has only their old addresses until it can reach the
+ * leader.
  *
  * Unknown nodes: a node that was offline may not know the current nodes. So the answer to a
  * handshake lists the nodes in the configuration, with their addresses. The caller also connects to
@@ -42,10 +43,12 @@ struct peers_disk {
 struct peers_node {
     uint64_t node_id; /* not 0 */
     char address[LIMIT_ADDRESS_BYTES + 1];
-    /* Possible other address, used until the node announces one; or "". */
+    /* A second address to try, in case the node has moved, until it announces an address itself.
+     * "": none. */
     char other[LIMIT_ADDRESS_BYTES + 1];
-    /* The node is known only from another node or a ticket. It stays a guest until peers_set_nodes
-     * lists it. After that it is removed like any other node when a later list lacks it. */
+    /* True if the node is known only from another node or a ticket, not from the configuration. A
+     * guest is kept although peers_set_nodes does not list it. Once that function has listed it, it
+     * is an ordinary node. */
     bool guest;
 };
 
@@ -81,9 +84,9 @@ struct peers_config {
     /* Decides whether to accept a listed node whose disk is not known yet. `token` has 0 to
      * HANDSHAKE_TOKEN_BYTES bytes. NULL: the first disk is accepted. */
     bool (*vouched)(void *context, uint64_t node_id, struct slice token);
-    /* Decides whether a different disk may replace the known one. `votes_after` is the value that
-     * the disk shows (disk.h), or 0 if the known disk had later entries. NULL: no disk is
-     * replaced. */
+    /* Decides whether a different disk may replace the known one. `votes_after` is the commit index
+     * at which the caller got its new disk (disk.h). It is 0 if the known disk had later entries,
+     * and so is the newer one. NULL: no disk is replaced. */
     bool (*vouched_again)(void *context, uint64_t node_id, struct slice token,
                           const uint8_t disk_id[DISK_ID_BYTES], uint64_t votes_after);
     /* Called before the disk of node `node_id` is checked. The owner reports the latest known
@@ -123,9 +126,10 @@ bool peers_learn_log(struct peers *peers, uint64_t node_id, uint64_t term, uint6
 /* Lists the known disks. Returns their number, at most LIMIT_NODE_IDS. */
 unsigned peers_disks(const struct peers *peers, struct peers_disk disks[LIMIT_NODE_IDS]);
 
-/* Returns the reason why this node must not take part, or "". Either a node refuses this node's
- * disk because it knows a different one, or most nodes report that this node was removed, and none
- * is connected. Valid until control returns to the event loop. */
+/* Returns the reason why this node must not take part in the cluster, or "". There are two reasons:
+ * a peer refuses this node's disk, because it knows a different one; or most peers report that this
+ * node was removed, and none is connected. The text is valid until control returns to the event
+ * loop. */
 const char *peers_refusal(const struct peers *peers);
 
 /* Returns true if peers_refusal reports that this node was removed from the cluster. */

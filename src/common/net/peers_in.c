@@ -157,9 +157,9 @@ void peers_remembered(struct peers *peers, uint64_t node_id, enum conclave_code 
     }
 }
 
-/* Returns true if the shown disk replaces a disk that the node has lost. The lost disk may be
- * unknown here. If the known disk has entries that were committed after the shown disk was created,
- * the known disk is the newer one. */
+/* Returns true if the caller's disk is a valid replacement for one that it has lost, which this
+ * node may never have seen. `votes_after` is ignored if the known disk had later committed entries,
+ * because the caller's disk is then the older of the two. */
 static bool is_vouched_again(const struct peers_config *config, const struct peer *peer,
                              const struct handshake *handshake)
 {
@@ -240,8 +240,8 @@ static void discover_unknown_node(struct peers *peers)
     }
 }
 
-/* Refuses a caller that meant another node (`called` is false), was removed, or is not known here
- * yet. */
+/* Refuses a caller that wanted to reach another node (`called` is false), was removed from the
+ * cluster, or is not known here yet. */
 static void refuse_caller(struct incoming *incoming, const struct handshake *handshake, bool called)
 {
     char sentence[HANDSHAKE_SENTENCE_BYTES];

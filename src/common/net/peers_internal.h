@@ -10,13 +10,15 @@
 #define STALE_DISK "stale_disk"
 #define REMOVED    "removed"
 /* limit of unsent bytes for one peer */
-#define PEERS_OUTPUT_BYTES  (2u * LIMIT_PEER_FRAME_BYTES + 4096u)
-#define PEERS_STRANGERS_MAX 32u   /* limit of connections before their handshake */
+#define PEERS_OUTPUT_BYTES (2u * LIMIT_PEER_FRAME_BYTES + 4096u)
+/* The most incoming connections that have not completed the handshake yet. */
+#define PEERS_STRANGERS_MAX 32u
 #define PEERS_DIAL_MS       1000u /* timeout for connecting */
 #define PEERS_HANDSHAKE_MS  2000u /* timeout for the handshake */
 #define PEERS_KEEPALIVE_MS  1000u /* interval between keepalives, which are empty frames */
 #define PEERS_SILENCE_MS    5000u /* a connection without any data for this long is closed */
-/* while it receives data, a node sends a keepalive at least this often */
+/* While it receives data, a node sends a keepalive at least this often, even if it has received
+ * none to answer. */
 #define PEERS_UNASKED_MS 2000u
 /* If an unknown node keeps connecting for this long, another node is asked about it. */
 #define PEERS_UNKNOWN_MS     5000u
@@ -24,7 +26,7 @@
 #define PEERS_BACKOFF_MAX_MS 1000u
 
 enum peer_state {
-    PEER_WAITING, /* for the next attempt to connect, or until the node is in the cluster */
+    PEER_WAITING, /* waits for the next attempt to connect, or to become part of the cluster */
     PEER_DIALLING,
     PEER_GREETING,
     PEER_READY,
@@ -41,15 +43,15 @@ struct peer {
     char other[LIMIT_ADDRESS_BYTES + 1]; /* the address that it announces; "": none */
 
     /* The outgoing connection. */
-    const char *called; /* `address` or `other` */
+    const char *called; /* the address being dialled: `address` or `other` */
     enum peer_state state;
     struct net_connection *outgoing; /* NULL while WAITING */
     struct frame_reader answers;
     uv_timer_t timer; /* WAITING: the next attempt; READY: the next keepalive */
     unsigned failures;
     enum net_error error;
-    char reason[HANDSHAKE_SENTENCE_BYTES + 1];     /* of the last failure, or "" */
-    char reason_now[HANDSHAKE_SENTENCE_BYTES + 1]; /* of the current connection */
+    char reason[HANDSHAKE_SENTENCE_BYTES + 1];     /* why the last connection failed, or "" */
+    char reason_now[HANDSHAKE_SENTENCE_BYTES + 1]; /* why the current one is failing */
     bool refused;                                  /* the peer does not accept this node's disk */
     /* the peer reports that this node was removed */
     bool removed;
@@ -60,10 +62,11 @@ struct peer {
     /* The incoming connection. */
     struct incoming *incoming;
     bool disk_known;
-    struct disk_known disk;   /* durable */
-    struct disk_known newer;  /* being stored, for the connection `greeted` */
-    bool remembering;         /* `newer` is being stored */
-    struct incoming *greeted; /* waits until `newer` is durable; NULL if it was closed */
+    struct disk_known disk;  /* the peer's disk identity, as stored durably */
+    struct disk_known newer; /* the identity that the connection `greeted` presented */
+    bool remembering;        /* `newer` is being stored */
+    /* the connection that waits until `newer` is durable; NULL if it was closed */
+    struct incoming *greeted;
     bool seen;
     uint64_t last_seen_ms;
 };
@@ -71,8 +74,9 @@ struct peer {
 /* An incoming connection. */
 struct incoming {
     struct peers *peers;
-    struct peer *peer;       /* NULL until the handshake was accepted */
-    struct peer *waiting_of; /* the peer while its disk is being stored; else NULL */
+    struct peer *peer; /* NULL until the handshake was accepted */
+    /* the calling peer, while its disk identity is being stored; else NULL */
+    struct peer *waiting_of;
     char version[HANDSHAKE_VERSION_BYTES + 1];
     uint32_t rules;
     char address[LIMIT_ADDRESS_BYTES + 1];
@@ -88,7 +92,8 @@ struct peers {
     uint8_t token[HANDSHAKE_TOKEN_BYTES];
     struct peer peers[LIMIT_NODE_IDS]; /* also removed nodes, because ids are never reused */
     unsigned peer_count;
-    /* known at the start, including disks of future nodes */
+    /* The disk identities passed to peers_open. Some may belong to nodes that are not in `peers`
+     * yet. */
     struct peers_disk disks[LIMIT_NODE_IDS];
     unsigned disk_count;
     bool started;
@@ -110,8 +115,8 @@ struct peer *peers_find_any(struct peers *peers, uint64_t node_id);
 void peer_mark_seen(struct peer *peer);
 void peer_remove(struct peer *peer); /* the node left the cluster */
 
-/* Handles a node that a peer has named. Adds it as a guest unless it was removed. If the node is
- * known but not connected, also tries the new address. */
+/* Handles a node that a peer has listed in its handshake answer. Adds it as a guest unless it was
+ * removed. If the node is known but not connected, also tries the listed address. */
 void peers_meet(struct peers *peers, const struct peers_node *node);
 bool peers_was_removed(const struct peers *peers, uint64_t node_id);
 void peers_check_closed(struct peers *peers);

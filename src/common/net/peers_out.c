@@ -194,8 +194,8 @@ static void peer_answered(struct peer *peer, struct slice frame)
     ASSERT(rv == 0);
 }
 
-/* A node with TLS answers an unencrypted greeting with a record of this type (RFC 8446, section
- * 5.1). */
+/* The record type of a TLS alert (RFC 8446, section 5.1). A node with TLS sends one in answer to an
+ * unencrypted handshake. */
 #define TLS_ALERT 21u
 
 static void on_received(void *context, struct net_connection *connection, struct slice bytes)
@@ -252,7 +252,7 @@ static void on_timer(uv_timer_t *timer)
 {
     struct peer *peer = timer->data;
     if (peer->guest && peers_was_removed(peer->peers, peer->node_id)) {
-        peer_remove(peer); /* the peer became a guest before its removal was known here */
+        peer_remove(peer); /* the node was added as a guest, but has since been removed */
     } else if (peer->state == PEER_READY) {
         peer_send_frame(peer->outgoing, slice_of(NULL, 0));
     } else if (peer->state == PEER_WAITING) {

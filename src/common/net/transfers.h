@@ -21,7 +21,7 @@ struct transfer {
     bool sends; /* false: receives */
     void *data; /* must stay valid until transfers_run returns */
     size_t size;
-    void *owner; /* for the caller */
+    void *owner; /* opaque; lets the caller identify the transfer */
     /* Set by transfers_run: number of bytes, or -errno; 0 received: end of the stream. */
     int result;
 };

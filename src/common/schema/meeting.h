@@ -1,8 +1,8 @@
 /* Meetings: commands, queries and events. See schema.h.
  *
  * A repeated meeting has one id, and one thread for its notes (meeting/ID). Times are in UTC,
- * except `local`. An occurrence is known by its regular day in the meeting's time zone. `sequence`
- * counts the changes from 0, like SEQUENCE in iCalendar.
+ * except `local`. An occurrence is identified by its originally scheduled day in the meeting's time
+ * zone. `sequence` counts the changes from 0, like SEQUENCE in iCalendar.
  */
 #ifndef SCHEMA_MEETING_H
 #define SCHEMA_MEETING_H

@@ -29,7 +29,7 @@
 #define BASE  MAY_WORD("base", "decisive, cast or eligible")
 #define TIE   MAY_WORD("tie", "said or listed")
 #define LATE  MAY_WORD("late", "remind, escalate, return or next")
-#define ZONE_OFFSET MUST("offset", NUMBER, 0, 24 * 3600 - 1) /* can also be negative */
+#define ZONE_OFFSET MUST("offset", NUMBER, 0, 24 * 3600 - 1) /* a real offset may be negative */
 #define EVERY_QUESTION \
     MUST("id", NEW_ID, 0, 0), MUST("title", TEXT, 0, LIMIT_TITLE_BYTES), MUST("policy", ID, 0, 0), \
     MAY("supersedes", TEXT, 0, 2 * LIMIT_ID_BYTES + 1)

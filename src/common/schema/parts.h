@@ -1,11 +1,11 @@
-/* The limits and the valid combinations of the values in fields of the types LIST and MAP, which
- * have parsers of their own. The generator of histories (tests/generator) makes bodies from these
- * parts, and checks the accepted ones against the published description (shape.h). No decoder uses
- * them, so a change here changes no decision.
+/* Describes the contents of command fields of the types LIST and MAP, which have parsers of their
+ * own: their limits and valid combinations. Each description is called a part. The generator of
+ * histories (tests/generator) makes bodies from these parts, and checks the accepted ones against
+ * the published description (shape.h). No decoder uses them, so a change here changes no decision.
  *
- * A field's value is described by the parts that have its name: "questions", or with the command or
- * part that has the field, "poll.open imported". Several parts of one name are alternatives, and
- * the first is the simplest. */
+ * A part is named after the field that it describes ("questions"). The name may begin with the
+ * command or part that contains the field ("poll.open imported"). Several parts of one name are
+ * alternatives, and the first is the simplest. */
 #ifndef SCHEMA_PARTS_H
 #define SCHEMA_PARTS_H
 
@@ -23,7 +23,7 @@ struct schema_part {
     const char *name;
     enum schema_form form;
     uint32_t min, max;
-    const struct schema_field *fields; /* without offsets; only a WORD has a help */
+    const struct schema_field *fields; /* `offset` is unused; `help` is set only for a WORD */
 };
 
 /* Returns all parts and sets `count`. */

@@ -2,9 +2,10 @@
  *
  * A description has the fields with their types and limits, who may use it, and texts for people.
  * The following are made from the descriptions: the decoders of bodies and params, the role table,
- * plain commands of the command line with their help, the tables of the documentation, and the
- * fuzzers' seeds. docs/internals/HACKING.md, "Adding a command", shows an example.
- * Answers and the results of commands are described in the same spirit by shape.h.
+ * "plain" subcommands of the command line, which have no code of their own, with their help, the
+ * tables of the documentation, and the fuzzers' seeds. docs/internals/HACKING.md, "Adding a
+ * command", shows an example. Answers and the results of commands are described in the same spirit
+ * by shape.h.
  *
  * Each subject has a file with its descriptions (member.h, poll.h, ...). They are X macros, like
  * CONCLAVE_CODES in conclave/codes.h:
@@ -69,7 +70,7 @@ struct schema_field {
     const char *name; /* NULL: the end of the table, where `offset` is the size of the struct */
     enum schema_type type;
     enum schema_needed needed;
-    size_t offset; /* in the description's struct */
+    size_t offset; /* of the field's member in the generated struct (NAME_body etc.) */
     uint64_t min, max;
     const char *help;
 };
@@ -84,7 +85,7 @@ struct schema_command {
     const char *summary; /* one line without a full stop */
     const char *details; /* sentences in Markdown, or NULL */
     const char *example; /* a body in JSON, with ' for " and "hex:..." for bytes */
-    /* The text that a plain command of the command line prints after success: "withdrew {id}".
+    /* The text that the generated ("plain") subcommand prints after success: "withdrew {id}".
      * Braces enclose a field of the body or of the result. NULL: there is no plain command for this
      * kind (tools/conclave/frame/plain.h). */
     const char *done;
@@ -95,10 +96,10 @@ struct schema_query {
     schema_fields *fields; /* its params */
     const char *details;   /* sentences in Markdown, or NULL */
     const char *example;   /* sample params, in the notation of a command's `example` */
-    /* The fields of the items in the answer, which a plain command of the command line prints as a
+    /* The fields of the items in the answer, which the generated ("plain") subcommand prints as a
      * table. NULL: there is no plain command for this query. */
     schema_fields *items;
-    const char *summary; /* summary of the plain command */
+    const char *summary; /* one line for the help of the generated subcommand */
     /* The path in the HTTP API, below /api/v1/. Braces enclose a field of the params; the other
      * fields are in the query string. NULL: the HTTP API does not have this query. */
     const char *path;

@@ -2,7 +2,8 @@
  *
  * The rows are in answers/, a file for each subject, and answers/rows.h has their notation. The
  * following are made from them: OpenAPI, the tables of docs/reference/PROTOCOL.md and the types of
- * the web pages. Tests check real answers, and the paths that front ends read, against them.
+ * the web pages. Tests check that real answers match the rows, and that the rows have every field
+ * that a front end reads.
  *
  * The state machine does not use these rows, so a change here changes no answer. */
 #ifndef SCHEMA_SHAPE_H
@@ -19,16 +20,16 @@ enum shape_form {
     SHAPE_TIME,        /* like NUMBER, in milliseconds since 1970 */
     SHAPE_JSON_NUMBER, /* an integer that is a number in JSON; only in the gateway's own answers */
     SHAPE_BYTES,       /* `size` bytes, or any number if it is 0; in JSON hexadecimal */
-    SHAPE_BASE64,      /* bytes under one of the keys that JSON has in base64url (entry_json.h) */
+    SHAPE_BASE64,      /* bytes that JSON shows in base64url instead (entry_json.h) */
     SHAPE_WORD,        /* one of the words in `text`: "open, closed or cancelled" */
-    SHAPE_NAMED,       /* the named shape `text` */
-    SHAPE_NULLABLE,    /* nil, or the type of the only field */
-    SHAPE_LIST,        /* an array of the type of the only field */
-    SHAPE_BY_KEY,      /* a map from any texts to the type of the only field */
+    SHAPE_NAMED,       /* a reference to the shape whose name is `text` */
+    SHAPE_NULLABLE,    /* nil, or a value of the type of fields[0] */
+    SHAPE_LIST,        /* an array of values of the type of fields[0] */
+    SHAPE_BY_KEY,      /* a map from arbitrary texts to values of the type of fields[0] */
     SHAPE_TUPLE,       /* an array with one item for each field */
-    SHAPE_ONE_OF,      /* the type of any of the fields */
+    SHAPE_ONE_OF,      /* a value of the type of any one of `fields` */
     SHAPE_OBJECT,      /* a map with these fields */
-    SHAPE_PLAIN_ITEM,  /* a map with the `items` of the query `text` (schema.h) */
+    SHAPE_PLAIN_ITEM,  /* a map with the fields in `items` of the query named `text` (schema.h) */
     SHAPE_ANY_EVENT,   /* one of the events (schema.h) */
     SHAPE_ANY_RESULT   /* the result of one of the commands */
 };
@@ -37,7 +38,7 @@ enum shape_presence {
     SHAPE_ALWAYS,
     SHAPE_SOMETIMES,
     SHAPE_DEFAULTED, /* a command may omit it, and an answer always has it */
-    SHAPE_INCLUDED   /* not a field: stands for all fields of its type */
+    SHAPE_INCLUDED   /* not a field itself: includes all fields of its type here */
 };
 
 struct shape_field {

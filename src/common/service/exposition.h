@@ -51,7 +51,7 @@ void exposition_info(struct exposition *exposition, const char *labels);
 void exposition_histogram(struct exposition *exposition, const char *labels,
                           const struct metric_histogram *histogram);
 
-/* Ends the page. */
+/* Ends the output, with `# EOF` in OpenMetrics. */
 void exposition_end(struct exposition *exposition);
 
 #endif

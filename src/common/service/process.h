@@ -14,9 +14,10 @@ struct process_usage {
     /* The lower of the control group's limit and the machine's memory. */
     uint64_t memory_limit_bytes;
     uint64_t open_files, max_files;
-    uint64_t start_ms;                    /* since 1970 */
-    uint64_t cpus;                        /* available to the process */
-    uint64_t disk_bytes, disk_free_bytes; /* of the disk with `directory`, available to this user */
+    uint64_t start_ms; /* when the process started, in ms since 1970 */
+    uint64_t cpus;     /* available to the process */
+    /* The size of the file system that holds `directory`, and its free space for this user. */
+    uint64_t disk_bytes, disk_free_bytes;
 };
 
 /* Reads the values. Those that cannot be read are 0. */

@@ -32,7 +32,7 @@ static bool parse_number(const char *text, uint64_t *number)
         }
         if (__builtin_mul_overflow(value, (uint64_t)10, &value) ||
             __builtin_add_overflow(value, (uint64_t)(*at - '0'), &value)) {
-            *number = UINT64_MAX; /* above every allowed maximum */
+            *number = UINT64_MAX; /* overflow: make the range check fail */
             value = UINT64_MAX;
             return strspn(at, "0123456789") == strlen(at);
         }

@@ -12,7 +12,7 @@
 
 #include "common/base/assert.h"
 
-#define SETTINGS_MAX         32u /* settings in one table */
+#define SETTINGS_MAX         32u /* the most settings in one table */
 #define SETTINGS_VALUE_BYTES 512u
 #define SETTINGS_WHERE_BYTES 512u
 #define SETTINGS_ERROR_BYTES 2048u
@@ -31,16 +31,16 @@ void settings_error_set(struct settings_error *error, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
 struct setting_info {
-    const char *section, *key; /* in the file */
+    const char *section, *key; /* its name in the INI file */
     const char *environment;
     const char *flag; /* without the dashes */
     enum setting_type type;
     bool required;              /* no default; must be set */
-    uint64_t min, max;          /* NUMBER */
+    uint64_t min, max;          /* the allowed range of a NUMBER */
     const char *const *choices; /* CHOICE: ends with NULL */
     /* TEXT: returns CONFIG with `error` set if the value is wrong. NULL: any text is allowed. */
     enum conclave_code (*check)(const char *text, const char *where, struct settings_error *error);
-    const char *value_name;    /* in --help */
+    const char *value_name;    /* the placeholder for the value in --help */
     const char *default_value; /* as text */
     const char *help;
 };
@@ -49,16 +49,18 @@ struct setting_table {
     const char *program;
     const struct setting_info *settings;
     unsigned count;
-    /* An environment variable with this prefix is refused if its name is almost that of a
-     * setting. */
+    /* An environment variable with this prefix is refused as a typo if its name is similar, but not
+     * equal, to that of a setting. */
     const char *prefix;
-    const char *file_variable; /* environment variable that replaces --config */
+    const char *file_variable; /* environment variable that names the file, like --config */
 };
 
 struct setting_value {
     bool set;
     char text[SETTINGS_VALUE_BYTES];
-    char where[SETTINGS_WHERE_BYTES]; /* "node.ini:3", "--node-id", "CONCLAVE_NODE_ID", "default" */
+    /* The value's source, for messages: "node.ini:3", "--node-id", "CONCLAVE_NODE_ID",
+     * "default". */
+    char where[SETTINGS_WHERE_BYTES];
 };
 
 struct settings {

@@ -18,7 +18,7 @@ enum common_flag {
     FLAG_SETTINGS
 };
 #define FLAGS_MAX  (FLAG_SETTINGS + SETTINGS_MAX + SETTINGS_FLAGS_MAX)
-#define FLAG_VALUE 256 /* what getopt returns for the first long option; characters are smaller */
+#define FLAG_VALUE 256 /* getopt's value for the first long option, above all characters */
 
 struct loading {
     struct settings *settings;
@@ -140,8 +140,8 @@ static enum conclave_code read_flags(const struct loading *loading, int argc, ch
     return CONCLAVE_OK;
 }
 
-/* Refuses an environment variable whose name is almost that of a setting. Other names are ignored,
- * because the environment is shared with other programs. */
+/* Refuses an environment variable whose name looks like a misspelled setting. Other names are
+ * ignored, because the environment is shared with other programs. */
 static enum conclave_code check_name(const struct loading *loading, const char *name)
 {
     const struct setting_table *table = loading->settings->table;

@@ -66,7 +66,7 @@ static void copy_name(X509_NAME *name, char text[CERTIFICATE_TEXT_BYTES])
     if (X509_NAME_get_text_by_NID(name, NID_commonName, text, CERTIFICATE_TEXT_BYTES) < 0) {
         text[0] = '\0';
     }
-    for (char *at = text; *at != '\0'; at++) { /* the text is shown in logs and on terminals */
+    for (char *at = text; *at != '\0'; at++) { /* sanitise it for logs and terminals */
         if ((unsigned char)*at < 0x20 || (unsigned char)*at >= 0x7f) {
             *at = '?';
         }

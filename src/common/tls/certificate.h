@@ -21,9 +21,9 @@
 #define CERTIFICATE_TEXT_BYTES        128u
 #define CERTIFICATE_HOSTS_BYTES       256u
 #define CERTIFICATE_FINGERPRINT_BYTES 32u
-#define CERTIFICATE_BUNDLE_MAX        16u /* certificates in one file */
+#define CERTIFICATE_BUNDLE_MAX        16u /* the most certificates in one PEM file */
 
-struct tls_error { /* one sentence for users */
+struct tls_error { /* an error message: one sentence for users */
     char text[TLS_ERROR_BYTES];
 };
 void tls_error_set(struct tls_error *error, const char *format, ...)
@@ -42,11 +42,11 @@ struct certificate {
     uint64_t node_id;                              /* only for NODE */
     char name[CERTIFICATE_TEXT_BYTES];             /* the common name of the subject, or "" */
     char issuer[CERTIFICATE_TEXT_BYTES];           /* common name of the issuer, or "" */
-    /* "127.0.0.1, node1.example", truncated if too long. */
+    /* The hosts for which it is valid: "127.0.0.1, node1.example". Truncated if too long. */
     char hosts[CERTIFICATE_HOSTS_BYTES];
     char algorithm[16];                                 /* of the key: "P-256", "Ed25519", ... */
     uint8_t fingerprint[CERTIFICATE_FINGERPRINT_BYTES]; /* SHA-256 of the certificate */
-    uint64_t begins_ms, ends_ms;                        /* ms since 1970; valid between them */
+    uint64_t begins_ms, ends_ms;                        /* the validity period, in ms since 1970 */
 };
 
 /* Writes a description for users: "CA", "node 3", "client alice", "other". */

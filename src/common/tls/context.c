@@ -130,7 +130,8 @@ static enum conclave_code use_chain(struct tls_context *context, const char *pat
             return refuse_openssl(error, path);
         }
     }
-    /* check_own has judged the chain, and may have accepted an expired certificate. */
+    /* Ignore verification errors here: check_own has verified the chain, and may have accepted an
+     * expired certificate on purpose. */
     long flags = SSL_BUILD_CHAIN_FLAG_NO_ROOT | SSL_BUILD_CHAIN_FLAG_IGNORE_ERROR |
                  SSL_BUILD_CHAIN_FLAG_CLEAR_ERROR;
     if (sk_X509_num(chain) == 1 && SSL_CTX_build_cert_chain(context->ssl, flags) == 0) {

@@ -10,7 +10,7 @@ struct tls_context {
     SSL_CTX *ssl;
     BIO_METHOD *method; /* I/O functions of the connections: session.c */
     unsigned holders;
-    bool shows; /* `certificate` is set */
+    bool shows; /* this side has a certificate, which is in `certificate` */
     struct certificate certificate;
     uint64_t ca_expires_ms;
 };

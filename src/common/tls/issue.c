@@ -12,8 +12,10 @@
 
 #include "common/tls/issue_files.h"
 
-#define SERIAL_BYTES  16
-#define BACKDATE_S    3600 /* the clocks of other machines may be behind */
+#define SERIAL_BYTES 16
+/* Certificates are valid from this long before their creation, because the clocks of other machines
+ * may be behind. */
+#define BACKDATE_S    3600
 #define DAYS_MAX      36500u
 #define CLUSTER_CHARS (2u * CERTIFICATE_CLUSTER_BYTES + 1u)
 #define ALT_BYTES     2048u
@@ -106,7 +108,7 @@ static enum conclave_code write_alt(const struct issue_request *request, char te
 
 static bool set_name(X509 *x509, const struct issue_request *request)
 {
-    char text[65]; /* limit of a common name */
+    char text[65]; /* a common name has at most 64 characters */
     char random[9] = "";
     uint8_t bytes[4];
     if (request->kind == CERTIFICATE_NODE) {
@@ -132,7 +134,8 @@ static bool set_serial(X509 *x509)
     if (RAND_bytes(bytes, sizeof bytes) != 1) {
         return false;
     }
-    bytes[0] = (uint8_t)((bytes[0] & 0x7f) | 0x40); /* positive, and always of the same length */
+    /* keep the serial number positive and of fixed length */
+    bytes[0] = (uint8_t)((bytes[0] & 0x7f) | 0x40);
     BIGNUM *number = BN_bin2bn(bytes, sizeof bytes, NULL);
     bool done = number != NULL && BN_to_ASN1_INTEGER(number, X509_get_serialNumber(x509)) != NULL;
     BN_free(number);
@@ -182,7 +185,7 @@ static bool sign(X509 *x509, EVP_PKEY *key)
 
 struct ca {
     STACK_OF(X509) * certificates;
-    X509 *current; /* the certificate of `key`, in `certificates` */
+    X509 *current; /* the element of `certificates` that belongs to `key` */
     EVP_PKEY *key;
 };
 

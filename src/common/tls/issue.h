@@ -30,7 +30,7 @@ struct issue_request {
     const char *hosts[ISSUE_HOSTS_MAX]; /* for NODE: DNS names and IP addresses */
     size_t host_count;
     enum issue_algorithm algorithm;
-    unsigned days;   /* validity from now */
+    unsigned days;   /* days from now until the certificate expires */
     uint64_t now_ms; /* time of creation; 0: now */
 };
 
@@ -57,7 +57,7 @@ enum conclave_code issue_finish(const struct issue_files *files, bool *finished,
                                 struct tls_error *error) MUST_USE;
 
 /* Removes all certificates from the CA's file except the current one, which belongs to its key.
- * Sets `dropped` to their number. */
+ * Sets `dropped` to the number of removed certificates. */
 enum conclave_code issue_drop_old_ca(const struct issue_files *ca, unsigned *dropped,
                                      struct tls_error *error) MUST_USE;
 
@@ -69,13 +69,14 @@ enum issue_signer {
 
 enum issue_key {
     ISSUE_KEY_IN_PLACE,
-    ISSUE_KEY_AWAY,   /* missing or unreadable, so nothing is known */
-    ISSUE_KEY_BESIDE, /* in KEY.new, because the run that wrote it was interrupted */
-    ISSUE_KEY_OTHER   /* the key file has another key */
+    ISSUE_KEY_AWAY,   /* the key file is missing or unreadable */
+    ISSUE_KEY_BESIDE, /* the key is still in KEY.new, after an interrupted run */
+    ISSUE_KEY_OTHER   /* the key file does not match the certificate */
 };
 
-/* How a certificate relates to the CA and to its key file. Also works for the CA's own files.
- * Returns CONFIG if a file with certificates cannot be read. */
+/* The result of issue_examine: which CA signed a certificate, and where its key is. issue_examine
+ * also works for the CA's own files. It returns CONFIG if a file with certificates cannot be
+ * read. */
 struct issue_standing {
     enum issue_signer signer;
     enum issue_key key;

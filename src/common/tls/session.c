@@ -278,7 +278,8 @@ enum tls_status tls_read(struct tls *tls, uint8_t *data, size_t size, size_t *go
         if (rv == 1) {
             *got += part;
             if (tls->input.size == 0 && SSL_has_pending(tls->ssl) == 0) {
-                /* Saves an expensive call of OpenSSL that would find no more data. */
+                /* All input is consumed, so skip an expensive call of OpenSSL that would find no
+                 * data. */
                 return TLS_MORE;
             }
             continue;
@@ -315,8 +316,8 @@ void tls_end(struct tls *tls)
 {
     ASSERT(tls != NULL);
     if (!tls->failed && SSL_is_init_finished(tls->ssl)) {
-        /* The message is in the output, or the output has failed: either way the connection ends.
-         */
+        /* Ignore the result: the connection ends whether or not close_notify could be written to
+         * the output. */
         (void)SSL_shutdown(tls->ssl);
         ERR_clear_error();
     }

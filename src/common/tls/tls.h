@@ -30,9 +30,9 @@ struct tls_context;
  * library never. */
 void tls_pool_buffers(void);
 
-/* Starts OpenSSL for a process that soon ends. OpenSSL then frees nothing at the exit, and fills no
- * table for EVP_get_cipherbyname, which TLS does not need. Only `main` may call it, because it
- * affects the whole process. Returns false if OpenSSL does not start. */
+/* Initialises OpenSSL cheaply for a short-lived process. OpenSSL then skips its cleanup at exit,
+ * and does not fill the table for EVP_get_cipherbyname, which TLS does not need. Only `main` may
+ * call it, because it affects the whole process. Returns false if OpenSSL does not start. */
 bool tls_start_for_command(void) MUST_USE;
 
 /* --- Contexts --- */
@@ -53,8 +53,8 @@ struct tls_files {
 enum conclave_code tls_context_open(const struct tls_files *files, struct tls_context **context,
                                     struct tls_error *error) MUST_USE;
 
-/* Count references. The opener of a context and each of its connections hold one. The last release
- * frees the context. */
+/* Take and release a reference to a context. The opener of a context and each of its connections
+ * hold one. The last release frees the context. */
 void tls_context_hold(struct tls_context *context);
 void tls_context_release(struct tls_context *context);
 
@@ -87,7 +87,8 @@ enum tls_status {
 };
 
 /* Opens a connection. `output` gets the bytes for the socket, and must outlive the connection. If
- * it fails (limit, no memory), the connection fails too. Returns NULL if there is no memory. */
+ * appending to it fails (size limit, no memory), the connection fails too. Returns NULL if there is
+ * no memory. */
 struct tls *tls_open(struct tls_context *context, enum tls_role role, struct buffer *output)
     MUST_USE;
 void tls_close(struct tls *tls);
@@ -115,8 +116,8 @@ const char *tls_reason(const struct tls *tls);
 /* Returns true if a certificate of either side caused the failure. */
 bool tls_failed_by_certificate(const struct tls *tls);
 
-/* Returns true if the other side refused the handshake. It has then ignored all data sent after
- * it. */
+/* Returns true if the other side refused the handshake. It has then ignored all application data
+ * that this side sent. */
 bool tls_was_refused(const struct tls *tls);
 
 /* Gets the `tls-exporter` channel binding (RFC 9266), a value that only the two sides of this

@@ -37,7 +37,8 @@ extern const struct shape shapes_of_ballots[], shapes_of_cluster[], shapes_of_ga
 /* Includes the fields that schema.h describes as the `items` of this plain query. */
 #define ITEM_OF(method_) {"", TYPE(PLAIN_ITEM, method_, 0, NULL), SHAPE_INCLUDED, ""}
 
-/* The sentences that the gateway adds on request, a shape of gateway.c. */
+/* The field `words`: sentences that the gateway adds on request. `shape_` names a shape in
+ * gateway.c. */
 #define WORDS(shape_) MAY("words", NAMED(shape_), "With the parameter `words`")
 
 /* An item of a TUPLE, and an alternative of ONE_OF. */
