@@ -82,7 +82,7 @@ bool backup_is_incremental(const char *path)
 
 /* --- One part --- */
 
-/* The first line of a part and its last two. NULL: the line is not JSON. */
+/* The first line of a part and its last two lines, parsed. NULL: the line is not JSON. */
 struct edges {
     json_t *head, *end, *checksum;
     uint64_t size_bytes;
@@ -157,7 +157,7 @@ enum conclave_code backup_parts_check(const struct backup_parts *parts, unsigned
     return code == CONCLAVE_BAD_REQUEST ? CONCLAVE_NOT_PROVEN : code;
 }
 
-/* Returns why a file is not the next part, or NULL. */
+/* Returns the reason why `next` does not continue `parts`, or NULL if it does. */
 static const char *find_mismatch(const struct backup_parts *parts, const struct edges *next)
 {
     if (!has_text(next->head, "schema", BACKUP_PART_SCHEMA) ||
@@ -265,7 +265,8 @@ static enum conclave_code begin(struct backup_parts *parts, struct slice directo
 }
 
 /* Loads all parts of the directory. Sets `latest` to the number in the file `latest`, or to 0 if
- * that file is missing. There may be a later part, because the file is written after the part. */
+ * that file is missing. A part with a higher number may exist, because `latest` is written after
+ * the part. */
 static enum conclave_code load_directory(struct backup_parts *parts, const char *directory,
                                          unsigned *latest, struct codec_error *error)
 {

@@ -1,6 +1,7 @@
 /* Incremental backups: a directory of parts, 000001.backup and so on. Each part has the entries
  * since the part before, and that part's checksum. The file `latest` names the newest part, so that
- * its loss is noticed. docs/reference/RECORD.md, "Incremental backups", is the contract.
+ * the loss of that part is noticed. docs/reference/RECORD.md, "Incremental backups", is the
+ * contract.
  *
  * A path names such a backup in two ways: the directory means all parts, and the file of a part
  * means the parts up to that one.
@@ -24,9 +25,10 @@
 struct backup_parts {
     char directory[PATH_MAX - 32u]; /* leaves room for the names of its files */
     unsigned count;
-    uint64_t entries, commands, decisions, size_bytes; /* of all parts */
+    uint64_t entries, commands, decisions, size_bytes; /* totals over all parts */
     /* These fields describe the last part. */
-    json_t *head, *end;                       /* the first line, and conclave.end.v1 */
+    /* its first line, and its end line (conclave.end.v1) */
+    json_t *head, *end;
     char sha256[2 * BACKUP_SHA256_BYTES + 1]; /* its checksum */
 };
 
@@ -58,8 +60,8 @@ enum conclave_code backup_parts_check(const struct backup_parts *parts, unsigned
 /* Writes `number` to the file `latest`. Returns false on failure, with errno set. */
 bool backup_parts_write_latest(const struct backup_parts *parts, unsigned number) MUST_USE;
 
-/* Removes the fields of a decision that later votes change. Parts lack them, because a part is
- * never written again. */
+/* Removes the fields of a decision that later votes can change, such as `superseded_by`. Parts
+ * leave them out, because a part is never rewritten and they would become outdated. */
 void backup_parts_drop_links(json_t *decision);
 
 #endif

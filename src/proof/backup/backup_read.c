@@ -20,8 +20,8 @@ struct reading {
     void *context;
     struct codec_error *error;
     uint64_t line;
-    struct entry_line usual; /* the last line that needed no parsing */
-    struct buffer bytes; /* of the entry's commands and internal commands, one after the other */
+    struct entry_line usual; /* the last line read by the fast path (entry_line.h) */
+    struct buffer bytes;     /* the entry's commands and internal commands, concatenated */
     struct slice closes[LIMIT_OPEN_POLLS];
     struct slice commands[LIMIT_BATCH_COMMANDS];
     struct slice internal_commands[LIMIT_BATCH_NOTICES];
@@ -206,7 +206,8 @@ enum conclave_code backup_read(const char *path, const uint8_t sha256[BACKUP_SHA
     uint8_t found[BACKUP_SHA256_BYTES];
     char part[PATH_MAX];
     struct backup_source source;
-    /* Parts may have been added since the checksum was signed, so find the part that has it. */
+    /* The directory may have got further parts since the restore command with this checksum was
+     * signed. So find the part that has the checksum. */
     path = backup_parts_find(path, sha256, part) ? part : path;
     enum conclave_code code = backup_source_check(path, found, error);
     if (code != CONCLAVE_OK) {

@@ -1,5 +1,6 @@
 /* Reads the log entries of a backup, to create a log from them (docs/reference/RECORD.md,
- * "Backups"). Checks only their form, because the caller knows the checksum of a verified file. */
+ * "Backups"). Checks only the entries' form, not their proofs, because the caller passes the
+ * checksum of a backup that was verified before. */
 #ifndef BACKUP_BACKUP_READ_H
 #define BACKUP_BACKUP_READ_H
 

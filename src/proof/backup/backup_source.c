@@ -1,8 +1,8 @@
 /* Joins the parts of an incremental backup in a stream. See backup_source.h.
  *
- * Each part is visited twice. The first visit passes its entries on, and verifies its checksum. The
- * second one passes its decisions on. A line that is neither passed on nor known to be outdated is
- * an error, so that no part can hide a line from the verifier. */
+ * Each part is read twice. The first pass copies its entries to the stream, and verifies its
+ * checksum. The second pass copies its decisions. A line that is neither copied nor superseded by a
+ * later part is an error, so that no part can hide a line from the verifier. */
 #include "proof/backup/backup_source.h"
 
 #include <errno.h>
@@ -35,7 +35,7 @@ struct joining {
     char *text; /* the last line that was read; has room for BACKUP_LINE_BYTES_MAX */
     size_t size;
     char made[4096];      /* a generated line of the joined backup: first line, end or checksum */
-    struct slice pending; /* the rest of the line that is being passed on */
+    struct slice pending; /* the bytes of the current line not yet copied to the stream */
 };
 
 /* --- Lines of a part --- */
@@ -64,7 +64,7 @@ static void close_part(struct joining *joining)
     }
 }
 
-/* These functions return false after they have reported a failure. */
+/* The following functions return false if they have reported a failure. */
 
 static bool open_part(struct joining *joining, off_t offset)
 {

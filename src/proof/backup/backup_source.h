@@ -9,9 +9,9 @@
 #include "proof/backup/backup_parts.h"
 #include "common/json/bounds.h"
 
-/* The limits of a line in a backup or an export. They follow from LIMIT_FRAME_BYTES: a line shows
- * one message, in which a value has at least one byte, and a byte becomes at most six
- * characters. */
+/* The limits of a line in a backup or an export. They follow from LIMIT_FRAME_BYTES: a line is the
+ * JSON form of one MessagePack message, each value takes at least one byte of that message, and
+ * each byte becomes at most six characters of JSON. */
 #define BACKUP_LINE_BYTES_MAX   (32u * 1024u * 1024u)
 #define BACKUP_LINE_VALUE_BYTES (8u * 1024u * 1024u)
 #define BACKUP_LINE_VALUES_MAX  2000000u
@@ -23,8 +23,8 @@ bool backup_line_check(struct slice line, char problem[BOUNDS_PROBLEM_BYTES]) MU
 
 struct backup_source {
     FILE *file;                 /* cannot seek, and may have no descriptor; close it with fclose */
-    uint64_t size_bytes;        /* on the disk; 0: unknown */
-    unsigned parts;             /* 0: it is one file */
+    uint64_t size_bytes;        /* the backup's size on disk; 0: unknown */
+    unsigned parts;             /* number of parts; 0: a full backup in a single file */
     enum conclave_code failure; /* after a failed read: IO, or NOT_PROVEN for a damaged part */
     struct codec_error error;
 };

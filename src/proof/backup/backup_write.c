@@ -43,7 +43,7 @@ static int put_text(const char *text, size_t size, void *file)
     return fwrite_unlocked(text, 1, size, file) == size ? 0 : -1;
 }
 
-/* Writes a comma and the members of an object, without braces. Releases the reference to
+/* Writes a comma and the fields of a JSON object, without braces. Releases the reference to
  * `object`. */
 static bool put_members(FILE *file, json_t *object)
 {
@@ -77,7 +77,7 @@ enum conclave_code backup_write_object(FILE *file, const char *name, json_t *obj
 
 /* --- Entries --- */
 
-/* Writes the members of an entry from position `from` to before position `to`. */
+/* Writes the fields of an entry's map from index `from` up to, but not including, index `to`. */
 static bool put_entry_members(FILE *file, const msgpack_object_map *entry, uint32_t from,
                               uint32_t to)
 {

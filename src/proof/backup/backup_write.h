@@ -7,7 +7,7 @@
 
 #include "proof/backup/backup_file.h"
 
-/* Appends a line with the schema conclave.<name>.v1 and the members of an object. Releases the
+/* Appends a line with the schema conclave.<name>.v1 and the fields of a JSON object. Releases the
  * reference to `object` (NULL: out of memory). */
 enum conclave_code backup_write_object(FILE *file, const char *name, json_t *object) MUST_USE;
 

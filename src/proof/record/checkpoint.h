@@ -5,10 +5,10 @@
  *   <root, base64>
  *
  * The leader signs as the log: plain Ed25519, with the origin as key name. Every node with the same
- * root, including the leader, adds a cosignature with the key name origin/<node id>. Both use the
- * node's key in the genesis command. A checkpoint is final when the log has signed it and a
- * majority of the genesis nodes have cosigned it. docs/reference/RECORD.md, "Checkpoints", is the
- * contract.
+ * root, including the leader, adds a cosignature with the key name origin/<node id>. Both
+ * signatures are made with the node's key in the signer set (common/auth/signers.h). A checkpoint
+ * is final when it has the log's signature and the cosignatures of a majority of one signer set.
+ * docs/reference/RECORD.md, "Checkpoints", is the contract.
  */
 #ifndef RECORD_CHECKPOINT_H
 #define RECORD_CHECKPOINT_H
@@ -23,7 +23,7 @@
 #define CHECKPOINT_ORIGIN_BYTES    (9u + 32u + 1u)                 /* with its NUL */
 #define CHECKPOINT_NODE_NAME_BYTES (CHECKPOINT_ORIGIN_BYTES + 21u) /* with its NUL */
 #define CHECKPOINT_TEXT_BYTES_MAX  4096u
-#define CHECKPOINT_NOTE_BYTES_MAX  (16u * 1024u) /* far above the size of the nodes' own notes */
+#define CHECKPOINT_NOTE_BYTES_MAX  (16u * 1024u) /* nodes write much smaller notes */
 
 struct checkpoint {
     uint64_t size;
@@ -44,7 +44,7 @@ void checkpoint_write(struct buffer *buffer, const char *origin, uint64_t size,
 /* Decodes a note's text. Errors: BAD_REQUEST. */
 enum conclave_code checkpoint_decode(struct checkpoint *checkpoint, struct slice text) MUST_USE;
 
-/* The nodes in the genesis command of a cluster. */
+/* A node of a signer set. `checkpoint_nodes` is the whole set, with the cluster's id. */
 struct checkpoint_node {
     uint64_t id;
     uint8_t public_key[NOTE_PUBLIC_KEY_BYTES];
@@ -61,7 +61,8 @@ static inline unsigned checkpoint_majority(const struct checkpoint_nodes *nodes)
     return nodes->count / 2 + 1;
 }
 
-/* Get the two note keys of a node, which sign as the log and as the node. */
+/* Get the two note keys of the node at `position` in `nodes`: the one for the log's signature, and
+ * the one for the node's cosignature. */
 void checkpoint_log_key(struct note_key *key, const struct checkpoint_nodes *nodes,
                         unsigned position);
 void checkpoint_cosigner_key(struct note_key *key, const struct checkpoint_nodes *nodes,
@@ -70,11 +71,12 @@ void checkpoint_cosigner_key(struct note_key *key, const struct checkpoint_nodes
 /* The result of verifying a note. */
 struct checkpoint_verdict {
     struct checkpoint checkpoint;
-    uint64_t issuer; /* node that signed as the log; 0: none */
+    uint64_t issuer; /* id of the node that made the log's signature; 0: none */
     unsigned cosigner_count;
     uint64_t cosigners[LIMIT_NODES];  /* node ids, in the order of `nodes` */
     uint64_t cosigned_s[LIMIT_NODES]; /* times of the cosignatures, by the nodes' clocks */
-    bool final;                       /* signed as the log, and cosigned by a majority */
+    /* it has the log's signature, and cosignatures of a majority */
+    bool final;
 };
 
 /* Verifies a note. Ignores signatures by other keys. Errors, with `error` set: BAD_REQUEST if it is

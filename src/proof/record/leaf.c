@@ -7,7 +7,7 @@
 #include "common/codec/writer.h"
 
 #define COMMAND_ELEMENTS 9u
-#define CLOSING_ELEMENTS 5u /* also for INTERNAL_COMMANDS */
+#define CLOSING_ELEMENTS 5u /* array length of a closing leaf or internal commands leaf */
 #define CODE_BYTES_MAX   64u
 
 static void write_head(struct buffer *buffer, uint32_t elements, enum leaf_kind kind,

@@ -18,7 +18,8 @@
 #define LEAF_VERSION         1u
 #define LEAF_DIGEST_BYTES    32u
 #define LEAF_SIGNATURE_BYTES 64u
-/* Enough for a closing of LIMIT_OPEN_POLLS polls, and for LIMIT_BATCH_NOTICES internal commands. */
+/* The largest size of a leaf: enough for a closing of LIMIT_OPEN_POLLS polls, and for
+ * LIMIT_BATCH_NOTICES internal commands. */
 #define LEAF_BYTES_MAX (128u * 1024u)
 
 enum leaf_kind {
@@ -36,7 +37,7 @@ struct leaf {
 
     /* For COMMAND and COPY. */
     uint32_t position;
-    struct slice code; /* a name of codes.h */
+    struct slice code; /* the result's wire name (conclave/codes.h), such as "ok" */
     /* SHA-256 of the envelope, or of the whole command if `signature` is empty. */
     struct slice envelope;
     struct slice signature; /* empty: the command is not [envelope, signature] */
@@ -53,7 +54,8 @@ struct leaf {
     struct codec_tree tree;
 };
 
-/* Returns true for the leaf of a command or of its copy. */
+/* Returns true for the leaf of a command or of a copy: a command that was sent again after it was
+ * decided. */
 static inline bool leaf_is_command(const struct leaf *leaf)
 {
     return leaf->kind == LEAF_COMMAND || leaf->kind == LEAF_COPY;

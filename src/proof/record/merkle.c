@@ -185,7 +185,7 @@ enum conclave_code merkle_prove_consistency(const struct merkle_reader *reader, 
             return rv;
         }
     }
-    if (begin > 0) { /* at 0 this hash is the old root, which the verifier has */
+    if (begin > 0) { /* for begin == 0 this would be the old root, which the verifier has */
         enum conclave_code rv = add_range(reader, proof, begin, end);
         if (rv != CONCLAVE_OK) {
             return rv;

@@ -21,7 +21,7 @@
 #define NOTE_NAME_BYTES_MAX   255u
 #define NOTE_PUBLIC_KEY_BYTES 32u
 #define NOTE_ED25519_BYTES    64u
-#define NOTE_COSIGNED_BYTES   72u /* time and signature */
+#define NOTE_COSIGNED_BYTES   72u /* a cosignature: 8 bytes of time, then the signature */
 
 enum note_key_type {
     NOTE_ED25519 = 0x01,
@@ -49,8 +49,9 @@ void note_key_write(struct buffer *buffer, const struct note_key *key);
 struct note_signature {
     struct slice name;
     uint32_t key_id;
-    uint32_t size;                      /* size of the signature, which may exceed `bytes` */
-    uint8_t bytes[NOTE_COSIGNED_BYTES]; /* its first bytes */
+    /* the signature's full size, which may exceed sizeof bytes */
+    uint32_t size;
+    uint8_t bytes[NOTE_COSIGNED_BYTES]; /* the signature, truncated if it is longer */
 };
 
 /* A decoded note. Slices point into the encoded bytes. */

@@ -11,7 +11,7 @@
 #define RECEIPT_HEAD     "c2sp.org/tlog-proof@v1"
 #define RECEIPT_VERSION  1u
 #define RECEIPT_ELEMENTS 5u
-#define LINKED_VERSION   2u /* has one more element */
+#define LINKED_VERSION   2u /* the format that also has the links between signer sets */
 #define LINKS_MAX        1024u
 #define HASH_TEXT_BYTES  44u
 

@@ -5,9 +5,9 @@
  *
  * It has everything that a verifier with only the cluster's id needs. Each part can be verified:
  * the leaf by the inclusion proof, the genesis command by the cluster id, which is its hash, and
- * the command and the reply by the digests in the leaf. The links lead from the nodes of genesis to
- * the signers of the checkpoint, and are verified by their signatures (common/auth/signers.h).
- * docs/reference/RECORD.md, "Receipts", is the contract.
+ * the command and the reply by the digests in the leaf. The links are the chain of signer sets from
+ * the genesis command to the set that signed the checkpoint, and are verified by their signatures
+ * (common/auth/signers.h). docs/reference/RECORD.md, "Receipts", is the contract.
  */
 #ifndef RECORD_RECEIPT_H
 #define RECORD_RECEIPT_H
@@ -21,12 +21,13 @@
 #define RECEIPT_COMMAND_BYTES_MAX 8192u
 
 struct receipt {
-    uint64_t number;      /* of the leaf */
+    uint64_t number;      /* the leaf's position in the tree, from 0 */
     struct slice leaf;    /* encoded leaf */
     struct slice genesis; /* the genesis command */
     struct slice command; /* empty: omitted */
     struct slice reply;   /* empty: omitted */
-    /* 0: the nodes of genesis signed the checkpoint, and version 1 is written. */
+    /* The number of links between signer sets. 0: the set in the genesis command signed the
+     * checkpoint, and the receipt is written in format version 1. */
     uint32_t link_count;
     /* In a decoded receipt, an array of link_count binary values; otherwise NULL. */
     const msgpack_object *link_items;

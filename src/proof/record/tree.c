@@ -291,7 +291,7 @@ enum conclave_code tree_entry_of_leaf(struct kv_transaction *transaction, uint64
     }
     enum conclave_code rv = entry_before(transaction, number + 1, entry);
     if (rv == CONCLAVE_OK && number - entry->first >= entry->leaf_count) {
-        return CONCLAVE_NOT_FOUND; /* after the last leaf, because entries leave no gaps */
+        return CONCLAVE_NOT_FOUND; /* entries leave no gaps, so the number is past the last leaf */
     }
     return rv;
 }

@@ -1,6 +1,6 @@
 /* Stores the Merkle tree in a key-value store. Each log entry with leaves has one value, which
- * never changes. It has the nodes that the entry completed, and the data that is needed besides the
- * log to create the leaves again.
+ * never changes. The value has the tree nodes that the entry completed, and the data that is needed
+ * to rebuild the entry's leaves from the log.
  *
  *   key     0x01, number of the entry's first leaf (u64, big-endian)
  *   value   version 1 (u8); leaves before those of the commands (u8: 1 for a closing, 2 for
