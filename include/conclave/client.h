@@ -92,8 +92,8 @@ struct conclave_options {
      * access to the key file. */
     const char *certificate_file, *certificate_key_file;
     /* Identifies the client to nodes that answer only members. Called at most once, when a node
-     * first requires a proof. Fills in `identity` and returns true. If it returns false, the call
-     * fails with PROOF_NEEDED. NULL: the client has no identity. */
+     * first asks for a proof of identity. Fills in `identity` and returns true. If it returns
+     * false, the call fails with PROOF_NEEDED. NULL: the client has no identity. */
     bool (*identify)(void *context, struct conclave_identity *identity);
     void *identify_context;
     struct conclave_failure *failure; /* set to the reason if conclave_open fails; may be NULL */
@@ -104,7 +104,7 @@ struct conclave_options {
  * conclave_close. */
 bool conclave_identify_key(void *key, struct conclave_identity *identity);
 
-/* Packed bytes, owned by the client and valid until the next call on it. */
+/* MessagePack bytes, owned by the client and valid until the next call on it. */
 struct conclave_bytes {
     const uint8_t *data;
     size_t size;
@@ -137,8 +137,8 @@ enum conclave_code conclave_cluster_id(struct conclave_client *client,
 struct conclave_time {
     bool known;      /* false: `now_ms` is the machine's own clock, and `offset_ms` 0 */
     uint64_t now_ms; /* since 1970 UTC */
-    /* the machine's clock minus the nodes' clock; negative if the machine's clock is behind; 0 if
-     * the round-trip time explains the difference */
+    /* The machine's clock minus the nodes' clocks: negative if the machine's clock is behind. 0 if
+     * the difference is within the measuring error of half a round trip. */
     int64_t offset_ms;
 };
 
@@ -239,7 +239,8 @@ struct conclave_place {
 
 struct conclave_event {
     struct conclave_place place;
-    /* The event is in the log. False only for `leader.changed`, which a node reports itself. */
+    /* True if the event comes from the log. False only for `leader.changed`, which a node reports
+     * itself. */
     bool logged;
     struct conclave_bytes packed; /* a map; valid until the next call on the client */
 };

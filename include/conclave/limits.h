@@ -1,15 +1,16 @@
 /* All limits of Conclave.
  *
  * Exceeding a limit has an error code of its own (codes.h), so overload is reported and never
- * ignored. Names contain the units. The state machine checks the limits of the last group. A change
- * of those changes the meaning of the log, so it needs a new state machine version.
+ * ignored. Names contain the units. The limits in the last group are checked by the state machine.
+ * Changing one of them changes the meaning of the log, and so needs a new state machine version.
  */
 #ifndef CONCLAVE_LIMITS_H
 #define CONCLAVE_LIMITS_H
 
 /* Transport and admission. A node may have other values than its peers. */
-#define LIMIT_FRAME_BYTES (1024u * 1024u) /* a message on any connection */
-/* An answer to a client. It exceeds LIMIT_FRAME_BYTES, because a log entry may do so. */
+#define LIMIT_FRAME_BYTES (1024u * 1024u) /* a message from a client */
+/* An answer to a client. This exceeds LIMIT_FRAME_BYTES, because the answer with a single log entry
+ * may be larger than that. */
 #define LIMIT_ANSWER_BYTES     (4u * 1024u * 1024u)
 #define LIMIT_PEER_FRAME_BYTES (8u * 1024u * 1024u) /* a message between nodes */
 #define LIMIT_NESTING          16u                  /* depth of a MessagePack value */
@@ -26,16 +27,16 @@
 #define LIMIT_IDLE_MS (600u * 1000u)
 /* If all connections are in use, one idle for this long may be closed for a new one. */
 #define LIMIT_IDLE_LEAST_MS 10000u
-/* Requests a second on one connection while the node is overloaded. */
+/* The requests a second that one connection may send while the node is overloaded. */
 #define LIMIT_CONNECTION_RATE  1000u
 #define LIMIT_MEMBER_RATE      200u   /* commands a second by one member; default value */
-#define LIMIT_MEMBER_MIB_A_DAY 64u    /* disk space for one member's commands; default value */
+#define LIMIT_MEMBER_MIB_A_DAY 64u    /* daily disk quota of one member's commands; default */
 #define LIMIT_STALLED_MS       30000u /* time limit for a client to read its output */
 /* If a client has this much unsent output, the node stops reading its requests. */
 #define LIMIT_UNREAD_BYTES (1024u * 1024u)
 /* If all clients together have this much unsent output, the slowest are disconnected. */
 #define LIMIT_OUTPUT_BYTES (512u * 1024u * 1024u)
-/* Total size of the long messages from all clients that have arrived only in part. */
+/* The memory for long messages that have arrived only in part, summed over all clients. */
 #define LIMIT_INPUT_BYTES            (256u * 1024u * 1024u)
 #define LIMIT_CONNECTION_QUEUE       256u /* requests in progress on a connection */
 #define LIMIT_CONNECTION_QUEUE_BYTES (16u * 1024u * 1024u) /* their total size */
@@ -56,12 +57,14 @@
 /* Iterations of the event loop longer than this are logged. */
 #define LIMIT_TURN_MS 100u
 
-/* Disks. LIMIT_DISK_RESERVE_BYTES of the log's file are reserved for terms, votes and a start on a
- * full disk. LIMIT_STATE_ROOM_BYTES of the state's file are reserved to finish the work in progress
- * on a full disk. Both files grow by LIMIT_DISK_AHEAD_BYTES at once.
+/* Disks. LIMIT_DISK_RESERVE_BYTES of the log's file are reserved, so that a node with a full disk
+ * can still start and store its term and vote. LIMIT_STATE_ROOM_BYTES of the state's file are
+ * reserved to finish the work in progress on a full disk. Both files grow in steps of
+ * LIMIT_DISK_AHEAD_BYTES.
  *
- * The scrub reads at these rates. The B-trees have a higher rate, because damage there hides other
- * data. It begins LIMIT_SCRUB_BEGIN_MS after the start, and rests between two rounds. */
+ * The scrub reads all stored data in the background, to find damage. It reads the B-trees at a
+ * higher rate, because damage there hides other data. It begins LIMIT_SCRUB_BEGIN_MS after the
+ * node's start, and pauses for LIMIT_SCRUB_REST_MS between two passes. */
 #define LIMIT_DISK_RESERVE_BYTES        (12u * 1024u * 1024u)
 #define LIMIT_STATE_ROOM_BYTES          (16u * 1024u * 1024u)
 #define LIMIT_DISK_AHEAD_BYTES          (4u * 1024u * 1024u)
@@ -76,14 +79,16 @@
 #define LIMIT_NODE_IDS       1024u /* node ids ever used in a cluster */
 #define LIMIT_BATCH_COMMANDS 1024u /* commands in one log entry */
 /* Size of a log entry, which must fit into one answer. */
-#define LIMIT_BATCH_BYTES         (512u * 1024u)
-#define LIMIT_ENTRY_WORK_US       20000u /* estimated time to apply a log entry */
-#define LIMIT_BATCH_NOTICES       16u    /* internal commands in one log entry */
+#define LIMIT_BATCH_BYTES (512u * 1024u)
+/* The leader fills a log entry only until the estimated time to apply it reaches this limit. */
+#define LIMIT_ENTRY_WORK_US       20000u
+#define LIMIT_BATCH_NOTICES       16u /* internal commands in one log entry */
 #define LIMIT_NOTICE_BYTES        1024u
 #define LIMIT_UNCOMMITTED_ENTRIES 256u                  /* entries after the commit index */
 #define LIMIT_APPEND_BYTES        (4u * 1024u * 1024u)  /* entries in one AppendEntries message */
 #define LIMIT_CACHE_BYTES         (16u * 1024u * 1024u) /* recent log entries kept in memory */
-#define LIMIT_ADDRESS_BYTES       64u                   /* "127.0.0.1:7101" */
+/* a node's address as text: "127.0.0.1:7101" */
+#define LIMIT_ADDRESS_BYTES 64u
 /* How far the timestamp of an entry may differ from the median of the voters' clocks. It must
  * exceed the error of NTP (milliseconds, or tens of them over the internet) and half a round trip
  * around the world. It must be less than a second, the precision with which voters see a poll's
@@ -92,15 +97,18 @@
 /* How far from the median of the voters' clocks a chair may set log time (cluster.time). This
  * allows for the time that the command needs to arrive. */
 #define LIMIT_TIME_SET_MS 60000u
-/* Catch-up. A node that is this many entries behind fetches the log in chunks, and a source sends
- * at most this much a second. */
+/* Catch-up. A node that is LIMIT_BULK_BEHIND_ENTRIES behind fetches the log from another node in
+ * chunks. That node sends at most LIMIT_BULK_BYTES_A_SECOND. */
 #define LIMIT_BULK_BEHIND_ENTRIES 512u
 #define LIMIT_BULK_CHUNK_BYTES    (1024u * 1024u)
-/* Chunk size while the source must slow down. Votes wait while a chunk is stored and applied:
- * their 99th percentile was 4.8 ms with 32 KiB, and 8.5 ms with 512 KiB. */
+/* The chunk size for a node that asks faster than the rate limit allows. It is small, because
+ * ballots wait while a chunk is stored and applied: the 99th percentile of their latency was 4.8 ms
+ * with 32 KiB, and 8.5 ms with 512 KiB. */
 #define LIMIT_BULK_SMALL_BYTES    (32u * 1024u)
 #define LIMIT_BULK_BYTES_A_SECOND (32u * 1024u * 1024u)
-#define LIMIT_BULK_GENTLE_BYTES   (2u * 1024u * 1024u) /* bytes a second while members vote */
+/* The reduced catch-up rate, in bytes a second, while members are voting. It rises to twice the
+ * log's growth if that is more. */
+#define LIMIT_BULK_GENTLE_BYTES (2u * 1024u * 1024u)
 
 /* The state machine. A change of these values changes the meaning of the log. */
 #define LIMIT_ID_BYTES            64u /* ids of members, proposals, polls, policies */
@@ -121,14 +129,14 @@
 #define LIMIT_QUESTIONS           64u         /* questions of one poll */
 #define LIMIT_OPTIONS             32u         /* options of one question */
 #define LIMIT_POLL_OPTIONS        512u        /* options of all questions of one poll */
-/* Size of the roll of a poll that must read all ballots to close, because it uses delegation or
- * `stv`. */
+/* The most voters on the roll of a poll that uses delegation or `stv`, because such a poll must
+ * read all ballots when it closes. */
 #define LIMIT_READ_ROLL 100000u
-/* Members on the roll of a poll, multiplied by the number of its `stv` questions. */
+/* The largest product of the voters on a poll's roll and the number of its `stv` questions. */
 #define LIMIT_STV_PAPERS 400000u
 /* Total weight of the roll of a poll with `stv`: 10^13, so that counts stay below 2^63. */
 #define LIMIT_STV_WEIGHT       10000000000000u
-#define LIMIT_DELEGATION_STEPS 5u /* delegates between a voter and the ballot that counts */
+#define LIMIT_DELEGATION_STEPS 5u /* longest chain of delegations from a voter to a ballot */
 /* Delegations of one member at the same time, without expired ones. */
 #define LIMIT_DELEGATIONS      100u
 #define LIMIT_MODEL_BYTES      128u     /* name or version of a model */
@@ -140,10 +148,10 @@
 #define LIMIT_OPEN_POLLS       1024u
 #define LIMIT_COMMENT_BYTES    (16u * 1024u)
 #define LIMIT_COMMENT_VERSIONS 100u /* versions of one comment's text */
-/* The names after an @ that can mention members in one comment. Further names are plain text. */
+/* The most @names in one comment that count as mentions. Further names are plain text. */
 #define LIMIT_MENTIONS 32u
-/* When a member comments, at most this many comments that wait for that member are checked and
- * marked as answered. */
+/* When a member comments on a subject, the comments on it in that member's to-do list may count as
+ * answered. At most this many of them are checked. */
 #define LIMIT_ANSWERED_AT_ONCE 1000u
 #define LIMIT_SUBJECT_TASKS    100000u /* tasks of one decision or proposal */
 #define LIMIT_TASK_CHANGES     1000u
@@ -158,7 +166,7 @@
 #define LIMIT_ZONE_NAME_BYTES    64u
 #define LIMIT_ZONE_CHANGES       128u  /* changes of the offset in the time zone of a meeting */
 #define LIMIT_STEPS              12u   /* steps of a track */
-#define LIMIT_STEP_POLICIES      16u   /* categories with a policy of their own in a vote's step */
+#define LIMIT_STEP_POLICIES      16u   /* categories with their own policy in one vote step */
 #define LIMIT_TRACK_CATEGORIES   16u   /* categories that a track lists */
 #define LIMIT_APPROVALS          1000u /* approvals that a review may need */
 #define LIMIT_STEP_MS            LIMIT_POLL_DURATION_MS
@@ -169,17 +177,17 @@
 #define LIMIT_POLL_DURATION_MS     (366ull * 24u * 3600u * 1000u)
 /* How far a command's not_after may be ahead of log time. */
 #define LIMIT_NOT_AFTER_AHEAD_MS (24ull * 3600u * 1000u)
-/* Expired entries of the table of replies that a batch removes at most. */
+/* The most expired replies that one batch removes from the deduplication table. */
 #define LIMIT_REPLIES_EXPIRED_PER_BATCH 4096u
 /* From state machine version 5 on: the quotas of each author who is not a chair
  * (docs/operating/SECURITY.md, "Shares"). */
-#define LIMIT_SHARE_PROPOSALS           200u  /* submitted, and still on their tracks */
+#define LIMIT_SHARE_PROPOSALS           200u  /* proposals submitted that are still on a track */
 #define LIMIT_SHARE_APPLICANT_PROPOSALS 20u   /* the same for an applicant */
-#define LIMIT_SHARE_GIVEN_TASKS         250u  /* unfinished tasks given to one member */
+#define LIMIT_SHARE_GIVEN_TASKS         250u  /* unfinished tasks assigned to any one member */
 #define LIMIT_SHARE_SUBJECT_TASKS       1000u /* tasks added to one subject */
 #define LIMIT_SHARE_TASK_CHANGES        250u  /* changes of one task */
-/* Mentions of one member in that member's to-do list. The same number applies to open questions and
- * concerns. */
+/* The most comments by one author that are listed as mentions in one member's to-do list. The same
+ * number applies to the author's open questions and concerns. */
 #define LIMIT_SHARE_WAITING 250u
 /* The parts of LIMIT_OPEN_POLLS and LIMIT_SUBJECT_TASKS that only chairs can use. */
 #define LIMIT_CHAIRS_OPEN_POLLS    128u

@@ -19,15 +19,16 @@ extern "C" {
  *   ranked, stv   "fox,owl=cat": the best first, with "=" between equal ones
  *   score         "fox:7,owl:3"
  *
- * To find out the form, conclave_vote then reads the question from the cluster first. An option
- * with the id "yes", "no" or a number cannot be the whole choice, and a veto cannot name options:
- * use conclave_submit for those. */
+ * conclave_vote then reads the question from the cluster first, to learn which of these forms
+ * applies. An option with the id "yes", "no" or a number cannot be the whole choice, and a veto
+ * cannot name options: use conclave_submit for those. */
 struct conclave_answer {
     const char *question; /* the question's id */
-    const char *choice;   /* NULL: no answer, only a review */
+    const char *choice;   /* see above; NULL: no choice, only a review */
     const char *why;      /* the rationale; some policies require it */
     bool veto;            /* requires `why` */
-    const char *review;   /* an expert's review: "approve" or "object"; of options: "fox:approve" */
+    /* An expert's review: "approve" or "object", or one for each option: "fox:approve". */
+    const char *review;
 };
 
 /* Casts a ballot as the member of `key`. A ballot replaces the member's earlier ballot as a whole,
@@ -58,10 +59,11 @@ struct conclave_tally {
     struct conclave_votes yes, no, abstain; /* `yes` and `no` are zeros for a score question */
     struct conclave_votes scored;           /* voters with a score; zeros for yes-no questions */
     uint64_t score_sum;                     /* the sum of score times weight */
-    uint64_t ballots;                       /* valid ballots, with or without this question */
-    uint64_t roll_heads;                    /* members who may vote */
-    char outcome[32]; /* "passed", "failed", ... (docs/reference/SEMANTICS.md) */
-    char text[256];   /* the arithmetic, such as "22/29 >= 80/100: no" */
+    /* the poll's valid ballots, also those that skip this question */
+    uint64_t ballots;
+    uint64_t roll_heads; /* members who may vote */
+    char outcome[32];    /* "passed", "failed", ... (docs/reference/SEMANTICS.md) */
+    char text[256];      /* the arithmetic, such as "22/29 >= 80/100: no" */
 };
 
 /* Reads the tally of a question. The tally includes every ballot acknowledged before the call.

@@ -19,10 +19,10 @@ struct ballot_body_answer {
     struct buffer review; /* a word, or a map from options to words */
 };
 
-/* The original of an imported ballot. */
+/* The file that an imported ballot was made from. */
 struct ballot_body_imported {
     const char *file;
-    const uint8_t *sha256; /* of `bytes` */
+    const uint8_t *sha256; /* the SHA-256 of `bytes` */
     struct slice bytes;
     const char *timestamp; /* NULL or "": none */
 };
@@ -32,18 +32,20 @@ struct ballot_body_by {
     const char *model;
     const char *version;     /* NULL or "": none */
     const uint8_t *prompt;   /* SHA-256 of the model's input */
-    const uint8_t *question; /* SHA-256: the field `asked` of the poll */
+    const uint8_t *question; /* the SHA-256 that the poll reports in its field `asked` */
 };
 
 struct ballot_body {
     const char *poll;
     size_t answer_count;
-    /* Fills in an empty answer. Is called once for each index, in ascending order. The texts must
-     * be valid until the next call. A code other than OK ends the writing. */
+    /* Fills in `answer`, which is empty at the call. Called once for each index, in ascending
+     * order. The texts must stay valid until the next call. A code other than OK ends the
+     * writing. */
     enum conclave_code (*fill_answer)(void *context, size_t index,
                                       struct ballot_body_answer *answer);
     void *context;
-    const uint64_t *claimed_ms;                  /* the voter's own time; NULL: none */
+    /* the time of the vote on the voter's clock; NULL: none */
+    const uint64_t *claimed_ms;
     const struct ballot_body_imported *imported; /* NULL: none */
     const struct ballot_body_by *by;             /* NULL: none */
     /* Writes `veto` after `review`, as conclave_vote does in all releases. The cluster ignores the

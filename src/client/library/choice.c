@@ -121,7 +121,7 @@ static enum conclave_code read_method(const msgpack_object *answer, struct asked
 static void write_typed(const struct asked *asked, const char *choice, struct buffer *body)
 {
     if (asked->method.size == 0) {
-        codec_write_text(body, choice); /* the cluster refuses it */
+        codec_write_text(body, choice); /* invalid: let the cluster refuse it with a reason */
     } else if (slice_is_text(asked->method, "score")) {
         write_pairs(slice_of_text(choice), body);
     } else if (slice_is_text(asked->method, "approval") && strcmp(choice, "none") == 0) {

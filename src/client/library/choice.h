@@ -4,14 +4,15 @@
 
 #include "client/library/client.h"
 
-/* Appends the answer to a question: "yes", "7", "fox,owl". The form of an answer about options
- * depends on the question's method, which a query finds out. Other answers need no query. Returns
- * OK, or the code of the failed query, which is then the client's last failure. */
+/* Appends an answer as users type it ("yes", "7", "fox,owl") as MessagePack. The encoding of an
+ * answer that names options depends on the question's voting method, so this function then queries
+ * the cluster. Returns OK, or the code of the failed query, which is then the client's last
+ * failure. */
 enum conclave_code choice_write(struct conclave_client *client, const char *poll,
                                 const char *question, const char *choice, struct buffer *body)
     MUST_USE;
 
-/* Appends an expert's review: "approve", or of options: "fox:approve,owl:object". */
+/* Appends an expert's review: "approve", or one for each option: "fox:approve,owl:object". */
 void choice_write_review(const char *review, struct buffer *body);
 
 #endif

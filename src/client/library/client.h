@@ -29,10 +29,10 @@ struct client_endpoint {
 struct client_follow {
     struct conclave_place next; /* the place after the last returned event */
     bool leader_changes;
-    bool live;            /* all events from `next` on come from the watch */
-    uint64_t watch_index; /* the watch has all events after this log index */
+    bool live;            /* caught up: events come from the watch, not from pages */
+    uint64_t watch_index; /* the watch delivers all events after this log index */
     bool at_end;          /* the last page reached the end of the log */
-    struct buffer page;   /* events of the last page, one after the other */
+    struct buffer page;   /* the packed events of the last answer to event.list */
     size_t page_offset;
     struct conclave_place page_end; /* where the next page begins */
 };
@@ -47,10 +47,12 @@ struct conclave_client {
     const struct clock *clock; /* the machine's clock; tests replace it */
     struct client_time time;
     uint64_t round_trip_ms; /* round-trip time of the last answered request */
-    /* The suffix for nonces. `hello` reports it if the cluster's log time was set back. */
+    /* The bytes with which nonces must end. A node reports them in its answer to `hello` if the
+     * cluster's log time was set back. */
     uint8_t epoch[CLIENT_EPOCH_BYTES];
     bool has_epoch;
-    /* starts at a random number; distinguishes nonces of the same millisecond */
+    /* A counter that distinguishes nonces made in the same millisecond. It starts at a random
+     * number. */
     uint16_t nonce_count;
     bool cluster_known;
     uint8_t cluster_id[CONCLAVE_CLUSTER_ID_BYTES];
@@ -72,10 +74,10 @@ struct conclave_client {
 
 /* One request that may be tried at several endpoints. */
 struct client_call {
-    const char *method;  /* NULL: only the guard runs */
+    const char *method;  /* NULL: send no request, only run the check of guard.h */
     struct slice params; /* packed map */
-    bool command;        /* a command, which a node may have decided even if no answer came */
-    bool guarded;        /* sent only to a node that has passed the client's guard */
+    bool command;        /* it is a command, so it may take effect even if no answer comes */
+    bool guarded;        /* send it only to a node that has passed the check of guard.h */
     uint64_t deadline_ms;
 };
 
@@ -84,18 +86,19 @@ struct client_call {
 enum conclave_code client_run(struct conclave_client *client, const struct client_call *call,
                               struct slice *result) MUST_USE;
 
-/* Sends the request to one endpoint, once, and connects first if necessary. `wait_ms` limits both.
- * The node gets a slightly shorter timeout, so that its own answer still arrives in time. */
+/* Sends the request to one endpoint, once, and connects first if necessary. `wait_ms` limits
+ * connecting and the request. The node gets a slightly shorter timeout, so that its own answer
+ * still arrives in time. */
 void client_try(struct conclave_client *client, struct client_endpoint *endpoint,
                 struct client_connection *connection, const struct client_call *call,
                 uint64_t wait_ms, struct client_rpc_outcome *outcome);
 
-/* Runs the client's guard on the connection of an endpoint, for at most `wait_ms`. */
+/* Runs the fork check (guard.h) on the connection of an endpoint, for at most `wait_ms`. */
 void client_guard_try(struct conclave_client *client, struct client_endpoint *endpoint,
                       uint64_t wait_ms, struct client_rpc_outcome *outcome);
 
-/* Returns true if the client has an identity to prove. Asks the caller of the library (`identify`)
- * once. */
+/* Returns true if the client has an identity to prove. Calls the application's `identify` callback,
+ * but only the first time. */
 bool client_identify(struct conclave_client *client) MUST_USE;
 
 /* Proves the identity found by client_identify on this connection. Fails as client_rpc_call does

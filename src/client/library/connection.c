@@ -346,7 +346,7 @@ enum conclave_code client_connection_send(struct client_connection *connection, 
     ASSERT(bytes.size > 0);
     *sent_any = false;
     enum conclave_code rv;
-    tls_forget_errors(); /* the calling program's old errors would look like new ones */
+    tls_forget_errors(); /* OpenSSL errors left by the application would look like ours */
     if (connection->tls == NULL) {
         rv = send_raw(connection, bytes, deadline_ms, sent_any);
     } else if (tls_write(connection->tls, bytes) == TLS_DONE) {

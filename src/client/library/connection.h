@@ -3,10 +3,10 @@
  *
  * The happy path is client_connection_open -> client_connection_send -> client_connection_receive.
  * The failure modes are: the node does not listen, or closes the connection (UNREACHABLE); the
- * deadline passes (UNKNOWN_OUTCOME); the node sends invalid MessagePack, or a value larger than a
- * frame (BAD_REQUEST); and a failed TLS handshake (UNREACHABLE, with `distrusted` set if a
- * certificate was refused). Every failure closes the connection, except a timeout while receiving.
- * A timeout while sending closes it, because half a value may have been sent.
+ * deadline passes (UNKNOWN_OUTCOME); the node sends invalid MessagePack, or a value larger than
+ * LIMIT_ANSWER_BYTES (BAD_REQUEST); and a failed TLS handshake (UNREACHABLE, with `distrusted` set
+ * if a certificate was refused). Every failure closes the connection, except a timeout while
+ * receiving. A timeout while sending closes it, because half a value may have been sent.
  *
  * The node's certificate must be signed by the CA, and must be a node certificate or name the
  * endpoint's host. Without a CA, only loopback addresses are allowed. */
@@ -27,14 +27,15 @@ struct client_connection {
     struct tls *tls;      /* NULL: no TLS */
     struct buffer output; /* encrypted bytes to send */
     bool answered;        /* the node has answered at least once */
-    bool checked;         /* the node has passed the guard (guard.h) */
+    bool checked;         /* the node has passed the fork check (guard.h) */
     bool distrusted;      /* a certificate of the node or of the client was refused */
-    bool unread;          /* the last failure was before the node read any request */
+    bool unread;          /* the connection failed before the node had read any request */
     struct buffer input;
     size_t consumed; /* size of the value that was returned last */
     struct codec_scan scan;
     char why[CLIENT_WHY_BYTES]; /* the reason of the last failure: "connection refused" */
-    int interrupt;              /* calls do not wait while this descriptor is readable; -1: none */
+    /* a descriptor that interrupts all waits while it is readable; -1: none */
+    int interrupt;
 };
 
 uint64_t client_now_ms(void);

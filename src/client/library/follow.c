@@ -3,14 +3,15 @@
  * The happy path is: read pages of stored events (event.list) up to the end of the log -> watch a
  * node, which sends all events after some index -> read pages up to that index -> return the events
  * that the node sends. The client reads most events before it watches, because a node disconnects a
- * watcher for whom too many events wait.
+ * watcher that has too many unread events.
  *
  * The failure modes are:
  * - The watch is lost. The client reads pages again, and then watches a node.
  * - The watched node is behind the node that answered the query. The client skips the events that
  *   it has returned already.
  *
- * The query is linearizable, so a page never ends before an event that a node has sent. */
+ * The query is linearizable, so its answer is never behind an event that any node has already
+ * sent. */
 #include "client/library/client.h"
 #include "common/codec/writer.h"
 
@@ -171,8 +172,8 @@ static enum conclave_code read_event(const struct client_follow *follow, struct 
     return rv;
 }
 
-/* Returns true if the caller of conclave_follow_next should get the event. Then advances to the
- * place after it. */
+/* Returns true if the caller of conclave_follow_next should get the event, and false for a repeated
+ * or unwanted one. Advances `follow->next` past an accepted event of the log. */
 static bool accept_event(struct client_follow *follow, const struct conclave_event *event)
 {
     if (!event->logged) {

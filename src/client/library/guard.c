@@ -38,7 +38,8 @@ enum conclave_code client_probe_ask(struct client_probe *probe, const char *meth
     uint64_t now_ms = client_now_ms();
     client_connection_check(connection);
     if (probe->asked && !client_connection_is_open(connection)) {
-        /* Do not connect again, because all answers must come from the same node. */
+        /* Fail instead of reconnecting, because all answers of one check must come from the same
+         * node. */
         *probe->outcome = (struct client_rpc_outcome){.code = CONCLAVE_UNREACHABLE,
                                                       .message = "the connection was closed"};
         return CONCLAVE_UNREACHABLE;

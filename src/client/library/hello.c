@@ -29,8 +29,8 @@ static enum conclave_code read_hello(struct slice answer, struct hello *hello)
     return rv;
 }
 
-/* Returns whether most endpoints report a time at least this late, including the one that reported
- * it first. */
+/* Returns whether a majority of the endpoints confirm `time_ms`: their own time is later, or less
+ * than BELIEVED_AHEAD_MS earlier. The current endpoint, which reported it, counts as one. */
 static bool most_report(struct conclave_client *client, uint64_t time_ms, uint64_t deadline_ms)
 {
     const struct client_call call = {.method = "hello", .params = client_no_params};
@@ -54,9 +54,9 @@ static bool most_report(struct conclave_client *client, uint64_t time_ms, uint64
 
 /* Sends `hello` and stores the answer. Refuses another cluster if the id is already known.
  *
- * A node that lies about the time could get a command that expires much later, hold it back, and
- * submit it then. So a time that is more than a day ahead of this machine's clock must be confirmed
- * by most endpoints. */
+ * A node that reports a false, late time could make the client sign a command that expires much
+ * later, hold that command back, and submit it at a time of its choice. So a time that is more than
+ * a day ahead of this machine's clock must be confirmed by most endpoints. */
 static enum conclave_code ask_hello(struct conclave_client *client, uint64_t deadline_ms)
 {
     const struct client_call call = {

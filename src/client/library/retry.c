@@ -12,34 +12,39 @@
  * least TRY_LEAST_MS, which is enough for a slow cluster. */
 #define TRY_FIRST_MS 1000u
 #define TRY_LEAST_MS 1000u
-/* a later try gets 1/TRY_SHARE of the call's timeout, or TRY_LEAST_MS */
+/* After the first round, a try gets 1/TRY_SHARE of the call's timeout, but at least
+ * TRY_LEAST_MS. */
 #define TRY_SHARE       3u
 #define CONNECT_MOST_MS 3000u /* limit for connecting within a try */
 /* After the first round, do not start a try with less time left than this, or than a quarter of the
  * call's timeout. Its answer would come too late, and a command that no node had accepted would end
  * with an unknown outcome. */
-#define TRY_LAST_MS      250u
-#define ANSWER_GRACE_MS  250u /* the node's timeout is shorter by this */
+#define TRY_LAST_MS 250u
+/* The node gets a timeout that is this much shorter than the client's, so that its answer still
+ * arrives in time. */
+#define ANSWER_GRACE_MS  250u
 #define BACKOFF_FIRST_MS 40u
-#define PROOFS_MOST      2u /* a lagging node may accept a revoked key at first */
-#define BACKOFF_MOST_MS  1000u
+/* The most proofs of the client's identity in one try. A second proof is needed if a lagging node
+ * accepted a revoked key and then asks again. */
+#define PROOFS_MOST     2u
+#define BACKOFF_MOST_MS 1000u
 
 /* The results of the attempts so far. */
 struct seen {
-    bool taken;                 /* a node may have the request, without a final answer */
+    bool taken;                 /* a node may have received the request, and may still act on it */
     enum conclave_code refused; /* code of the last temporary refusal; OK: none */
-    size_t failures;            /* in a row */
+    size_t failures;            /* failed tries in a row */
     size_t ill;                 /* number of answers with an internal error */
     size_t distrusted;          /* refused certificates in a row */
     uint64_t backoff_ms;
     uint64_t retry_after_ms; /* delay that a rate-limited answer asked for */
-    /* the first node that the guard refused, and why; NULL: none */
+    /* the first node that failed the fork check (guard.h), and its outcome; NULL: none */
     const struct client_endpoint *forked;
     struct client_rpc_outcome fork;
-    bool passed; /* a node has passed the guard */
+    bool passed; /* a node has passed the fork check */
 };
 
-/* Returns true if the guard has refused a node, and no other node has passed it. */
+/* Returns true if a node has failed the fork check, and no other node has passed it. */
 static bool is_forked(const struct seen *seen)
 {
     return seen->forked != NULL && !seen->passed;
@@ -173,7 +178,7 @@ static bool record_outcome(const struct conclave_client *client, const struct cl
         return outcome->code == CONCLAVE_NO_MEMORY || outcome->code == CONCLAVE_TOO_LARGE;
     }
     if (outcome->code == CONCLAVE_FORK) {
-        /* Try the other nodes, so that a single one cannot stop the client. */
+        /* Try the other nodes, so that a single forked or lying node cannot stop the client. */
         if (seen->forked == NULL) {
             seen->forked = &client->endpoints[client->current];
             seen->fork = *outcome;
@@ -217,8 +222,9 @@ static void wait_after(const struct conclave_client *client, const struct seen *
 }
 
 /* Lists why each endpoint failed: "127.0.0.1:7201: connection refused; 127.0.0.1:7202: timed out".
- * `taken` means that an earlier try may be in the log. A refusal is then shown by the text of its
- * code, because the node's own message may say that the command is not in the log. */
+ * `taken` means that an earlier try may have put the command into the log. A refusal is then shown
+ * by the generic text of its code, because the node's own message might wrongly say that the
+ * command is not in the log. */
 static void list_reasons(const struct conclave_client *client, bool taken, char *text, size_t size)
 {
     size_t used = 0;
@@ -311,8 +317,7 @@ static enum conclave_code final_answer(struct conclave_client *client,
     ASSERT(outcome->code != CONCLAVE_OK);
     if (call->command && seen->taken && outcome->answered &&
         !depends_on_bytes_only(outcome->code)) {
-        /* An earlier try may have been decided. The refusal may be a consequence of that
-         * decision. */
+        /* An earlier try may have taken effect, and may even be the reason for this refusal. */
         return fail_unsettled(client, endpoint, outcome->message);
     }
     return client_fail(client, outcome->code, endpoint->address.text, outcome->message);
@@ -391,7 +396,7 @@ enum conclave_code client_run(struct conclave_client *client, const struct clien
         }
         if (outcome.answered && outcome.code == CONCLAVE_RATE_LIMITED) {
             wait_after(client, &seen,
-                       call->deadline_ms); /* do not move the load to the other nodes */
+                       call->deadline_ms); /* retry at the same node, to spare the others */
             continue;
         }
         client->current = (client->current + 1) % client->endpoint_count;

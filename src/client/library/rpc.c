@@ -209,8 +209,7 @@ enum conclave_code client_rpc_call(struct client_connection *connection, uint32_
             outcome->round_trip_ms = client_now_ms() - sent_ms;
             return outcome->code;
         }
-        if (client_now_ms() >
-            deadline_ms) { /* many responses to earlier requests arrived before this one */
+        if (client_now_ms() > deadline_ms) { /* the time was spent skipping other messages */
             return fail(outcome, CONCLAVE_UNKNOWN_OUTCOME, "no answer in time");
         }
     }

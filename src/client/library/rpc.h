@@ -20,7 +20,8 @@ struct client_rpc_outcome {
 
 /* Sends [0, msgid, method, [params]] and waits for the response with that msgid. Skips
  * notifications and responses to earlier requests that timed out. `params` is a packed map. Returns
- * outcome->code. Closes the connection if it could be out of step after a failure. */
+ * outcome->code. Closes the connection after a failure that may have left part of a message in the
+ * stream. */
 enum conclave_code client_rpc_call(struct client_connection *connection, uint32_t msgid,
                                    const char *method, struct slice params, uint64_t deadline_ms,
                                    struct client_rpc_outcome *outcome) MUST_USE;

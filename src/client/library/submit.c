@@ -12,7 +12,8 @@
 #define NOT_AFTER_AHEAD_MS (3600u * 1000u)
 
 /* Creates a nonce as docs/reference/PROTOCOL.md recommends: 8 bytes of big-endian time, then 8
- * random bytes. If log time was set back, these 8 bytes are a counter of 2 bytes and the epoch. */
+ * random bytes. If log time was set back, the last 8 bytes are instead a counter of 2 bytes and the
+ * epoch that `hello` reported. */
 static void make_nonce(struct conclave_client *client, uint8_t nonce[CONCLAVE_NONCE_BYTES],
                        uint64_t now_ms)
 {

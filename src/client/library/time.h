@@ -2,8 +2,8 @@
  * (`not_after`) and polls close by this time, not by this machine's clock.
  *
  * Between two requests the time advances by the monotonic clock, which cannot be set. That clock
- * stops while a machine is suspended. So the time is stale if the wall clock and the monotonic
- * clock disagree about its age. */
+ * stops while a machine is suspended. So the stored time counts as stale if the wall clock and the
+ * monotonic clock disagree about how long ago it was received. */
 #ifndef CLIENT_TIME_H
 #define CLIENT_TIME_H
 
@@ -13,15 +13,17 @@
 #include "common/base/clock.h"
 
 #define CLIENT_TIME_FRESH_MS (600u * 1000u)
-#define CLIENT_TIME_STEP_MS \
-    1000u /* a greater difference means that the wall clock was set, or the machine suspended */
+/* If the wall clock and the monotonic clock disagree by more than this, the wall clock was set or
+ * the machine was suspended. */
+#define CLIENT_TIME_STEP_MS 1000u
 
 struct client_time {
     bool asked; /* a node has answered `hello`; the fields below are from that moment */
     bool told;  /* the answer had a time; release 4758653 does not report one */
     uint64_t cluster_ms, wall_ms, monotonic_ms;
     uint64_t error_ms; /* the maximum error of cluster_ms: half of the round-trip time */
-    /* how far log time is ahead of the nodes' clocks, because it once followed a wrong clock */
+    /* How far log time is ahead of the nodes' clocks. This happens if log time once followed a
+     * clock that was too fast. */
     uint64_t ahead_ms;
 };
 
