@@ -177,6 +177,7 @@ test('a backup under load, all nodes destroyed, and the cluster restored', { tim
     assert.match((await conclave(4, ['restore', 'hive.backup', '--out', 'never', ...nodeOptions], { key: directory('other.key') })).error, /another key/);
     await conclave(3, ['restore', 'hive.backup', '--out', 'never', ...nodeOptions], { key: directory('no.key') });
     assert.match((await conclave(2, ['restore', 'hive.backup', ...nodeOptions], { key: chair })).error, /--out DIR is needed/);
+    assert.match((await conclave(2, ['restore', 'hive.backup', '--name', 'n'.repeat(300), '--out', 'never', ...nodeOptions], { key: chair })).error, /--name: a name has 1 to/);
     assert.ok(!fs.existsSync(directory('never')), 'nothing was made');
   });
 

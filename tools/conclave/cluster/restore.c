@@ -100,8 +100,8 @@ static int read_head(struct cli *cli, struct restoring *restoring)
         head = answer_own(&cli->scope, head.json);
     }
     const char *given = args_text(&cli->args, "name");
-    restoring->init.name = scope_format(&cli->scope, "%.*s", (int)LIMIT_NAME_BYTES,
-                                        given != NULL ? given : answer_text(head, "name"));
+    restoring->init.name =
+        given != NULL ? given : scope_copy(&cli->scope, slice_of_text(answer_text(head, "name")));
     copy_recovery(&restoring->former, head);
     buffer_close(&text);
     if (file != NULL) {
