@@ -47,7 +47,7 @@ struct answer import_poll_open(struct cli *cli, const char *id, const char *titl
     codec_write_text(&origin.pairs, "sha256");
     codec_write_bytes(&origin.pairs, slice_of(sha256, AUTH_SHA256_BYTES));
     /* The import closes the poll itself. The deadline is as late as possible, so that an
-     * interrupted import can be run again before half of the ballots decide the poll. */
+     * interrupted import can be run again before the poll closes with only some of its ballots. */
     struct answer reply = cli_submit(
         cli, "poll.open",
         PARAMS(param_text("id", id), param_text("title", title), param_json("questions", questions),

@@ -5,7 +5,7 @@
 #include "common/base/buffer.h"
 
 struct bag_item {
-    size_t key; /* offset in bag->keys */
+    size_t key; /* offset of the item's key in bag->keys */
     uint32_t size;
     uint64_t weight;
     struct slice source; /* the first such ballot in the file; borrowed */
@@ -13,7 +13,7 @@ struct bag_item {
 
 struct bag {
     struct buffer keys, items;
-    uint32_t *slots; /* a hash table of indexes into `items`, plus one; 0: free */
+    uint32_t *slots; /* hash table: an index into `items` plus one, or 0 for a free slot */
     size_t slot_count;
     bool failed; /* out of memory */
 };

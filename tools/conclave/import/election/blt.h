@@ -7,7 +7,7 @@
 /* A place in a BLT file, where words may follow each other on a line or on separate lines. */
 struct blt_place {
     struct scan scan;
-    struct slice rest; /* of the current line */
+    struct slice rest; /* the unread part of the current line */
     bool is_padded;    /* a spreadsheet has put commas at the ends of the lines */
 };
 

@@ -5,7 +5,7 @@
 
 #include "common/json/convert.h"
 
-#define NAMES_BYTES 511u /* limits the list of contests in a message */
+#define NAMES_BYTES 511u /* size limit of the list of contests in an error message */
 
 /* --- The contest --- */
 

@@ -8,9 +8,9 @@
 
 struct cdf {
     struct election *election;
-    json_t *elections;  /* the list Election of the report */
+    json_t *elections;  /* the report's "Election" array */
     json_t *contest;    /* the chosen Contest; borrowed from `elections` */
-    json_t *selections; /* the id of a ContestSelection -> a candidate */
+    json_t *selections; /* maps the id of a ContestSelection to its candidate's index */
 };
 
 /* Finds the contest and its candidates in `elections`. Returns false after adding a problem. */

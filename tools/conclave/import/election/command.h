@@ -11,11 +11,11 @@ int election_import_run(struct cli *cli);
 struct election_import {
     struct cli *cli;
     struct recount recount;
-    struct answer question;   /* the count, in the format of the query `tally` */
-    struct answer understood; /* see understood_report */
+    struct answer question;   /* the result, as one question in an answer to the query `tally` */
+    struct answer understood; /* how the files were read: see understood_report */
     /* The names of the files, and the options that change how ballots are read. */
     char source[LIMIT_TITLE_BYTES + 1];
-    uint8_t sha256[AUTH_SHA256_BYTES]; /* of the file, or of the files' hashes */
+    uint8_t sha256[AUTH_SHA256_BYTES]; /* of the file; with several files, of their hashes */
 };
 
 /* Imports the election into the cluster as a poll, unless that was done before (record.c). Prints

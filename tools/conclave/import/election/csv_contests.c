@@ -13,8 +13,10 @@
 #include "import/election/csv_table.h"
 #include "import/minutes/minutes_value.h"
 
-#define JOINED_MAX 64u /* limits the pairwise comparison of differently worded ranks */
-#define MARK_PARTS 6u  /* Choice_1_1, contest, rank, "Vote For 1", candidate, party */
+/* With more contests than this, join_later_ranks does not try to merge them, because it compares
+ * every pair of contests. */
+#define JOINED_MAX 64u
+#define MARK_PARTS 6u /* parts of a name "Choice_1_1:Mayor:1:Vote For 1:Ann:Party" */
 
 struct csv_contest *csv_contest_add(struct csv_table *table, enum csv_role role, struct slice name)
 {
@@ -86,7 +88,7 @@ static struct csv_contest *contest_named(struct csv_table *table, enum csv_role 
 /* Totals over the cells of all columns of a contest. */
 struct sums {
     uint64_t cells[CSV_CELL_KINDS], filled;
-    size_t columns; /* that are not empty */
+    size_t columns; /* number of columns that are not empty */
     uint32_t highest, last_rank;
 };
 
@@ -150,7 +152,7 @@ static void read_rank_name(struct csv_column *column)
         column->question = slice_of(NULL, 0);
         column->label = slice_of_text(column->name);
     } else if (csv_cell_read(column->label).kind == CSV_ORDINAL) {
-        column->rank_name.stem[0] = '\0'; /* "3 (least preferred)" names no contest */
+        column->rank_name.stem[0] = '\0'; /* a label such as "3 (least preferred)" is only a rank */
     }
 }
 
@@ -188,9 +190,9 @@ static bool share_a_value(const struct csv_column *a, const struct csv_column *b
     return false;
 }
 
-/* Returns whether the columns of `part` can be later ranks of `whole` with a differently worded
- * header: `whole` lacks these ranks, and has the same candidates in its first rank or in the
- * preceding rank. */
+/* Returns whether the columns of `part` can be later ranks of `whole`, although their names are
+ * worded differently. They can if `whole` lacks these ranks, and has the same candidates in its
+ * first rank or in the preceding rank. */
 static bool continues(const struct csv_table *table, const struct csv_contest *whole,
                       const struct csv_contest *part)
 {
@@ -287,7 +289,8 @@ static bool has_votes(const struct csv_table *table, const struct csv_column *co
 {
     bool is_too_high = column->lowest != UINT32_MAX && table->rows > 1 &&
                        (column->is_serial ? column->highest : column->lowest) > table->count;
-    /* Most cells of an unpopular candidate may have an unknown word for "no". */
+    /* Accept a column with few yes votes even if most of its cells are unknown texts, because that
+     * text may be the form's word for "no". */
     bool has_answers = column->cells[CSV_ORDINAL] + column->cells[CSV_YES] > 0 &&
                        !csv_column_is_aside(column) && bag_count(&column->values) < column->filled;
     return (!csv_column_has_texts(column) || has_answers) && !is_too_high;
@@ -360,7 +363,7 @@ static void find_grids(struct csv_table *table)
     }
     for (size_t i = first; i < table->contest_count; i++) {
         struct csv_contest *contest = &table->contests[i];
-        if (contest->count == 1) { /* "Ann [Labour]" */
+        if (contest->count == 1) { /* a single column such as "Ann [Labour]" is not a grid */
             contest->first->label = slice_of_text(contest->first->name);
             give_up(table, contest, NULL);
         }

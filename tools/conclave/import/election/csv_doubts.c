@@ -9,8 +9,8 @@
 
 /* --- The ballots --- */
 
-/* Updates `spans` and `splits` of each column. A ballot with a first rank both before a column and
- * from that column on suggests that a second contest begins there. */
+/* Updates `spans` and `splits` of each column for one ballot. If a ballot has the rank 1 both to
+ * the left of a column and from that column on, a second contest may begin at the column. */
 static void look_for_split(struct csv_table *table, const uint32_t *ranks)
 {
     size_t first = SIZE_MAX;
@@ -29,8 +29,8 @@ static void look_for_split(struct csv_table *table, const uint32_t *ranks)
     }
 }
 
-/* Updates `shared` and `alone` of each column. A column that is alone at its rank belongs to the
- * ranking, because the ballot would have a gap without it. */
+/* Updates `shared` and `alone` of each column for one ballot. If no other column has the same rank,
+ * the column belongs to the ranking, because the ballot would have a gap without it. */
 static void look_for_need(struct csv_table *table, const struct election_marks *marks,
                           const uint32_t *ranks)
 {
@@ -267,7 +267,7 @@ static bool could_be_candidate(struct csv_table *table, const struct csv_column 
     }
     if (column->question.size > 0 && column->highest > 0 &&
         (!contest->has_ranks || column->cells[CSV_YES] == 0)) {
-        return true; /* a row of the grid whose question was reworded */
+        return true; /* probably a column of the same grid, with a reworded question */
     }
     if (is_aside && contest->has_ranks && !contest->is_sure) {
         return contest->first->cells[CSV_NUMBER] > 0 && has_low_numbers(table, column);
@@ -286,7 +286,8 @@ static bool could_be_candidate(struct csv_table *table, const struct csv_column 
 static bool could_be_count(const struct csv_table *table, const struct csv_column *column)
 {
     size_t numbers = 0;
-    for (size_t i = 0; i < bag_count(&column->values); i++) { /* also "1.5", "1,200", "40%" */
+    /* Numbers such as "1.5", "1,200" and "40%" count too. */
+    for (size_t i = 0; i < bag_count(&column->values); i++) {
         char text[CSV_SAMPLE_BYTES];
         election_copy_text(text, sizeof text, csv_column_value(column, i));
         numbers += text[strspn(text, "0123456789.,%/Ee+ ")] == '\0' && strlen(text) < 12 &&

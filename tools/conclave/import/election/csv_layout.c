@@ -1,8 +1,8 @@
 /* Finds the separator and the header of a table. See csv_table.h. */
 #include "import/election/csv_table.h"
 
-#define FIRST_ROWS   40u    /* the rows that decide the separator and the header */
-#define HEADER_ROWS  20u    /* the header is among these */
+#define FIRST_ROWS   40u    /* number of rows examined to find the separator and the header */
+#define HEADER_ROWS  20u    /* the header must be within this many rows from the top */
 #define NO_SEPARATOR '\x1f' /* for a file with one column: ASCII's unit separator */
 
 /* The first rows of the file, as one separator divides them. */
@@ -12,12 +12,12 @@ struct layout {
     struct {
         uint32_t line;
         size_t fields, filled;
-        bool is_header; /* it has names that only a header has */
+        bool is_header; /* the row has column names that occur only in headers */
         char first[CSV_NAME_BYTES];
     } rows[FIRST_ROWS];
     uint32_t from_line;
-    size_t header; /* an index of `rows` */
-    size_t fit;    /* rows from the header on that have its number of fields */
+    size_t header; /* index of the header in `rows` */
+    size_t fit;    /* how many rows, from the header on, have as many fields as the header */
 };
 
 static bool measure_row(const struct csv_row *row, void *context)

@@ -6,12 +6,12 @@
 #include "import/election/csv_table.h"
 #include "import/election/scan.h"
 
-/* The items of a column, as one separator divides its different cells. */
+/* Statistics of the items (names) in a column's distinct cells, when split at one separator. */
 struct items {
-    json_t *all;            /* by key: {ballots, cells, next} */
-    uint64_t uses, repeats; /* counts of all items, and of those on several ballots */
-    size_t fewest, most;    /* items in a cell */
-    bool is_shared;         /* an item is in different cells */
+    json_t *all;            /* maps an item's csv_key to {ballots, cells, next} */
+    uint64_t uses, repeats; /* uses of all items, and of the items that are on several ballots */
+    size_t fewest, most;    /* smallest and largest number of items in a cell */
+    bool is_shared;         /* some item occurs in more than one distinct cell */
     bool is_closed;         /* every cell ends with the separator */
     bool has_number;        /* an item begins with a digit, as in a date */
 };
@@ -34,7 +34,8 @@ static void set_next(json_t *item, const char *key)
 static void add_cell(struct items *items, struct slice cell, uint64_t ballots,
                      const char *separator)
 {
-    const char separators[] = {separator[0], '=', '|', '\0'}; /* "Ann=Bob" are equal */
+    /* Also split at "=" and "|", which join candidates of equal rank: "Ann=Bob". */
+    const char separators[] = {separator[0], '=', '|', '\0'};
     json_t *previous = NULL;
     size_t count = 0;
     items->is_closed = items->is_closed && cell.data[cell.size - 1] == (uint8_t)separator[0];

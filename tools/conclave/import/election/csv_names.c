@@ -47,7 +47,8 @@ static void check_spellings(struct csv_table *table)
         copy_bare(bare, name);
         sums[i] = sum_of_letters(name);
         for (uint32_t j = 0; j < i; j++) {
-            /* "1.5" is not "15". */
+            /* Skip names that begin with a digit, because without its punctuation "1.5" would equal
+             * "15". */
             if (sums[j] != sums[i] || (name[0] >= '0' && name[0] <= '9')) {
                 continue;
             }

@@ -28,17 +28,17 @@ struct csv_answer {
 
 /* A struct of zeros has the defaults. */
 struct csv_options {
-    const struct args *args; /* has the names of columns */
-    enum csv_role named;     /* of the columns that the user has named; LEFT_OUT: none */
+    const struct args *args; /* the command line, for the column names in its options */
+    enum csv_role named;     /* role of the columns that the user has named; CSV_LEFT_OUT: none */
     const char *count;       /* the column of --count, or NULL */
-    uint32_t header_line;    /* 0: find it */
+    uint32_t header_line;    /* line number from --header, or CSV_NO_HEADER; 0: detect the header */
     struct csv_answer answers[CSV_ANSWERS_MAX];
     size_t answer_count;
     bool has_best;    /* --map gives the first rank to a number other than 1 */
-    uint32_t best;    /* that number */
-    const char *none; /* --none, which is a candidate even if it is called "Abstain" */
-    bool needs_ranks; /* the method is stv, without a rule for overvotes */
-    bool is_used;     /* a table was read */
+    uint32_t best;    /* that number, which is the best score */
+    const char *none; /* value of --none: a candidate, even if it is a word such as "Abstain" */
+    bool needs_ranks; /* the method is stv, and no option says how to count overvotes */
+    bool is_used;     /* at least one file was read as CSV */
 };
 
 /* Returns the option that names columns of a role: "ranks", "candidates" or "ranking". */

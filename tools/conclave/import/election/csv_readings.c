@@ -185,7 +185,8 @@ static bool check_cells(struct csv_table *table)
     const struct csv_column *first = contest->first;
     char label[CSV_NAME_BYTES];
     election_copy_text(label, sizeof label, first->label);
-    /* A header of bare numbers may be a ballot. csv_readings_check_header reports that. */
+    /* `is_numbered` stays false for a detected header of bare numbers. Such a header may be a
+     * ballot, which csv_readings_check_header reports. */
     bool is_numbered = (csv_hints(label) & CSV_HINT_OPTION) == 0 &&
                        (table->options->header_line != 0 ||
                         csv_cell_read(slice_of_text(first->name)).kind != CSV_NUMBER);
@@ -267,7 +268,8 @@ static bool check_contest(struct csv_table *table)
 bool csv_readings_check(struct csv_table *table)
 {
     const struct csv_contest *contest = table->chosen;
-    size_t count = contest->count; /* with the candidates who have withdrawn */
+    /* Number of candidates; the loop adds those left out by --without. */
+    size_t count = contest->count;
     bool good = check_contest(table);
     for (size_t i = 0; i < table->count; i++) {
         const struct csv_column *column = &table->columns[i];

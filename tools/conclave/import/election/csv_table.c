@@ -5,7 +5,8 @@
 
 #define HEADER_BYTES 4096u
 #define SHOWN_BYTES  128u
-#define TEXT_ROWS    4096u /* after this many texts and nothing else, it is a text column */
+/* A column that begins with this many texts is taken to hold only texts. */
+#define TEXT_ROWS 4096u
 
 bool csv_table_refuse(struct csv_table *table, const char *format, ...)
 {
@@ -165,7 +166,8 @@ static bool add_column(struct csv_table *table, struct slice name)
     column->lowest = UINT32_MAX;
     column->is_serial = true;
     split_name(column);
-    if (column->label.size < strlen(column->name)) { /* "Proposals [Voter ID]" */
+    /* In a grid, a label such as "Voter ID" in "Proposals [Voter ID]" names a candidate. */
+    if (column->label.size < strlen(column->name)) {
         column->hints &= ~(unsigned)CSV_HINT_OWN;
     }
     if (is_of_quiz(table, column)) {
@@ -260,7 +262,7 @@ static bool is_sum(struct csv_table *table, const struct csv_row *row)
         struct slice text = csv_field(row, i);
         if (!is_labelled && text.size > 0 && text.data[text.size - 1] >= '0' &&
             text.data[text.size - 1] <= '9' && !csv_is_total(text)) {
-            return false; /* avoids classifying an id or a time */
+            return false; /* probably an id or a time: stop before the slower classification */
         }
         enum csv_cell_kind kind = csv_table_cell(table, text, false).kind;
         if (kind == CSV_EMPTY || (is_labelled && text.data[0] >= '0' && text.data[0] <= '9')) {

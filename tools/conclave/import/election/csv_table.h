@@ -20,7 +20,7 @@
 
 #include "import/election/csv_options.h"
 
-#define CSV_VALUES_MAX   256u /* distinct cell values that are kept for a column */
+#define CSV_VALUES_MAX   256u /* most distinct cell values that are kept for a column */
 #define CSV_KNOWN_MAX    512u
 #define CSV_SAMPLE_BYTES 48u
 
@@ -28,18 +28,19 @@ struct csv_column {
     /* From the header. A grid has a column "QUESTION [LABEL]" for each of its rows. */
     const char *name; /* "column 3" if the header has none */
     bool is_named;
-    const char *shown;            /* the start of the name, for messages */
-    const char *handle;           /* for options in messages: a short name, or "column 3" */
+    const char *shown;  /* the start of the name, for messages */
+    const char *handle; /* names the column in a suggested option: a short name or "column 3" */
     struct slice question, label; /* parts of `name`; outside a grid "" and the whole name */
-    unsigned hints;               /* enum csv_hint */
+    unsigned hints;               /* bits of enum csv_hint */
     struct csv_rank_name rank_name;
     bool is_sure_rank; /* the name shows a rank, and no option chooses other columns */
 
     /* From the cells. */
     uint64_t cells[CSV_CELL_KINDS], filled;
-    uint32_t lowest, highest, previous; /* of the numbers, ranks and approvals */
-    bool is_serial;                     /* it numbers the rows: each cell is one more */
-    struct bag values;                  /* distinct non-empty cells, with their counts */
+    /* Lowest, highest and latest csv_cell.number in the column. */
+    uint32_t lowest, highest, previous;
+    bool is_serial;    /* the column numbers the rows: each cell is the previous one plus 1 */
+    struct bag values; /* distinct non-empty cells, with their counts */
 
     /* A set of distinct names. During the survey it holds the candidates that do not fit in
      * `values`. Later it holds voters, to find second responses (csv_void.c). */
@@ -51,13 +52,16 @@ struct csv_column {
     enum csv_role role;
     uint32_t rank, candidate;
 
-    /* For csv_doubts.c: numbers of ballots. */
-    uint64_t ties;          /* whose only tie includes this column */
-    uint64_t shared, alone; /* its rank is tied, or not tied; last ranks are not counted */
-    uint64_t spans, splits; /* with ranks, or with a 1, on both sides of its left edge */
+    /* Counts of ballots, for csv_doubts.c. */
+    uint64_t ties; /* ballots with exactly one tie, which includes this column */
+    /* Ballots on which this column has the same rank as another column, and on which it has a rank
+     * of its own. A ballot does not count if the column has its last rank. */
+    uint64_t shared, alone;
+    /* Ballots with any rank (`spans`) or the rank 1 (`splits`) both to the left of this column and
+     * from this column on. */
+    uint64_t spans, splits;
 
-    /* For csv_void.c: the number of rows that may be void by this column, and the first such
-     * row. */
+    /* For csv_void.c: how many rows this column suggests are void, and the first such row. */
     uint64_t void_rows;
     uint32_t void_line, earlier_line;
     char void_cell[CSV_SAMPLE_BYTES];
@@ -75,12 +79,14 @@ struct csv_contest {
     enum csv_role role;
     struct slice name;
     struct csv_column *first;
-    size_t count; /* of columns; 0: the contest was discarded */
+    size_t count; /* number of columns; 0: the contest was discarded */
     /* The header says that the columns belong together: they are a grid, or certainly ranks. */
     bool is_sure;
-    bool has_ranks; /* CANDIDATE: a number is above 1, so the cells are not approvals */
+    /* CSV_CANDIDATE only: a cell is above 1, so the cells are ranks, not approvals. */
+    bool has_ranks;
     struct csv_list list;
-    uint64_t ranks[ELECTION_RANKS_MAX / 64 + 1]; /* RANK: a bit for the rank of each column */
+    /* CSV_RANK only: bitset of the ranks that have a column. */
+    uint64_t ranks[ELECTION_RANKS_MAX / 64 + 1];
 };
 
 struct csv_table {
@@ -89,8 +95,8 @@ struct csv_table {
     struct csv_options *options;
     struct slice text;
     char separator;
-    uint32_t header_line; /* 0: none */
-    unsigned title_hints; /* of the rows above the header */
+    uint32_t header_line; /* line number of the header; 0: no header */
+    unsigned title_hints; /* bits of enum csv_hint for the title rows above the header */
     struct csv_column *columns;
     size_t count;
     uint64_t rows;
@@ -101,7 +107,7 @@ struct csv_table {
     /* Numbers of ballots, in the order of the fields: with any mark; with two marks at one rank;
      * with two marks at the first rank; without a first rank; with a candidate marked twice. */
     uint64_t marked, tied, tied_first, without_first, repeating;
-    uint32_t note_line; /* of a last row that may be a note instead of a ballot; 0: none */
+    uint32_t note_line; /* line of a last row that may be a note instead of a ballot; 0: none */
 
     /* A cache of csv_table_cell, because most cells are one of a few names. */
     struct csv_known {
@@ -123,8 +129,8 @@ void csv_table_close(struct csv_table *table);
 bool csv_table_refuse(struct csv_table *table, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
-/* Returns the meaning of a cell, by --map or else by csv_cell_read. With `counts`, records that
- * --map had an effect. */
+/* Returns the meaning of a cell, by --map or else by csv_cell_read. If `counts` is true, marks the
+ * matching --map option as used. */
 struct csv_cell csv_table_cell(struct csv_table *table, struct slice text, bool counts);
 
 /* Returns a description of a row below the header that is no ballot, such as "a row of sums".

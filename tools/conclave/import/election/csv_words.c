@@ -9,7 +9,7 @@
 
 #define WORDS_MAX  96u
 #define WORD_BYTES 32u
-#define CELL_BYTES 48u /* a longer cell is a text */
+#define CELL_BYTES 48u /* a longer cell is always CSV_TEXT */
 #define DIGITS_MAX 9u
 
 /* Words that make a number beside them a rank. */
@@ -47,9 +47,9 @@ struct slice csv_split(struct slice *rest, const char *separators)
 
 struct word {
     char text[WORD_BYTES]; /* in lower case */
-    uint32_t number;       /* of digits and ordinal numbers; otherwise 0 */
+    uint32_t number;       /* the value, if the word is digits or an ordinal number; otherwise 0 */
     bool is_ordinal, is_in_parentheses, is_capitalized;
-    bool follows_sign; /* such as = or (, which may begin an explanation of the word before */
+    bool follows_sign; /* comes after one of ( = - : and so may explain the previous word */
 };
 
 struct words {
@@ -231,7 +231,8 @@ void csv_rank_name_read(struct csv_rank_name *found, struct slice name)
     for (size_t i = 0; i < words.count; i++) {
         const struct word *word = &words.items[i];
         size_t used = strlen(found->stem);
-        /* ES&S numbers its columns: "Mayor Choice 1 (45)". */
+        /* Leave out the number in parentheses that ES&S adds to a column's name: "Mayor Choice 1
+         * (45)". */
         bool is_code = word->is_in_parentheses && is_digit((uint8_t)word->text[0]);
         if (i != at && !is_code && !word_is(&words, i, FILLERS) &&
             used + strlen(word->text) + 2 < sizeof found->stem) {

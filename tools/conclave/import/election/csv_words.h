@@ -43,22 +43,23 @@ void csv_rank_name_read(struct csv_rank_name *found, struct slice name);
 
 /* What the name of a column suggests, as bits. */
 enum csv_hint {
-    CSV_HINT_OWN = 1,           /* added by the exporting program, and never a vote: "Timestamp" */
-    CSV_HINT_DETAIL = 2,        /* probably describes the voter, but may be a candidate: "Ward" */
-    CSV_HINT_COMMENT = 4,       /* "Why?" */
-    CSV_HINT_QUESTION = 8,      /* "Have you paid?", "Dues" */
-    CSV_HINT_COUNT = 16,        /* the number of equal ballots */
-    CSV_HINT_WEIGHT = 32,       /* may be a weight: "Shares held" */
-    CSV_HINT_OFFICE = 64,       /* asks for a vote: "Treasurer" */
-    CSV_HINT_ORDER = 128,       /* asks for a ranking */
-    CSV_HINT_SCORE = 256,       /* asks for numbers of which the highest is the best */
-    CSV_HINT_TIMESTAMP = 512,   /* the time of a response to a form */
-    CSV_HINT_OPTION = 1024,     /* a number in the name counts candidates: "Proposal 2" */
+    CSV_HINT_OWN = 1,    /* the exporting program added the column, so it is no vote: "Timestamp" */
+    CSV_HINT_DETAIL = 2, /* probably describes the voter, but may be a candidate: "Ward" */
+    CSV_HINT_COMMENT = 4,     /* asks for a comment: "Why?" */
+    CSV_HINT_QUESTION = 8,    /* asks something other than a vote: "Have you paid?", "Dues" */
+    CSV_HINT_COUNT = 16,      /* the number of equal ballots */
+    CSV_HINT_WEIGHT = 32,     /* may be a weight: "Shares held" */
+    CSV_HINT_OFFICE = 64,     /* asks for a vote: "Treasurer" */
+    CSV_HINT_ORDER = 128,     /* asks for a ranking */
+    CSV_HINT_SCORE = 256,     /* asks for numbers of which the highest is the best */
+    CSV_HINT_TIMESTAMP = 512, /* the time of a response to a form */
+    /* A number in the name identifies a candidate, not a rank: "Proposal 2". */
+    CSV_HINT_OPTION = 1024,
     CSV_HINT_VOTER_ID = 2048,   /* identifies the voter: "Email Address" */
     CSV_HINT_VOTER_NAME = 4096, /* names the voter, who may have a namesake */
     CSV_HINT_STATUS = 8192,     /* may say that a ballot is void: "Notes" */
     CSV_HINT_AGAINST = 16384,   /* asks which candidates the voter opposes */
-    CSV_HINT_PERSON = 32768     /* a name whose surname causes another hint: "Ann Ward" */
+    CSV_HINT_PERSON = 32768 /* a person's name, although its surname matches a hint: "Ann Ward" */
 };
 
 unsigned csv_hints(const char *name);

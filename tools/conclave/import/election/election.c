@@ -6,7 +6,7 @@
 #include "common/codec/utf8.h"
 #include "common/json/convert.h"
 
-#define START_BYTES 41u /* of a long name in a message, with the NUL */
+#define START_BYTES 41u /* size of the start of a long name that a message shows, with the NUL */
 
 void election_init(struct election *election)
 {

@@ -25,15 +25,16 @@
 #include "import/election/bag.h"
 #include "governance/tally/tally.h"
 
-#define ELECTION_CANDIDATES_MAX 1000u /* in a file, including withdrawn ones */
+#define ELECTION_CANDIDATES_MAX 1000u /* most candidates in a file, including withdrawn ones */
 #define ELECTION_RANKS_MAX      1000u
-#define ELECTION_MARKS_MAX      2000u       /* on a ballot */
-#define ELECTION_OVERVOTE       0xffffu     /* a mark for several unnamed candidates */
-#define ELECTION_WEIGHT_MAX     1000000000u /* ballots in one line */
-#define ELECTION_PROBLEMS_MAX   20u
-#define ELECTION_UNCUT_BYTES    (LIMIT_TITLE_BYTES - 6u) /* longer names may be truncated */
-#define ELECTION_UNUSED_BYTES   256u
-#define ELECTION_WITHOUT_MAX    ELECTION_CANDIDATES_MAX
+#define ELECTION_MARKS_MAX      2000u /* most marks on one ballot */
+/* Stands in a mark for several candidates whom the file does not name. */
+#define ELECTION_OVERVOTE     0xffffu
+#define ELECTION_WEIGHT_MAX   1000000000u /* most equal ballots that one line may stand for */
+#define ELECTION_PROBLEMS_MAX 20u
+#define ELECTION_UNCUT_BYTES  (LIMIT_TITLE_BYTES - 6u) /* longer names may be truncated */
+#define ELECTION_UNUSED_BYTES 256u
+#define ELECTION_WITHOUT_MAX  ELECTION_CANDIDATES_MAX
 
 struct election_candidate {
     char name[LIMIT_TITLE_BYTES + 1]; /* "" until the reader knows it */
@@ -58,12 +59,13 @@ struct election {
     uint32_t seats;                    /* 0: the file does not say */
     struct election_candidate candidates[ELECTION_CANDIDATES_MAX];
     uint32_t candidate_count;
-    struct bag spellings; /* caches election_candidate; `weight` has the candidate's index */
-    bool is_unlisted;     /* the file has no list of names, so they come from the ballots */
-    struct bag ballots;   /* the different ballots: see election_ballot */
+    /* Cache of election_candidate: maps a name to its index, stored as `weight`. */
+    struct bag spellings;
+    bool is_unlisted;   /* the file has no list of names, so they come from the ballots */
+    struct bag ballots; /* the different ballots: see election_ballot */
     char unused[ELECTION_UNUSED_BYTES]; /* names of columns that are not part of the ballots */
-    uint64_t weight;                    /* of all ballots */
-    const char *contest;                /* the contest to read, or NULL: the only one */
+    uint64_t weight;                    /* total number of ballots */
+    const char *contest; /* value of --contest; NULL: the file must have only one contest */
     /* Names of candidates and columns to leave out, and whether each was found. */
     const char *without[ELECTION_WITHOUT_MAX];
     bool without_found[ELECTION_WITHOUT_MAX];

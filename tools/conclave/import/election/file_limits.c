@@ -19,7 +19,7 @@ enum xml_state {
     XML_IN_QUOTES,
     XML_IN_APOSTROPHES,
     XML_DECLARATION, /* after <! */
-    XML_DOCTYPE,     /* also a declaration inside it */
+    XML_DOCTYPE,     /* in the DOCTYPE, or in a declaration inside it */
     XML_DOCTYPE_IN_QUOTES,
     XML_DOCTYPE_IN_APOSTROPHES,
     XML_COMMENT,

@@ -10,14 +10,17 @@
 #include "files/problems.h"
 #include "common/json/bounds.h"
 
-#define FILE_LIMITS_MIB           ((size_t)1024 * 1024)
-#define FILE_LIMITS_BYTES         (2048 * FILE_LIMITS_MIB)
-#define FILE_LIMITS_PIPE_BYTES    (64 * FILE_LIMITS_MIB) /* if the size is not known beforehand */
-#define FILE_LIMITS_LINE_BYTES    FILE_LIMITS_MIB
-#define FILE_LIMITS_RECORD_BYTES  (16 * FILE_LIMITS_MIB)
-#define FILE_LIMITS_VALUES        200000u /* of a record; in XML, elements and attributes */
-#define FILE_LIMITS_DOCTYPE_BYTES 65536u  /* including the text before it */
-#define FILE_LIMITS_XML_DEPTH     32u     /* JSON has BOUNDS_DEPTH */
+#define FILE_LIMITS_MIB          ((size_t)1024 * 1024)
+#define FILE_LIMITS_BYTES        (2048 * FILE_LIMITS_MIB)
+#define FILE_LIMITS_PIPE_BYTES   (64 * FILE_LIMITS_MIB) /* for input of unknown size */
+#define FILE_LIMITS_LINE_BYTES   FILE_LIMITS_MIB
+#define FILE_LIMITS_RECORD_BYTES (16 * FILE_LIMITS_MIB)
+/* Most values in a record; in XML, elements and attributes. */
+#define FILE_LIMITS_VALUES 200000u
+/* Limit of an XML DOCTYPE together with the text before it. */
+#define FILE_LIMITS_DOCTYPE_BYTES 65536u
+/* Most levels of nesting; for JSON the limit is BOUNDS_DEPTH. */
+#define FILE_LIMITS_XML_DEPTH 32u
 
 /* Messages that the readers of JSON and XML also use. Entities are refused because they could
  * expand a small file to any size, or include other files. */
@@ -28,9 +31,10 @@
 
 enum file_limits_shape {
     FILE_LIMITS_LINES,
-    FILE_LIMITS_ROWS, /* lines, which may go on in quotes, as fields of CSV and names of BLT do */
-    FILE_LIMITS_JSON, /* a record is a member of the report, or an item of such a member */
-    FILE_LIMITS_XML   /* a record is a child of the root element */
+    FILE_LIMITS_ROWS, /* lines that may continue inside quotes, as in CSV and BLT */
+    /* A record is a member of the top-level object, or an item of such a member. */
+    FILE_LIMITS_JSON,
+    FILE_LIMITS_XML /* a record is a child of the root element */
 };
 
 struct file_limits {
@@ -38,7 +42,7 @@ struct file_limits {
     struct problems *problems;
     uint32_t line, part_line; /* the current line, and where the current part begins */
     size_t part_bytes;
-    uint32_t recent; /* the last four bytes */
+    uint32_t recent; /* the last four bytes read, the latest in the low byte */
     uint32_t state, depth, values;
     struct bounds json;
 };
@@ -49,8 +53,8 @@ extern const struct bounds_limits file_limits_record;
 void file_limits_init(struct file_limits *limits, enum file_limits_shape shape,
                       struct problems *problems);
 
-/* Checks the next piece of a text in which ASCII has one byte a character. Returns false after
- * adding a problem. */
+/* Checks the next piece of the file. ASCII characters must take one byte each in `piece`. Returns
+ * false after adding a problem. */
 bool file_limits_check(struct file_limits *limits, struct slice piece) MUST_USE;
 
 #endif

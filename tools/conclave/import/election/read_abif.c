@@ -19,7 +19,7 @@
 
 struct abif {
     struct scan scan;
-    json_t *tokens;                   /* a token or name -> its candidate */
+    json_t *tokens;                   /* maps a token or a name to its candidate's index */
     uint32_t declared, declared_line; /* the number of ballots in the metadata */
     uint64_t counted;
     bool has_order, has_equals; /* some ballot has a ranking; some ballot approves several */
@@ -30,7 +30,7 @@ struct choices {
     uint32_t count;
     struct {
         uint32_t candidate, rating;
-        uint8_t sign; /* before the candidate: >, = or a comma; 0 for the first */
+        uint8_t sign; /* the separator before the candidate: >, = or a comma; 0 for the first */
     } items[ELECTION_MARKS_MAX];
 };
 
@@ -57,7 +57,7 @@ static bool is_line_of_abif(struct slice line)
         !(scan_consume(&line, ":") || scan_consume(&line, "*"))) {
         return false;
     }
-    uint8_t next = scan_peek(&line); /* a digit suggests a time such as 10:30 */
+    uint8_t next = scan_peek(&line); /* a digit after the colon suggests a time such as 10:30 */
     return next < '0' || next > '9' || scan_contains(line, ">");
 }
 

@@ -29,14 +29,14 @@ struct blt {
     struct blt_place place;
     bool line_ends;      /* the end of a line also ends a ballot */
     bool ids_weighted;   /* a weight follows the id of a ballot */
-    uint32_t nick_count; /* Droop's short names of the candidates */
+    uint32_t nick_count; /* number of short names for candidates, from Droop's option `nick` */
     struct slice nicks[ELECTION_CANDIDATES_MAX];
 };
 
-/* Evidence for each dialect, from a first pass over the ballots. A field for a line has the number
- * of the first such line, or 0. */
+/* Evidence for each dialect, from a first pass over the ballots. A field that describes a line
+ * holds the number of the first such line, or 0. */
 struct survey {
-    uint32_t with_zero, without_zero; /* lines that end with 0, and lines that do not */
+    uint32_t with_zero, without_zero; /* a line that ends with 0, and a line that does not */
     uint32_t with_id;
     uint32_t shared;                     /* a line with several ballots */
     uint32_t beginning_lines, following; /* ballots that begin a line, and other ballots */

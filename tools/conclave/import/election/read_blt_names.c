@@ -12,12 +12,12 @@
 #include "import/election/formats.h"
 
 #define NAME_BYTES    (LIMIT_TITLE_BYTES + 1)
-#define STRINGS_AFTER 3u /* title, source, comment */
+#define STRINGS_AFTER 3u /* most strings after the names: title, source and comment */
 
 /* How the strings after the ballots are spread over lines. */
 struct layout {
     uint32_t strings, lines;
-    uint32_t shared; /* how many of the first lines, one for each candidate, have several strings */
+    uint32_t shared; /* how many of the candidates' lines have several strings */
 };
 
 static const struct slice nothing = {0};
@@ -98,7 +98,8 @@ static struct layout layout_of(struct blt_place place)
            blt_skip(&place)) {
         uint32_t strings = 0;
         do {
-            (void)read_string(&place, name); /* the second pass reports an open quote */
+            /* An unclosed quote is reported later, when the names are read. */
+            (void)read_string(&place, name);
             strings++;
         } while (strings <= count + STRINGS_AFTER && has_more(place));
         layout.shared += layout.lines < count && strings > 1 ? 1 : 0;
@@ -220,5 +221,6 @@ void blt_read_names(struct blt_place place, struct slice text)
             }
         }
     }
-    (void)read_string(&place, election->title); /* an open quote cannot change the count here */
+    /* Ignore an unclosed quote: the title does not affect the count. */
+    (void)read_string(&place, election->title);
 }

@@ -6,19 +6,20 @@
 #include "common/base/memory.h"
 #include "import/election/csv_table.h"
 
-#define OTHER_ROWS_MAX 10u /* rows without a ballot that the report lists */
+#define OTHER_ROWS_MAX 10u /* most rows without a ballot that the report lists */
 
 struct reader {
     struct csv_table table;
     struct csv_options defaults;
     const struct csv_row *row;
     struct election_marks marks;
-    uint32_t ranks[CSV_COLUMNS_MAX]; /* of the row, in the columns of candidates */
-    json_t *names;                   /* the keys of the cells in the columns of ranks */
-    json_t *unknown;                 /* the keys of the answers that were reported */
+    /* For the current row: the rank in each CSV_CANDIDATE column. */
+    uint32_t ranks[CSV_COLUMNS_MAX];
+    json_t *names;   /* set of all cells in the CSV_RANK columns, as csv_key */
+    json_t *unknown; /* set of the unknown answers that were already reported, as csv_key */
     size_t other_rows;
     bool is_full;           /* there is no space for another candidate */
-    uint64_t weight_before; /* of the ballots of earlier files */
+    uint64_t weight_before; /* number of ballots read from earlier files */
 };
 
 static bool complain(struct reader *reader, struct slice cell, const char *what)
@@ -57,7 +58,7 @@ static bool mark_name(struct reader *reader, struct slice name, uint32_t rank)
     struct csv_cell cell = csv_table_cell(table, name, false);
     char number[16];
     if (cell.kind == CSV_EMPTY || cell.kind == CSV_OVERVOTE) {
-        cell = csv_table_cell(table, name, true); /* marks --map as used only here */
+        cell = csv_table_cell(table, name, true); /* look it up again, to mark its --map as used */
     }
     if (cell.kind == CSV_EMPTY && !is_named_by_option(table, name)) {
         return true;
@@ -171,8 +172,9 @@ static bool refuse_answer(struct reader *reader, const struct csv_column *column
 static bool mark_several_ranks(struct reader *reader, size_t i, struct slice text)
 {
     const struct csv_column *column = &reader->table.columns[i];
+    /* A comma separates ranks only if a space follows, because "1,5" is one number. */
     bool has_words = memchr(text.data, ';', text.size) != NULL ||
-                     memmem(text.data, text.size, ", ", 2) != NULL; /* "1,5" is one number */
+                     memmem(text.data, text.size, ", ", 2) != NULL;
     for (struct slice rest = text; rest.size > 0;) {
         struct csv_cell cell = csv_table_cell(&reader->table, csv_split(&rest, ",;"), true);
         if (!has_words || cell.number == 0 || cell.kind == CSV_YES) {

@@ -14,7 +14,7 @@
 #include "import/election/formats.h"
 #include "import/election/scan.h"
 
-#define OPTIONS_MAX 35u /* 1 to 9, and A to Z */
+#define OPTIONS_MAX 35u /* options are numbered 1 to 9, then A to Z */
 
 /* For each pair of options, how many voters prefer the first. Unranked options count as last. */
 struct pairs {
@@ -78,7 +78,8 @@ bool election_is_debian(struct slice start)
 /* Reads the options, and stops at the first vote. */
 static bool read_options(struct scan *scan)
 {
-    struct scan lines[OPTIONS_MAX]; /* `line` has only the option's name */
+    /* The line of each option, with `line` cut down to the option's name. */
+    struct scan lines[OPTIONS_MAX];
     uint32_t count = 0;
     while (scan_line(scan) && !is_vote(scan->line)) {
         uint32_t number;

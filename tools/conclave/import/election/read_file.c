@@ -7,7 +7,8 @@
 #include "import/election/scan.h"
 
 #define START_BYTES ((size_t)128 * 1024) /* a format's signature must be within these bytes */
-#define PIECE_BYTES (4 * START_BYTES)    /* holds START_BYTES in UTF-16 with a byte order mark */
+/* Large enough for START_BYTES in UTF-16, with a byte order mark. */
+#define PIECE_BYTES (4 * START_BYTES)
 
 struct format {
     const char *name; /* for --format */

@@ -12,7 +12,8 @@ struct report {
     struct cdf cdf;
     struct slice text;
     size_t at;
-    size_t records, elections; /* where the lists CVR and Election begin; 0: not found */
+    /* Offsets of the arrays "CVR" and "Election" in the text; 0: not found. */
+    size_t records, elections;
 };
 
 /* --- Parsing a part of the file --- */

@@ -23,12 +23,13 @@
 struct preflib {
     struct scan scan;
     const char *separator;                     /* between the count and the order */
-    uint32_t first;                            /* the number of the first alternative */
+    uint32_t first;                            /* the number of the first alternative: 0 or 1 */
     uint32_t alternatives, voters, categories; /* as the header declares them */
     uint32_t voters_line;
     bool has_categories;
     uint64_t counted;
-    struct slice names[ELECTION_CANDIDATES_MAX + 1]; /* by number */
+    /* The alternatives' names, indexed by their numbers. */
+    struct slice names[ELECTION_CANDIDATES_MAX + 1];
     struct slice category_names[CATEGORIES_MAX];
     bool approves[CATEGORIES_MAX]; /* which categories count as approval */
 };

@@ -10,7 +10,8 @@
 #include "import/election/cdf.h"
 #include "import/election/file_limits.h"
 
-#define PIECE_BYTES (1024u * 1024u) /* expat's sizes are of the type int */
+/* Bytes given to expat at once, because its sizes are of type int. */
+#define PIECE_BYTES (1024u * 1024u)
 
 struct report {
     struct cdf cdf;
@@ -18,11 +19,13 @@ struct report {
     XML_Parser parser;
     const char *wanted; /* the elements to read in this pass: "Election" or "CVR" */
     uint32_t depth;
-    json_t *values[FILE_LIMITS_XML_DEPTH]; /* open elements from `wanted` on; NULL: outside */
-    struct buffer words;                   /* text of the innermost element */
-    size_t begin;                          /* where the record begins */
+    /* For each depth, the JSON value of the open element, or NULL if the element is outside a
+     * `wanted` one. */
+    json_t *values[FILE_LIMITS_XML_DEPTH];
+    struct buffer words; /* text of the innermost element */
+    size_t begin;        /* offset at which the current record begins */
     uint32_t line;
-    size_t kept_values, kept_bytes; /* of the elections, which stay in memory */
+    size_t kept_values, kept_bytes; /* size of all Election elements, which stay in memory */
 };
 
 /* Returns the name without a prefix for its namespace. */
@@ -127,7 +130,8 @@ static void add_value(struct report *report, json_t *parent, const char *name, j
         char text[LIMIT_TITLE_BYTES + 1];
         election_copy_text(text, sizeof text, buffer_slice(&report->words));
         if (strcmp(name, "CandidateIds") == 0) {
-            text[strcspn(text, " ")] = '\0'; /* further ids are running mates */
+            /* Keep only the first id: the others are running mates. */
+            text[strcspn(text, " ")] = '\0';
         }
         json_decref(value);
         value = json_string(text);

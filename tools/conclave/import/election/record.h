@@ -11,12 +11,12 @@ struct recording {
     struct election_import *import;
     struct cli *cli;
     const struct recount *recount;
-    const char *id;   /* of the poll, its policy and the class of its voters */
+    const char *id;   /* id of the poll, and also of its policy and its voters' class */
     const char *file; /* the name of the first file, cut to the length of a title */
 };
 
-/* Functions of struct submit_many, whose context is a struct recording. They admit the member for
- * the i-th different ballot, and cast this ballot as that member. The member's key is derived from
+/* Callbacks for struct submit_many, whose context is a struct recording. They admit a member for
+ * the i-th distinct ballot, and cast this ballot as that member. The member's key is derived from
  * the user's key. */
 void record_write_member(const void *context, size_t i, struct body *body);
 void record_write_ballot(const void *context, size_t i, struct body *body);

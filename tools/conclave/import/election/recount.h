@@ -13,9 +13,9 @@
 
 /* How a rank with several candidates is read. */
 enum recount_overvotes {
-    RECOUNT_EQUAL = 0, /* they are equal */
+    RECOUNT_EQUAL = 0, /* the candidates share the rank */
     RECOUNT_SKIP = 1,  /* the rank does not count, and the next one does */
-    RECOUNT_STOP = 2   /* the ballot ends there */
+    RECOUNT_STOP = 2   /* the ballot ends before that rank */
 };
 
 #define RECOUNT_GAPS_ANY UINT32_MAX
@@ -37,7 +37,7 @@ struct recount_option {
 struct recount {
     struct recount_rules rules;
     char title[LIMIT_TITLE_BYTES + 1];
-    struct contest contest;                        /* points to rules.rule */
+    struct contest contest;                        /* its rule points to rules.rule */
     struct recount_option options[CONTEST_PLACES]; /* `none` is the last one */
     /* The distinct ballots after the rules were applied, called papers. A paper's weight is the
      * number of such ballots. Its key is the `values` of a struct contest_answer, up to the last
@@ -69,7 +69,7 @@ json_t *recount_count(const struct recount *recount);
 /* Returns the map that policy.put needs for the rule of the count. */
 json_t *recount_policy(const struct recount *recount);
 
-/* The count that recount_json writes. */
+/* The result of a count, which recount_json converts to JSON. */
 struct recount_result {
     struct tally tally;
     struct contest_sums sums;

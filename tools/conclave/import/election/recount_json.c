@@ -62,7 +62,7 @@ static json_t *figures_of(const struct writing *writing, const contest_set *opti
 
 /* --- Ties --- */
 
-/* Finds the options at a place of the order. Returns false if there are none. */
+/* Finds the options that share a place in the result's ranking. Returns false if there are none. */
 static bool find_place(const struct contest_result *result, uint32_t place, contest_set *options)
 {
     *options = CONTEST_SET_EMPTY;

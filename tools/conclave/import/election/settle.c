@@ -9,8 +9,10 @@
 struct settling {
     struct recount *recount;
     const struct election *election;
-    uint16_t places[ELECTION_CANDIDATES_MAX]; /* the option of a candidate, or NO_PLACE */
-    /* For each candidate, the index of its latest mark. It may be left from an earlier ballot. */
+    /* Maps a candidate's index to its option's index, or NO_PLACE. */
+    uint16_t places[ELECTION_CANDIDATES_MAX];
+    /* For each candidate, the index of its latest mark in `marks`. The array is not cleared between
+     * ballots, so an entry may be stale. */
     uint16_t last_marks[ELECTION_CANDIDATES_MAX];
     struct election_marks marks; /* of the current ballot */
 };
@@ -33,7 +35,8 @@ static void make_id(struct recount *recount, uint32_t place)
 {
     struct recount_option *option = &recount->options[place];
     char name[LIMIT_TITLE_BYTES + 1];
-    char id[LIMIT_ID_BYTES + 1 - 4]; /* space for a number */
+    /* Leaves space for a numeric suffix that makes the id unique. */
+    char id[LIMIT_ID_BYTES + 1 - 4];
     size_t size = strcspn(option->title, "\"(");
     snprintf(name, sizeof name, "%.*s", (int)(size == 0 ? sizeof name : size), option->title);
     if (!minutes_id(name, id, sizeof id)) {
@@ -118,8 +121,8 @@ static uint32_t place_of(const struct settling *settling, uint32_t mark)
 /* The marks of a ballot that have the same rank. */
 struct group {
     uint32_t begin, end;
-    uint32_t fresh; /* number of their options that have no better rank */
-    bool repeats;   /* one of their options has a better rank */
+    uint32_t fresh; /* how many of the marked options have no better rank on the ballot */
+    bool repeats;   /* one of the marked options has a better rank on the ballot */
 };
 
 /* Gives the rank to the options of the group that have none yet. */

@@ -18,7 +18,7 @@
 #include "governance/tally/tally.h"
 
 #define IMPORT_VETO_SCORE   2u
-#define IMPORT_VETO_REJECT  80u /* hundredths of the veto class */
+#define IMPORT_VETO_REJECT  80u /* percent of the veto class whose vetoes reject a proposal */
 #define IMPORT_VETO_REVISE  50u
 #define IMPORT_VERSIONS_MAX 100u
 
@@ -26,15 +26,16 @@ struct import {
     struct cli *cli;
     struct minutes minutes;
     const char *keys_directory;
-    unsigned version;          /* from 1; each version corrects the one before */
+    unsigned version;          /* version of the minutes, from 1; each corrects the one before */
     const char *name;          /* name of the version: "0003", "0003-v2" */
-    const char *poll;          /* "minutes-0003" */
+    const char *poll;          /* id of the poll: "minutes-0003" */
     const char *voters_class;  /* "minutes:0003": the members on the roll */
     const char *general_class; /* "minutes:0003:general": the members who may veto */
     struct answer counted;     /* tallies by import_count, in the query's format */
-    struct answer members;     /* the voters that were members already, by their ids */
-    uint64_t rules;            /* state machine version of the cluster */
-    bool recorded;             /* the cluster has these minutes */
+    /* Maps the id of each voter who was already a member to the member's record. */
+    struct answer members;
+    uint64_t rules; /* state machine version of the cluster */
+    bool recorded;  /* the cluster has these minutes */
     uint64_t members_made, proposals_made, policies_made, ballots_made, polls_made;
 };
 

@@ -13,8 +13,8 @@
 struct imported_ballot {
     const struct import *import;
     const struct minutes_ballot *ballot;
-    bool has_reasons; /* include comments that are not needed for a veto */
-    uint32_t next;    /* index in ballot->answers */
+    bool has_reasons; /* also include the comments that do not justify a veto */
+    uint32_t next;    /* index in ballot->answers of the next answer to write */
 };
 
 /* Fills in the next answer that is not left out. */

@@ -159,7 +159,8 @@ int import_corrected(struct import *import, const char *question, const char **d
             return 0;
         }
         if (answer_is(found, "outcome", "to_revision")) {
-            return 0; /* there is no decision in force */
+            /* The question was sent back for revision, so there is no decision to correct. */
+            return 0;
         }
     }
     return cli->status;

@@ -326,7 +326,7 @@ static int open_poll(struct import *import)
 int import_make_poll(struct import *import, struct answer poll)
 {
     if (poll.json != NULL && !answer_is(poll, "state", "open")) {
-        return 0; /* decided by an earlier run */
+        return 0; /* an earlier run has already closed the poll */
     }
     int status = poll.json == NULL ? open_poll(import) : 0;
     if (status == 0) {

@@ -107,7 +107,8 @@ static void print_list(const struct output *output, const char *heading, struct 
     }
 }
 
-#define RULE_NAMED_IDS 3u /* above this, only the number of questions is printed */
+/* Most question ids listed for a threshold; above this, only their number. */
+#define RULE_NAMED_IDS 3u
 
 /* Prints one threshold and its questions: ", >= 70/100 (037)" or ", >= 60/100 (11 questions)". */
 static void print_threshold(const struct output *output, json_t *passes, const json_t *wanted)

@@ -25,7 +25,7 @@ static const char *const unit_names[] = {
 /* The published figure of a question, and the counted support for comparison. */
 struct figure {
     bool exists;
-    bool percent; /* its key or a percent sign says so */
+    bool percent; /* the figure's key or a percent sign marks it as a percentage */
     struct minutes_number number;
     uint64_t have, of;
 };
@@ -47,7 +47,7 @@ static struct figure figure_of(const struct import *import, struct answer tally)
 
 static bool figure_is(const struct figure *figure, enum minutes_unit unit)
 {
-    /* A rate of 0.667 is 66.7 percent. */
+    /* A percentage without a percent sign may be written as a fraction: 0.667 for 66.7 percent. */
     struct minutes_number rate = figure->number;
     rate.digits *= 100;
     if (figure->percent && !figure->number.percent && rate.of == 0 &&

@@ -12,8 +12,8 @@
 #include "import/minutes/minutes_internal.h"
 
 #define NAME_IS_NOT_UTF8 "a name that is no UTF-8: rename the file"
-#define TEXT_BYTES       639u /* limits what a message quotes from a file */
-#define ID_BYTES         255u /* of the id of a proposal, before it is shortened */
+#define TEXT_BYTES       639u /* size limit of a message, which may quote a long text from a file */
+#define ID_BYTES         255u /* limit of a proposal's id in the file, before it is shortened */
 
 /* --- The user's options --- */
 
@@ -122,7 +122,8 @@ void minutes_note_mapped(struct minutes *minutes, const char *what, const char *
 {
     size_t i;
     json_t *entry;
-    bool once = strcmp(what, "voter") == 0; /* each voter has one ballot */
+    /* A voter's name is in one file only, so there is no earlier entry to extend. */
+    bool once = strcmp(what, "voter") == 0;
     json_array_foreach(once ? NULL : minutes->mapped, i, entry)
     {
         if (strcmp(convert_text(entry, "from"), from) == 0 &&

@@ -23,9 +23,11 @@
 #include "import/minutes/minutes_value.h"
 
 #define MINUTES_FILE_BYTES (1024u * 1024u) /* the largest file that is read */
-#define MINUTES_ID_BYTES   31u /* of minutes or a proposal; both together form a cluster-side id */
-#define MINUTES_ITEMS      50000u /* of a list in a file */
-#define MINUTES_BALLOTS    10000u
+/* Limit of the id of the minutes, and of a proposal's id. Joined, the two form the proposal's id in
+ * the cluster. */
+#define MINUTES_ID_BYTES 31u
+#define MINUTES_ITEMS    50000u /* most items of an array in a file */
+#define MINUTES_BALLOTS  10000u
 
 /* The jansson flags for a proposal's text in the cluster. */
 #define MINUTES_PROPOSAL_FORMAT (JSON_INDENT(2) | JSON_PRESERVE_ORDER)
@@ -62,14 +64,14 @@ struct minutes_answer {
 };
 
 struct minutes_ballot {
-    struct scope *scope;            /* owns the other fields; a child of the scope of the minutes */
+    struct scope *scope;            /* owns the other fields; its parent is minutes->scope */
     const char *file;               /* "votes/gpt-5.json" */
     const char *name;               /* the voter's name in the file */
     char voter[LIMIT_ID_BYTES + 1]; /* the id made from the name */
-    size_t voter_size;              /* of the id without an ending such as "-revised" */
-    bool general;                   /* in the class that may veto; set by the caller */
-    const char *timestamp;          /* as in the file, or "" */
-    struct slice bytes;             /* the file's original bytes */
+    size_t voter_size;              /* length of `voter` without a suffix such as "-revised" */
+    bool general; /* the voter is in the class "general", which may veto; set by the caller */
+    const char *timestamp; /* as in the file, or "" */
+    struct slice bytes;    /* the file's original bytes */
     uint8_t sha256[AUTH_SHA256_BYTES];
     json_t *root;
     struct minutes_answer *answers; /* in the file's order, at most one for each question */
@@ -96,7 +98,7 @@ struct minutes {
     size_t unread;       /* number of problems that are not skipped */
     struct minutes_option *options; /* borrowed */
     size_t option_count;
-    uint8_t sha256[AUTH_SHA256_BYTES]; /* over the files' names and hashes, and the options */
+    uint8_t sha256[AUTH_SHA256_BYTES]; /* hash of the files' names and hashes, and of the options */
 };
 
 /* Reads the minutes in a directory. Returns NOT_FOUND if it is not a directory, BAD_REQUEST if

@@ -4,13 +4,16 @@
 
 #include "import/minutes/minutes_internal.h"
 
-#define ANSWERS_MAX 10000u /* in one ballot */
+#define ANSWERS_MAX 10000u /* most answers in one ballot */
 
+/* The keys are in order of preference. "id" is last, because it may be a row number. */
 static const char keys_id[] = "proposal_id|question_id|proposal|question|motion_id|motion|"
-                              "proposal_number|question_number|id"; /* "id" may number the rows */
-static const char keys_score[] = "score|points|weight"; /* "weight" beside a score is the voter's */
+                              "proposal_number|question_number|id";
+/* "weight" is last, because beside a score it means the voter's weight. */
+static const char keys_score[] = "score|points|weight";
 static const char keys_vote[] = "vote|answer|choice";
-static const char keys_veto[] = "veto|vetoed|is_veto|has_veto|veto_reason"; /* a reason is a veto */
+/* A "veto_reason" alone counts as a veto. */
+static const char keys_veto[] = "veto|vetoed|is_veto|has_veto|veto_reason";
 static const char keys_why[] = "comment|rationale|reason|why|justification|veto_reason";
 
 /* State while the answers in one ballot are read. */
@@ -66,7 +69,8 @@ static enum conclave_code read_ids(struct reading *reading)
             continue;
         }
         reading->ids[used] = id;
-        reading->places[used++] = (int)i; /* list index, until read_list finds the question */
+        /* The index in `list`; read_list replaces it by the question's index. */
+        reading->places[used++] = (int)i;
     }
     reading->count = used;
     return CONCLAVE_OK;
@@ -80,7 +84,8 @@ static void add_unknown_answer(struct reading *reading, const json_t *answer, co
     struct minutes *minutes = reading->minutes;
     const char *name = name_answer(reading, id);
     int like = minutes_question_like(minutes, id);
-    /* no question is left out, so this may be a second answer */
+    /* If the ballot answers every question, an answer with a similar id may be a second answer to
+     * one of them. */
     if (missing == NULL && like >= 0) {
         minutes_add_problem(minutes, reading->ballot->file, name, NULL,
                             "%s answers %s, and also %s, which may be the same: leave one out",
@@ -125,7 +130,8 @@ static bool read_veto(const struct reading *reading, const json_t *answer, const
     if (parsed->why != NULL && *parsed->why == '\0') {
         parsed->why = NULL;
     } else if (parsed->why != NULL && strlen(parsed->why) > LIMIT_RATIONALE_BYTES) {
-        parsed->why = "too long for a ballot: see the original bytes"; /* a veto needs a text */
+        /* Use a placeholder, because a veto without a text does not count. */
+        parsed->why = "too long for a ballot: see the original bytes";
     }
     if (parsed->veto && parsed->why == NULL) {
         parsed->why = "veto"; /* a veto without a text does not count */
@@ -288,7 +294,7 @@ static bool check_method(struct minutes *minutes, const struct minutes_ballot *b
     const json_t *first = json_array_get(list, 0);
     bool score = minutes_field(first, keys_score) != NULL;
     bool vote = minutes_field(first, keys_vote) != NULL;
-    if (score == vote) { /* a "weight" beside a vote is the voter's */
+    if (score == vote) { /* the answer has both keys or neither, so the list's own key decides */
         score = minutes_field(ballot->root, "weights|scores") == list;
     }
     enum minutes_method method = score ? MINUTES_SCORE : MINUTES_YESNO;

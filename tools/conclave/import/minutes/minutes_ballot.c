@@ -11,8 +11,8 @@
 #include "import/minutes/minutes_id.h"
 #include "import/minutes/minutes_internal.h"
 
-#define NAME_BYTES  255u /* of a voter */
-#define LABEL_BYTES 63u  /* of a round, and of the id of minutes */
+#define NAME_BYTES  255u /* limit of a voter's name */
+#define LABEL_BYTES 63u  /* limit of the name of a round, and of a ballot's minute_id */
 
 static const char keys_voter[] = "model|model_id|voter|voter_id|member|name";
 
@@ -25,9 +25,10 @@ bool minutes_is_placeholder(const char *name)
     bool found = name[0] == '\0' || strchr("[<{", name[0]) != NULL;
     for (size_t i = 0; i < sizeof words / sizeof *words && !found; i++) {
         size_t size = strlen(words[i]);
-        found = strncasecmp(name, words[i], size) == 0 &&
-                (!isalpha((unsigned char)words[i][size - 1]) ||
-                 !isalpha((unsigned char)name[size])); /* "Todorova" is a name */
+        /* Match whole words only, because "Todorova" is a real name. */
+        found =
+            strncasecmp(name, words[i], size) == 0 &&
+            (!isalpha((unsigned char)words[i][size - 1]) || !isalpha((unsigned char)name[size]));
     }
     return found;
 }

@@ -12,7 +12,7 @@
 
 #define BALLOT_DEPTH 8u /* levels of JSON that are searched for a ballot */
 #define FILES_MAX    1000u
-#define LINE_BYTES   79u /* of a line that is shown */
+#define LINE_BYTES   79u /* most bytes of a line that a message quotes */
 
 /* --- Rules --- */
 
@@ -108,7 +108,8 @@ static const char *find_voter(const struct minutes *minutes, const json_t *value
     json_object_foreach((json_t *)value, key, item)
     {
         if (model != NULL && minutes_has_answers(minutes, item)) {
-            voter = model; /* only beside nested answers; otherwise it may name an author */
+            /* `model` names a voter only beside answers; elsewhere it may be an author. */
+            voter = model;
         }
         found = found == NULL ? find_voter(minutes, item, depth - 1) : found;
     }
@@ -174,7 +175,7 @@ static void examine_text(struct minutes *minutes, const char *file, struct buffe
 {
     struct saved_text_problem place = {.line = 1, .column = 1};
     if (!is_rule_missing(minutes) || !saved_text_decode(text, &place)) {
-        return; /* the text may repeat the thresholds that were read, or the file is not text */
+        return; /* every question has its threshold already, or the file is not text */
     }
     saved_text_use_line_feeds(text);
     buffer_append(text, "", 1);

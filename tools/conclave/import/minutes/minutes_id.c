@@ -148,8 +148,8 @@ bool minutes_ids_alike(const char *left, const char *right)
     if (same_letters(left, right, size)) {
         return true;
     }
-    /* "lund-ada" may be the same person as "ada-lund". Ids with digits are versions of a model, not
-     * people. */
+    /* "lund-ada" may be the same person as "ada-lund". Do not try the swap for ids with digits,
+     * which are versions of a model, not people's names. */
     bool name = strpbrk(left, "0123456789") == NULL;
     for (size_t i = 1; i + 1 < size && name; i++) {
         size_t rest = size - i - 1;

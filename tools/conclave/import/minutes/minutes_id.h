@@ -12,8 +12,8 @@
     "a name that is an id stays as it is; in others letters lose their accents and capitals, and " \
     "what is no letter, digit or point becomes a hyphen"
 
-/* Makes an id from `name` and writes it to `id`, of `size` bytes including the NUL. Returns false
- * if a letter has no Latin form, if there is no letter or digit, or if the id is too long. */
+/* Makes an id from `name` and writes it to `id`, which has `size` bytes including the NUL. Returns
+ * false if a letter has no Latin form, if there is no letter or digit, or if the id is too long. */
 bool minutes_id(const char *name, char *id, size_t size) MUST_USE;
 
 /* Returns whether two ids differ only in letter case, in the signs between words, or in the order

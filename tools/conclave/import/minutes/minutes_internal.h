@@ -50,8 +50,8 @@ enum conclave_code minutes_read_ballots(struct minutes *minutes, struct buffer *
 /* Returns whether a voter's name is an unfilled placeholder: "[YOUR NAME]", "<model>", "". */
 bool minutes_is_placeholder(const char *name);
 
-/* Reads the answers in a ballot with known root and voter (minutes_answers.c). Returns false, with
- * a problem, if there are no valid answers. */
+/* Reads the answers of a ballot whose `root` and `voter` are set (minutes_answers.c). Returns
+ * false, with a problem, if there are no valid answers. */
 bool minutes_read_answers(struct minutes *minutes, struct minutes_ballot *ballot);
 
 /* Returns whether a JSON value has answers to questions anywhere in it (minutes_beside.c). */

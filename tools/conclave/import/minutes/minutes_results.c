@@ -74,7 +74,7 @@ static void add_entries(struct minutes *minutes)
         {
             const json_t *named = json_is_object(entry) || lists[list].status == NULL
                                       ? minutes_field(entry, "proposal_id|temp_id|id|proposal")
-                                      : entry; /* "approved": ["P-1"] */
+                                      : entry; /* as in "approved": ["P-1"] */
             const char *id = minutes_id_text(&round, named, MINUTES_NAME_BYTES);
             if (id == NULL || is_full(minutes)) {
                 minutes_note(minutes, "results.json", "an entry of \"%s\" names no proposal",

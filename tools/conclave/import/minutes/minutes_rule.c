@@ -11,7 +11,7 @@
 #include "import/minutes/minutes_internal.h"
 
 #define RULES_MAX      1000u
-#define CATEGORY_BYTES 128u /* of a normalised category, with the NUL; a longer one is cut */
+#define CATEGORY_BYTES 128u /* size of a normalised category, with the NUL; a longer one is cut */
 
 enum rule_for {
     RULE_ALL,
@@ -33,8 +33,9 @@ struct rules {
     struct scope *scope; /* owns `items`, and the texts of the rules */
     struct rule *items;
     uint32_t count;
-    /* The first text such as "simple majority" for all questions, and the first for a single one. A
-     * simple majority is the default, so these rules have no threshold. */
+    /* The first rule in words, such as "simple majority", that applies to all questions (`simple`),
+     * and the first for a single question (`simple_own`). A simple majority is the default, so
+     * these rules have no threshold. */
     struct rule simple, simple_own;
 };
 
@@ -276,7 +277,7 @@ static bool read_simple_majority(struct rules *rules, const char *file, const ch
                                         "more than half"};
     const char *text = json_string_value(value);
     struct rule *simple = strchr(name, '/') == NULL ? &rules->simple : &rules->simple_own;
-    /* "quorum": "majority" asks for more than half of the members. */
+    /* "quorum": "majority" is about attendance, so it does not set the threshold. */
     bool decides = minutes_key_has(name, "majority|rule|threshold") &&
                    !minutes_key_has(name, "quorum");
     for (size_t i = 0; decides && text != NULL && i < sizeof words / sizeof *words; i++) {
@@ -470,7 +471,7 @@ static void read_own(struct rules *rules)
     }
 }
 
-/* Reads the threshold that ballots repeat. */
+/* Reads the threshold for all questions from the ballots, which may each state it. */
 static void read_ballots(struct rules *rules)
 {
     const json_t *before = NULL;

@@ -10,7 +10,8 @@
 #define WORD_BYTES   64u
 #define KEY_BYTES    128u
 
-#define REASON_BYTES_MIN 12u /* a shorter word may mean "no" in some language */
+/* A shorter text is no reason for a veto: it may mean "no" in some language. */
+#define REASON_BYTES_MIN 12u
 
 static char lower(char letter)
 {
@@ -259,19 +260,20 @@ enum minutes_choice minutes_score(const json_t *value, uint32_t *score)
 
 bool minutes_scale_fits(const json_t *value)
 {
-    if (json_is_array(value) && json_array_size(value) > 0) { /* [1, 10] */
+    if (json_is_array(value) && json_array_size(value) > 0) { /* a scale such as [1, 10] */
         value = json_array_get(value, json_array_size(value) - 1);
     } else if (json_is_object(value)) {
         const json_t *labels = value;
         value = minutes_field(value, "max|maximum|to|highest");
-        if (value == NULL) { /* {"1": "bad", "10": "good"} */
+        if (value == NULL) { /* a scale such as {"1": "bad", "10": "good"} */
             return json_object_get(labels, "10") != NULL && json_object_get(labels, "100") == NULL;
         }
     }
     struct minutes_number number;
     const char *text = json_string_value(value);
     size_t size = text == NULL ? 0 : strlen(text);
-    while (size > 0 && (text[size - 1] < '0' || text[size - 1] > '9')) { /* "(1-10)" */
+    /* Skip what follows the last digit, as in "(1-10)". */
+    while (size > 0 && (text[size - 1] < '0' || text[size - 1] > '9')) {
         size--;
     }
     return value == NULL || json_is_null(value) ||
@@ -367,7 +369,7 @@ const char *minutes_void_key(const json_t *object)
     {
         const char *text = json_string_value(value);
         if (minutes_key_is(key, "test") && text != NULL && !is_one_of(text, words_veto)) {
-            continue; /* "test": "in CI" */
+            continue; /* a text such as "test": "in CI" does not mark a test ballot */
         }
         if (minutes_key_is(key, "status|state|stage|role")
                 ? text != NULL && minutes_status_is_void(text)
@@ -412,7 +414,8 @@ const char *minutes_share(const json_t *value, struct minutes_share *share)
         for (; denominator < 100; denominator *= 10) {
             numerator *= 10;
         }
-    } else if (denominator == 0) { /* thresholds below one half are rare */
+    } else if (denominator == 0) {
+        /* A plain number below 50 is ambiguous, because thresholds below one half are rare. */
         return numerator == one ? "may be all of them or one in a hundred: write 100% or 1%"
                                 : "may be points or percent: write it with a percent sign";
     }
@@ -450,7 +453,8 @@ bool minutes_figure_is(const struct minutes_number *figure, enum minutes_unit un
         return of == 0 && figure->digits == 0;
     }
     __extension__ typedef unsigned __int128 wide;
-    wide exact = (wide)have * whole * scale; /* the numerator; the denominator is `of` */
+    /* The exact figure is `exact` / `of`, in units of its last decimal. */
+    wide exact = (wide)have * whole * scale;
     uint64_t cut = (uint64_t)(exact / of);
     uint64_t rounded = (uint64_t)((2 * exact + of) / (2 * (wide)of));
     return figure->digits == cut || figure->digits == rounded;

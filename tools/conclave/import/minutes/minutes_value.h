@@ -27,8 +27,8 @@ bool minutes_key_has(const char *key, const char *words);
 bool minutes_is_set(const json_t *value);
 
 struct minutes_number {
-    uint64_t digits;   /* without the decimal point */
-    uint32_t decimals; /* at most 6, without trailing zeros */
+    uint64_t digits;   /* the number without its decimal point: 667 for 66.7 */
+    uint32_t decimals; /* number of digits after the point; at most 6, without trailing zeros */
     bool percent;      /* a percent sign follows */
     uint64_t of;       /* the denominator of "8/10"; 0: none */
 };
@@ -79,9 +79,9 @@ const char *minutes_share(const json_t *value, struct minutes_share *share) MUST
 bool minutes_share_is_two_thirds(struct minutes_share share);
 
 enum minutes_unit {
-    MINUTES_POINTS,  /* 24 of 30 */
-    MINUTES_PERCENT, /* 80 */
-    MINUTES_AVERAGE  /* 8, of at most 10 */
+    MINUTES_POINTS,  /* the sum of the scores: 24 (of 30) */
+    MINUTES_PERCENT, /* a percentage: 80 */
+    MINUTES_AVERAGE  /* the average score: 8 (of 10) */
 };
 
 /* Returns whether a published figure is `have` of `of` in this unit, rounded or truncated to the
