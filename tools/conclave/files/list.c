@@ -9,7 +9,8 @@
 #include "files/saved_text.h"
 #include "files/tree.h"
 
-#define NEAR_LEAST_BYTES 4u /* shorter names resemble too many others */
+/* Shorter column names are not checked for typos: they resemble too many others. */
+#define NEAR_LEAST_BYTES 4u
 
 void list_close(struct list *list)
 {
@@ -271,7 +272,7 @@ enum list_format list_format_of(const char *file, struct slice start)
     case TREE_JSON:
         return LIST_JSON;
     case TREE_YAML:
-        return table ? LIST_CSV : LIST_YAML; /* a table's title may be in brackets */
+        return table ? LIST_CSV : LIST_YAML; /* a CSV file may begin with a title in brackets */
     case TREE_JSON_OR_YAML:
         return LIST_JSON_OR_YAML;
     case TREE_NO_BRACKET:

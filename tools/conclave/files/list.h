@@ -13,16 +13,16 @@
 #include "files/tree.h"
 
 #define LIST_FILE_BYTES  (256u * 1024u * 1024u)
-#define LIST_VALUE_BYTES (8u * 1024u * 1024u) /* of one value; in CSV, of one row */
+#define LIST_VALUE_BYTES (8u * 1024u * 1024u) /* limit of one value; in CSV, of one row */
 #define LIST_ENTRIES_MAX LIMIT_MEMBERS
-#define LIST_VALUES_MAX  (20u * LIST_ENTRIES_MAX) /* in JSON */
+#define LIST_VALUES_MAX  (20u * LIST_ENTRIES_MAX) /* most values in a JSON file */
 /* YAML has lower limits, so that libyaml reaches any of them within a second. */
 #define LIST_YAML_BYTES      (40u * 1024u * 1024u)
 #define LIST_YAML_VALUES_MAX 2000000u
 #define LIST_ALIAS_BYTES     (32u * 1024u * 1024u)
 #define LIST_COLUMNS_MAX     256u
 #define LIST_FIELDS_MAX      16u
-#define LIST_NAME_BYTES      64u /* of a normalised column name */
+#define LIST_NAME_BYTES      64u /* size of a normalised column name */
 #define LIST_NO_FIELD        LIST_FIELDS_MAX
 #define LIST_UNUSED_BYTES    512u
 
@@ -36,10 +36,10 @@ struct list_field {
 };
 
 struct list_cell {
-    size_t text; /* offset in list->text; ends with NUL */
+    size_t text; /* offset of the NUL-terminated value in list->text */
     uint32_t line;
     uint8_t field;
-    bool item; /* an array's item: one value, even with commas */
+    bool item; /* the value is an item of an array, so it is not split at commas */
 };
 
 struct list_row {
@@ -93,7 +93,7 @@ const char *list_spreadsheet_damage(const char *text);
 /* Returns the field with this column name, or LIST_NO_FIELD. */
 unsigned list_field_named(const struct list *list, struct slice name);
 
-/* Returns whether `name` is the main name of the first field, such as "ID" for a member's id. */
+/* Returns whether `name` is the main name of the first field, which is the id. Example: "ID". */
 bool list_is_first(const struct list *list, struct slice name);
 
 /* Adds an unknown column to list->unused. If the name resembles a field's main name, reports a
@@ -122,7 +122,7 @@ enum list_format list_format_of(const char *file, struct slice start);
 extern const struct bounds_limits list_limits;
 extern const struct tree_limits list_yaml_limits;
 
-/* Read a list in UTF-8. */
+/* The readers for each format. The text must be UTF-8. */
 void list_read_csv(struct list *list, struct slice text, struct problems *problems);
 void list_read_tree(struct list *list, enum list_format format, struct buffer *contents,
                     struct problems *problems);

@@ -11,7 +11,7 @@
 #include "files/csv_rows.h"
 #include "files/list.h"
 
-#define HEADER_ROWS_MAX 20u /* the header must be among the first rows */
+#define HEADER_ROWS_MAX 20u /* the header must be within this many rows from the top */
 
 _Static_assert(LIST_COLUMNS_MAX <= CSV_COLUMNS_MAX, "a row has all fields of a list");
 
@@ -19,7 +19,7 @@ struct reader {
     /* The list to fill, and its header. */
     struct list *list;
     struct problems *problems;
-    uint32_t header_line; /* 0: not found */
+    uint32_t header_line; /* line number of the header; 0: not found */
     size_t column_count, known, rows_before;
     uint8_t fields[LIST_COLUMNS_MAX];
 };
@@ -137,7 +137,7 @@ static bool is_names_again(const struct reader *reader, const struct csv_row *ro
         is_sure = is_sure || list_is_first(reader->list, value);
         count++;
     }
-    return is_sure || (is_same && count > 1); /* a single "user" may be a value */
+    return is_sure || (is_same && count > 1); /* one synonym such as "user" alone may be a value */
 }
 
 /* Returns whether a value is what databases and Python write for an empty field. */
@@ -181,7 +181,8 @@ static bool read_values(const struct csv_row *row, void *context)
             memchr(value.data, '\0', value.size) != NULL) {
             problems_add(reader->problems, row->line, "a value has a NUL byte: remove it");
         }
-        bool is_id = i < reader->column_count && reader->fields[i] == 0; /* "nan" may be an id */
+        /* An id is never read as null, because a member may be called "nan". */
+        bool is_id = i < reader->column_count && reader->fields[i] == 0;
         if (i < reader->column_count && reader->fields[i] != LIST_NO_FIELD &&
             (is_id || !is_null(value))) {
             list_add_cell(reader->list, reader->fields[i], row->line, value, false);

@@ -9,8 +9,9 @@
 #include "frame/session.h"
 #include "files/yaml_events.h"
 
-#define PIECE_BYTES    16384u
-#define TITLE_ROWS_MAX 20u /* rows of a table that are not entries: titles and the header */
+#define PIECE_BYTES 16384u
+/* Rows allowed for titles and the header, beyond the limit of entries. */
+#define TITLE_ROWS_MAX 20u
 
 const struct bounds_limits list_limits = {
     .value_bytes = LIST_VALUE_BYTES, .items = LIST_ENTRIES_MAX, .values = LIST_VALUES_MAX};
@@ -22,7 +23,7 @@ const struct tree_limits list_yaml_limits = {.bounds = {.value_bytes = LIST_VALU
 
 struct outline {
     struct bounded_file *input;
-    const char *utf16; /* as from saved_text_utf16_form */
+    const char *utf16; /* the byte order, from saved_text_utf16_form; NULL: not UTF-16 */
     bool begun;
     uint8_t piece[PIECE_BYTES + 1];
     size_t at, size; /* the unread part of `piece` */
@@ -52,7 +53,7 @@ static bool fill(struct outline *outline)
             piece[i] = piece[2 * i + 1 - low] == 0 ? piece[2 * i + low] : 'x';
         }
     }
-    piece[size] = '\0'; /* for strcspn */
+    piece[size] = '\0'; /* strcspn needs a terminated string */
     outline->at = mark;
     outline->size = size;
     return mark < size;
@@ -83,7 +84,7 @@ static size_t read_yaml(void *context, uint8_t *piece, size_t size)
 struct table {
     size_t rows, row_bytes;
     uint32_t line;
-    uint8_t last; /* the byte before */
+    uint8_t last; /* the previous byte */
     bool quoted, filled;
 };
 
@@ -124,7 +125,8 @@ static void check_yaml(struct outline *outline)
                     info.st_size > (off_t)LIST_YAML_BYTES;
     if (!is_large) {
         yaml_events_check(&list_yaml_limits, read_yaml, outline, &outline->problems);
-        /* The size of a pipe also counts after a syntax error. */
+        /* The check stops at a syntax error. Read the rest of the input, because the size of a pipe
+         * is only known at its end. */
         while (problems_count(&outline->problems) == 0 &&
                read_yaml(outline, piece, sizeof piece) > 0) {
         }

@@ -9,14 +9,16 @@
 #include "files/saved_text.h"
 #include "files/tree.h"
 
-#define RECORD_ALIAS_BYTES ((size_t)1024 * 1024) /* a folder may have many such files */
-#define UNKNOWN_NAMES_MAX  1000u                 /* that are remembered, to report each only once */
+/* Limit of expanded aliases in a file with a single entry. It is low because a folder may have many
+ * such files. */
+#define RECORD_ALIAS_BYTES ((size_t)1024 * 1024)
+#define UNKNOWN_NAMES_MAX  1000u /* most unknown names remembered, to report each only once */
 
 struct rows {
     const struct tree *tree;
     struct list *list;
     struct problems *problems;
-    json_t *unknown; /* {name: true}: the unknown names that were noted */
+    json_t *unknown; /* set of the unknown names that were already noted */
 };
 
 static void read_text(const struct rows *rows, unsigned field, const struct tree_node *value,

@@ -1,21 +1,23 @@
 /* Reads a file with one map, in JSON or YAML, such as a track, and gives errors their line.
  *
  * While the file is open, it is cli->source. An error then begins with "FILE:LINE: " if the command
- * has pointed at a value, or if it is a refusal of the cluster that names something in the file. */
+ * has pointed at a value, or if the cluster has refused a command and its error names something in
+ * the file. map_file_point does the pointing. */
 #ifndef CONCLAVE_MAP_FILE_H
 #define CONCLAVE_MAP_FILE_H
 
 #include "frame/cli.h"
 #include "files/tree.h"
 
-#define MAP_FILE_BYTES  LIMIT_FRAME_BYTES /* also limits the expanded size of aliases */
+/* Limits the file's size, and also that of its expanded aliases. */
+#define MAP_FILE_BYTES  LIMIT_FRAME_BYTES
 #define MAP_FILE_VALUES 100000u
 
 struct map_file {
     const char *path;
     json_t *value; /* an object, which the command may change */
     struct tree tree;
-    const json_t *at; /* from map_file_point */
+    const json_t *at; /* the value that errors are about, set by map_file_point */
     const char *at_key;
 };
 
@@ -38,7 +40,8 @@ void map_file_point_at_real(const struct cli *cli);
  * may be NULL. */
 void map_file_flag(json_t *map, const char *key);
 
-/* map_file_line.c: returns the line of an error, or 0. `reply` is the cluster's, or NULL. */
+/* Returns the line of the file that an error is about, or 0 if it is unknown (map_file_line.c).
+ * `reply` is the cluster's reply, or NULL. */
 unsigned map_file_line(const struct map_file *file, enum conclave_code code, const char *message,
                        const json_t *reply);
 

@@ -1,9 +1,10 @@
 /* Finds the line of a file that an error is about.
  *
- * A refusal of the cluster has no path into the file. Its details name a field, a value, a step or
- * a question, and "within" may be in every step. So the search walks the file beside its
- * description (common/schema/parts.h), gives each value points for the details that it matches, and
- * takes the best. Among equals it takes the first, which the cluster also checks first. */
+ * An error from the cluster does not say where in the file it is. Its details name a field, a
+ * value, a step or a question, but a field such as "within" may be in every step. So the search
+ * walks the file together with its schema (common/schema/parts.h), gives each value points for the
+ * details that it matches, and takes the best. Among equals it takes the first, which the cluster
+ * also checks first. */
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
@@ -16,31 +17,32 @@
 enum points {
     POINTS_LEAST = 1,  /* breaks ties between values */
     POINTS_WORD = 4,   /* the key occurs in the error message */
-    POINTS_MISFIT = 4, /* the value has the fault that the reason names */
+    POINTS_MISFIT = 4, /* the value has the kind of fault that the error's `reason` names */
     POINTS_VALUE = 6,
     POINTS_FIELD = 8,
-    POINTS_SCOPE = 32,   /* it is in the step or question of the details */
-    POINTS_POINTED = 128 /* by map_file_point */
+    POINTS_SCOPE = 32,   /* the value is in the step or question that the error names */
+    POINTS_POINTED = 128 /* the command has selected the value with map_file_point */
 };
 
 struct search {
     const struct map_file *file;
-    struct answer refusal;      /* the cluster's reply; may be missing */
-    const char *reason, *field; /* `field` is "veto.class", or "" */
-    size_t step;                /* from 1: the number of the step that has the field; 0: none */
-    const char *sentence;       /* the error message; "": it does not help the search */
-    unsigned points, line;      /* of the best value so far */
+    struct answer refusal; /* the cluster's reply; may be missing */
+    /* From the error's details; `field` is a path such as "veto.class", or "". */
+    const char *reason, *field;
+    size_t step;           /* from 1: the number of the step that has the field; 0: none */
+    const char *sentence;  /* the error message; "": it does not help the search */
+    unsigned points, line; /* points and line of the best match so far */
 };
 
 /* A value of the file, with what is known about it. */
 struct place {
     const struct tree_node *node;
     const json_t *value;              /* NULL if the command has removed it */
-    const struct schema_field *field; /* NULL: unknown */
+    const struct schema_field *field; /* the value's schema; NULL: unknown */
     const char *owner;                /* the kind of command or the part that has the field */
-    struct slice outer_key;           /* of the list or map that it is in */
-    size_t number;                    /* its position there, from 1 */
-    unsigned scope;                   /* POINTS_SCOPE or 0 */
+    struct slice outer_key;           /* key of the list or map that contains the value */
+    size_t number;                    /* the value's position in that list or map, from 1 */
+    unsigned scope; /* POINTS_SCOPE inside the step or question that the error names, else 0 */
 };
 
 /* --- The description --- */

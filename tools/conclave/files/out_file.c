@@ -8,7 +8,8 @@
 #include "common/base/whole_file.h"
 #include "files/kept_file.h"
 
-#define MODE_NEW 0644u /* so that a web server can read it */
+/* Mode of a new file: readable by all, so that a web server can serve it. */
+#define MODE_NEW 0644u
 
 static bool has_contents(const char *path, struct slice text)
 {

@@ -19,7 +19,8 @@
 static const int ending[] = {SIGHUP, SIGINT, SIGQUIT, SIGTERM, SIGXFSZ};
 #define ENDING_COUNT (sizeof ending / sizeof ending[0])
 
-static char unfinished[PATH_MAX]; /* "": no signals are caught */
+/* The file that a signal removes; "": no handlers are installed. */
+static char unfinished[PATH_MAX];
 static struct sigaction actions_before[ENDING_COUNT];
 
 static void on_ending(int number)
@@ -35,7 +36,8 @@ static void catch_signals(const char temporary[PATH_MAX])
     memcpy(unfinished, temporary, sizeof unfinished);
     for (size_t i = 0; i < ENDING_COUNT; i++) {
         (void)sigaction(ending[i], NULL, &actions_before[i]);
-        if (actions_before[i].sa_handler == SIG_DFL) { /* nohup ignores SIGHUP */
+        /* An ignored signal stays ignored, such as SIGHUP under nohup. */
+        if (actions_before[i].sa_handler == SIG_DFL) {
             (void)sigaction(ending[i], &action, NULL);
         }
     }

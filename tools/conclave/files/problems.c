@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define PROBLEM_BYTES 1023u /* limits what a message quotes from a file */
+#define PROBLEM_BYTES 1023u /* size limit of a message, which may quote a long text from a file */
 
 void problems_add(struct problems *problems, unsigned line, const char *format, ...)
 {

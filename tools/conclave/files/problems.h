@@ -5,7 +5,7 @@
 
 #include "frame/cli.h"
 
-#define PROBLEMS_KEPT 10000u /* further problems are only counted */
+#define PROBLEMS_KEPT 10000u /* most problems that are stored; further ones are only counted */
 
 struct problems {
     const char *file; /* the current file; borrowed; may change between problems */

@@ -127,7 +127,8 @@ static int read_range(struct repeats *repeats, struct run *run, uint64_t last)
             drop_repeats(repeats);
         }
         if (repeats->count == repeats->capacity) {
-            return ENOBUFS; /* twice the expected number, which random hashes never reach */
+            /* The range has twice the expected records, which random hashes never cause. */
+            return ENOBUFS;
         }
         repeats->records[repeats->count++] = record;
     }

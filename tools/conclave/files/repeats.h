@@ -10,7 +10,7 @@
 #include "common/base/assert.h"
 #include "common/base/slice.h"
 
-#define REPEATS_IN_MEMORY (256u * 1024u) /* a good number of texts to keep in memory: 6 MB */
+#define REPEATS_IN_MEMORY (256u * 1024u) /* a suitable `in_memory` for repeats_open: takes 6 MB */
 
 /* Called n - 1 times for a text that was added n times, at any time up to repeats_finish. */
 typedef void (*repeats_on_repeat)(void *context, uint64_t value);

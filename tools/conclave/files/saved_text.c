@@ -130,7 +130,8 @@ bool saved_text_decode(struct buffer *contents, struct saved_text_problem *probl
     }
     drop_byte_order_mark(contents);
     if (contents->size > 0 && memchr(contents->data, '\n', contents->size) == NULL) {
-        /* text without any LF: old Mac programs end lines with CR */
+        /* The text has no LF at all, so it may be from an old Mac program that ends lines with
+         * CR. */
         saved_text_use_line_feeds(contents);
     }
     return check_utf8(contents, problem);

@@ -31,10 +31,10 @@ enum tree_type {
 
 struct tree_node {
     uint8_t kind, type;
-    bool merges;   /* its key is the merge key, << */
-    bool anchored; /* it has an anchor */
+    bool merges;   /* the node's key is YAML's merge key, << */
+    bool anchored; /* the node has a YAML anchor (&name) */
     uint32_t line, key_line;
-    uint32_t next, first;   /* indexes of nodes, or TREE_NONE */
+    uint32_t next, first;   /* indexes of the next sibling and the first child, or TREE_NONE */
     uint32_t key, key_size; /* offset and size in tree->text, for a child of a map */
     uint32_t text, text_size;
 };
@@ -47,14 +47,15 @@ struct tree {
     } open[BOUNDS_DEPTH];
     size_t depth;
     bool has_key;
-    struct tree_node key; /* has the last key of a map, until its value is added */
+    struct tree_node key; /* holds the last key read in a map, until its value is added */
 };
 
 void tree_init(struct tree *tree);
 void tree_close(struct tree *tree);
 
-/* Add the nodes in the order of the file, at most BOUNDS_DEPTH deep. In a map, tree_add_key comes
- * before each value. They return the node's index, or TREE_NONE if memory has run out. */
+/* These functions add nodes in the order of the file, at most BOUNDS_DEPTH deep. In a map,
+ * tree_add_key comes before each value. They return the node's index, or TREE_NONE if memory has
+ * run out. */
 void tree_add_key(struct tree *tree, uint32_t line, struct slice text, bool merges);
 uint32_t tree_add_scalar(struct tree *tree, enum tree_kind kind, enum tree_type type, uint32_t line,
                          struct slice text);

@@ -19,8 +19,9 @@ struct reading {
     struct yaml_events events;
     struct problems *problems;
     uint32_t document_line;
-    struct buffer anchors;         /* by their number in `events` */
-    bool merges[BOUNDS_DEPTH + 1]; /* by tree->depth: the map has a merge key */
+    /* Array of struct anchor, indexed by the anchor's number (events.anchor). */
+    struct buffer anchors;
+    bool merges[BOUNDS_DEPTH + 1]; /* for each depth: the open map has a merge key */
 };
 
 /* Returns the anchor of the last event. */
@@ -182,8 +183,8 @@ struct yaml_source {
     bool adds_line_end;
 };
 
-/* Returns whether the last line has only spaces, and no line end. In a block of text, libyaml keeps
- * the line break of such a line only if it gets a line end. */
+/* Returns whether the last line has only spaces, and no line end. In a block scalar, libyaml keeps
+ * the line break of such a line only if the line is terminated. */
 static bool ends_with_spaces(struct slice text)
 {
     size_t size = text.size;

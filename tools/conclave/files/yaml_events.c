@@ -5,11 +5,13 @@
 
 #include "common/base/bounded_file.h"
 
-#define VALUE_BYTES        8u      /* what a value adds to the size of an alias, besides its text */
-#define ANCHORS_MAX        100000u /* each stays in memory */
-#define NAME_BYTES         256u    /* of an anchor or tag; libyaml copies a prefix into each tag */
-#define TAG_DIRECTIVES_MAX 64      /* libyaml compares each with all others */
-#define READ_AHEAD_BYTES   65536u  /* more than libyaml reads ahead of an event */
+/* Bytes that each value adds to an alias's expanded size, besides its text. */
+#define VALUE_BYTES 8u
+#define ANCHORS_MAX 100000u /* limited because every anchor stays in memory */
+/* Limit of an anchor or a tag, because libyaml copies a %TAG prefix into each tag. */
+#define NAME_BYTES         256u
+#define TAG_DIRECTIVES_MAX 64     /* limited because libyaml compares each with all others */
+#define READ_AHEAD_BYTES   65536u /* upper bound on the bytes that libyaml reads beyond an event */
 
 static bool has_too_many_directives(const yaml_parser_t *parser)
 {
@@ -147,7 +149,8 @@ static bool count_collection(struct yaml_events *events, bool is_map, const yaml
         return false;
     }
     if (!count_start(events)) {
-        bounds_value(&events->bounds); /* count it even as a key, because it can nest more keys */
+        /* A list or map that is a key counts as a value too, because it can nest more keys. */
+        bounds_value(&events->bounds);
     }
     bounds_open(&events->bounds);
     events->levels[events->bounds.depth] =

@@ -1,4 +1,4 @@
-/* Gives the events of libyaml within limits.
+/* Reads libyaml's events and enforces limits on them.
  *
  * libyaml has no limits: its time grows with the square of the depth. So each event is counted
  * before the next one is asked for, and the input stops if an event takes too many bytes. An alias
@@ -29,11 +29,11 @@ struct yaml_events {
     struct problems *problems;
     yaml_events_source *source;
     void *context;
-    size_t bytes;  /* read since the last event */
-    uint32_t line; /* on which the last event ended */
+    size_t bytes;  /* bytes read since the last event */
+    uint32_t line; /* the line on which the last event ended */
     size_t alias_bytes, alias_bytes_max;
-    json_t *names;         /* {name: number}; a later anchor replaces one of the same name */
-    struct buffer extents; /* of the anchors, by number */
+    json_t *names; /* maps an anchor's name to its number; a later anchor of the same name wins */
+    struct buffer extents; /* a struct yaml_extent for each anchor, indexed by its number */
     struct yaml_level {
         struct yaml_extent extent;
         uint32_t anchor;
@@ -47,8 +47,9 @@ bool yaml_events_open(struct yaml_events *events, const struct tree_limits *limi
     MUST_USE;
 void yaml_events_close(struct yaml_events *events);
 
-/* Gets the next event, which the caller deletes. Returns false at the end of the text, after the
- * problem of a limit, and at a syntax error, which is left to the caller in events->parser. */
+/* Gets the next event, which the caller deletes. Returns false at the end of the text, after adding
+ * a problem because a limit is exceeded, and at a syntax error. The caller finds a syntax error in
+ * events->parser and reports it. */
 bool yaml_events_next(struct yaml_events *events, yaml_event_t *event) MUST_USE;
 
 /* Reads a text until its end or a syntax error, and adds a problem if it is past a limit. */

@@ -119,7 +119,8 @@ static bool touches_anchor(const yaml_event_t *event)
     }
     size_t columns = 1 + strlen(anchor);
     for (size_t i = 0; i < event->data.scalar.length; i++) {
-        columns += (event->data.scalar.value[i] & 0xc0) != 0x80; /* the first byte of a character */
+        /* Count characters, not UTF-8 continuation bytes. */
+        columns += (event->data.scalar.value[i] & 0xc0) != 0x80;
     }
     return event->end_mark.column - event->start_mark.column == columns;
 }

@@ -10,7 +10,7 @@ struct yaml_scalar {
     enum tree_kind kind; /* TREE_TEXT or TREE_EMPTY */
     enum tree_type type;
     struct slice text; /* points into the event */
-    bool merges;       /* as a key, it is the merge key */
+    bool merges;       /* the scalar is the merge key (<<), if it is used as a key */
 };
 
 /* Returns false after a problem: for example a text that does not fit its tag. */

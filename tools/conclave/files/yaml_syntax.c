@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#define NO_COLON "could not find expected ':'" /* a problem of libyaml */
+#define NO_COLON "could not find expected ':'" /* the text of one of libyaml's errors */
 
 /* Returns a hint for a syntax error if a tab or a no-break space may be the cause: if there is one
  * on the reported line or the line before. Otherwise returns "". */
@@ -55,10 +55,11 @@ static const char *explain_syntax(const yaml_parser_t *parser, struct slice text
 
 void yaml_syntax_report(const yaml_parser_t *parser, struct slice text, struct problems *problems)
 {
-    /* libyaml misses a colon only at the next token, which may be many lines later. */
+    /* libyaml notices a missing colon only at the next token, which may be many lines later. So
+     * report the line of the key. */
     size_t line = problem_begins(parser, NO_COLON) ? parser->context_mark.line
                                                    : parser->problem_mark.line;
-    if (parser->error == YAML_READER_ERROR) { /* has an offset, but no line */
+    if (parser->error == YAML_READER_ERROR) { /* such an error has a byte offset, but no line */
         line = 0;
         for (size_t i = 0; i < parser->problem_offset && i < text.size; i++) {
             line += text.data[i] == '\n';
