@@ -98,7 +98,8 @@ static int run_show(struct cli *cli)
     if (cli_printed(cli, "ballot", ballot)) {
         return cli->status;
     }
-    struct answer poll = answer_borrow(&cli->scope, NULL); /* has the titles of the options */
+    /* The answer of poll.get, for the titles of the options. */
+    struct answer poll = answer_borrow(&cli->scope, NULL);
     if (names_options(ballot)) {
         poll = cli_ask(cli, "poll.get", PARAMS(param_text("id", answer_text(ballot, "poll"))));
         if (poll.json == NULL) {

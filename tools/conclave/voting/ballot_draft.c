@@ -191,7 +191,7 @@ static void write_json(struct buffer *buffer, const json_t *value)
 {
     const char *what;
     bool written = convert_to_msgpack(buffer, value, &what);
-    ASSERT(written); /* options, vetoes and reviews have texts and whole numbers only */
+    ASSERT(written); /* cannot fail: these JSON values hold only texts and whole numbers */
 }
 
 static enum conclave_code fill_answer(void *context, size_t index, struct ballot_body_answer *out)

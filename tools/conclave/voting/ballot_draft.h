@@ -20,18 +20,19 @@ struct draft_answer {
     const char *choice;
     const char *review; /* "approve", "object", "fox:approve", or "": none */
 
-    /* The answer, vetoes and reviews about options, as in ballot.cast; NULL: none. */
-    json_t *options; /* the answer */
+    /* For a question with options: the answer, the vetoes and the reviews, in the format of
+     * ballot.cast. Each is NULL if not given. */
+    json_t *options;
     json_t *vetoes;
     json_t *reviews;
 };
 
 /* Which model voted, and the hashes of its prompt and of the questions. */
 struct draft_by {
-    const char *model;   /* "": the ballot has no `by` */
-    const char *version; /* "": none */
+    const char *model;   /* "": the ballot does not say which model voted (no field `by`) */
+    const char *version; /* the model's version; "": none */
     uint8_t prompt[SHA256_BYTES];
-    uint8_t question[SHA256_BYTES]; /* the field `asked` of the poll */
+    uint8_t question[SHA256_BYTES]; /* hash of the questions: the field `asked` of the poll */
 };
 
 struct draft {
@@ -52,8 +53,8 @@ void draft_init(struct draft *draft, struct scope *scope, const char *poll);
  * for an invalid id or too many questions. */
 struct draft_answer *draft_answer(struct draft *draft, struct slice question);
 
-/* Add "QUESTION=ANSWER", "QUESTION=TEXT" (a rationale), a question to veto, or "QUESTION=approve"
- * (a review). Return false with `problem` set if the text is invalid. */
+/* These functions add "QUESTION=ANSWER", "QUESTION=TEXT" (a rationale), a question to veto, or
+ * "QUESTION=approve" (a review). Return false with `problem` set if the text is invalid. */
 bool draft_add_answer(struct draft *draft, const char *text) MUST_USE;
 bool draft_add_why(struct draft *draft, const char *text) MUST_USE;
 bool draft_add_veto(struct draft *draft, const char *text) MUST_USE;

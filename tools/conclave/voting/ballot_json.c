@@ -11,7 +11,7 @@
 #include "import/minutes/minutes_value.h"
 #include "voting/ballot_draft.h"
 
-/* 2^53: a double represents all integers up to here exactly */
+/* 2^53: a double represents all integers up to this one exactly. */
 #define SCORE_MOST 9007199254740992.0
 
 /* --- Reading --- */
@@ -88,7 +88,7 @@ static struct draft_answer *read_question(struct draft *draft, const json_t *ite
                                       show(draft, item));
         return NULL;
     }
-    /* An id of digits may lack its quotes. */
+    /* Accept a JSON number too, because an id of digits may be written without quotes. */
     const char *id = answer_format(answer_borrow(draft->scope, question), "{}");
     struct draft_answer *answer = draft_answer(draft, slice_of_text(id));
     if (answer != NULL && draft->answer_count == before) {

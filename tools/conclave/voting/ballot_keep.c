@@ -116,7 +116,7 @@ static struct {
 static void on_end(int number)
 {
     ssize_t written = write(STDERR_FILENO, sending.message, strlen(sending.message));
-    (void)written; /* the terminal may be gone */
+    (void)written; /* ignore a failure: the terminal may be gone */
     (void)raise(number);
 }
 
@@ -135,7 +135,7 @@ void ballot_keep_begin(const struct draft *draft)
     const struct sigaction action = {.sa_handler = on_end, .sa_flags = (int)SA_RESETHAND};
     for (size_t i = 0; i < ENDS; i++) {
         (void)sigaction(ends[i], &action, &sending.before[i]);
-        /* keep ignoring the signal, for example under nohup */
+        /* A signal that was ignored stays ignored, such as SIGHUP under nohup. */
         if (sending.before[i].sa_handler == SIG_IGN) {
             (void)sigaction(ends[i], &sending.before[i], NULL);
         }

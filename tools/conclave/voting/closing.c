@@ -27,7 +27,7 @@ static int ask(struct cli *cli, struct answer poll, uint64_t left_ms)
         return 0;
     }
     output_print(output, OUTPUT_PLAIN, "%sIt stays open.\n", answered ? "" : "\n");
-    if (signal_number != 0) { /* end the program by the caught signal */
+    if (signal_number != 0) { /* raise the caught signal again, to end the program */
         (void)fflush(output->file);
         prompt_raise(signal_number);
     }

@@ -52,7 +52,8 @@ static void print_amount(const struct output *output, struct answer voters, stru
     output_print(output, OUTPUT_PLAIN, "%s\n", text);
 }
 
-/* Returns the width of bars. They are shorter beside numbers of carried votes. */
+/* Returns the width of the bars. They are shorter if the number of delegated votes is printed
+ * beside them. */
 static size_t bar_columns(const struct output *output, struct answer tally)
 {
     size_t width = output_prose_width(output);
@@ -167,7 +168,8 @@ void count_print(const struct output *output, struct answer tally, bool final)
     print_row(output, "proposal",
               answer_format(tally, "[{proposal}, revision {proposal_revision|0}]"));
     print_row(output, "replaces", answer_format(tally, "{replaces:list}"));
-    count_name(output, "rule"); /* a recount has no policy */
+    /* The policy's id comes first, except in a recount, which has none. */
+    count_name(output, "rule");
     output_words(output, COUNT_TEXT,
                  scope_join(&texts, ": ",
                             answer_format(tally, "[{policy} version {policy_version|0}]"), rule));

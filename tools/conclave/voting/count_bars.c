@@ -23,8 +23,9 @@ struct bars {
     struct answer tally;
     bool final;
     struct result_ids ids;
-    uint64_t of, needed; /* `needed` 0: there is no line to reach */
-    size_t title, title_width, bar, bar_width, number, mark; /* columns, from the left */
+    uint64_t of, needed; /* votes for a full bar, and votes needed to pass (0: no threshold line) */
+    /* Positions and widths of a line's parts, in terminal columns. */
+    size_t title, title_width, bar, bar_width, number, mark;
 };
 
 /* Returns the votes of an option: "5", or "5 (2 by delegates)". */
@@ -150,7 +151,8 @@ static void print_line(const struct bars *bars)
 
 void count_bars(const struct output *output, struct answer tally, bool final)
 {
-    bool has_line = !result_is(tally, "stv"); /* an open stv count has only first preferences */
+    /* For an open stv poll the bars show first preferences, without a threshold. */
+    bool has_line = !result_is(tally, "stv");
     struct bars bars = {.output = output, .tally = tally, .final = final};
     bars.of = has_line ? answer_u64(tally, "result.of") : answer_u64(tally, "scored.1");
     bars.needed = has_line && bars.of > 0 ? result_needed(tally) : 0;

@@ -8,7 +8,7 @@
 #include "voting/count.h"
 
 #define COUNT_INDENT 4
-#define COUNT_NAME   12 /* width of the names */
+#define COUNT_NAME   12 /* width of the name at the start of a row */
 #define COUNT_TEXT   (COUNT_INDENT + COUNT_NAME)
 
 /* Returns the width of tables: that of the terminal, or 80 columns. */
@@ -20,7 +20,7 @@ void count_name(const struct output *output, const char *name);
 /* Prints the texts of an array, one below the other, with the name before the first one. */
 void count_texts(const struct output *output, const char *name, struct answer texts);
 
-/* Returns the output style for what an option has achieved (words_mark). */
+/* Returns the output style for an option's result, such as "won" (words_mark). */
 enum output_style count_mark_style(struct answer tally, const char *id, bool final);
 
 /* Returns the title of an option, or "" if it only repeats the id. */
@@ -30,7 +30,7 @@ const char *count_title(struct answer tally, const char *id);
  * with them. */
 struct count_line {
     const struct output *output;
-    size_t column; /* where the last text ended */
+    size_t column; /* the terminal column at which the last text ended */
 };
 
 /* Print a text that begins or ends at a column. Text from the cluster is made safe. */
@@ -54,7 +54,8 @@ void count_bars(const struct output *output, struct answer tally, bool final);
 /* Ranked: the options in their order, and a table of how many voters prefer which option. */
 void count_pairs(const struct output *output, struct answer tally, bool final);
 
-/* Stv, after the poll has closed: the votes of each option after each stage. */
+/* Single transferable vote, after the poll has closed: the votes of each option after each
+ * stage. */
 void count_stages(const struct output *output, struct answer tally);
 
 #endif

@@ -16,20 +16,20 @@
 #include "terminal/text.h"
 #include "voting/count_draw.h"
 
-#define PLACE_WIDTH 4u /* "10. ", and "out "; one more from the place 100 on */
-#define ROW_WIDTH   3u /* "33 ": the options and `none` */
-#define TABLE_MOST \
-    (LIMIT_OPTIONS + 1u) /* a recount with more options compares only the first ones */
+#define PLACE_WIDTH 4u /* width of "10. " or "out "; one more with 100 options or more */
+#define ROW_WIDTH   3u /* width of a row's number and a space, up to "33 " */
+/* Most options in the table of pairs. If a recount has more, only TABLE_FIRST are shown. */
+#define TABLE_MOST  (LIMIT_OPTIONS + 1u)
 #define TABLE_FIRST 8u
 #define GAP         2u
-#define ID_MOST     24u /* the table truncates longer ids, which the order above it has in full */
+#define ID_MOST     24u /* most columns of an id in the table; the ranking above has it in full */
 
 struct pairs {
     const struct output *output;
     struct answer tally;
     bool final;
     struct result_ids ids; /* in the order of the rows, `none` last */
-    size_t row_width;      /* of the number and the id of a row */
+    size_t row_width;      /* width of a row's label: its number and its id */
     size_t cell_width;
     bool has_numbers; /* false: cells only mark who wins */
 };
@@ -78,7 +78,7 @@ static void print_order(const struct pairs *pairs)
         if (strcmp(id, RESULT_NONE) == 0) {
             continue;
         }
-        /* Before the first vote, no option is out. */
+        /* An option without a place is "out". Before the first vote it gets "-" instead. */
         const char *text = place > 0 ? scope_format(pairs->tally.scope, "%zu.", place)
                            : answer_u64(pairs->tally, "answers") == 0 ? "-"
                                                                       : "out";
@@ -187,7 +187,7 @@ void count_pairs(const struct output *output, struct answer tally, bool final)
         pairs.ids.ids[pairs.ids.count++] = RESULT_NONE;
     }
     if (pairs.ids.count == 0) {
-        return; /* a node can send options without ids */
+        return; /* possible if the node's answer has options without ids */
     }
     print_order(&pairs);
     if (pairs.ids.count > TABLE_MOST) {

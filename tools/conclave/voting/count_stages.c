@@ -30,9 +30,9 @@ struct stages {
 /* A column of the table. Numbers are aligned at the decimal point. */
 struct column {
     struct answer stage;
-    size_t number; /* from 1 */
+    size_t number; /* the stage's number, from 1 */
     size_t point;  /* where the digits before the decimal point end */
-    size_t end;    /* where the column ends, after the mark of the elected */
+    size_t end;    /* where the column ends, after the "*" that marks an elected option */
 };
 
 static const char *head_of(struct answer stage)

@@ -42,8 +42,8 @@ static int run_list(struct cli *cli)
     if (in_force && poll != NULL) {
         return cli_usage(cli, "--in-force lists decisions of all polls: leave out --poll");
     }
-    /* Do not shorten the list of one poll, because it has few decisions. With --in-force, the query
-     * already returns the newest first. */
+    /* With --poll, show all decisions instead of only the latest, because a poll has few. With
+     * --in-force, the query already returns the newest first. */
     const struct listing listing = {.method = "decision.list",
                                     .cursor = "id",
                                     .schema = "decisions",

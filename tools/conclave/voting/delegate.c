@@ -11,7 +11,8 @@
 #include "arguments/until.h"
 #include "frame/warnings.h"
 
-/* Describes the polls in which a delegation holds. NULL and "" mean that it names none. */
+/* Describes the polls in which a delegation holds. `poll` and `category` are NULL or "" if the
+ * delegation is not limited to one. */
 static const char *describe_polls(struct scope *scope, const char *poll, const char *category)
 {
     if (poll != NULL && poll[0] != '\0') {

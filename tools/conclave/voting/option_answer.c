@@ -9,7 +9,7 @@
 #include "voting/option_names.h"
 
 #define DIGITS     "0123456789"
-#define VALUE_MOST 23u /* bytes of a score or a review */
+#define VALUE_MOST 23u /* size limit of a typed score or review */
 
 bool option_question(struct answer question)
 {

@@ -8,7 +8,7 @@
 #include "arguments/nearest.h"
 
 #define DIGITS       "0123456789"
-#define UNKNOWN_MOST 256u /* bytes of a message that lists the options */
+#define UNKNOWN_MOST 256u /* size limit of the error message that lists the options */
 
 void option_names_add(struct option_names *names, const char *id, const char *title)
 {
@@ -87,7 +87,8 @@ static const char *find_number(const struct option_names *names, const char *tex
     }
     const char *id = answer_text(
         answer_item(answer_borrow(names->scope, names->shown), (size_t)number - 1), "id");
-    for (size_t i = 0; i < names->count; i++) { /* vetoes and reviews have no "none" */
+    /* The option may be "none", which is no valid name in vetoes and reviews. */
+    for (size_t i = 0; i < names->count; i++) {
         if (strcmp(names->ids[i], id) == 0) {
             *size = length;
             return id;

@@ -6,15 +6,15 @@
 
 #include "voting/option_answer.h"
 
-#define OPTION_NAMES (LIMIT_OPTIONS + 1u) /* the options and `none` */
+#define OPTION_NAMES (LIMIT_OPTIONS + 1u) /* most names: all options, and `none` */
 
 /* The options that an answer may name. */
 struct option_names {
     const char *ids[OPTION_NAMES];
     const char *titles[OPTION_NAMES];
     size_t count;
-    const json_t *shown;  /* the numbered options, or NULL */
-    const char *separate; /* the characters that can follow an option */
+    const json_t *shown;  /* the options as numbered on the screen (option_order), or NULL */
+    const char *separate; /* the separators that may follow an option's name */
     struct scope *scope;
     const char **problem; /* gets the error message */
 };

@@ -76,7 +76,8 @@ static const struct listing_column list_columns[] = {
     {0},
 };
 
-/* An open poll matches every --since. */
+/* Returns the poll's sort key for lists of recent items. An open poll gets the latest possible
+ * time, so that it matches every --since. */
 static struct recent_rank rank_of(struct answer poll)
 {
     bool ended = answer_has(poll, "closed_at");

@@ -106,7 +106,7 @@ static void remove_classes(json_t *classes, struct answer voter)
 static void check_classes(struct cli *cli, struct answer poll, json_t **warnings)
 {
     if (answer_count(poll, "classes") < 2) {
-        return; /* the cluster checks a single class itself */
+        return; /* with a single class, the cluster has already checked that it has members */
     }
     struct answer missing = answer_own(poll.scope, json_copy(answer_at(poll, "classes").json));
     struct pager roll = pager_open(cli_source(cli), "member", "poll.roll",

@@ -58,7 +58,8 @@ static int complete_option(struct cli *cli, json_t *option)
     if (status != 0) {
         return status;
     }
-    struct scope scope = {.parent = &cli->scope}; /* a proposal can be large */
+    /* Frees the answer early, because a proposal can be large. */
+    struct scope scope = {.parent = &cli->scope};
     bool exists = cli_ask(cli, "proposal.get", PARAMS(param_text("id", id)), .scope = &scope,
                           .is_quiet = true, .is_fresh = true)
                       .json != NULL;
@@ -223,7 +224,8 @@ static int expand_options(struct cli *cli, json_t *options, json_t *full)
             option = scope_json(&cli->scope, json_object());
             map_file_point(cli, value, NULL);
             int parsed = parse_option(cli, json_string_value(value), option);
-            status = parsed == 0 ? status : parsed; /* every invalid option is reported */
+            /* Continue after an error, to report every invalid option. */
+            status = parsed == 0 ? status : parsed;
             map_file_point(cli, NULL, NULL);
         }
         if (status == 0 && json_is_object(option)) {

@@ -7,10 +7,11 @@
 #include "client/answer/answer.h"
 
 struct rationale {
-    bool is_allowed;        /* false: the policy accepts no rationale */
-    bool required;          /* false: the rationale may be empty */
-    uint64_t min, max;      /* the limits of its size in bytes */
-    struct answer sections; /* texts that the rationale must contain; has the scope for all texts */
+    bool is_allowed;   /* false: the policy accepts no rationale */
+    bool required;     /* false: the rationale may be empty */
+    uint64_t min, max; /* the limits of its size in bytes */
+    /* Headings that the rationale must contain; its scope also owns the returned texts. */
+    struct answer sections;
 };
 
 /* Returns the rules for a question of poll.get. `voted` means that the ballot answers the

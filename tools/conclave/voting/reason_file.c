@@ -92,7 +92,7 @@ static int read_typed(struct cli *cli, struct buffer *text)
     const char *answer = prompt_answer(&prompt);
     buffer_append(text, answer, strlen(answer));
     int signal_number = prompt_close(&prompt);
-    if (signal_number != 0) { /* end the program by the caught signal */
+    if (signal_number != 0) { /* raise the caught signal again, to end the program */
         prompt_raise(signal_number);
     }
     return result == PROMPT_ANSWERED ? 0 : cli_usage(cli, "no text was entered");

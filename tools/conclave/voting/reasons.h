@@ -19,14 +19,14 @@ struct reasons {
     struct answer ballots;   /* answer of ballot.list */
     size_t proposals_left;   /* how many proposals may still be read */
     bool is_hint;            /* only hints are needed, so a query may take a second at most */
-    bool asked;              /* the poll and the ballots were asked for */
+    bool asked;              /* the queries for the poll and the ballots have been sent */
     enum conclave_code code; /* result of the last failed query, or OK */
 };
 
 struct reason_measures {
     struct quality quality;
-    unsigned percent;   /* 0: no similar reason */
-    const char *member; /* who has the similar reason */
+    unsigned percent;   /* similarity to another voter's reason; 0: no similar reason */
+    const char *member; /* the voter who gave the similar reason */
 };
 
 /* `poll` is the answer to poll.get, which is asked for later if it is missing. At most `proposals`

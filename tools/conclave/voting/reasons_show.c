@@ -6,8 +6,8 @@
 #include "voting/rationale.h"
 #include "voting/reasons.h"
 
-#define TELL_PROPOSALS 1u /* proposals whose text is read for hints */
-#define TELL_HINTS     3u /* hints for one ballot; more are only counted */
+#define TELL_PROPOSALS 1u /* most proposals whose text is fetched for hints */
+#define TELL_HINTS     3u /* most hints shown for one ballot; further ones are only counted */
 
 const char *reasons_hint(struct scope *scope, const struct reason_measures *measures)
 {

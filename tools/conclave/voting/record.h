@@ -19,7 +19,7 @@
 /* The answers that a record is made of. */
 struct record {
     struct answer decision; /* with its tasks (proposals/task_print.h) */
-    struct answer proposal; /* missing if the question is about none */
+    struct answer proposal; /* missing if the question is not about a proposal */
     struct answer ballots;  /* the first page of the poll's ballots */
 };
 

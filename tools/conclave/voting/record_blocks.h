@@ -10,7 +10,8 @@
 /* Adds an empty node. */
 cmark_node *block_add(cmark_node *parent, cmark_node_type type);
 
-/* Add a text on one line, plain, formatted, or as code. Escape control characters. */
+/* These functions add one line of text: plain, formatted as by printf, or as code. They escape
+ * control characters. */
 void block_text(cmark_node *parent, const char *text);
 void block_line(cmark_node *parent, const char *format, ...) __attribute__((format(printf, 2, 3)));
 void block_code(cmark_node *parent, const char *text);

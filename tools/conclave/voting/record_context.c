@@ -8,7 +8,7 @@
 #include "voting/record.h"
 #include "voting/record_blocks.h"
 
-#define HEADING_MOST 127u /* bytes of a heading that are searched */
+#define HEADING_MOST 127u /* only this many bytes of a heading are searched for keywords */
 
 /* Returns the text of a heading without markup, truncated. */
 static const char *heading_text(struct scope *scope, cmark_node *heading)

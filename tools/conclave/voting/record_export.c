@@ -17,11 +17,11 @@ struct records {
     struct cli *cli;
     const char *directory;
     uint64_t index;      /* log index of the first answer of an export */
-    struct answer tasks; /* of all decisions, for an export (task_list_all) */
+    struct answer tasks; /* the tasks of all decisions, loaded once for an export (task_list_all) */
     /* The decisions of a poll come one after another, so its ballots are cached until the next
      * poll. */
     struct scope poll_scope;
-    const char *poll; /* NULL: none yet */
+    const char *poll; /* id of the poll whose ballots are cached; NULL: none yet */
     struct answer ballots;
     struct buffer markdown, existing;
     uint64_t written, unchanged;
@@ -189,7 +189,8 @@ static int export_all(struct records *records)
             records->index = decisions.query.since_index = answer_u64(decisions.page, "index");
             records->tasks = task_list_all(cli);
         }
-        struct scope scope = {.parent = decision.scope}; /* a proposal can be large */
+        /* Freed after each decision, because a proposal can be large. */
+        struct scope scope = {.parent = decision.scope};
         int status = make_record(records, answer_borrow(&scope, decision.json));
         status = status == 0 ? keep_record(records, &scope, answer_text(decision, "id")) : status;
         scope_clear(&scope);

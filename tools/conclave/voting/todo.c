@@ -1,4 +1,4 @@
-/* conclave todo: shows what waits for a member. */
+/* conclave todo: shows a member's to-do list. */
 #include "voting/todo.h"
 
 #include <string.h>
@@ -63,7 +63,7 @@ static const char *zone_name(uint64_t now_ms)
     time_t seconds = (time_t)(now_ms / 1000u);
     struct tm now;
     if (until_unknown_zone() != NULL) {
-        return "UTC"; /* the C library uses UTC under the name of the unknown zone */
+        return "UTC"; /* for an unknown TZ, the C library uses UTC but keeps the unknown name */
     }
     return localtime_r(&seconds, &now) == NULL || now.tm_zone == NULL ? "" : now.tm_zone;
 }

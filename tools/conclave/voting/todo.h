@@ -12,8 +12,8 @@ int todo_own_id(struct cli *cli, const char **id) MUST_USE;
 struct answer todo_ask(struct cli *cli, struct scope *scope, const char *member,
                        enum conclave_code *code) MUST_USE;
 
-/* Prints the list, or that nothing waits. `own` is true for the list of the member whose key is
- * used. */
+/* Prints the list, or a line that says it is empty. `own` is true for the list of the member whose
+ * key is used. */
 void todo_print_list(const struct cli *cli, const char *member, struct answer answer, bool own,
                      uint64_t now_ms);
 

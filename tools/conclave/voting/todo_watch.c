@@ -21,22 +21,23 @@
 #include "voting/todo.h"
 #include "voting/todo_item.h"
 
-#define READ_GAP_MS   1000u  /* between two readings of the list */
-#define REMIND_GAP_MS 1000u  /* between two looks for reminders */
-#define READ_MOST_MS  60000u /* after this time it is read without an event */
+#define READ_GAP_MS   1000u  /* least time between two queries for the list */
+#define REMIND_GAP_MS 1000u  /* least time between two checks for reminders */
+#define READ_MOST_MS  60000u /* query the list at least this often, even without an event */
 #define RETRY_MS      500u
 
-#define CHANGE_COLUMN 17u /* after "17:00  reminder  " */
+#define CHANGE_COLUMN 17u /* column of an item's text, after "17:00  reminder  " */
 
 struct following {
     const char *member;
     uint64_t changes_left;
-    uint64_t until_ms;    /* monotonic */
-    uint64_t read_ms;     /* monotonic time of the last reading */
-    uint64_t reminded_ms; /* monotonic time of the last look for reminders */
-    bool dirty;           /* an event can have changed the list */
+    uint64_t until_ms;    /* when to stop watching, on the monotonic clock */
+    uint64_t read_ms;     /* monotonic time of the last query for the list */
+    uint64_t reminded_ms; /* monotonic time of the last check for reminders */
+    bool dirty;           /* an event since the last query may have changed the list */
     bool lost;            /* no node answers, and the user was told */
-    /* The items by their keys. Each has `left`, the time that was left when it was last shown. */
+    /* The current list, as by_key returns it. Each item also has `left`: the time until its
+     * deadline when it was last shown. */
     json_t *items;
     struct scope list;  /* owns `items` */
     struct scope round; /* owns the answers and texts of one round of the loop */

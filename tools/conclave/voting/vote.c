@@ -333,7 +333,7 @@ static int run_vote(struct cli *cli)
     if (file.path != NULL) {
         map_file_close(cli, &file);
     }
-    if (signal_number != 0) { /* end the program by the caught signal */
+    if (signal_number != 0) { /* raise the caught signal again, to end the program */
         (void)fflush(cli->output.file);
         prompt_raise(signal_number);
     }

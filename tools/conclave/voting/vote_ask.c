@@ -126,7 +126,8 @@ static const char *edit_why(const struct rationale *rationale, struct answer que
     if (!editor_edit(question.scope, text, &problem)) {
         return problem;
     }
-    for (size_t i = 0; i < text->size; i++) { /* a zero byte would end the text */
+    /* Replace zero bytes by spaces, because they would cut the text short. */
+    for (size_t i = 0; i < text->size; i++) {
         text->data[i] = text->data[i] == '\0' ? ' ' : text->data[i];
     }
     rationale_read_template(rationale, text);

@@ -87,7 +87,7 @@ static bool ask(struct prompt *prompt, const char *text, struct answer question,
 
 enum score_result {
     SCORE_GIVEN,
-    SCORE_WHOLE, /* the line answers or skips the whole question */
+    SCORE_WHOLE, /* the typed line answers or skips the whole question, not one option */
     SCORE_ENDED
 };
 

@@ -44,7 +44,9 @@ static int try_poll(struct vote_words *words)
     }
     conclave_set_timeout(cli->client, cli->timeout_ms < BRIEF_MS ? cli->timeout_ms : BRIEF_MS);
     if (ask_poll(words, true) == CONCLAVE_UNKNOWN_POLL) {
-        (void)ask_poll(words, false); /* a follower learns of a new poll with the next heartbeat */
+        /* Ask again for the newest state, because a follower learns of a new poll only with the
+         * next heartbeat. */
+        (void)ask_poll(words, false);
     }
     conclave_set_timeout(cli->client, cli->timeout_ms);
     return 0;
@@ -272,7 +274,7 @@ int vote_words_read(struct vote_words *words)
 {
     ASSERT(words != NULL && words->cli != NULL && words->draft != NULL);
     static const struct {
-        const char *option; /* NULL: the words after the poll */
+        const char *option; /* the option's name; NULL: the arguments after the poll's id */
         int (*add)(struct vote_words *words, const char *text);
     } parts[] = {{NULL, add_answer}, {"why", add_why}, {"veto", add_veto}, {"review", add_review}};
     const struct args *args = &words->cli->args;

@@ -12,7 +12,7 @@ struct vote_words {
     struct cli *cli;
     struct draft *draft;
     struct answer poll; /* answer of poll.get; missing until it is read */
-    json_t *warnings;   /* owned (warnings.h) */
+    json_t *warnings;   /* owned; see warnings.h */
 };
 
 /* Adds the words and options of the command line to the draft. Returns 0, or the exit status. */
