@@ -1,5 +1,5 @@
-/* conclave comment: discusses proposals, polls, decisions and meetings. The commands that need no
- * text of their own, such as `comment resolve`, are plain ones (frame/plain.h). */
+/* conclave comment: discusses proposals, polls, decisions and meetings. The commands that take no
+ * comment text, such as `comment resolve`, are implemented by frame/plain.h. */
 #include <inttypes.h>
 #include <string.h>
 

@@ -1,5 +1,5 @@
-/* conclave meeting: calls, changes and shows meetings. `meeting cancel` is a plain command
- * (frame/plain.h). */
+/* conclave meeting: calls, changes and shows meetings. `meeting cancel` is implemented by
+ * frame/plain.h. */
 #include <string.h>
 #include <time.h>
 
@@ -41,8 +41,8 @@ static bool sends_zone(const struct cli *cli, const struct meeting_clock *clock,
     if (!clock->has_zones || !args_given(&cli->args, "at")) {
         return false;
     }
-    /* Keep a monthly meeting in UTC if its time was given in UTC, and some months lack its local
-     * day. */
+    /* A monthly meeting whose time was given in UTC stays in UTC if its local date is a day that
+     * some months lack, such as the 29th. */
     bool needs_utc = strcmp(repeat, "monthly") == 0 && !clock->is_local &&
                      day_of_month(at_s) <= MONTHLY_LAST_DAY &&
                      day_of_month(at_s + zone_offset_at(&clock->zone, at_s)) > MONTHLY_LAST_DAY;

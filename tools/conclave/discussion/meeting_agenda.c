@@ -24,17 +24,17 @@ struct agenda {
     struct cli *cli;
     struct answer meeting; /* missing if no meeting is coming */
     uint64_t now_ms;
-    uint64_t since_ms;             /* decisions since this time are topics */
-    uint64_t until_ms;             /* tasks that are due before this time are topics */
+    uint64_t since_ms;             /* decisions made since this time go on the agenda */
+    uint64_t until_ms;             /* tasks that are due before this time go on the agenda */
     bool prints_text, prints_json; /* both are false with --set */
     struct json_stream stream;
-    json_t *topics;         /* references to the first LIMIT_AGENDA subjects */
-    json_t *known;          /* set of the subjects so far, except decisions of the last section */
-    uint64_t subject_count; /* of all sections */
+    json_t *topics; /* references to the first LIMIT_AGENDA subjects */
+    json_t *known;  /* set of the subjects seen so far, to skip repeats; lacks those of DECISIONS */
+    uint64_t subject_count; /* number of distinct subjects in all sections */
 };
 
 struct section {
-    const char *name; /* in the JSON object */
+    const char *name; /* the section's key in the JSON output */
     const char *heading;
     const char *method, *cursor;
     const char *label; /* the field of an item that begins its line */
@@ -136,7 +136,8 @@ static void add_topic(struct agenda *agenda, enum section_number section, struct
     if (json_object_get(agenda->known, topic) != NULL) {
         return;
     }
-    if (section != DECISIONS) { /* decisions can be many, and do not recur in later items */
+    /* Do not remember decisions: there can be many, and no later item repeats them. */
+    if (section != DECISIONS) {
         (void)json_object_set_new(agenda->known, topic, json_true());
     }
     if (agenda->subject_count++ < LIMIT_AGENDA) {

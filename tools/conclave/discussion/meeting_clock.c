@@ -16,9 +16,10 @@
 #include "frame/warnings.h"
 #include "client/report/timezone.h"
 
-#define DAY_S        INT64_C(86400)
-#define YEARS        64 /* two changes a year fill LIMIT_ZONE_CHANGES */
-#define YEARS_BEFORE 10 /* at most this many of YEARS are in the past */
+#define DAY_S INT64_C(86400)
+/* Years of UTC offsets to store: two changes a year fill LIMIT_ZONE_CHANGES. */
+#define YEARS        64
+#define YEARS_BEFORE 10 /* at most this many of the YEARS lie in the past */
 #define LETTERS      "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"
 #define IANA_BYTES   LETTERS "0123456789/_+-"
 #define NO_NAME      "Local"
@@ -174,7 +175,8 @@ static int parse_beginning(struct cli *cli, const char *text, uint64_t now_ms,
                          text);
     }
     if (until.whole_day) {
-        bool has_dashes = strchr(text, '-') != NULL; /* with a time of day it would be in UTC */
+        /* A date with dashes plus a time of day is read as UTC, so the hint shows another form. */
+        bool has_dashes = strchr(text, '-') != NULL;
         return cli_usage(cli, "--at %s: the time of day is missing, as in '%s 16:00'", text,
                          has_dashes ? "31.12.2026" : text);
     }

@@ -1,7 +1,7 @@
 /* Reads the time that a chair has typed for a meeting, and the time zone that goes with it.
  *
- * The zone is that in --zone, or else the user's. Its offsets come from the C library, which is
- * asked day by day. So TZ may have a name or a POSIX rule, and no file has to be parsed. */
+ * The zone is that in --zone, or else the user's. Its UTC offsets come from the C library, which is
+ * queried for each day. So TZ may have a name or a POSIX rule, and no file has to be parsed. */
 #ifndef CONCLAVE_MEETING_CLOCK_H
 #define CONCLAVE_MEETING_CLOCK_H
 
@@ -11,14 +11,14 @@
 
 struct meeting_clock {
     uint64_t at_ms;    /* the time in --at; 0: none */
-    uint64_t local_ms; /* the typed local time, if clocks skip it; else 0 */
+    uint64_t local_ms; /* the typed local time, if a change to summer time skips it; else 0 */
     bool is_local;     /* --at is a local time */
     bool has_zones;    /* the cluster supports zones; not queried for UTC */
     struct zone zone;
 };
 
-/* Reads --at and --zone. The offsets begin early enough for a meeting that first took place at
- * `first_ms` (0: none), unless --at moves it. Returns 0 or the exit status. */
+/* Reads --at and --zone. The zone's table of UTC offsets reaches back to `first_ms`, the meeting's
+ * first occurrence (0: none), unless --at moves the meeting. Returns 0 or the exit status. */
 int meeting_clock_read(struct cli *cli, uint64_t first_ms, struct meeting_clock *clock) MUST_USE;
 
 /* Writes the field `zone`, and `local` if it is needed. */

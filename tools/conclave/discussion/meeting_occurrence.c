@@ -126,7 +126,8 @@ static int read_day(struct cli *cli, char day[DAY_BYTES])
         return status;
     }
     bool valid = until_parse(text, own_clock_cluster_ms(cli), &until) && until.whole_day;
-    time_t seconds = valid ? (time_t)(until.ms / 1000u) - 12 * 3600 : 0; /* about noon */
+    /* `until.ms` is the end of the day, so 12 hours earlier is about noon. */
+    time_t seconds = valid ? (time_t)(until.ms / 1000u) - 12 * 3600 : 0;
     return valid && localtime_r(&seconds, &parts) != NULL &&
                    strftime(day, DAY_BYTES, "%F", &parts) > 0
                ? 0

@@ -12,7 +12,8 @@ void mention_warnings_give(struct cli *cli, uint64_t comment, const char *text)
     if (strchr(text, '@') == NULL) {
         return;
     }
-    struct scope scope = {.parent = &cli->scope}; /* `conclave mcp` calls this again and again */
+    /* Freed on return, because `conclave mcp` is long-lived and calls this often. */
+    struct scope scope = {.parent = &cli->scope};
     struct answer answer = cli_ask(
         cli, "comment.get", PARAMS(param_number("comment", comment), param_flag("warnings", true)),
         .scope = &scope, .is_fresh = true, .is_quiet = true);

@@ -96,7 +96,8 @@ void thread_print_comment(const struct output *output, struct answer comment, si
 
 struct node {
     uint64_t number;
-    size_t parent, first, last, next; /* indexes of nodes, or NONE */
+    /* Indexes of the parent, first and last reply, and next sibling; or NONE. */
+    size_t parent, first, last, next;
     unsigned depth;
 };
 
