@@ -16,14 +16,15 @@
 #include "frame/session.h"
 #include "terminal/text.h"
 
-/* Every line of both texts may be in the output, with a sign and colours. */
+/* Size limit of the diff. It may hold every line of both texts, each with a + or - and colour
+ * codes. */
 #define DIFF_BYTES (64u * 1024u * 1024u)
 
 struct revision {
     uint64_t number;
-    struct answer about; /* its entry in the history */
+    struct answer about; /* the revision's entry in the proposal's `history` */
     const char *label;   /* for the header of the diff */
-    int text;            /* the file with its text; -1: none */
+    int text;            /* descriptor of the file with the revision's text; -1: none */
 };
 
 /* --- Running diff --- */
@@ -31,7 +32,7 @@ struct revision {
 /* Writes the text to a new anonymous file. Returns -1 with errno set if it failed. */
 static int file_of(struct slice text)
 {
-    int file = memfd_create("revision", 0); /* stays open in the child */
+    int file = memfd_create("revision", 0); /* no MFD_CLOEXEC, because `diff` inherits the file */
     while (file >= 0 && text.size > 0) {
         ssize_t size = write(file, text.data, text.size);
         if (size < 0 && errno != EINTR) {

@@ -15,7 +15,8 @@
 
 #define RATIONALE_HEADING "\n\n## Rationale\n\n"
 #define NOTHING_DONE      "nothing was submitted"
-#define FILE_BYTES_MAX    (4u * LIMIT_PROPOSAL_BODY_BYTES) /* a file, before it is decoded */
+/* Limit of a file before it is converted to UTF-8. */
+#define FILE_BYTES_MAX (4u * LIMIT_PROPOSAL_BODY_BYTES)
 
 const struct list_field proposal_list_fields[PROPOSAL_FIELDS] = {
     [PROPOSAL_ID] = {.names = "id proposal proposalid number bip"},
@@ -209,7 +210,7 @@ static void add_draft(struct drafts *drafts, const struct proposal_about *about,
                      "\"title: ...\"");
     }
     if (!check_size(drafts, body.size, line)) {
-        body.size = 0; /* the draft is never submitted */
+        body.size = 0; /* drop the text: after this problem the draft is never submitted */
         draft.body_size = 0;
     } else if (body.size == 0 || memchr(body.data, '\0', body.size) != NULL) {
         problems_add(&drafts->problems, line, "%s",

@@ -18,10 +18,10 @@
 
 struct submission {
     struct drafts drafts;
-    struct draft **by_id;   /* sorted */
+    struct draft **by_id;   /* all drafts, sorted by id */
     struct draft **missing; /* drafts to submit, in the order of the files */
     size_t count, missing_count;
-    json_t *standings; /* of the cluster's proposals (proposal_replaces_note) */
+    json_t *standings; /* status of each proposal in the cluster (proposal_replaces_note) */
 };
 
 static struct slice body_of(const struct submission *submission, const struct draft *draft)

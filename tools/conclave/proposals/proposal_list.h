@@ -40,9 +40,9 @@ struct draft {
     struct proposal_about about;
     const char *file; /* the Markdown file or list that the draft is from */
     uint32_t line;
-    size_t body; /* offset in drafts->text; ends with NUL */
+    size_t body; /* offset of the NUL-terminated text in drafts->text */
     size_t body_size;
-    bool is_submitted; /* exists in the cluster */
+    bool is_submitted; /* the cluster already has a proposal with this id */
 };
 
 struct drafts {

@@ -11,8 +11,8 @@
 #include "files/problems.h"
 
 struct proposal_replaces {
-    bool given; /* false: a revision keeps the earlier list */
-    bool wrong; /* a problem was reported */
+    bool given; /* false: no list was given, so a revision keeps the earlier one */
+    bool wrong; /* an id was invalid, and the problem was reported */
     unsigned count;
     char ids[LIMIT_REPLACES][LIMIT_ID_BYTES + 1];
 };

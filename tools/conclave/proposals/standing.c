@@ -41,7 +41,7 @@ const char *standing_text(struct answer proposal)
         return answer_format(proposal, "superseded by {standing.superseded_by}");
     }
     if (answer_has(proposal, "standing") && !answer_is(proposal, "stage", "accepted")) {
-        /* a new vote has changed its stage */
+        /* The proposal is still in force, although a new vote on it has changed its stage. */
         builder_add(&text, answer_format(proposal, "{stage}, in force"));
     } else {
         builder_add(&text, upheld > 0 ? "in force" : answer_text(proposal, "stage"));

@@ -6,7 +6,7 @@
 #include "common/base/clock.h"
 
 #define SHOWN_TASKS  100u
-#define LISTED_TASKS 5000u /* task_list_all keeps at most so many in memory */
+#define LISTED_TASKS 5000u /* most tasks that task_list_all keeps in memory */
 
 /* --- The tasks in an answer --- */
 

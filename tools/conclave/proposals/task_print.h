@@ -4,9 +4,9 @@
 
 #include "frame/listing.h"
 
-/* Add the tasks of a proposal, or of a decision and its proposal, to the answer of proposal.get or
- * decision.get. The new key `tasks` has at most 100 tasks of each, unfinished ones first.
- * `tasks_more` is true if there are others. Nodes of earlier releases have no tasks.
+/* These functions add the tasks of a proposal, or of a decision and its proposal, to the answer of
+ * proposal.get or decision.get. The new key `tasks` has at most 100 tasks of each, unfinished ones
+ * first. `tasks_more` is true if there are others. Nodes of earlier releases have no tasks.
  * task_add_to_decision returns false if a query failed for another reason. */
 void task_add_to_proposal(struct cli *cli, struct answer proposal);
 bool task_add_to_decision(struct cli *cli, struct answer decision);
