@@ -61,7 +61,7 @@ static const char *advice_on(enum conclave_code code)
     case CONCLAVE_BAD_SIGNATURE:
     case CONCLAVE_PROOF_NEEDED:
         return ". Only the person who runs this server can mend this: tell them";
-    case CONCLAVE_WRONG_CLUSTER: /* the cluster was restored from a backup, or founded anew */
+    case CONCLAVE_WRONG_CLUSTER: /* the cluster has a new id: it was restored or created again */
         return ". The person who runs this server must restart it: tell them";
     default:
         return "";
@@ -124,8 +124,9 @@ static void report_failure(void *context, enum conclave_code code, const char *p
     struct agent_source *source = context;
     struct cli *cli = source->agent->cli;
     if (code == CONCLAVE_NO_MEMORY && source->result == NULL) {
-        scope_fail(
-            agent_scope(source->agent)); /* otherwise the result would silently lack a part */
+        /* Nobody receives this error, so fail the call. Otherwise its result would silently lack a
+         * part. */
+        scope_fail(agent_scope(source->agent));
     }
     cli_source(cli)->report(cli, code, problem);
     agent_read_error(source->agent, source->result);

@@ -42,7 +42,7 @@ enum agent_confirm {
 /* The state of `conclave mcp`, which serves one agent. */
 struct agent {
     struct cli *cli;
-    bool is_read_only; /* offers no tools that sign commands */
+    bool is_read_only; /* --read-only: offer no tools that sign commands */
     const char *polls; /* the pattern of visible polls, such as "minutes-*"; NULL: all polls */
     const char *model_version; /* the version of the agent's AI model; NULL: unknown */
     enum agent_confirm confirm;
@@ -50,7 +50,7 @@ struct agent {
     struct rate_bucket bucket; /* limits the rate of signed commands */
     bool is_cut_off;           /* the last query got no answer in time (agent_ask) */
     json_t *texts;             /* cache: proposals of the poll that was read last (shown_read) */
-    char *errors;              /* captured errors of the command line, as JSON (agent_read_error) */
+    char *errors; /* buffer that captures standard error, as JSON (see agent_read_error) */
     size_t errors_size;
 };
 

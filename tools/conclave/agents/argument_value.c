@@ -7,7 +7,8 @@
 #include "common/base/decimal.h"
 #include "client/answer/format.h"
 
-#define PRECISE_MAX 9007199254740992.0 /* 2^53 */
+/* 2^53: a double represents all integers up to this one exactly. */
+#define PRECISE_MAX 9007199254740992.0
 
 bool argument_has_type(const json_t *value, const char *type)
 {

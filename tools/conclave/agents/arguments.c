@@ -129,7 +129,7 @@ static const char *list_names(struct answer object)
 static json_t *read_object(struct answer schema, json_t *value, struct mcp_result *result)
 {
     struct answer properties = answer_field(schema, "properties");
-    if (properties.json == NULL) { /* the schema permits any value */
+    if (properties.json == NULL) { /* a schema without `properties` accepts any object */
         return value;
     }
     json_t *object = scope_json(schema.scope, json_object());

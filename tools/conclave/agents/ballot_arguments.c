@@ -10,7 +10,7 @@
 
 void ballot_arguments_add(json_t *properties, json_t *required)
 {
-    /* Values without a `type` can have several forms. */
+    /* The JSON Schema of `answers`. A property has no `type` if it accepts several types. */
     static const char text[] =
         "{\"type\": \"array\", \"minItems\": 1, \"description\": \"Your whole ballot: it replaces "
         "your earlier one as a whole\", \"items\": {\"type\": \"object\", \"properties\": "

@@ -15,7 +15,7 @@
 
 /* The texts of a form, and those of the errors if the command is not confirmed. */
 struct confirm_words {
-    const char *title; /* of the yes/no field */
+    const char *title; /* title of the form's yes/no field */
     const char *description;
     const char *nothing; /* start of error messages, such as "nothing was cast" */
     const char *command; /* the equivalent command line, for a person */

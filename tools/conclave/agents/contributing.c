@@ -25,7 +25,8 @@ struct answer contributing_proposal(struct agent *agent, const struct outbox_cal
                            PARAMS(param_text("id", answer_text(call->body, "id"))));
 }
 
-/* Query the newest state of a comment or task. Its number is at `path` in `from`. */
+/* ask_comment and ask_task query the newest state of the comment or task whose number is at `path`
+ * in `from`. */
 static struct answer ask_comment(struct agent *agent, struct answer from, const char *path,
                                  struct mcp_result *result)
 {
@@ -51,7 +52,7 @@ void contributing_send(struct agent *agent, struct outbox_call *sent, struct mcp
     struct answer reply = outbox_send(agent, sent, result);
     if (reply.json != NULL) {
         struct answer answer = answer_at(reply, "result");
-        (void)json_object_del(answer.json, "sha256"); /* of no use to an agent */
+        (void)json_object_del(answer.json, "sha256"); /* the hash is of no use to an agent */
         result->value = quote_answer(answer, agent->cli->author);
         (void)json_object_set_new(result->value, "request", outbox_request(agent, sent));
         (void)json_object_set_new(result->value, "repeated", json_boolean(sent->is_repeated));

@@ -1,4 +1,4 @@
-/* Says in a ballot which model casts it: the field `by` of ballot.cast
+/* Records in a ballot which model casts it. This is the field `by` of ballot.cast
  * (docs/reference/SEMANTICS.md).
  *
  *   model      the model in the member's record

@@ -262,7 +262,7 @@ static json_t *send_new(struct agent *agent, struct outbox_call *call,
                                       convert_packed_to_json(slice_of(packed.data, packed.size)));
     if (code == CONCLAVE_OK) {
         entry.reply = answer;
-        if (answer != NULL) { /* otherwise the next call gets the reply again */
+        if (answer != NULL) { /* if the reply cannot be stored, the next call fetches it again */
             outbox_entry_add_reply(&entry);
         }
         reply = answer;

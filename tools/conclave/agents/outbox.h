@@ -52,15 +52,16 @@ typedef bool outbox_check(struct agent *agent, const struct outbox_call *call,
 /* A command that a call of a tool sends. The scope of the call owns its contents. */
 struct outbox_call {
     /* The caller sets these fields. */
-    const char *kind;        /* of the command, such as "ballot.cast" */
-    const char *context;     /* part of the check for repeats, but not sent; NULL: none */
-    outbox_stands *stands;   /* NULL: sign a new command after an accepted one */
+    const char *kind;    /* the command's kind, such as "ballot.cast" */
+    const char *context; /* extra text that a repeated call must match; not sent; NULL: none */
+    /* If NULL, a repeated call signs a new command once the last one has its reply. */
+    outbox_stands *stands;
     outbox_changed *changed; /* NULL: the command replaces nothing */
     outbox_check *check;     /* NULL: no check before signing */
     struct answer expected;  /* what `check` compares the cluster's state with */
 
     const char *slot;
-    bool is_counted;       /* the rate limit was applied (agent_check_rate) */
+    bool is_counted;       /* this call was already counted towards the rate limit */
     struct answer body;    /* the contents, without `claimed_at`, which differs in each call */
     struct buffer *packed; /* the command's body as it is signed */
     /* Results of outbox_repeat and outbox_send. */

@@ -8,8 +8,8 @@
 struct outbox_place {
     uint64_t cluster_ms; /* the cluster's time, set by the caller; 0: unknown */
     int lock;            /* file descriptor of the lock file; -1: not locked */
-    struct scope *scope; /* set by the caller; owns the texts of the place and its entries */
-    const char *path;    /* of the directory */
+    struct scope *scope; /* set by the caller; owns the texts of this struct and of its entries */
+    const char *path;    /* path of the directory */
 };
 
 /* Creates the member's directory if it is missing, and locks it. Waits up to `timeout_ms` while

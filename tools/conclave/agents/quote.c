@@ -85,7 +85,7 @@ static json_t *word_value(struct answer value)
     if (json_array_size(value.json) > 0) {
         json_t *list = json_array();
         answer_foreach (item, value, "") {
-            (void)json_array_append_new(list, word_value(item)); /* skips NULL */
+            (void)json_array_append_new(list, word_value(item)); /* a NULL value is not appended */
         }
         return list;
     }

@@ -5,8 +5,8 @@
  * objects come from the cluster or this program. Invisible characters in texts are shown as
  * escapes, because they could hide instructions from people (common/codec/text.h).
  *
- * The tools build their results from single fields of the cluster's answer, which they copy by the
- * functions below. All other fields are left out. So results are short, and a text field that a
+ * The tools build their results from individual fields of the cluster's answer, which they copy by
+ * the functions below. All other fields are left out. So results are short, and a text field that a
  * later release adds cannot reach the agent without a label. */
 #ifndef AGENTS_QUOTE_H
 #define AGENTS_QUOTE_H

@@ -1,7 +1,7 @@
 /* Shared functions of the tools that query the cluster. See agent.h.
  *
- * The tools build their results from single fields of the cluster's answer (quote.h). Polls that
- * `--polls` hides are left out of all lists, and a query for one of them fails.
+ * The tools build their results from individual fields of the cluster's answer (quote.h). Polls
+ * that `--polls` hides are left out of all lists, and a query for one of them fails.
  *
  * A parameter `index` is the log index of the tool's first answer. It is the `since_index` of the
  * later queries (client/answer/source.h). */

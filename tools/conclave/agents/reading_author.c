@@ -82,14 +82,15 @@ static const char *find_author(struct agent *agent, struct answer subject, uint6
     if (answer_u64(subject, "changes") > 1) {
         return find_task_author(agent, subject, index);
     }
-    /* The cluster does not report who has changed a meeting. */
+    /* A meeting with a `sequence` above 0 was changed, and the cluster does not report by whom. */
     return answer_u64(subject, "sequence") > 0 ? "" : reading_writer(subject, "title");
 }
 
 void reading_add_title(struct agent *agent, json_t *shown, struct answer item, const char *subject,
                        uint64_t index)
 {
-    struct scope scope = {.parent = item.scope}; /* a subject can have a long text */
+    /* Freed on return, because a subject can have a long text. */
+    struct scope scope = {.parent = item.scope};
     quote_texts(shown, item, "title",
                 find_author(agent, ask_subject(agent, &scope, subject, index), index));
     scope_clear(&scope);

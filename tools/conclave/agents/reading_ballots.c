@@ -101,7 +101,8 @@ void reading_ballot_list(struct agent *agent, const struct agent_tool *tool,
  * the author of the poll did. */
 static void add_title(struct agent *agent, json_t *shown, struct answer decision, uint64_t index)
 {
-    struct scope scope = {.parent = decision.scope}; /* a proposal can have a long text */
+    /* Freed on return, because a proposal can have a long text. */
+    struct scope scope = {.parent = decision.scope};
     struct answer tally = answer_borrow(&scope, answer_at(decision, "tally").json);
     struct answer proposal = answer_has(tally, "proposal")
                                  ? shown_proposal(agent, tally, index, NULL)

@@ -7,7 +7,7 @@
 #define PAGE_ITEMS 20u           /* the default of `limit` */
 #define PAGE_BYTES (24u * 1024u) /* a page ends at this size, even before `limit` items */
 #define PAGES_MAX  20u           /* how many pages a call may request from the cluster */
-#define SEARCHED   200u          /* items per request if --polls hides some of them */
+#define SEARCHED   200u          /* items to request at once if --polls may hide some of them */
 
 /* --- Queries --- */
 

@@ -52,7 +52,7 @@ void reading_request_status(struct agent *agent, const struct agent_tool *tool,
         (void)json_object_set_new(result->value, "message", show_refusal(reply));
     }
     struct answer outcome = answer_at(reply, "result");
-    (void)json_object_del(outcome.json, "sha256"); /* of no use to an agent */
+    (void)json_object_del(outcome.json, "sha256"); /* the hash is of no use to an agent */
     if (answer_count(outcome, "") > 0) {
         (void)json_object_set_new(result->value, "result", quote_answer(outcome, QUOTE_SOMEBODY));
     }

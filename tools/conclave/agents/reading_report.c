@@ -7,7 +7,7 @@
 #include "client/report/period.h"
 #include "client/report/timezone.h"
 
-#define ITEMS_MAX 20u /* in each list */
+#define ITEMS_MAX 20u /* most items in each list of the result */
 
 /* Adds a list with the items that the agent may see, at most ITEMS_MAX. Adds `incomplete` if there
  * are more. `show` converts an item for the agent, or returns NULL if it is hidden. */

@@ -7,7 +7,7 @@
 #include "frame/own_clock.h"
 #include "voting/todo_item.h"
 
-#define TODO_ITEMS_MAX 20u /* besides votes, which are all shown */
+#define TODO_ITEMS_MAX 20u /* most items shown besides votes, which are all shown */
 
 /* The tools with which an agent reads an item and settles it, by the item's kind
  * (common/schema/todo.h). Arguments are pairs of a name and a value. Values in braces are replaced
@@ -21,7 +21,8 @@ static const struct todo_way {
         const char *tool; /* NULL: none */
         const char *arguments[2][2];
     } read, settle;
-    /* A template of the subject whose title the item has. NULL: the subject in its field `on`. */
+    /* Template of the subject whose title is shown with the item, such as "poll/{id}". NULL: the
+     * subject in the item's field `on`. */
     const char *titled;
 } ways[] = {
     {.kind = "vote",

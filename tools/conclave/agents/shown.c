@@ -9,7 +9,7 @@
 #include "voting/option_order.h"
 
 #define ITEM_BYTES 512u /* assumed size of a question or an option without its proposal's text */
-#define NAME_BYTES 8u   /* of a part's hash */
+#define NAME_BYTES 8u   /* bytes of SHA-256 that are used as a part's hash */
 #define WORD_BYTES 128u /* longer words can be split between two parts */
 
 /* --- Reading --- */
@@ -210,7 +210,8 @@ static json_t *meaning_of(struct answer question)
 
 void shown_digest(struct answer poll, uint8_t digest[SHA256_BYTES])
 {
-    struct scope scope = {.parent = poll.scope}; /* the text can have megabytes */
+    /* Freed on return, because the text can have megabytes. */
+    struct scope scope = {.parent = poll.scope};
     json_t *questions = json_array();
     answer_foreach (question, poll, "questions") {
         (void)json_array_append_new(questions, meaning_of(question));

@@ -58,7 +58,8 @@ static void fail_reason(const struct draft_answer *answer, const struct rational
     answer_foreach (section, rationale->sections, "") {
         (void)json_object_set(headings.json, scope_number(scope, section_index), section.json);
     }
-    /* `problem` can contain a truncated heading, which quote_message would not recognise. */
+    /* Do not repeat a `problem` that quotes a heading. The heading may be truncated, and
+     * quote_message would then not label it as a member's text. */
     const char *what = strchr(problem, '"') == NULL ? problem : "a section is missing";
     const char *message =
         strlen(rules) >= QUOTE_MESSAGE_BYTES / 2

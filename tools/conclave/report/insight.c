@@ -112,7 +112,7 @@ static int parse_since(struct cli *cli, uint64_t *since_ms)
     if (text == NULL) {
         return 0;
     }
-    if (cli_ask(cli, "cluster.get").json == NULL) { /* sets the clock */
+    if (cli_ask(cli, "cluster.get").json == NULL) { /* this query makes the cluster's time known */
         return cli->status;
     }
     return past_read_option_at(cli, "since", own_clock_cluster_ms(cli), true, since_ms);
