@@ -260,7 +260,7 @@ static enum conclave_code check_listen(const struct web_config *config,
         union net_address address;
         struct codec_error why;
         enum conclave_code code = net_address_parse(config->listen.words[i], false, &address, &why);
-        ASSERT(code == CONCLAVE_OK); /* it was checked when it was set */
+        ASSERT(code == CONCLAVE_OK); /* the value was validated when it was set */
         if (net_address_is_loopback(&address)) {
             continue;
         }
@@ -294,7 +294,7 @@ static void fill_options(struct web_config *config)
                 split(&config->hosts, settings_text(from, WEB_HOSTS), WEB_HOSTS_MAX) &&
                 split(&config->endpoints, settings_text(from, WEB_ENDPOINTS), LIMIT_ENDPOINTS) &&
                 split(&proxies, settings_text(from, WEB_PROXIES), WEB_PROXIES_MAX);
-    ASSERT(fits); /* it was checked when it was set */
+    ASSERT(fits); /* the value was validated when it was set */
     for (size_t i = 0; i < proxies.count; i++) {
         fits = http_network_parse(proxies.words[i], strlen(proxies.words[i]), &config->proxies[i]);
         ASSERT(fits);

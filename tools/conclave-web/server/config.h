@@ -50,9 +50,9 @@ struct web_config {
     struct web_list listen, hosts, endpoints;
     char root[HTTP_ROOT_BYTES]; /* the setting `path` without a slash at its end */
     struct http_network proxies[WEB_PROXIES_MAX];
-    struct http_options http; /* everything except the handler */
+    struct http_options http; /* all options of the HTTP server, except the handler */
     struct conclave_options cluster;
-    struct conclave_key key;     /* all zeros: none */
+    struct conclave_key key;     /* the gateway's member key; all zeros: none */
     const char *metrics_address; /* NULL: none */
 };
 

@@ -6,16 +6,17 @@
 #include "common/base/log_repeat.h"
 #include "common/base/memory.h"
 
-#define REFRESH_AFTER_S 2 /* nodes make a checkpoint once a second */
+/* Seconds from a command to the refresh; nodes make a checkpoint once a second. */
+#define REFRESH_AFTER_S 2
 
 struct forks {
     struct upstream_job job;
     struct gateway *gateway;
     struct history *history;
     struct event *timer;
-    bool busy;  /* the timer or the job runs */
+    bool busy;  /* a refresh is scheduled or running */
     bool again; /* a command was accepted meanwhile, which the checkpoint may not cover */
-    struct conclave_failure failure; /* of the job */
+    struct conclave_failure failure; /* the error of the refresh job */
 };
 
 static void warn(void *context, const char *message)

@@ -14,11 +14,11 @@
  * LIMIT_WEB_ANSWER_BYTES_S. */
 #define LIMIT_WEB_ANSWER_MS      30000u
 #define LIMIT_WEB_ANSWER_BYTES_S 16384u
-#define LIMIT_WEB_STOP_MS        15000u /* longest wait for the last answers */
+#define LIMIT_WEB_STOP_MS        15000u /* on shutdown, longest wait for the last answers */
 /* File descriptors that are reserved for everything except connections of browsers. */
 #define LIMIT_WEB_OTHER_FILES 160u
 
-#define LIMIT_WEB_MONITORS 32u /* connections for /metrics, /livez and /readyz */
+#define LIMIT_WEB_MONITORS 32u /* most connections for /metrics, /livez and /readyz */
 
 /* Numbers of threads, each with its own client of the cluster, and of jobs that may wait in a
  * lane. */

@@ -12,7 +12,7 @@
 #include "common/service/process.h"
 
 #define PROBE_S       5
-#define READY_MS      15000u /* longest time since a node has named a leader */
+#define READY_MS      15000u /* not ready if no node has named a leader for this long */
 #define METRICS_BYTES (256u * 1024u)
 
 struct monitoring {
@@ -24,7 +24,7 @@ struct monitoring {
     bool probing;
     uint64_t answered_ms;            /* monotonic time of the last answer of a node; 0: none yet */
     uint64_t led_ms;                 /* monotonic time of the last answer that named a leader */
-    struct conclave_failure failure; /* of the last probe; all zeros if a node answered */
+    struct conclave_failure failure; /* error of the last probe; all zeros if a node answered */
 };
 
 /* --- The probe --- */

@@ -13,7 +13,7 @@ struct page_bytes {
 struct page_file {
     const char *path; /* "/assets/app-4QX7.js" */
     const char *type;
-    const char *hash; /* of the contents */
+    const char *hash; /* hash of the contents */
     struct page_bytes plain, gzip;
     bool constant; /* its name changes with its contents, so browsers may keep it for ever */
 };

@@ -33,7 +33,8 @@ struct lane {
     struct upstream *upstream;
     struct queue waiting;
     unsigned waiting_count;
-    struct worker *idle; /* the last used worker first, because its connection is open */
+    /* Idle workers, the most recently used first, because its connection is open. */
+    struct worker *idle;
 };
 
 struct worker {

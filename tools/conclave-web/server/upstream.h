@@ -22,8 +22,8 @@ enum upstream_lane {
 
 /* A job. Embed it as the first member of the struct with the job's data. */
 struct upstream_job {
-    void (*run)(struct upstream_job *job, struct conclave_client *client); /* on a thread */
-    void (*done)(struct upstream_job *job); /* on the event loop; frees the job */
+    void (*run)(struct upstream_job *job, struct conclave_client *client); /* runs on a thread */
+    void (*done)(struct upstream_job *job); /* runs on the event loop; frees the job */
     struct upstream_job *next;
 };
 

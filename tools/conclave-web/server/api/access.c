@@ -24,7 +24,7 @@ struct access_member {
     uint64_t generation, since_ms;
     char id[CONCLAVE_MEMBER_BYTES];
     role_set roles;
-    unsigned in_force, key_count, first; /* as in signer.h */
+    unsigned in_force, key_count, first; /* see struct signer_keys and struct signer in signer.h */
     uint8_t keys[][AUTH_PUBLIC_KEY_BYTES];
 };
 
@@ -35,7 +35,7 @@ struct waiter {
 };
 
 struct token {
-    struct slice bytes; /* the statement, then its signature */
+    struct slice bytes; /* the decoded token: the signed statement, then its signature */
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
     uint64_t not_after_ms;
     char member[CONCLAVE_MEMBER_BYTES];
@@ -46,10 +46,10 @@ struct access_question {
     struct upstream_job job;
     struct gateway *gateway;
     uint64_t generation;  /* access->generation when the job started */
-    struct signer signer; /* its member may be "": only the settings are asked for */
+    struct signer signer; /* if its member is "", only the settings are queried */
     struct waiter *waiters;
     struct access_question *next;
-    size_t token_size;          /* 0: there is none */
+    size_t token_size;          /* 0: no token to verify */
     uint8_t token[TOKEN_BYTES]; /* the statement, then its signature */
 };
 
@@ -147,7 +147,7 @@ void access_prepare(const struct access *access, struct slice id, struct signer 
 {
     ASSERT(id.size < sizeof signer->member);
     *signer =
-        (struct signer){.code = CONCLAVE_SHUTTING_DOWN, /* unless it runs */
+        (struct signer){.code = CONCLAVE_SHUTTING_DOWN, /* the result if the check never runs */
                         .result = SIGNER_NOT_TOLD,
                         .hidden = access->settings.since_ms == 0 || !access->settings.reads_public};
     memcpy(signer->member, id.data, id.size);
@@ -253,7 +253,8 @@ static void done(struct upstream_job *job)
         } else if (!checked || signer->result == SIGNER_CURRENT) {
             api_handle_again(gateway, waiter->request);
         } else {
-            if (waiter->next == NULL) { /* this request caused the check; the others only waited */
+            /* Charge only the request that caused the check; the others just waited. */
+            if (waiter->next == NULL) {
                 http_charge(gateway->http, waiter->request, LIMIT_WEB_COST_WRONG);
             }
             (void)refuse_signature(waiter->request);

@@ -16,8 +16,8 @@
 #include "common/auth/roles.h"
 #include "server/gateway.h"
 
-#define ACCESS_MEMBERS 16384u /* limit for members in memory */
-#define ACCESS_TOKENS  4096u  /* limit for tokens whose signatures were verified */
+#define ACCESS_MEMBERS 16384u /* most members in the cache */
+#define ACCESS_TOKENS  4096u  /* most tokens with a verified signature in the cache */
 
 struct signer;
 struct access_member;
@@ -38,7 +38,7 @@ struct access {
     } settings;
     struct access_member *members[ACCESS_MEMBERS];
     struct access_token tokens[ACCESS_TOKENS];
-    struct access_question *questions; /* in progress */
+    struct access_question *questions; /* list of the queries and signature checks in progress */
 };
 
 /* Returns true if the request may use a method with this rule. Otherwise answers it with an error,

@@ -8,7 +8,7 @@
 
 #define API_PREFIX "/api/v1"
 
-struct read; /* reads.c */
+struct read; /* defined in reads.c */
 
 struct api {
     struct cache *cache;

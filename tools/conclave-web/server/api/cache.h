@@ -39,7 +39,7 @@ struct cache_answer {
     uint64_t since_ms; /* when the cluster was asked, by the monotonic clock */
     bool shows_nodes;  /* shows the state of nodes, not of the log, so only its age matters */
     const struct role_rule *rule; /* who may read it */
-    const char *type;             /* of the body */
+    const char *type;             /* media type of the body */
     const char *target;           /* path and query string */
     const char *link;             /* the header Link, or "" */
     char etag[24];                /* with its quotes */

@@ -14,9 +14,12 @@
 struct command {
     struct api_job job; /* its params are the command's bytes */
     struct http_request *request;
-    struct slice envelope, cluster; /* parts of the command */
-    const uint8_t *signature;       /* in the command; NULL: nodes refuse it for another reason */
-    uint64_t generation;            /* the access generation in which `signer` was prepared */
+    /* The command's signed envelope, and the cluster id that it names. */
+    struct slice envelope, cluster;
+    /* Points into the command. NULL: the command is malformed or too large, so nodes refuse it
+     * without checking a signature. */
+    const uint8_t *signature;
+    uint64_t generation; /* the access generation in which `signer` was prepared */
     struct signer signer;
     bool passed; /* the command was passed to the cluster */
 };
@@ -150,7 +153,8 @@ static void done(struct upstream_job *job)
     charge(command);
     (void)access_learn(&api->access, &command->signer, command->generation);
     if (this->resets == api->resets) {
-        cache_know(api->cache, this->index); /* before the client gets the answer */
+        /* Record the index before the client gets the answer (see cache.h). */
+        cache_know(api->cache, this->index);
     }
     if (command->passed && changes_access(buffer_slice(&this->params))) {
         access_changed(&api->access);

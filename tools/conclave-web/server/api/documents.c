@@ -116,7 +116,7 @@ static void make_calendar(struct api_job *job, struct conclave_client *client)
     const char *problem = calendar_make(source, &options, &job->answer, &events);
     if (problem != NULL) {
         buffer_clear(&job->answer);
-        if (job->code == CONCLAVE_OK) { /* keep the error of a failed query */
+        if (job->code == CONCLAVE_OK) { /* do not overwrite the error of a failed query */
             job_refuse(job, CONCLAVE_INTERNAL, problem);
         }
     }

@@ -76,7 +76,8 @@ void job_refuse(struct api_job *job, enum conclave_code code, const char *messag
 
 void job_set_index(struct api_job *job, struct answer answer)
 {
-    /* In answers about one object, `index` is that of the object. */
+    /* Prefer `applied`. In an answer about one object, `index` is the log index of that object, not
+     * of the state. */
     job->index = answer_u64(answer, answer_has(answer, "applied") ? "applied" : "index");
 }
 

@@ -21,7 +21,7 @@ struct openapi_route {
     const char *summary;
     const char *details;
     struct openapi_parameter parameters[4];
-    const char *shape;    /* of its answer as JSON (common/schema/shape.h), or NULL */
+    const char *shape;    /* shape of the route's JSON answer (common/schema/shape.h), or NULL */
     const char *types[3]; /* the other media types of its answer, up to a NULL */
 };
 

@@ -32,7 +32,7 @@ struct waiter {
 
 /* The query or document that a path names. */
 struct read_target {
-    struct route route;              /* of the query */
+    struct route route;              /* the query's route, if `document` is NULL */
     const struct document *document; /* NULL: it is a query */
     const struct role_rule *rule;    /* who may read it */
 };
@@ -41,10 +41,11 @@ struct read_target {
 struct read {
     struct api_job job;
     struct read_target source;
-    uint32_t param_count; /* of a query, whose keys and values are in job.params */
-    uint64_t known;       /* the index that the gateway knew when it asked */
-    uint64_t since_ms;    /* when it asked */
-    bool wants_words;     /* the answer gets sentences (words.h) */
+    /* Number of the query's params, whose keys and values are in job.params. */
+    uint32_t param_count;
+    uint64_t known;    /* the latest log index that the gateway knew when it sent the query */
+    uint64_t since_ms; /* monotonic time at which the query was sent */
+    bool wants_words;  /* the request has the parameter `words` (words.h) */
     struct waiter *waiters;
     struct read *next;
     /* At first a stored document that may be outdated, or NULL. Later the new answer. */
@@ -98,7 +99,7 @@ static void append_index(struct scope *scope, struct buffer *body, const char *n
 {
     bool empty = body->size == 2;
     ASSERT(body->size >= 2);
-    body->size--; /* the closing brace */
+    body->size--; /* remove the closing brace */
     const char *end =
         scope_format(scope, "%s\"%s\":\"%" PRIu64 "\"}", empty ? "" : ",", name, index);
     buffer_append(body, end, strlen(end));

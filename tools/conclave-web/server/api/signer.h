@@ -17,15 +17,16 @@
 #include "common/auth/auth.h"
 #include "common/auth/roles.h"
 
-/* A node tries the keys in force, and the 8 that ended last: a command that is sent again gets its
- * first reply even if its key has ended. */
+/* A node tries a member's keys in force, and also the 8 keys that ended most recently, so that a
+ * resent command gets its first reply even if its key has ended. */
 #define SIGNER_KEYS (LIMIT_KEYS_IN_FORCE + 8u)
 
 /* The latest keys of a member: those in force, then those that ended last. */
 struct signer_keys {
     bool exists; /* there is such a member */
     role_set roles;
-    unsigned in_force, count; /* an unknown member has none */
+    /* Number of keys in force, and of all keys; 0 for an unknown member. */
+    unsigned in_force, count;
     uint8_t items[SIGNER_KEYS][AUTH_PUBLIC_KEY_BYTES];
 };
 
@@ -50,10 +51,10 @@ struct signer {
     bool hidden;             /* strangers must not learn who is a member */
     bool known;              /* `keys` are from the cache */
     struct signer_keys keys; /* signer_check replaces them if it queries the cluster */
-    unsigned first;          /* the key that is tried first, because it signed last */
+    unsigned first;          /* index of the key to try first: the one that signed last time */
 
     enum signer_result result;
-    unsigned place; /* of the key in `keys` that verifies the signature */
+    unsigned place; /* index in `keys` of the key that verifies the signature */
     bool asked;     /* `keys` are from a query */
     struct signer_hello hello;
     enum conclave_code code;

@@ -367,7 +367,8 @@ static void sweep(evutil_socket_t none, short what, void *context)
     if (connections->spare == NULL && !connections->stopping) {
         connections->spare = make_connection(connections);
     }
-    connections->accepting = false; /* makes update_listeners undo accept_failed */
+    /* Make update_listeners enable the listeners again, in case accept_failed disabled them. */
+    connections->accepting = false;
     update_listeners(connections);
 }
 

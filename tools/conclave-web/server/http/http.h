@@ -23,7 +23,7 @@
 #include "server/http/coding.h"
 
 #define HTTP_ADDRESSES_MAX 8u
-#define HTTP_ROOT_BYTES    128u /* with the terminating zero */
+#define HTTP_ROOT_BYTES    128u /* size limit of http_options.root, with the NUL */
 
 struct http_server;
 struct http_request;
@@ -89,7 +89,7 @@ enum http_refusal {
 };
 
 struct http_metrics {
-    struct metric_counter answers[5];    /* by class of the status: 1xx to 5xx */
+    struct metric_counter answers[5];    /* number of answers by status class: 1xx to 5xx */
     struct metric_histogram duration_us; /* from the arrival of a whole request to its answer */
     struct metric_counter refused[HTTP_REFUSALS];
 };

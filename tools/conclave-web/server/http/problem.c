@@ -17,7 +17,7 @@ int problem_status(enum conclave_code code)
     default:
         break;
     }
-    /* indexed by the class of the code (codes.h) */
+    /* The HTTP status for each exit status of a code (codes.h). */
     static const int statuses[] = {200, 500, 400, 404, 403, 503, 422, 504};
     return statuses[conclave_code_exit_status(code)];
 }
@@ -30,7 +30,7 @@ bool problem_is_retryable(enum conclave_code code)
 
 static json_t *make(struct scope *scope, int status, enum conclave_code code, const char *detail)
 {
-    /* json_string returns NULL if the detail is not valid UTF-8 */
+    /* `sentence` is also NULL if the detail is not valid UTF-8. */
     json_t *sentence = detail == NULL || detail[0] == '\0' ? NULL : json_string(detail);
     return scope_json(scope,
                       json_pack("{s:s, s:s, s:i, s:o, s:s, s:b}", "type", "about:blank", "title",

@@ -19,7 +19,7 @@ struct quota_entry {
 };
 
 struct quota {
-    struct rate_limit requests; /* for each address */
+    struct rate_limit requests; /* the rate limit for each address */
     unsigned connections_max;   /* for each address; 0: no limit */
     uint8_t key[16];
     struct quota_entry entries[QUOTA_ENTRIES];

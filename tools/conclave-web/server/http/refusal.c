@@ -12,7 +12,8 @@ int refusal_status(struct evbuffer *output, size_t offset)
 {
     char line[80] = "";
     struct evbuffer_ptr start;
-    struct evbuffer_iovec piece; /* evbuffer_copyout fails on the output of a socket */
+    /* Use evbuffer_peek, because evbuffer_copyout fails on the output buffer of a socket. */
+    struct evbuffer_iovec piece;
     if (evbuffer_ptr_set(output, &start, offset, EVBUFFER_PTR_SET) != 0 ||
         evbuffer_peek(output, -1, &start, &piece, 1) < 1 || piece.iov_len >= sizeof line) {
         return 0;

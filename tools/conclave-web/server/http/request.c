@@ -30,7 +30,7 @@ struct http_request {
     void (*closed)(void *context); /* callback of a stream; NULL: this request is not a stream */
     void (*sent)(void *context);   /* callback of http_stream_send_all, or NULL */
     void *context;
-    struct event *ending; /* calls `closed` */
+    struct event *ending; /* the event that calls `closed` from the event loop */
 };
 
 /* Finds the client behind trusted proxies. */
@@ -186,7 +186,8 @@ const char *http_header(const struct http_request *request, const char *name)
 bool http_is_known(const struct http_request *request, const char *etag)
 {
     const char *known = http_header(request, "If-None-Match");
-    const char *opaque = strchr(etag, '"'); /* a weak comparison (RFC 9110, 13.1.2) */
+    /* Skip a "W/" prefix: weak comparison (RFC 9110, 13.1.2). */
+    const char *opaque = strchr(etag, '"');
     return known != NULL && opaque != NULL &&
            (strcmp(known, "*") == 0 || strstr(known, opaque) != NULL);
 }
@@ -265,10 +266,10 @@ static void send_answer(struct http_request *request, int status, const char *ty
         return;
     }
     add_common_headers(request, type);
-    if (body.size > 0) { /* evhttp would omit the size for HEAD and for HTTP/1.0 */
+    if (body.size > 0) { /* set the size here: evhttp omits it for HEAD and HTTP/1.0 */
         http_add_header(request, "Content-Length", scope_number(&request->scope, body.size));
     }
-    if (is_head(request)) { /* evhttp would send the body */
+    if (is_head(request)) { /* drop the body: evhttp would send it even for HEAD */
         body.size = 0;
     }
     struct evbuffer *buffer = evhttp_request_get_output_buffer(raw);

@@ -53,16 +53,17 @@ struct list {
 struct delivery {
     struct list list;
     uint64_t index; /* all messages up to this index were passed; 0: nothing is new */
-    /* the feed has restarted with the messages from this index on; 0: no restart */
+    /* The log index at which the feed has restarted; 0: it has not restarted. */
     uint64_t begins;
     struct conclave_failure failure;
 };
 
 struct feed {
-    struct conclave_client *client; /* down to `reported`: used by the reading thread */
+    /* The fields from here to `reported` belong to the reading thread. */
+    struct conclave_client *client;
     pthread_t thread;
     atomic_bool stopping;
-    struct messages messages; /* index 0: the place in the log is unknown */
+    struct messages messages; /* its index is 0 while the position in the log is unknown */
     struct list made;         /* messages that were not passed to the event loop yet */
     bool watching;
     char cluster[MESSAGES_CLUSTER_BYTES]; /* id of the cluster, or "" */

@@ -17,8 +17,8 @@
 #define MESSAGES_CLUSTER_BYTES (2u * CONCLAVE_CLUSTER_ID_BYTES + 1u)
 
 struct messages {
-    uint64_t index, position; /* where the next page begins */
-    uint64_t begun;           /* the entry of the unfinished message; 0: there is none */
+    uint64_t index, position; /* log index, and position in that entry, of the next page */
+    uint64_t begun;           /* log index of the unfinished message; 0: there is none */
     struct buffer text;       /* the unfinished message */
 };
 

@@ -38,14 +38,17 @@ static void run(struct upstream_job *job, struct conclave_client *client)
     messages_open(&messages, this->after + 1);
     for (unsigned i = 0; more && this->code == CONCLAVE_OK; i++) {
         bool enough = i >= PART_PAGES || this->messages.size >= PART_BYTES;
-        if (enough && messages.index > this->after + 1) { /* at least one entry is complete */
+        /* Stop only after at least one complete entry. */
+        if (enough && messages.index > this->after + 1) {
             break;
         }
         this->code = messages_read(&messages, client, this, add_message, &more);
     }
     if (this->code == CONCLAVE_OK && messages.index > this->after + 1) {
         this->after = messages.index - 1;
-        if (this->last < this->after) { /* the last messages did not match the reader's types */
+        /* The last messages did not match the reader's types, so send only an id, which lets the
+         * reader continue after them. */
+        if (this->last < this->after) {
             messages_write_id(&this->messages, this->after);
         }
     }

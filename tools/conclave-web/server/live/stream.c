@@ -32,18 +32,19 @@
 #define PART_BYTES (128u * 1024u)
 
 enum stage {
-    READER_LIVE,  /* in a group */
-    READER_SENT,  /* is receiving a part */
+    READER_LIVE,  /* up to date: gets new messages with its group */
+    READER_SENT,  /* catching up: is receiving a batch of missed messages */
     READER_READS, /* a job reads old events; it frees the reader if the client has left */
-    READER_AHEAD  /* waits for the feed */
+    READER_AHEAD  /* ahead of this gateway's feed: waits until it catches up */
 };
 
 struct reader {
     struct gateway *gateway;
     struct http_request *request; /* NULL: the client has left */
-    struct reader *next, **link;  /* in the list of its group, or in `apart` */
+    /* List of the reader's group, or the list `apart` of readers without one. */
+    struct reader *next, **link;
     uint64_t types;
-    uint64_t index;  /* the reader has all messages up to here; not for READER_LIVE */
+    uint64_t index;  /* the reader has all messages up to this log index; unused in READER_LIVE */
     uint64_t end_ms; /* when the stream ends; 0: never */
     char member[CONCLAVE_MEMBER_BYTES]; /* the member who signed the token, or "" */
     enum stage stage;
@@ -55,7 +56,7 @@ struct group {
     struct group *next;
     uint64_t types;
     struct reader *readers;
-    uint64_t index;        /* the readers have got all messages up to here */
+    uint64_t index;        /* the group's readers have all messages up to this log index */
     struct buffer pending; /* messages to send at the end of this iteration of the event loop */
 };
 
@@ -321,7 +322,7 @@ static void old_events_arrived(void *context, enum conclave_code code, uint64_t 
     } else if (code == CONCLAVE_NOT_FOUND || code == CONCLAVE_UNKNOWN_METHOD) {
         send_reset(reader, "not_stored");
     } else if (code != CONCLAVE_OK) {
-        http_stream_end(reader->request); /* the reader tries again */
+        http_stream_end(reader->request); /* the client will reconnect */
     } else if (messages.size > 0) {
         reader->index = index;
         http_stream_send_all(reader->request, messages, advance);
@@ -361,7 +362,7 @@ static void advance(void *context)
         if (!reader->is_old || !old_events_read(reader->gateway, reader->index, reader->types,
                                                 reader, old_events_arrived)) {
             reader->stage = READER_SENT;
-            http_stream_end(reader->request); /* the reader tries again */
+            http_stream_end(reader->request); /* the client will reconnect */
         }
         return;
     }
