@@ -28,8 +28,8 @@ enum event_repeat {
 
 /* An occurrence that is cancelled or moved. */
 struct event_exception {
-    uint64_t regular_ms; /* as a local time if the event has a zone */
-    uint64_t moved_ms;   /* 0: it is cancelled */
+    uint64_t regular_ms; /* when it would regularly begin; a local time if the event has a zone */
+    uint64_t moved_ms;   /* when it begins instead; 0: it is cancelled */
     const char *reason;
 };
 
@@ -43,7 +43,8 @@ struct event {
     uint64_t begins_ms;
     uint64_t lasts_ms; /* duration of the event, at least a second */
     enum event_repeat repeat;
-    bool has_zone; /* it repeats by `zone`, from `local_ms` on; otherwise by UTC */
+    /* If true, the event repeats in the local time of `zone`, from `local_ms` on; else in UTC. */
+    bool has_zone;
     struct zone zone;
     uint64_t local_ms;
     size_t exception_count;

@@ -9,12 +9,12 @@
 #include "common/base/library.h"
 #include "common/codec/text.h"
 
-#define END_MS    (UINT64_C(253402300800) * 1000u) /* the year 10000 */
+#define END_MS    (UINT64_C(253402300800) * 1000u) /* start of the year 10000 */
 #define DAY_S     INT64_C(86400)
 #define REFRESH_S 3600
 #define PRODUCT   "-//Conclave//Calendar//EN"
-#define TEXT_MAX_BYTES \
-    (512u * 1024u) /* an escape has up to four times the bytes of its character */
+/* Size limit of an escaped text. An escape has up to four times the bytes of its character. */
+#define TEXT_MAX_BYTES   (512u * 1024u)
 #define EVENTS_MAX_BYTES (256u * 1024u * 1024u)
 #define LAST_LINE        "END:VCALENDAR\r\n"
 
@@ -302,7 +302,7 @@ static void put_zone(struct ical *ical, const struct zone *zone, const char *tzi
         return;
     }
     put(ical, definition, lib.icalproperty_new_tzid(clean(ical, tzid, false)));
-    put_observance(ical, definition, &observance); /* from 1970 to the first change */
+    put_observance(ical, definition, &observance); /* the offset from 1970 until the first change */
     for (size_t first = 0; first < zone->count; first++) {
         observance = (struct observance){.from_s = offset_before(zone, first),
                                          .to_s = zone->changes[first].offset_s};
@@ -391,7 +391,7 @@ static void put_description(struct ical *ical, icalcomponent *component, const s
     static const char label[] = "\nMoved: ";
     const char *text = clean(ical, event->description, true);
     if (moved != NULL && moved->reason[0] != '\0' && text[0] != '\0') {
-        ical->text.size--; /* the NUL */
+        ical->text.size--; /* remove the NUL, to append to the text */
         buffer_append(&ical->text, label, strlen(label));
         text_safe(&ical->text, slice_of_text(moved->reason), TEXT_ONE_LINE);
         text = finish_text(ical);

@@ -16,9 +16,10 @@
 #include "client/calendar/event.h"
 
 struct ical {
-    void *calendar;            /* icalcomponent of libical, without the events */
-    struct buffer event_lines; /* as text, which needs a tenth of the memory of components */
-    struct buffer zones;       /* each struct zone that the events use */
+    void *calendar; /* libical's icalcomponent for the calendar, without the events */
+    /* The events as text, which needs a tenth of the memory of libical's components. */
+    struct buffer event_lines;
+    struct buffer zones; /* array of struct zone: the time zones that the events use */
     struct buffer text;
     struct scope texts; /* cleared after each event and each zone */
     uint64_t remind_ms;

@@ -10,22 +10,23 @@
 
 #include "common/base/assert.h"
 
-#define ZONE_YEAR_S INT64_C(31556952) /* on average */
+#define ZONE_YEAR_S INT64_C(31556952) /* average length of a year */
 /* Two zones that agree for this long count as one. Clients send the offsets of more years than
  * this. */
 #define ZONE_AGREE_YEARS 30
 
 struct zone_change {
     int64_t at_s;
-    int32_t offset_s; /* east of UTC, from then on */
+    int32_t offset_s; /* the new offset, east of UTC */
 };
 
 struct zone {
     char name[LIMIT_ZONE_NAME_BYTES + 1];
     int64_t from_s;   /* the offsets are known from this time on */
-    int32_t offset_s; /* before the first change */
+    int32_t offset_s; /* the UTC offset before the first change */
     size_t count;
-    struct zone_change changes[2u * LIMIT_ZONE_CHANGES]; /* has room for zone_merge */
+    /* Twice the limit, so that zone_merge has space. */
+    struct zone_change changes[2u * LIMIT_ZONE_CHANGES];
 };
 
 /* Reads the zone of an answer to meeting.get. Returns false if the meeting has none. */

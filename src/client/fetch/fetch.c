@@ -110,7 +110,7 @@ static size_t check_header(char *line, size_t size, size_t count, void *context)
     bool *header_complete = context;
     size_t bytes = size * count;
     if (bytes >= 5 && memcmp(line, "HTTP/", 5) == 0) {
-        *header_complete = false; /* begins a header, also after "100 Continue" */
+        *header_complete = false; /* a status line begins a new header, also after "100 Continue" */
     } else if (bytes > 0 && (line[0] == '\r' || line[0] == '\n')) {
         *header_complete = true;
     }

@@ -26,7 +26,8 @@ static void read_more(struct mcp_lines *lines)
 {
     ASSERT(lines->end < MCP_LINES_BYTES);
     struct pollfd ready = {.fd = lines->file, .events = POLLIN};
-    (void)poll(&ready, 1, -1); /* because the client may have made the file non-blocking */
+    /* Wait here, because the client may have made the file non-blocking. */
+    (void)poll(&ready, 1, -1);
     ssize_t size = read(lines->file, lines->data + lines->end, MCP_LINES_BYTES - lines->end);
     if (size > 0) {
         lines->end += (size_t)size;

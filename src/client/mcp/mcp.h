@@ -35,18 +35,18 @@
 #include "common/base/slice.h"
 #include "common/base/assert.h"
 
-#define MCP_LINE_BYTES (1024u * 1024u)     /* the largest message */
-#define MCP_DEPTH_MAX  32u                 /* levels of nested arrays and objects */
-#define MCP_BATCH_MAX  64u                 /* messages in a batch (revision 2025-03-26) */
-#define MCP_ASKING_MAX 16u                 /* calls that wait for input (before 2026-07-28) */
-#define MCP_ROUNDS_MAX 8u                  /* requests for input in one call (before 2026-07-28) */
+#define MCP_LINE_BYTES (1024u * 1024u) /* the largest message */
+#define MCP_DEPTH_MAX  32u             /* most levels of nested arrays and objects */
+#define MCP_BATCH_MAX  64u             /* most messages in a batch (revision 2025-03-26) */
+#define MCP_ASKING_MAX 16u /* most calls that wait for input (revisions before 2026-07-28) */
+#define MCP_ROUNDS_MAX 8u  /* most requests for input in one call (before 2026-07-28) */
 #define MCP_STATE_MS   (10u * 60u * 1000u) /* how long the client may take to give input */
 
 /* One call of a tool, or one request for a prompt. */
 struct mcp_call {
     const char *name;
     const json_t *arguments;    /* an object, not checked against the schema */
-    const json_t *capabilities; /* of the client: {"elicitation": {}, ...} */
+    const json_t *capabilities; /* the client's capabilities: {"elicitation": {}, ...} */
     /* The client's responses if the tool returned MCP_NEEDS_INPUT before, or NULL. Each response is
      * an object under the key that its request has in mcp_result.requests. Responses may be
      * missing, and their contents are not checked. */

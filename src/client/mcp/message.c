@@ -83,7 +83,7 @@ static void write_errors(struct buffer *line, const struct mcp_outline *outline,
             buffer_append(line, parts[i], strlen(parts[i]));
         }
         if (!outline->is_batch) {
-            break; /* further messages in the line are not JSON */
+            break; /* a line that is no batch has one message, so answer only the first id */
         }
     }
     buffer_append(line, "", 1);

@@ -16,13 +16,13 @@ struct mcp_outline {
     /* The ids of the requests and of the responses, as the client wrote them. Each is a valid
      * string or number of JSON, followed by a NUL. Ids past the first MCP_LINE_BYTES are lost. */
     struct buffer requests, responses;
-    bool lacks_memory; /* so ids may be missing */
+    bool lacks_memory; /* memory ran out, so ids may be missing */
 
     /* The position of the scan. */
     size_t depth;
     bool in_text, is_escaped;
     struct buffer token; /* the current key or value of a message */
-    struct buffer id;    /* of the current message */
+    struct buffer id;    /* the id of the current message */
     bool token_is_id, has_method, has_outcome;
 };
 

@@ -344,7 +344,7 @@ static const char *unsupported_json(const json_error_t *error)
         return "A number is too large. Integers have at most 64 bits";
     case json_error_duplicate_key:
         return "An object has the same key twice. Send each key once";
-    default: /* jansson has no code for this error */
+    default: /* jansson has no error code for half a surrogate pair, so match its text */
         return strncmp(error->text, "invalid Unicode '", strlen("invalid Unicode '")) == 0
                    ? "A text contains half of a surrogate pair. Send whole characters"
                    : NULL;

@@ -28,7 +28,7 @@ struct mcp_request {
     const json_t *id;
     const char *method;
     const json_t *params;       /* an object */
-    const json_t *capabilities; /* of the client */
+    const json_t *capabilities; /* the client's capabilities */
     bool is_stateless;          /* uses the stateless revision 2026-07-28 */
 };
 
@@ -45,7 +45,7 @@ struct mcp_server {
     /* An array of request ids whose cancellation was found by reading ahead (mcp_server_look). */
     json_t *cancelled;
     json_t *batch;              /* the answers to the batch that is being processed, or NULL */
-    struct mcp_outline outline; /* of the line that is being received */
+    struct mcp_outline outline; /* the outline of the line that is being received */
 };
 
 /* --- message.c --- */

@@ -21,7 +21,8 @@ __attribute__((format(strftime, 4, 0))) static const char *format_clock(struct s
 {
     char text[64 + TIMEZONE_BYTES];
     const struct tm parts = timezone_clock(zone, time_ms);
-#pragma GCC diagnostic push /* the attribute lets the compiler check the formats in the callers */
+/* Safe, because the format attribute makes the compiler check the callers. */
+#pragma GCC diagnostic push
 #pragma GCC diagnostic ignored "-Wformat-nonliteral"
     size_t size = strftime(text, sizeof text, format, &parts);
 #pragma GCC diagnostic pop

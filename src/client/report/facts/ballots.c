@@ -146,7 +146,8 @@ static bool count_roll(const struct facts *facts, struct people *people, struct 
  * once. */
 static bool read_rolls(const struct facts *facts, struct people *people, struct answer polls)
 {
-    struct answer uses = compose_object(facts->scope, NULL); /* key of a roll -> polls to count */
+    /* Maps roll_key to the number of polls with that roll. */
+    struct answer uses = compose_object(facts->scope, NULL);
     answer_foreach (poll, polls, "") {
         uint64_t count = answer_u64(answer_field(uses, roll_key(poll)), "");
         compose_set(uses, PARAMS(param_number(roll_key(poll), count + 1)));

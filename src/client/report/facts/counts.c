@@ -108,7 +108,8 @@ static void add_ballot(struct counts *counts, const struct facts *facts, struct 
     if (answer_u64(event, "ballot") == 1) {
         part_at(counts, answer_u64(event, "time"))->ballots++;
     }
-    if (!counts_has_end_of(counts, poll)) { /* otherwise ballots.c counts this ballot */
+    /* The ballots of polls that ended in the period are counted by ballots.c. */
+    if (!counts_has_end_of(counts, poll)) {
         const char *key = answer_format(event, "{poll}/{member}");
         person->open += answer_field(counts->open_ballots, key).json == NULL;
         compose_set(counts->open_ballots, PARAMS(param_flag(key, true)));
@@ -123,7 +124,8 @@ static void change_task(const struct counts *counts, struct answer event)
     if (answer_is(event, "status", "done")) {
         compose_set(counts->finished, PARAMS(compose_text_at(number, event, "owner")));
     } else {
-        (void)json_object_del(counts->finished.json, number); /* it may not have been finished */
+        /* Fails harmlessly if the task was not finished. */
+        (void)json_object_del(counts->finished.json, number);
     }
 }
 

@@ -97,7 +97,7 @@ bool facts_load_proposal(const struct facts *facts, const char *id)
  * that were decided in the periods. Call this after the decisions are loaded. */
 static bool load_proposals(const struct facts *facts)
 {
-    if (!facts->has_version_4) { /* nodes of such a cluster may not know the filters */
+    if (!facts->has_version_4) { /* older nodes may not know the filters, so load all proposals */
         return load_list(facts, facts->proposals, "id", "proposal.list", NULL);
     }
     bool good = load_recent(facts, facts->proposals, "proposal.list") &&
@@ -140,7 +140,8 @@ static bool load_poll_of(const struct facts *facts, struct answer item)
     }
     struct answer poll =
         source_ask(facts->source, "poll.get", PARAMS(param_text("id", id)), .scope = item.scope);
-    /* This is possible only if the log time was set back. */
+    /* Skip a poll that ended before both periods. An item in the periods can name such a poll only
+     * if the log time was set back. */
     bool ended_before = !answer_is(poll, "state", "open") &&
                         answer_u64(poll, "closed_at") < facts->periods[PERIOD_BEFORE].since_ms;
     compose_set(facts->polls, PARAMS(param_if(!ended_before, param_json(id, poll.json))));

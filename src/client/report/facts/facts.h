@@ -17,8 +17,9 @@ struct counts {
     bool exists;         /* the cluster existed in the period */
     bool has_all_events; /* false: some events of the period were not stored */
     struct people people;
-    struct answer open_ballots; /* keys "POLL/MEMBER" of ballots in polls still open at the end */
-    struct answer finished;     /* finished tasks: number -> owner */
+    /* Set of "POLL/MEMBER" for the ballots in polls still open at the period's end. */
+    struct answer open_ballots;
+    struct answer finished; /* maps the number of each finished task to its owner */
     uint64_t decisions;
     uint64_t passed;
     uint64_t imported;  /* decisions from imported minutes */
@@ -32,13 +33,14 @@ struct counts {
     uint64_t comments;
     uint64_t tasks_added;
     struct buffer durations; /* array of uint64_t: ms from submission to decision */
+    /* The activity in each part of the period; see `zone` in struct report_period. */
     struct counts_part {
         uint64_t since_ms;
         uint64_t ballots;
         uint64_t comments;
         uint64_t proposals;
         uint64_t decisions;
-    } parts[PARTS_MAX]; /* the period in parts: see `zone` in struct report_period */
+    } parts[PARTS_MAX];
     size_t part_count;
 };
 
@@ -57,10 +59,14 @@ struct facts {
     uint64_t now_ms;       /* log time of the last entry */
     bool has_version_4;
     struct answer decisions; /* at least those of the two periods, oldest first */
-    struct answer decided;   /* id of a poll -> its decisions */
-    struct answer polls; /* id -> poll; open, or with ballots, proposals or an end in the periods */
-    struct answer proposals; /* id -> proposal; underway, or submitted or decided in the periods */
-    struct answer tasks;     /* unfinished tasks, by deadline */
+    struct answer decided;   /* maps a poll's id to its decisions */
+    /* Maps ids to the polls that are open, or that had ballots, proposals or their end in the two
+     * periods. */
+    struct answer polls;
+    /* Maps ids to the proposals that are underway, or were submitted or decided in the two
+     * periods. */
+    struct answer proposals;
+    struct answer tasks; /* unfinished tasks, by deadline */
     struct counts periods[PERIODS];
 };
 

@@ -11,7 +11,7 @@
 struct person {
     /* These three fields count only polls that closed in the period. */
     uint32_t ballots;
-    uint32_t of;      /* polls with the member on the roll */
+    uint32_t of;      /* number of polls that had the member on the roll */
     uint32_t reasons; /* ballots with a reason */
     /* The remaining fields count the whole period. */
     uint32_t open; /* ballots in polls that were still open at the end of the period */
@@ -23,12 +23,12 @@ struct person {
 
 /* A table of persons by member id. */
 struct people {
-    json_t *places; /* id -> place in `list` */
+    json_t *places; /* maps a member's id to the index in `list` */
     struct person *list;
     size_t count;
     size_t capacity;
     bool no_memory;
-    struct person spare; /* people_get returns it if there is no memory */
+    struct person spare; /* a dummy that people_get returns if memory runs out */
 };
 
 bool people_open(struct people *people) MUST_USE;

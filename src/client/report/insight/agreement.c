@@ -156,7 +156,8 @@ static uint64_t chance_of_pair(const struct pairs *pairs, size_t first, size_t s
     const uint32_t *a = pairs->answers + first * questions;
     const uint32_t *b = pairs->answers + second * questions;
     size_t count = 0;
-    if (pairs->row_count > 2 && !is_high(agreement)) { /* saves the exact test */
+    /* A low agreement cannot be significant, so skip the costly exact test. */
+    if (pairs->row_count > 2 && !is_high(agreement)) {
         return CHANCE_ONE;
     }
     for (size_t i = 0; i < questions; i++) {

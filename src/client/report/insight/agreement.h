@@ -24,8 +24,8 @@ uint64_t agreement_average(const struct agreement *agreement);
 
 /* Limits for comparing all pairs. Beyond them, only the members with the most answers are
  * compared. */
-#define AGREEMENT_MEMBERS_MAX 1000u      /* members that are compared with each other */
-#define AGREEMENT_STEPS_MAX   200000000u /* pairs times questions */
+#define AGREEMENT_MEMBERS_MAX 1000u      /* most members that are compared with each other */
+#define AGREEMENT_STEPS_MAX   200000000u /* limit of the number of pairs times questions */
 #define AGREEMENT_PAIRS_SHOWN 20u
 #define AGREEMENT_GROUP_MIN   3u
 

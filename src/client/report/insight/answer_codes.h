@@ -27,11 +27,11 @@ enum answer_code {
 struct answer_codes {
     json_t *question; /* id of the question */
     json_t *options;  /* ids of its options in the listed order; NULL: it has none */
-    json_t *numbers;  /* text of an answer that chooses between options -> its code */
+    json_t *numbers;  /* maps the text of an answer with options to its code */
     json_t *texts;    /* these texts in the order of their codes */
     bool ranks;       /* the answers are rankings */
-    bool drops_last;  /* options that a ballot does not rank are last, as if it ranked them there */
-    bool failed;      /* memory ran out */
+    bool drops_last; /* unranked options count as last, so a ranking's last place can be left out */
+    bool failed;     /* memory ran out */
 };
 
 /* Begins to number the answers to a question. `tally` is its tally (docs/reference/PROTOCOL.md).

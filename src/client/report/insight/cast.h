@@ -5,9 +5,9 @@
 
 #include "client/report/insight/past.h"
 
-/* Limits the time of a search in the log. */
-#define CAST_REPLACED_MAX 200u    /* replaced ballots that are read */
-#define CAST_EVENTS_MAX   100000u /* events that are read to find them */
+/* These limits bound the time of a search in the log. */
+#define CAST_REPLACED_MAX 200u    /* most replaced ballots that are read */
+#define CAST_EVENTS_MAX   100000u /* most events that are read to find them */
 
 struct cast {
     /* Ballots as in poll_ballots.h, in the order of the log. `ballot` counts the ballots of a

@@ -89,7 +89,8 @@ static uint64_t count_question(const struct cast *cast, struct answer tally, str
 {
     struct count count = {.cast = cast, .items = items};
     struct scope work = {.parent = items.scope};
-    struct answer latest = compose_object(&work, NULL); /* member -> number of the ballot */
+    /* Maps a member to the index of their latest ballot so far. */
+    struct answer latest = compose_object(&work, NULL);
     if (read_answers(&count, &work, tally)) {
         answer_foreach (ballot, cast->ballots, "") {
             const char *member = answer_text(ballot, "member");

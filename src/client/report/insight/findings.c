@@ -13,7 +13,7 @@ struct writer {
     struct answer insight;
     const char *poll;   /* id of the poll */
     struct answer list; /* the findings */
-    uint64_t more;      /* facts that did not become findings */
+    uint64_t more;      /* number of facts left out, beyond FINDINGS_OF_KIND */
 };
 
 /* Adds a finding with one or two commands that show its data. `second` is NULL if there is only
@@ -196,7 +196,8 @@ static void add_copies(const struct writer *writer, struct answer first)
 
 static void add_reasons(struct writer *writer)
 {
-    struct answer originals = compose_object(writer->scope, NULL); /* keys "question/member" */
+    /* Set of the original reasons seen so far, as "question/member". */
+    struct answer originals = compose_object(writer->scope, NULL);
     answer_foreach (item, writer->insight, "reasons.items") {
         struct scope round = {.parent = writer->scope};
         const char *key = answer_format(answer_borrow(&round, item.json), "{question}/{of}");

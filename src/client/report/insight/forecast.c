@@ -198,7 +198,8 @@ struct answer forecast_make(const struct past *past, struct source *source)
 bool forecast_add(struct answer polls, struct source *source)
 {
     ASSERT(source != NULL);
-    struct scope earlier = {.parent = polls.scope}; /* the same for all open polls */
+    /* Owns the earlier polls, which are read once for all open polls. */
+    struct scope earlier = {.parent = polls.scope};
     struct past past;
     bool good = true;
     for (size_t i = 0; good && i < answer_count(polls, "") && i < FORECAST_OPEN_MAX; i++) {

@@ -22,7 +22,7 @@ typedef __int128 wide;
 
 /* Sums over a set of answers. With them, `differences` does not have to compare all pairs. */
 struct sums {
-    wide count;                     /* answers */
+    wide count;                     /* number of answers */
     wide scores;                    /* sum of the scores */
     wide squares;                   /* sum of their squares */
     uint64_t codes[ANSWER_OPTIONS]; /* how often each answer was given */

@@ -5,8 +5,8 @@
 #include "client/report/report.h"
 
 /* Reading earlier polls stops when either limit is reached. */
-#define PAST_POLLS_MAX   20u    /* earlier polls */
-#define PAST_BALLOTS_MAX 20000u /* their ballots */
+#define PAST_POLLS_MAX   20u    /* most earlier polls */
+#define PAST_BALLOTS_MAX 20000u /* most ballots in all earlier polls together */
 
 struct past_poll {
     struct answer poll;    /* the answer to poll.get, which has the questions */

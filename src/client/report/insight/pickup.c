@@ -13,9 +13,9 @@ struct aim {
 
 /* The numbers of members in a poll at a moment. */
 struct view {
-    uint64_t voted; /* had voted */
-    uint64_t later; /* voted later */
-    uint64_t left;  /* had not voted yet, including those who voted later */
+    uint64_t voted; /* members who had voted by then */
+    uint64_t later; /* members who voted later */
+    uint64_t left;  /* members who had not voted yet, including `later` */
 };
 
 /* Returns a * b / c, rounded to the nearest number. */
@@ -157,7 +157,8 @@ static bool forecast(const struct aim *aim, const struct pickup_poll *poll, stru
     }
     qsort(values, count, sizeof values[0], compare_numbers);
     qsort(guesses, count, sizeof guesses[0], compare_numbers);
-    size_t outside = count < PICKUP_TRIMMED ? 0 : 1; /* values on each side of the interval */
+    /* How many values the interval leaves out on each side. */
+    size_t outside = count < PICKUP_TRIMMED ? 0 : 1;
     range->from = values[outside];
     range->likely = values[(count - 1) / 2];
     range->to = values[count - 1 - outside];

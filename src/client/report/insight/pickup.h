@@ -35,12 +35,14 @@
 
 /* A moment is a time within a poll, as a share of its planned length: 0 is the opening, and
  * PICKUP_END the planned end. */
-#define PICKUP_END   1000000u
-#define PICKUP_NEVER (PICKUP_END + 1u) /* not reached before the end */
+#define PICKUP_END 1000000u
+/* The moment of something that does not happen before the end. */
+#define PICKUP_NEVER (PICKUP_END + 1u)
 
-#define PICKUP_POLLS_MAX 21u /* the open poll and the earlier ones */
-#define PICKUP_LEAST     5u  /* minimum of earlier polls for a forecast, and of its tests */
-#define PICKUP_TRIMMED   15u /* from this many values on, the interval omits the extremes */
+#define PICKUP_POLLS_MAX 21u /* most polls: the open one and the earlier ones */
+/* A forecast needs at least this many earlier polls, and as many tests. */
+#define PICKUP_LEAST   5u
+#define PICKUP_TRIMMED 15u /* from this many values on, the interval omits the extremes */
 
 struct pickup_vote {
     uint32_t moment;
@@ -64,11 +66,13 @@ enum pickup_reason {
 
 struct pickup {
     enum pickup_reason reason;
-    uint64_t from, likely, to; /* interval and median: members or moments; valid if PICKUP_SHOWN */
-    uint32_t checked;          /* tests: earlier polls for which the same forecast was made */
-    uint32_t right;            /* tests whose outcome was in the interval */
-    uint64_t error;            /* sum of the absolute errors of the forecast in all tests */
-    uint64_t guess_error;      /* sum of the absolute errors of the simple guess */
+    /* The prediction interval and its median: numbers of members, or moments. Valid only with
+     * PICKUP_SHOWN. */
+    uint64_t from, likely, to;
+    uint32_t checked;     /* tests: earlier polls for which the same forecast was made */
+    uint32_t right;       /* tests whose outcome was in the interval */
+    uint64_t error;       /* sum of the absolute errors of the forecast in all tests */
+    uint64_t guess_error; /* sum of the absolute errors of the simple guess */
 };
 
 /* Forecasts how many members will have voted at the end of polls[0], which is at the moment `now`.

@@ -26,8 +26,8 @@ struct votes_question {
 };
 
 struct votes {
-    json_t *texts;  /* array of the ids in `questions` */
-    json_t *places; /* member id -> number, in the order of their first ballots */
+    json_t *texts;  /* array that owns the ids to which `questions` point */
+    json_t *places; /* maps a member's id to its number; numbered in order of first ballots */
     struct votes_question *questions;
     size_t count;
     size_t capacity;

@@ -65,7 +65,8 @@ void chart_outcomes(struct layout *layout)
     unsigned rows = 0;
     struct builder text = builder_begin(layout->scope);
     answer_foreach (decision, layout->report, "decided") {
-        if (answer_has(decision, "imported")) { /* not decided in this period */
+        /* Imported decisions were made before this period. */
+        if (answer_has(decision, "imported")) {
             continue;
         }
         for (size_t j = 0; j < COUNT(outcomes); j++) {

@@ -78,7 +78,7 @@ static const char *github_escape(const char *start, const char *at)
     case '@':
         return at > start && !follows_space && at[strcspn(at, ". ")] == '.' ? "<span>@</span>"
                                                                             : NULL;
-    case '$': /* escape it only where it could end a formula */
+    case '$': /* escape "$" only where it could end a formula */
         return !follows_space && !isdigit((unsigned char)at[1]) ? "<span>$</span>" : NULL;
     default:
         return NULL;
@@ -122,7 +122,8 @@ static bool split_text(cmark_node *node)
 void escape_document(struct buffer *out, cmark_node *document)
 {
     bool has_memory = true;
-    cmark_consolidate_text_nodes(document); /* because an address may span several nodes */
+    /* Join text nodes first, because an address may span several. */
+    cmark_consolidate_text_nodes(document);
     cmark_iter *iter = cmark_iter_new(document);
     while (has_memory && cmark_iter_next(iter) != CMARK_EVENT_DONE) {
         cmark_node *node = cmark_iter_get_node(iter);

@@ -5,7 +5,9 @@
 #include "client/report/report.h"
 #include "client/report/label.h"
 
-#define SUMMARY_LATE 2u /* index of the sentence about what is late */
+/* Index of the sentence about overdue items among the five sentences of a report's summary
+ * (summary.h). */
+#define SUMMARY_LATE 2u
 
 /* Writes `text` escaped, between the HTML in `start` and `end`. */
 static void put_element(struct layout *layout, const char *start, const char *text, const char *end)
@@ -54,7 +56,7 @@ static void write_figures(struct layout *layout)
     }
 }
 
-/* Writes the summary. Its sentence about what is late links to the alerts. */
+/* Writes the summary. Its sentence about overdue items links to the alerts. */
 static void write_summary(struct layout *layout, struct answer sentences)
 {
     bool has_alerts = answer_count(layout->report, "alerts") > 0;

@@ -69,7 +69,7 @@ struct layout_form {
 
 struct layout {
     const struct layout_form *form;
-    struct scope *scope; /* that of `report`; owns the texts until the report is written */
+    struct scope *scope; /* the scope of `report`; owns the texts until the report is written */
     struct answer report;
     const char *zone; /* the report's time zone (timezone.h) */
     struct buffer *out;

@@ -24,7 +24,8 @@ void layout_put(struct layout *layout, const char *text)
 
 void layout_format(struct layout *layout, const char *format, ...)
 {
-    struct scope part = {.parent = layout->scope}; /* a chart has a part for each decision */
+    /* Freed at once, because a chart calls this for every decision. */
+    struct scope part = {.parent = layout->scope};
     va_list arguments;
     va_start(arguments, format);
     layout_put(layout, scope_vformat(&part, format, arguments));

@@ -6,7 +6,7 @@
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
-#define NAMED 3u /* members who are named; the others are counted */
+#define NAMED 3u /* most members named in a line; the others are only counted */
 
 /* Adds a copied reason to the group of copies of the same reason. A group is {poll, question, of:
  * author of the original, members: authors of the copies, percent: the lowest similarity}. */

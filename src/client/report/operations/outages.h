@@ -10,7 +10,7 @@
 
 struct outage {
     char node[OUTAGE_NODE_BYTES]; /* "" for the whole cluster */
-    uint64_t from_ms, last_ms;    /* the latest outage */
+    uint64_t from_ms, last_ms;    /* first and last sample of the latest outage */
     uint64_t longest_ms, longest_from_ms;
 };
 

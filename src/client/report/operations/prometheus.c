@@ -11,10 +11,10 @@
 #include "client/answer/params.h"
 
 #define URL_BYTES_MAX 511u
-#define JOB_BYTES_MAX 126u /* with its escapes */
+#define JOB_BYTES_MAX 126u /* limit of a job's name after escaping */
 #define FORM_BYTES    32768u
 #define TIMEOUT_MS    120000u /* Prometheus servers end a query after this time by default */
-#define STEPS_MAX     10000u  /* times in one request; servers allow 11,000 */
+#define STEPS_MAX     10000u  /* most time steps in one range query; servers allow 11,000 */
 
 bool prometheus_fail(struct prometheus *server, const char *format, ...)
 {

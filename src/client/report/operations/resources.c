@@ -4,11 +4,11 @@
 
 #include "client/report/operations/thresholds.h"
 
-#define RESOURCES_MOST 850 /* per mille */
+#define RESOURCES_MOST 850 /* using more of a resource than this, in per mille, causes an alert */
 
 static const struct resource {
     const char *name;
-    const char *used; /* query for the used share */
+    const char *used; /* PromQL query for the share of the resource that is in use */
 } resources[] = {
     {"disk", "1 - conclave_disk_free_bytes{$job} / (conclave_disk_size_bytes{$job} > 0)"},
     {"memory", "process_resident_memory_bytes{$job} / (conclave_memory_limit_bytes{$job} > 0)"},

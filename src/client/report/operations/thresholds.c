@@ -8,7 +8,8 @@
 #define STEP_MS   15000u  /* the scrape interval in cluster/prometheus */
 #define OUTAGE_MS 300000u /* outages that are longer than this cause an alert */
 
-/* Thresholds in thousandths. */
+/* Alert thresholds in thousandths: the share of failed requests, and how much slower commands may
+ * be than in the previous period. */
 #define FAILURES_MOST 50
 #define SLOWER_MOST   500
 

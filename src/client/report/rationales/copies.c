@@ -11,7 +11,7 @@ bool copies_find(const json_t *ballots, const char *question, copies_found *foun
     size_t count = json_array_size(ballots);
     size_t added = 0;
     struct quality_texts *texts = quality_texts_new();
-    /* The positions of the ballots with a reason, by the number of the reason in `texts`. */
+    /* For each reason in `texts`, the index of its ballot. */
     size_t *places = memory_allocate((count + 1) * sizeof *places);
     bool good = texts != NULL && places != NULL;
     for (size_t i = 0; good && i < count; i++) {

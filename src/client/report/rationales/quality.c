@@ -8,9 +8,10 @@
 #include "client/report/rationales/terms.h"
 #include "client/report/rationales/words.h"
 
-#define PHRASE_WORDS     3u
-#define RUN_FREE         3u /* this many equal characters in a row are not padding: "..." */
-#define SAME_SECTION_MIN 3u /* shorter sections may be equal: "Risk: none. Cost: none." */
+#define PHRASE_WORDS 3u
+#define RUN_FREE     3u /* this many equal characters in a row are not padding: "..." */
+/* Sections with fewer words may be equal: "Risk: none. Cost: none." */
+#define SAME_SECTION_MIN 3u
 
 /* A set of hashes. All words of a rationale fit, because it has at most LIMIT_RATIONALE_BYTES. Of a
  * longer text, only the first SET_MAX hashes count. */

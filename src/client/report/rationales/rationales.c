@@ -22,7 +22,8 @@ struct marks {
 /* The rationales that answer one question. */
 struct answers {
     struct rationales *rationales;
-    struct answer decision; /* on the question; its scope ends with the question */
+    /* The decision on the question; its scope is cleared after the question. */
+    struct answer decision;
     const char *question;
     const json_t *ballots;
     struct marks *marks; /* one for each ballot */
@@ -114,7 +115,7 @@ static bool has_reasons(const struct answers *answers)
 static bool add_question(struct answers *answers, struct source *source)
 {
     if (!has_reasons(answers)) {
-        return true; /* saves the query for the proposal */
+        return true; /* nothing to measure, so skip the query for the proposal */
     }
     struct answer tally = answer_at(answers->decision, "tally");
     const char *about = read_subject(answers->rationales, source, tally);

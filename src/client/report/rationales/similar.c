@@ -28,11 +28,12 @@
 
 struct sketch {
     uint64_t hashes[2 * SKETCH_MAX]; /* the smallest hashes, sorted, without duplicates */
-    uint32_t count;                  /* SKETCH_MAX at most, so the second half is free */
+    /* At most SKETCH_MAX after reduce; the second half of `hashes` collects new ones. */
+    uint32_t count;
 };
 
 struct text {
-    size_t first; /* index of its first hash */
+    size_t first; /* index of the text's first hash in quality_texts.hashes */
     uint32_t count;
 };
 
@@ -86,9 +87,10 @@ static void make_sketch(struct slice text, struct sketch *sketch)
     struct words words = {text};
     struct word word;
     uint64_t before = 0;
-    uint64_t limit = UINT64_MAX;          /* larger hashes cannot be in the sketch */
-    uint64_t recent[RECENT_HASHES] = {0}; /* skips most repetitions before sorting */
-    uint64_t halves = 0;                  /* length: 2 for a word, 1 for a pair of characters */
+    uint64_t limit = UINT64_MAX; /* larger hashes cannot be in the sketch */
+    /* Small cache of recent shingles, to drop most duplicates before sorting. */
+    uint64_t recent[RECENT_HASHES] = {0};
+    uint64_t halves = 0; /* length in half words: 2 for a word, 1 for a pair of characters */
     sketch->count = 0;
     while (words_next(&words, &word)) {
         uint64_t hash = word_hash(&word);

@@ -10,7 +10,7 @@
 #define LANGUAGE_WORDS 100u /* how many words are read to find the language */
 
 struct quality_terms {
-    struct buffer stems; /* hashes, sorted */
+    struct buffer stems; /* sorted hashes of the terms' stems (word_stem) */
     uint32_t languages;
 };
 

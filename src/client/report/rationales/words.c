@@ -9,7 +9,7 @@
 #include "common/codec/utf8.h"
 
 #define STEM_LETTERS        5u
-#define DECOMPOSITION_MAX   32 /* the longest one in Unicode has 18 characters */
+#define DECOMPOSITION_MAX   32 /* Unicode's longest decomposition has 18 characters */
 #define CHARACTER_BYTES_MAX 4u
 
 /* Blocks of Unicode in which characters are read in pairs. */
@@ -103,7 +103,7 @@ static void append_folded(struct word *word, uint32_t code)
     utf8proc_int32_t parts[DECOMPOSITION_MAX];
     int boundary = 0;
     enum word_script script;
-    /* Korean syllables would be split into their letters. */
+    /* Do not decompose Korean syllables, which would split them into their letters. */
     utf8proc_ssize_t count =
         is_paired(code, &script) && script == WORD_HANGUL
             ? 0

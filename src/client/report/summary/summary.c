@@ -38,7 +38,7 @@ static const char *describe_late(const struct facts *facts, struct answer report
     }
     struct builder text = builder_begin(facts->scope);
     bool is_past = facts->period->until_ms <= facts->now_ms;
-    if (is_past) { /* give the date, because lateness is measured now, after the period */
+    if (is_past) { /* say "As of DATE", because lateness is measured now, not in the period */
         builder_format(&text, "As of %s, ",
                        label_long_day(facts->scope, facts->period->zone, facts->now_ms));
     }
