@@ -35,8 +35,8 @@ static inline struct answer answer_borrow(struct scope *scope, const json_t *jso
 /* Returns an answer for a new JSON value. The scope then owns the reference (scope_json). */
 struct answer answer_own(struct scope *scope, json_t *json);
 
-/* Returns the same value in another scope, for example to keep an item after the end of its
- * page. */
+/* Returns the same value in another scope, for example to keep an item of a list after the pager
+ * has released its page. */
 struct answer answer_keep(struct scope *scope, struct answer answer) MUST_USE;
 
 struct answer answer_at(struct answer answer, const char *path);
@@ -58,7 +58,8 @@ bool answer_contains(struct answer answer, const char *path, const char *text);
 
 const char *answer_format(struct answer answer, const char *template) MUST_USE;
 
-/* Runs the next statement for each item of the array at `path`. `ITEM_index` counts from 0. */
+/* Runs the next statement for each item of the array at `path`. If `item_` is `poll`, the variable
+ * `poll_index` has the item's index, from 0. */
 #define answer_foreach(item_, answer_, path_)                                            \
     for (struct answer item_##_array = answer_at(answer_, path_), item_ = item_##_array; \
          item_##_array.json != NULL; item_##_array.json = NULL)                          \

@@ -1,6 +1,6 @@
 /* Writes the bodies of commands and the params of queries, as packed maps.
  *
- * The header of a MessagePack map has the number of its pairs. Optional fields make this number
+ * The header of a MessagePack map has the number of its pairs. With optional fields this number is
  * known only at the end, so the pairs are collected first. */
 #ifndef CONCLAVE_BODY_H
 #define CONCLAVE_BODY_H

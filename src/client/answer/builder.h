@@ -15,7 +15,7 @@ struct builder {
     struct scope *scope;
     const char *text; /* the text so far; never NULL */
     size_t size;      /* in bytes, without the final NUL */
-    char *memory;     /* NULL as long as the text is "" */
+    char *memory;     /* the buffer that holds `text`; NULL while the text is "" */
     size_t capacity;
 };
 

@@ -64,7 +64,7 @@ static struct param after_param(const struct pager *pager, const char *after)
 static void read_page(struct pager *pager)
 {
     struct source_query query = pager->query;
-    struct body params; /* written first, because `after` may point into the current page */
+    struct body params; /* built before the page is released, because `after` may point into it */
     uint64_t limit = pager->wanted < pager->page_items ? pager->wanted : pager->page_items;
     body_copy(&params, pager->params);
     if (pager->from > 0) {

@@ -19,26 +19,31 @@
 
 struct pager {
     /* The caller may change these fields before a page is read. */
-    const char *after;   /* where the next page begins; NULL: at the start of the list */
-    uint64_t wanted;     /* limit for the items still to be read, or PAGER_ALL */
-    uint64_t page_items; /* next page's limit; reset to LIMIT_PAGE_ITEMS after each page */
-    struct body *params; /* without `after` and `limit`; NULL if memory ran out */
-    struct param start;  /* a param that only the first page has, such as `since` of event.list */
-    bool is_last;        /* no page follows the current one */
+    const char *after; /* where the next page begins; NULL: at the start of the list */
+    uint64_t wanted;   /* how many more items to read at most, or PAGER_ALL */
+    /* most items in the next page; reset to LIMIT_PAGE_ITEMS after each page */
+    uint64_t page_items;
+    /* the query's params, without `after` and `limit`; NULL if memory ran out */
+    struct body *params;
+    struct param start; /* a param that only the first page has, such as `since` of event.list */
+    bool is_last;       /* no page follows the current one */
 
     struct answer page;      /* the current page, with its `items` */
-    size_t next_item;        /* position of pager_next_item in the current page */
+    size_t next_item;        /* index in `page` of the item that pager_next_item returns next */
     enum conclave_code code; /* the reason why the list ended early, or OK */
 
     struct source *source;
     struct source_query query;
     const char *cursor;
-    uint64_t from, position; /* where the next page of events or entries begins; 0: at the start */
+    /* For events and log entries: the log index, and the position within that entry, at which the
+     * next page begins. 0: at the start of the list. */
+    uint64_t from, position;
 };
 
-/* Prepares to read a list. A page begins after the field `cursor` of the previous page's last item.
- * If a page has a log index and a position in `next`, as in event.list, the next page begins there
- * instead. `cursor` is NULL for log.read, whose items are numbered without gaps (pager_seek).
+/* Prepares to read a list. `cursor` names the field of a page's last item whose value is sent as
+ * `after` for the next page. If a page has a log index and a position in `next`, as in event.list,
+ * the next page begins there instead. `cursor` is NULL for log.read, whose items are numbered
+ * without gaps (pager_seek).
  *
  * The other arguments are those of source_ask. Copies the params. With `.packed`, the caller uses
  * pager_next instead of pager_next_item. */

@@ -11,8 +11,8 @@ const char *phrase_number(struct scope *scope, uint64_t number) MUST_USE;
 const char *phrase_count(struct scope *scope, uint64_t count, const char *one, const char *many)
     MUST_USE;
 
-/* Returns votes that are given in units of 1/100,000 vote, as an stv count has them: "5.33331", or
- * "12" for whole votes. */
+/* Formats a number of votes that is given in units of 1/100,000 vote, as in a count by single
+ * transferable vote (stv): "5.33331", or "12" for whole votes. */
 #define PHRASE_VOTE_UNITS UINT64_C(100000)
 const char *phrase_units(struct scope *scope, uint64_t units) MUST_USE;
 

@@ -13,11 +13,11 @@
 #include "common/base/memory.h"
 #include "common/codec/text.h"
 
-#define SHORT_TEXT_BYTES 256u /* most texts fit, and are formatted only once */
+#define SHORT_TEXT_BYTES 256u /* texts that fit into this size are formatted only once */
 
 struct scope_block {
     struct scope_block *older;
-    void (*release)(void *data); /* NULL: the block has only its own bytes */
+    void (*release)(void *data); /* frees `data`; NULL: the block owns only its own bytes */
     void *data;
     alignas(max_align_t) char bytes[];
 };

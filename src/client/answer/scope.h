@@ -18,7 +18,7 @@ struct scope_block;
 
 struct scope {
     struct scope_block *newest;
-    struct scope *parent; /* inherits `failed` from this scope; NULL: none */
+    struct scope *parent; /* the scope that is also marked `failed` if this one is; NULL: none */
     bool failed;          /* memory ran out; scope_clear does not reset it */
 };
 

@@ -23,7 +23,8 @@ static json_t *split_page(const struct source_query *query, struct slice bytes)
         {"items", CODEC_ARRAY, true, offsetof(struct page, items), 0, 0},
         {"more", CODEC_BOOL, true, offsetof(struct page, more), 0, 0}};
     struct codec_error error;
-    /* The tree points into a copy, because the next query overwrites `bytes`. */
+    /* Decode a copy of `bytes`, because the decoded tree points into its input, and the next query
+     * overwrites `bytes`. */
     struct slice copy = slice_of(scope_copy(query->scope, bytes), bytes.size);
     struct codec_tree *tree =
         scope_own(query->scope, scope_allocate(query->scope, 1, sizeof *tree), close_tree);

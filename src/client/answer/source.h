@@ -26,10 +26,10 @@ struct source {
     struct scope *scope;     /* owns the answers */
     bool is_stale;           /* any node may answer from its own state, as with --stale */
     enum conclave_code code; /* the result of the last query */
-    /* Makes the log index of the first answer the `since_index` of all later queries, so that work
-     * with many queries asks the leader only once. */
+    /* If set, the log index of the first answer becomes the `since_index` of all later queries, so
+     * that a series of queries needs the leader only once. */
     bool follows_first;
-    uint64_t first_index; /* 0 until there is such an answer */
+    uint64_t first_index; /* the log index of that first answer; 0 until it has arrived */
 };
 
 /* The items of a page as MessagePack maps, for lists that are too long to convert to JSON. They
@@ -47,10 +47,11 @@ struct source_query {
     /* The log index of an earlier answer, or 0. A node that has applied the log up to there may
      * answer without asking the leader, because its answer is not older than the earlier one. */
     uint64_t since_index;
-    /* Gets the items of a page, whose own `items` are then empty. NULL: converts them to JSON. */
+    /* If not NULL, receives the page's items as MessagePack, and `items` in the JSON answer stays
+     * empty. If NULL, the items are converted to JSON. */
     struct source_packed *packed;
     bool is_fresh;        /* ignores `is_stale` of the source */
-    bool is_quiet;        /* reports no failure, so the caller handles `code` */
+    bool is_quiet;        /* does not report failures; the caller checks `source->code` */
     bool may_be_missing;  /* does not report CONCLAVE_NOT_FOUND */
     bool may_be_archived; /* does not report CONCLAVE_ARCHIVED */
 };

@@ -16,23 +16,25 @@
 
 struct history {
     struct history_options options;
-    char root[ROOT_BYTES]; /* "": none */
+    char root[ROOT_BYTES]; /* as in struct history_options; "": nothing is stored */
     pthread_mutex_t lock;  /* protects the fields below */
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
-    struct known remembered;   /* of the cluster that was checked last */
-    const char *contradiction; /* found since the last successful check; NULL: none */
-    struct scope scope;        /* owns `contradiction` */
+    struct known remembered; /* the newest known checkpoint of the cluster `cluster_id` */
+    /* the message about a fork found since the last successful check; NULL: none */
+    const char *contradiction;
+    struct scope scope; /* owns `contradiction` */
 };
 
-/* One check of a node. */
+/* The state of one check of a node's tree against the known checkpoints. */
 struct check {
     struct history *history;
     struct client_probe *probe;
     struct known_cluster cluster;
     struct known remembered, receipt; /* checkpoints that the node's tree must extend */
     struct node_tree tree;
-    struct known now;                 /* the node's checkpoint, if it was needed */
-    const struct known *contradicted; /* NULL: none */
+    struct known now; /* the node's checkpoint, if it was needed */
+    /* the known checkpoint that the node contradicts; NULL: none */
+    const struct known *contradicted;
 };
 
 static bool is_about(const struct history *history, const struct known_cluster *cluster)
@@ -115,7 +117,7 @@ static const char *record_fork(struct check *check)
                                        sentence, check->cluster.directory, strerror(errno));
 }
 
-/* Reports the fork, in a few words if memory runs out. */
+/* Refuses the command because of the fork. Uses a short fixed message if memory runs out. */
 static enum conclave_code refuse(struct check *check)
 {
     struct history *history = check->history;

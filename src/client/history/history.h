@@ -8,10 +8,10 @@
  * The happy path is: `hello` names the cluster -> get the node's checkpoint if it is newer -> the
  * node proves that its tree continues the remembered checkpoint, and that of the newest stored
  * receipt -> remember the node's checkpoint. These reads are stale, so they need no leader. If the
- * proof fails, a linearizable read decides, because the node may lag. If it fails again, the
- * evidence is stored, and the node gets no command. A node that refuses these reads for good, for
- * example to a stranger, cannot be checked, and gets the command.
- */
+ * proof fails, the node may only be lagging, so the check is repeated after a linearizable read. If
+ * it fails again, the evidence is stored, and the command is not sent to the node. A node that
+ * permanently refuses these reads, for example to a non-member, cannot be checked, and the command
+ * is sent anyway. */
 #ifndef HISTORY_HISTORY_H
 #define HISTORY_HISTORY_H
 
@@ -20,7 +20,9 @@
 #include "common/base/assert.h"
 
 struct history_options {
-    const char *root; /* parent of a directory for each cluster; copied. NULL: nothing is stored */
+    /* The directory that has a subdirectory for each cluster. The text is copied. NULL: nothing is
+     * stored. */
+    const char *root;
     const uint8_t *chair_key; /* as for audit_receipt_open_with */
     /* Reports a problem that does not stop the command. Called by the thread of the client. */
     void (*warn)(void *context, const char *message);

@@ -13,7 +13,7 @@
 #include "common/base/bounded_file.h"
 #include "common/base/whole_file.h"
 
-/* Hidden, because scripts pass all files of the directory to `conclave verify`. */
+/* A dot file, so that `*` skips it when scripts pass the directory's files to `conclave verify`. */
 #define REMEMBERED_NAME ".checkpoint"
 
 void known_init(struct known *known)
@@ -153,7 +153,8 @@ bool known_remember(const struct known *known, const struct known_cluster *clust
 {
     ASSERT(known != NULL && known->size > 0 && cluster != NULL);
     char *path = path_of(cluster, REMEMBERED_NAME);
-    /* Not synced, because the command waits for it. After a power failure the receipts remain. */
+    /* No fsync, because it would delay the user's command. If a power failure loses this file, the
+     * receipts still have checkpoints. */
     return path != NULL &&
            write_file(path, buffer_slice(&known->receipt), WHOLE_FILE_REPLACE_UNSYNCED);
 }

@@ -14,12 +14,12 @@
 
 /* A verified final checkpoint. */
 struct known {
-    uint64_t size; /* 0: none */
+    uint64_t size; /* the number of leaves in the tree; 0: there is no checkpoint */
     struct merkle_hash root;
-    struct buffer receipt; /* the text that proves it */
+    struct buffer receipt; /* the receipt that contains and proves the checkpoint */
 };
 
-/* A cluster, and the place of its files. */
+/* A cluster, and the directory of its files. */
 struct known_cluster {
     uint8_t id[AUTH_CLUSTER_ID_BYTES];
     const uint8_t *chair_key; /* as for audit_receipt_open_with */
@@ -30,7 +30,7 @@ struct known_cluster {
 void known_init(struct known *known);
 void known_close(struct known *known);
 
-/* Copies a checkpoint. `to` has none afterwards if there is no memory. */
+/* Copies a checkpoint. If memory runs out, `to` is left without a checkpoint. */
 void known_copy(struct known *to, const struct known *from);
 
 /* Verifies a receipt. Sets `known` to its checkpoint, or to none if it is not valid. */
@@ -44,8 +44,8 @@ void known_read_newest_receipt(struct known *known, const struct known_cluster *
 /* Stores the remembered checkpoint. Returns false on failure, with errno set. */
 bool known_remember(const struct known *known, const struct known_cluster *cluster) MUST_USE;
 
-/* Stores the evidence of a fork, unless there is some for `before` already. `now` may have no
- * checkpoint. Returns the path of the file, or NULL with errno set. */
+/* Stores the evidence that `now` contradicts `before`, unless an evidence file for `before` exists
+ * already. `now` may have no checkpoint. Returns the path of the file, or NULL with errno set. */
 const char *known_keep_evidence(const struct known *before, const struct known *now,
                                 const struct known_cluster *cluster, const char *sentence) MUST_USE;
 

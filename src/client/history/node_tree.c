@@ -4,10 +4,10 @@
 #include "client/answer/source.h"
 #include "common/json/convert.h"
 
-#define GENESIS_INDEX 2u /* the first entry is Raft's configuration */
+#define GENESIS_INDEX 2u /* log index of the genesis command; entry 1 is Raft's configuration */
 
-/* Sends a query. An answer that is not a map is read as an empty map, which proves nothing. If it
- * were an error, the node would count as one that cannot be checked, and get the command. */
+/* Sends a query. An answer that is not a map is treated as an empty map, which proves nothing. It
+ * must not be an error, because after an error the check is skipped and the command is sent. */
 static enum conclave_code send_query(void *probe, const char *method, struct slice params,
                                      struct slice *answer)
 {
@@ -59,7 +59,8 @@ enum conclave_code node_tree_catch_up(struct client_probe *probe)
 {
     struct scope scope = {.parent = NULL};
     struct source node = open_source(probe, &scope);
-    /* Any cheap query will do, except record.checkpoint, which never waits. */
+    /* Any cheap query will do, except record.checkpoint, which does not wait for the node to catch
+     * up. */
     (void)ask(&node, "record.proof", PARAMS(param_number("from", 1), param_number("to", 1)));
     scope_clear(&scope);
     return node.code;

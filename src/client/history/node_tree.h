@@ -10,8 +10,8 @@ enum conclave_code node_tree_cluster(struct client_probe *probe, uint8_t id[AUTH
     MUST_USE;
 
 struct node_tree {
-    uint64_t size;       /* leaves */
-    uint64_t final_size; /* leaves of the newest final checkpoint */
+    uint64_t size;       /* the number of leaves in the node's tree */
+    uint64_t final_size; /* the number of leaves that the newest final checkpoint covers */
 };
 
 enum conclave_code node_tree_sizes(struct client_probe *probe, struct node_tree *tree) MUST_USE;
@@ -19,15 +19,15 @@ enum conclave_code node_tree_sizes(struct client_probe *probe, struct node_tree 
 /* Makes a linearizable read. Later answers of the node then include all committed entries. */
 enum conclave_code node_tree_catch_up(struct client_probe *probe) MUST_USE;
 
-/* Gets the node's newest final checkpoint. `known` has none after an error, or if it is not
- * valid. */
+/* Gets the node's newest final checkpoint. `known` is left without a checkpoint after an error, or
+ * if the checkpoint is not valid. */
 enum conclave_code node_tree_checkpoint(struct client_probe *probe,
                                         const struct known_cluster *cluster, struct known *known)
     MUST_USE;
 
-/* Sets `continues` to whether the node's tree continues `before`. If the node's checkpoint `now` is
- * not smaller, the node must prove that `now` continues it. Otherwise the unsigned root that the
- * node reports is trusted. */
+/* Sets `continues` to whether the node's tree extends the checkpoint `before`. If the node's own
+ * checkpoint `now` is at least as large, the node must prove that `now` extends `before`. Otherwise
+ * the proof is checked against the unsigned root that the node reports. */
 enum conclave_code node_tree_continues(struct client_probe *probe, const struct known *before,
                                        const struct known *now, bool *continues) MUST_USE;
 

@@ -11,14 +11,15 @@
 #include "common/json/convert.h"
 
 #define ASK_MOST_MS 1000u
-/* how often the nodes are asked again during an election, or while their reports may be old */
+/* How many times, and after what pause, the nodes are asked again during an election or while their
+ * reports may be outdated. */
 #define AGAIN_LOOKS 8u
 #define AGAIN_MS    250
 #define HUNG        "timed out"
 #define FORGER      "sent forged commands"
 #define OTHERS_SAY  ", as other nodes say"
 
-#define LOG_AHEAD_MS 60000u /* a smaller difference is normal */
+#define LOG_AHEAD_MS 60000u /* log time that is ahead of the clocks by less is not reported */
 
 /* Returns the reason of a failure, short enough for a table. */
 static const char *short_reason(const struct conclave_failure *failure)
@@ -126,7 +127,7 @@ void cluster_view_look_up(struct cluster_view *view, struct conclave_client *cli
         struct cluster_node *node = view->named ? &unnamed : &view->nodes[view->node_count++];
         snprintf(node->node, sizeof node->node, "?");
         snprintf(node->address, sizeof node->address, "%s", endpoints[i]);
-        /* keep the last share of the time for the status of each node */
+        /* the + 1 reserves a share of the time for the later status requests */
         struct answer hello = ask(&scope, client, i, "hello", ask_ms(view, endpoint_count - i + 1));
         if (hello.json == NULL) {
             set_problem(node, "%s", short_reason(conclave_last_failure(client)));
@@ -261,13 +262,13 @@ static void add_leader_reasons(struct cluster_view *view)
             if (!answer_is(peer, "node", node->node)) {
                 continue;
             }
-            if (connected && reason[0] != '\0') { /* its address is wrong for clients, too */
+            if (connected && reason[0] != '\0') { /* a wrong address also affects clients */
                 set_problem(node, "%s", reason);
                 continue;
             }
-            /* Keep a problem that is already known, unless the leader sees the node call from
-             * another address. A node that has moved knows only that it has no leader, and does not
-             * answer at its old address. */
+            /* Keep the node's known problem, unless the leader sees the node connect from another
+             * address. The leader's reason is better then, because a node that has moved knows only
+             * that it has no leader, and does not answer at its old address. */
             bool says_why = node->why[0] != '\0' && strstr(reason, "calls from") == NULL;
             if (says_why || connected) {
                 continue;
@@ -301,7 +302,7 @@ bool cluster_view_clock(const struct cluster_view *view, size_t place, int64_t *
     return answer_has(known, "clock_offset_ms");
 }
 
-/* Marks the nodes that have sent forged commands to `reporter`. A node's existing problem is
+/* Marks the nodes that have sent forged commands to `reporter`. A marked node's previous problem is
  * appended to the new message. */
 static void mark_forgers(struct cluster_view *view, const struct cluster_node *reporter)
 {

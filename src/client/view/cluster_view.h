@@ -13,8 +13,8 @@
 
 #define CLUSTER_VIEW_CERTIFICATE_SOON_MS (30ull * 24u * 3600u * 1000u)
 
-/* The texts are arrays because they outlive the answers. An empty `why` means that the node is
- * healthy, so it must not depend on an allocation. */
+/* One node of the view. The texts are arrays because they outlive the nodes' answers, and because a
+ * failed allocation must not leave `why` empty, which would mean that the node is healthy. */
 struct cluster_node {
     char node[24];
     char address[LIMIT_ADDRESS_BYTES + 33];
@@ -31,15 +31,15 @@ struct cluster_view {
     char name[LIMIT_NAME_BYTES + 1];
     struct cluster_node nodes[LIMIT_ENDPOINTS];
     size_t node_count;
-    bool named; /* `nodes` has the cluster's own list, not the endpoints */
-    /* a client with the nodes as endpoints, in the same order; NULL until they were asked */
+    bool named; /* `nodes` is the list from the cluster; false: it lists the client's endpoints */
+    /* a client whose endpoints are `nodes`, in the same order; NULL until they are first asked */
     struct conclave_client *client;
     size_t up;
     size_t voters, voters_up; /* includes removed nodes that still vote */
     size_t leader;            /* index in `nodes`; SIZE_MAX: none */
-    /* True if this machine reaches the leader and a majority. Otherwise the nodes that it reaches
-     * may still have a quorum. Then `voters_up` counts the voters that they reach, and
-     * `told_leader` is the leader that they follow, or "". */
+    /* True if this machine reaches the leader and a majority of the voters. If false, the nodes
+     * that are reachable may still report a quorum. In that case `voters_up` counts the voters that
+     * those nodes reach, and `told_leader` is the id of the leader that they follow, or "". */
     bool quorum_seen;
     char told_leader[24];
     const char *health;
@@ -90,8 +90,9 @@ bool cluster_view_lag(const struct cluster_view *view, size_t place, uint64_t *l
  * that is unknown. */
 bool cluster_view_clock(const struct cluster_view *view, size_t place, int64_t *offset_ms) MUST_USE;
 
-/* Finds the next voter that was removed from the cluster's list, from `place` on, and advances
- * `place` past it. Returns the leader's information about this voter, or a missing answer. */
+/* Iterates over the nodes that were removed from the cluster's list but still vote. Searches from
+ * `place` on, and advances `place` past the node that it finds. Returns the leader's information
+ * about that node, or a missing answer at the end. */
 struct answer cluster_view_leaving(const struct cluster_view *view, size_t *place);
 
 /* Returns how far log time is ahead of the nodes' clocks, as reported by the leader, or 0 if the

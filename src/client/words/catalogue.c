@@ -144,7 +144,8 @@ static const char *check_text(struct scope *scope, const char *text, const char 
     for (const char *at = strchr(english, '{'); at != NULL && text[0] != '\0';
          at = strchr(at + 1, '{')) {
         const char *name = scope_copy(scope, slice_of(at, strcspn(at, "}") + 1));
-        if (strstr(text, name) == NULL && strcmp(name, "{count}") != 0) { /* "a day" needs none */
+        /* A translation may omit {count}, as in "a day". */
+        if (strstr(text, name) == NULL && strcmp(name, "{count}") != 0) {
             return scope_format(scope, "lacks the value %s; the English text is: %s", name,
                                 english);
         }

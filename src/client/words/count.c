@@ -71,7 +71,7 @@ uint64_t result_needed(struct answer tally)
 {
     struct answer pass = answer_at(tally, "rule.pass");
     if (answer_u64(pass, "1") == 0) {
-        return 0; /* no cluster has such a policy, but a node can send anything */
+        return 0; /* denominator 0: no valid policy has it, but the answer is not trusted */
     }
     uint64_t answered = answer_u64(tally, "scored.1") + answer_u64(tally, "carried.scored.1");
     uint64_t needed = result_least(pass, answer_u64(tally, "result.of"));
@@ -117,7 +117,7 @@ static bool has_id(const struct result_ids *ids, const char *id)
     return false;
 }
 
-/* Returns whether the id was added: it is new, and there is room. */
+/* Adds an id. Returns false if it is already in `ids`, or if `ids` is full. */
 static bool add_id(struct result_ids *ids, const char *id)
 {
     if (ids->count == RESULT_IDS_MAX || id[0] == '\0' || has_id(ids, id)) {
@@ -196,7 +196,8 @@ struct answer result_tiebreaks(struct answer tally)
     if (answer_has(tally, "tiebreaks")) {
         return answer_at(tally, "tiebreaks");
     }
-    /* Nodes of earlier releases do not say which ties matter. */
+    /* Nodes of earlier releases do not report which ties affected the result, so return all ties
+     * that a rule resolved. */
     struct answer ties = answer_own(tally.scope, json_array());
     answer_foreach (tie, tally, "result.ties") {
         if (answer_has(tie, "by") && !answer_is(tie, "by", "nobody") &&

@@ -8,7 +8,7 @@
 #include "client/answer/answer.h"
 
 #define RESULT_NONE    "none"
-#define RESULT_IDS_MAX 513u /* the options of the largest recount, and `none` */
+#define RESULT_IDS_MAX 513u /* the most options that a recount can have, plus `none` */
 
 /* The ids of options. They belong to the tally. */
 struct result_ids {
@@ -36,7 +36,7 @@ uint64_t result_voted(struct answer tally);
  * preferences. */
 uint64_t result_votes(struct answer tally, const char *id);
 
-/* Returns the part of result_votes that delegates carried. */
+/* Returns the part of result_votes that delegates cast on behalf of other members. */
 uint64_t result_carried(struct answer tally, const char *id);
 
 /* Returns the smallest whole number that reaches a share of `of`. The share is [n, d], or
@@ -52,7 +52,7 @@ uint64_t result_pair(struct answer tally, const char *first, const char *second)
 /* Returns the tie for seats that no rule resolved, if there is one. */
 struct answer result_open_tie(struct answer tally);
 
-/* Returns the ties that a rule resolved and that may have decided a seat. */
+/* Returns the ties that a tie-breaking rule resolved and that may have decided who won a seat. */
 struct answer result_tiebreaks(struct answer tally);
 
 /* Returns whether a failed question, or one of its options, reached the share needed to pass. This

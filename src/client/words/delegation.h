@@ -1,4 +1,5 @@
-/* Says which votes delegates carried, and why others were not carried. */
+/* Describes the votes that delegates cast on behalf of other members ("carried"), and why other
+ * delegations did not count. */
 #ifndef WORDS_DELEGATION_H
 #define WORDS_DELEGATION_H
 

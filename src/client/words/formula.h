@@ -13,7 +13,7 @@ struct condition {
     struct condition_part {
         const char *text; /* "4/5 >= 1/2 of heads" */
         bool holds;
-        bool good; /* counts in favour of the question */
+        bool good; /* this part counts in favour of passing the question */
     } parts[2];
     size_t part_count;
     const char *note; /* for example "yes / (yes + no)" */
@@ -26,7 +26,7 @@ const char *words_formula(struct answer policy);
  * number. */
 size_t words_conditions(struct answer tally, struct condition conditions[CONDITIONS_MAX]);
 
-/* Returns the message id that matches the policy's `base`: `decisive`, `cast` or `eligible`. */
+/* Returns one of the three message ids, depending on the policy's field `base`. */
 const char *words_by_base(struct answer policy, const char *decisive, const char *cast,
                           const char *eligible);
 

@@ -35,7 +35,7 @@ const char *words_option(struct words_question question, const char *id);
 /* Returns the names of the options in an array of ids: "fox, owl and cat". */
 const char *words_options(struct words_question question, struct answer ids);
 
-/* Returns a text of a member in quotes. `names` must not be WORDS_IDS. */
+/* Returns a text that a member wrote, in quotes. `question.names` must not be WORDS_IDS. */
 const char *words_title(struct words_question question, const char *title);
 
 #endif

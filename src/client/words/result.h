@@ -5,8 +5,8 @@
 
 #include "client/words/question.h"
 
-/* Returns a list of texts: who won and why, which ties the count met, and what to do about a tie
- * that no rule resolved. */
+/* Returns a list of texts: who won and why, which ties occurred in the count, and what to do about
+ * a tie that no rule resolved. */
 struct answer words_result(struct words_question question);
 
 /* Returns the main text of words_result: who won, or why nobody did. */

@@ -4,10 +4,10 @@
 
 #include "client/words/result.h"
 
-/* Adds why an option won a ranked count, and which options could not win. */
+/* Adds sentences on why an option won a ranked count, and on which options could not win. */
 void words_add_ranked(struct answer list, struct words_question question);
 
-/* Adds the ties that the count met, and what resolved them. */
+/* Adds the ties that occurred in the count, and how they were resolved. */
 void words_add_ties(struct answer list, struct words_question question);
 
 /* Says which options are tied for seats. Returns "" if a rule resolved all ties. */

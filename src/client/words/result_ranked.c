@@ -174,7 +174,7 @@ static bool is_ranked(struct answer tally, const char *id)
     return result_pair(tally, id, RESULT_NONE) > 0;
 }
 
-/* Says which options are out because too many voters prefer `none`. */
+/* Says which options cannot win because too many voters prefer "none of these". */
 static const char *below_none(struct words_question question, struct answer ids)
 {
     struct answer tally = question.tally;
@@ -206,7 +206,7 @@ static void add_out(struct answer list, struct words_question question)
     if (answer_count(ranked, "") > 0) {
         words_add(list, below_none(question, ranked));
     }
-    /* If nobody ranked anything, the outcome says so. */
+    /* If no option was ranked at all, the outcome already says so, and none is listed here. */
     size_t count = answer_count(unranked, "");
     if (count > 0 && count < answer_count(tally, "options")) {
         words_add(list, words_count(tally.scope, "ranked.out_unranked", count, "options",

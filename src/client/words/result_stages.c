@@ -11,8 +11,8 @@ struct stage {
     struct words_question question;
     struct scope *scope;
     struct answer now, before;
-    size_t number;  /* from 1 */
-    uint64_t quota; /* in units */
+    size_t number;  /* the number of the stage, from 1 */
+    uint64_t quota; /* in units of 1/PHRASE_VOTE_UNITS vote */
 };
 
 static uint64_t votes_of(struct answer stage, const char *id)

@@ -1,4 +1,4 @@
-/* Says which ties a count met, and what resolved them. See result.h. */
+/* Says which ties occurred in a count, and how they were resolved. See result.h. */
 #include <string.h>
 
 #include "client/words/count.h"

@@ -197,8 +197,8 @@ static const char *experts(const struct rule *rule)
 
 /* --- Ballots --- */
 
-/* Names the headings that a reason must have. A member wrote them, so agents get them as quotes in
- * another field. */
+/* Names the headings that a reason must have. Returns "" for AI agents, because a member wrote the
+ * headings: agents get them, marked as quoted text, in another field. */
 static const char *headings(const struct rule *rule)
 {
     struct answer titles = words_list(rule->scope);

@@ -101,7 +101,7 @@ static const char *waits_for_reviews(struct answer step)
                                       words_number(step, "allowed")));
 }
 
-/* Says what an active step waits for. Not for review steps. */
+/* Says what an active step waits for. The caller handles review steps itself. */
 static const char *waits_in_step(struct answer step, const char *author)
 {
     struct scope *scope = step.scope;

@@ -78,7 +78,7 @@ static struct tm local_time(uint64_t time_ms)
     return local;
 }
 
-/* Returns the number of a local day, counted from any fixed day. */
+/* Returns a serial number of the local day. Only differences between such numbers matter. */
 static int64_t day_number(struct tm local)
 {
     struct tm noon = {

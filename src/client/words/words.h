@@ -1,16 +1,17 @@
 /* Fills the messages of the catalogue (catalogue.h) with values. The other files of this folder use
- * these functions to word one fact each, for the command line, MCP, reports, notifications and
- * pages:
+ * these functions to describe one kind of fact each, for the command line, MCP, reports,
+ * notifications and pages:
  *
  *     words_say(scope, "time.due", "time", day)         "due Friday"
  *     words_count(scope, "time.days", 3)                "3 days"
  *
  * A message begins with a small letter and has no full stop, so that it fits into a field or into
  * another message. words_sentence makes a sentence of it. All texts belong to the scope. They may
- * contain titles of members, which the caller escapes.
+ * contain titles that members wrote, which the caller escapes.
  *
- * tests/process/test_translation.mjs finds ids by their quotes. So write an id as one string,
- * or as the prefix of a family that ends with a dot. */
+ * tests/process/test_translation.mjs finds the ids in use by searching the sources for string
+ * literals. So write each id as one literal, or as a literal prefix that ends with a dot (see
+ * words_id). */
 #ifndef WORDS_WORDS_H
 #define WORDS_WORDS_H
 
@@ -37,8 +38,8 @@ const char *words_id(struct scope *scope, const char *family, const char *word);
 const char *words_lookup(struct scope *scope, const char *family, const char *word,
                          const char *otherwise);
 
-/* Returns an id or a label, or "?" if it has characters that ids cannot have. So a member cannot
- * use it to inject a sentence into a text for an AI agent. */
+/* Returns `text`, an id or a label, or "?" if it has characters that ids cannot have. This keeps a
+ * member from injecting a sentence into a text for an AI agent. */
 const char *words_label(const char *text);
 
 /* Returns the number at `path`: "12,345". */
