@@ -37,7 +37,7 @@ struct args {
     struct args_value *values;
     size_t value_count;
     const char *problem; /* the error message */
-    const char *hint;    /* a correction, or "" */
+    const char *hint;    /* a suggested correction for `problem`, or "" */
     struct scope scope;  /* owns the arrays and the texts */
 };
 

@@ -38,7 +38,7 @@ static void print_with_argument(const struct output *output, const char *separat
     }
 }
 
-/* Prints the groups that are a single command without a second name. */
+/* Prints the names of the commands that have no subcommand, such as `status`. */
 static void print_single_groups(const struct output *output)
 {
     bool first = true;
@@ -122,7 +122,8 @@ static void print_bash(const struct output *output)
                  "complete -o bashdefault -o default -F _conclave conclave\n");
 }
 
-/* Prints text for single quotes, and escapes characters that _arguments and _describe interpret. */
+/* Prints text for use inside single quotes in zsh. Escapes the characters in `special`, which zsh's
+ * _arguments and _describe would interpret. */
 static void print_quoted(const struct output *output, const char *text, const char *special)
 {
     for (; *text != '\0'; text++) {
@@ -217,7 +218,7 @@ static void print_zsh(const struct output *output)
     output_print(output, OUTPUT_PLAIN, "    esac\n}\n_conclave \"$@\"\n");
 }
 
-/* Prints text for single quotes in fish. */
+/* Prints text for use inside single quotes in fish. */
 static void print_fish_text(const struct output *output, const char *text)
 {
     for (; *text != '\0'; text++) {

@@ -28,8 +28,9 @@ static uint64_t end_of_day_before(uint64_t time_ms)
     return end_of_day(end_of_day(time_ms) - 26u * HOUR_MS);
 }
 
-/* Parses `text` as until_parse does, but finds the last weekday or time of day that has begun at
- * `now_ms`, not the next one. `from_ms` must be early enough for at least one match. */
+/* Parses `text` as until_parse does, but finds the latest matching weekday or time of day up to
+ * `now_ms`, not the next one. The search starts at `from_ms`, which must be early enough for at
+ * least one match. */
 static bool parse_last(const char *text, uint64_t from_ms, uint64_t now_ms, struct until *found)
 {
     struct until next;

@@ -7,9 +7,9 @@
 
 #include "frame/cli.h"
 
-/* Parses "yesterday", and everything that until_parse accepts, as a time in the past. A weekday is
- * the last one that has begun at `now_ms`. A duration counts back from `now_ms`. A day means its
- * first millisecond if `starts` is set, else its last. */
+/* Parses "yesterday", and everything that until_parse accepts, as a time in the past. The name of a
+ * weekday means the most recent such day, which may be today. A duration counts back from `now_ms`.
+ * A day means its first millisecond if `starts` is set, else its last. */
 bool past_parse(const char *text, uint64_t now_ms, bool starts, uint64_t *time_ms) MUST_USE;
 
 /* Read an option with past_parse, at the time of this machine or at `now_ms`. Leave `time_ms`

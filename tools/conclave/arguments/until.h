@@ -17,14 +17,15 @@ enum until_kind {
     UNTIL_TIME, /* a full time: UTC unless it has an offset */
     /* a day or a time of day, in the user's time zone unless it has an offset */
     UNTIL_LOCAL_TIME,
-    UNTIL_DURATION /* a duration, counted from the opening */
+    UNTIL_DURATION /* a duration, such as from the opening of a poll */
 };
 
 struct until {
     enum until_kind kind;
     bool whole_day;   /* a day without a time of day: `ms` is its end */
     bool assumes_utc; /* a full time without an offset */
-    uint64_t ms;      /* since 1970, or the duration; ballots at exactly this time still count */
+    /* The time in ms since 1970, or the duration. Ballots at exactly this time still count. */
+    uint64_t ms;
 };
 
 /* Parses a full time (format_parse_time), a day, a time of day or a duration.
@@ -43,8 +44,8 @@ bool until_parse_duration(const char *text, uint64_t *duration_ms) MUST_USE;
  * that zone is UTC or unknown. */
 const char *until_local_time(struct scope *scope, uint64_t time_ms);
 
-/* Formats a time in UTC and, if the user's time zone is another, in that too: "2026-12-31 22:59:59Z
- * = 2026-12-31 23:59:59 +0100 (CET)". */
+/* Formats a time in UTC and, if the user's time zone is not UTC, also in that zone: "2026-12-31
+ * 22:59:59Z = 2026-12-31 23:59:59 +0100 (CET)". */
 const char *until_both_time(struct scope *scope, uint64_t time_ms);
 
 /* Returns the value of TZ if the C library does not know this time zone. The library then uses UTC
