@@ -11,7 +11,7 @@
 #include "files/repeats.h"
 #include "common/json/convert.h"
 
-/* The sets in which repeats are found. */
+/* The sets in which duplicates are detected (files/repeats.h). */
 enum set {
     SET_REQUESTS, /* ids of accepted commands */
     SET_VOTERS,   /* poll and member of each ballot */
@@ -23,7 +23,7 @@ enum set {
  * on_repeat can subtract a repeated one. */
 struct mark {
     uint8_t set;
-    uint8_t kind; /* position in `kinds` */
+    uint8_t kind; /* the command's kind, as an index in backup_counts.kinds */
     bool imported;
     uint32_t vetoes;
 };
@@ -73,7 +73,7 @@ static void on_repeat(void *context, uint64_t value)
 
 /* --- Commands --- */
 
-/* Returns the position of a kind, or the number of kinds. */
+/* Returns the index of a kind in counts->kinds, or kind_count if it is not there. */
 static size_t find_kind(const struct backup_counts *counts, const char *name)
 {
     size_t i = 0;
@@ -83,7 +83,7 @@ static size_t find_kind(const struct backup_counts *counts, const char *name)
     return i;
 }
 
-/* Returns the position of a kind, and adds the kind if it is new. */
+/* Returns the index of a kind in counts->kinds, and adds the kind if it is new. */
 static uint8_t add_kind(struct backup_counts *counts, const char *name, bool accepted)
 {
     /* Refused commands may fill only half of the table, to leave space for valid kinds. */
@@ -175,8 +175,7 @@ static void count_entry(struct counting *counting, const json_t *entry)
 static bool consume_commands(struct counting *counting, char *text, size_t *size)
 {
     static const char entry[] = "{\"schema\":\"conclave.entry.v1\"";
-    static const char list[] =
-        ",\"commands\":["; /* no string can contain this, because of its quotes */
+    static const char list[] = ",\"commands\":["; /* cannot match inside a JSON string */
     char *start = strncmp(text, entry, sizeof entry - 1) == 0 ? strstr(text, list) : NULL;
     if (start == NULL) {
         return true;
@@ -220,7 +219,8 @@ static void count_line(struct counting *counting, json_t *line)
     }
 }
 
-/* Returns false at the end of the file, after an error, and at a line that is past a limit. */
+/* Reads a line. Returns false at the end of the file, after an error, and if the line exceeds a
+ * limit. */
 static bool read_line(struct backup_counts *counts, FILE *file, uint64_t number,
                       struct buffer *bytes)
 {

@@ -10,8 +10,8 @@
 #include "common/base/assert.h"
 #include "common/json/bounds.h"
 
-/* Limits the kinds that are counted separately, because a refused command can have any text as its
- * kind. All further kinds share one counter. */
+/* The most command kinds that are counted separately. All further kinds share one counter. The
+ * limit is needed because a refused command can have any text as its kind. */
 #define BACKUP_KINDS_MAX 256u
 
 struct backup_kind {
@@ -29,14 +29,15 @@ struct backup_counts {
     uint64_t leaves;
     struct backup_kind kinds[BACKUP_KINDS_MAX]; /* in the order of their names */
     size_t kind_count;
-    /* The line at which counting stopped because it is past a limit, and why. 0: none. */
+    /* The number of the line at which counting stopped because the line exceeds a limit (0: none),
+     * and the error message. */
     uint64_t refused_line;
     char refusal[BOUNDS_PROBLEM_BYTES];
 };
 
-/* Counts the lines up to the end line, or up to the first damaged one. Returns 0 or an errno. The
- * error is that of `file` if ferror says so, and the lines before it are counted. Otherwise it is
- * that of the temporary file (files/repeats.h). */
+/* Counts the lines up to the end line, or up to the first damaged one. Returns 0 or an errno. If
+ * ferror(file) is set, the errno is from reading `file`, and the lines before the error are
+ * counted. Otherwise it is from the temporary file of files/repeats.h. */
 int backup_count(FILE *file, struct backup_counts *counts) MUST_USE;
 
 #endif

@@ -16,7 +16,8 @@
 
 /* --- The directory --- */
 
-/* Makes the name of a new directory durable. The parent may be unreadable, which is no error. */
+/* Syncs the parent of a new directory, to make its name durable. An unreadable parent is not an
+ * error. */
 static bool sync_parent(int directory)
 {
     int parent = openat(directory, "..", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
@@ -120,7 +121,7 @@ static int ask_root(struct cli *cli, uint64_t leaves, const char **root)
 static int check_leaves(struct cli *cli, const struct backup_next *next)
 {
     const char *root;
-    uint64_t index = 0; /* of the first new leaf */
+    uint64_t index = 0; /* the log entry that has the first leaf after the earlier parts */
     int status = ask_root(cli, next->leaves, &root);
     if (status == 0) {
         status = export_find_entry(cli, next->leaves, &index);

@@ -9,9 +9,9 @@ struct backup_next {
     struct backup_parts earlier;
     unsigned number;
     char path[PATH_MAX];
-    uint64_t first;  /* the part's first entry */
+    uint64_t first;  /* log index of the new part's first entry */
     uint64_t leaves; /* number of leaves in the earlier parts */
-    int lock;        /* the open directory; -1: none */
+    int lock;        /* descriptor of the locked directory; -1: none */
 };
 
 /* These functions return 0, or the exit status of an error that they have reported. */

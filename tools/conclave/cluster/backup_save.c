@@ -29,13 +29,13 @@ struct save {
     struct cli *cli;
     const char *path;
     bool incremental;
-    struct backup_next next; /* if it is incremental */
+    struct backup_next next; /* used only if `incremental` is set */
     const char *node;        /* id of the node that is read; "": unknown */
     bool from_leader;
     struct out_stream out;
     struct backup_hash hash;
     struct export export;
-    uint64_t leaves;  /* of the log up to the last entry */
+    uint64_t leaves;  /* number of leaves in the log, up to the backup's last entry */
     uint64_t time_ms; /* log time of the last entry */
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
     bool covered; /* a checkpoint covers the last entry */
@@ -45,8 +45,8 @@ struct save {
 /* --- Which node --- */
 
 /* Ranks for choosing a node, best first: followers, then the leader, then nodes that answer but are
- * not ready (as without a quorum; --stale), then the others. Within a rank the node with the newest
- * log comes first. */
+ * not ready (for example without a quorum, when only --stale works), then the others. Within a rank
+ * the node with the newest log comes first. */
 #define RANK_DOWN 3u
 static unsigned rank(const struct cluster_view *view, size_t place)
 {

@@ -198,7 +198,7 @@ static bool is_ca_file(const char *path)
     return strcmp(slash == NULL ? path : slash + 1, "ca.pem") == 0;
 }
 
-/* Renews a certificate if it is a node's or a client's. */
+/* Renews a certificate if it belongs to a node or a client. */
 static int renew_each(struct cli *cli, const char *path, void *context)
 {
     return is_ca_file(path) ? 0 : renew_file(cli, path, context);

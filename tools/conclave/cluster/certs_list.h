@@ -8,12 +8,13 @@
 
 #define CERTS_FILES_MAX 1000u
 
-/* Reads --days, or returns `otherwise` in `days`. Returns 0, or the exit status. */
+/* Sets `days` to the value of --days, or to `otherwise` without that option. Returns 0, or the exit
+ * status. */
 int certs_parse_days(struct cli *cli, unsigned otherwise, unsigned *days) MUST_USE;
 
 /* Calls `each` with the path of each file of a directory whose name ends with .pem, in the order of
- * the names, until it returns nonzero. Returns that, or the exit status of a failure. The paths
- * belong to cli->scope. */
+ * the names, until `each` returns nonzero. Returns that value, or the exit status of a failure. The
+ * paths belong to cli->scope. */
 int certs_each(struct cli *cli, const char *directory,
                int (*each)(struct cli *cli, const char *path, void *context), void *context)
     MUST_USE;

@@ -244,9 +244,9 @@ int cluster_parse_id(struct cli *cli, size_t word, uint64_t *id)
 }
 
 /* Checks that a majority of the voters would be up without this node. On entry, `force` says
- * whether the user gave --force. On return it says whether the command must be sent with `force`.
- * That is necessary for a node without a vote, because the state may still count the node among the
- * wanted voters. Removing one of only two voters is always refused. */
+ * whether the user gave --force. On return it says whether the command must be sent with `force`. A
+ * node that is not a voter now always needs `force`, because the wanted configuration may still
+ * list it as a voter. Removing one of only two voters is always refused. */
 static int check_quorum(struct cli *cli, uint64_t id, const char *what, bool *force)
 {
     struct cluster_view view;

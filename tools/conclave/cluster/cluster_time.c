@@ -1,8 +1,8 @@
 /* conclave cluster time: compares log time with the nodes' clocks, and sets it back.
  *
- * Any node reports both: the time that a new entry would get, and the median of the voters' clocks.
- * The leader accepts only the current value of the latter, so the command reads it again after the
- * user has answered. */
+ * Every node reports log time (the time that a new entry would get) and the median of the voters'
+ * clocks. The leader lets log time be set back only to the current median, so the command reads the
+ * median again after the user has confirmed. */
 #include "cluster/cluster_time.h"
 
 #include <inttypes.h>
@@ -14,7 +14,8 @@
 #include "frame/session.h"
 #include "client/answer/phrase.h"
 
-/* Log time that is ahead by less than this is normal: it waits until the clocks catch up. */
+/* A smaller lead of log time over the clocks is normal. Log time then stands still until the clocks
+ * catch up. */
 #define AHEAD_LEAST_MS 1000u
 
 const struct args_option cluster_time_options[] = {

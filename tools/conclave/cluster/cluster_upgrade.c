@@ -1,9 +1,10 @@
 /* conclave cluster upgrade: puts a later state machine version in force.
  *
  * The leader accepts the command only if all nodes are connected and support the version, so this
- * file does not check that again. It checks only the leader: one that is older than the command
- * would store it in the log as an unknown command. The command goes directly to the leader, because
- * an older follower cannot forward the leader's refusal, and reports `busy` instead. */
+ * file does not check that again. It checks only that the leader knows the upgrade command, because
+ * an older leader would store it in the log as an unknown command. The command goes directly to the
+ * leader, because an older follower cannot forward the leader's refusal, and reports `busy`
+ * instead. */
 #include "cluster/cluster_upgrade.h"
 
 #include <inttypes.h>

@@ -26,7 +26,8 @@
 #include "people/key.h"
 
 #define NOT_AFTER_AHEAD_MS LIMIT_NOT_AFTER_AHEAD_MS
-#define INI_LINE_BYTES     198 /* conclaved reads no longer lines (INI_MAX_LINE of inih is 200) */
+/* the longest line that conclaved reads (inih's INI_MAX_LINE is 200) */
+#define INI_LINE_BYTES 198
 
 /* Parses "1=127.0.0.1:7101,127.0.0.1:7201". */
 static bool parse_node(struct scope *scope, const char *text, struct init_node *node)
@@ -365,7 +366,8 @@ static int write_configuration(struct cli *cli, const struct init *init, size_t 
     return write_file(cli, path, text);
 }
 
-/* Checks that conclaved can read the lines with the directory's path. */
+/* Checks that the configuration lines that contain the directory's path are short enough for
+ * conclaved. */
 static int check_lines(struct cli *cli, const struct init *init)
 {
     for (size_t i = 0; i < init->node_count; i++) {

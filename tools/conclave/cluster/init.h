@@ -17,7 +17,8 @@ struct init {
     const char *name;
     const char *chair;
     const char *out;
-    const struct genesis_former *former; /* the clusters before a restore; NULL: a new cluster */
+    /* the clusters that a restored one continues; NULL: a new cluster */
+    const struct genesis_former *former;
     const char *backup;    /* with `former`: the backup file, for the printed start commands */
     const char *directory; /* absolute path of `out` */
     bool tls;
@@ -25,7 +26,7 @@ struct init {
     struct init_node nodes[LIMIT_NODES];
     size_t node_count;
     /* The first log time. For a restored cluster this is the log time at the end of the backup,
-     * because a clock that is ahead here would close its polls. */
+     * because this machine's clock, if it is ahead, would close the open polls. */
     uint64_t created_ms;
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
     struct buffer command; /* the signed genesis command */

@@ -1,8 +1,8 @@
 /* conclave restore: creates a new cluster that continues from a backup.
  *
  * The happy path is: verify the checksum -> verify the whole backup -> check that the key is that
- * of an active chair at the backup's end -> sign the command cluster.restore, and decide it as the
- * nodes will after the last entry -> write keys, configurations and the genesis file. At their
+ * of an active chair at the backup's end -> sign the command cluster.restore, and apply it after
+ * the last entry, as the nodes will -> write keys, configurations and the genesis file. At their
  * first start, the nodes write their logs from the backup and the genesis. The failure modes are: a
  * backup that is not valid (reported as by verify), a key that is not a chair's, and a directory
  * that is not empty. Only the backup and a chair's key are needed from the old cluster. */
@@ -60,7 +60,7 @@ static int check_empty(struct cli *cli, const struct init *init)
 }
 
 /* Copies the recovery details that `conclaved recover` wrote into the backup's first line. They are
- * not signed, so mark_end corrects them by what the checkpoint proves. */
+ * not signed, so mark_end later corrects them from the verified checkpoint. */
 static void copy_recovery(struct genesis_former *former, struct answer head)
 {
     struct answer recovery = answer_at(head, "recovery");
@@ -70,8 +70,8 @@ static void copy_recovery(struct genesis_former *former, struct answer head)
     former->signed_leaves = answer_u64(recovery, "signed");
 }
 
-/* If no final checkpoint covers the end of the backup, records in the signed genesis that a
- * majority may not have had these entries, whatever the first line says. */
+/* Marks the new genesis as recovered if no final checkpoint covers the end of the backup, because a
+ * majority may never have stored the last entries. This overrides the backup's first line. */
 static void mark_end(struct genesis_former *former, const struct audit_summary *summary)
 {
     bool covered = summary->final_size == summary->leaves;

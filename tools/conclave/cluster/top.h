@@ -7,15 +7,16 @@
 
 #define TOP_BOUNDS 32u
 
-/* A sample of the counters. */
+/* The cluster's counters at one moment. */
 struct top_counts {
     bool known;
     uint64_t at_ms; /* monotonic time */
     uint64_t ballots, commands;
     size_t bound_count;
-    uint64_t bounds_us[TOP_BOUNDS]; /* upper bounds of latency; the last one is UINT64_MAX */
-    uint64_t at_most[TOP_BOUNDS];   /* commands answered within each bound, on all running nodes */
-    uint64_t uptime_ms; /* the sum of these nodes' uptimes; if it decreases, a node has restarted */
+    /* upper bounds of the latency buckets; the last is UINT64_MAX */
+    uint64_t bounds_us[TOP_BOUNDS];
+    uint64_t at_most[TOP_BOUNDS]; /* commands answered within each bound, on all running nodes */
+    uint64_t uptime_ms; /* sum of the running nodes' uptimes; it decreases if a node restarts */
 };
 
 /* The differences between two samples, per second. */
@@ -23,7 +24,8 @@ struct top_rates {
     bool known;
     uint64_t ballots_x10, commands_x10; /* per second, in tenths */
     bool latency_known;                 /* a command was answered between the samples */
-    uint64_t p50_us, p99_us;            /* upper bounds; UINT64_MAX: more than the last bound */
+    /* latency percentiles, as bucket bounds; UINT64_MAX: above all buckets */
+    uint64_t p50_us, p99_us;
 };
 
 struct top {
@@ -43,7 +45,8 @@ void top_close(struct top *top);
 /* Returns the rates between two samples. */
 struct top_rates top_rates_of(const struct top_counts *before, const struct top_counts *after);
 
-/* Prints the page to output->file. `now_ms` is cluster_view_log_time, for the time left. */
+/* Prints the page to output->file. `now_ms` comes from cluster_view_log_time, and is used to
+ * compute how long each poll stays open. */
 void top_print(const struct output *output, struct scope *scope, const struct top *top,
                uint64_t now_ms);
 void top_print_json(const struct output *output, struct scope *scope, const struct top *top,

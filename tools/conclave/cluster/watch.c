@@ -20,9 +20,9 @@
 
 struct watching {
     const char *poll;           /* show only this poll's events; NULL: all */
-    struct conclave_place from; /* index 0: from now on */
+    struct conclave_place from; /* the place in the log at which to start; index 0: from now on */
     uint64_t events_left;
-    uint64_t until_ms; /* monotonic time; UINT64_MAX: no limit */
+    uint64_t until_ms; /* when to stop, in monotonic time; UINT64_MAX: never */
     bool lost;         /* no node can be reached at the moment */
 };
 
@@ -144,8 +144,8 @@ static int begin(struct cli *cli, const struct conclave_place *from, uint64_t gi
     }
 }
 
-/* Continues from now on, because the cluster has not stored the missed events (before state machine
- * version 4). Prints which log entries may have such events. */
+/* Skips to the newest events, because the cluster has not stored the missed ones (state machine
+ * versions before 4). Prints the range of log entries that was skipped. */
 static int skip_gap(struct cli *cli, const struct watching *watching)
 {
     struct conclave_place place = conclave_follow_place(cli->client);
