@@ -58,7 +58,7 @@ static const char *hint_for_old_key(const struct cli *cli, struct scope *scope)
         path);
 }
 
-/* Returns a hint for an error code, if the command has none. */
+/* Returns the default hint for an error code, used if the command gives no hint. */
 static const char *hint_for(const struct cli *cli, struct scope *scope, enum conclave_code code)
 {
     switch (code) {
@@ -175,7 +175,8 @@ static void report_text(struct cli *cli, struct scope *scope, enum conclave_code
     }
 }
 
-/* Prints an error. Has a scope of its own, because services go on after some errors. */
+/* Prints an error. Uses a scope of its own, so that memory does not grow in long-running commands
+ * that continue after errors. */
 static int report(struct cli *cli, enum conclave_code code, const char *message, const char *hint,
                   const json_t *reply)
 {
@@ -352,7 +353,7 @@ static int parse_options(struct cli *cli, int argc, char **argv, const size_t pl
     return status;
 }
 
-/* Adds the addresses of a list with commas. */
+/* Adds the addresses in a comma-separated list to cli->endpoints. */
 static int add_endpoints(struct cli *cli, const char *text)
 {
     while (*text != '\0') {
@@ -472,7 +473,7 @@ static int read_globals(struct cli *cli, uint64_t timeout_ms)
     return status != 0 ? status : read_endpoints(cli);
 }
 
-/* `timeout_ms` applies without --timeout. */
+/* Runs cli->command. `timeout_ms` is the default for --timeout. */
 static int run_command(struct cli *cli, uint64_t timeout_ms)
 {
     const struct command *command = cli->command;

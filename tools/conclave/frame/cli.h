@@ -54,13 +54,14 @@ extern const struct args_option cli_global_options[];
 #define CLI_PATH_BYTES    4096u
 
 struct cli {
-    const struct command_group *group; /* NULL until find_command has found them */
+    /* `group` and `command` are NULL until find_command has run */
+    const struct command_group *group;
     const struct command *command;
     struct args args;
     struct output output;
     struct scope scope;    /* owns answers and texts until the command or the tool call ends */
     struct scope settings; /* owns the endpoints until the program ends */
-    struct source cluster; /* use it through cli_source */
+    struct source cluster; /* the source of queries; access it through cli_source */
     int status;            /* the exit status of the last failure that was reported */
     bool stale;
     uint64_t timeout_ms;
@@ -69,12 +70,12 @@ struct cli {
     struct conclave_client *client; /* NULL until the command connects */
     char key_path[CLI_PATH_BYTES];
     const char *ca, *certificate, *certificate_key; /* files for TLS; NULL: none */
-    /* The public key in CONCLAVE_CHAIR_KEY. Besides the first chair, this chair may appoint
-     * signers. NULL: none. */
+    /* The public key in CONCLAVE_CHAIR_KEY, or NULL. Verification trusts this chair, besides the
+     * cluster's first chair, to appoint the signers of checkpoints. */
     const uint8_t *chair_key;
     uint8_t chair_key_bytes[AUTH_PUBLIC_KEY_BYTES];
-    /* A program talks to this command on standard input and output, so it reads no passphrase there
-     * or at the terminal. */
+    /* Set if another program talks to this command on standard input and output (`conclave mcp`).
+     * No passphrase is then read from these streams or from the terminal. */
     bool asks_nobody;
     bool key_loaded;
     struct auth_key key;
@@ -84,7 +85,8 @@ struct cli {
     int identify_status;
     char author[LIMIT_ID_BYTES + 1];
     json_t *problems; /* errors in a file, included in the next JSON error; NULL: none */
-    /* The file from which the command is made, so that errors get its lines. NULL: none. */
+    /* The input file from which the command was built, so that errors can name its lines. NULL:
+     * none. */
     struct map_file *source;
     char request[CLI_REQUEST_BYTES]; /* the id of the last signed command, "author:nonce", or "" */
 };

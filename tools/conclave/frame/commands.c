@@ -33,13 +33,15 @@ static const struct {
 #define GROUPS_MAX   64u
 #define COMMANDS_MAX 256u
 
-/* Copies of the groups, with the plain commands of src/common/schema added. */
+/* Copies of the groups, with the commands that are generated from src/common/schema (plain.h)
+ * added. */
 static struct command_group groups[GROUPS_MAX];
 static const struct command_group *group_list[GROUPS_MAX + 1];
 static const char *group_sections[GROUPS_MAX];
 static struct command commands[COMMANDS_MAX];
 
-/* Copies the commands of a group, and puts the plain ones before "list" or at the end. */
+/* Copies the commands of a group, and inserts the generated ones (plain.h) before "list", or else
+ * at the end. */
 static struct command_group join(const struct command_group *group, struct command *place,
                                  size_t room)
 {

@@ -13,8 +13,8 @@
 
 /* The filters that the command's options select. */
 struct wishes {
-    uint64_t since_ms; /* 0: no limit */
-    bool is_cut;       /* the default limit of short lists applies */
+    uint64_t since_ms; /* the value of --since; 0: not given */
+    bool is_cut;       /* the default limit of LISTING_SHORT_ITEMS applies */
     bool is_recent;
 };
 
@@ -159,11 +159,12 @@ static void filter_page(const struct listing *listing, struct pager *pager, uint
 static void print_pages(struct printer *printer, struct pager *pager, const struct wishes *wishes)
 {
     uint64_t wanted = pager->wanted;
-    /* Sorting all items of an old cluster would delay the first row for a long time. */
+    /* If the cluster lacks the order `recent`, sort here only if an option needs it, because
+     * reading the whole list first would delay the first row for a long time. */
     bool needs_order = wanted != PAGER_ALL || wishes->since_ms > 0 ||
                        args_given(&printer->cli->args, "recent");
     if (printer->listing->is_shown != NULL) {
-        pager->wanted = PAGER_ALL; /* the node cannot count the items that are shown */
+        pager->wanted = PAGER_ALL; /* the filter runs here, so the node cannot apply the limit */
     }
     while (pager_next(pager)) {
         if (printer->listing->is_shown != NULL) {

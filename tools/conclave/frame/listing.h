@@ -1,10 +1,9 @@
 /* Runs a command that lists items: reads them a page at a time (pager.h), and prints each page at
  * once, as rows of a table or as items of one JSON object. Memory does not grow with the list.
  *
- * Tables of things that pile up over the years begin with the open and the newest items. On a
+ * Tables of items that accumulate over the years begin with the open and the newest items. On a
  * terminal they are short by default. A pipe or a file gets all rows. --json prints all items in
- * the order of the query, unless it is combined with
- * --recent or --since. */
+ * the order of the query, unless it is combined with --recent or --since. */
 #ifndef CONCLAVE_LISTING_H
 #define CONCLAVE_LISTING_H
 
@@ -29,13 +28,14 @@ struct listing {
     const char *schema;  /* name of the JSON object: "polls" */
     const char *nothing; /* printed instead of a table without rows */
     const struct listing_column *columns;
-    void *context;                        /* for `text` of the columns */
+    void *context;                        /* passed to the columns' `text` functions */
     bool (*is_shown)(struct answer item); /* a filter, applied before --limit; NULL: none */
     /* Whether the command has LISTING_OPTIONS. A terminal then gets LISTING_SHORT_ITEMS by
      * default. */
     bool is_short;
-    /* Whether the query's order `recent` is used. `rank` sorts the items if the cluster does not
-     * have that order. It is NULL if all clusters that know the query have it. */
+    /* Whether to ask for the order `recent` (open items first, then the newest). If the cluster is
+     * too old for that order, the items are sorted here with `rank`. `rank` is NULL if every
+     * cluster that knows the query also knows the order. */
     bool is_recent;
     recent_rank_of *rank;
 };
@@ -83,8 +83,9 @@ int listing_read_options(struct cli *cli, struct pager *pager) MUST_USE;
 /* Starts a table with these columns. */
 void listing_table_init(struct output_table *table, const struct listing_column *columns);
 
-/* Prints the last line of a short list, which says how to see more. The line is only for people.
- * If the list goes to a pipe or a file, the line goes to standard error, if that is a terminal. */
+/* Prints the last line of a short list, which says how to see more. The line is meant only for
+ * people. So if the list goes to a pipe or a file, the line is printed on standard error, and only
+ * if that is a terminal. */
 void listing_say_more(const struct output *output, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 

@@ -14,7 +14,7 @@ struct spellings {
 };
 
 /* Finds other spellings of `id`, unless a member has exactly this id. Finds none if the user may
- * not read members, so that the cluster decides about the command itself. */
+ * not read members. The id is then sent as typed, and the cluster accepts or refuses it. */
 static int find_spellings(struct cli *cli, const char *id, struct spellings *found)
 {
     *found = (struct spellings){.list = builder_begin(&cli->scope)};

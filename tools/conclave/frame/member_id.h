@@ -24,8 +24,8 @@ int member_id_option(struct cli *cli, const char *name) MUST_USE;
  * letter case. */
 int member_id_check_new(struct cli *cli, const char *id) MUST_USE;
 
-/* Returns whether a field of a command or query, such as `to` of "proposal.transfer", has the id of
- * an existing member. */
+/* Returns whether a field of a command or query, such as `to` of "proposal.transfer", is meant to
+ * hold the id of an existing member. */
 bool member_id_is_field(const char *source, const char *field);
 
 #endif

@@ -1,5 +1,5 @@
-/* Makes the times in messages of the state machine readable. Up to state machine version 3 messages
- * are stored, with milliseconds since 1970. Later ones have readable times. */
+/* Makes the times in the state machine's messages readable. Up to state machine version 3, the
+ * stored messages have times in milliseconds since 1970. Later versions write readable times. */
 #ifndef CONCLAVE_MESSAGE_TIMES_H
 #define CONCLAVE_MESSAGE_TIMES_H
 

@@ -14,8 +14,8 @@ uint64_t own_clock_cluster_ms(struct cli *cli);
 /* Writes the user's time zone for reports, or "UTC" if this machine does not know it. */
 void own_clock_zone(char zone[TIMEZONE_BYTES]);
 
-/* Warns that a time without an offset was read as UTC, if the user's clocks show another time then.
- * The warning says how to write the same digits as a local time. */
+/* Warns that a time without an offset was read as UTC, if the user's time zone differs from UTC at
+ * that time. The warning says how to write the same digits as a local time. */
 void own_clock_warn_utc(struct cli *cli, uint64_t time_ms);
 
 /* Warns if a time that the user has typed was read as UTC: because it has no offset, or because

@@ -105,7 +105,7 @@ static const char *make_example(const char *group, const char *verb,
 
 /* --- Running --- */
 
-/* Returns the name of the description: "proposal.withdraw". */
+/* Returns the running command's name in src/common/schema: "proposal.withdraw". */
 static const char *name_of(struct cli *cli)
 {
     return scope_format(&cli->scope, "%s.%s", cli->group->name, cli->command->verb);
@@ -177,7 +177,7 @@ static int write_fields(struct cli *cli, const struct schema_field *fields, cons
     return status;
 }
 
-/* Returns `done` with the values of its {fields}, from the reply or from the command line. */
+/* Returns the template `done` with its {fields} filled in from the reply or the command line. */
 static const char *done_line(struct cli *cli, const char *done, struct answer reply)
 {
     struct builder line = builder_begin(&cli->scope);
@@ -252,7 +252,7 @@ static int run_query(struct cli *cli)
         columns[i] = make_column(&cli->scope, fields, &fields[i]);
     }
     const char *verb = cli->command->verb;
-    bool is_noun = verb[strlen(verb) - 1] == 's'; /* a plural, such as "steps", names the items */
+    bool is_noun = verb[strlen(verb) - 1] == 's'; /* a plural such as "steps" gives "no steps" */
     const struct listing listing = {.method = schema->rule.name,
                                     .cursor = fields->name,
                                     .schema = schema->rule.name,
@@ -286,7 +286,8 @@ static struct command make(const char *group, const char *verb, const struct sch
                               .words_max = words,
                               .run = run};
     ASSERT(
-        !table_scope.failed); /* a few KB at the start of the program; a test parses each example */
+        /* The table takes only a few KB at startup, and a test checks that each example parses. */
+        !table_scope.failed);
     return command;
 }
 

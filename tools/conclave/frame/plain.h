@@ -1,9 +1,10 @@
-/* Makes plain commands of the command line from the descriptions in src/common/schema.
+/* Generates "plain" commands: commands of the command line that need no code of their own, because
+ * their descriptions in src/common/schema say everything.
  *
  * `conclave proposal withdraw P-001 --reason TEXT` submits proposal.withdraw with the fields `id`
- * and `reason`. The first field is an argument if it is required. The others are options. A command
- * has a plain command if its description sets `done`, and a query if its description sets `items`.
- */
+ * and `reason`. The first field is an argument if it is required. The others are options. A plain
+ * command is generated for each command of the protocol whose description sets `done`, and for each
+ * query whose description sets `items`. */
 #ifndef CONCLAVE_PLAIN_H
 #define CONCLAVE_PLAIN_H
 

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define SORTED_ITEMS 500u /* in one page of the result */
+#define SORTED_ITEMS 500u /* the most items in one page of the result */
 
 struct candidate {
     struct recent_rank rank;
@@ -13,12 +13,13 @@ struct candidate {
     json_t *item;
 };
 
-/* The best items so far. There is room for twice as many as are wanted, so that sorting is rare. */
+/* The items that sort first among those read so far. There is room for twice as many as are wanted,
+ * so that sorting is rarely needed. */
 struct selection {
     struct candidate candidates[2u * SORTED_ITEMS];
     size_t count;
     size_t wanted;
-    bool more; /* an item was dropped */
+    bool more; /* an item was dropped, so another page follows */
 };
 
 static int compare(const void *left, const void *right)

@@ -1,8 +1,8 @@
 /* Sorts a list in the order `recent`, the open and the newest items first, for clusters that do not
  * have this order (state machine versions 2 and 3).
  *
- * For each page of the result the whole list is read, and only the best items are kept. So memory
- * stays constant, and a short list needs one pass. */
+ * For each page of the result the whole list is read, and only the items that sort first are kept.
+ * So memory stays constant, and a short list needs one pass. */
 #ifndef CONCLAVE_RECENT_H
 #define CONCLAVE_RECENT_H
 
@@ -10,7 +10,7 @@
 
 #include "client/answer/pager.h"
 
-/* The place of an item, as in governance/state/recent.h. */
+/* The sort key of an item, as in governance/state/recent.h. */
 struct recent_rank {
     bool ended;
     uint64_t time_ms; /* later times come first; --since applies to it */

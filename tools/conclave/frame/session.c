@@ -21,8 +21,8 @@
 #define REQUEST_WIDTH 120u /* narrower terminals do not show the ids of requests */
 #define U64_DIGITS    20u
 
-/* Identifies the user to a node by the key file, if there is one. Reports errors in the key file
- * here, and not a second time (cli_failure). */
+/* Identifies the user to a node with the key file, if there is one. Errors in the key file are
+ * reported here, and cli_failure does not repeat them. */
 static bool identify(void *context, struct conclave_identity *identity)
 {
     struct cli *cli = context;
@@ -274,9 +274,9 @@ static const char *version_hint(struct cli *cli, const char *kind)
                      kind, schema->since);
 }
 
-/* Returns what to do about a field that the cluster does not understand, or NULL. From state
- * machine version 4 on, replies have a `reason`, and the cluster knows all fields of this program.
- * So the field must come from a file of the user. */
+/* Returns a hint for a field that the cluster does not know, or NULL. If the reply has a `reason`,
+ * the cluster runs state machine version 4 or later and knows all fields that this program writes.
+ * The unknown field must then come from the user's file. */
 static const char *field_hint(struct cli *cli, const char *kind, struct answer reply)
 {
     if (answer_at(reply, "reason").json != NULL) {

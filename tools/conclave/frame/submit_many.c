@@ -34,7 +34,7 @@ static void fail(struct sending *sending, size_t at, const struct conclave_failu
     atomic_store(&sending->stopped, true);
 }
 
-/* Records a failure that has no message of the client. */
+/* Records a failure that did not come from the client, so that only its code is known. */
 static void fail_with_code(struct sending *sending, size_t at, enum conclave_code code)
 {
     struct conclave_failure failure = {.code = code};
@@ -47,7 +47,7 @@ static enum conclave_code repeated_code(const struct submit_many *commands)
     return commands->repeated == CONCLAVE_OK ? CONCLAVE_DUPLICATE_ID : commands->repeated;
 }
 
-/* Signs the i-th command by its author and submits it. */
+/* Signs the i-th command with its author's key, and submits it. */
 static enum conclave_code sign_and_submit(const struct sending *sending,
                                           struct conclave_client *client, size_t i,
                                           struct slice body)

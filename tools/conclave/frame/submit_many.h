@@ -21,7 +21,8 @@ struct submit_many {
      * threads call it concurrently. NULL: the user signs all commands. */
     void (*sign)(const void *context, size_t i, char author[LIMIT_ID_BYTES + 1],
                  struct auth_key *key);
-    /* The error code of a command that was accepted before. OK stands for DUPLICATE_ID. */
+    /* The error code with which the cluster refuses a command that it has accepted before. OK
+     * selects the default, DUPLICATE_ID. */
     enum conclave_code repeated;
     /* Returns the id in the i-th command, for error messages. */
     const char *(*name)(const void *context, size_t i);
