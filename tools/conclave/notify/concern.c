@@ -22,7 +22,7 @@ static const struct {
     {"comment.", NAMED},
     {"delegation.", NOBODY}, /* to-do lists do not depend on delegations */
     {"leader.", NOBODY},
-    {"member.changed", NAMED}, /* if the member is active; see classify */
+    {"member.changed", NAMED}, /* EVERYBODY if the member is not active; see classify */
     {"member.key-", NOBODY},
     {"node.", NOBODY},
     {"policy.", NOBODY},

@@ -7,8 +7,8 @@
 #include "frame/cli.h"
 
 /* Returns an array with the ids of these members, in the event's scope. It may contain an id twice.
- * The result is missing if the event may concern everybody. Queries the cluster for the author of
- * the subject, and for the author of the comment that is answered. */
+ * The result is missing if the event may concern everybody. For a comment, queries the cluster for
+ * the author of the thread's subject, and for the author of the comment that it replies to. */
 struct answer concern_members(struct cli *cli, struct answer event) MUST_USE;
 
 #endif

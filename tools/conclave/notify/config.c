@@ -22,7 +22,7 @@ struct reading {
     struct config *config;
     struct recipient everybody;
     struct recipient *section; /* NULL before the first section */
-    unsigned keys_set;         /* in this section, a bit for each key */
+    unsigned keys_set;         /* the keys that this section has set, one bit each */
     struct scope *scope;
     const char *problem; /* if it is set, the rest of the file is skipped */
 };
@@ -69,7 +69,8 @@ static struct recipient *add_recipient(struct reading *reading, const char *memb
 static void begin_section(struct reading *reading, const char *line)
 {
     size_t size = strcspn(line + 1, "]\r\n");
-    /* One byte more than an id has is enough to refuse a long name. */
+    /* Copy at most one byte more than the longest id, which is enough to detect a name that is too
+     * long. */
     const char *name = scope_copy(
         reading->scope, slice_of(line + 1, size <= LIMIT_ID_BYTES ? size : LIMIT_ID_BYTES + 1));
     reading->keys_set = 0;

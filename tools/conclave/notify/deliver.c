@@ -7,7 +7,7 @@
  * The failure modes are: the receiver does not accept the message now (it stays stored, and is
  * tried again later), or never (it becomes an undelivered message). If there are new items before
  * the next attempt, a new message with all items replaces the stored one, and is sent soon. A
- * stored message is dropped when none of its items waits any more. */
+ * stored message is dropped when none of its items is on the to-do list any more. */
 #include "notify/deliver.h"
 
 #include "common/base/clock.h"
@@ -17,8 +17,8 @@
 #include "notify/send.h"
 #include "frame/session.h"
 
-#define NEWS_RETRY_MS 60000u /* the longest wait of a message with new items */
-#define NEWS_ATTEMPTS 6u     /* new items cap the count of failed attempts at this */
+#define NEWS_RETRY_MS 60000u /* a message that gets new items is retried within this time */
+#define NEWS_ATTEMPTS 6u     /* new items lower the count of failed attempts to at most this */
 
 uint64_t delivery_now_ms(const struct delivery *delivery)
 {
@@ -82,8 +82,8 @@ static void drop_message(struct served *member)
     member->stored.pause_ms = 0;
 }
 
-/* Delays the messages to all members with webhooks at the same server, because each attempt would
- * wait for the timeout. */
+/* Postpones the messages of all members whose webhooks are on the same server as `member`'s, which
+ * did not answer. Otherwise each attempt would wait for the timeout. */
 static void delay_others(struct delivery *delivery, const struct served *member)
 {
     for (size_t i = 0; i < delivery->count; i++) {

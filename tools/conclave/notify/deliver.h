@@ -10,8 +10,8 @@ struct served {
     struct state_member stored;
     bool failing; /* the user was told that messages cannot be delivered */
     bool missing; /* the user was told that there is no such member */
-    /* Monotonic times: of the last reading of the list (0: never), and of the first event since
-     * then that can have changed it (0: none). */
+    /* In monotonic time: when the to-do list was last read (0: never), and when the first event
+     * arrived that may have changed the list since then (0: none). */
     uint64_t read_at_ms, concerned_at_ms;
 };
 
@@ -35,8 +35,8 @@ uint64_t delivery_now_ms(const struct delivery *delivery);
  * program. */
 int deliver_to(struct delivery *delivery, struct served *member, enum conclave_code *code) MUST_USE;
 
-/* Returns when to serve the member next, in the cluster's time, if no event concerns them
- * before. */
+/* Returns the cluster time at which to call deliver_to for the member again, unless an event
+ * concerns the member earlier. */
 uint64_t deliver_next_ms(const struct served *member);
 
 #endif

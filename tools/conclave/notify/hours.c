@@ -91,8 +91,8 @@ uint64_t hours_next(unsigned minute, uint64_t after_ms)
     uint64_t start_ms = after_ms - after_ms % MINUTE_MS;
     int distance = ((int)minute - minute_at(start_ms) + DAY_MINUTES) % DAY_MINUTES;
     uint64_t guess_ms = start_ms + (uint64_t)(distance == 0 ? DAY_MINUTES : distance) * MINUTE_MS;
-    /* If daylight saving time begins or ends before the guess, the guess is wrong by that
-     * change. */
+    /* If daylight saving time begins or ends between `after_ms` and the guess, the guess is off by
+     * the clock change. */
     int late = (minute_at(guess_ms) - (int)minute + DAY_MINUTES) % DAY_MINUTES;
     late = late > DAY_MINUTES / 2 ? late - DAY_MINUTES : late;
     if (late == 0) {

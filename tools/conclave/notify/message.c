@@ -10,7 +10,8 @@
 #include "common/json/convert.h"
 #include "voting/todo_item.h"
 
-#define MAIL_LINE_BYTES    57u /* 76 characters of base64, the limit of a line (RFC 2045) */
+/* these bytes encode to 76 base64 characters, the longest line (RFC 2045) */
+#define MAIL_LINE_BYTES    57u
 #define ENCODED_WORD_BYTES 39u /* keeps a header's line below 76 characters (RFC 2047) */
 
 json_t *message_make(const char *cluster, const char *member, struct answer items, uint64_t now_ms)

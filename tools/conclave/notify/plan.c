@@ -44,7 +44,8 @@ static const char *decide(struct planning *planning, uint64_t due_ms, bool is_kn
                           uint64_t told_ms)
 {
     uint64_t next_ms;
-    uint64_t end_ms = due_ms > planning->now_ms ? due_ms : UINT64_MAX; /* no deadline ahead */
+    /* The deadline, or UINT64_MAX if there is none or it has passed. */
+    uint64_t end_ms = due_ms > planning->now_ms ? due_ms : UINT64_MAX;
     uint64_t reminder_ms = find_reminder(due_ms, told_ms, planning->now_ms, &next_ms);
     bool has_digests = planning->digest_next_ms != UINT64_MAX;
     if (planning->is_digest) {

@@ -23,7 +23,7 @@ struct plan {
     /* What to send now in one message: copies of items, each with the field `change`: "new",
      * "reminder", or "waits" in a digest. Empty: nothing. */
     json_t *items;
-    struct plan_told told; /* what the member was told, with these items */
+    struct plan_told told; /* the new record of notified items, including `items` */
     uint64_t wake_ms;      /* when to plan again, even if nothing happens; UINT64_MAX: never */
 };
 

@@ -38,8 +38,8 @@ static const char *set_target(struct scope *scope, struct recipient *recipient,
     return NULL;
 }
 
-/* Returns whether a text is a single address that can stand in a header of a mail: ASCII letters,
- * digits and the special characters of RFC 5322 "atom", with one @ inside. */
+/* Returns whether a text is a single address that is valid in a mail header: ASCII letters, digits
+ * and the special characters of RFC 5322 "atom", with one @ inside. */
 static bool is_address(const char *text)
 {
     static const char allowed[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"

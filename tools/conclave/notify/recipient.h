@@ -25,8 +25,9 @@ struct recipient {
     char target[RECIPIENT_TARGET_BYTES]; /* the shell command, mail address or URL */
     struct signature_secret secret;      /* for webhooks; size 0: requests are not signed */
     char zone[HOURS_ZONE_BYTES];         /* such as "Europe/Berlin"; "": the machine's own */
-    struct hours quiet;                  /* empty: none */
-    unsigned digest;                     /* minute after midnight; RECIPIENT_NO_DIGEST: none */
+    struct hours quiet; /* quiet hours, in which messages are delayed; empty: none */
+    /* time of the daily digest, in minutes after midnight, or RECIPIENT_NO_DIGEST */
+    unsigned digest;
 };
 
 /* The settings of a recipient: keys of the file, and options of `conclave notify`. */

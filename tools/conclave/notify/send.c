@@ -11,8 +11,10 @@
 
 #define PROGRAM_TIMEOUT_MS 60000u
 #define WEBHOOK_TIMEOUT_MS 20000u
-#define TEXT_ITEMS         20u            /* the kernel limits the size of CONCLAVE_TEXT */
-#define VARIABLE_BYTES     (120u * 1024u) /* enough for the ids of all open polls */
+/* most items in CONCLAVE_TEXT; the kernel limits a variable's size */
+#define TEXT_ITEMS 20u
+/* size limit of CONCLAVE_TEXT; the ids of all open polls fit */
+#define VARIABLE_BYTES (120u * 1024u)
 
 #define RETRY_FIRST_MS UINT64_C(10000)
 #define RETRY_MOST_MS  UINT64_C(21600000)

@@ -7,8 +7,8 @@
  *
  * Three rules limit the load on the cluster: events that follow each other closely are handled
  * together, a list is read at most once a second, and all lists together at most a hundred times a
- * second. Some items appear by time alone, so each list is also read once a minute, but at most two
- * a second. */
+ * second. Some items appear without an event, as time passes. So each list is also refreshed once a
+ * minute, at a rate of at most two lists a second. */
 #include "notify/service.h"
 
 #include <poll.h>
@@ -23,13 +23,13 @@
 #include "notify/concern.h"
 #include "notify/deliver.h"
 
-#define JOIN_MS        300u   /* wait after an event for others that follow it */
-#define LIST_GAP_MS    1000u  /* between two readings of a list */
-#define READ_GAP_MS    10u    /* between the readings of any two lists */
-#define REFRESH_MS     60000u /* after this time a list is read without an event */
-#define REFRESH_GAP_MS 500u   /* between two readings without an event */
+#define JOIN_MS        300u   /* pause after an event, to handle the following ones with it */
+#define LIST_GAP_MS    1000u  /* least time between two reads of the same to-do list */
+#define READ_GAP_MS    10u    /* least time between two reads of any to-do lists */
+#define REFRESH_MS     60000u /* a list is refreshed after this time, even without an event */
+#define REFRESH_GAP_MS 500u   /* least time between two such refreshes */
 #define RETRY_MS       1000u
-#define WAIT_MOST_MS   500u /* so that a signal soon ends the program */
+#define WAIT_MOST_MS   500u /* longest wait for an event, so that a signal is noticed soon */
 #define EVENTS_MS      100u /* the longest time for reading events before members are served */
 #define PLACE_GAP_MS   5000u
 
@@ -39,7 +39,7 @@ struct service {
     bool lost;                /* no node answers, and the user was told */
     uint64_t read_next_ms;    /* no list is read before this monotonic time */
     uint64_t refresh_next_ms; /* no list is refreshed before this time */
-    uint64_t place_next_ms;   /* the place is not stored before this time */
+    uint64_t place_next_ms;   /* the position in the event stream is not stored before this time */
 };
 
 static volatile sig_atomic_t stopping;
@@ -181,8 +181,8 @@ static int store_place(struct service *service)
 
 /* --- Members --- */
 
-/* Returns whether to serve a member now because of an event or a time, not only to refresh the
- * list. */
+/* Returns whether a member must be served now, because of an event or a scheduled time. The
+ * periodic refresh does not count. */
 static bool is_due(const struct served *member, uint64_t now_ms, uint64_t cluster_ms)
 {
     bool is_concerned = member->concerned_at_ms != 0 && now_ms >= member->concerned_at_ms + JOIN_MS;
@@ -239,7 +239,7 @@ static int serve(struct service *service, struct served *member)
     }
     if (code == CONCLAVE_UNKNOWN_MEMBER) {
         report_missing(service, member);
-        /* An event will tell when the member is admitted. */
+        /* No timer is needed, because the member's admission will arrive as an event. */
         member->stored.wake_ms = UINT64_MAX;
         member->concerned_at_ms = 0;
         member->read_at_ms = clock_ms();

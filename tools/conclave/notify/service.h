@@ -1,4 +1,4 @@
-/* Follows the log, and tells members what waits for them. */
+/* Follows the log, and notifies members of the items on their to-do lists. */
 #ifndef NOTIFY_SERVICE_H
 #define NOTIFY_SERVICE_H
 

@@ -234,7 +234,7 @@ struct listing {
     int status;
 };
 
-/* Adds the object in a file if it has a message. */
+/* Reads one file, and adds its object to the list if the object has a message. */
 static bool add_message(const char *name, void *context)
 {
     struct listing *listing = context;
@@ -259,7 +259,8 @@ static int by_time(const void *left, const void *right)
     return (a > b) - (a < b);
 }
 
-/* Returns the messages in the order of `failed`. The result is missing if memory runs out. */
+/* Returns the messages sorted by the time of their failure (`failed`). The result is missing if
+ * memory runs out. */
 static struct answer sort(struct answer messages)
 {
     size_t count = answer_count(messages, "");

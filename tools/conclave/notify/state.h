@@ -22,11 +22,12 @@ struct state {
 struct state_member {
     struct plan_told told;
     uint64_t wake_ms;  /* when to read the list again, even if nothing happens */
-    json_t *message;   /* being delivered; NULL: none */
+    json_t *message;   /* the message that is being delivered; NULL: none */
     unsigned attempts; /* number of failed attempts to deliver `message` */
     uint64_t retry_ms; /* time of the next attempt */
     uint64_t pause_ms; /* the receiver wants no attempt before this time (Retry-After) */
-    char receiver[RECIPIENT_MARK_BYTES]; /* recipient_mark at the last failed attempt */
+    /* recipient_mark at the last failed attempt, to detect changed settings */
+    char receiver[RECIPIENT_MARK_BYTES];
 };
 
 /* Finds the directory: --state, or $XDG_STATE_HOME/conclave/notify, or
