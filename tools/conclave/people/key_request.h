@@ -1,5 +1,5 @@
-/* The request to add a key to a member: one word that a new device prints, and that another device
- * of the member accepts. The web pages use the same format:
+/* The request to add a key to a member: a string without spaces that a new device prints, and that
+ * another device of the member accepts. The web pages use the same format:
  *
  *     conclave-key~1~MEMBER~KEY~PROOF~NAME
  *

@@ -20,8 +20,8 @@ struct change {
     json_t *warnings; /* belongs to cli->scope */
 };
 
-/* A repeatable option and the field for its labels. Each value is one label, or several with
- * commas. */
+/* A repeatable option and the field for its labels. Each value is one label (a class or a role), or
+ * a comma-separated list of labels. */
 struct label_option {
     const char *name, *key;
     struct member_word (*parse)(struct scope *scope, struct slice text);
@@ -188,7 +188,7 @@ static const struct label_option changes[] = {
     {"remove-class", "remove_classes", member_words_class},
     {"add-role", "add_roles", member_words_role}};
 
-/* Asks for the member in the first word. Sets cli->status after a failure. */
+/* Queries the member that the first argument names. Sets cli->status after a failure. */
 static struct answer ask_member(struct cli *cli)
 {
     cli->status = member_id_word(cli, 0);

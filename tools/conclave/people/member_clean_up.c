@@ -27,7 +27,8 @@ enum step {
 
 static const struct {
     const char *name, *done;
-    const char *kind, *id_field, *reason_field; /* of the command */
+    /* the command that is sent, and two of its fields */
+    const char *kind, *id_field, *reason_field;
 } steps[STEPS] = {
     [POLLS] = {"polls", "cancelled", "poll.cancel", "id", "reason"},
     [PROPOSALS] = {"proposals", "withdrawn", "proposal.withdraw", "id", "reason"},
@@ -39,7 +40,7 @@ struct clean_up {
     struct cli *cli;
     const char *member, *reason;
     uint64_t since_ms;
-    struct answer found; /* for the name of each step, an array of ids or of numbers as texts */
+    struct answer found; /* maps each step's name to the ids (or numbers, as texts) to act on */
     enum step step;      /* the step whose commands are being sent */
 };
 

@@ -3,8 +3,8 @@
  * The happy path of a rotation is: write the new key to FILE.new -> submit the command -> rename
  * FILE.new to FILE. The failure mode is an interrupted command or an unknown outcome: both files
  * stay. Run again, the command uses the existing FILE.new. If the cluster refuses the old key, the
- * command checks whether the new key is valid by proving a session with it. Until then, other
- * commands that sign with FILE mention FILE.new in their hint (cli.c). */
+ * command checks whether the new key is valid by authenticating a session with it. Until then,
+ * other commands that sign with FILE mention FILE.new in their hint (cli.c). */
 #include "people/member_key.h"
 
 #include <errno.h>
@@ -144,7 +144,7 @@ static int submit_rotation(struct cli *cli, const struct rotation *rotation, str
     if (status == 0 || conclave_last_failure(cli->client)->code != CONCLAVE_KEY_REVOKED) {
         return status;
     }
-    /* The cluster may have decided an earlier attempt. */
+    /* The cluster may have accepted an earlier, interrupted attempt. */
     if (new_key_holds(cli, rotation)) {
         return 0;
     }

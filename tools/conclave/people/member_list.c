@@ -25,7 +25,7 @@ struct admission {
     struct people people;
     struct problems problems;
     json_t *warnings;
-    struct person **by_id, **by_key; /* sorted */
+    struct person **by_id, **by_key; /* the people in the list, sorted by id and by key */
     size_t count, key_count;
     struct person **missing; /* people to admit, in the order of the list */
     size_t missing_count, keys_made;
@@ -334,7 +334,8 @@ static const char *name_person(const void *context, size_t i)
     return ((const struct admission *)context)->missing[i]->id;
 }
 
-/* Compares a person who became a member after find_members. */
+/* Compares the i-th person to admit with the member of the same id, who was admitted by someone
+ * else after find_members ran. */
 static int match_late_member(void *context, size_t i)
 {
     struct admission *admission = context;

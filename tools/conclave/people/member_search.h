@@ -1,5 +1,5 @@
-/* Searches the active members for classes and roles, to warn of rules that name a label without
- * members. */
+/* Searches the active members for classes and roles, to warn of rules that name a class or role (a
+ * label) that no member has. */
 #ifndef CONCLAVE_MEMBER_SEARCH_H
 #define CONCLAVE_MEMBER_SEARCH_H
 

@@ -8,7 +8,7 @@
 enum member_word_kind {
     MEMBER_WORD_KNOWN,
     MEMBER_WORD_FREE, /* a valid role without powers; `remark` is a warning */
-    MEMBER_WORD_NEAR, /* a role without powers that resembles the one in `remark` */
+    MEMBER_WORD_NEAR, /* a role without powers that resembles the known role in `remark` */
     MEMBER_WORD_WRONG /* not valid; `remark` has the reason and the correction */
 };
 
