@@ -32,10 +32,10 @@ struct auditing {
     struct buffer founding;       /* the genesis command */
     struct record_checkpoint now; /* the cluster's newest final checkpoint */
     size_t held, contradicted;
-    const char *first; /* the first contradiction */
+    const char *first; /* the message about the first contradiction */
     json_t *list;
-    struct scope scope; /* owns the answers and texts about one receipt */
-    struct builder why; /* what is wrong with that receipt */
+    struct scope scope; /* owns the answers and texts about the current receipt */
+    struct builder why; /* what is wrong with the current receipt */
     int status;         /* the exit status after all nodes stopped answering; 0: no error */
 };
 
@@ -79,7 +79,7 @@ static const char *describe_command(struct scope *scope, struct slice command)
     return text;
 }
 
-/* Describes the command that the log has at a place. */
+/* Describes the command at a log index and a position within that entry. */
 static const char *describe_place(struct auditing *auditing, uint64_t index, uint32_t position)
 {
     struct answer page =
@@ -282,8 +282,8 @@ static bool check(struct auditing *auditing, const struct audit_receipt *proven)
 
 /* --- All receipts --- */
 
-/* Counts and prints the result for one receipt. `good` does not depend on `why`, which is empty if
- * memory has run out. */
+/* Counts and prints the result for one receipt. `good` is a parameter because an empty `why` can
+ * also mean that memory ran out. */
 static void report(struct auditing *auditing, const char *path, const struct audit_receipt *proven,
                    bool good)
 {

@@ -52,7 +52,8 @@ int export_flush(struct export *export)
         return 0;
     }
     int error = errno;
-    __fpurge(export->file); /* or cli_main would report the error again */
+    /* discard the output, so that cli_main does not report the error again */
+    __fpurge(export->file);
     clearerr(export->file);
     return cli_error(export->cli, CONCLAVE_IO, "", "the output could not be written: %s",
                      strerror(error));

@@ -16,7 +16,7 @@ struct export
     struct out_stream *out; /* the stream of `file`; NULL: standard output */
     bool msgpack;
     bool without_links; /* decisions lack the fields that later votes change */
-    uint64_t first;     /* the first entry */
+    uint64_t first;     /* log index of the first entry */
     uint64_t from, to;  /* the next entry to write, and the last one */
     uint64_t entries, commands, decisions;
     uint64_t leaves; /* number of leaves in the written entries */
@@ -26,7 +26,7 @@ struct export
     struct export_pace pace;
 
     /* The polls that the written entries may have ended (export_decisions.h). */
-    bool all_polls; /* `polls` is not collected, and all decisions are read */
+    bool all_polls; /* `polls` is not used, and the decisions of all polls are read */
     struct buffer polls;
 };
 
@@ -44,10 +44,12 @@ int export_line(struct export *export, const char *name, json_t *object) MUST_US
 /* Flushes the written lines, and reports a write error. */
 int export_flush(struct export *export) MUST_USE;
 
-/* Writes conclave.checkpoint.v1, with what the nodes have signed, before the entries.
+/* Writes the line conclave.checkpoint.v1, a checkpoint that the nodes have signed. It precedes the
+ * entries.
  *
- * If the export has a fixed last entry, writes the newest checkpoint unless it covers later
- * entries, too, because the log may have grown since the entry was chosen.
+ * If the export has a fixed last entry, writes the newest checkpoint. The line is left out if that
+ * checkpoint also covers later entries, which happens if the log has grown since the last entry was
+ * chosen.
  *
  * Otherwise waits for a checkpoint that covers everything decided so far, and ends the export with
  * the last entry that it covers. If none comes in time, the export is not covered: it has all
@@ -60,7 +62,8 @@ int export_entries(struct export *export) MUST_USE;
 /* Returns the fields of the end line (conclave.end.v1) as an object, or NULL. */
 json_t *export_counts(const struct export *export);
 
-/* Finds the log entry that has a leaf. Sets `index` to 0 if the log has no such leaf yet. */
+/* Finds the log entry that contains the Merkle leaf `leaf_number`. Sets `index` to 0 if the log has
+ * no such leaf yet. */
 int export_find_entry(struct cli *cli, uint64_t leaf_number, uint64_t *index) MUST_USE;
 
 /* Makes the nodes sign a checkpoint now instead of within a second, by asking for the receipt of

@@ -5,8 +5,9 @@
 
 #include "common/base/assert.h"
 
-#define SLOW_MS         1000u
-#define SLOW_PAGE_BYTES 32000u /* a node reads this in much less than a millisecond */
+#define SLOW_MS 1000u
+/* page size while members vote; a node reads it in well under 1 ms */
+#define SLOW_PAGE_BYTES 32000u
 #define SLOW_BYTES_A_MS 4000u
 
 void export_pace_init(struct export_pace *pace)

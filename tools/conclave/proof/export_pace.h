@@ -1,8 +1,8 @@
 /* Slows a backup down while members vote, so that they do not wait for a node, a processor or a
  * disk that the backup keeps busy. While the log grows, pages are small and a pause follows each.
  *
- * A low priority would not do this: the kernel compares priorities only within a session or a
- * control group, and a node reads each page on its event loop. */
+ * A low process priority would not help, because the kernel compares priorities only within a
+ * session or a control group, and a node reads each page on its event loop. */
 #ifndef CONCLAVE_EXPORT_PACE_H
 #define CONCLAVE_EXPORT_PACE_H
 
@@ -11,7 +11,7 @@
 
 struct export_pace {
     uint64_t last_index;    /* the end of the log, as the previous page reported it, or 0 */
-    uint64_t slow_until_ms; /* a while after the log last grew */
+    uint64_t slow_until_ms; /* the backup stays slow until then; extended when the log grows */
     uint64_t page_entries;  /* the most entries to ask for next */
 };
 

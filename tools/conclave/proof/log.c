@@ -11,7 +11,7 @@
 #include "common/json/entry_json.h"
 #include "proof/log_range.h"
 
-#define SHOWN_COMMANDS 5u /* of each entry, in the short list */
+#define SHOWN_COMMANDS 5u /* most commands shown per entry in the short list */
 /* Types of internal commands. */
 #define VOTER_REPLACED 2u /* a standby replaces a voter */
 #define TIMERS         5u /* deadlines have passed */
@@ -113,14 +113,14 @@ static void print_entry(const struct output *output, struct answer entry)
     }
 }
 
-/* One run of the command. */
+/* The state of one run of `conclave log`. */
 struct log_view {
     struct cli *cli;
     struct log_range range;
     const char *author, *kind; /* the values of --author and --kind; NULL: any */
     uint64_t limit;
     bool is_short;  /* no option says which entries or how many are wanted */
-    uint64_t shown; /* entries so far */
+    uint64_t shown; /* number of entries printed so far */
     bool more;      /* the range has entries that were not read */
     struct json_stream stream;
     struct pager log;
@@ -151,7 +151,7 @@ static bool filter_entry(const struct log_view *view, struct answer entry)
     return answer_count(commands, "") > 0;
 }
 
-/* Removes the commands after the first SHOWN_COMMANDS. Returns their number. */
+/* Removes the commands after the first SHOWN_COMMANDS. Returns how many were removed. */
 static size_t cut_commands(struct answer entry)
 {
     struct answer commands = answer_at(entry, "commands");
@@ -259,7 +259,7 @@ static int show_last(struct log_view *view)
 {
     uint64_t end = view->range.end;
     if (end == UINT64_MAX) {
-        if (!read_page_at(view, INT64_MAX, 1)) { /* an empty page, which has `last` */
+        if (!read_page_at(view, INT64_MAX, 1)) { /* an empty page, to get the last log index */
             return view->cli->status;
         }
         end = answer_u64(view->log.page, "last") + 1;

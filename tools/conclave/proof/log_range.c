@@ -5,9 +5,9 @@
  * only grows. So an entry with log time S or later has a timestamp of at least S, and an entry with
  * log time U or earlier has a timestamp of at most U plus the current offset.
  *
- * The exception is a leader that lags while log time is ahead of the clocks
- * (docs/reference/PROTOCOL.md, "Log time"). A period that begins or ends among its entries can miss
- * some of them. */
+ * Timestamps can decrease only under a leader that lags while log time is ahead of the clocks
+ * (docs/reference/PROTOCOL.md, "Log time"). A search for a period that begins or ends among that
+ * leader's entries can miss some of them. */
 #include "proof/log_range.h"
 
 #include "arguments/past.h"

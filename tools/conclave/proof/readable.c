@@ -135,7 +135,8 @@ static json_t *text_json(struct slice text)
     return text.size == 0 ? json_string("") : json_stringn((const char *)text.data, text.size);
 }
 
-/* Returns the object, or NULL if memory ran out: a missing member would look like a difference. */
+/* Returns the object, or releases it and returns NULL if building it failed for lack of memory,
+ * because a missing field would look like a difference. */
 static json_t *whole(json_t *object, int failed)
 {
     if (failed != 0) {

@@ -21,8 +21,8 @@ struct readable_difference {
     char derived[READABLE_VALUE_BYTES];
 };
 
-/* Finds the first difference. A missing member equals null and an empty list. A member that
- * `derived` does not have is a difference. */
+/* Finds the first difference. A missing field counts as equal to null and to an empty list. Any
+ * other field that `derived` lacks is a difference. */
 bool readable_differs(const json_t *shown, const json_t *derived,
                       struct readable_difference *difference) MUST_USE;
 
@@ -32,11 +32,12 @@ bool readable_differs(const json_t *shown, const json_t *derived,
 json_t *readable_entry(const struct audit_entry *entry, const struct audit_summary *summary,
                        bool dated, const char *term, const char *type);
 
-/* Returns the line of a decision with the auditor's own links, if it gives a second opinion.
- * Returns NULL if memory runs out or the log has no such decision. */
+/* Returns the line of a decision. If the auditor gives a second opinion (proof/audit/audit.h), the
+ * links to other decisions are those that the auditor has computed. Returns NULL if memory runs out
+ * or the log has no such decision. */
 json_t *readable_decision(const struct audit *audit, const char *poll, const char *question);
 
-/* Returns the answer of a node with this log to cluster.get, or NULL if memory runs out. */
+/* Returns what a node with this log would answer to cluster.get, or NULL if memory runs out. */
 json_t *readable_cluster(const struct audit *audit);
 
 #endif

@@ -2,8 +2,8 @@
  *
  * Both functions take the path in result->path. They set result->state to KEPT, to PENDING if the
  * receipt could not be written, or to FORK if the file had a receipt with another leaf for the same
- * place in the same cluster's log. The receipt is written then too. result->why has the reason, or
- * with KEPT a remark for the user, or "". */
+ * place in the same cluster's log. With FORK the new receipt is still written. result->why has the
+ * reason, or with KEPT a remark for the user, or "". */
 #ifndef CONCLAVE_RECEIPT_FILE_H
 #define CONCLAVE_RECEIPT_FILE_H
 
@@ -20,8 +20,8 @@ struct receipt_file {
  * file proves the same, the new receipt gets another name, which is then in result->path. */
 void receipt_file_keep(const struct receipt_file *file, struct receipts_result *result);
 
-/* Writes the receipt to a path that the user has chosen. If another receipt is there, that one gets
- * another name. */
+/* Writes the receipt to a path that the user has chosen. If that file has another receipt, the old
+ * receipt is kept under another name. */
 void receipt_file_put(const struct receipt_file *file, struct receipts_result *result);
 
 #endif

@@ -22,8 +22,8 @@
 
 #define AGAIN_MS          100
 #define PENDING_BYTES_MAX (2u * LIMIT_COMMAND_BYTES)
-#define PENDING_AT_ONCE   32u /* pending receipts that one command tries to get */
-/* time after not_after until a command counts as never decided, because clocks differ */
+#define PENDING_AT_ONCE   32u /* most pending receipts that one command tries to get */
+/* A command counts as never decided only this long after its `not_after`, because clocks differ. */
 #define NEVER_AFTER_MS 60000u
 
 /* --- Directories --- */
@@ -162,7 +162,7 @@ enum conclave_code receipts_ask(struct cli *cli, const struct body *params,
         }
         (void)poll(NULL, 0, AGAIN_MS);
         if (clock_monotonic_ms(&clock_system) + AGAIN_MS >= deadline_ms) {
-            break; /* a later answer without a result would replace this reason */
+            break; /* a last attempt could time out, which would hide NOT_FINAL */
         }
     }
     conclave_set_timeout(cli->client, cli->timeout_ms);
@@ -207,7 +207,7 @@ static bool pending_read(const char *path, struct pending *pending)
 }
 
 /* Writes the params of record.receipt. Uses the command's place in the log if it is known, because
- * the reply to a request expires. */
+ * the cluster keeps the reply to a request id only for a limited time. */
 static void pending_params(const struct pending *pending, struct body *params)
 {
     body_init(params);

@@ -21,8 +21,8 @@
 
 #define RECEIPTS_SUFFIX         KNOWN_RECEIPT_SUFFIX
 #define RECEIPTS_PENDING_SUFFIX ".pending"
-#define RECEIPTS_WAIT_MS        1500u /* after a vote */
-#define RECEIPTS_CATCH_UP_MS    500u  /* after any other command, for all pending receipts */
+#define RECEIPTS_WAIT_MS        1500u /* how long a vote waits for its receipt */
+#define RECEIPTS_CATCH_UP_MS    500u  /* how long other commands wait for all pending receipts */
 
 /* Returns the directory for this cluster's receipts, or NULL if there is none. `why` then has the
  * reason, or "" for CONCLAVE_RECEIPTS=off. */
@@ -48,9 +48,9 @@ enum receipts_state {
     RECEIPTS_NONE, /* nothing was kept; `why` has the reason, if any */
     RECEIPTS_KEPT, /* the receipt is in the file `path` */
     RECEIPTS_PENDING,
-    RECEIPTS_REFUSED,    /* the cluster shows another command: `why`; the receipt stays pending */
+    RECEIPTS_REFUSED,    /* the cluster returned another command (see `why`); still pending */
     RECEIPTS_NEVER_CAME, /* the command was never decided and has expired */
-    RECEIPTS_FORK        /* the receipt is in `path`, and contradicts an earlier one: `why` */
+    RECEIPTS_FORK        /* the receipt is in `path`, but contradicts an earlier one (see `why`) */
 };
 
 /* The texts belong to cli->scope. They are "" if they do not apply. */

@@ -9,9 +9,10 @@
 #include "common/base/clock.h"
 #include "common/json/convert.h"
 
-#define GENESIS_ENTRIES 8u /* genesis is in the first entry with commands */
+#define GENESIS_ENTRIES 8u /* entries read to find genesis, the first entry with commands */
 #define BEHIND_WAIT_MS  50
-#define BEHIND_MOST_MS  1000u /* reads are linearizable, so only nodes with stale reads can lag */
+/* The longest wait for a node to catch up. A node can lag only if reads are stale. */
+#define BEHIND_MOST_MS 1000u
 
 int record_named_cluster(struct cli *cli, uint8_t id[AUTH_CLUSTER_ID_BYTES], bool *named)
 {

@@ -15,15 +15,16 @@ int record_named_cluster(struct cli *cli, uint8_t id[AUTH_CLUSTER_ID_BYTES], boo
  * report. Refuses nodes of another cluster than the given one. Returns 0, or the exit status. */
 int record_cluster(struct cli *cli, uint8_t id[AUTH_CLUSTER_ID_BYTES]) MUST_USE;
 
-/* Reads the first signers from the genesis command, which the cluster's id proves. `genesis` gets
- * the command's bytes; it is an empty buffer, or NULL. Returns 0, or the exit status. */
+/* Reads the first signers from the genesis command, and checks that command against the cluster's
+ * id. Unless `genesis` is NULL, it must be an empty buffer, and receives the command's bytes.
+ * Returns 0, or the exit status. */
 int record_nodes(struct cli *cli, const uint8_t id[AUTH_CLUSTER_ID_BYTES],
                  struct audit_signers *signers, struct buffer *genesis) MUST_USE;
 
 /* A final checkpoint from the cluster. */
 struct record_checkpoint {
     struct buffer note; /* the signed text */
-    json_t *links;      /* links from genesis to its signers, in base64url; NULL: none */
+    json_t *links;      /* the changes of the signer set since genesis, in base64url; NULL: none */
     struct checkpoint_verdict verdict;
 };
 void record_checkpoint_init(struct record_checkpoint *checkpoint);

@@ -16,15 +16,15 @@
 /* A reason not to accept a file. */
 struct verify_fault {
     enum conclave_code code; /* OK: there is none */
-    bool of_form;            /* a line is malformed, regardless of the auditor */
-    uint64_t index;          /* the log entry; the last one that was read, if none is to blame */
+    bool of_form;            /* the fault is a malformed line, not a finding of the auditor */
+    uint64_t index;          /* the faulty log entry, or else the last entry that was read */
     const char *text;        /* belongs to cli->scope */
 };
 
 struct verify_wish {
     const char *path;          /* "-": standard input */
     const uint8_t *cluster_id; /* the id of the expected cluster, 16 bytes; NULL: any */
-    size_t first_receipt;      /* the arguments from this one on are receipts */
+    size_t first_receipt;      /* index of the first command-line argument that is a receipt */
     /* Called instead of printing the result if the proof holds. `dispute` is the objection of the
      * second opinion, or NULL. Returns the exit status. May be NULL. */
     int (*proven)(struct cli *cli, struct audit *audit, const struct verify_fault *dispute,

@@ -19,7 +19,8 @@ static int read_head(struct verify *verify, const json_t *json)
     if (convert_u64(json, "from") != 1) {
         return verify_bad_line(verify, "the export does not begin with the first log entry");
     }
-    /* Neither `from_state` nor `recovery` is signed, but detect if only `recovery` was removed. */
+    /* Neither `from_state` nor `recovery` is signed. At least detect a recovered backup from which
+     * only `recovery` was removed. */
     return strcmp(convert_text(json, "from_state"), "recovered") != 0 ||
                    json_is_object(json_object_get(json, "recovery"))
                ? 0
@@ -27,7 +28,7 @@ static int read_head(struct verify *verify, const json_t *json)
                                          "\"recovery\" field was removed");
 }
 
-/* Copies the members that exist from one object to another. */
+/* Copies the fields in `names` that exist in `from` to `to`. */
 static int copy_members(json_t *to, const json_t *from, const char *const *names)
 {
     int failed = 0;
@@ -93,9 +94,9 @@ static enum conclave_code follow_link(struct verify *verify, void *context, stru
     return audit_follow(verify->audit, context, link);
 }
 
-/* Verifies the checkpoint in a line by the cluster's id and the links in the line. Compares the
- * checkpoint's number of leaves with the member `size_name`. `proven` lists the members that are
- * proven by this, or were proven before. */
+/* Verifies the checkpoint in a line, following the line's links from the first signers to the
+ * checkpoint's signers. The field `size_name` must equal the checkpoint's number of leaves.
+ * `proven` lists the other fields that the line may have, which need no further check. */
 static int check_checkpoint(struct verify *verify, const json_t *json, const char *size_name,
                             const char *const *proven)
 {

@@ -11,7 +11,7 @@
 #include "proof/verify_scratch.h"
 #include "proof/verify_signatures.h"
 
-/* The next kind of line. */
+/* The kind of line that is expected next. */
 enum verify_expected {
     EXPECT_HEAD,
     EXPECT_CHECKPOINT, /* or an entry */
@@ -35,8 +35,10 @@ struct verify {
     struct verify_signatures *signatures;
     enum verify_expected expected;
     struct audit *audit;
-    const struct verify_fault *dispute; /* fault of the first pass; if set, only the proof is run */
-    struct verify_fault *fault;         /* fault of this pass; verify_export prints it */
+    /* In the second pass: the fault of the first pass. The auditor then gives no second opinion.
+     * NULL in the first pass. */
+    const struct verify_fault *dispute;
+    struct verify_fault *fault; /* fault of this pass; verify_export prints it */
     bool backup;
     json_t *head, *checkpoint; /* the parsed lines; NULL: missing */
     uint64_t last_term, last_stamp_ms;
@@ -46,7 +48,7 @@ struct verify {
     json_t *doubts;
     uint64_t doubt_count;
 
-    struct entry_line usual; /* the last line that needed no parsing */
+    struct entry_line usual; /* the last entry line that was recognised without the JSON parser */
     struct buffer commands;  /* the concatenated bytes of an entry's commands */
     struct slice closes[LIMIT_OPEN_POLLS];
     struct audit_command items[LIMIT_BATCH_COMMANDS];
@@ -81,7 +83,7 @@ int verify_usual_entry(struct verify *verify, struct slice text) MUST_USE;
 
 int verify_decision(struct verify *verify, const json_t *json) MUST_USE;
 
-/* Names of the unsigned members of a backup's first line, ended by NULL. */
+/* Names of the unsigned fields of a backup's first line, ended by NULL. */
 extern const char *const verify_unsigned_of_backups[];
 
 /* Prints the result if the proof holds. Returns 0, VERIFY_IN_PART or VERIFY_DISPUTED. */

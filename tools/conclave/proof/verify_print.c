@@ -5,7 +5,7 @@
 #include "common/base/plural.h"
 #include "proof/verify_lines.h"
 
-/* Names of the unsigned members of an entry's line, ended by NULL. */
+/* Names of the unsigned fields of an entry's line, ended by NULL. */
 static const char *const unsigned_of_entries[] = {
     "term", "type (of entries without commands: barrier or configuration)", NULL};
 

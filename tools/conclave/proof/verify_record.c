@@ -216,9 +216,9 @@ static const char *proposal_of(const json_t *decision)
     return convert_text(json_object_get(decision, "tally"), "proposal");
 }
 
-/* Removes `superseded_by` from the derived decision if the export lacks this link and it leads to
- * another matter. State machine version 3 made such links. Nodes do not show them after the upgrade
- * to version 4, which may be later than the export's last entry. */
+/* Removes `superseded_by` from the derived decision if the export lacks this link and it points to
+ * a decision on another proposal. State machine version 3 made such links. Nodes do not show them
+ * after the upgrade to version 4, which may be later than the export's last entry. */
 static void drop_foreign_link(struct verify *verify, struct scope *scope, const json_t *json,
                               json_t *derived)
 {
@@ -234,8 +234,8 @@ static void drop_foreign_link(struct verify *verify, struct scope *scope, const 
     }
 }
 
-/* Records a link to a decision that is not in the export. Returns false if the decision is
- * there. */
+/* Records a doubt about a link to a decision that is not in the export. Returns false if the
+ * decision is there. */
 static bool is_later_link(struct verify *verify, struct scope *scope, const json_t *json,
                           const char *name, const char *link)
 {

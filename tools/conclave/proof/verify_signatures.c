@@ -1,8 +1,9 @@
 /* See verify_signatures.h.
  *
- * Jobs have consecutive numbers, and lie in a ring. The caller fills the job `filled`, and the jobs
- * from `taken` up to it wait for a thread. The caller collects the results in the order of the
- * numbers, so the first failure does not depend on the timing of the threads. */
+ * Jobs have consecutive numbers, and are stored in a ring buffer. The caller is filling job number
+ * `filled`. The jobs from number `taken` up to that one wait for a thread. The caller collects the
+ * results in the order of the numbers, so the first failure does not depend on the timing of the
+ * threads. */
 #include "proof/verify_signatures.h"
 
 #include <pthread.h>
@@ -14,7 +15,7 @@
 #define THREADS_MAX 16u
 
 #define JOBS_PER_THREAD 8u
-#define JOB_CHECKS      64u /* about 3 ms of work */
+#define JOB_CHECKS      64u /* signature checks in one job: about 3 ms of work */
 
 struct job {
     struct audit_signature checks[JOB_CHECKS];
@@ -109,7 +110,7 @@ static void submit(struct verify_signatures *signatures, size_t open_max)
     succeed(pthread_mutex_unlock(&signatures->mutex));
 }
 
-/* Returns a part of `original` at its place in `copy`. */
+/* Returns the slice of `copy` that corresponds to `part`, a slice of `original`. */
 static struct slice part_in(const uint8_t *copy, struct slice original, struct slice part)
 {
     ASSERT(part.size == 0 ||

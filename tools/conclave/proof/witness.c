@@ -22,9 +22,10 @@ struct witnessing {
     struct witness_state state;
     struct record_checkpoint now;
     bool once;
-    uint64_t interval_ms, until_ms; /* monotonic time */
-    uint64_t left;                  /* checkpoints to cosign before the end */
-    bool lost;                      /* no node answered, which was reported */
+    /* the pause between checks, and the monotonic time at which to stop */
+    uint64_t interval_ms, until_ms;
+    uint64_t left; /* checkpoints to cosign before the end */
+    bool lost;     /* no node answered, which was reported */
 };
 
 static uint64_t now_ms(void)

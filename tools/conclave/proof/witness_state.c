@@ -358,7 +358,7 @@ void witness_write_cosigned(struct buffer *buffer, struct slice note, const stru
     buffer_init(&message, NOTE_BYTES_MAX + 64u);
     if (decoded == NULL || note_decode(decoded, note) != CONCLAVE_OK) {
         buffer->status =
-            CONCLAVE_NO_MEMORY; /* the note was verified, so only memory can be missing */
+            CONCLAVE_NO_MEMORY; /* the note was verified, so the error must be lack of memory */
     } else {
         note_write_message(&message, NOTE_COSIGNATURE, time_s, decoded->text);
         buffer->status = buffer->status == CONCLAVE_OK ? message.status : buffer->status;

@@ -22,7 +22,7 @@ struct witness_state {
     struct scope paths; /* owns the paths of files until the next cosignature */
     int lock;           /* descriptor of the locked file; -1: none */
     struct auth_key key;
-    struct note_key name;         /* its key in the format of signed notes */
+    struct note_key name;         /* the witness's name and public key, as signed notes have them */
     struct audit_signers signers; /* the signers in genesis */
     bool has_last;
     struct record_checkpoint last;
@@ -51,7 +51,7 @@ int witness_state_keep_evidence(struct cli *cli, struct witness_state *state,
                                 const struct record_proof *proof, const char *sentence,
                                 const char **path) MUST_USE;
 
-/* The relation of a checkpoint to the last one. */
+/* How a new checkpoint relates to the last one that the witness accepted. */
 enum witness_verdict {
     WITNESS_NEWER, /* consistent and larger */
     WITNESS_SAME,
