@@ -14,7 +14,7 @@
 #include "files/kept_file.h"
 #include "files/saved_text.h"
 
-#define PATH_BYTES 200u /* of the temporary file, whose name mkstemps completes */
+#define PATH_BYTES 200u /* size of the temporary file's path */
 
 const char *editor_command(void)
 {

@@ -206,7 +206,8 @@ static int move_warnings(const struct output *output, json_t *result)
         return 0;
     }
     json_t *all = json_copy(output->warnings);
-    (void)json_array_extend(all, json_object_get(result, "warnings")); /* if it has some */
+    /* append the result's own warnings, if it has any */
+    (void)json_array_extend(all, json_object_get(result, "warnings"));
     (void)json_array_clear(output->warnings);
     return json_object_set_new(result, "warnings", all);
 }

@@ -37,7 +37,7 @@ struct output {
     bool json;
     bool quiet;
     size_t width;     /* in columns; 0: unlimited */
-    json_t *warnings; /* for the next JSON result (warnings_now); NULL or empty: none */
+    json_t *warnings; /* warnings to add to the next JSON result (warnings_now); may be NULL */
 };
 
 /* Sets the output up from the environment: terminals, locale, TERM, COLUMNS,
@@ -94,7 +94,7 @@ enum output_column {
     OUTPUT_RIGHT = 1,
     OUTPUT_SHRINK = 2, /* free text: truncated on a narrow terminal */
     OUTPUT_WRAP = 4,   /* a list of words, or a sentence: continues on the next line */
-    OUTPUT_SPARE = 8,  /* left out on a narrow terminal, the last one first */
+    OUTPUT_SPARE = 8,  /* left out on a narrow terminal, from right to left */
     OUTPUT_RARE = 16   /* left out as long as its cells are empty */
 };
 
@@ -109,12 +109,13 @@ struct output_table {
     size_t column_count;
     const char *headers[OUTPUT_COLUMNS_MAX];
     unsigned flags[OUTPUT_COLUMNS_MAX];
-    struct output_cell *cells; /* of the rows that are not printed yet */
+    struct output_cell *cells; /* the cells of the rows that are not printed yet */
     size_t cell_count, cell_capacity;
-    size_t text_bytes;                         /* of all cells so far */
-    size_t widest[OUTPUT_COLUMNS_MAX];         /* width of the widest cell so far */
-    size_t widest_word[OUTPUT_COLUMNS_MAX];    /* width of the widest word, if the column wraps */
-    size_t printed_widths[OUTPUT_COLUMNS_MAX]; /* of the printed rows; 0: the column is left out */
+    size_t text_bytes;                      /* total size of the texts of all cells so far */
+    size_t widest[OUTPUT_COLUMNS_MAX];      /* width of the widest cell so far */
+    size_t widest_word[OUTPUT_COLUMNS_MAX]; /* width of the widest word, if the column wraps */
+    /* Column widths of the rows already printed. 0: the column is left out. */
+    size_t printed_widths[OUTPUT_COLUMNS_MAX];
     bool has_printed;
     bool failed; /* out of memory */
 };

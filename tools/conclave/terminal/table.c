@@ -10,8 +10,8 @@
 
 #define GAP        2u  /* spaces between two columns */
 #define SHRINK_MIN 8u  /* minimum width of a column */
-#define READABLE   20u /* minimum width of free text until lists are wrapped */
-#define ROOM       2u  /* how much ids and numbers can grow after the first rows of a long table */
+#define READABLE   20u /* free text shrinks to this width before lists are wrapped */
+#define ROOM       2u  /* extra width for longer ids and numbers in later rows of a long table */
 
 void output_table_init(struct output_table *table)
 {
@@ -55,7 +55,8 @@ static void measure_cell(struct output_table *table, size_t column, const char *
     table->widest[column] = larger(table->widest[column], text_width(text));
     for (const char *word = text; (table->flags[column] & OUTPUT_WRAP) != 0 && *word != '\0';) {
         size_t size = strcspn(word, " ");
-        if (size > table->widest_word[column]) { /* no word has more columns than bytes */
+        /* a word's display width is at most its size in bytes */
+        if (size > table->widest_word[column]) {
             table->widest_word[column] =
                 larger(table->widest_word[column], text_width_of(word, size));
         }
