@@ -105,7 +105,8 @@ function App() {
     };
   }, [path]);
   useEffect(() => {
-    // If the cluster was slow or down, the catalogue arrives after the page.
+    // Render again when the message catalogue arrives, which is after the page if the cluster was
+    // slow or down.
     wordsLoaded.then(() => show((present) => present && { ...present }));
     return watchState((state) => state === 'live' && loadWords());
   }, []);

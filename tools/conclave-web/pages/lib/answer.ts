@@ -56,7 +56,8 @@ class Source {
         this.problem = null;
       } catch (error) {
         this.problem = errorOf(error);
-        // A suspended member gets no updates, so the old answer would look current.
+        // Drop the old answer, because a suspended member gets no updates and it would look
+        // current.
         if (error instanceof Problem && error.code === 'not_active') this.value = undefined;
       }
       const now = performance.now();
@@ -82,8 +83,8 @@ class Source {
 }
 
 /**
- * The sources in use, and recently used ones, so that a page appears at once when its reader
- * returns.
+ * The cache of answers by key: those in use, and recently used ones, so that a page appears at once
+ * when its reader returns.
  */
 const sources = new Map<string, Source>();
 

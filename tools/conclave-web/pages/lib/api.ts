@@ -62,8 +62,9 @@ export const orNull = <T>(answer: Promise<T>) =>
   });
 
 /**
- * Returns the bearer token, if only members may read (token.ts). `refused` is the token that the
- * gateway has refused, or '' if it asks for a first one.
+ * Returns the bearer token for a cluster that only members may read (token.ts). `refused` is the
+ * token that the gateway has just refused, '' if the gateway asked for a first token, or null
+ * before a request is sent.
  */
 let authorise: (refused: string | null) => Promise<string | null> = async () => null;
 
@@ -133,5 +134,5 @@ export async function get<R extends Route>(route: R, params: ParamsOf<R>): Promi
   return (await response.json()) as Api.Paths[R];
 }
 
-/** Joins the parts of a page's path: pathOf('polls', id). */
+/** Encodes and joins the parts of a page's path: pathOf('polls', id). */
 export const pathOf = (...parts: string[]) => parts.map(encodeURIComponent).join('/');

@@ -40,8 +40,9 @@ function focus(element: Element | null) {
 }
 
 /**
- * Moves the focus for screen readers and the keyboard: to the heading after a link, and to the link
- * that was used after "back". `path` is the address of the displayed page.
+ * Moves the focus for screen readers and the keyboard: to the heading if the reader followed a
+ * link, and after "back" to the link by which the reader had left the page. `path` is the address
+ * of the displayed page.
  */
 export function useArrival(path: string | undefined) {
   useEffect(() => {

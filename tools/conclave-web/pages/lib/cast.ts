@@ -86,7 +86,7 @@ export function useCast(member: string, poll: string): Cast | undefined {
   useEffect(() => {
     const listener = () => render((count) => count + 1);
     const look = () => {
-      // also runs after another window has signed a ballot
+      // This also runs after another window has signed a ballot, so that this window sends it too.
       const pending = readPending(member, poll);
       if (pending) deliver(pending);
     };

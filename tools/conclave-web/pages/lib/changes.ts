@@ -9,10 +9,10 @@ type Part = { kind: 'same' | 'added' | 'removed'; text: string };
  */
 const PATIENCE_MS = 500;
 /**
- * Matches an unchanged text between two changes that is so short that they are shown as one change.
+ * Matches very short unchanged text. Two changes with only such text between them are shown as one.
  */
 const BETWEEN = /^\s*(?:\S{1,3}\s*)?$/;
-/** How much unchanged text is shown before and after a change. */
+/** How many characters of unchanged text are shown before and after a change. */
 const CONTEXT = 160;
 
 const compare = (

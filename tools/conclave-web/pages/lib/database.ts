@@ -1,9 +1,10 @@
 // Access to an IndexedDB database that has one object store.
 //
 // Chromium can freeze a page in its back/forward cache while the page creates a database, and all
-// other pages then wait for that database. So a page that has to wait sends messages on a channel:
-// a browser discards a frozen page that gets one. Web Locks do not help, because Chromium 156 stops
-// granting a lock if a page is frozen while it waits for that lock.
+// other pages then wait for that database. So a page that has to wait broadcasts messages on a
+// channel, because the browser discards a frozen page that receives a message. Web Locks do not
+// help, because Chromium 156 stops granting a lock if a page is frozen while it waits for that
+// lock.
 import { errorOf } from './problem.ts';
 import { storedName } from './root.ts';
 
@@ -28,8 +29,8 @@ const committed = (transaction: IDBTransaction) =>
 
 /**
  * Returns a function that runs requests in a transaction on the store, and returns the result of
- * the request that `use` returns. Writes are durable when it returns. The caller names the type
- * that it has stored.
+ * the request that `use` returns. Writes are durable when it returns. The caller gives the type of
+ * the stored value as a type parameter.
  */
 export const storeAccess =
   (databaseName: string, storeName: string, parameters?: IDBObjectStoreParameters) =>

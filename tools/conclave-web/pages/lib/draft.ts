@@ -7,15 +7,15 @@ import { fromBase64, toBase64 } from './keys.ts';
 import { storedName } from './root.ts';
 
 /**
- * The answer in a form. It is '' if the question is not answered, "yes", "no", "abstain", or a
- * score as text. For a question with options it can also be the approved options, the places of a
- * ranking, or the score of each option as text.
+ * The answer to one question, as the ballot form holds it. It is '' if the question is not
+ * answered, "yes", "no", "abstain", or a score as text. For a question with options it can also be
+ * the approved options, the places of a ranking, or the score of each option as text.
  */
 export type Chosen = string | string[] | string[][] | Record<string, string>;
 /** An expert's review. */
 export type Verdict = Api.Review['verdict'];
 /**
- * The voter's entries for one question. Questions with options use `vetoes` and `reviews`, the
+ * The voter's form inputs for one question. Questions with options use `vetoes` and `reviews`, the
  * others `veto` and `review`.
  */
 export type Entry = {

@@ -1,4 +1,4 @@
-// The entries of a voter in the form of a ballot: initial values, the same checks as in the
+// A voter's inputs ("entries") in the ballot form: initial values, the same checks as in the
 // cluster, and conversion to the answers of a ballot.
 import type * as Api from './answers.d.ts';
 import type { Entries, Entry } from './draft.ts';
@@ -60,7 +60,10 @@ export function entriesOf(questions: Api.Tally[], ballot?: { answers: Given[] } 
 const reasonOf = (question: Api.Tally, { why }: Entry) =>
   why.trim() === template(question).trim() ? '' : why.trim();
 
-/** Returns true if an entry has an explicit veto. It needs an answer other than yes. */
+/**
+ * Returns true if an entry has an explicit veto. Without options, a veto counts only with an answer
+ * other than yes.
+ */
 export const hasVeto = (question: Api.Tally, entry: Entry) =>
   question.options
     ? vetoesOf(question, entry).length > 0

@@ -46,7 +46,7 @@ const outcomesOf = (decisions: [question: string, outcome: string][]) =>
     .map(([question, outcome]) => `${question} (${message(`outcome.final.${outcome}`) ?? outcome})`)
     .join(', ');
 
-/** The event of each type. */
+/** Maps each value of `type` to the TypeScript type of that event. */
 type Events = { [Event in Api.Event as Event['type']]: Event };
 
 const SENTENCES: { [Type in keyof Events]?: (event: Events[Type]) => ComponentChildren } = {

@@ -39,8 +39,9 @@ export async function firstReply(command: Uint8Array, expired: Problem): Promise
 
 /**
  * Makes sure that no copy of a command takes effect after a refusal that the cluster did not store.
- * It uses up the nonce with a command whose body is empty, which the cluster refuses for good. Then
- * it throws `refusal`. If another copy was decided first, it returns or throws that copy's reply.
+ * Uses up the nonce by sending a command with an empty body, which the cluster refuses permanently,
+ * and then throws `refusal`. If another copy was decided first, returns or throws that copy's
+ * reply.
  */
 export async function withdraw(
   command: Uint8Array<ArrayBuffer>,

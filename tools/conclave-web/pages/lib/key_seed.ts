@@ -72,7 +72,10 @@ async function identityOf(member: string, seed: Uint8Array): Promise<Identity> {
 export const useSeed = async (member: string, seed: Uint8Array) =>
   signWith(await identityOf(member, seed));
 
-/** Stores a key that the cluster does not know yet. `requestOf` returns its request. */
+/**
+ * Stores a key that the cluster does not know yet. `requestOf` returns the request to add this key
+ * to the cluster.
+ */
 export async function waitWithSeed(
   {
     way,

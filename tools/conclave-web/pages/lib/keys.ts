@@ -5,7 +5,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { storeAccess } from './database.ts';
 
-/** `key` signs, `publicKey` has 32 bytes, and `member` is the id of the key's owner. */
+/** `key` is the secret key, `publicKey` has 32 bytes, and `member` is the id of their owner. */
 export type Identity = {
   member: string;
   publicKey: Uint8Array<ArrayBuffer>;
@@ -45,7 +45,7 @@ const listeners = new Set<() => void>();
 /** The identity, null if there is none, or undefined until it has been read. */
 let current: Identity | null | undefined;
 let waiting: Waiting | null | undefined;
-/** The latest read of the keys. */
+/** The promise of the latest read of the keys from IndexedDB. */
 let reading: Promise<void> | undefined;
 channel.onmessage = () => {
   read();
@@ -166,7 +166,7 @@ export const setSeenKeys = (member: string, keys: string[]) =>
   withStore('readwrite', (store) => store.put(keys, `${SEEN} ${member}`));
 
 /**
- * Returns true if this browser can sign. Browsers do not allow it on pages that came by plain http
- * from another machine.
+ * Returns true if this browser can sign. Browsers do not allow it on pages that were loaded over
+ * plain HTTP from another machine.
  */
 export const canSign = () => isSecureContext && crypto.subtle !== undefined;

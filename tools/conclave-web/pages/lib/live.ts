@@ -16,9 +16,11 @@ export type State = 'connecting' | 'live' | 'waiting';
 const RETRY_MS = 500;
 const RETRY_MOST_MS = 15_000;
 const CHECK_MS = 5000;
-const SILENT_MS = 40_000; // the server sends something every 15 s
+// Reconnect if nothing arrives for this long. The server sends something every 15 s.
+const SILENT_MS = 40_000;
 const HIDDEN_MS = 10_000;
-// After this time, reloading all answers is cheaper than reading the missed events.
+// After this long without a connection, reloading all answers is cheaper than reading the missed
+// events.
 const AWAY_MS = 10 * 60_000;
 const PACE_MS = 1000;
 
@@ -122,7 +124,7 @@ async function readStream(isLate: boolean) {
     });
     if (!response.ok || !response.body) throw await problemOf(response);
     become('live');
-    if (isLate && !last) publish(null); // this stream lacks the earlier events
+    if (isLate && !last) publish(null); // reload, because events may have been missed
     for await (const message of readMessages(response.body)) handle(message);
   } finally {
     stop();

@@ -6,8 +6,8 @@ import { fromBase64 } from './keys.ts';
 
 const NONCE_BYTES = 24;
 /**
- * Limits for Argon2id, because more would exhaust a phone. `conclave key passphrase` writes files
- * with 3 passes and 64 MiB.
+ * Limits for Argon2id, because larger values would overload a phone. `conclave key passphrase`
+ * writes files with 3 passes and 64 MiB.
  */
 const PASSES_MOST = 16;
 const MEMORY_MOST_KIB = 1024 * 1024;

@@ -13,8 +13,8 @@ function partsOf(id: string) {
 }
 
 /**
- * Finds the highest number in use by binary search. `list` returns a page of proposals, ordered by
- * id.
+ * Returns the id after the highest number in use, which it finds by binary search. `list` returns a
+ * page of proposals, ordered by id.
  */
 export async function nextId(
   list: (after: string, limit: number) => Promise<{ items: { id: string }[]; more: boolean }> = (

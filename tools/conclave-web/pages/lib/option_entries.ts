@@ -38,7 +38,7 @@ export const choicesOf = ({
 }: OptionTally): { id: string; title: string }[] =>
   none && method !== 'score' ? [...options, { id: NONE, title: none }] : options;
 
-/** Returns the entry for an answer of a ballot. */
+/** Converts an answer of a ballot to its value in the form. */
 export function entryOf({ method }: Api.Tally, a: Given['a']): Chosen {
   if (a === undefined || a === null) return '';
   if (typeof a !== 'object') return String(a);
@@ -46,7 +46,7 @@ export function entryOf({ method }: Api.Tally, a: Given['a']): Chosen {
   return method === 'approval' ? approvedIn(a) : rankingIn(a);
 }
 
-/** Returns the answer `a` of a ballot (docs/reference/PROTOCOL.md). */
+/** Converts a value in the form to the answer `a` of a ballot (docs/reference/PROTOCOL.md). */
 export function answerOf({ method, options }: OptionTally, a: Chosen): Api.ChoiceInput {
   if (a === 'abstain') return a;
   if (method === 'score')

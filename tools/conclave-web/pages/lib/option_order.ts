@@ -1,4 +1,4 @@
-// The order in which a voter sees the options of a question. People and models favour the first
+// The order in which a voter sees the options of a question. People and AI models favour the first
 // option, so the order differs from voter to voter. docs/reference/SEMANTICS.md defines it, so that
 // everybody can recompute it.
 import { sha256, toHex } from './verify/bytes.ts';

@@ -1,5 +1,5 @@
-// Changes of a ranking. A ranking is an array of places, the best first. Each place is an array of
-// options, because options can share a place.
+// Functions that change a ranking. A ranking is an array of places, the best first. Each place is
+// an array of options, because options can share a place.
 
 /** The ids of the options at each place. */
 export type Ranking = string[][];
@@ -17,19 +17,23 @@ export const placeAt = (ranking: Ranking, id: string, place: number): Ranking =>
   return [...others.slice(0, Math.max(0, place)), [id], ...others.slice(Math.max(0, place))];
 };
 
-/** Moves an option up by one place. If it shares its place, it gets the place before the others. */
+/**
+ * Moves an option up by one place. An option that shares its place gets its own place just before
+ * the options that it was tied with.
+ */
 export function moveUp(ranking: Ranking, id: string) {
   const place = placeOf(ranking, id);
   return placeAt(ranking, id, ranking[place].length > 1 ? place : place - 1);
 }
 
 /**
- * Moves an option down by one place. If it shares its place, it gets the place after the others.
+ * Moves an option down by one place. An option that shares its place gets its own place just after
+ * the options that it was tied with.
  */
 export const moveDown = (ranking: Ranking, id: string) =>
   placeAt(ranking, id, placeOf(ranking, id) + 1);
 
-/** Lets an option share the place before it. */
+/** Ties an option with the options at the place above it. */
 export function joinAbove(ranking: Ranking, id: string): Ranking {
   const place = placeOf(ranking, id) - 1;
   return without(ranking, id).map((each, i) => (i === place ? [...each, id] : each));

@@ -6,11 +6,11 @@ import { aboutMember } from './people.ts';
 
 /** The member who is signed in. */
 export type Reader = {
-  /** '' if the browser has no key. */
+  /** The member's id, or '' if the browser has no key. */
   id: string;
   /** Undefined until the member is loaded. */
   member: Api.Member | undefined;
-  /** Undefined until it is known. */
+  /** Whether the member is a chair. Undefined until that is known. */
   chair: boolean | undefined;
   active: boolean;
   applicant: boolean;

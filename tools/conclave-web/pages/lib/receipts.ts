@@ -23,8 +23,8 @@ export async function savedReceipts(): Promise<Receipt[]> {
 }
 
 /**
- * Returns the storage key of a receipt. It has the time, because ballots of different clusters can
- * have the same place.
+ * Returns the storage key of a receipt. It includes the time, because ballots of different clusters
+ * can have the same index and position.
  */
 const idOf = ({ index, position, time }: { index: string; position: string; time: string }) =>
   `${index}-${position}-${time}`;

@@ -15,7 +15,10 @@ const changed = () => {
   for (const listener of listeners) listener();
 };
 
-/** The scroll position at which each page of the history was left, by the number in its state. */
+/**
+ * The scroll position at which each page of the history was left, by the number that is stored in
+ * its `history.state`.
+ */
 const scrolls = new Map<number, number>();
 let here = 0;
 let present = location.pathname;
@@ -80,15 +83,16 @@ function addRootToLinks() {
 }
 
 /**
- * Paths that are not pages: the API, and files such as /licenses.txt. The id in /polls/agenda.txt
- * is not a file.
+ * Paths that are not pages: the API, and files such as /licenses.txt. /polls/agenda.txt is a page,
+ * because a poll's id may contain a dot.
  */
 const NO_PAGE = /^\/api\/|^\/[^/]+\.[a-z]+$/;
 
 /** Handles clicks on links to other pages of this site. */
 export function followLinks() {
   if (ROOT) addRootToLinks();
-  // Otherwise the browser scrolls before the page has its contents.
+  // Restore the scroll position ourselves. The browser would do so before the page has its
+  // contents.
   history.scrollRestoration = 'manual';
   addEventListener('pagehide', () => {
     history.scrollRestoration = 'auto';

@@ -27,10 +27,12 @@ function newNonce(now: number, epoch: string) {
   return nonce;
 }
 
-/** The cluster's last answer to `prepare`, and `at`, the time of its arrival. */
+/** The values that `prepare` last loaded. `at` is when they arrived, by performance.now(). */
 let known: { cluster: string; epoch: string; time: number; at: number } | undefined;
 
-/** Loads the data that signatures need. Then `sign` also works after the connection is lost. */
+/**
+ * Loads the cluster's id, epoch and time, so that `sign` also works after the connection is lost.
+ */
 export async function prepare() {
   const { cluster, epoch, time } = await get('', {});
   known = { cluster, epoch, time: Number(time), at: performance.now() };

@@ -11,8 +11,8 @@ import { storedName } from './root.ts';
 import { sign, submitSigned, type Kind } from './sign.ts';
 
 /**
- * A second command of these kinds with the same contents has no further effect. They are signed for
- * each attempt, because the state may have changed since the last one.
+ * A second command of these kinds with the same contents has no further effect. So they are signed
+ * anew for each attempt, because the state may have changed since the last one.
  */
 const REPEATABLE = new Set([
   'comment.edit',

@@ -2,7 +2,7 @@
 // the gateway, in the field `words` of its answers.
 import type * as Api from './answers.d.ts';
 
-/** Returns the quorum as a number of answers or as a weight. */
+/** Returns the quorum as a number of voters or as a weight, whichever the rule counts. */
 export function quorumOf({ rule, roll }: Api.Tally) {
   if (!rule.quorum) return 0;
   const of = BigInt(rule.quorum[2] === 'weight' ? roll.weight : roll.heads);

@@ -1,6 +1,6 @@
 // Messages of the catalogue (src/client/words), for texts that the browser must put together
-// itself, such as times that change while a page is open. Most words arrive complete, in the field
-// `words` of an answer.
+// itself, such as times that change while a page is open. Most texts arrive ready to display, in
+// the field `words` of an answer.
 import type * as Api from './answers.d.ts';
 import { get } from './api.ts';
 

@@ -1,13 +1,16 @@
-// Time zones as meetings have them: a name, and the offsets from UTC that this browser knows
+// Time zones in the format of meetings: a name, and the offsets from UTC that this browser knows
 // (docs/guides/MEETINGS.md, "Time zones").
 import type * as Api from './answers.d.ts';
 
 const DAY_S = 86_400;
 const YEAR_S = 31_556_952;
 const YEARS = 64;
-/** The offsets begin at most this many years before now, or before a future first occurrence. */
+/**
+ * A zone's table of offsets begins at most this many years before now, or before the meeting's
+ * first occurrence if that is in the future.
+ */
 const YEARS_BEFORE = 10;
-/** The cluster's limit, LIMIT_ZONE_CHANGES. */
+/** The most changes of the offset that the cluster accepts (LIMIT_ZONE_CHANGES). */
 const CHANGES_MOST = 128;
 
 /**

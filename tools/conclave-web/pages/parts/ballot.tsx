@@ -78,7 +78,8 @@ function Check({
   const heading = useRef<HTMLHeadingElement>(null);
   const [problem, setProblem] = useProblem();
   const [busy, setBusy] = useState(false);
-  // A later effect could take the focus from a button that the reader has just chosen.
+  // Focus in a layout effect. An ordinary effect runs later, and could take the focus from a button
+  // that the reader has just chosen.
   useLayoutEffect(() => heading.current?.focus(), []);
   const answers = answersOf(poll.questions, entries);
   const send = async () => {
@@ -287,7 +288,7 @@ export function Ballot({
   const entries = { ...blank, ...(draft ?? entriesOf(poll.questions, ballot)) };
   useEffect(() => {
     prepare().catch(() => {});
-  }, []); // if this fails, `sign` tries again
+  }, []); // if `prepare` fails, `sign` calls it again
   const place = useRef<HTMLDivElement>(null);
   // Keeps the focus here after the focused button has disappeared.
   const stay = () => place.current?.focus();

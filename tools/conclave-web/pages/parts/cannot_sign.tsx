@@ -1,5 +1,5 @@
-// A message for pages that came by plain http from another machine, because browsers do not let
-// them sign.
+// A message for pages that were loaded over plain HTTP from another machine, because browsers do
+// not let them sign.
 
 export const CannotSign = () => (
   <div class="note bad stack" role="alert">

@@ -1,4 +1,5 @@
-// The votes that delegates carried in a poll: how many, by whom, and why others were not carried.
+// The votes that delegates cast on behalf of other members ("carried") in a poll: how many, by
+// whom, and why other delegations did not count.
 import type * as Api from '../lib/answers.d.ts';
 
 export const Carried = ({ from: { words } }: { from: Api.Poll | Api.Decision }) =>

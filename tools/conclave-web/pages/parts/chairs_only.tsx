@@ -1,4 +1,5 @@
-// Hides functions of chairs from other readers, and tells them who the chairs are.
+// Hides the functions that only chairs may use from other readers, and tells them who the chairs
+// are.
 import type { ComponentChildren } from 'preact';
 import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';

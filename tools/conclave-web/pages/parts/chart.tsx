@@ -20,7 +20,10 @@ const ROW_PX = 20;
 
 const percent = (value: number) => `${Math.round(value * 1e5) / 1e3}%`;
 
-/** Defines the patterns that distinguish the tones without colours. They begin at `y`. */
+/**
+ * Defines the patterns that distinguish the tones without colours. `y` is the vertical origin of
+ * the patterns.
+ */
 export function Patterns({ id, y = 0 }: { id: string; y?: number }) {
   const pattern = (tone: Pattern, drawing: ComponentChildren) => (
     <pattern id={`${id}-${tone}`} y={y} width="8" height="8" patternUnits="userSpaceOnUse">
@@ -160,7 +163,7 @@ export function Bar({
   );
 }
 
-/** Shows a chart with a heading, the number of its cases, and a table of all values. */
+/** Shows a chart with a heading, a note such as the sample size, and a table of all values. */
 export function Chart({
   title,
   note,

@@ -13,7 +13,7 @@ import { Markdown } from './markdown.tsx';
 import { Action, Badge, Failure } from './parts.tsx';
 import { Writing } from './writing.tsx';
 
-const WARNS_FOR_MS = 86_400_000; // warnings cost a request, so old comments show none
+const WARNS_FOR_MS = 86_400_000; // only newer comments show warnings, which cost a request
 const COMMENT_MOST = 16_384;
 const REASON_MOST = 4096;
 
@@ -194,8 +194,8 @@ function Actions({
 }
 
 /**
- * Shows a comment. `to` is the comment to which it replies, or its number, unless that comment is
- * directly above.
+ * Shows a comment. `to` is the comment to which it replies, or just that comment's number. It is
+ * null if that comment is directly above.
  */
 export function CommentItem({
   comment,

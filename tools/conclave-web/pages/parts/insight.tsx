@@ -13,7 +13,10 @@ const REASONS: Record<string, string> = {
   no_better_than_guess: 'in earlier polls, it was not clearly better than the usual turnout',
 };
 
-/** Describes when the quorum will be reached. A time is null if the quorum is missed. */
+/**
+ * Describes when the quorum will be reached. `from`, `likely` and `to` are the earliest, the likely
+ * and the latest estimate. Each is null if the quorum is missed in that case.
+ */
 export function quorumWords({
   from,
   likely,

@@ -1,4 +1,4 @@
-// Shows texts of members, which are Markdown. The parser is loaded with the first text.
+// Shows the Markdown texts that members write. The parser is loaded with the first text.
 import { useEffect, useMemo, useState } from 'preact/hooks';
 
 let loaded: typeof import('./markdown_tree.ts') | undefined;

@@ -41,7 +41,7 @@ const COLUMNS_MOST = 8;
 const NESTING_MOST = 6;
 /** The minimum width of a table column fits words of up to this length. Longer words may break. */
 const WORD_MOST = 14;
-/** White space and the punctuation of ASCII, from which Markdown makes its marks. */
+/** White space and the punctuation of ASCII, which Markdown uses as markup. */
 const MARKS = /[\s!-/:-@[-`{-~]/g;
 /** The only HTML that takes effect. It is the only way to break a line in a table. */
 const LINE_BREAK = /<br ?\/?>/gi;
@@ -62,7 +62,10 @@ const COSTLY = /[*_~]{1,2}|[\]<]|[!"'),.:;?]{4}|&\w+;/g;
 const MARKS_MOST = 1000;
 /** The most characters that the parser may scan in all blocks together (see searchedIn). */
 const SEARCHED_MOST = 16_000_000;
-/** Pictures inside each other cost much more than other marks. */
+/**
+ * The most pictures in a block, because nested pictures cost the parser much more than other
+ * markup.
+ */
 const PICTURES_MOST = 30;
 /**
  * The parser's time also grows with the square of the number of lines, list items and quotation
@@ -79,8 +82,8 @@ const countOf = (pattern: RegExp, text: string) => text.match(pattern)?.length ?
 const sumOf = (numbers: number[]) => numbers.reduce((sum, number) => sum + number, 0);
 
 /**
- * Estimates how many characters the parser searches in a block. After a "[", it also searches back
- * from each word, but faster.
+ * Estimates how many characters the parser searches in a block. If the block has a "[", the parser
+ * also searches backwards from each word. That search is faster, so it is weighted less.
  */
 const searchedIn = (block: string) =>
   block.length * countOf(COSTLY, block) +
@@ -156,8 +159,8 @@ const childrenOf = ({ children }: { children: Node[] }, state: State) =>
   children.map((child) => element(child, state));
 
 /**
- * Returns the checkbox of a task list item, or null for other items. `data-mark` is the word of the
- * source that an element stands for.
+ * Returns the checkbox of a task list item, or null for other items. `data-mark` holds the source
+ * text that the checkbox replaces, so that this text counts as shown.
  */
 function boxOf(item: ListItem, state: State) {
   if (typeof item.checked !== 'boolean') return null;
@@ -166,7 +169,7 @@ function boxOf(item: ListItem, state: State) {
     tabIndex: -1,
     'aria-disabled': true,
     onClick: (event: Event) => event.preventDefault(),
-  }; // a disabled checkbox would be too faint
+  }; // read-only without `disabled`, which would make the checkbox too faint
   return h('input', {
     type: 'checkbox',
     checked: item.checked,
@@ -387,7 +390,7 @@ function blocksOf(source: string, level: number) {
     0,
     ...tree.children.slice(0, -1).map(({ position }) => position?.end.offset),
     source.length,
-  ]; // no gap between the blocks
+  ]; // each block's source begins where the previous one ends
   return tree.children.map((block, i) => blockOf(block, source.slice(ends[i], ends[i + 1]), state));
 }
 

@@ -12,7 +12,7 @@ import { Bar } from './tally_bar.tsx';
 /** An stv count gives votes in units of 1/UNITS vote. */
 const UNITS = 100_000;
 
-/** Returns votes that are given in units: "5.33331". */
+/** Formats a number of votes that is given in units of 1/UNITS vote: "5.33331". */
 const votesOf = (units: string | number) => String(Number(units) / UNITS);
 
 /** Returns how many voters prefer the first option to the second. */

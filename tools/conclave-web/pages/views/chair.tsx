@@ -98,7 +98,7 @@ function Applicants() {
     () => list('members', { applicants: true }, 'id'),
     (event) => event.type.startsWith('member.'),
   );
-  // Earlier releases ignore the filter.
+  // Filter again, because earlier releases ignore the parameter `applicants`.
   const applicants = (listed.value ?? []).filter(({ status }) => status === 'applicant');
   return (
     <Section title="Members">

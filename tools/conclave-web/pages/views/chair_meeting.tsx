@@ -15,7 +15,10 @@ import { Loaded, Section } from '../parts/parts.tsx';
 import { ChangeOccurrence, ChangeZone } from './chair_meeting_series.tsx';
 
 const MINUTE_MS = 60_000;
-/** The first state machine version with time zones and single occurrences. */
+/**
+ * The first state machine version in which meetings have time zones, and single occurrences can be
+ * changed.
+ */
 const ZONES_FROM = 5;
 type Repetition = 'never' | 'weekly' | 'monthly';
 const REPETITIONS: [Repetition, string][] = [
@@ -89,14 +92,14 @@ function fieldsOf({ title, at, minutes, repeat, place, agenda }: Draft, sendsAt 
 /**
  * Returns the fields that set a meeting's time zone to the browser's, or renew its offsets. A
  * meeting in another zone keeps its zone.
- * @param at the beginning, as typed
- * @param present the meeting's zone
+ * @param at the meeting's start, as typed
+ * @param present the meeting's current zone
  */
 async function zoneFields(at: string, present?: Api.Meeting['zone']) {
   const name = timeZone();
   if (name !== (present?.name ?? name) || name === 'UTC' || !hasZones(await get('cluster', {})))
     return {};
-  const isSkipped = toLocalInput(Date.parse(at)) !== at; // clocks go forward at this time
+  const isSkipped = toLocalInput(Date.parse(at)) !== at; // daylight saving time skips this time
   return {
     zone: zoneOf(name, Date.parse(at)),
     local: isSkipped ? Date.parse(`${at}Z`) : undefined,

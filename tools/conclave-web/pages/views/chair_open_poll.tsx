@@ -385,7 +385,8 @@ export function OpenPoll({ search }: { search: URLSearchParams }) {
     { limit: 1000 },
     (event) => event.type === 'policy.changed',
   );
-  // The cluster opens the votes of proposals on other tracks itself.
+  // Offer only proposals without a step. For those at a step of a track, the cluster opens the
+  // poll.
   const proposals = useLoaded(
     'proposals for polls',
     async () =>

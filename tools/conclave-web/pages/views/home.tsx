@@ -113,8 +113,8 @@ function Todo({ member, todo }: { member: string; todo: Loading<Api.Paths['todo'
 }
 
 /**
- * Returns the open polls. For a member, returns only polls with their ballot, because the to-do
- * list on the same page has the others.
+ * Returns the open polls. For a member, returns only the polls in which the member has voted,
+ * because the to-do list on the same page has the others.
  */
 async function loadOpen(member: string | undefined) {
   if (!member) return (await get('polls', { state: 'open' })).items;

@@ -36,7 +36,7 @@ async function withBallot(poll: Api.PollSummary, member: string) {
   return { poll, ballot, questions };
 }
 
-/** Returns the latest polls with the member on their roll. */
+/** Returns the latest polls in which the member was on the roll. */
 async function recordOf(member: string, pages: number) {
   const { items, more } = await readPages(
     'polls',
@@ -61,7 +61,7 @@ async function proposalsOf(member: string, pages: number) {
   return { items: items.filter(({ author }) => author === member), more };
 }
 
-/** Shows an answer. `question` is missing if it is the only one of its poll, and has no options. */
+/** Shows an answer. `question` is not given if the poll has only one question, without options. */
 const Answer = ({
   answer: { a, review, veto, why },
   question,

@@ -1,4 +1,4 @@
-// The charts of a report. All scales begin at 0, and each chart shows the number of its cases.
+// The charts of a report. All scales begin at 0, and each chart states its sample size.
 import { useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
@@ -29,8 +29,8 @@ const AGREEMENT_MEMBERS = 15;
 const nameOf = (ms: number, widthMs: number) =>
   widthMs < 2 * HOUR_MS ? clockTime(ms) : dayAndMonth(ms);
 /**
- * Returns the mean width of the columns. Widths differ, because the first part may be the rest of a
- * day, and summer time makes a day shorter.
+ * Returns the mean width of the columns. Widths differ, because the first column may cover only
+ * part of a day, and summer time makes a day shorter.
  */
 const widthOf = (activity: Api.Report['activity']) =>
   activity.length > 1

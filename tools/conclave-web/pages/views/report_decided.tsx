@@ -11,8 +11,7 @@ import { Badge, Empty, Section } from '../parts/parts.tsx';
 const SHOWN_MOST = 10;
 
 /**
- * Returns the smallest support with which a question passes, if the rule's fraction is taken of
- * `base`.
+ * Returns the least support that passes a question: the rule's share of `base`, as a whole number.
  */
 function neededOf({ rule }: Api.Tally, base: number) {
   const exact = base * passingShare(rule);

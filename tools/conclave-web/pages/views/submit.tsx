@@ -43,7 +43,10 @@ function faultsOf({ id, title, body, replaces }: Draft): Faults {
   return faults;
 }
 
-/** Returns the field that a refusal of the cluster is about. */
+/**
+ * Returns the cluster's error message under the form field that it is about, or {} if there is no
+ * such field.
+ */
 function faultsIn({ code, message }: Problem): Faults {
   const fields: Record<string, keyof Draft> = {
     duplicate_id: 'id',

@@ -66,7 +66,7 @@ export async function openCheckpoint(
   };
 }
 
-/** Returns the key of the node that made the log's own signature. */
+/** Returns the key of the node that signed the note in the name of the log (`origin`). */
 async function findIssuer(origin: string, bytes: Uint8Array, { keys }: Signers) {
   for (const key of keys.values()) {
     if (isEqual(await keyId(origin, SIGNED, key), bytes.slice(0, KEY_ID_BYTES))) return key;

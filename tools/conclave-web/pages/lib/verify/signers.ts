@@ -4,7 +4,10 @@ import { encode } from '@msgpack/msgpack';
 import { check, isEqual, isSigned, join, sha256, toHex, unpack, unpackShortest } from './bytes.ts';
 import { asBytes, asList, asMap, asNumber, asText } from './values.ts';
 
-/** `keys` are the public keys by node id. `byChair` is true if a chair put a set in force. */
+/**
+ * `keys` are the public keys by node id. `byChair` is true if this or an earlier signer set was put
+ * in force by a chair, not by a majority of the signers.
+ */
 export type Signers = {
   cluster: Uint8Array;
   id: string;
