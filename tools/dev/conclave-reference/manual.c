@@ -39,7 +39,7 @@ static void print_sentence(FILE *file, const char *text, size_t size)
     (void)fputc('\n', file);
 }
 
-/* Prints each sentence on lines of its own, as mdoc wants it. */
+/* Prints each sentence on lines of its own, as mdoc requires. */
 static void print_text(FILE *file, const char *text)
 {
     while (*text != '\0') {

@@ -9,7 +9,7 @@
 
 #define COUNT_OF(array) (sizeof(array) / sizeof((array)[0]))
 #define PATH_BYTES      64u
-#define OR              "\\|" /* a bar that does not end the cell of a table */
+#define OR              "\\|" /* an escaped `|`, which does not end a Markdown table cell */
 
 /* --- Types --- */
 
@@ -58,7 +58,8 @@ static void print_inline(FILE *file, const struct shape_type *type, const char *
     (void)fputs(close, file);
 }
 
-/* Returns whether the fields of an object have rows of their own, because one of them has help. */
+/* Returns whether each field of an object gets its own table row, which is the case if any of them
+ * has a help text. */
 static bool has_rows(const struct shape_type *type)
 {
     const struct shape_field *field = type->form == SHAPE_OBJECT ? type->fields : NULL;
