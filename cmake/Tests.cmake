@@ -22,7 +22,7 @@ set(SLOW_TESTS
 # Unit tests that mostly wait for timeouts. They take one slot, and start early.
 set(WAITING_TESTS test_cli_vote_terminal test_client test_client_commands test_net_connection test_net_peers_named test_net_tls)
 # Campaigns that take too long under sanitizers. `tests/run --sanitizers` leaves their label `long` to the long tier. They always run without sanitizers.
-set(LONG_WITH_SANITIZERS test_audit_elections test_audit_random test_machine_shares test_sim)
+set(LONG_WITH_SANITIZERS test_audit_elections test_audit_random test_machine_areas_random test_machine_shares test_replica_soak test_sim)
 # The pattern of the tests that run alone, with the label `alone`. Other tests would change how long their voters wait.
 set(LONE_TESTS "^(process/test_flood|chaos/test_(chaos|ends|machines))$")
 

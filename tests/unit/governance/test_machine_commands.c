@@ -281,8 +281,9 @@ static size_t keys_in(uint8_t space)
     snprintf(line, sizeof line, "\n%02x", space);
     char *dump = machine_dump(fixture.stores[0], NULL);
     size_t count = 0;
-    for (char *at = strstr(dump, line); at != NULL; at = strstr(at + 1, line)) {
-        count++;
+    /* Not strstr, which measures the whole dump in each call under AddressSanitizer. */
+    for (const char *at = dump; *at != '\0'; at++) {
+        count += at[0] == line[0] && at[1] == line[1] && at[2] == line[2];
     }
     free(dump);
     return count;
