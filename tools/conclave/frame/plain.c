@@ -285,9 +285,8 @@ static struct command make(const char *group, const char *verb, const struct sch
                               .words_min = words,
                               .words_max = words,
                               .run = run};
-    ASSERT(
-        /* The table takes only a few KB at startup, and a test checks that each example parses. */
-        !table_scope.failed);
+    /* The table takes only a few KB at startup, and a test checks that each example parses. */
+    ASSERT(!table_scope.failed);
     return command;
 }
 

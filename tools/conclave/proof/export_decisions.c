@@ -136,7 +136,7 @@ static int write_decision(struct export *export, struct answer decision)
 static int write_decisions(struct export *export, const char *poll)
 {
     struct scope scope = {.parent = &export->cli->scope};
-    struct source_packed page;
+    struct source_packed page = {0};
     struct pager decisions = pager_open(&export->source, "id", "decision.list",
                                         PARAMS(param_text("poll", poll)), .scope = &scope,
                                         .packed = &page, .may_be_missing = poll != NULL);

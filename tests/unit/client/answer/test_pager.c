@@ -207,7 +207,7 @@ static void items_can_stay_packed(void **state)
     struct node *node = *state;
     bool hit = true;
     for (uint64_t nth = 1; hit; nth++) {
-        struct source_packed page;
+        struct source_packed page = {0};
         size_t count = 0;
         node->scope.failed = false;
         node->report_count = 0;

@@ -73,6 +73,7 @@ static void a_directory_is_refused(void **state)
     (void)state;
     struct cli cli = {.output = {.file = stdout, .error = stderr}};
     assert_int_equal(out_file_write(&cli, directory, slice_of_text("one"), NULL), 2);
+    cli_release(&cli);
 }
 
 int main(void)
