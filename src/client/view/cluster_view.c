@@ -408,8 +408,8 @@ static bool any_has_quorum(const struct cluster_view *view)
 }
 
 /* Returns true if the nodes should be asked again: during an election (most nodes answer, and none
- * leads), or if nodes report a quorum that this machine does not see, because the report may be
- * old. */
+ * leads), or if nodes report a quorum that this machine does not see. Their report may be out of
+ * date. */
 static bool may_change(const struct cluster_view *view)
 {
     size_t up = 0;

@@ -1,4 +1,4 @@
-/* Reads the count of a question from its tally (docs/reference/PROTOCOL.md, "tally").
+/* Reads from a tally how the votes were counted (docs/reference/PROTOCOL.md, "tally").
  *
  * result.h explains the count in sentences, and the command line also draws it. Options are named
  * by their ids, and "none of these" by the id `none`. */

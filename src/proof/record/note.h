@@ -3,7 +3,7 @@
  *
  *   text, ending in a newline
  *   <empty line>
- *   — <key name> base64(key id, u32 big-endian || signature)      once or more
+ *   — <key name> base64(key id || signature)      once or more; the id is a big-endian u32
  *
  * A key is identified by its name and id. The id is the start of SHA-256(name || "\n" || type ||
  * public key). Signatures by other keys are ignored, whatever they contain.

@@ -37,8 +37,8 @@
 #define LIMIT_WEB_ACCESS_MS 10000u
 /* A wrong signature counts as this many requests towards the rate limit of the client's address. */
 #define LIMIT_WEB_COST_WRONG 10u
-/* The number of requests that a wrong signature counts as if a node had to check it, because the
- * gateway may not query members' keys. */
+/* A wrong signature counts as this many requests when a node had to check it. That happens when
+ * the gateway is not allowed to query members' keys. */
 #define LIMIT_WEB_COST_PASSED 200u
 /* The longest validity of a bearer token. */
 #define LIMIT_WEB_TOKEN_MS (15u * 60u * 1000u)
