@@ -396,8 +396,8 @@ static enum conclave_code open_parts(struct lost *lost)
     return code == CONCLAVE_OK ? open_peers(lost) : code;
 }
 
-/* Adds the addresses in the ticket, because all other nodes may have been replaced since this
- * node's last contact. */
+/* Adds the addresses from the configured join file to `node_file`, because all other nodes may have
+ * been replaced since this node's last contact. */
 static void add_ticket_addresses(const struct config *config, struct node_file *node_file)
 {
     struct join_ticket given;
