@@ -20,8 +20,11 @@ static void host_send(void *context, uint64_t id, struct slice bytes)
     ASSERT(connection->open);
     ASSERT(!connection->close_asked); /* the RPC server sends nothing after a close */
     ASSERT(bytes.size > 0);
-    connection->output = realloc(connection->output, connection->size + bytes.size);
-    ASSERT(connection->output != NULL);
+    if (connection->size + bytes.size > connection->capacity) {
+        connection->capacity = 2 * (connection->size + bytes.size);
+        connection->output = realloc(connection->output, connection->capacity);
+        ASSERT(connection->output != NULL);
+    }
     memcpy(connection->output + connection->size, bytes.data, bytes.size);
     connection->size += bytes.size;
 }

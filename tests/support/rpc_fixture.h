@@ -26,6 +26,7 @@
 struct fixture_connection {
     uint8_t *output;
     size_t size;
+    size_t capacity;
     size_t taken; /* bytes that the test has read */
     bool open;
     bool close_asked; /* the RPC server called host->close */
