@@ -49,21 +49,26 @@ set(TEST_ENVIRONMENT
     "ASAN_OPTIONS=detect_leaks=1:detect_stack_use_after_return=1:strict_string_checks=1"
     "TSAN_OPTIONS=halt_on_error=1")
 
+# Options for code in which the tests spend little time. It compiles in about two thirds of the time.
+if(CONCLAVE_SANITIZE)
+    set(QUICK_TO_COMPILE "$<$<CONFIG:Debug>:-O0>")
+    foreach(LAYER cli web report words mcp calendar fetch view history monitoring)
+        target_compile_options(conclave_${LAYER} PRIVATE ${QUICK_TO_COMPILE})
+    endforeach()
+else()
+    set(QUICK_TO_COMPILE "$<$<CONFIG:Release>:-O1>;$<$<CONFIG:Release>:-g1>")
+endif()
+
 file(GLOB SUPPORT_SOURCES CONFIGURE_DEPENDS
     "${TEST_DIR}/support/*.c" "${TEST_DIR}/unit/support/*.c")
 list(FILTER SUPPORT_SOURCES EXCLUDE REGEX "/test_[^/]*\\.c$")
-if(SUPPORT_SOURCES)
-    add_library(conclave_test_support STATIC ${SUPPORT_SOURCES})
-    set(SCOPE PUBLIC)
-else()
-    add_library(conclave_test_support INTERFACE)
-    set(SCOPE INTERFACE)
-endif()
-target_include_directories(conclave_test_support ${SCOPE} "${TEST_DIR}" "${PROJECT_SOURCE_DIR}"
+add_library(conclave_test_support STATIC ${SUPPORT_SOURCES})
+target_compile_options(conclave_test_support PRIVATE "$<$<CONFIG:Release>:-g1>")
+target_include_directories(conclave_test_support PUBLIC "${TEST_DIR}" "${PROJECT_SOURCE_DIR}"
     "${PROJECT_SOURCE_DIR}/tools/conclave")
-target_compile_definitions(conclave_test_support ${SCOPE}
+target_compile_definitions(conclave_test_support PUBLIC
     CONCLAVE_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
-target_link_libraries(conclave_test_support ${SCOPE}
+target_link_libraries(conclave_test_support PUBLIC
     conclave_daemon ${CONCLAVE_LAYERS} PkgConfig::CMOCKA PkgConfig::JANSSON
     PkgConfig::SODIUM)
 

@@ -59,9 +59,8 @@ foreach(SOURCE IN LISTS TEST_SOURCES)
         add_dependencies(unit-tests unit-${PROGRAM})
     endif()
     target_sources(unit-${PROGRAM} PRIVATE "${SOURCE}")
-    # Tests spend their time in the libraries, so their own code is optimized less, which compiles faster.
     set_source_files_properties("${SOURCE}" PROPERTIES COMPILE_DEFINITIONS "TEST_FILE=\"${NAME}\""
-        COMPILE_OPTIONS "-include;${TEST_DIR}/unit/runner/entry.h;$<$<CONFIG:Release>:-O1>;$<$<CONFIG:Release>:-g1>")
+        COMPILE_OPTIONS "-include;${TEST_DIR}/unit/runner/entry.h;${QUICK_TO_COMPILE}")
     add_test(NAME ${NAME} COMMAND unit-${PROGRAM} ${NAME})
     set_tests_properties(${NAME} PROPERTIES TIMEOUT 900 LABELS unit PROCESSORS 2 SKIP_RETURN_CODE 77 ENVIRONMENT "${TEST_ENVIRONMENT}")
     schedule_test(${NAME})
