@@ -2,7 +2,7 @@
 // Runs clang-tidy or cppcheck on C files, and skips files that have passed before.
 //
 //   .ci/analysis.mjs clang-tidy FILE...   checks these files, compiled as in build/clang
-//   .ci/analysis.mjs cppcheck             checks all files that build/release compiles
+//   .ci/analysis.mjs cppcheck             checks all source files that build/release compiles
 //
 // The cache key is a hash of the file, the headers that it includes, the compiler's options, and the tool's version and settings. For each key that
 // has passed, ~/.cache/conclave/TOOL has an empty file, which is removed after a month without use. The build must be up to date, because the
@@ -114,7 +114,8 @@ const settings = execFileSync('git', ['ls-files', tool.settings], { encoding: 'u
 const common = [execFileSync(name, ['--version'], { encoding: 'utf8' }), ...settings.map(hashOf), ...tool.options].join('\n');
 const commands = readCommands();
 const dependencies = readDependencies();
-const files = name === 'cppcheck' ? [...commands.keys()] : named;
+// The C files that the build generates only hold data, and cppcheck needs minutes for the bytes of the web pages.
+const files = name === 'cppcheck' ? [...commands.keys()].filter((file) => !file.startsWith('build/')) : named;
 const states = new Map(files.map((file) => [file, stateOf(commands.get(file), dependencies, common)]));
 const keep = (file) => states.get(file) && writeFileSync(join(cache, states.get(file)), '');
 const isKnown = (file) => states.get(file) !== null && existsSync(join(cache, states.get(file)));
