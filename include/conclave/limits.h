@@ -193,4 +193,20 @@
 #define LIMIT_CHAIRS_OPEN_POLLS    128u
 #define LIMIT_CHAIRS_SUBJECT_TASKS 10000u
 
+/* Constitutions. */
+#define LIMIT_CONSTITUTION_BYTES (64u * 1024u) /* the file, as text and as a packed map */
+#define LIMIT_CONSTITUTION_ITEMS 256u  /* each of its groups, policies, tracks and meetings */
+#define LIMIT_SEATS              1000u /* seats of a group */
+#define LIMIT_TERM_MS            (3660ull * 24u * 3600u * 1000u) /* a term, or its holdover */
+#define LIMIT_EFFECTS            64u                             /* effects of a proposal */
+#define LIMIT_NAMED_MEMBERS      1000u /* in one command, or in the effects of a proposal */
+#define LIMIT_REGISTERED_A_DAY   100u  /* applicants that one member registers in 24 hours */
+#define LIMIT_STRAW_POLLS        8u    /* open straw polls of one member */
+#define LIMIT_MAX_OPEN           200u  /* the highest `max_open` of a track */
+#define LIMIT_VOTE_REPEATS       2u /* how often an author can repeat a vote that had no quorum */
+#define LIMIT_KEPT_POLLS \
+    64u /* the part of LIMIT_OPEN_POLLS for amendments, and that for elections */
+#define LIMIT_SECOND_CALL_LEAST_MS (30ull * 24u * 3600u * 1000u)
+#define LIMIT_SECOND_CALL_MOST_MS  (365ull * 24u * 3600u * 1000u)
+
 #endif

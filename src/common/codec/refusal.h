@@ -57,7 +57,9 @@
     X(TASK, task, NUMBER)                                         \
     X(TRACK, track, TEXT)                                         \
     X(STEP, step, TEXT) /* of a track */                          \
-    X(MEETING, meeting, TEXT)
+    X(MEETING, meeting, TEXT)                                     \
+    X(GROUP, group, TEXT)                                         \
+    X(POWER, power, TEXT)
 
 enum refusal_reason {
     REFUSAL_NONE, /* there is only a code or a text */

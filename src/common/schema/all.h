@@ -5,11 +5,14 @@
 #include "common/schema/ballot.h"
 #include "common/schema/cluster.h"
 #include "common/schema/comment.h"
+#include "common/schema/constitution.h"
 #include "common/schema/delegation.h"
 #include "common/schema/event.h"
+#include "common/schema/group.h"
 #include "common/schema/meeting.h"
 #include "common/schema/member.h"
 #include "common/schema/node.h"
+#include "common/schema/notice.h"
 #include "common/schema/policy.h"
 #include "common/schema/poll.h"
 #include "common/schema/proposal.h"
@@ -23,10 +26,13 @@
     BALLOT_COMMANDS(C) \
     CLUSTER_COMMANDS(C) \
     COMMENT_COMMANDS(C) \
+    CONSTITUTION_COMMANDS(C) \
     DELEGATION_COMMANDS(C) \
+    GROUP_COMMANDS(C) \
     MEETING_COMMANDS(C) \
     MEMBER_COMMANDS(C) \
     NODE_COMMANDS(C) \
+    NOTICE_COMMANDS(C) \
     POLICY_COMMANDS(C) \
     POLL_COMMANDS(C) \
     PROPOSAL_COMMANDS(C) \
@@ -38,11 +44,14 @@
     BALLOT_QUERIES(Q) \
     CLUSTER_QUERIES(Q) \
     COMMENT_QUERIES(Q) \
+    CONSTITUTION_QUERIES(Q) \
     DELEGATION_QUERIES(Q) \
     EVENT_QUERIES(Q) \
+    GROUP_QUERIES(Q) \
     MEETING_QUERIES(Q) \
     MEMBER_QUERIES(Q) \
     NODE_QUERIES(Q) \
+    NOTICE_QUERIES(Q) \
     POLICY_QUERIES(Q) \
     POLL_QUERIES(Q) \
     PROPOSAL_QUERIES(Q) \
@@ -61,10 +70,13 @@
     BALLOT_EVENTS(E) \
     CLUSTER_EVENTS(E) \
     COMMENT_EVENTS(E) \
+    CONSTITUTION_EVENTS(E) \
     DELEGATION_EVENTS(E) \
+    GROUP_EVENTS(E) \
     MEETING_EVENTS(E) \
     MEMBER_EVENTS(E) \
     NODE_EVENTS(E) \
+    NOTICE_EVENTS(E) \
     POLICY_EVENTS(E) \
     POLL_EVENTS(E) \
     PROPOSAL_EVENTS(E) \

@@ -4,12 +4,18 @@
 
 #include "common/schema/schema.h"
 
+/* The last fields of proposal.submit and proposal.revise, from state machine version 5 on. */
+#define PROPOSAL_EFFECTS(F) \
+    F(effects, LIST, OPTIONAL, 0, LIMIT_EFFECTS, "The commands that run when it is enacted") \
+    F(member, ID, OPTIONAL, 0, 0, "The member whom the fixed effects of its track concern")
+
 #define PROPOSAL_REVISE(F) \
     F(id, ID, REQUIRED, 0, 0, "The proposal") \
     F(title, TEXT, OPTIONAL, 1, LIMIT_TITLE_BYTES, "The new title") \
     F(category, TEXT, OPTIONAL, 0, LIMIT_NAME_BYTES, "The new category") \
     F(body, PROSE, OPTIONAL, 0, LIMIT_PROPOSAL_BODY_BYTES, "The new text") \
-    F(replaces, LIST, OPTIONAL, 0, 0, "The proposals that it replaces")
+    F(replaces, LIST, OPTIONAL, 0, 0, "The proposals that it replaces") \
+    PROPOSAL_EFFECTS(F)
 
 #define PROPOSAL_SUBMIT(F) \
     F(id, NEW_ID, REQUIRED, 0, 0, "The proposal's id") \
@@ -17,7 +23,8 @@
     F(category, TEXT, OPTIONAL, 0, LIMIT_NAME_BYTES, "The category") \
     F(body, PROSE, REQUIRED, 0, LIMIT_PROPOSAL_BODY_BYTES, "The text") \
     F(replaces, LIST, OPTIONAL, 0, 0, "The proposals that it replaces") \
-    F(track, ID, OPTIONAL, 0, 0, "Its track (default: the one for its category, or direct)")
+    F(track, ID, OPTIONAL, 0, 0, "Its track (default: the one for its category, or direct)") \
+    PROPOSAL_EFFECTS(F)
 
 #define PROPOSAL_TRANSFER(F) \
     F(id, ID, REQUIRED, 0, 0, "The proposal") \
@@ -80,6 +87,11 @@
     F(stage, WORD, REQUIRED, 0, 0, "submitted, voting, accepted, rejected, revision or withdrawn") \
     F(revision, NUMBER, REQUIRED, 0, 0, "Its newest revision")
 
+#define PROPOSAL_ENACTED(F) \
+    F(proposal, ID, REQUIRED, 0, 0, "The proposal") \
+    F(revision, NUMBER, REQUIRED, 0, 0, "The revision that is in force") \
+    F(effects, NUMBER, REQUIRED, 0, 0, "How many effects ran")
+
 #define PROPOSAL_REPLACED(F) \
     F(proposal, ID, REQUIRED, 0, 0, "The proposal that is no longer in force") \
     F(by, ID, REQUIRED, 0, 0, "The proposal that replaces it")
@@ -91,6 +103,8 @@
 
 #define PROPOSAL_EVENTS(E) \
     E(proposal_changed, PROPOSAL_CHANGED, "proposal.changed", "a proposal or its stage changed") \
+    E(proposal_enacted, PROPOSAL_ENACTED, "proposal.enacted", \
+      "a proposal came into force under a constitution, and its effects ran") \
     E(proposal_replaced, PROPOSAL_REPLACED, "proposal.replaced", \
       "an accepted proposal was replaced by another one") \
     E(proposal_transferred, PROPOSAL_TRANSFERRED, "proposal.transferred", \

@@ -13,6 +13,14 @@
     F(to, ID, REQUIRED, 0, 0, "A step of its track, or done") \
     F(why, PROSE, REQUIRED, 1, LIMIT_RATIONALE_BYTES, "The reason, stored in the log")
 
+#define PROPOSAL_REJECT(F) \
+    F(id, ID, REQUIRED, 0, 0, "The proposal") \
+    F(reason, TEXT, REQUIRED, 1, LIMIT_TITLE_BYTES, "The reason, for the notice")
+
+#define PROPOSAL_REPEAT(F) \
+    F(id, ID, REQUIRED, 0, 0, "The proposal") \
+    F(reason, TEXT, OPTIONAL, 0, LIMIT_TITLE_BYTES, "The reason, for the notice")
+
 #define PROPOSAL_REVIEW(F) \
     F(id, ID, REQUIRED, 0, 0, "The proposal") \
     F(verdict, WORD, REQUIRED, 0, 0, "approve or object") \
@@ -27,6 +35,15 @@
           "`done` ends the track. Impossible while a poll about the proposal is open.", \
       .example = "{'id': 'P-003', 'to': 'vote', 'why': 'Everybody agrees'}", \
       .done = "moved {id} to {to}") \
+    C(proposal_reject, PROPOSAL_REJECT, "proposal.reject", STATE_VERSION_5, CONTRIBUTORS, \
+      .summary = "Reject a proposal, as a manager of its track", \
+      .details = "Possible until the proposal is enacted. Cancels its open poll.", \
+      .example = "{'id': 'P-003', 'reason': 'Out of scope'}", .done = "rejected {id}") \
+    C(proposal_repeat, PROPOSAL_REPEAT, "proposal.repeat", STATE_VERSION_5, CONTRIBUTORS, \
+      .summary = "Repeat the step in which a proposal is stuck", \
+      .details = "For the managers of its track. The author can repeat a vote without a quorum " \
+                 "twice, and ask for the next call of an amendment.", \
+      .example = "{'id': 'P-003'}", .done = "{id} repeats its step") \
     C(proposal_review, PROPOSAL_REVIEW, "proposal.review", STATE_VERSION_4, MEMBERS, \
       .summary = "Approve a proposal in review, or object to it", \
       .details = "For the members whom the step names, except the proposal's authors. A later " \

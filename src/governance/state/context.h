@@ -52,8 +52,11 @@ struct machine_head {
     uint64_t member_changes; /* counts the changes of members that can affect a poll's roll */
     /* From STATE_VERSION_5 on: every node verifies ballots' signatures, not only their receiver. */
     bool checks_ballots;
+    uint32_t constitution; /* the version of the constitution in force; 0: there is none */
 };
 
+struct enactment;
+struct labels;
 struct poll;
 
 #define REPLY_HASH_BYTES 32u
@@ -83,7 +86,19 @@ struct machine_context {
     struct buffer refusals;   /* the codes of refused commands, for machine_codes */
     uint32_t refusal_count;
     struct codec_error error;
+    bool in_trial;         /* the writes will be discarded, and nobody gets the events (trial.h) */
+    bool in_timer;         /* the current part of the entry is a timer */
+    bool timer_built_roll; /* a timer of this entry has built a roll, so no other one may */
+    bool enactment_due;    /* a closing of this entry has set the timer of an `enact` step to now */
+    /* The power that the current command has used by hand, if it needs a notice; otherwise "". */
+    char power_used[sizeof "meetings:" + LIMIT_LABEL_BYTES];
 };
+
+/* Returns whether the cluster has a constitution. Then powers replace the chairs. */
+static inline bool has_constitution(const struct machine_context *context)
+{
+    return context->head.constitution > 0;
+}
 
 /* A command that has passed the checks common to all kinds (command.c), as its handler gets it. */
 struct command {
@@ -95,6 +110,17 @@ struct command {
     role_set author_roles;
     const struct schema_command *schema; /* the schema of this kind of command */
     const struct role_rule *rule;        /* who may send the command; part of `schema` */
+    /* Set if the command is an effect. Its author is then that of the proposal. */
+    const struct enactment *enactment;
+};
+
+/* The proposal whose effects are running. */
+struct enactment {
+    struct slice proposal;
+    struct slice decision; /* "poll/question"; empty if the effects are only checked */
+    struct slice track;
+    bool fixed;               /* the track fixes the effects, so they need no power */
+    const struct labels *may; /* otherwise the powers and commands that the track allows */
 };
 
 /* Refuses the current command for a reason in common/codec/refusals/, and returns the reason's

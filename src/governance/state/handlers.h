@@ -28,8 +28,12 @@ struct query;
     H("comment.reopen", comment_apply_reopen)                 \
     H("comment.resolve", comment_apply_resolve)               \
     H("comment.unhide", comment_apply_unhide)                 \
+    H("constitution.apply", constitution_apply)               \
     H("delegation.end", delegation_apply_end)                 \
     H("delegation.set", delegation_apply_set)                 \
+    H("group.add", group_apply_add)                           \
+    H("group.elect", group_apply_elect)                       \
+    H("group.remove", group_apply_remove)                     \
     H("meeting.call", meeting_apply_call)                     \
     H("meeting.cancel", meeting_apply_cancel)                 \
     H("meeting.set-occurrence", meeting_apply_set_occurrence) \
@@ -44,11 +48,14 @@ struct query;
     H("node.lead", node_apply_lead)                           \
     H("node.remove", node_apply_remove)                       \
     H("node.update", node_apply_update)                       \
+    H("notice.acknowledge", notice_apply_acknowledge)         \
     H("policy.put", policy_apply_put)                         \
     H("poll.cancel", poll_apply_cancel)                       \
     H("poll.close", poll_apply_close)                         \
     H("poll.open", poll_apply_open)                           \
     H("proposal.move", proposal_apply_move)                   \
+    H("proposal.reject", proposal_apply_reject)               \
+    H("proposal.repeat", proposal_apply_repeat)               \
     H("proposal.review", proposal_apply_review)               \
     H("proposal.revise", proposal_apply_revise)               \
     H("proposal.submit", proposal_apply_submit)               \
@@ -66,17 +73,24 @@ struct query;
     H("comment.get", query_comment_get)                 \
     H("comment.list", query_comment_list)               \
     H("comment.threads", query_comment_threads)         \
+    H("constitution.check", query_constitution_check)   \
+    H("constitution.get", query_constitution_get)       \
+    H("constitution.list", query_constitution_list)     \
     H("decision.get", query_decision_get)               \
     H("decision.list", query_decision_list)             \
     H("delegation.list", query_delegation_list)         \
     H("event.list", query_event_list)                   \
     H("decision.overdue", query_decision_overdue)       \
+    H("group.get", query_group_get)                     \
+    H("group.holders", query_group_holders)             \
+    H("group.list", query_group_list)                   \
     H("meeting.get", query_meeting_get)                 \
     H("meeting.list", query_meeting_list)               \
     H("meeting.occurrences", query_meeting_occurrences) \
     H("member.get", query_member_get)                   \
     H("member.list", query_member_list)                 \
     H("node.list", query_node_list)                     \
+    H("notice.list", query_notice_list)                 \
     H("policy.get", query_policy_get)                   \
     H("policy.list", query_policy_list)                 \
     H("poll.get", query_poll_get)                       \

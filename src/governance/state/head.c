@@ -51,6 +51,7 @@ enum conclave_code head_load(struct kv_transaction *transaction, struct machine_
     }
     if (head->state_version >= STATE_VERSION_5) {
         head->checks_ballots = decode_u8(&decoder) != 0;
+        head->constitution = decode_u32(&decoder);
     }
     return decoder_done(&decoder) ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
@@ -83,6 +84,7 @@ enum conclave_code head_save(struct machine_context *context)
     }
     if (head->state_version >= STATE_VERSION_5) {
         encode_u8(record, head->checks_ballots ? 1 : 0);
+        encode_u32(record, head->constitution);
     }
     struct key key;
     key_begin(&key, KEY_HEAD);

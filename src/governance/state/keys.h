@@ -183,7 +183,21 @@ enum key_space {
     KEY_RUN_OPEN = 0x6a,
     KEY_STEP = 0x65,
     KEY_REVIEW = 0x66,
-    KEY_FORMER_AUTHOR = 0x67
+    KEY_FORMER_AUTHOR = 0x67,
+    KEY_CONSTITUTION = 0x80,
+    KEY_NOT_IN_FILE = 0x81,
+    KEY_GROUP = 0x88,
+    KEY_SEATS = 0x89,
+    KEY_POWER = 0x8a,
+    KEY_REGISTERED = 0x8b,
+    KEY_NOTICE = 0x8c,
+    KEY_NOTICE_READ = 0x8d,
+    KEY_EFFECTS = 0x90,
+    KEY_EFFECT_COMMAND = 0x91,
+    KEY_ROLL_GROUPS = 0x92,
+    KEY_POLL_POOL = 0x93,
+    KEY_VOTE_QUEUE = 0x98,
+    KEY_SWEEP = 0x99
 };
 
 struct key {

@@ -19,7 +19,9 @@ enum share_kind {
     SHARE_SUBJECT_TASKS, /* tasks that an author added; scope: their subject */
     SHARE_TASK_CHANGES,  /* an author's changes to a task; scope: the task u32 */
     SHARE_MENTIONS,      /* comments that wait for a mentioned member; scope: this member u32 */
-    SHARE_OPEN_COMMENTS  /* questions and concerns that wait for an owner; scope: this owner u32 */
+    SHARE_OPEN_COMMENTS, /* questions and concerns that wait for an owner; scope: this owner u32 */
+    SHARE_TRACK_PROPOSALS, /* undecided proposals under a constitution; scope: their track's id */
+    SHARE_STRAW_POLLS      /* open straw polls; no scope */
 };
 
 struct share_item {

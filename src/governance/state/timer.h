@@ -13,7 +13,11 @@
 #include "governance/state/context.h"
 
 enum timer_kind {
-    TIMER_STEP = 1 /* a step of a proposal's track; `number` is chosen by governance/track */
+    /* Timers with the same deadline run in this order. */
+    TIMER_TERM = 0, /* the earliest end of a term in the group with this number */
+    TIMER_STEP = 1, /* a step of a proposal's track; `number` is chosen by governance/track */
+    TIMER_SWEEP,    /* proposals must be brought under a new constitution; `number` is 0 */
+    TIMER_VOTES     /* votes that wait may be able to open; `number` is 0 */
 };
 
 /* The handlers, which the state machine calls when a timer is due:
@@ -26,7 +30,11 @@ enum timer_kind {
  *
  * If many timers are due, or the cluster had no leader, a timer runs some time after its deadline.
  * Commands may be decided in between, so they must compare the deadline with log time. */
-#define TIMER_HANDLERS(H) H(TIMER_STEP, track_timer_step)
+#define TIMER_HANDLERS(H)             \
+    H(TIMER_TERM, group_timer_term)   \
+    H(TIMER_STEP, track_timer_step)   \
+    H(TIMER_SWEEP, track_timer_sweep) \
+    H(TIMER_VOTES, track_timer_votes)
 
 /* Sets a timer. It is due as soon as log time is past `due_ms`. As with the deadline of a poll, a
  * command at exactly `due_ms` is still in time. Each combination of time, kind and number is one

@@ -359,6 +359,8 @@ static enum conclave_code parse_step(struct machine_context *context, const msgp
         return parse_vote(context, &map, step);
     case STEP_WORK:
         return parse_work(context, &map, step);
+    case STEP_ENACT:
+        return CONCLAVE_OK;
     }
     UNREACHABLE("kind of step");
 }

@@ -30,7 +30,8 @@ enum step_kind {
     STEP_REVIEW = 1,
     STEP_DISCUSSION,
     STEP_VOTE,
-    STEP_WORK
+    STEP_WORK,
+    STEP_ENACT /* only under a constitution */
 };
 
 /* What happens when the time of a step is over. */
@@ -38,7 +39,8 @@ enum step_late {
     LATE_REMIND = 1,
     LATE_ESCALATE, /* chairs see the proposal in their to-do list */
     LATE_RETURN,   /* the proposal returns to its author, for a revision */
-    LATE_NEXT      /* the next step begins */
+    LATE_NEXT,     /* the next step begins */
+    LATE_REJECT    /* the proposal is rejected; only under a constitution */
 };
 
 /* The policy of a vote about proposals of one category. */
@@ -54,19 +56,22 @@ struct track_step {
     enum step_late late;
 
     /* Only in a review step. */
-    struct slice by; /* the class or role of the reviewers */
+    struct slice by; /* the class or role of the reviewers; under a constitution see `classes` */
+    bool sponsors;   /* `objections: ignore`: the review only collects approvals */
     uint32_t approvals;
     uint32_t objections; /* objections allowed; one more returns the proposal to its author */
     bool keep_reviews;   /* reviews count for later revisions too */
 
-    uint64_t at_least_ms; /* only in a discussion step: its minimum duration */
+    uint64_t at_least_ms; /* the minimum duration of a discussion, or `after` of an `enact` step */
     uint64_t report_ms;   /* only in a work step: time between progress reports; 0: none */
 
     /* Only in a vote step. */
     struct slice policy; /* the policy for categories that are not in `policies` */
     uint32_t policy_count;
     struct step_policy policies[LIMIT_STEP_POLICIES];
-    struct labels classes; /* the classes that may vote; empty: all active members */
+    /* The classes that may vote; empty: all active members. Under a constitution, the groups that
+     * vote or review, likewise. */
+    struct labels classes;
     /* Longest chain of delegates that counts; 0: delegations do not count. */
     uint32_t delegation_steps;
     bool delegation_quorum;
@@ -81,6 +86,18 @@ struct track {
     bool admits;         /* a proposal that passes its vote makes its author an active member */
     uint32_t step_count; /* 0 only for the preset track "direct" */
     struct track_step steps[LIMIT_STEPS];
+
+    /* Only for the tracks of a constitution. */
+    bool of_constitution;
+    struct labels from;     /* the groups that may submit, or `members`, or `applicants` */
+    struct labels managers; /* groups, `members` or `author` */
+    struct labels may;      /* the powers and commands within which authors write effects */
+    struct labels repeal;   /* other tracks that can replace the proposals of this one */
+    struct slice effects;   /* the fixed effects as a packed array, with variables; empty: none */
+    bool recuse;            /* `$member` neither reviews nor votes */
+    bool amends;            /* it is the amending track */
+    bool elects;            /* group.elect is among its fixed effects */
+    uint32_t max_open;      /* undecided proposals of one member */
 };
 
 const char *step_kind_name(enum step_kind kind);

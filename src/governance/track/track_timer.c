@@ -25,6 +25,7 @@ static enum conclave_code handle_late(struct workflow *workflow, bool *moved)
     case LATE_REMIND:
         return CONCLAVE_OK;
     case LATE_ESCALATE:
+    case LATE_REJECT:
         return workflow_stuck(workflow, STUCK_LATE);
     case LATE_RETURN:
         code = workflow_return(workflow, STUCK_LATE);

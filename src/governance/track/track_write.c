@@ -64,6 +64,8 @@ static void write_step(struct buffer *buffer, const struct track_step *step)
         }
         pair_text(buffer, "late", step_late_name(step->late));
         break;
+    case STEP_ENACT:
+        break;
     }
 }
 

@@ -39,13 +39,15 @@ _conclave() {
     decision/show) options+=" --format" ;;
     ballot) words="list show" ;;
     ballot/list) options+=" --limit --after" ;;
-    proposal) words="submit revise diff review transfer withdraw move reviews steps list show" ;;
+    proposal) words="submit revise diff review transfer withdraw move reject repeat reviews steps list show" ;;
     proposal/submit) options+=" --from --metadata --check --track --replaces --title --category --body --file" ;;
     proposal/revise) options+=" --replaces --title --category --body --file" ;;
     proposal/review) options+=" --approve --object --reason --revision" ;;
     proposal/transfer) options+=" --to" ;;
     proposal/withdraw) options+=" --reason" ;;
     proposal/move) options+=" --to --why" ;;
+    proposal/reject) options+=" --reason" ;;
+    proposal/repeat) options+=" --reason" ;;
     proposal/reviews) options+=" --after --limit" ;;
     proposal/steps) options+=" --after --limit" ;;
     proposal/list) options+=" --stage --all --since --limit --recent --after" ;;

@@ -3,8 +3,8 @@
 
 /* clang-format off */
 const struct shape shapes_of_proposals[] = {
-    BODY("proposal.submit", MAY("replaces", LIST(ID), "")),
-    BODY("proposal.revise", MAY("replaces", LIST(ID), "")),
+    BODY("proposal.submit", MAY("replaces", LIST(ID), ""), MAY("effects", LIST(NAMED("effect")), "")),
+    BODY("proposal.revise", MAY("replaces", LIST(ID), ""), MAY("effects", LIST(NAMED("effect")), "")),
     RESULT("proposal.submit", F("revision", NUMBER, ""), F("sha256", BYTES(32), "")),
     RESULT("proposal.revise", F("revision", NUMBER, ""), F("sha256", BYTES(32), "")),
     RESULT("proposal.review",

@@ -13,14 +13,20 @@ export interface Paths {
   'comments/{comment}': CommentGetAnswer;
   'comments': CommentListAnswer;
   'comments/threads': CommentThreadsAnswer;
+  'constitution': ConstitutionGetAnswer;
+  'constitution/versions': ConstitutionListAnswer;
   'delegations': DelegationListAnswer;
   'log/events': EventListAnswer;
+  'groups/{group}': GroupGetAnswer;
+  'groups/{group}/holders': GroupHoldersAnswer;
+  'groups': GroupListAnswer;
   'meetings/{id}': MeetingGetAnswer;
   'meetings': MeetingListAnswer;
   'meetings/{id}/occurrences': MeetingOccurrencesAnswer;
   'members/{id}': MemberGetAnswer;
   'members': MemberListAnswer;
   'nodes': NodeListAnswer;
+  'notices': NoticeListAnswer;
   'policies/{id}': PolicyGetAnswer;
   'policies': PolicyListAnswer;
   'decisions/{poll}/{question}': DecisionGetAnswer;
@@ -72,8 +78,12 @@ export interface Bodies {
   'comment.reopen': CommentReopenBody;
   'comment.resolve': CommentResolveBody;
   'comment.unhide': CommentUnhideBody;
+  'constitution.apply': ConstitutionApplyBody;
   'delegation.set': DelegationSetBody;
   'delegation.end': DelegationEndBody;
+  'group.add': GroupAddBody;
+  'group.elect': GroupElectBody;
+  'group.remove': GroupRemoveBody;
   'meeting.call': MeetingCallBody;
   'meeting.cancel': MeetingCancelBody;
   'meeting.set-occurrence': MeetingSetOccurrenceBody;
@@ -88,6 +98,7 @@ export interface Bodies {
   'node.lead': NodeLeadBody;
   'node.remove': NodeRemoveBody;
   'node.update': NodeUpdateBody;
+  'notice.acknowledge': NoticeAcknowledgeBody;
   'policy.put': PolicyPutBody;
   'poll.cancel': PollCancelBody;
   'poll.close': PollCloseBody;
@@ -99,6 +110,8 @@ export interface Bodies {
   'task.add': TaskAddBody;
   'task.update': TaskUpdateBody;
   'proposal.move': ProposalMoveBody;
+  'proposal.reject': ProposalRejectBody;
+  'proposal.repeat': ProposalRepeatBody;
   'proposal.review': ProposalReviewBody;
   'track.put': TrackPutBody;
 }
@@ -120,8 +133,12 @@ export interface Results {
   'comment.reopen': EmptyResult;
   'comment.resolve': EmptyResult;
   'comment.unhide': EmptyResult;
+  'constitution.apply': ConstitutionApplyResult;
   'delegation.set': EmptyResult;
   'delegation.end': EmptyResult;
+  'group.add': EmptyResult;
+  'group.elect': EmptyResult;
+  'group.remove': EmptyResult;
   'meeting.call': EmptyResult;
   'meeting.cancel': EmptyResult;
   'meeting.set-occurrence': EmptyResult;
@@ -136,6 +153,7 @@ export interface Results {
   'node.lead': EmptyResult;
   'node.remove': EmptyResult;
   'node.update': EmptyResult;
+  'notice.acknowledge': EmptyResult;
   'policy.put': PolicyPutResult;
   'poll.cancel': EmptyResult;
   'poll.close': PollCloseResult;
@@ -147,6 +165,8 @@ export interface Results {
   'task.add': TaskAddResult;
   'task.update': EmptyResult;
   'proposal.move': EmptyResult;
+  'proposal.reject': EmptyResult;
+  'proposal.repeat': EmptyResult;
   'proposal.review': ProposalReviewResult;
   'track.put': TrackPutResult;
 }
@@ -332,6 +352,40 @@ export type CommentThreadsAnswer = {
   recent?: boolean;
 };
 
+export type ConstitutionGetAnswer = {
+  /** The log index of the state that is shown */
+  applied: Integer;
+  /** The version, as a text */
+  id: string;
+  version: Integer;
+  title: string;
+  sha256: Hex;
+  replaces: Hex | null;
+  /** Who applied it by hand */
+  by: string | null;
+  /** The proposal that enacted it */
+  proposal: string | null;
+  /** Its `poll/question` */
+  decision: string | null;
+  index: Integer;
+  time: Time;
+  file: ConstitutionFile;
+  /** Unchecked: it can differ from `file` */
+  source: string | null;
+};
+
+export type ConstitutionListAnswer = {
+  items: Array<Constitution>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+};
+
 export type DelegationListAnswer = {
   items: Array<Delegation>;
   /** The log index of the state that is shown */
@@ -353,6 +407,48 @@ export type EventListAnswer = {
   next: [index: Integer, position: Integer];
   /** The time of the first stored events; 0 if all are stored */
   stored_since: Time;
+};
+
+export type GroupGetAnswer = {
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Its name */
+  id: string;
+  title: string;
+  /** Only active members count */
+  holders: Integer;
+  seats: Integer | null;
+  /** In milliseconds */
+  term: Integer | null;
+  /** In milliseconds */
+  holdover: Integer | null;
+  /** It has holders, in more than half of its seats */
+  can_vote: boolean;
+  powers: Array<string>;
+};
+
+export type GroupHoldersAnswer = {
+  items: Array<Holder>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+};
+
+export type GroupListAnswer = {
+  items: Array<Group>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
 };
 
 export type MeetingGetAnswer = {
@@ -447,6 +543,18 @@ export type NodeListAnswer = {
   auto_replace_s: Integer;
   archive_before: Integer;
   items: Array<Node>;
+};
+
+export type NoticeListAnswer = {
+  items: Array<Notice>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
 };
 
 export type PolicyGetAnswer = {
@@ -1592,6 +1700,28 @@ export type CommentUnhideBody = {
   comment: number;
 };
 
+/** Durations and times are in milliseconds. */
+export type ConstitutionFileInput = {
+  title: string;
+  text?: string;
+  reads?: 'public' | 'members';
+  default_category?: string;
+  second_call?: number;
+  powers?: Record<string, Array<string>>;
+};
+
+/** Adopt a constitution, or replace the one in force */
+export type ConstitutionApplyBody = {
+  /** The whole constitution */
+  file: ConstitutionFileInput;
+  /** The hash of the file in force, if there is one */
+  replaces?: Bytes;
+  /** The file as it was written */
+  source?: string;
+  /** The reason, for the notice */
+  reason?: string;
+};
+
 /** Let another member's ballot count for you when you do not vote */
 export type DelegationSetBody = {
   /** The delegate; nil: nobody votes for you in this scope */
@@ -1610,6 +1740,38 @@ export type DelegationEndBody = {
   poll?: string;
   /** The delegation for this category */
   category?: string;
+};
+
+/** Add members to a group */
+export type GroupAddBody = {
+  /** The group */
+  group: string;
+  /** The new holders */
+  members: Array<string>;
+  /** The reason, for the notice */
+  reason?: string;
+};
+
+/** Give members a new term in a group */
+export type GroupElectBody = {
+  /** The group */
+  group: string;
+  /** The new holders */
+  members: Array<string>;
+  /** The reason, for the notice */
+  reason?: string;
+};
+
+/** Remove members from a group */
+export type GroupRemoveBody = {
+  /** The group */
+  group: string;
+  /** The holders who leave */
+  members?: Array<string>;
+  /** All holders leave */
+  all?: boolean;
+  /** The reason, for the notice */
+  reason?: string;
 };
 
 export type ZoneInput = {
@@ -1807,6 +1969,12 @@ export type NodeUpdateBody = {
   client?: string;
 };
 
+/** Mark notices as read */
+export type NoticeAcknowledgeBody = {
+  /** The number of the latest notice that you have read */
+  through: number;
+};
+
 export type MethodInput = 'yesno' | 'score' | 'approval' | 'ranked' | 'stv';
 
 /** Answers have the defaults filled in. From version 4 on, settings that [can never work](SEMANTICS.md#what-can-never-work) are refused. */
@@ -1950,6 +2118,113 @@ export type PollOpenBody = {
   delegation?: DelegationRuleInput;
 };
 
+export type EmptyResult = Record<string, never>;
+
+export type BallotCastResult = {
+  /** Counts the member's ballots in the poll */
+  ballot: Integer;
+  /** Answered questions */
+  answered: Integer;
+};
+
+export type ClusterArchiveResult = {
+  before: Integer;
+};
+
+export type ClusterTimeResult = {
+  back_ms: Integer;
+  epoch: Hex;
+};
+
+export type ClusterUpgradeResult = {
+  rules: Integer;
+};
+
+export type CommentAddResult = {
+  comment: Integer;
+};
+
+export type CommentEditResult = {
+  version: Integer;
+};
+
+export type ConstitutionApplyResult = {
+  version: Integer;
+  sha256: Hex;
+};
+
+export type MemberAdmitResult = {
+  number: Integer;
+};
+
+export type MemberRotateKeyResult = {
+  keys: Integer;
+};
+
+export type PolicyPutResult = {
+  version: Integer;
+};
+
+export type Decisions = Array<[question: string, outcome: Outcome]>;
+
+export type PollCloseResult = {
+  decisions: Decisions;
+};
+
+export type PollOpenResult = {
+  /** Its number of voters */
+  roll: Integer;
+  weight: Integer;
+  closes_at: Time;
+};
+
+export type ProposalReviseResult = {
+  revision: Integer;
+  sha256: Hex;
+};
+
+export type ProposalSubmitResult = {
+  revision: Integer;
+  sha256: Hex;
+};
+
+export type TaskAddResult = {
+  task: Integer;
+};
+
+export type ProposalReviewResult = {
+  approvals: Integer;
+  needed: Integer;
+  objections: Integer;
+  allowed: Integer;
+  step: string | null;
+};
+
+export type TrackPutResult = {
+  version: Integer;
+};
+
+/** One pair: a kind of command, and its body. */
+export type EffectInput = Record<string, 
+  | EmptyResult
+  | BallotCastResult
+  | ClusterArchiveResult
+  | ClusterTimeResult
+  | ClusterUpgradeResult
+  | CommentAddResult
+  | CommentEditResult
+  | ConstitutionApplyResult
+  | MemberAdmitResult
+  | MemberRotateKeyResult
+  | PolicyPutResult
+  | PollCloseResult
+  | PollOpenResult
+  | ProposalReviseResult
+  | ProposalSubmitResult
+  | TaskAddResult
+  | ProposalReviewResult
+  | TrackPutResult>;
+
 /** Revise a proposal */
 export type ProposalReviseBody = {
   /** The proposal */
@@ -1962,6 +2237,10 @@ export type ProposalReviseBody = {
   body?: string;
   /** The proposals that it replaces */
   replaces?: Array<string>;
+  /** The commands that run when it is enacted */
+  effects?: Array<EffectInput>;
+  /** The member whom the fixed effects of its track concern */
+  member?: string;
 };
 
 /** Submit a proposal */
@@ -1978,6 +2257,10 @@ export type ProposalSubmitBody = {
   replaces?: Array<string>;
   /** Its track (default: the one for its category, or direct) */
   track?: string;
+  /** The commands that run when it is enacted */
+  effects?: Array<EffectInput>;
+  /** The member whom the fixed effects of its track concern */
+  member?: string;
 };
 
 /** Give a proposal to another author */
@@ -2033,6 +2316,22 @@ export type ProposalMoveBody = {
   to: string;
   /** The reason, stored in the log */
   why: string;
+};
+
+/** Reject a proposal, as a manager of its track */
+export type ProposalRejectBody = {
+  /** The proposal */
+  id: string;
+  /** The reason, for the notice */
+  reason: string;
+};
+
+/** Repeat the step in which a proposal is stuck */
+export type ProposalRepeatBody = {
+  /** The proposal */
+  id: string;
+  /** The reason, for the notice */
+  reason?: string;
 };
 
 /** Approve a proposal in review, or object to it */
@@ -2107,87 +2406,6 @@ export type TrackPutBody = {
   id: string;
   /** Its steps and settings */
   track: TrackMapInput;
-};
-
-export type BallotCastResult = {
-  /** Counts the member's ballots in the poll */
-  ballot: Integer;
-  /** Answered questions */
-  answered: Integer;
-};
-
-export type ClusterArchiveResult = {
-  before: Integer;
-};
-
-export type EmptyResult = Record<string, never>;
-
-export type ClusterTimeResult = {
-  back_ms: Integer;
-  epoch: Hex;
-};
-
-export type ClusterUpgradeResult = {
-  rules: Integer;
-};
-
-export type CommentAddResult = {
-  comment: Integer;
-};
-
-export type CommentEditResult = {
-  version: Integer;
-};
-
-export type MemberAdmitResult = {
-  number: Integer;
-};
-
-export type MemberRotateKeyResult = {
-  keys: Integer;
-};
-
-export type PolicyPutResult = {
-  version: Integer;
-};
-
-export type Decisions = Array<[question: string, outcome: Outcome]>;
-
-export type PollCloseResult = {
-  decisions: Decisions;
-};
-
-export type PollOpenResult = {
-  /** Its number of voters */
-  roll: Integer;
-  weight: Integer;
-  closes_at: Time;
-};
-
-export type ProposalReviseResult = {
-  revision: Integer;
-  sha256: Hex;
-};
-
-export type ProposalSubmitResult = {
-  revision: Integer;
-  sha256: Hex;
-};
-
-export type TaskAddResult = {
-  task: Integer;
-};
-
-export type ProposalReviewResult = {
-  approvals: Integer;
-  needed: Integer;
-  objections: Integer;
-  allowed: Integer;
-  step: string | null;
-};
-
-export type TrackPutResult = {
-  version: Integer;
 };
 
 /** The messages with which a client words times and events. */
@@ -2273,6 +2491,33 @@ export type Thread = {
   concerns: Integer;
   /** Its title */
   title: string;
+};
+
+/** Durations and times are in milliseconds. */
+export type ConstitutionFile = {
+  title: string;
+  text?: string;
+  reads?: 'public' | 'members';
+  default_category?: string;
+  second_call?: Integer;
+  powers?: Record<string, Array<string>>;
+};
+
+export type Constitution = {
+  /** The version, as a text */
+  id: string;
+  version: Integer;
+  title: string;
+  sha256: Hex;
+  replaces: Hex | null;
+  /** Who applied it by hand */
+  by: string | null;
+  /** The proposal that enacted it */
+  proposal: string | null;
+  /** Its `poll/question` */
+  decision: string | null;
+  index: Integer;
+  time: Time;
 };
 
 export type Delegation = {
@@ -2418,6 +2663,25 @@ export type CommentChangedEvent = {
   mentions: Mentions;
 };
 
+/** a constitution came into force */
+export type ConstitutionAdoptedEvent = {
+  type: 'constitution.adopted';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The version of the file, from 1 */
+  version: Integer;
+  /** Its hash */
+  sha256: Hex;
+  /** The member who applied it by hand, or empty */
+  by: string;
+  /** The proposal that enacted it, or empty */
+  proposal: string;
+};
+
 /** a member delegated their vote, or ended a delegation */
 export type DelegationChangedEvent = {
   type: 'delegation.changed';
@@ -2433,6 +2697,31 @@ export type DelegationChangedEvent = {
   to: string;
   /** all, category/NAME or poll/ID */
   scope: string;
+};
+
+/** a member joined or left a group */
+export type GroupChangedEvent = {
+  type: 'group.changed';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The group */
+  group: string;
+  /** The member */
+  member: string;
+  change:
+    | 'added'
+    | 'elected'
+    | 'seated'
+    | 'removed'
+    | 'resigned'
+    | 'ended'
+    | 'left';
+  /** The end of the member's term, or 0 */
+  until: Time;
 };
 
 /** a meeting was called */
@@ -2619,6 +2908,34 @@ export type SeatTakenEvent = {
   by: Integer;
 };
 
+/** there is a new notice */
+export type NoticeAddedEvent = {
+  type: 'notice.added';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** Its number, from 1 */
+  notice: Integer;
+  kind:
+    | 'constitution'
+    | 'amendment'
+    | 'call'
+    | 'effect'
+    | 'term'
+    | 'restore'
+    | 'act'
+    | 'manager';
+  /** The member who acted, or empty */
+  by: string;
+  /** The proposal that it is about, or empty */
+  proposal: string;
+  /** The kind of command that was run, or empty */
+  command: string;
+};
+
 /** a policy has a new version */
 export type PolicyChangedEvent = {
   type: 'policy.changed';
@@ -2681,6 +2998,23 @@ export type ProposalChangedEvent = {
   stage: 'submitted' | 'voting' | 'accepted' | 'rejected' | 'revision' | 'withdrawn';
   /** Its newest revision */
   revision: Integer;
+};
+
+/** a proposal came into force under a constitution, and its effects ran */
+export type ProposalEnactedEvent = {
+  type: 'proposal.enacted';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The proposal */
+  proposal: string;
+  /** The revision that is in force */
+  revision: Integer;
+  /** How many effects ran */
+  effects: Integer;
 };
 
 /** an accepted proposal was replaced by another one */
@@ -2890,7 +3224,9 @@ export type Event =
   | TimeSetEvent
   | CommentAddedEvent
   | CommentChangedEvent
+  | ConstitutionAdoptedEvent
   | DelegationChangedEvent
+  | GroupChangedEvent
   | MeetingCalledEvent
   | MeetingChangedEvent
   | MeetingCancelledEvent
@@ -2901,10 +3237,12 @@ export type Event =
   | LeaderChangedEvent
   | NodeChangedEvent
   | SeatTakenEvent
+  | NoticeAddedEvent
   | PolicyChangedEvent
   | PollClosedEvent
   | PollOpenedEvent
   | ProposalChangedEvent
+  | ProposalEnactedEvent
   | ProposalReplacedEvent
   | ProposalTransferredEvent
   | TaskAddedEvent
@@ -2915,6 +3253,35 @@ export type Event =
   | ProposalStepEvent
   | ProposalStuckEvent
   | TrackChangedEvent;
+
+export type Holder = {
+  /** The member */
+  id: string;
+  name: string;
+  weight: Integer;
+  /** False while suspended */
+  active: boolean;
+  /** The end of the term */
+  until: Time | null;
+  /** Elected for the next term */
+  successor: string | null;
+};
+
+export type Group = {
+  /** Its name */
+  id: string;
+  title: string;
+  /** Only active members count */
+  holders: Integer;
+  seats: Integer | null;
+  /** In milliseconds */
+  term: Integer | null;
+  /** In milliseconds */
+  holdover: Integer | null;
+  /** It has holders, in more than half of its seats */
+  can_vote: boolean;
+  powers: Array<string>;
+};
 
 export type Zone = {
   name: string;
@@ -2999,6 +3366,54 @@ export type Node = {
   spare: boolean;
   replaces: Integer | null;
   index: Integer;
+};
+
+/** One pair: a kind of command, and its body. */
+export type Effect = Record<string, 
+  | EmptyResult
+  | BallotCastResult
+  | ClusterArchiveResult
+  | ClusterTimeResult
+  | ClusterUpgradeResult
+  | CommentAddResult
+  | CommentEditResult
+  | ConstitutionApplyResult
+  | MemberAdmitResult
+  | MemberRotateKeyResult
+  | PolicyPutResult
+  | PollCloseResult
+  | PollOpenResult
+  | ProposalReviseResult
+  | ProposalSubmitResult
+  | TaskAddResult
+  | ProposalReviewResult
+  | TrackPutResult>;
+
+export type Notice = {
+  /** The number, as a text */
+  id: string;
+  number: Integer;
+  kind:
+    | 'constitution'
+    | 'amendment'
+    | 'call'
+    | 'effect'
+    | 'term'
+    | 'restore'
+    | 'act'
+    | 'manager';
+  /** The member who acted */
+  by: string | null;
+  /** The power that was used by hand */
+  power: string | null;
+  proposal: string | null;
+  /** What was done; for `term`, a `group.remove` */
+  effect: Effect | null;
+  /** Of the constitution, the revision or the call */
+  version: Integer | null;
+  reason: string;
+  index: Integer;
+  time: Time;
 };
 
 export type Method = 'yesno' | 'score' | 'approval' | 'ranked' | 'stv';
@@ -3523,6 +3938,7 @@ export type Reply = {
     | ClusterUpgradeResult
     | CommentAddResult
     | CommentEditResult
+    | ConstitutionApplyResult
     | MemberAdmitResult
     | MemberRotateKeyResult
     | PolicyPutResult

@@ -1,0 +1,47 @@
+/* Answers about groups and notices. See rows.h. */
+#include "common/schema/answers/rows.h"
+#include "common/schema/notice.h"
+
+/* clang-format off */
+const struct shape shapes_of_groups[] = {
+    BODY("group.add", F("members", LIST(ID), "")),
+    BODY("group.elect", F("members", LIST(ID), "")),
+    BODY("group.remove", MAY("members", LIST(ID), "")),
+    ANSWER("group.get", STATE_INDEX, ALL_OF("group")),
+    ANSWER("group.list", PAGE(NAMED("group"))),
+    ANSWER("group.holders", PAGE(NAMED("holder"))),
+    SHAPE("group", "",
+        F("id", TEXT, "Its name"),
+        F("title", TEXT, ""),
+        F("holders", NUMBER, "Only active members count"),
+        F("seats", NULLABLE(NUMBER), ""),
+        F("term", NULLABLE(NUMBER), "In milliseconds"),
+        F("holdover", NULLABLE(NUMBER), "In milliseconds"),
+        F("can_vote", FLAG, "It has holders, in more than half of its seats"),
+        F("powers", LIST(TEXT), "")),
+    SHAPE("holder", "",
+        F("id", ID, "The member"),
+        F("name", TEXT, ""),
+        F("weight", NUMBER, ""),
+        F("active", FLAG, "False while suspended"),
+        F("until", NULLABLE(TIME), "The end of the term"),
+        F("successor", NULLABLE(ID), "Elected for the next term")),
+
+    ANSWER("notice.list", PAGE(NAMED("notice"))),
+    SHAPE("notice", "",
+        F("id", TEXT, "The number, as a text"),
+        F("number", NUMBER, ""),
+        F("kind", WORD(NOTICE_KINDS), ""),
+        F("by", NULLABLE(ID), "The member who acted"),
+        F("power", NULLABLE(TEXT), "The power that was used by hand"),
+        F("proposal", NULLABLE(ID), ""),
+        F("effect", NULLABLE(NAMED("effect")), "What was done; for `term`, a `group.remove`"),
+        F("version", NULLABLE(NUMBER), "Of the constitution, the revision or the call"),
+        F("reason", TEXT, ""),
+        F("index", NUMBER, ""),
+        F("time", TIME, "")),
+    ALIAS("effect", "One pair: a kind of command, and its body.", BY_KEY(ANY_RESULT)),
+
+    END_OF_SHAPES
+};
+/* clang-format on */

@@ -1,0 +1,36 @@
+/* Effects: the commands that the cluster runs when it enacts a proposal. They are kept as a packed
+ * array of maps, each with a kind of command and its body. Empty bytes mean no effects. */
+#ifndef GOVERNANCE_EFFECT_H
+#define GOVERNANCE_EFFECT_H
+
+#include "governance/member/member.h"
+#include "governance/track/track.h"
+
+/* Refuses the fixed effects of a track if they are malformed, or can never run. `effects` is the
+ * array in the file, with `$author` and `$member`. On a refusal, sets `refused` to the index. */
+enum conclave_code effects_check_fixed(struct machine_context *context,
+                                       const msgpack_object *effects, uint32_t *refused) MUST_USE;
+
+/* Returns whether authors can write effects with this kind of command. */
+bool effect_may_be_written(struct slice kind);
+
+/* Appends the effects of a revision to `packed`: the track's fixed effects for this author and
+ * member, or those that the author has written. `member` is empty and `written` NULL if the command
+ * has none. Refuses what does not fit the track or the limits. Runs nothing. */
+enum conclave_code effects_make(struct machine_context *context, struct slice track_id,
+                                const struct track *track, struct slice author, struct slice member,
+                                const msgpack_object *written, struct buffer *packed) MUST_USE;
+
+/* Refuses effects that would not all succeed now. Changes nothing. */
+enum conclave_code effects_check(struct machine_context *context, const struct enactment *enactment,
+                                 struct slice author, struct slice packed) MUST_USE;
+
+/* Runs all effects with their notices, or none. No argument may point into the store. */
+enum conclave_code effects_run(struct machine_context *context, const struct enactment *enactment,
+                               struct slice author, struct slice packed) MUST_USE;
+
+/* Sets `named` to whether the effects name the member, or a group that the member holds. */
+enum conclave_code effects_name(struct kv_transaction *transaction, struct slice packed,
+                                const struct member *member, uint64_t now_ms, bool *named) MUST_USE;
+
+#endif

@@ -1,0 +1,35 @@
+/* Notices tell all members what was done to their rules, members and offices. Each is stored once.
+ * They exist only under a constitution. */
+#ifndef GOVERNANCE_NOTICE_H
+#define GOVERNANCE_NOTICE_H
+
+#include "governance/state/context.h"
+
+enum notice_kind {
+    NOTICE_CONSTITUTION = 1,
+    NOTICE_AMENDMENT,
+    NOTICE_CALL,
+    NOTICE_EFFECT,
+    NOTICE_TERM,
+    NOTICE_RESTORE,
+    NOTICE_ACT,
+    NOTICE_MANAGER
+};
+
+/* Fields that do not apply are empty. The slices must not point into the store. */
+struct notice {
+    enum notice_kind kind;
+    struct slice by; /* the member who acted */
+    struct slice power;
+    struct slice proposal;
+    struct slice command;       /* the kind of command that says what was done */
+    const msgpack_object *body; /* its body */
+    uint32_t version;           /* of the constitution, the revision or the call */
+    struct slice reason;
+};
+
+/* Stores a notice and sends its event. Does nothing without a constitution. */
+enum conclave_code notice_add(struct machine_context *context, const struct notice *notice)
+    MUST_USE;
+
+#endif

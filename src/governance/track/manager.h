@@ -1,0 +1,19 @@
+/* The managers of a track look after its proposals, as chairs do without a constitution. */
+#ifndef GOVERNANCE_MANAGER_H
+#define GOVERNANCE_MANAGER_H
+
+#include "governance/member/member.h"
+
+/* Sets `manages` to whether the member manages this proposal. Without a constitution, chairs manage
+ * all proposals. */
+enum conclave_code manager_is(struct kv_transaction *transaction, struct slice proposal,
+                              const struct member *member, uint64_t now_ms, bool *manages) MUST_USE;
+
+/* Adds the notice that the author of the command has acted as a manager of the proposal. */
+enum conclave_code manager_acted(struct machine_context *context, const struct command *command,
+                                 struct slice proposal, struct slice reason) MUST_USE;
+
+/* Reports that the constitution has changed, so that undecided proposals follow the new one. */
+enum conclave_code workflow_constitution_changed(struct machine_context *context) MUST_USE;
+
+#endif
