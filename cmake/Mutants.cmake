@@ -160,7 +160,7 @@ set(UNIT_MUTANTS
     "allowed_objection_returns|governance/track/review.c|test_audit_workflow|an allowed objection returns the proposal"
     "extra_objection_allowed|governance/track/review.c|test_audit_workflow|one objection too many is allowed"
     "objections_ignored|governance/track/review.c|test_audit_workflow|approvals end a review despite its objections"
-    "wrong_reviewers_asked|governance/track/workflow_step.c|test_audit_workflow|a review asks the reviewers of the next step"
+    "wrong_reviewers_asked|governance/track/review.c|test_audit_workflow|a review asks the reviewers of the next step"
     "category_policy_ignored|governance/track/workflow_step.c|test_audit_workflow|a track's poll ignores the policy of its category"
     "track_poll_without_category|governance/track/workflow_step.c|test_audit_workflow|a track's poll has no category"
 )

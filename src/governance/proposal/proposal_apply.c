@@ -2,7 +2,6 @@
 #include <sodium.h>
 
 #include "common/base/state_version.h"
-#include "governance/discussion/discussion.h"
 #include "governance/member/applicant.h"
 #include "governance/member/member.h"
 #include "governance/proposal/proposal_record.h"
@@ -146,11 +145,9 @@ enum conclave_code proposal_apply_submit(struct machine_context *context,
     return code == CONCLAVE_OK ? insert(context, command, &body, &replaces) : code;
 }
 
-/* Loads the proposal that proposal.revise or proposal.withdraw names. Refuses the command if the
- * proposal's stage or the author's role does not allow it. */
-static enum conclave_code load_editable(struct machine_context *context,
-                                        const struct command *command, struct slice id,
-                                        struct buffer *copy, struct proposal *proposal)
+enum conclave_code proposal_load_editable(struct machine_context *context,
+                                          const struct command *command, struct slice id,
+                                          struct buffer *copy, struct proposal *proposal)
 {
     enum conclave_code code = proposal_load_copy(context->transaction, id, copy, proposal);
     if (code == CONCLAVE_NOT_FOUND) {
@@ -264,7 +261,7 @@ enum conclave_code proposal_apply_revise(struct machine_context *context,
     struct buffer copy;
     buffer_init(&copy, KV_VALUE_BYTES);
     struct proposal proposal;
-    code = load_editable(context, command, body.id, &copy, &proposal);
+    code = proposal_load_editable(context, command, body.id, &copy, &proposal);
     if (code == CONCLAVE_OK) {
         code = revise(context, command, &body, &proposal);
     }
@@ -283,7 +280,7 @@ enum conclave_code proposal_apply_withdraw(struct machine_context *context,
     struct buffer copy;
     buffer_init(&copy, KV_VALUE_BYTES);
     struct proposal proposal;
-    code = load_editable(context, command, body.id, &copy, &proposal);
+    code = proposal_load_editable(context, command, body.id, &copy, &proposal);
     if (code == CONCLAVE_OK) {
         enum proposal_stage was = proposal.stage;
         ASSERT(proposal_may_move(was, PROPOSAL_WITHDRAWN));
@@ -293,59 +290,6 @@ enum conclave_code proposal_apply_withdraw(struct machine_context *context,
     if (code == CONCLAVE_OK) {
         code = workflow_withdrawn(context, proposal.number);
     }
-    buffer_close(&copy);
-    return code;
-}
-
-/* Finds the member who becomes the author. The slices of `member` point into `record`. */
-static enum conclave_code load_new_author(struct machine_context *context, struct slice id,
-                                          struct buffer *record, struct member *member)
-{
-    enum conclave_code code = member_named(context, id, record, member);
-    if (code == CONCLAVE_OK && member->status != MEMBER_ACTIVE) {
-        return refuse(context, REFUSAL_NEW_AUTHOR_NOT_ACTIVE, .member = id,
-                      .state = slice_of_text(member_status_name(member->status)));
-    }
-    return code;
-}
-
-enum conclave_code proposal_apply_transfer(struct machine_context *context,
-                                           const struct command *command)
-{
-    struct proposal_transfer_body body = {0};
-    struct proposal proposal;
-    struct member author;
-    struct buffer copy;
-    struct buffer record;
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    buffer_init(&copy, KV_VALUE_BYTES);
-    buffer_init(&record, KV_VALUE_BYTES);
-    code = load_editable(context, command, body.id, &copy, &proposal);
-    if (code == CONCLAVE_OK) {
-        code = workflow_check_transfer(context, &proposal);
-    }
-    if (code == CONCLAVE_OK) {
-        code = load_new_author(context, body.to, &record, &author);
-    }
-    if (code == CONCLAVE_OK) {
-        const struct proposal_transferred_event event = {
-            .proposal = proposal.id, .from = proposal.author, .to = author.id};
-        proposal.author = author.id;
-        code = proposal_save(context, &proposal, proposal.stage);
-        if (code == CONCLAVE_OK) {
-            code = discussion_transfer(context, proposal.id, event.from, event.to);
-        }
-        if (code == CONCLAVE_OK) {
-            code = workflow_transferred(context, proposal.number, author.number);
-        }
-        if (code == CONCLAVE_OK) {
-            code = event_emit(context, "proposal.transferred", &event);
-        }
-    }
-    buffer_close(&record);
     buffer_close(&copy);
     return code;
 }

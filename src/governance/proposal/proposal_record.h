@@ -10,6 +10,12 @@ enum conclave_code proposal_decode(struct slice record, struct proposal *proposa
 enum conclave_code proposal_load_copy(struct kv_transaction *transaction, struct slice id,
                                       struct buffer *copy, struct proposal *proposal) MUST_USE;
 
+/* Loads the proposal that a command changes, likewise. Refuses the command if the proposal's stage
+ * or the sender's role does not allow it. */
+enum conclave_code proposal_load_editable(struct machine_context *context,
+                                          const struct command *command, struct slice id,
+                                          struct buffer *copy, struct proposal *proposal) MUST_USE;
+
 /* Writes the proposal and its key in PROPOSAL_STAGE, and sends the event. `stage_was` is the
  * earlier stage, or 0 for a new proposal. */
 enum conclave_code proposal_save(struct machine_context *context, const struct proposal *proposal,

@@ -1,4 +1,4 @@
-/* See review.h. The commands proposal.review and proposal.move. */
+/* See review.h. The command proposal.review. */
 #include "governance/track/review.h"
 
 #include "common/base/mutant.h"
@@ -43,23 +43,43 @@ enum conclave_code review_read(struct slice value, struct review *review)
     return whole ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
-/* Loads the proposal that a command names, and its workflow run. Refuses a proposal without steps.
- */
-static enum conclave_code open_named(struct workflow *workflow, struct machine_context *context,
-                                     struct slice id, struct proposal *proposal)
+/* Counts the stored reviews of the present round. */
+static enum conclave_code count_round(struct kv_transaction *transaction, struct workflow_run *run)
 {
-    enum conclave_code code = proposal_load(context->transaction, id, proposal);
-    if (code != CONCLAVE_OK) {
-        /* Initialise it first, so that workflow_close is safe after an error. */
-        *workflow = (struct workflow){.context = context};
-        return code == CONCLAVE_NOT_FOUND
-                   ? refuse(context, REFUSAL_PROPOSAL_UNKNOWN, .proposal = id)
-                   : code;
+    struct key prefix;
+    struct scan scan;
+    struct slice value;
+    struct review review;
+    enum conclave_code code;
+    key_of_u32_u32(&prefix, KEY_REVIEW, run->number, run->round);
+    scan_begin(&scan, &prefix);
+    while ((code = scan_next(transaction, &scan, NULL, &value)) == CONCLAVE_OK &&
+           (code = review_read(value, &review)) == CONCLAVE_OK) {
+        run->approvals += review.verdict == REVIEW_APPROVE ? 1 : 0;
+        run->objections += review.verdict == REVIEW_OBJECT ? 1 : 0;
     }
-    code = workflow_open(workflow, context, proposal->number);
-    return code == CONCLAVE_NOT_FOUND
-               ? refuse(context, REFUSAL_PROPOSAL_WITHOUT_STEPS, .proposal = id)
-               : code;
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+enum conclave_code review_begin(struct workflow *workflow, uint32_t round)
+{
+    struct kv_transaction *transaction = workflow->context->transaction;
+    struct workflow_run *run = &workflow->run;
+    const struct track_step *step = &workflow->version.track.steps[run->step];
+    struct reviewers reviewers = {0};
+    bool enough = false;
+    run->round = round == 0 ? run->steps : round;
+    run->approvals = 0;
+    run->objections = 0;
+    run->by = MUTANT(wrong_reviewers_asked) && step->keep_reviews ? step[1].by : step->by;
+    run->needed = step->approvals;
+    run->allowed = step->objections;
+    enum conclave_code code = round == 0 ? CONCLAVE_OK : count_round(transaction, run);
+    if (code == CONCLAVE_OK) {
+        code = reviewers_enough(transaction, &reviewers, run, &enough);
+    }
+    run->stuck = enough ? STUCK_NOT : STUCK_NO_REVIEWERS;
+    return code;
 }
 
 /* --- proposal.review --- */
@@ -262,7 +282,7 @@ enum conclave_code proposal_apply_review(struct machine_context *context,
     if (code != CONCLAVE_OK) {
         return code;
     }
-    code = open_named(&workflow, context, body.id, &proposal);
+    code = workflow_open_named(&workflow, context, body.id, &proposal);
     if (code == CONCLAVE_OK) {
         code = check_reviewer(&workflow, command, &proposal);
     }
@@ -271,50 +291,6 @@ enum conclave_code proposal_apply_review(struct machine_context *context,
     }
     if (code == CONCLAVE_OK) {
         code = apply_review(&workflow, command, &review);
-    }
-    workflow_close(&workflow);
-    return code;
-}
-
-/* --- proposal.move --- */
-
-static enum conclave_code check_move(struct machine_context *context,
-                                     const struct proposal *proposal)
-{
-    if (proposal->stage == PROPOSAL_WITHDRAWN) {
-        return refuse(context, REFUSAL_MOVE_WITHDRAWN, .proposal = proposal->id);
-    }
-    if (proposal->stage == PROPOSAL_VOTING) {
-        return refuse(context, REFUSAL_MOVE_UNDER_VOTE, .poll = proposal->poll,
-                      .proposal = proposal->id);
-    }
-    return CONCLAVE_OK;
-}
-
-enum conclave_code proposal_apply_move(struct machine_context *context,
-                                       const struct command *command)
-{
-    struct proposal_move_body body = {0};
-    struct workflow workflow;
-    struct proposal proposal;
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = open_named(&workflow, context, body.id, &proposal);
-    if (code == CONCLAVE_OK) {
-        code = check_move(context, &proposal);
-    }
-    if (code == CONCLAVE_OK) {
-        const struct track *track = &workflow.version.track;
-        const struct departure departure = {.end = END_MOVED, .by = command->envelope->author};
-        uint32_t to = track_find_step(track, body.to);
-        if (to == track->step_count && !slice_is_text(body.to, TRACK_DONE)) {
-            code = refuse(context, REFUSAL_MOVE_STEP_UNKNOWN, .track = workflow.run.track,
-                          .step = body.to);
-        } else {
-            code = workflow_to(&workflow, to, &departure);
-        }
     }
     workflow_close(&workflow);
     return code;

@@ -29,6 +29,10 @@ void review_key(struct key *key, uint32_t proposal, uint32_t round, uint32_t mem
 /* Decodes the value of a REVIEW key. */
 enum conclave_code review_read(struct slice value, struct review *review) MUST_USE;
 
+/* Sets up the review step that is beginning. Starts a new round if `round` is 0, and otherwise
+ * continues that one. The caller saves the workflow run. */
+enum conclave_code review_begin(struct workflow *workflow, uint32_t round) MUST_USE;
+
 /* Removes the member's review in the present round, if there is one. The caller saves the
  * workflow run. */
 enum conclave_code review_drop(struct workflow *workflow, uint32_t member) MUST_USE;

@@ -88,6 +88,7 @@ enum conclave_code workflow_run_load(struct kv_transaction *transaction, uint32_
     }
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
+    *run = (struct workflow_run){0};
     workflow_run_decode(&decoder, run);
     bool whole = decoder_done(&decoder) && version == RUN_VERSION && run->state >= RUN_ACTIVE &&
                  run->state <= RUN_WITHDRAWN && run->stuck < COUNT_OF(stuck_names) &&

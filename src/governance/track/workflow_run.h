@@ -76,6 +76,10 @@ struct workflow_run {
     uint32_t allowed;
 
     struct slice poll; /* id of the poll of a vote step; empty: none */
+
+    /* Only on the tracks of a constitution. */
+    uint32_t constitution; /* the version that the proposal follows; 0: another track */
+    uint32_t recused;      /* number of the member who neither reviews nor votes; 0: nobody */
 };
 
 /* A step that has ended. */

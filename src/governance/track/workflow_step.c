@@ -6,6 +6,7 @@
 #include "governance/state/events.h"
 #include "governance/state/share.h"
 #include "governance/state/timer.h"
+#include "governance/track/review.h"
 #include "governance/track/step_counts.h"
 #include "common/schema/track.h"
 
@@ -24,6 +25,23 @@ enum conclave_code workflow_open(struct workflow *workflow, struct machine_conte
     code = track_load(context->transaction, run->track, run->version, &workflow->track_bytes,
                       &workflow->version);
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+}
+
+enum conclave_code workflow_open_named(struct workflow *workflow, struct machine_context *context,
+                                       struct slice id, struct proposal *proposal)
+{
+    enum conclave_code code = proposal_load(context->transaction, id, proposal);
+    if (code != CONCLAVE_OK) {
+        /* Initialise it first, so that workflow_close is safe after an error. */
+        *workflow = (struct workflow){.context = context};
+        return code == CONCLAVE_NOT_FOUND
+                   ? refuse(context, REFUSAL_PROPOSAL_UNKNOWN, .proposal = id)
+                   : code;
+    }
+    code = workflow_open(workflow, context, proposal->number);
+    return code == CONCLAVE_NOT_FOUND
+               ? refuse(context, REFUSAL_PROPOSAL_WITHOUT_STEPS, .proposal = id)
+               : code;
 }
 
 void workflow_close(struct workflow *workflow)
@@ -226,28 +244,6 @@ static enum conclave_code open_vote(struct workflow *workflow, const struct trac
     return code;
 }
 
-/* Starts a new count of reviews. After a revision, continues the old count if the step keeps
- * reviews. */
-static enum conclave_code begin_review(struct workflow *workflow, const struct track_step *step,
-                                       bool again)
-{
-    struct workflow_run *run = &workflow->run;
-    struct reviewers reviewers = {0};
-    bool enough = false;
-    if (!again || !step->keep_reviews) {
-        run->round = run->steps;
-        run->approvals = 0;
-        run->objections = 0;
-    }
-    run->by = MUTANT(wrong_reviewers_asked) && step->keep_reviews ? step[1].by : step->by;
-    run->needed = step->approvals;
-    run->allowed = step->objections;
-    enum conclave_code code =
-        reviewers_enough(workflow->context->transaction, &reviewers, run, &enough);
-    run->stuck = enough ? STUCK_NOT : STUCK_NO_REVIEWERS;
-    return code;
-}
-
 /* Begins a step. `again` is true if a revision restarts the same step. */
 static enum conclave_code begin_step(struct workflow *workflow, uint32_t to, bool again)
 {
@@ -269,7 +265,7 @@ static enum conclave_code begin_step(struct workflow *workflow, uint32_t to, boo
     run->by = slice_of("", 0);
     run->poll = slice_of(workflow->vote.id, workflow->vote.id_size);
     if (step->kind == STEP_REVIEW) {
-        code = begin_review(workflow, step, again);
+        code = review_begin(workflow, again && step->keep_reviews ? run->round : 0);
     } else {
         run->approvals = run->needed = 0;
         run->objections = run->allowed = 0;

@@ -29,6 +29,10 @@ enum conclave_code workflow_open(struct workflow *workflow, struct machine_conte
                                  uint32_t proposal) MUST_USE;
 void workflow_close(struct workflow *workflow);
 
+/* Like workflow_open, for the proposal that a command names. Refuses a proposal without steps. */
+enum conclave_code workflow_open_named(struct workflow *workflow, struct machine_context *context,
+                                       struct slice id, struct proposal *proposal) MUST_USE;
+
 /* Loads the proposal of the workflow run. The slices point into the store. */
 enum conclave_code workflow_proposal(const struct workflow *workflow, struct proposal *proposal)
     MUST_USE;
