@@ -10,7 +10,11 @@
 #include "client/words/outcome.h"
 #include "client/words/result.h"
 #include "client/words/rule.h"
+#include "client/words/effect.h"
+#include "client/words/group.h"
+#include "client/words/notice.h"
 #include "client/words/step.h"
+#include "client/words/track.h"
 #include "client/words/todo.h"
 #include "common/json/convert.h"
 
@@ -65,10 +69,20 @@ static void describe(const json_t *json)
     struct answer value = answer_borrow(&scope, json);
     struct words_question question = words_question(value, true);
     struct condition conditions[CONDITIONS_MAX];
-    const char *const texts[] = {
-        words_formula(value), words_needed(value),       words_reason(question),
-        words_answers(value), words_closed_early(value), words_todo_detailed(value),
-        words_step(value, 1), words_waits_for(value),    words_track_step(value)};
+    const char *const texts[] = {words_formula(value),
+                                 words_needed(value),
+                                 words_reason(question),
+                                 words_answers(value),
+                                 words_closed_early(value),
+                                 words_todo_detailed(value),
+                                 words_step(value, 1),
+                                 words_waits_for(value),
+                                 words_track_step(value, false),
+                                 words_track_step(value, true),
+                                 words_effect(value),
+                                 words_notice(value),
+                                 words_group(value),
+                                 words_list_join(words_track(value), " ")};
     const struct answer lists[] = {words_policy_topics(value), words_rule(question),
                                    words_arithmetic(question), words_stages(question),
                                    words_delegation(value, true)};

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "client/words/group.h"
 #include "client/words/time.h"
 
 static const char *with_spaces(struct scope *scope, const char *name)
@@ -15,10 +16,25 @@ static const char *with_spaces(struct scope *scope, const char *name)
     return text.text;
 }
 
+/* Returns the groups of a step of a constitution. A file has them in `by`, and an answer in `path`.
+ */
+static struct answer groups_of(struct answer step, const char *path)
+{
+    return answer_at(step, json_is_array(answer_at(step, "by").json) ? "by" : path);
+}
+
+static bool is_for_sponsors(struct answer step)
+{
+    return answer_has(step, "sponsors") || answer_is(step, "objections", "ignore");
+}
+
 /* Names the reviewers of a step: "a chair", "technical experts". */
 static const char *reviewers(struct answer step)
 {
     static const char expert[] = "expert:";
+    if (answer_count(groups_of(step, "groups"), "") > 0) {
+        return words_holders(groups_of(step, "groups"));
+    }
     const char *by = words_label(answer_text(step, "by"));
     if (strncmp(by, expert, strlen(expert)) == 0) {
         return words_say(step.scope, "step.by_experts", "domain", by + strlen(expert));
@@ -171,8 +187,27 @@ static const char *vote_step(struct answer step)
                       words_list_join(others, words_comma()));
 }
 
+static const char *voters(struct answer step)
+{
+    struct answer groups = groups_of(step, "classes");
+    return words_say(step.scope, "track.voters", "holders",
+                     answer_count(groups, "") > 0 ? words_holders(groups)
+                                                  : words_say(step.scope, "holders.of.members"));
+}
+
+static const char *enact_step(struct answer step)
+{
+    return answer_u64(step, "after") == 0
+               ? words_say(step.scope, "track.enact")
+               : words_say(step.scope, "track.enact_after", "length", length_at(step, "after"));
+}
+
 static const char *review_step(struct answer step)
 {
+    if (is_for_sponsors(step)) {
+        return words_count(step.scope, "track.sponsors", answer_u64(step, "approvals"), "reviewers",
+                           reviewers(step), "length", length_at(step, "within"));
+    }
     const char *objections = answer_u64(step, "objections") == 0
                                  ? words_say(step.scope, "track.no_objection")
                                  : unless_zero(step, "objections", "track.objections");
@@ -181,12 +216,17 @@ static const char *review_step(struct answer step)
                        objections);
 }
 
-const char *words_track_step(struct answer step)
+const char *words_track_step(struct answer step, bool is_bound)
 {
     struct scope *scope = step.scope;
-    const char *late = words_lookup(scope, "track.late.", answer_text(step, "late"), "");
+    const char *late = is_bound && answer_is(step, "late", "escalate")
+                           ? words_say(scope, "track.late_manager")
+                           : words_lookup(scope, "track.late.", answer_text(step, "late"), "");
     if (answer_is(step, "kind", "vote")) {
-        return words_sentence(scope, vote_step(step));
+        return words_sentences(scope, vote_step(step), is_bound ? voters(step) : "");
+    }
+    if (answer_is(step, "kind", "enact")) {
+        return words_sentence(scope, enact_step(step));
     }
     if (answer_is(step, "kind", "review")) {
         return words_sentences(scope, review_step(step), late);
@@ -212,7 +252,7 @@ static const char *vote_cell(struct answer step)
 {
     struct scope *scope = step.scope;
     struct builder policies = builder_begin(scope);
-    const char *classes = answer_format(step, "{classes:list}");
+    const char *classes = answer_format(groups_of(step, "classes"), "{:list}");
     const char *category;
     json_t *policy;
     builder_add(&policies, answer_text(step, "policy"));
@@ -234,12 +274,21 @@ const char *words_track_step_short(struct answer step)
     if (answer_is(step, "kind", "vote")) {
         return vote_cell(step);
     }
+    if (answer_is(step, "kind", "enact")) {
+        return enact_step(step);
+    }
     if (answer_is(step, "kind", "review")) {
+        const char *by = answer_count(groups_of(step, "groups"), "") > 0 ? reviewers(step)
+                                                                         : answer_text(step, "by");
+        if (is_for_sponsors(step)) {
+            return words_count(scope, "track.cell_sponsors", answer_u64(step, "approvals"), "by",
+                               by);
+        }
         const char *objections = answer_u64(step, "objections") == 0
                                      ? words_say(scope, "track.cell_no_objection")
                                      : unless_zero(step, "objections", "track.cell_objections");
-        return words_count(scope, "track.cell_review", answer_u64(step, "approvals"), "by",
-                           answer_text(step, "by"), "objections", objections);
+        return words_count(scope, "track.cell_review", answer_u64(step, "approvals"), "by", by,
+                           "objections", objections);
     }
     if (answer_is(step, "kind", "discussion")) {
         return words_say(scope, "track.cell_discussion", "length",

@@ -23,8 +23,8 @@ const char *words_waits_for(struct answer proposal);
 
 /* --- A step of a track map --- */
 
-/* Returns sentences that describe the step. */
-const char *words_track_step(struct answer step);
+/* Returns sentences that describe the step. `is_bound`: its track belongs to a constitution. */
+const char *words_track_step(struct answer step, bool is_bound);
 
 /* Returns the condition that ends the step, for a table: "2 approvals by expert:technical, no
  * objection". */

@@ -144,6 +144,12 @@ const char *words_and(struct answer list)
         return words_count(list.scope, "text.and_more", count - ITEMS_SHOWN, "items",
                            join_first(list, ITEMS_SHOWN, words_comma()));
     }
+    return words_and_all(list);
+}
+
+const char *words_and_all(struct answer list)
+{
+    size_t count = answer_count(list, "");
     if (count < 2) {
         return answer_text(list, "0");
     }

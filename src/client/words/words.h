@@ -73,4 +73,7 @@ const char *words_list_join(struct answer list, const char *separator);
 /* Returns "a, b and c". Of a long list, returns the first ten texts and how many follow. */
 const char *words_and(struct answer list);
 
+/* Like words_and, but never leaves a text out. */
+const char *words_and_all(struct answer list);
+
 #endif

@@ -12,6 +12,7 @@
 #include "client/words/rule.h"
 #include "client/words/step.h"
 #include "client/words/todo.h"
+#include "client/words/track.h"
 
 static void set(struct answer object, const char *name, struct answer value)
 {
@@ -127,7 +128,7 @@ static void add_to_track(struct answer track)
 {
     struct answer steps = words_list(track.scope);
     answer_foreach (step, track, "track.steps") {
-        words_add(steps, words_track_step(step));
+        words_add(steps, words_track_step(step, words_track_is_bound(answer_at(track, "track"))));
     }
     set(begin_words(track), "steps", steps);
 }

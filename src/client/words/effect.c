@@ -1,0 +1,267 @@
+/* See effect.h. A headline names the command and its main fields. All other fields follow it. */
+#include "client/words/effect.h"
+
+#include <string.h>
+
+#include "client/answer/phrase.h"
+#include "client/words/time.h"
+#include "common/base/decimal.h"
+
+#define HEADLINE_FIELDS 2u
+#define APPLY           "constitution.apply"
+
+/* The first row of a command whose fields are all in the body applies. */
+static const struct headline {
+    const char *kind;
+    const char *id;
+    const char *fields[HEADLINE_FIELDS];
+} headlines[] = {
+    {"cluster.archive", "effect.archive", {"before"}},
+    {"cluster.set", "effect.settings", {NULL}},
+    {"cluster.set-aside", "effect.set_aside", {"part", "entry"}},
+    {"cluster.signers", "effect.signers", {"nodes"}},
+    {"cluster.time", "effect.time", {"time"}},
+    {"cluster.upgrade", "effect.upgrade", {"rules"}},
+    {"comment.hide", "effect.hide", {"comment"}},
+    {"comment.reopen", "effect.reopen", {"comment"}},
+    {"comment.resolve", "effect.resolve", {"comment"}},
+    {"comment.unhide", "effect.unhide", {"comment"}},
+    {APPLY, "effect.constitution", {"file"}},
+    {"group.add", "effect.add", {"members", "group"}},
+    {"group.elect", "effect.elect", {"members", "group"}},
+    {"group.remove", "effect.remove_all", {"all", "group"}},
+    {"group.remove", "effect.remove", {"members", "group"}},
+    {"meeting.call", "effect.call", {"id", "at"}},
+    {"meeting.cancel", "effect.cancel_meeting", {"id"}},
+    {"meeting.set-occurrence", "effect.occurrence", {"id", "day"}},
+    {"meeting.update", "effect.change_meeting", {"id"}},
+    {"member.admit", "effect.admit", {"id"}},
+    {"member.remove-key", "effect.remove_key", {"id", "key"}},
+    {"member.revoke", "effect.revoke", {"id"}},
+    {"member.update", "effect.status", {"id", "status"}},
+    {"member.update", "effect.weight", {"id", "weight"}},
+    {"member.update", "effect.change_member", {"id"}},
+    {"node.add", "effect.add_node", {"id"}},
+    {"node.lead", "effect.lead", {"id"}},
+    {"node.remove", "effect.remove_node", {"id"}},
+    {"node.update", "effect.change_node", {"id"}},
+    {"poll.cancel", "effect.cancel_poll", {"id"}},
+    {"poll.close", "effect.close_poll", {"id"}},
+    {"poll.open", "effect.open_poll", {"id"}},
+    {"proposal.move", "effect.move", {"id", "to"}},
+    {"proposal.reject", "effect.reject", {"id"}},
+    {"proposal.repeat", "effect.repeat", {"id"}},
+    {"proposal.transfer", "effect.transfer", {"id", "to"}},
+    {"task.add", "effect.add_task", {"owner", "on"}},
+    {"task.update", "effect.change_task", {"task"}},
+};
+
+/* Fields by the form of their values. Each name stands between spaces. A string in any other field
+ * is a text of a member. */
+#define NAME_FIELDS                                                                       \
+    " add_classes add_roles auto_replace_s ballot_checks before category classes client"  \
+    " comment day entry group id key kind members nodes number on order owner part peer"  \
+    " policy proposal reads remove_classes remove_roles repeat replaces role roles rules" \
+    " status supersedes task to token winners "
+#define TIME_FIELDS     " at closes_at due local time "
+#define DURATION_FIELDS " for_ms open_for_ms "
+#define AMOUNT_FIELDS   " weight "
+
+static bool is_listed(struct scope *scope, const char *names, const char *key)
+{
+    return strchr(key, ' ') == NULL && strstr(names, scope_format(scope, " %s ", key)) != NULL;
+}
+
+static bool is_label(const char *text)
+{
+    return text[0] != '\0' && strcmp(words_label(text), text) == 0;
+}
+
+const char *words_member_text(struct answer texts, const char *text)
+{
+    struct scope *scope = texts.scope;
+    if (texts.json != NULL && text[0] != '\0') {
+        words_add(texts, text);
+        return words_say(scope, "effect.text", "number",
+                         scope_number(scope, answer_count(texts, "")));
+    }
+    struct builder escaped = builder_begin(scope);
+    for (const char *at = text; *at != '\0'; at++) {
+        if (*at == '\\' || strncmp(at, "“", strlen("“")) == 0 ||
+            strncmp(at, "”", strlen("”")) == 0) {
+            builder_add(&escaped, "\\");
+        }
+        builder_add_slice(&escaped, slice_of(at, 1));
+    }
+    return words_say(scope, "text.title", "title", scope_safe(scope, escaped.text));
+}
+
+static const char *name_words(struct answer texts, const char *name)
+{
+    return is_label(name) ? name : words_member_text(texts, name);
+}
+
+static const char *scalar_words(struct answer texts, const char *key, struct answer value)
+{
+    struct scope *scope = value.scope;
+    const char *text = json_is_string(value.json) ? answer_text(value, "")
+                                                  : answer_format(value, "{}");
+    uint64_t number;
+    if (decimal_parse_u64(text, &number)) {
+        if (is_listed(scope, TIME_FIELDS, key)) {
+            return number == 0 ? words_say(scope, "effect.none") : scope_time(scope, number);
+        }
+        if (is_listed(scope, DURATION_FIELDS, key)) {
+            return words_length(scope, number);
+        }
+        return is_listed(scope, AMOUNT_FIELDS, key) ? phrase_number(scope, number) : text;
+    }
+    if (json_is_integer(value.json)) {
+        return text;
+    }
+    if (!is_listed(scope, NAME_FIELDS, key)) {
+        return words_member_text(texts, text);
+    }
+    if (strcmp(text, "$author") == 0 || strcmp(text, "$member") == 0) {
+        return words_lookup(scope, "effect.placeholder.", text + 1, text);
+    }
+    return name_words(texts, text);
+}
+
+static const char *fields_words(struct answer texts, struct answer body,
+                                const struct headline *shown);
+
+/* The JSON parsers and the decoder of MessagePack limit the depth of this recursion. */
+static const char *value_words(struct answer texts, const char *key, struct answer value)
+{
+    struct scope *scope = value.scope;
+    if (json_is_boolean(value.json)) {
+        return words_say(scope, json_is_true(value.json) ? "effect.yes" : "effect.no");
+    }
+    if (json_is_string(value.json) || json_is_integer(value.json)) {
+        return scalar_words(texts, key, value);
+    }
+    if (answer_count(value, "") == 0) {
+        return words_say(scope, "effect.none");
+    }
+    if (json_is_object(value.json)) {
+        return scope_format(scope, "[%s]", fields_words(texts, value, NULL));
+    }
+    struct answer items = words_list(scope);
+    answer_foreach (item, value, "") {
+        const char *words = value_words(texts, key, item);
+        words_add(items, json_is_array(item.json) ? scope_format(scope, "[%s]", words) : words);
+    }
+    return words_and_all(items);
+}
+
+static bool is_shown(const struct headline *shown, const char *key)
+{
+    for (size_t i = 0; shown != NULL && i < HEADLINE_FIELDS; i++) {
+        if (shown->fields[i] != NULL && strcmp(shown->fields[i], key) == 0) {
+            return true;
+        }
+    }
+    /* The cluster only stores `source`. It has no force, and could differ from the file. */
+    return shown != NULL && strcmp(shown->kind, APPLY) == 0 && strcmp(key, "source") == 0;
+}
+
+/* Describes all fields that the headline `shown` (NULL: none) does not have. */
+static const char *fields_words(struct answer texts, struct answer body,
+                                const struct headline *shown)
+{
+    struct scope *scope = body.scope;
+    struct builder fields = builder_begin(scope);
+    const char *key;
+    json_t *value;
+    json_object_foreach(body.json, key, value)
+    {
+        if (!is_shown(shown, key)) {
+            const char *name = words_lookup(scope, "effect.field.", key, NULL);
+            name = name != NULL ? name : name_words(texts, key);
+            builder_add_item(&fields, "; ",
+                             words_say(scope, "effect.pair", "name", name, "value",
+                                       value_words(texts, key, answer_borrow(scope, value))));
+        }
+    }
+    return fields.text;
+}
+
+static const struct headline *find_headline(const char *kind, struct answer body)
+{
+    for (size_t i = 0; i < sizeof headlines / sizeof headlines[0]; i++) {
+        bool fits = strcmp(headlines[i].kind, kind) == 0 && json_is_object(body.json);
+        for (size_t j = 0; j < HEADLINE_FIELDS && headlines[i].fields[j] != NULL; j++) {
+            fits = fits && answer_has(body, headlines[i].fields[j]);
+        }
+        if (fits) {
+            return &headlines[i];
+        }
+    }
+    return NULL;
+}
+
+static const char *headline_words(struct answer texts, const struct headline *headline,
+                                  struct answer body)
+{
+    const char *id_and_values[2 + 2 * HEADLINE_FIELDS] = {headline->id};
+    for (size_t i = 0; i < HEADLINE_FIELDS && headline->fields[i] != NULL; i++) {
+        const char *key = headline->fields[i];
+        id_and_values[1 + 2 * i] = key;
+        id_and_values[2 + 2 * i] = strcmp(key, "file") == 0
+                                       ? words_member_text(texts, answer_text(body, "file.title"))
+                                       : value_words(texts, key, answer_field(body, key));
+    }
+    return words_fill(body.scope, NULL, id_and_values);
+}
+
+static const char *command_words(struct answer texts, const char *kind, struct answer body)
+{
+    struct scope *scope = body.scope;
+    const struct headline *headline = find_headline(kind, body);
+    const char *first = headline != NULL
+                            ? headline_words(texts, headline, body)
+                            : words_say(scope, "effect.command", "kind", name_words(texts, kind));
+    return words_note(scope, first,
+                      json_is_object(body.json) ? fields_words(texts, body, headline)
+                                                : value_words(texts, "", body));
+}
+
+const char *words_effect_for_agent(struct answer effect, struct answer texts)
+{
+    if (!json_is_object(effect.json) || answer_count(effect, "") == 0) {
+        return words_say(effect.scope, "effect.command", "kind", value_words(texts, "", effect));
+    }
+    struct answer commands = words_list(effect.scope);
+    const char *kind;
+    json_t *body;
+    json_object_foreach(effect.json, kind, body)
+    {
+        words_add(commands, command_words(texts, kind, answer_borrow(effect.scope, body)));
+    }
+    return words_and_all(commands);
+}
+
+const char *words_effect(struct answer effect)
+{
+    return words_effect_for_agent(effect, answer_borrow(effect.scope, NULL));
+}
+
+struct answer words_effects(struct answer effects)
+{
+    struct answer lines = words_list(effects.scope);
+    answer_foreach (effect, effects, "") {
+        words_add(lines, words_effect(effect));
+    }
+    return lines;
+}
+
+struct answer words_amendment(struct answer effects)
+{
+    answer_foreach (effect, effects, "") {
+        if (answer_field(effect, APPLY).json != NULL) {
+            return answer_field(effect, APPLY);
+        }
+    }
+    return answer_borrow(effects.scope, NULL);
+}

@@ -1,0 +1,88 @@
+/* See group.h. */
+#include "client/words/group.h"
+
+#include <string.h>
+
+#include "client/words/effect.h"
+#include "client/words/time.h"
+
+const char *words_power(struct scope *scope, const char *power)
+{
+    const char *colon = strchr(power, ':');
+    const char *id = colon == NULL
+                         ? NULL
+                         : words_id(scope, "power.over.",
+                                    scope_copy(scope, slice_of(power, (size_t)(colon - power))));
+    if (id != NULL) {
+        return words_say(scope, id, "group", words_label(colon + 1));
+    }
+    return words_lookup(scope, "power.to.", power,
+                        words_say(scope, "power.command", "kind", words_label(power)));
+}
+
+static const char *either(struct scope *scope, const char *first, const char *second)
+{
+    return first[0] == '\0' ? second
+                            : words_say(scope, "text.or", "first", first, "second", second);
+}
+
+const char *words_holders(struct answer groups)
+{
+    struct scope *scope = groups.scope;
+    const char *all = "";
+    const char *named = "";
+    answer_foreach (group, groups, "") {
+        const char *name = answer_text(group, "");
+        const char *special = words_lookup(scope, "holders.of.", name, NULL);
+        if (special != NULL) {
+            all = either(scope, all, special);
+        } else {
+            named = either(scope, named, words_label(name));
+        }
+    }
+    if (named[0] != '\0') {
+        return either(scope, all, words_say(scope, "holders.groups", "groups", named));
+    }
+    return all[0] != '\0' ? all : words_say(scope, "holders.nobody");
+}
+
+static const char *size_words(struct answer group)
+{
+    struct scope *scope = group.scope;
+    uint64_t seats = answer_u64(group, "seats");
+    if (!answer_has(group, "holders")) {
+        return seats == 0 ? "" : words_count(scope, "holders.seats", seats);
+    }
+    return seats == 0 ? words_count(scope, "holders.count", answer_u64(group, "holders"))
+                      : words_count(scope, "holders.filled", seats, "have",
+                                    words_number(group, "holders"));
+}
+
+static const char *unless_zero(struct answer group, const char *path, const char *id)
+{
+    uint64_t length_ms = answer_u64(group, path);
+    return length_ms == 0
+               ? ""
+               : words_say(group.scope, id, "length", words_length(group.scope, length_ms));
+}
+
+const char *words_group(struct answer group)
+{
+    bool is_too_small = json_is_false(answer_at(group, "can_vote").json) &&
+                        answer_u64(group, "seats") > 0;
+    return words_commas(group.scope, size_words(group), unless_zero(group, "term", "holders.term"),
+                        unless_zero(group, "holdover", "holders.holdover"),
+                        is_too_small ? words_say(group.scope, "holders.too_few") : "");
+}
+
+const char *words_constitution(struct answer constitution)
+{
+    struct scope *scope = constitution.scope;
+    if (!answer_has(constitution, "")) {
+        return words_say(scope, "power.no_constitution");
+    }
+    return words_say(
+        scope, "power.constitution", "title",
+        words_member_text(answer_borrow(scope, NULL), answer_text(constitution, "title")),
+        "version", words_number(constitution, "version"));
+}

@@ -1,0 +1,96 @@
+/* See notice.h. */
+#include "client/words/notice.h"
+
+#include "client/words/effect.h"
+
+const char *words_notice_kind(struct answer notice)
+{
+    const char *kind = answer_text(notice, "kind");
+    return words_lookup(notice.scope, "notices.kind.", kind, words_label(kind));
+}
+
+static struct answer effect_body(struct answer notice)
+{
+    return answer_borrow(
+        notice.scope, json_object_iter_value(json_object_iter(answer_at(notice, "effect").json)));
+}
+
+static const char *ended_term(struct answer notice)
+{
+    struct answer body = effect_body(notice);
+    struct answer members = words_list(notice.scope);
+    answer_foreach (member, body, "members") {
+        words_add(members, words_label(answer_text(member, "")));
+    }
+    return words_say(notice.scope, "notices.term", "members", words_and_all(members), "group",
+                     words_label(answer_text(body, "group")));
+}
+
+/* Describes a notice that is not about an effect or an act. Returns NULL for the others. */
+static const char *event_words(struct answer notice, const char *by, const char *proposal)
+{
+    struct scope *scope = notice.scope;
+    const char *version = words_number(notice, "version");
+    if (answer_is(notice, "kind", "constitution")) {
+        return proposal[0] != '\0'
+                   ? words_say(scope, "notices.enacted", "version", version, "proposal", proposal)
+                   : words_say(scope, "notices.applied", "version", version, "by", by);
+    }
+    if (answer_is(notice, "kind", "amendment")) {
+        return answer_u64(notice, "version") > 1
+                   ? words_say(scope, "notices.revised", "by", by, "proposal", proposal, "revision",
+                               version)
+                   : words_say(scope, "notices.proposed", "by", by, "proposal", proposal);
+    }
+    if (answer_is(notice, "kind", "call")) {
+        return words_say(scope, "notices.call", "by", by, "call", version, "proposal", proposal);
+    }
+    if (answer_is(notice, "kind", "restore")) {
+        return words_say(scope, "notices.restore", "by", by);
+    }
+    return answer_is(notice, "kind", "term") ? ended_term(notice) : NULL;
+}
+
+static const char *act_words(struct answer notice, struct answer texts, const char *by,
+                             const char *proposal)
+{
+    struct scope *scope = notice.scope;
+    const char *effect = answer_has(notice, "effect")
+                             ? words_effect_for_agent(answer_at(notice, "effect"), texts)
+                             : words_notice_kind(notice);
+    if (answer_is(notice, "kind", "effect")) {
+        return words_say(scope, "notices.effect", "proposal", proposal, "effect", effect);
+    }
+    if (answer_is(notice, "kind", "manager")) {
+        return words_say(scope, "notices.manager", "by", by, "proposal", proposal, "effect",
+                         effect);
+    }
+    if (!answer_is(notice, "power", "")) {
+        return words_say(scope, "notices.act", "by", by, "power",
+                         words_label(answer_text(notice, "power")), "effect", effect);
+    }
+    return scope_join(scope, " ", by, effect);
+}
+
+const char *words_notice_for_agent(struct answer notice, struct answer texts)
+{
+    const char *by = words_label(answer_text(notice, "by"));
+    const char *proposal = words_label(answer_text(notice, "proposal"));
+    const char *reason = answer_text(notice, "reason");
+    const char *text = event_words(notice, by, proposal);
+    if (text == NULL) {
+        text = act_words(notice, texts, by, proposal);
+        struct answer body = effect_body(notice);
+        if (answer_is(body, "reason", reason) || answer_is(body, "why", reason)) {
+            return text;
+        }
+    }
+    return reason[0] == '\0' ? text
+                             : words_say(notice.scope, "notices.reason", "text", text, "reason",
+                                         words_member_text(texts, reason));
+}
+
+const char *words_notice(struct answer notice)
+{
+    return words_notice_for_agent(notice, answer_borrow(notice.scope, NULL));
+}

@@ -1,0 +1,87 @@
+/* See track.h. */
+#include "client/words/track.h"
+
+#include "client/words/effect.h"
+#include "client/words/group.h"
+
+bool words_track_is_bound(struct answer track)
+{
+    answer_foreach (step, track, "steps") {
+        if (answer_is(step, "kind", "enact")) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void add_sentence(struct answer list, const char *text)
+{
+    words_add(list, words_sentence(list.scope, text));
+}
+
+static const char *labels_at(struct answer track, const char *path)
+{
+    struct answer labels = words_list(track.scope);
+    answer_foreach (label, track, path) {
+        words_add(labels, words_label(answer_text(label, "")));
+    }
+    return words_and_all(labels);
+}
+
+static void add_submission(struct answer list, struct answer track)
+{
+    struct scope *scope = track.scope;
+    const char *from = answer_count(track, "from") > 0 ? words_holders(answer_at(track, "from"))
+                       : answer_has(track, "admits")   ? words_say(scope, "holders.of.applicants")
+                                                       : words_say(scope, "holders.of.members");
+    size_t categories = answer_count(track, "categories");
+    add_sentence(list, words_say(scope, "track.from", "holders", from));
+    add_sentence(list, categories == 0 ? words_say(scope, "track.no_categories")
+                                       : words_count(scope, "track.categories", categories,
+                                                     "categories", labels_at(track, "categories")));
+    if (answer_u64(track, "max_open") > 0) {
+        add_sentence(list, words_count(scope, "track.max_open", answer_u64(track, "max_open")));
+    }
+}
+
+static void add_effects(struct answer list, struct answer track, struct answer texts)
+{
+    struct scope *scope = track.scope;
+    if (answer_has(track, "admits") && answer_count(track, "effects") == 0) {
+        add_sentence(list, words_say(scope, "track.admits"));
+    }
+    answer_foreach (effect, track, "effects") {
+        add_sentence(list, words_say(scope, "track.effect", "effect",
+                                     words_effect_for_agent(effect, texts)));
+    }
+    answer_foreach (may, track, "may") {
+        add_sentence(
+            list, words_say(scope, "track.may", "power", words_power(scope, answer_text(may, ""))));
+    }
+    if (answer_has(track, "recuse")) {
+        add_sentence(list, words_say(scope, "track.recuse"));
+    }
+}
+
+struct answer words_track_for_agent(struct answer track, struct answer texts)
+{
+    struct scope *scope = track.scope;
+    struct answer list = words_list(scope);
+    add_submission(list, track);
+    add_effects(list, track, texts);
+    const char *repeal = scope_join(scope, "", words_label(answer_text(track, "repeal")),
+                                    labels_at(track, "repeal"));
+    if (repeal[0] != '\0') {
+        add_sentence(list, words_say(scope, "track.repeal", "tracks", repeal));
+    }
+    add_sentence(list, answer_count(track, "managers") == 0
+                           ? words_say(scope, "track.no_managers")
+                           : words_say(scope, "track.managers", "holders",
+                                       words_holders(answer_at(track, "managers"))));
+    return list;
+}
+
+struct answer words_track(struct answer track)
+{
+    return words_track_for_agent(track, answer_borrow(track.scope, NULL));
+}
