@@ -20,11 +20,12 @@
     F(title, TEXT, REQUIRED, 1, LIMIT_TITLE_BYTES, "Its title") \
     F(at, TIME, REQUIRED, 1, UINT64_MAX, "When it begins") \
     F(for_ms, NUMBER, REQUIRED, 1, LIMIT_MEETING_MS, "How long it lasts") \
-    F(repeat, WORD, OPTIONAL, 0, 0, "weekly, monthly or never") \
+    F(repeat, WORD, OPTIONAL, 0, 0, "weekly, monthly, quarterly, yearly or never") \
     F(place, TEXT, OPTIONAL, 0, LIMIT_TITLE_BYTES, "Where it is: an address or a link") \
     F(agenda, LIST, OPTIONAL, 0, LIMIT_AGENDA, \
       "Topics: proposal/ID, poll/ID, decision/POLL/QUESTION, meeting/ID, or a text") \
-    MEETING_ZONE(F)
+    MEETING_ZONE(F) \
+    F(group, TEXT, OPTIONAL, 1, LIMIT_LABEL_BYTES, "The group that meets, under a constitution")
 
 #define MEETING_CANCEL(F) \
     F(id, ID, REQUIRED, 0, 0, "The meeting") \
@@ -35,7 +36,7 @@
     F(title, TEXT, OPTIONAL, 1, LIMIT_TITLE_BYTES, "The new title") \
     F(at, TIME, OPTIONAL, 1, UINT64_MAX, "When it begins") \
     F(for_ms, NUMBER, OPTIONAL, 1, LIMIT_MEETING_MS, "How long it lasts") \
-    F(repeat, WORD, OPTIONAL, 0, 0, "weekly, monthly or never") \
+    F(repeat, WORD, OPTIONAL, 0, 0, "weekly, monthly, quarterly, yearly or never") \
     F(place, TEXT, OPTIONAL, 0, LIMIT_TITLE_BYTES, "Where it is: an address or a link") \
     F(agenda, LIST, OPTIONAL, 0, LIMIT_AGENDA, "All its topics, as in meeting.call") \
     MEETING_ZONE(F)
@@ -52,9 +53,10 @@
     C(meeting_call, MEETING_CALL, "meeting.call", STATE_VERSION_4, CHAIRS, \
       .summary = "Call a meeting", \
       .details = "`at` must be later than log time, and at most 100 years ahead. A monthly " \
-                 "meeting begins on a day from 1 to 28. A topic that begins with `proposal/`, " \
-                 "`poll/`, `decision/` or `meeting/` must exist. `zone` and `local` need state " \
-                 "machine version 5: see [time zones](../guides/MEETINGS.md#time-zones).", \
+                 "or quarterly meeting begins on a day from 1 to 28, and a yearly one not on 29 " \
+                 "February. A topic that begins with `proposal/`, `poll/`, `decision/` or " \
+                 "`meeting/` must exist. `group`, `quarterly`, `yearly`, `zone` and `local` need " \
+                 "state machine version 5: see [time zones](../guides/MEETINGS.md#time-zones).", \
       .example = "{'id': 'retreat', 'title': 'Retreat', 'at': 1800000000000, 'for_ms': 7200000, " \
                  "'agenda': ['proposal/P-001', 'Holidays']}") \
     C(meeting_cancel, MEETING_CANCEL, "meeting.cancel", STATE_VERSION_4, CHAIRS, \
@@ -106,23 +108,23 @@
     F(title, TEXT, REQUIRED, 0, 0, "Its title") \
     F(at, TIME, REQUIRED, 0, 0, "When it begins") \
     F(for_ms, NUMBER, REQUIRED, 0, 0, "How long it lasts") \
-    F(repeat, WORD, REQUIRED, 0, 0, "weekly, monthly or never") \
-    F(author, ID, REQUIRED, 0, 0, "The chair who called it")
+    F(repeat, WORD, REQUIRED, 0, 0, "weekly, monthly, quarterly, yearly or never") \
+    F(author, ID, REQUIRED, 0, 0, "The member who called it")
 
 #define MEETING_CHANGED_EVENT(F) \
     F(meeting, ID, REQUIRED, 0, 0, "The meeting") \
     F(title, TEXT, REQUIRED, 0, 0, "Its title") \
     F(at, TIME, REQUIRED, 0, 0, "When it begins") \
     F(for_ms, NUMBER, REQUIRED, 0, 0, "How long it lasts") \
-    F(repeat, WORD, REQUIRED, 0, 0, "weekly, monthly or never") \
-    F(author, ID, REQUIRED, 0, 0, "The chair who changed it") \
+    F(repeat, WORD, REQUIRED, 0, 0, "weekly, monthly, quarterly, yearly or never") \
+    F(author, ID, REQUIRED, 0, 0, "The member who changed it") \
     F(sequence, NUMBER, REQUIRED, 0, 0, "The number of its changes")
 
 #define MEETING_CANCELLED_EVENT(F) \
     F(meeting, ID, REQUIRED, 0, 0, "The meeting") \
     F(title, TEXT, REQUIRED, 0, 0, "Its title") \
     F(reason, TEXT, REQUIRED, 0, 0, "The reason, or empty") \
-    F(author, ID, REQUIRED, 0, 0, "The chair who cancelled it")
+    F(author, ID, REQUIRED, 0, 0, "The member who cancelled it")
 
 #define MEETING_OCCURRENCE_EVENT(F) \
     F(meeting, ID, REQUIRED, 0, 0, "The meeting") \
@@ -131,7 +133,7 @@
     F(status, WORD, REQUIRED, 0, 0, "cancelled, moved or regular") \
     F(at, TIME, REQUIRED, 0, 0, "When it begins, or would have begun") \
     F(reason, TEXT, REQUIRED, 0, 0, "The reason, or empty") \
-    F(author, ID, REQUIRED, 0, 0, "The chair who changed it") \
+    F(author, ID, REQUIRED, 0, 0, "The member who changed it") \
     F(sequence, NUMBER, REQUIRED, 0, 0, "The number of the meeting's changes")
 
 #define MEETING_EVENTS(E) \

@@ -5,9 +5,10 @@
 #include "governance/state/recent.h"
 
 /* Versions of the stored records. The _LOCAL ones are written only for meetings that have a time
- * zone or exceptions. */
+ * zone or exceptions, and _BOUND only for those with a group or an origin. */
 #define MEETING_VERSION              1u
 #define MEETING_VERSION_LOCAL        2u
+#define MEETING_VERSION_BOUND        3u
 #define MEETING_COMING_VERSION       1u
 #define MEETING_COMING_VERSION_LOCAL 2u
 
@@ -27,7 +28,8 @@
     FIELD(U64, changed_ms)
 RECORD_FUNCTIONS(meeting, MEETING_FIELDS)
 
-/* The additional fields in a record of MEETING_VERSION_LOCAL. */
+/* The additional fields in a record of MEETING_VERSION_LOCAL. MEETING_VERSION_BOUND has them too,
+ * and then the origin and the group. */
 struct local_times {
     struct meeting_zone zone;
     uint64_t local_ms;
@@ -49,18 +51,21 @@ RECORD_FUNCTIONS(local_times, LOCAL_FIELDS)
     FIELD(U8, repeat)
 RECORD_FUNCTIONS(meeting_times, TIMES_FIELDS)
 
-static const char *const repeat_names[] = {
-    [MEETING_ONCE] = "never", [MEETING_WEEKLY] = "weekly", [MEETING_MONTHLY] = "monthly"};
+static const char *const repeat_names[] = {[MEETING_ONCE] = "never",
+                                           [MEETING_WEEKLY] = "weekly",
+                                           [MEETING_MONTHLY] = "monthly",
+                                           [MEETING_QUARTERLY] = "quarterly",
+                                           [MEETING_YEARLY] = "yearly"};
 
 const char *meeting_repeat_name(uint8_t repeat)
 {
-    ASSERT(repeat >= MEETING_ONCE && repeat <= MEETING_MONTHLY);
+    ASSERT(repeat >= MEETING_ONCE && repeat <= MEETING_YEARLY);
     return repeat_names[repeat];
 }
 
 uint8_t meeting_repeat_from_name(struct slice name)
 {
-    for (unsigned repeat = MEETING_ONCE; repeat <= MEETING_MONTHLY; repeat++) {
+    for (unsigned repeat = MEETING_ONCE; repeat <= MEETING_YEARLY; repeat++) {
         if (slice_is_text(name, repeat_names[repeat])) {
             return (uint8_t)repeat;
         }
@@ -90,21 +95,31 @@ static bool is_local(const struct meeting_times *times)
     return meeting_zone_given(&times->zone) || times->exceptions.size > 0;
 }
 
+static uint8_t version_of(const struct meeting *meeting)
+{
+    if (meeting->origin != MEETING_BY_HAND || meeting->group.size > 0) {
+        return MEETING_VERSION_BOUND;
+    }
+    return is_local(&meeting->times) ? MEETING_VERSION_LOCAL : MEETING_VERSION;
+}
+
 static enum conclave_code decode(struct slice value, struct slice id, struct meeting *meeting)
 {
     struct decoder decoder = decoder_of(value);
     struct local_times local = {0};
     uint8_t version = decode_u8(&decoder);
     meeting_decode(&decoder, meeting);
-    if (version == MEETING_VERSION_LOCAL) {
+    if (version >= MEETING_VERSION_LOCAL) {
         local_times_decode(&decoder, &local);
     }
+    meeting->origin = version == MEETING_VERSION_BOUND ? decode_u8(&decoder) : MEETING_BY_HAND;
+    meeting->group = version == MEETING_VERSION_BOUND ? decode_slice(&decoder) : (struct slice){0};
     meeting->id = id;
     meeting->times.zone = local.zone;
     meeting->times.local_ms = local.local_ms;
     meeting->times.exceptions = local.exceptions;
     bool valid = decoder_done(&decoder) && times_valid(&meeting->times) &&
-                 version == (is_local(&meeting->times) ? MEETING_VERSION_LOCAL : MEETING_VERSION) &&
+                 version == version_of(meeting) && meeting->origin <= MEETING_BY_CONSTITUTION &&
                  (meeting->status == MEETING_CALLED || meeting->status == MEETING_CANCELLED);
     return valid ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
@@ -113,11 +128,15 @@ static struct buffer *encode(struct machine_context *context, const struct meeti
 {
     const struct meeting_times *times = &meeting->times;
     const struct local_times local = {times->zone, times->local_ms, times->exceptions};
-    struct buffer *record =
-        record_begin(context, is_local(times) ? MEETING_VERSION_LOCAL : MEETING_VERSION);
+    uint8_t version = version_of(meeting);
+    struct buffer *record = record_begin(context, version);
     meeting_encode(record, meeting);
-    if (is_local(times)) {
+    if (version >= MEETING_VERSION_LOCAL) {
         local_times_encode(record, &local);
+    }
+    if (version == MEETING_VERSION_BOUND) {
+        encode_u8(record, meeting->origin);
+        encode_slice(record, meeting->group);
     }
     return record;
 }
@@ -195,7 +214,7 @@ enum conclave_code meeting_save(struct machine_context *context, const struct me
     const struct buffer *record = encode(context, meeting);
     key_of_id(&key, KEY_MEETING, meeting->id);
     enum conclave_code code = store_put(context->transaction, &key, record);
-    if (code == CONCLAVE_OK && was != NULL) {
+    if (code == CONCLAVE_OK && was != NULL && was->status == MEETING_CALLED) {
         coming_key(&key, was);
         code = store_remove(context->transaction, &key);
     }

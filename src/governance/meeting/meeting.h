@@ -9,6 +9,8 @@
  * meeting_times.c      occurrences
  * meeting.c            records and the index
  * meeting_apply.c      the commands about a whole meeting
+ * meeting_adopt.c      the meetings of a constitution
+ * meeting_rights.c     who may change a meeting under a constitution
  * occurrence_apply.c   the command about one occurrence
  * query_meeting.c      the queries
  * todo_meetings.c      the meetings in a member's to-do list
@@ -24,6 +26,13 @@ enum meeting_status {
     MEETING_CANCELLED
 };
 
+/* What has set the time of a meeting. */
+enum meeting_origin {
+    MEETING_BY_HAND,
+    MEETING_BY_EFFECT,
+    MEETING_BY_CONSTITUTION
+};
+
 /* A meeting, as stored. The slices point into the record. */
 struct meeting {
     struct slice id;
@@ -31,17 +40,20 @@ struct meeting {
     struct meeting_times times;
     struct slice place;  /* empty: none */
     struct slice agenda; /* a packed array of strings */
-    struct slice author; /* the chair who called it */
+    struct slice author; /* the member who called it */
     uint8_t status;      /* enum meeting_status */
     struct slice reason; /* why it was cancelled; empty: none */
     uint32_t sequence;   /* number of changes to the meeting so far */
     uint64_t index;      /* log index of the command that called it */
     uint64_t time_ms;
     uint64_t changed_ms;
+    /* Only under a constitution: */
+    uint8_t origin;     /* enum meeting_origin */
+    struct slice group; /* the group that meets; empty: all members */
 };
 
-/* Convert between an enum meeting_repeat and its name: "weekly", "monthly" or "never". An unknown
- * name gives 0. */
+/* Convert between an enum meeting_repeat and its name, such as "weekly" or "never". An unknown name
+ * gives 0. */
 const char *meeting_repeat_name(uint8_t repeat);
 uint8_t meeting_repeat_from_name(struct slice name);
 

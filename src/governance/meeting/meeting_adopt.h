@@ -5,9 +5,9 @@
 #include "governance/state/context.h"
 
 /* Makes the meetings of a file those in force, after its groups: calls, changes and cancels
- * meetings. `meetings` is the file's map, or NULL. May refuse after it has written
- * (state/trial.h), and then sets `refused` to the id of the meeting. */
-enum conclave_code meetings_adopt(struct machine_context *context, const msgpack_object *meetings,
-                                  struct slice *refused) MUST_USE;
+ * meetings. `author` adopts the file. `meetings` is the file's map, or NULL. May refuse after it
+ * has written (state/trial.h), and then sets `refused` to the id of the meeting. */
+enum conclave_code meetings_adopt(struct machine_context *context, struct slice author,
+                                  const msgpack_object *meetings, struct slice *refused) MUST_USE;
 
 #endif

@@ -1,32 +1,26 @@
 /* meeting.call, meeting.update and meeting.cancel. */
 #include "common/base/mutant.h"
 #include "common/codec/reader.h"
+#include "governance/group/group.h"
 #include "governance/meeting/meeting_change.h"
 #include "governance/state/body.h"
 #include "governance/state/events.h"
 #include "governance/state/subject.h"
-#include "common/schema/meeting.h"
 
-/* The buffers into which the slices of a new or changed meeting point. */
-struct drafting {
-    struct buffer copy; /* the record before the change */
-    struct buffer agenda, offsets, exceptions;
-};
-
-static void drafting_open(struct drafting *drafting)
+void meeting_draft_open(struct meeting_draft *draft)
 {
-    buffer_init(&drafting->copy, KV_VALUE_BYTES);
-    buffer_init(&drafting->agenda, LIMIT_FRAME_BYTES);
-    buffer_init(&drafting->offsets, UINT16_MAX);
-    buffer_init(&drafting->exceptions, UINT16_MAX);
+    buffer_init(&draft->copy, KV_VALUE_BYTES);
+    buffer_init(&draft->agenda, LIMIT_FRAME_BYTES);
+    buffer_init(&draft->offsets, UINT16_MAX);
+    buffer_init(&draft->exceptions, UINT16_MAX);
 }
 
-static void drafting_close(struct drafting *drafting)
+void meeting_draft_close(struct meeting_draft *draft)
 {
-    buffer_close(&drafting->exceptions);
-    buffer_close(&drafting->offsets);
-    buffer_close(&drafting->agenda);
-    buffer_close(&drafting->copy);
+    buffer_close(&draft->exceptions);
+    buffer_close(&draft->offsets);
+    buffer_close(&draft->agenda);
+    buffer_close(&draft->copy);
 }
 
 /* Decodes the body of meeting.call or meeting.update. The caller has preset the body's `local` to
@@ -82,7 +76,21 @@ static enum conclave_code parse_repeat(struct machine_context *context, struct s
                                        uint8_t *repeat)
 {
     *repeat = meeting_repeat_from_name(word);
-    return *repeat == 0 ? refuse(context, REFUSAL_MEETING_REPEAT, .value = word) : CONCLAVE_OK;
+    if (context->head.state_version < STATE_VERSION_5 &&
+        (*repeat == 0 || *repeat > MEETING_MONTHLY)) {
+        return refuse(context, REFUSAL_MEETING_REPEAT, .value = word);
+    }
+    return *repeat == 0 ? refuse(context, REFUSAL_MEETING_REPETITION, .value = word) : CONCLAVE_OK;
+}
+
+static enum conclave_code check_group(struct machine_context *context, struct slice group)
+{
+    bool exists = group.size == 0;
+    enum conclave_code code = exists || !has_constitution(context)
+                                  ? CONCLAVE_OK
+                                  : group_exists(context->transaction, group, &exists);
+    return code == CONCLAVE_OK && !exists ? refuse(context, REFUSAL_MEETING_GROUP, .group = group)
+                                          : code;
 }
 
 enum conclave_code meeting_check_beginning(struct machine_context *context, uint64_t at_ms)
@@ -121,90 +129,137 @@ static enum conclave_code check_day(struct machine_context *context,
                                     const struct meeting_times *times)
 {
     unsigned day = meeting_day_of_month(meeting_local(times));
-    return times->repeat == MEETING_MONTHLY && day > MEETING_LAST_DAY
+    if (times->repeat == MEETING_YEARLY && meeting_is_leap_day(meeting_local(times))) {
+        return refuse(context, REFUSAL_MEETING_LEAP_DAY);
+    }
+    return (times->repeat == MEETING_MONTHLY || times->repeat == MEETING_QUARTERLY) &&
+                   day > MEETING_LAST_DAY
                ? refuse(context, REFUSAL_MEETING_DAY, .got = day, .limit = MEETING_LAST_DAY)
                : CONCLAVE_OK;
 }
 
 /* --- meeting.call --- */
 
-/* Refuses an id that another meeting has, and any new meeting while there are LIMIT_MEETINGS that
- * are not over. */
-static enum conclave_code check_new(struct machine_context *context, struct slice id)
+enum conclave_code meeting_from_call(struct machine_context *context,
+                                     const struct meeting_call_body *body,
+                                     struct meeting_draft *draft, struct meeting *meeting)
 {
-    struct key key;
-    bool exists;
-    uint32_t coming = 0;
-    key_of_id(&key, KEY_MEETING, id);
-    enum conclave_code code = store_has(context->transaction, &key, &exists);
-    if (code == CONCLAVE_OK && exists) {
-        return refuse(context, REFUSAL_MEETING_EXISTS, .meeting = id);
+    *meeting = (struct meeting){.id = body->id,
+                                .title = body->title,
+                                .times = {.for_ms = body->for_ms, .repeat = MEETING_ONCE},
+                                .place = body->place,
+                                .author = meeting->author,
+                                .status = MEETING_CALLED,
+                                .index = context->index,
+                                .time_ms = context->head.time_ms,
+                                .changed_ms = context->head.time_ms,
+                                .origin = meeting->origin,
+                                .group = meeting_group_of(body)};
+    /* A file stays valid when the first occurrences of its meetings have passed. */
+    bool is_past = meeting->origin == MEETING_BY_CONSTITUTION && body->at <= context->head.time_ms;
+    enum conclave_code code = check_group(context, meeting->group);
+    if (code == CONCLAVE_OK && body->repeat.data != NULL) {
+        code = parse_repeat(context, body->repeat, &meeting->times.repeat);
+    }
+    if (code == CONCLAVE_OK && !is_past) {
+        code = meeting_check_beginning(context, body->at);
+    }
+    if (code == CONCLAVE_OK && body->zone != NULL) {
+        code = meeting_zone_parse(context, body->zone, &draft->offsets, &meeting->times.zone);
     }
     if (code == CONCLAVE_OK) {
-        code = meeting_count_coming(context->transaction, context->head.time_ms, &coming);
+        code = set_first(context, body->at, body->local, &meeting->times);
     }
-    return code == CONCLAVE_OK && coming >= LIMIT_MEETINGS
-               ? refuse(context, REFUSAL_MEETINGS_FULL, .limit = LIMIT_MEETINGS)
+    if (code == CONCLAVE_OK) {
+        code = check_day(context, &meeting->times);
+    }
+    if (code == CONCLAVE_OK) {
+        code = pack_agenda(context, body->agenda, &draft->agenda);
+    }
+    meeting->agenda = buffer_slice(&draft->agenda);
+    return code;
+}
+
+static enum conclave_code emit_changed(struct machine_context *context, struct slice author,
+                                       const struct meeting *meeting)
+{
+    const struct meeting_changed_event event = {
+        .meeting = meeting->id,
+        .title = meeting->title,
+        .at = meeting->times.at_ms,
+        .for_ms = meeting->times.for_ms,
+        .repeat = slice_of_text(meeting_repeat_name(meeting->times.repeat)),
+        .author = author,
+        .sequence = meeting->sequence};
+    return event_emit(context, "meeting.changed", &event);
+}
+
+enum conclave_code meeting_call(struct machine_context *context, const struct meeting *was,
+                                struct meeting *meeting)
+{
+    meeting->sequence = was == NULL ? 0 : was->sequence + 1u;
+    enum conclave_code code = meeting_save(context, was, meeting);
+    if (code == CONCLAVE_OK && was != NULL && was->status == MEETING_CALLED) {
+        return emit_changed(context, meeting->author, meeting);
+    }
+    const struct meeting_called_event event = {
+        .meeting = meeting->id,
+        .title = meeting->title,
+        .at = meeting->times.at_ms,
+        .for_ms = meeting->times.for_ms,
+        .repeat = slice_of_text(meeting_repeat_name(meeting->times.repeat)),
+        .author = meeting->author};
+    return code == CONCLAVE_OK ? event_emit(context, "meeting.called", &event) : code;
+}
+
+/* Refuses a new meeting while too many are not over. Effects have a higher limit, so that meetings
+ * that are called by hand cannot block them. */
+static enum conclave_code check_count(struct machine_context *context,
+                                      const struct command *command)
+{
+    uint32_t most = command->enactment == NULL ? LIMIT_MEETINGS : 2u * LIMIT_MEETINGS;
+    uint32_t coming = 0;
+    enum conclave_code code =
+        meeting_count_coming(context->transaction, context->head.time_ms, &coming);
+    return code == CONCLAVE_OK && coming >= most
+               ? refuse(context, REFUSAL_MEETINGS_FULL, .limit = most)
                : code;
 }
 
 static enum conclave_code call(struct machine_context *context, const struct command *command,
-                               const struct meeting_call_body *body, struct drafting *drafting)
+                               const struct meeting_call_body *body, struct meeting_draft *draft)
 {
-    struct meeting meeting = {.id = body->id,
-                              .title = body->title,
-                              .times = {.for_ms = body->for_ms, .repeat = MEETING_ONCE},
-                              .place = body->place,
-                              .author = command->envelope->author,
-                              .status = MEETING_CALLED,
-                              .index = context->index,
-                              .time_ms = context->head.time_ms,
-                              .changed_ms = context->head.time_ms};
-    enum conclave_code code = check_new(context, body->id);
-    if (code == CONCLAVE_OK && body->repeat.data != NULL) {
-        code = parse_repeat(context, body->repeat, &meeting.times.repeat);
-    }
-    if (code == CONCLAVE_OK) {
-        code = meeting_check_beginning(context, body->at);
-    }
-    if (code == CONCLAVE_OK && body->zone != NULL) {
-        code = meeting_zone_parse(context, body->zone, &drafting->offsets, &meeting.times.zone);
-    }
-    if (code == CONCLAVE_OK) {
-        code = set_first(context, body->at, body->local, &meeting.times);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_day(context, &meeting.times);
-    }
-    if (code == CONCLAVE_OK) {
-        code = pack_agenda(context, body->agenda, &drafting->agenda);
-    }
+    struct meeting was;
+    struct meeting meeting = {.author = command->envelope->author,
+                              .origin = meeting_origin_of(command)};
+    enum conclave_code code = meeting_check_power(context, command, meeting_group_of(body));
     if (code != CONCLAVE_OK) {
         return code;
     }
-    meeting.agenda = buffer_slice(&drafting->agenda);
-    code = meeting_save(context, NULL, &meeting);
-    const struct meeting_called_event event = {
-        .meeting = meeting.id,
-        .title = meeting.title,
-        .at = meeting.times.at_ms,
-        .for_ms = meeting.times.for_ms,
-        .repeat = slice_of_text(meeting_repeat_name(meeting.times.repeat)),
-        .author = meeting.author};
-    return code == CONCLAVE_OK ? event_emit(context, "meeting.called", &event) : code;
+    code = meeting_load_copy(context->transaction, body->id, &draft->copy, &was);
+    bool exists = code == CONCLAVE_OK;
+    if (exists) {
+        code = meeting_check_replace(context, command, &was);
+    } else if (code == CONCLAVE_NOT_FOUND) {
+        code = check_count(context, command);
+    }
+    if (code == CONCLAVE_OK) {
+        code = meeting_from_call(context, body, draft, &meeting);
+    }
+    return code == CONCLAVE_OK ? meeting_call(context, exists ? &was : NULL, &meeting) : code;
 }
 
 enum conclave_code meeting_apply_call(struct machine_context *context,
                                       const struct command *command)
 {
     struct meeting_call_body body = {.local = SCHEMA_ABSENT};
-    struct drafting drafting;
-    drafting_open(&drafting);
+    struct meeting_draft draft;
+    meeting_draft_open(&draft);
     enum conclave_code code = decode(context, command, &body);
     if (code == CONCLAVE_OK) {
-        code = call(context, command, &body, &drafting);
+        code = call(context, command, &body, &draft);
     }
-    drafting_close(&drafting);
+    meeting_draft_close(&draft);
     return code;
 }
 
@@ -336,7 +391,7 @@ static enum conclave_code keep_exceptions(struct machine_context *context,
 /* Changes the times of the meeting as the command says. */
 static enum conclave_code change_times(struct machine_context *context,
                                        const struct meeting_update_body *body,
-                                       struct drafting *drafting, struct meeting *meeting)
+                                       struct meeting_draft *draft, struct meeting *meeting)
 {
     struct meeting_times *times = &meeting->times;
     const struct meeting_times was = *times;
@@ -350,7 +405,7 @@ static enum conclave_code change_times(struct machine_context *context,
         code = meeting_check_beginning(context, body->at);
     }
     if (code == CONCLAVE_OK && body->zone != NULL) {
-        code = meeting_zone_parse(context, body->zone, &drafting->offsets, &times->zone);
+        code = meeting_zone_parse(context, body->zone, &draft->offsets, &times->zone);
     }
     if (code == CONCLAVE_OK && has_at) {
         code = set_first(context, body->at, body->local, times);
@@ -362,90 +417,96 @@ static enum conclave_code change_times(struct machine_context *context,
     if (code == CONCLAVE_OK) {
         code = check_day(context, times);
     }
-    return code == CONCLAVE_OK
-               ? keep_exceptions(context, &was, has_at, &drafting->exceptions, meeting)
-               : code;
+    return code == CONCLAVE_OK ? keep_exceptions(context, &was, has_at, &draft->exceptions, meeting)
+                               : code;
 }
 
-static enum conclave_code emit_changed(struct machine_context *context,
-                                       const struct command *command, const struct meeting *meeting)
+/* Returns whether meeting.update has a field besides `id` and `agenda`. */
+static bool changes_more_than_agenda(const struct meeting_update_body *body)
 {
-    const struct meeting_changed_event event = {
-        .meeting = meeting->id,
-        .title = meeting->title,
-        .at = meeting->times.at_ms,
-        .for_ms = meeting->times.for_ms,
-        .repeat = slice_of_text(meeting_repeat_name(meeting->times.repeat)),
-        .author = command->envelope->author,
-        .sequence = meeting->sequence};
-    return event_emit(context, "meeting.changed", &event);
+    return body->title.data != NULL || body->at != SCHEMA_ABSENT || body->for_ms != SCHEMA_ABSENT ||
+           body->repeat.data != NULL || body->place.data != NULL || body->zone != NULL;
 }
 
 static enum conclave_code update(struct machine_context *context, const struct command *command,
-                                 const struct meeting_update_body *body, struct drafting *drafting)
+                                 const struct meeting_update_body *body,
+                                 struct meeting_draft *draft)
 {
     struct meeting was;
-    enum conclave_code code = meeting_load_coming(context, body->id, &drafting->copy, &was);
+    bool is_more = changes_more_than_agenda(body);
+    enum conclave_code code = meeting_load_coming(context, body->id, &draft->copy, &was);
+    if (code == CONCLAVE_OK) {
+        code = is_more ? meeting_check_change(context, command, &was)
+                       : meeting_check_power(context, command, was.group);
+    }
     if (code != CONCLAVE_OK) {
         return code;
     }
     struct meeting meeting = was;
+    meeting.origin = is_more ? meeting_origin_of(command) : was.origin;
     meeting.title = body->title.data == NULL ? was.title : body->title;
     meeting.place = body->place.data == NULL ? was.place : body->place;
     meeting.sequence++;
     meeting.changed_ms = context->head.time_ms;
-    code = change_times(context, body, drafting, &meeting);
+    code = change_times(context, body, draft, &meeting);
     if (code == CONCLAVE_OK && body->agenda != NULL) {
-        code = pack_agenda(context, body->agenda, &drafting->agenda);
-        meeting.agenda = buffer_slice(&drafting->agenda);
+        code = pack_agenda(context, body->agenda, &draft->agenda);
+        meeting.agenda = buffer_slice(&draft->agenda);
     }
     if (code == CONCLAVE_OK) {
         code = meeting_save(context, &was, &meeting);
     }
-    return code == CONCLAVE_OK ? emit_changed(context, command, &meeting) : code;
+    return code == CONCLAVE_OK ? emit_changed(context, command->envelope->author, &meeting) : code;
 }
 
 enum conclave_code meeting_apply_update(struct machine_context *context,
                                         const struct command *command)
 {
     struct meeting_update_body body = {.local = SCHEMA_ABSENT};
-    struct drafting drafting;
+    struct meeting_draft draft;
     enum conclave_code code = decode(context, command, &body);
     if (code != CONCLAVE_OK) {
         return code;
     }
-    if (body.title.data == NULL && body.at == SCHEMA_ABSENT && body.for_ms == SCHEMA_ABSENT &&
-        body.repeat.data == NULL && body.place.data == NULL && body.agenda == NULL &&
-        body.zone == NULL) {
+    if (!changes_more_than_agenda(&body) && body.agenda == NULL) {
         return refuse(context, REFUSAL_MEETING_EMPTY);
     }
-    drafting_open(&drafting);
-    code = update(context, command, &body, &drafting);
-    drafting_close(&drafting);
+    meeting_draft_open(&draft);
+    code = update(context, command, &body, &draft);
+    meeting_draft_close(&draft);
     return code;
 }
 
 /* --- meeting.cancel --- */
+
+enum conclave_code meeting_cancel(struct machine_context *context, const struct meeting *was,
+                                  struct slice author, struct slice reason)
+{
+    struct meeting meeting = *was;
+    meeting.status = MEETING_CANCELLED;
+    meeting.reason = reason;
+    meeting.sequence++;
+    meeting.changed_ms = context->head.time_ms;
+    enum conclave_code code = meeting_save(context, was, &meeting);
+    const struct meeting_cancelled_event event = {
+        .meeting = meeting.id, .title = meeting.title, .reason = reason, .author = author};
+    return code == CONCLAVE_OK ? event_emit(context, "meeting.cancelled", &event) : code;
+}
 
 static enum conclave_code cancel(struct machine_context *context, const struct command *command,
                                  const struct meeting_cancel_body *body, struct buffer *copy)
 {
     struct meeting was;
     enum conclave_code code = meeting_load_coming(context, body->id, copy, &was);
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (code == refusal_code(REFUSAL_MEETING_ENDED) && command->enactment != NULL) {
+        return meeting_check_power(context, command, was.group); /* the aim is reached */
     }
-    struct meeting meeting = was;
-    meeting.status = MEETING_CANCELLED;
-    meeting.reason = body->reason;
-    meeting.sequence++;
-    meeting.changed_ms = context->head.time_ms;
-    code = meeting_save(context, &was, &meeting);
-    const struct meeting_cancelled_event event = {.meeting = meeting.id,
-                                                  .title = meeting.title,
-                                                  .reason = meeting.reason,
-                                                  .author = command->envelope->author};
-    return code == CONCLAVE_OK ? event_emit(context, "meeting.cancelled", &event) : code;
+    if (code == CONCLAVE_OK) {
+        code = meeting_check_change(context, command, &was);
+    }
+    return code == CONCLAVE_OK
+               ? meeting_cancel(context, &was, command->envelope->author, body->reason)
+               : code;
 }
 
 enum conclave_code meeting_apply_cancel(struct machine_context *context,

@@ -38,6 +38,12 @@ unsigned meeting_day_of_month(uint64_t time_ms)
     return (unsigned)meeting_date_of(time_ms / MEETING_DAY_MS).day + 1u;
 }
 
+bool meeting_is_leap_day(uint64_t time_ms)
+{
+    struct meeting_date date = meeting_date_of(time_ms / MEETING_DAY_MS);
+    return date.month % 12u == 11u && date.day == 28u;
+}
+
 bool meeting_date_parse(struct slice text, uint64_t *days)
 {
     static const char form[] = "0000-00-00";

@@ -23,6 +23,9 @@ uint64_t meeting_date_days(struct meeting_date date);
 /* Returns the day of the month, from 1. */
 unsigned meeting_day_of_month(uint64_t time_ms);
 
+/* Returns whether the time is on 29 February. */
+bool meeting_is_leap_day(uint64_t time_ms);
+
 /* Parses a date in exactly the form "2027-01-14", from 1970 on. */
 bool meeting_date_parse(struct slice text, uint64_t *days) MUST_USE;
 

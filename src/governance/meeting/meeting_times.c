@@ -17,11 +17,17 @@ static uint64_t first_day(const struct meeting_times *times)
     return meeting_local(times) / MEETING_DAY_MS;
 }
 
+/* Returns the months between two occurrences of a meeting that repeats, but not weekly. */
+static uint64_t months_apart(const struct meeting_times *times)
+{
+    return times->repeat == MEETING_YEARLY ? 12u : times->repeat == MEETING_QUARTERLY ? 3u : 1u;
+}
+
 /* Returns the first day from `day` on for which an occurrence is scheduled. */
 static uint64_t day_from(const struct meeting_times *times, uint64_t day)
 {
     uint64_t first = first_day(times);
-    ASSERT(times->repeat == MEETING_WEEKLY || times->repeat == MEETING_MONTHLY);
+    ASSERT(times->repeat >= MEETING_WEEKLY && times->repeat <= MEETING_YEARLY);
     if (day <= first) {
         return first;
     }
@@ -29,9 +35,11 @@ static uint64_t day_from(const struct meeting_times *times, uint64_t day)
         return first + (day - first + WEEK_DAYS - 1u) / WEEK_DAYS * WEEK_DAYS;
     }
     struct meeting_date date = meeting_date_of(day);
-    uint64_t wanted = meeting_date_of(first).day;
-    return meeting_date_days(
-        (struct meeting_date){.month = date.month + (date.day > wanted), .day = wanted});
+    struct meeting_date wanted = meeting_date_of(first);
+    uint64_t months = date.month + (date.day > wanted.day) - wanted.month;
+    uint64_t apart = months_apart(times);
+    wanted.month += (months + apart - 1u) / apart * apart;
+    return meeting_date_days(wanted);
 }
 
 /* Returns the day of the occurrence before that on `day`. `day` must be a scheduled day, but not
@@ -39,7 +47,7 @@ static uint64_t day_from(const struct meeting_times *times, uint64_t day)
 static uint64_t day_before(const struct meeting_times *times, uint64_t day)
 {
     struct meeting_date date = meeting_date_of(day);
-    date.month--;
+    date.month -= months_apart(times);
     return times->repeat == MEETING_WEEKLY ? day - WEEK_DAYS : meeting_date_days(date);
 }
 
@@ -202,7 +210,7 @@ bool meeting_times_valid(const struct meeting_times *times)
     uint32_t count = 0;
     bool valid = times->for_ms > 0 &&
                  (times->for_ms <= LIMIT_MEETING_MS || times->for_ms == MEETING_ENDLESS_MS) &&
-                 times->repeat >= MEETING_ONCE && times->repeat <= MEETING_MONTHLY &&
+                 times->repeat >= MEETING_ONCE && times->repeat <= MEETING_YEARLY &&
                  meeting_zone_valid(&times->zone);
     while (valid && meeting_exception_read(times, &decoder, &exception)) {
         count++;

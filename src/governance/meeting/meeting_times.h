@@ -12,7 +12,8 @@
 #include "governance/meeting/meeting_zone.h"
 #include "governance/state/encoding.h"
 
-/* The last day that every month has. A monthly meeting may not begin on a later day. */
+/* The last day that every month has. A monthly or quarterly meeting may not begin on a later day.
+ */
 #define MEETING_LAST_DAY 28u
 
 /* The duration of a meeting without an end. State machine version 4 accepts it in meeting.call, so
@@ -22,7 +23,10 @@
 enum meeting_repeat {
     MEETING_ONCE = 1,
     MEETING_WEEKLY,
-    MEETING_MONTHLY /* on the same day of each month */
+    MEETING_MONTHLY, /* on the same day of each month */
+    /* From STATE_VERSION_5 on: */
+    MEETING_QUARTERLY,
+    MEETING_YEARLY
 };
 
 struct meeting_times {

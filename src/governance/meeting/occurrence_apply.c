@@ -2,7 +2,6 @@
 #include "governance/meeting/meeting_change.h"
 #include "governance/state/body.h"
 #include "governance/state/events.h"
-#include "common/schema/meeting.h"
 
 /* Fills `wanted`, the occurrence as the command wants it. wanted->at_ms is valid only if the
  * command moves the occurrence. */
@@ -113,6 +112,9 @@ static enum conclave_code set(struct machine_context *context, const struct comm
         code = meeting_load_coming(context, body->id, copy, &was);
     }
     if (code == CONCLAVE_OK) {
+        code = meeting_check_change(context, command, &was);
+    }
+    if (code == CONCLAVE_OK) {
         code = check_wanted(context, &was, body->day, &wanted);
     }
     if (code == CONCLAVE_OK) {
@@ -124,6 +126,7 @@ static enum conclave_code set(struct machine_context *context, const struct comm
     pack(&was.times, &wanted, replaced, packed);
     struct meeting meeting = was;
     meeting.times.exceptions = buffer_slice(packed);
+    meeting.origin = meeting_origin_of(command);
     meeting.sequence++;
     meeting.changed_ms = context->head.time_ms;
     code = packed->status == CONCLAVE_OK ? meeting_save(context, &was, &meeting) : packed->status;

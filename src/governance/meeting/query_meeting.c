@@ -7,7 +7,11 @@
 #include "governance/state/recent.h"
 #include "common/schema/meeting.h"
 
-#define MEETING_PAIRS 19u
+#define MEETING_PAIRS 21u
+
+static const char *const origin_names[] = {[MEETING_BY_HAND] = "hand",
+                                           [MEETING_BY_EFFECT] = "effect",
+                                           [MEETING_BY_CONSTITUTION] = "constitution"};
 
 static void pair_time_or_nil(struct buffer *buffer, const char *key, uint64_t time_ms)
 {
@@ -75,6 +79,8 @@ static void write_meeting(struct buffer *buffer, const struct meeting *meeting, 
     pair_u64(buffer, "local", meeting_local(times));
     codec_write_text(buffer, "exceptions");
     write_exceptions(buffer, times);
+    pair_string_or_nil(buffer, "group", meeting->group);
+    pair_text(buffer, "origin", origin_names[meeting->origin]);
 }
 
 static enum conclave_code load_named(const struct query *query, struct slice id,
@@ -236,7 +242,7 @@ static enum conclave_code fill(const struct query *query, const struct meeting_c
 }
 
 /* Fills `items` with the meetings that are not over, sorted by their next occurrence. There are at
- * most LIMIT_MEETINGS, unless log time was set back. */
+ * most a few times LIMIT_MEETINGS, unless log time was set back. */
 static enum conclave_code sort(const struct query *query, uint64_t now_ms,
                                struct meeting_coming *items, uint32_t count)
 {

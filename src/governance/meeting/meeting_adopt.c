@@ -1,0 +1,150 @@
+/* See meeting_adopt.h. */
+#include "governance/meeting/meeting_adopt.h"
+
+#include "governance/meeting/meeting_change.h"
+#include "governance/state/body.h"
+
+static msgpack_object string_of(struct slice text)
+{
+    return (msgpack_object){.type = MSGPACK_OBJECT_STR,
+                            .via.str = {(uint32_t)text.size, (const char *)text.data}};
+}
+
+/* Decodes a meeting of the file as the body of meeting.call. */
+static enum conclave_code decode(struct machine_context *context, struct slice id,
+                                 const msgpack_object *map, struct meeting_call_body *body)
+{
+    msgpack_object_kv pairs[SCHEMA_FIELDS_MAX + 1u] = {
+        {string_of(slice_of_text("id")), string_of(id)}};
+    msgpack_object whole = *map;
+    if (map->type == MSGPACK_OBJECT_MAP) {
+        /* A map that is cut here still has a field too many, which the decoder refuses. */
+        uint32_t count = map->via.map.size < SCHEMA_FIELDS_MAX ? map->via.map.size
+                                                               : SCHEMA_FIELDS_MAX;
+        for (uint32_t i = 0; i < count; i++) {
+            pairs[i + 1u] = map->via.map.ptr[i];
+        }
+        whole.via.map = (msgpack_object_map){count + 1u, pairs};
+    }
+    const struct command command = {.envelope = &(const struct envelope){.body = &whole},
+                                    .schema = schema_find_command(slice_of_text("meeting.call"))};
+    enum conclave_code code = body_check_numbers(context, &whole);
+    return code == CONCLAVE_OK ? body_decode(context, &command, body) : code;
+}
+
+static bool is_unchanged(const struct meeting *was, const struct meeting *meeting)
+{
+    const struct meeting_times *a = &was->times;
+    const struct meeting_times *b = &meeting->times;
+    return was->origin == meeting->origin && was->status == meeting->status &&
+           slice_equal(was->title, meeting->title) && slice_equal(was->place, meeting->place) &&
+           slice_equal(was->group, meeting->group) && slice_equal(was->agenda, meeting->agenda) &&
+           a->at_ms == b->at_ms && a->for_ms == b->for_ms && a->repeat == b->repeat &&
+           a->local_ms == b->local_ms && slice_equal(a->zone.name, b->zone.name) &&
+           slice_equal(a->zone.offsets, b->zone.offsets);
+}
+
+/* Calls a meeting of the file. It replaces any meeting with its id, so that nobody can block an
+ * amendment by taking the id. */
+static enum conclave_code adopt(struct machine_context *context, struct slice author,
+                                const struct meeting_call_body *body, struct meeting_draft *draft)
+{
+    struct meeting was;
+    struct meeting meeting = {.author = author, .origin = MEETING_BY_CONSTITUTION};
+    enum conclave_code code = meeting_from_call(context, body, draft, &meeting);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    code = meeting_load_copy(context->transaction, body->id, &draft->copy, &was);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? meeting_call(context, NULL, &meeting) : code;
+    }
+    if (body->agenda == NULL && was.status == MEETING_CALLED) {
+        meeting.agenda = was.agenda;
+    }
+    return is_unchanged(&was, &meeting) ? CONCLAVE_OK : meeting_call(context, &was, &meeting);
+}
+
+static bool is_listed(const msgpack_object_map *map, uint32_t count, struct slice id)
+{
+    for (uint32_t i = 0; i < count; i++) {
+        const msgpack_object_str *key = &map->ptr[i].key.via.str;
+        if (slice_equal(slice_of(key->ptr, key->size), id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static enum conclave_code adopt_pair(struct machine_context *context, struct slice author,
+                                     const msgpack_object_map *map, uint32_t position,
+                                     struct slice *id)
+{
+    struct meeting_call_body body = {0};
+    struct meeting_draft draft;
+    if (codec_get_string(&map->ptr[position].key, id) != CONCLAVE_OK) {
+        *id = (struct slice){0};
+        return refuse(context, REFUSAL_FIELD_NAME_FORM);
+    }
+    if (is_listed(map, position, *id)) {
+        return refuse(context, REFUSAL_MEETING_EXISTS, .meeting = *id);
+    }
+    enum conclave_code code = decode(context, *id, &map->ptr[position].val, &body);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    meeting_draft_open(&draft);
+    code = adopt(context, author, &body, &draft);
+    meeting_draft_close(&draft);
+    return code;
+}
+
+/* Cancels the coming meetings of earlier files that `map` omits. */
+static enum conclave_code cancel_omitted(struct machine_context *context, struct slice author,
+                                         const msgpack_object_map *map, struct buffer *copy)
+{
+    struct meeting_scan scan;
+    struct meeting_coming coming;
+    enum conclave_code code;
+    meeting_scan_begin(&scan, context->transaction, context->head.time_ms);
+    while ((code = meeting_scan_next(&scan, &coming)) == CONCLAVE_OK) {
+        uint8_t id[LIMIT_ID_BYTES];
+        struct meeting was;
+        if (coming.id.size > sizeof id) {
+            return CONCLAVE_CORRUPT;
+        }
+        memcpy(id, coming.id.data, coming.id.size);
+        code = meeting_load_copy(context->transaction, slice_of(id, coming.id.size), copy, &was);
+        if (code == CONCLAVE_OK && was.origin == MEETING_BY_CONSTITUTION &&
+            !is_listed(map, map->size, was.id)) {
+            code = meeting_cancel(context, &was, author, (struct slice){0});
+        }
+        if (code != CONCLAVE_OK) {
+            return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+        }
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+enum conclave_code meetings_adopt(struct machine_context *context, struct slice author,
+                                  const msgpack_object *meetings, struct slice *refused)
+{
+    ASSERT(meetings == NULL || meetings->type == MSGPACK_OBJECT_MAP);
+    const msgpack_object_map map = meetings == NULL ? (msgpack_object_map){0} : meetings->via.map;
+    struct buffer copy;
+    *refused = (struct slice){0};
+    if (map.size > LIMIT_CONSTITUTION_ITEMS) {
+        return refuse(context, REFUSAL_FIELD_MANY, .field = slice_of_text("meetings"),
+                      .got = map.size, .limit = LIMIT_CONSTITUTION_ITEMS);
+    }
+    for (uint32_t i = 0; i < map.size; i++) {
+        enum conclave_code code = adopt_pair(context, author, &map, i, refused);
+        if (code != CONCLAVE_OK) {
+            return code;
+        }
+    }
+    buffer_init(&copy, KV_VALUE_BYTES);
+    enum conclave_code code = cancel_omitted(context, author, &map, &copy);
+    buffer_close(&copy);
+    return code;
+}

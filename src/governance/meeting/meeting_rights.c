@@ -1,0 +1,47 @@
+/* Who may call and change meetings under a constitution. Without one, command.c has already checked
+ * that the author is a chair. See meeting_change.h. */
+#include "governance/group/group.h"
+#include "governance/group/power.h"
+#include "governance/meeting/meeting_change.h"
+#include "governance/proposal/proposal.h"
+
+struct slice meeting_group_of(const struct meeting_call_body *body)
+{
+    return slice_is_text(body->group, GROUP_MEMBERS) ? (struct slice){0} : body->group;
+}
+
+enum conclave_code meeting_check_power(struct machine_context *context,
+                                       const struct command *command, struct slice group)
+{
+    return has_constitution(context) ? power_require(context, command, POWER_MEETINGS, group)
+                                     : CONCLAVE_OK;
+}
+
+enum conclave_code meeting_check_change(struct machine_context *context,
+                                        const struct command *command,
+                                        const struct meeting *meeting)
+{
+    if (meeting->origin == MEETING_BY_CONSTITUTION) {
+        return refuse(context, REFUSAL_MEETING_OF_CONSTITUTION, .meeting = meeting->id);
+    }
+    if (meeting->origin == MEETING_BY_EFFECT && command->enactment == NULL) {
+        return refuse(context, REFUSAL_MEETING_OF_EFFECT, .meeting = meeting->id);
+    }
+    return meeting_check_power(context, command, meeting->group);
+}
+
+/* An effect replaces a meeting that was called by hand after its proposal was submitted. Otherwise
+ * an officer could block the effect by taking its id. */
+enum conclave_code meeting_check_replace(struct machine_context *context,
+                                         const struct command *command, const struct meeting *was)
+{
+    struct proposal proposal;
+    enum conclave_code code =
+        command->enactment != NULL && was->origin == MEETING_BY_HAND
+            ? proposal_load(context->transaction, command->enactment->proposal, &proposal)
+            : CONCLAVE_NOT_FOUND;
+    if (code == CONCLAVE_NOT_FOUND || (code == CONCLAVE_OK && was->index < proposal.index)) {
+        return refuse(context, REFUSAL_MEETING_EXISTS, .meeting = was->id);
+    }
+    return code;
+}
