@@ -10,11 +10,16 @@ endif()
 file(GLOB_RECURSE CLI_SOURCES CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/tools/conclave/*.c")
 file(GLOB CLI_MAIN CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/tools/conclave/main.c")
 list(REMOVE_ITEM CLI_SOURCES ${CLI_MAIN})
-set(CLI_DEPENDS conclave_history conclave_mcp conclave_view conclave_calendar conclave_report conclave_fetch conclave_schema conclave_backup conclave_json conclave_library conclave_tls conclave_audit conclave_record conclave_tally_wide conclave_tally conclave_codec conclave_auth
+set(CLI_DEPENDS conclave_history conclave_constitution conclave_mcp conclave_view conclave_calendar conclave_report conclave_fetch conclave_schema conclave_backup conclave_json conclave_library conclave_tls conclave_audit conclave_record conclave_tally_wide conclave_tally conclave_codec conclave_auth
     conclave_base PkgConfig::JANSSON PkgConfig::NCURSES PkgConfig::SODIUM
     PkgConfig::YAML PkgConfig::EXPAT PkgConfig::CMARK PkgConfig::INIH Csv::CSV)
 if(CLI_SOURCES)
-    add_library(conclave_cli STATIC ${CLI_SOURCES})
+    set(TEMPLATES_DIR "${PROJECT_SOURCE_DIR}/tools/conclave/constitution/templates")
+    file(GLOB TEMPLATES CONFIGURE_DEPENDS "${TEMPLATES_DIR}/*.yaml")
+    add_custom_command(OUTPUT templates.c
+        COMMAND "${CMAKE_COMMAND}" "-DFOLDER=${TEMPLATES_DIR}" -DOUTPUT=templates.c -P "${PROJECT_SOURCE_DIR}/cmake/Templates.cmake"
+        DEPENDS ${TEMPLATES} cmake/Templates.cmake)
+    add_library(conclave_cli STATIC ${CLI_SOURCES} templates.c)
     target_include_directories(conclave_cli PUBLIC "${PROJECT_SOURCE_DIR}/tools/conclave")
     target_link_libraries(conclave_cli PUBLIC ${CLI_DEPENDS})
 else()

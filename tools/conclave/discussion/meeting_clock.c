@@ -245,11 +245,36 @@ int meeting_clock_read(struct cli *cli, uint64_t first_ms, struct meeting_clock 
     return status;
 }
 
-void meeting_clock_write_zone(const struct meeting_clock *clock, struct body *body)
+bool meeting_clock_find_zone(const char *name, uint64_t first_ms, struct zone *zone)
 {
-    const struct zone *zone = &clock->zone;
-    struct buffer *pairs = &body->pairs;
-    body_key(body, "zone");
+    if (strcmp(name, "UTC") != 0 && !is_installed(name)) {
+        return false;
+    }
+    char *earlier = timezone_switch(name);
+    find_offsets((int64_t)(first_ms / 1000u) - 8 * DAY_S, YEARS, zone);
+    timezone_switch_back(earlier);
+    (void)snprintf(zone->name, sizeof zone->name, "%s", name);
+    return true;
+}
+
+uint64_t meeting_clock_from_local(const char *name, uint64_t local_ms)
+{
+    if (!is_installed(name)) {
+        return local_ms;
+    }
+    char *earlier = timezone_switch(name);
+    int64_t local_s = (int64_t)(local_ms / 1000u);
+    int32_t before_s = offset_at(local_s - DAY_S);
+    int32_t after_s = offset_at(local_s + DAY_S);
+    bool is_after = offset_at(local_s - before_s) != before_s &&
+                    offset_at(local_s - after_s) == after_s;
+    timezone_switch_back(earlier);
+    int64_t at_s = local_s - (is_after ? after_s : before_s);
+    return at_s < 1 ? 1 : (uint64_t)at_s * 1000u;
+}
+
+void meeting_clock_pack_zone(const struct zone *zone, struct buffer *pairs)
+{
     codec_write_map(pairs, 3);
     codec_write_text(pairs, "name");
     codec_write_text(pairs, zone->name);
@@ -262,6 +287,12 @@ void meeting_clock_write_zone(const struct meeting_clock *clock, struct body *bo
         codec_write_u64(pairs, (uint64_t)zone->changes[i].at_s * 1000u);
         codec_write_i64(pairs, zone->changes[i].offset_s);
     }
+}
+
+void meeting_clock_write_zone(const struct meeting_clock *clock, struct body *body)
+{
+    body_key(body, "zone");
+    meeting_clock_pack_zone(&clock->zone, &body->pairs);
     if (clock->local_ms != 0) {
         body_u64(body, "local", clock->local_ms);
     }

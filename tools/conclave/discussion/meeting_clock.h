@@ -24,6 +24,16 @@ int meeting_clock_read(struct cli *cli, uint64_t first_ms, struct meeting_clock 
 /* Writes the field `zone`, and `local` if it is needed. */
 void meeting_clock_write_zone(const struct meeting_clock *clock, struct body *body);
 
+/* Finds the offsets of a named zone from shortly before `first_ms` on. They do not depend on the
+ * present time, as a constitution's hash requires. Returns false if the zone is unknown. */
+bool meeting_clock_find_zone(const char *name, uint64_t first_ms, struct zone *zone) MUST_USE;
+
+/* Returns the time at which the clocks of a named zone show `local_ms`. */
+uint64_t meeting_clock_from_local(const char *name, uint64_t local_ms);
+
+/* Writes the value of the field `zone`. */
+void meeting_clock_pack_zone(const struct zone *zone, struct buffer *pairs);
+
 /* Warns if this machine has other offsets for the meeting's zone in the year from `now_ms` on. */
 void meeting_clock_warn_outdated(struct cli *cli, struct answer meeting, uint64_t now_ms);
 

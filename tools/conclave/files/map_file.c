@@ -85,21 +85,50 @@ static json_t *json_of(const struct converting *converting, const struct tree_no
     UNREACHABLE("tree_kind");
 }
 
+static bool has_map(const struct tree *tree, struct problems *problems)
+{
+    const struct tree_node *root = tree->nodes.size == 0 ? NULL : tree_node(tree, 0);
+    if (root == NULL || root->kind == TREE_EMPTY) {
+        problems_add(problems, 0, "the file is empty");
+    } else if (root->kind != TREE_MAP) {
+        problems_add(problems, root->line, "write names and values, such as `title: ...`");
+    }
+    return root != NULL && root->kind == TREE_MAP;
+}
+
+bool map_file_read_tree(struct tree *tree, struct buffer *text, bool *is_json,
+                        struct problems *problems)
+{
+    struct saved_text_problem problem = {.line = 0};
+    enum tree_syntax syntax = tree_syntax_of(problems->file, buffer_slice(text));
+    json_t *json = syntax == TREE_JSON || syntax == TREE_JSON_OR_YAML
+                       ? saved_text_json_within(text, &limits.bounds, &problem)
+                       : NULL;
+    *is_json = json != NULL;
+    json_decref(json);
+    if (*is_json) {
+        tree_read_json(tree, buffer_slice(text));
+    } else if (syntax == TREE_JSON) {
+        problems_add(problems, (unsigned)problem.line, "%s", problem.text);
+        return false;
+    } else if (!tree_read_yaml(tree, buffer_slice(text), &limits, problems)) {
+        return false;
+    }
+    if (tree_is_out_of_memory(tree)) {
+        problems_add(problems, 0, "out of memory");
+        return false;
+    }
+    return (tree->nodes.size > 0 && tree_node(tree, 0)->kind == TREE_LIST) ||
+           has_map(tree, problems);
+}
+
 static int read_yaml(struct cli *cli, struct map_file *file, struct slice text,
                      const char *const *text_keys)
 {
     struct problems problems = {.file = file->path};
     const struct converting converting = {&file->tree, text_keys, &problems};
-    if (tree_read_yaml(&file->tree, text, &limits, &problems)) {
-        const struct tree_node *root = file->tree.nodes.size == 0 ? NULL
-                                                                  : tree_node(&file->tree, 0);
-        if (root == NULL || root->kind == TREE_EMPTY) {
-            problems_add(&problems, 0, "the file is empty");
-        } else if (root->kind != TREE_MAP) {
-            problems_add(&problems, root->line, "write names and values, such as `title: ...`");
-        } else {
-            file->value = json_of(&converting, root, false);
-        }
+    if (tree_read_yaml(&file->tree, text, &limits, &problems) && has_map(&file->tree, &problems)) {
+        file->value = json_of(&converting, tree_node(&file->tree, 0), false);
     }
     int status = problems_report(cli, &problems, "nothing was changed");
     problems_close(&problems);

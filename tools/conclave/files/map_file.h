@@ -29,6 +29,11 @@ int map_file_open(struct cli *cli, struct map_file *file, const char *path,
                   const char *const *text_keys) MUST_USE;
 void map_file_close(struct cli *cli, struct map_file *file);
 
+/* Parses decoded text with one map or list into an empty tree, for a caller that walks the tree
+ * itself. problems->file is the file's name. Returns false after a problem. */
+bool map_file_read_tree(struct tree *tree, struct buffer *text, bool *is_json,
+                        struct problems *problems) MUST_USE;
+
 /* Says that the following errors are about `key` in `value`, or about `value` itself if it has no
  * such key or `key` is NULL. A `value` of NULL ends this. Does nothing if no file is open. */
 void map_file_point(const struct cli *cli, const json_t *value, const char *key);

@@ -15,7 +15,7 @@ static const struct {
       &cli_group_decision, &cli_group_ballot}},
     {"proposals",
      {&cli_group_proposal, &cli_group_track, &cli_group_task, &cli_group_policy,
-      &cli_group_import}},
+      &cli_group_constitution, &cli_group_import}},
     {"discussion", {&cli_group_comment, &cli_group_meeting}},
     {"overview",
      {&cli_group_report, &cli_group_insight, &cli_group_notify, &cli_group_calendar,

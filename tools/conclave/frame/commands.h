@@ -12,6 +12,7 @@ extern const struct command_group cli_group_cluster;
 extern const struct command_group cli_group_meeting;
 extern const struct command_group cli_group_member;
 extern const struct command_group cli_group_policy;
+extern const struct command_group cli_group_constitution;
 extern const struct command_group cli_group_proposal;
 extern const struct command_group cli_group_comment;
 extern const struct command_group cli_group_calendar;

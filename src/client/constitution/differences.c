@@ -1,0 +1,348 @@
+/* Compares two files. Voters rely on the result, so it covers every key, also one that this release
+ * does not know, and cuts nothing. See planner.h. */
+#include <string.h>
+
+#include "client/constitution/planner.h"
+#include "client/words/effect.h"
+#include "client/words/group.h"
+#include "client/words/rule.h"
+#include "client/words/step.h"
+#include "client/words/time.h"
+#include "client/words/track.h"
+
+static bool is_one_of(const char *key, const char *const *keys)
+{
+    while (*keys != NULL && strcmp(*keys, key) != 0) {
+        keys++;
+    }
+    return *keys != NULL;
+}
+
+/* --- Values --- */
+
+static const char *scalar_text(const char *key, struct answer value)
+{
+    static const char *const durations[] = {"second_call", "term",        "holdover",     "within",
+                                            "at_least",    "at_most",     "open_for",     "after",
+                                            "for_ms",      "min_open_ms", "report_every", NULL};
+    static const char letters[] =
+        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_.:$>=";
+    const char *text = answer_text(value, "");
+    uint64_t number = answer_u64(value, "");
+    if (!json_is_string(value.json)) {
+        return json_is_true(value.json) ? "true" : json_is_false(value.json) ? "false" : "null";
+    }
+    if (number > 0 && is_one_of(key, durations)) {
+        return words_length(value.scope, number);
+    }
+    if (number > 0 && (strcmp(key, "at") == 0 || strcmp(key, "until") == 0)) {
+        return scope_time(value.scope, number);
+    }
+    return text[0] != '\0' && text[strspn(text, letters)] == '\0'
+               ? text
+               : words_member_text(answer_borrow(value.scope, NULL), text);
+}
+
+/* Returns a key as people write it. */
+static const char *key_text(struct scope *scope, const char *key)
+{
+    return strcmp(key, "for_ms") == 0        ? "for"
+           : strcmp(key, "min_open_ms") == 0 ? "min_open"
+                                             : scalar_text("", answer_own(scope, json_string(key)));
+}
+
+/* Returns a value in the notation of a file. */
+static const char *value_text(const char *key, struct answer value)
+{
+    struct builder text = builder_begin(value.scope);
+    const char *name;
+    json_t *inner;
+    if (json_is_array(value.json)) {
+        answer_foreach (item, value, "") {
+            builder_add_item(&text, ", ", value_text(key, item));
+        }
+        return scope_format(value.scope, "[%s]", text.text);
+    }
+    if (!json_is_object(value.json)) {
+        return scalar_text(key, value);
+    }
+    json_object_foreach(value.json, name, inner)
+    {
+        builder_add_item(&text, ", ",
+                         scope_format(value.scope, "%s: %s", key_text(value.scope, name),
+                                      value_text(name, answer_borrow(value.scope, inner))));
+    }
+    return scope_format(value.scope, "{%s}", text.text);
+}
+
+/* --- Things that both files have --- */
+
+static void compare_map(struct answer list, const char *place, struct answer before,
+                        struct answer after);
+
+static struct answer step_named(struct answer steps, const char *name)
+{
+    answer_foreach (step, steps, "") {
+        if (answer_is(step, "name", name)) {
+            return step;
+        }
+    }
+    return answer_borrow(steps.scope, NULL);
+}
+
+static const char *step_order(struct answer steps)
+{
+    struct builder names = builder_begin(steps.scope);
+    answer_foreach (step, steps, "") {
+        builder_add_item(&names, " > ", answer_text(step, "name"));
+    }
+    return names.text;
+}
+
+static void compare_steps(struct answer list, const char *place, struct answer before,
+                          struct answer after)
+{
+    struct scope *scope = list.scope;
+    if (strcmp(step_order(before), step_order(after)) != 0) {
+        words_add(list, words_say(scope, "plan.key.changed", "place", place, "key", "steps", "old",
+                                  step_order(before), "new", step_order(after)));
+    }
+    answer_foreach (step, after, "") {
+        const char *name = answer_text(step, "name");
+        const char *inner = words_say(scope, "plan.place.step", "place", place, "name", name);
+        struct answer old = step_named(before, name);
+        if (old.json == NULL) {
+            words_add(list, words_say(scope, "plan.added", "place", inner, "what",
+                                      words_track_step(step, true)));
+        } else {
+            compare_map(list, inner, old, step);
+        }
+    }
+}
+
+static void compare_value(struct answer list, const char *place, const char *key,
+                          struct answer before, struct answer after)
+{
+    struct scope *scope = list.scope;
+    const char *name = key_text(scope, key);
+    if (json_equal(before.json, after.json)) {
+        return;
+    }
+    if (json_is_object(before.json) && json_is_object(after.json)) {
+        compare_map(list, words_commas(scope, place, name), before, after);
+    } else if (strcmp(key, "steps") == 0 && json_is_array(after.json)) {
+        compare_steps(list, place, before, after);
+    } else if (before.json == NULL) {
+        words_add(list, words_say(scope, "plan.key.added", "place", place, "key", name, "new",
+                                  value_text(key, after)));
+    } else if (after.json == NULL) {
+        words_add(list, words_say(scope, "plan.key.removed", "place", place, "key", name, "old",
+                                  value_text(key, before)));
+    } else {
+        words_add(list, words_say(scope, "plan.key.changed", "place", place, "key", name, "old",
+                                  value_text(key, before), "new", value_text(key, after)));
+    }
+}
+
+/* Returns an object with the keys of both maps. */
+static struct answer all_keys(struct answer before, struct answer after)
+{
+    struct answer keys = answer_own(after.scope, json_object());
+    (void)json_object_update(keys.json, after.json);
+    (void)json_object_update_missing(keys.json, before.json);
+    return keys;
+}
+
+static void compare_map(struct answer list, const char *place, struct answer before,
+                        struct answer after)
+{
+    json_t *keys = all_keys(before, after).json;
+    const char *key;
+    json_t *value;
+    json_object_foreach(keys, key, value)
+    {
+        compare_value(list, place, key, answer_field(before, key), answer_field(after, key));
+    }
+}
+
+/* --- The prose --- */
+
+static struct answer lines_of(struct answer text)
+{
+    struct answer lines = words_list(text.scope);
+    for (const char *rest = answer_text(text, ""); *rest != '\0';) {
+        size_t size = strcspn(rest, "\n");
+        words_add(lines, scope_copy(text.scope, slice_of(rest, size)));
+        rest += size + (rest[size] != '\0');
+    }
+    return lines;
+}
+
+/* Adds the lines of `lines` that `others` lacks, or has less often. */
+static void add_own_lines(struct answer list, const char *id, struct answer lines,
+                          struct answer others)
+{
+    json_t *counts = scope_json(list.scope, json_object());
+    answer_foreach (line, others, "") {
+        const char *text = answer_text(line, "");
+        json_int_t count = json_integer_value(json_object_get(counts, text));
+        (void)json_object_set_new(counts, text, json_integer(count + 1));
+    }
+    answer_foreach (line, lines, "") {
+        const char *text = answer_text(line, "");
+        json_int_t count = json_integer_value(json_object_get(counts, text));
+        (void)json_object_set_new(counts, text, json_integer(count - 1));
+        if (count <= 0) {
+            words_add(list, words_say(list.scope, id, "line", scalar_text("", line)));
+        }
+    }
+}
+
+static void compare_text(struct answer list, struct answer before, struct answer after)
+{
+    size_t count = answer_count(list, "");
+    add_own_lines(list, "plan.text.removed", lines_of(before), lines_of(after));
+    add_own_lines(list, "plan.text.added", lines_of(after), lines_of(before));
+    if (answer_count(list, "") == count &&
+        strcmp(answer_text(before, ""), answer_text(after, "")) != 0) {
+        words_add(list,
+                  words_say(list.scope, "plan.text.rearranged", "text", scalar_text("", after)));
+    }
+}
+
+/* --- The sections --- */
+
+static const char *describe_plainly(struct answer item)
+{
+    return value_text("", item);
+}
+
+static const char *describe_policy(struct answer policy)
+{
+    return words_list_join(words_policy(policy, WORDS_IDS_AND_TITLES), " ");
+}
+
+static const char *describe_track(struct answer track)
+{
+    struct answer sentences = words_track(track);
+    answer_foreach (step, track, "steps") {
+        words_add(sentences, words_say(track.scope, "plan.step", "name", answer_text(step, "name"),
+                                       "what", words_track_step(step, true)));
+    }
+    return words_list_join(sentences, " ");
+}
+
+static const struct section {
+    const char *key;
+    const char *place_id; /* the message that names one item */
+    const char *first_id; /* the message that lists all items of a first constitution */
+    const char *(*describe)(struct answer item);
+} sections[] = {
+    {"groups", "plan.place.group", "plan.first.groups", describe_plainly},
+    {"policies", "plan.place.policy", "plan.first.policies", describe_policy},
+    {"tracks", "plan.place.track", "plan.first.tracks", describe_track},
+    {"meetings", "plan.place.meeting", "plan.first.meetings", describe_plainly},
+};
+
+#define SECTION_COUNT (sizeof sections / sizeof sections[0])
+
+static void compare_section(struct answer list, const struct section *section, struct answer before,
+                            struct answer after)
+{
+    struct scope *scope = list.scope;
+    json_t *names = all_keys(before, after).json;
+    const char *name;
+    json_t *value;
+    json_object_foreach(names, name, value)
+    {
+        const char *place = words_say(scope, section->place_id, "name", name);
+        struct answer old = answer_field(before, name);
+        struct answer new = answer_field(after, name);
+        if (old.json == NULL) {
+            words_add(list, words_say(scope, "plan.added", "place", place, "what",
+                                      section->describe(new)));
+        } else if (new.json == NULL) {
+            words_add(list, words_say(scope, "plan.removed", "place", place));
+        } else {
+            compare_map(list, place, old, new);
+        }
+    }
+}
+
+static void compare_powers(struct answer list, struct answer before, struct answer after)
+{
+    struct scope *scope = list.scope;
+    json_t *powers = all_keys(before, after).json;
+    const char *power;
+    json_t *value;
+    json_object_foreach(powers, power, value)
+    {
+        struct answer old = answer_field(before, power);
+        struct answer new = answer_field(after, power);
+        if (!json_equal(old.json, new.json)) {
+            words_add(list, words_say(scope, "plan.power.changed", "power", power, "what",
+                                      words_power(scope, power), "old", words_holders(old), "new",
+                                      words_holders(new)));
+        }
+    }
+}
+
+static void list_first(struct answer list, struct answer file)
+{
+    for (size_t i = 0; i < SECTION_COUNT; i++) {
+        struct answer names = words_list(list.scope);
+        const char *name;
+        json_t *value;
+        json_object_foreach(answer_field(file, sections[i].key).json, name, value)
+        {
+            words_add(names, name);
+        }
+        if (answer_count(names, "") > 0) {
+            words_add(list, words_count(list.scope, sections[i].first_id, answer_count(names, ""),
+                                        "names", words_and(names)));
+        }
+    }
+}
+
+static void compare_files(struct answer list, struct answer before, struct answer after)
+{
+    json_t *keys = all_keys(before, after).json;
+    const char *key;
+    json_t *value;
+    json_object_foreach(keys, key, value)
+    {
+        struct answer old = answer_field(before, key);
+        struct answer new = answer_field(after, key);
+        size_t i = 0;
+        while (i < SECTION_COUNT && strcmp(sections[i].key, key) != 0) {
+            i++;
+        }
+        if (i < SECTION_COUNT) {
+            compare_section(list, &sections[i], old, new);
+        } else if (strcmp(key, "powers") == 0) {
+            compare_powers(list, old, new);
+        } else if (strcmp(key, "text") == 0) {
+            compare_text(list, old, new);
+        } else {
+            compare_value(list, words_say(list.scope, "plan.place.file"), key, old, new);
+        }
+    }
+}
+
+struct answer planner_differences(struct answer before, struct answer after)
+{
+    ASSERT(after.scope != NULL);
+    struct answer phrases = words_list(after.scope);
+    struct answer sentences = words_list(after.scope);
+    if (before.json == NULL) {
+        list_first(phrases, after);
+    } else {
+        compare_files(phrases, before, after);
+    }
+    answer_foreach (phrase, phrases, "") {
+        const char *text = answer_text(phrase, "");
+        words_add(sentences, text[strlen(text) - 1] == '.' ? words_capital(after.scope, text)
+                                                           : words_sentence(after.scope, text));
+    }
+    return sentences;
+}

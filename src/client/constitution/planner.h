@@ -1,0 +1,39 @@
+/* Says what adopting a constitution would change, and who could do what under it.
+ *
+ * A file is the `file` of constitution.get or of the effect constitution.apply, in the form of
+ * answers. The node has accepted it (constitution.check). All texts may contain what members wrote,
+ * which the caller escapes. */
+#ifndef CONSTITUTION_PLANNER_H
+#define CONSTITUTION_PLANNER_H
+
+#include "client/answer/source.h"
+
+/* Returns a list of sentences with every difference between two files. `before` is missing for the
+ * first constitution. Asks the cluster nothing, so it is cheap enough for a ballot form. */
+struct answer planner_differences(struct answer before, struct answer after) MUST_USE;
+
+/* Returns the whole plan. Reads all members. The answer is missing after a failed query, or if
+ * memory runs out. It has:
+ *
+ *     summary    a sentence
+ *     members    the number of active members
+ *     changes    sentences: the differences, and what happens to labels, chairs and proposals
+ *     alone      sentences: what members can do by hand
+ *     tracks     [{track, categories, policy, voters, pass, unopposed, block, exact, words}]
+ *     powers     [{powers, track, pass, block, exact, words}]; `track` is null for "by hand"
+ *     detours    sentences
+ *     warnings   sentences
+ *
+ * coalition.h defines `pass`, `unopposed` and `block`. They are null if no members can do it. */
+struct answer planner_make(struct source *source, struct answer before, struct answer after)
+    MUST_USE;
+
+/* Returns the plan for the voters of an amendment as a list of sentences: every change, and then
+ * the analysis, shortened. `body` is that of the effect constitution.apply. The answer is missing
+ * after a failure. */
+struct answer planner_lines(struct source *source, struct answer body) MUST_USE;
+
+/* Returns the name of the track that has `may: [rules]`, or "". */
+const char *planner_amending_track(struct answer file);
+
+#endif

@@ -1,0 +1,276 @@
+/* See adopt.h. */
+#include "constitution/adopt.h"
+
+#include <string.h>
+#include <unistd.h>
+
+#include "client/constitution/planner.h"
+#include "common/base/state_version.h"
+#include "common/codec/writer.h"
+#include "common/json/convert.h"
+#include "constitution/rules_file.h"
+#include "constitution/plan_print.h"
+#include "frame/session.h"
+#include "frame/warnings.h"
+#include "terminal/prompt.h"
+
+/* Room in a command for everything but the file, its text and a proposal's text. */
+#define ENVELOPE_BYTES 4096u
+#define HASH_BYTES     32u
+
+struct adoption {
+    struct rules_file draft;
+    struct answer in_force; /* of constitution.get; missing if there is none */
+    struct answer plan;
+};
+
+/* Returns 0, or the exit status if the cluster's state machine has no constitutions. */
+static int ask_in_force(struct cli *cli, struct answer *in_force)
+{
+    struct answer cluster = cli_ask(cli, "cluster.get");
+    if (cluster.json == NULL) {
+        return cli->status;
+    }
+    if (answer_u64(cluster, "rules") < STATE_VERSION_5) {
+        return cli_error(cli, CONCLAVE_BAD_VERSION, "a chair runs `conclave cluster upgrade`",
+                         "a constitution needs state machine version %u", STATE_VERSION_5);
+    }
+    *in_force = cli_ask(cli, "constitution.get", .may_be_missing = true);
+    return in_force->json != NULL || cli_source(cli)->code == CONCLAVE_NOT_FOUND ? 0 : cli->status;
+}
+
+static int check_replaces(struct cli *cli, struct answer in_force)
+{
+    const char *wanted = args_text(&cli->args, "replaces");
+    const char *hash = answer_text(in_force, "sha256");
+    if (wanted == NULL || (wanted[0] != '\0' && strncmp(hash, wanted, strlen(wanted)) == 0)) {
+        return 0;
+    }
+    return cli_error(cli, CONCLAVE_BAD_VALUE, "`conclave constitution list` shows the versions",
+                     "--replaces %s: the constitution in force is %s", wanted,
+                     in_force.json == NULL ? "none" : hash);
+}
+
+/* Reads and checks the file, and makes its plan. Returns 0 or the exit status. */
+static int prepare(struct cli *cli, struct adoption *adoption, bool signs)
+{
+    bool has_file = adoption->draft.path != NULL;
+    int status = has_file ? rules_file_read(cli, &adoption->draft) : 0;
+    status = status == 0 && signs ? session_load_key(cli) : status;
+    status = status == 0 ? ask_in_force(cli, &adoption->in_force) : status;
+    status = status == 0 && signs ? check_replaces(cli, adoption->in_force) : status;
+    status = status == 0 && has_file ? rules_file_check(cli, &adoption->draft) : status;
+    if (status != 0) {
+        return status;
+    }
+    struct answer before = answer_at(adoption->in_force, "file");
+    if (!has_file && before.json == NULL) {
+        return cli_usage(cli, "name a file, because the cluster has no constitution");
+    }
+    adoption->plan =
+        planner_make(cli_source(cli), before, has_file ? adoption->draft.file : before);
+    return adoption->plan.json != NULL ? 0 : cli->scope.failed ? cli_no_memory(cli) : cli->status;
+}
+
+static int run(struct cli *cli, int (*finish)(struct cli *cli, const struct adoption *adoption),
+               bool signs)
+{
+    struct adoption adoption = {.in_force = answer_borrow(&cli->scope, NULL)};
+    rules_file_init(&adoption.draft, args_word(&cli->args, 0));
+    int status = prepare(cli, &adoption, signs);
+    status = status == 0 ? finish(cli, &adoption) : status;
+    rules_file_close(&adoption.draft);
+    return status;
+}
+
+static int finish_plan(struct cli *cli, const struct adoption *adoption)
+{
+    (void)json_object_set_new(adoption->plan.json, "replaces",
+                              json_deep_copy(adoption->in_force.json == NULL
+                                                 ? json_null()
+                                                 : answer_at(adoption->in_force, "sha256").json));
+    if (cli_printed(cli, "plan", adoption->plan)) {
+        return cli->status;
+    }
+    plan_print(&cli->output, adoption->plan, args_given(&cli->args, "all"));
+    return 0;
+}
+
+int adopt_run_plan(struct cli *cli)
+{
+    return run(cli, finish_plan, false);
+}
+
+/* --- Signing --- */
+
+/* Shows the plan, and asks for confirmation at a terminal. Returns 0 if the command is to be
+ * signed. */
+static int confirm(struct cli *cli, const struct adoption *adoption, const char *question)
+{
+    const struct output *output = &cli->output;
+    if (output->json || output->quiet) {
+        return 0;
+    }
+    plan_print(output, adoption->plan, false);
+    output_print(output, OUTPUT_PLAIN, "\n");
+    if (args_given(&cli->args, "yes") || !output->terminal || isatty(STDIN_FILENO) != 1) {
+        return 0;
+    }
+    struct prompt prompt;
+    bool yes = false;
+    prompt_open(&prompt, output, stdin);
+    bool answered = prompt_confirm(&prompt, question, &yes);
+    int signal_number = prompt_close(&prompt);
+    if (answered && yes) {
+        return 0;
+    }
+    output_print(output, OUTPUT_PLAIN, "%sNothing was changed.\n", answered ? "" : "\n");
+    if (signal_number != 0) { /* end the program with the signal that was caught */
+        (void)fflush(output->file);
+        prompt_raise(signal_number);
+    }
+    return conclave_code_exit_status(CONCLAVE_IO);
+}
+
+/* Returns the body of constitution.apply, or NULL if memory runs out. Omits the file's text if it
+ * does not fit into a command that has `other_bytes` too. */
+static struct body *apply_body(struct cli *cli, const struct adoption *adoption, size_t other_bytes)
+{
+    const struct rules_file *draft = &adoption->draft;
+    struct body *body = body_new(&cli->scope);
+    uint8_t hash[HASH_BYTES];
+    if (body == NULL) {
+        return NULL;
+    }
+    body_key(body, "file");
+    buffer_append(&body->pairs, draft->packed.data, draft->packed.size);
+    if (convert_hex_parse(answer_text(adoption->in_force, "sha256"), hash, sizeof hash)) {
+        body_bytes(body, "replaces", slice_of(hash, sizeof hash));
+    }
+    if (draft->text.size <= LIMIT_CONSTITUTION_BYTES &&
+        draft->text.size + draft->packed.size + other_bytes + ENVELOPE_BYTES <=
+            LIMIT_COMMAND_BYTES) {
+        body_text(body, "source", scope_copy(&cli->scope, buffer_slice(&draft->text)));
+    } else {
+        warnings_now(cli, "%s is too large to be stored with its comments: keep your copy",
+                     draft->path);
+    }
+    return body;
+}
+
+static bool is_in_force(const struct adoption *adoption)
+{
+    return json_equal(adoption->draft.file.json, answer_at(adoption->in_force, "file").json);
+}
+
+static int finish_apply(struct cli *cli, const struct adoption *adoption)
+{
+    bool is_first = adoption->in_force.json == NULL;
+    int status = confirm(cli, adoption,
+                         is_first ? "Adopt it? A cluster cannot go back to having no "
+                                    "constitution. [y/N]: "
+                                  : "Replace the constitution? [y/N]: ");
+    if (status != 0) {
+        return status;
+    }
+    struct body *body = apply_body(cli, adoption, 0);
+    if (body == NULL) {
+        return cli_no_memory(cli);
+    }
+    body_text(body, "reason", args_text(&cli->args, "reason"));
+    struct answer reply = cli_submit(cli, "constitution.apply", PARAMS(param_body(body)));
+    (void)json_object_set(reply.json, "plan", adoption->plan.json);
+    return cli_done(
+        cli, reply,
+        answer_format(reply, "version {result.version} of the constitution is in force"));
+}
+
+int adopt_run_apply(struct cli *cli)
+{
+    return run(cli, finish_apply, true);
+}
+
+/* Sets `id` to amendment-N with the first free N. Returns 0 or the exit status. */
+static int find_free_id(struct cli *cli, const char **id)
+{
+    struct pager proposals = pager_open(cli_source(cli), "id", "proposal.list",
+                                        PARAMS(param_text("search", "amendment-")));
+    json_t *taken = scope_json(&cli->scope, json_object());
+    pager_foreach (proposal, &proposals) {
+        (void)json_object_set_new(taken, answer_text(proposal, "id"), json_true());
+    }
+    size_t number = 0;
+    do {
+        *id = scope_format(&cli->scope, "amendment-%zu", ++number);
+    } while (json_object_get(taken, *id) != NULL);
+    return proposals.code == CONCLAVE_OK ? 0 : cli->status;
+}
+
+/* Returns the fields of a proposal whose only effect is constitution.apply, or NULL if memory runs
+ * out. */
+static struct body *effects_body(struct cli *cli, const struct adoption *adoption,
+                                 size_t other_bytes)
+{
+    struct body *effect = apply_body(cli, adoption, other_bytes);
+    struct body *body = body_new(&cli->scope);
+    if (effect == NULL || body == NULL) {
+        return NULL;
+    }
+    body_key(body, "effects");
+    codec_write_array(&body->pairs, 1);
+    codec_write_map(&body->pairs, 1);
+    codec_write_text(&body->pairs, "constitution.apply");
+    return body_finish(effect, &body->pairs) == CONCLAVE_OK ? body : NULL;
+}
+
+static int submit(struct cli *cli, const struct adoption *adoption, const char *id)
+{
+    bool revises = args_given(&cli->args, "revise");
+    const char *title = args_text(&cli->args, "title");
+    const char *reason = args_text(&cli->args, "reason");
+    struct body *effects = effects_body(cli, adoption, reason == NULL ? 0 : strlen(reason));
+    if (effects == NULL) {
+        return cli_no_memory(cli);
+    }
+    if (!revises) {
+        title = title == NULL ? "Amend the constitution" : title;
+        reason = reason == NULL ? "" : reason;
+    }
+    const char *track = planner_amending_track(answer_at(adoption->in_force, "file"));
+    struct answer reply = cli_submit(
+        cli, revises ? "proposal.revise" : "proposal.submit",
+        PARAMS(param_text("id", id), param_text("title", title), param_text("body", reason),
+               param_if(!revises, param_text("track", track)), param_body(effects)));
+    (void)json_object_set(reply.json, "plan", adoption->plan.json);
+    (void)json_object_set_new(reply.json, "proposal", json_string(id));
+    return cli_done(
+        cli, reply,
+        scope_safe(&cli->scope, scope_format(&cli->scope, "%s %s on the track %s",
+                                             revises ? "revised" : "submitted", id, track)));
+}
+
+static int finish_propose(struct cli *cli, const struct adoption *adoption)
+{
+    const char *id = args_text(&cli->args, args_given(&cli->args, "revise") ? "revise" : "id");
+    if (adoption->in_force.json == NULL) {
+        return cli_error(cli, CONCLAVE_NOT_FOUND,
+                         "a chair adopts the first one with `conclave constitution apply FILE`",
+                         "the cluster has no constitution to amend");
+    }
+    if (is_in_force(adoption)) {
+        return cli_error(cli, CONCLAVE_USAGE, "edit the file first",
+                         "%s has the same rules as the constitution in force",
+                         adoption->draft.path);
+    }
+    int status = id == NULL ? find_free_id(cli, &id) : 0;
+    status = status == 0 ? confirm(cli, adoption, "Propose this amendment? [y/N]: ") : status;
+    return status == 0 ? submit(cli, adoption, id) : status;
+}
+
+int adopt_run_propose(struct cli *cli)
+{
+    if (args_given(&cli->args, "revise") && args_given(&cli->args, "id")) {
+        return cli_usage(cli, "--revise names the proposal, so leave out --id");
+    }
+    return run(cli, finish_propose, true);
+}

@@ -1,0 +1,78 @@
+/* See plan_print.h. */
+#include "constitution/plan_print.h"
+
+#include "frame/listing.h"
+
+#define SHORT_ROWS 20u
+
+static void print_heading(const struct output *output, const char *heading)
+{
+    output_print(output, OUTPUT_BOLD, "\n%s\n", heading);
+}
+
+static void print_omitted(const struct output *output, size_t count, size_t most)
+{
+    if (count > most) {
+        output_print(output, OUTPUT_DIM, "  and %zu more: `plan --all` shows them\n", count - most);
+    }
+}
+
+static void print_texts(const struct output *output, const char *heading, struct answer texts,
+                        enum output_style style, size_t most)
+{
+    if (answer_count(texts, "") > 0) {
+        print_heading(output, heading);
+    }
+    answer_foreach (text, texts, "") {
+        if (text_index < most) {
+            output_print(output, style, "- ");
+            output_styled_words(output, style, 2, answer_text(text, ""));
+        }
+    }
+    print_omitted(output, answer_count(texts, ""), most);
+}
+
+static void print_table(const struct output *output, const char *heading, struct answer rows,
+                        const struct listing_column *columns, size_t most)
+{
+    struct output_table table;
+    print_heading(output, heading);
+    listing_table_init(&table, columns);
+    answer_foreach (row, rows, "") {
+        if (row_index < most) {
+            listing_add_row(&table, columns, row, NULL);
+        }
+    }
+    output_table_finish(&table, output, "none");
+    print_omitted(output, answer_count(rows, ""), most);
+}
+
+void plan_print(const struct output *output, struct answer plan, bool is_whole)
+{
+    static const struct listing_column tracks[] = {
+        {"TRACK", OUTPUT_WRAP, "{words.track}"},
+        {"VOTERS", OUTPUT_RIGHT, "{voters}"},
+        {"PASS", OUTPUT_RIGHT, "{words.pass}"},
+        {"UNOPPOSED", OUTPUT_RIGHT, "{words.unopposed}"},
+        {"BLOCK", OUTPUT_RIGHT, "{words.block}"},
+        {"BLOCKED BY", OUTPUT_WRAP, "{words.blocked_by}"},
+        {NULL}};
+    static const struct listing_column powers[] = {{"POWER", OUTPUT_WRAP, "{words.powers}"},
+                                                   {"USE", OUTPUT_RIGHT, "{words.pass}"},
+                                                   {"BLOCK", OUTPUT_RIGHT, "{words.block}"},
+                                                   {"EASIEST WAY", OUTPUT_WRAP, "{words.way}"},
+                                                   {NULL}};
+    size_t most = is_whole ? SIZE_MAX : SHORT_ROWS;
+    output_styled_words(output, OUTPUT_BOLD, 0, answer_text(plan, "summary"));
+    print_texts(output, "Changes", answer_at(plan, "changes"), OUTPUT_PLAIN, SIZE_MAX);
+    print_texts(output, "What members can do alone", answer_at(plan, "alone"), OUTPUT_PLAIN, most);
+    print_table(output, "The fewest members who can pass or block a proposal",
+                answer_at(plan, "tracks"), tracks, most);
+    output_styled_words(output, OUTPUT_DIM, 0,
+                        "PASS: against all others. UNOPPOSED: if the others do nothing. BLOCK: "
+                        "although all others are in favour.");
+    print_table(output, "The fewest members who can use a power", answer_at(plan, "powers"), powers,
+                most);
+    print_texts(output, "Detours", answer_at(plan, "detours"), OUTPUT_PLAIN, most);
+    print_texts(output, "Warnings", answer_at(plan, "warnings"), OUTPUT_NOTICE, most);
+}

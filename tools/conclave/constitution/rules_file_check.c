@@ -1,0 +1,151 @@
+/* Turns the node's refusal of a file into a message with a line, and with a suggestion if a name
+ * is misspelt. See rules_file.h. */
+#include <string.h>
+
+#include "arguments/nearest.h"
+#include "constitution/rules_file.h"
+#include "frame/session.h"
+
+/* The known name that is most similar to a typed one. */
+struct suggestion {
+    struct scope *scope;
+    const char *typed;
+    const char *best; /* NULL: none */
+};
+
+static void offer(struct suggestion *suggestion, const char *name)
+{
+    const char *typed = suggestion->typed;
+    if (nearest_word(typed, &name, 1) != NULL &&
+        (suggestion->best == NULL ||
+         nearest_distance(typed, name) < nearest_distance(typed, suggestion->best))) {
+        suggestion->best = scope_copy(suggestion->scope, slice_of_text(name));
+    }
+}
+
+/* Offers the keys of a section of the file, each after `prefix`. */
+static void offer_keys(struct suggestion *suggestion, struct answer section, const char *prefix)
+{
+    const char *key;
+    json_t *value;
+    json_object_foreach(section.json, key, value)
+    {
+        offer(suggestion, scope_format(suggestion->scope, "%s%s", prefix, key));
+    }
+}
+
+/* Offers the words of a list with spaces. */
+static void offer_words(struct suggestion *suggestion, const char *words)
+{
+    while (*words != '\0') {
+        size_t size = strcspn(words, " ");
+        offer(suggestion, scope_copy(suggestion->scope, slice_of(words, size)));
+        words += size + strspn(words + size, " ");
+    }
+}
+
+static void offer_powers(struct suggestion *suggestion, struct answer file)
+{
+    offer_words(suggestion, "rules membership register polls meetings moderate nodes");
+    offer_keys(suggestion, answer_at(file, "groups"), "group:");
+    offer_keys(suggestion, answer_at(file, "groups"), "polls:");
+    offer_keys(suggestion, answer_at(file, "groups"), "meetings:");
+}
+
+static void offer_members(struct cli *cli, struct suggestion *suggestion)
+{
+    struct pager members = pager_open(cli_source(cli), "id", "member.list", .is_quiet = true);
+    pager_foreach (member, &members) {
+        offer(suggestion, answer_text(member, "id"));
+    }
+}
+
+static void offer_categories(struct suggestion *suggestion, struct answer file)
+{
+    const char *name;
+    json_t *track;
+    json_object_foreach(answer_at(file, "tracks").json, name, track)
+    {
+        answer_foreach (category, answer_borrow(file.scope, track), "categories") {
+            offer(suggestion, answer_text(category, ""));
+        }
+    }
+}
+
+/* Offers the names that can stand at a place. Replaces `typed` if the mistake is in a key. */
+static void offer_names(struct cli *cli, struct suggestion *suggestion, struct answer file,
+                        struct answer place)
+{
+    static const char *const choices[][2] = {{"kind", "review discussion vote work enact"},
+                                             {"late", "remind escalate return next reject"},
+                                             {"method", "yesno score approval ranked stv"},
+                                             {"base", "decisive cast eligible"},
+                                             {"repeat", "weekly monthly quarterly yearly never"},
+                                             {"reads", "public members"}};
+    size_t depth = answer_count(place, "");
+    const char *last = answer_text(answer_item(place, depth - 1), "");
+    bool is_track = answer_is(place, "0", "tracks");
+    for (size_t i = 0; i < sizeof choices / sizeof choices[0]; i++) {
+        if (strcmp(last, choices[i][0]) == 0) {
+            offer_words(suggestion, choices[i][1]);
+            return;
+        }
+    }
+    if (answer_is(place, "0", "powers") && depth == 2) {
+        suggestion->typed = last;
+        offer_powers(suggestion, file);
+    } else if (is_track && answer_is(place, "2", "may")) {
+        offer_powers(suggestion, file);
+    } else if (is_track && answer_is(place, "2", "repeal")) {
+        offer_keys(suggestion, answer_at(file, "tracks"), "");
+    } else if (is_track && (answer_is(place, "4", "policy") || answer_is(place, "4", "policies"))) {
+        offer_keys(suggestion, answer_at(file, "policies"), "");
+    } else if (answer_is(place, "0", "default_category")) {
+        offer_categories(suggestion, file);
+    } else if (answer_is(place, "0", "groups") && answer_is(place, "2", "initial")) {
+        offer_members(cli, suggestion);
+    } else if (answer_is(place, "0", "powers") || answer_is(place, "2", "from") ||
+               answer_is(place, "2", "managers") || answer_is(place, "4", "by") ||
+               strcmp(last, "group") == 0 || strcmp(last, "class") == 0) {
+        offer_words(suggestion, "members applicants author");
+        offer_keys(suggestion, answer_at(file, "groups"), "");
+    }
+}
+
+static int refuse(struct cli *cli, const struct rules_file *draft, struct answer refusal)
+{
+    struct scope *scope = &cli->scope;
+    struct answer place = answer_at(refusal, "place");
+    const struct tree_node *node = rules_file_find(draft, place);
+    struct suggestion suggestion = {.scope = scope,
+                                    .typed = scope_copy(scope, tree_text(&draft->tree, node))};
+    const char *message = answer_text(refusal, "message");
+    bool has_place = answer_count(place, "") > 0;
+    if (has_place) {
+        offer_names(cli, &suggestion, draft->file, place);
+    }
+    if (suggestion.best != NULL && suggestion.typed[0] != '\0' &&
+        strcmp(suggestion.best, suggestion.typed) != 0) {
+        message = scope_format(scope, "%s (did you mean %s?)", message, suggestion.best);
+    }
+    struct problems problems = {.file = draft->path};
+    problems_add(&problems, has_place ? node->key_line : 0, "%s", message);
+    int status = problems_report(cli, &problems, "nothing was changed");
+    problems_close(&problems);
+    return status;
+}
+
+int rules_file_check(struct cli *cli, const struct rules_file *draft)
+{
+    struct body *params = body_new(&cli->scope);
+    if (params == NULL) {
+        return cli_no_memory(cli);
+    }
+    body_key(params, "file");
+    buffer_append(&params->pairs, draft->packed.data, draft->packed.size);
+    struct answer check = cli_ask(cli, "constitution.check", PARAMS(param_body(params)));
+    if (check.json == NULL) {
+        return cli->status;
+    }
+    return answer_has(check, "refusal") ? refuse(cli, draft, answer_at(check, "refusal")) : 0;
+}

@@ -1,0 +1,114 @@
+/* See show.h. */
+#include "constitution/show.h"
+
+#include <string.h>
+
+#include "constitution/rules_file.h"
+#include "constitution/rewrite.h"
+#include "frame/listing.h"
+
+#define NO_CONSTITUTION "the cluster has no constitution, so its chairs can overrule everything"
+
+/* Returns whether the text needs no escapes on a terminal, apart from tabs and line feeds. */
+static bool is_printable(struct scope *scope, const char *text)
+{
+    struct scope round = {.parent = scope};
+    bool is_safe = true;
+    while (*text != '\0' && is_safe) {
+        size_t size = strcspn(text, "\t\n");
+        const char *piece = scope_copy(&round, slice_of(text, size));
+        is_safe = strcmp(piece, scope_safe(&round, piece)) == 0;
+        text += size + (text[size] != '\0');
+        scope_clear(&round);
+    }
+    return is_safe;
+}
+
+static bool source_is_true(struct answer version)
+{
+    const char *source = answer_text(version, "source");
+    struct rules_file draft;
+    struct problems problems = {.file = "-"};
+    rules_file_init(&draft, problems.file);
+    buffer_append(&draft.text, source, strlen(source));
+    bool is_true = source[0] != '\0' && is_printable(version.scope, source) &&
+                   rules_file_parse(&draft, version.scope, &problems) &&
+                   json_equal(draft.file.json, answer_at(version, "file").json);
+    problems_close(&problems);
+    rules_file_close(&draft);
+    return is_true;
+}
+
+const char *show_text(struct answer version)
+{
+    return source_is_true(version) ? answer_text(version, "source")
+                                   : rewrite_as_yaml(answer_at(version, "file"));
+}
+
+static const char *adopted_by(struct answer version, void *context)
+{
+    (void)context;
+    return answer_format(version, answer_has(version, "proposal")
+                                      ? "proposal {proposal}[, decision {decision}]"
+                                      : "{by}, by hand");
+}
+
+int show_run(struct cli *cli)
+{
+    uint64_t number;
+    int status = session_number(cli, "version-number", 1, UINT32_MAX, 0, &number);
+    if (status != 0) {
+        return status;
+    }
+    struct answer version = cli_ask(cli, "constitution.get",
+                                    PARAMS(param_if(number > 0, param_number("version", number))),
+                                    .may_be_missing = number == 0);
+    if (version.json == NULL && number == 0 && cli_source(cli)->code == CONCLAVE_NOT_FOUND) {
+        return cli_error(cli, CONCLAVE_NOT_FOUND,
+                         "`conclave constitution new FILE` writes one that you can edit",
+                         NO_CONSTITUTION);
+    }
+    if (version.json != NULL && !source_is_true(version)) {
+        (void)json_object_set_new(version.json, "source", json_null());
+    }
+    if (cli_printed(cli, "constitution", version)) {
+        return cli->status;
+    }
+    const char *text = show_text(version);
+    if (text == NULL) {
+        return cli_no_memory(cli);
+    }
+    /* The origin goes to standard error, so that the output is the file and nothing else. */
+    if (!cli->output.quiet) {
+        (void)fprintf(cli->output.error, "# %s%s\n",
+                      answer_format(version, "version {version}, adopted {time:time}: "),
+                      scope_safe(&cli->scope, adopted_by(version, NULL)));
+    }
+    if (cli->output.terminal) {
+        output_block(&cli->output, 0, text);
+    } else {
+        output_print(&cli->output, OUTPUT_PLAIN, "%s", text);
+    }
+    return 0;
+}
+
+static const char *hash_cell(struct answer version, void *context)
+{
+    (void)context;
+    return scope_format(version.scope, "%.12s", answer_text(version, "sha256"));
+}
+
+int show_run_list(struct cli *cli)
+{
+    static const struct listing_column columns[] = {
+        {"VERSION", OUTPUT_RIGHT, "{version}"},  {"ADOPTED", OUTPUT_LEFT, "{time:time}"},
+        {"BY", OUTPUT_WRAP, .text = adopted_by}, {"SHA-256", OUTPUT_SPARE, .text = hash_cell},
+        {"TITLE", OUTPUT_SHRINK, "{title}"},     {NULL},
+    };
+    static const struct listing listing = {.method = "constitution.list",
+                                           .cursor = "id",
+                                           .schema = "constitutions",
+                                           .nothing = NO_CONSTITUTION,
+                                           .columns = columns};
+    return listing_show(cli, &listing, NULL);
+}
