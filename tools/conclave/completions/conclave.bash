@@ -24,7 +24,7 @@ _conclave() {
     esac
     options=' --endpoint --key --passphrase-fd --ca --cert --cert-key --timeout --json --stale --no-color --quiet --help --version'
     case $path in
-    '') words="todo poll vote delegate tally decision ballot proposal track task policy import comment meeting report insight notify calendar mcp member key status top watch cluster init certs backup restore receipt verify audit witness request log export help version completion" ;;
+    '') words="todo poll vote delegate tally decision ballot proposal track task policy constitution import comment meeting report insight notify calendar mcp member key status top watch cluster init certs backup restore receipt verify audit witness request log export help version completion" ;;
     poll) words="open close cancel waiting list show roll" ;;
     poll/open) options+=" --title --question --proposal --option --winners --none --order --policy --for --until --class --category --delegation --delegation-steps --file" ;;
     poll/close) options+=" --yes" ;;
@@ -62,6 +62,13 @@ _conclave() {
     policy) words="put list show" ;;
     policy/list) options+=" --limit --after" ;;
     policy/show) options+=" --version-number" ;;
+    constitution) words="new plan apply propose list show" ;;
+    constitution/new) options+=" --template" ;;
+    constitution/plan) options+=" --all" ;;
+    constitution/apply) options+=" --reason --replaces --yes" ;;
+    constitution/propose) options+=" --id --title --reason --revise --replaces --yes" ;;
+    constitution/list) options+=" --limit --after" ;;
+    constitution/show) options+=" --version-number" ;;
     import) words="minutes election" ;;
     import/minutes) options+=" --dry-run --skip --map --new-version --active --class --keys" ;;
     import/election) options+=" --check --format --method --seats --unranked --overvotes --gaps --repeats --none --without --contest --ranks --candidates --ranking --count --header --map --id" ;;

@@ -459,7 +459,7 @@ export type MeetingGetAnswer = {
   /** The first occurrence */
   at: Time;
   for_ms: Integer;
-  repeat: 'weekly' | 'monthly' | null;
+  repeat: 'weekly' | 'monthly' | 'quarterly' | 'yearly' | null;
   place: string | null;
   agenda: Array<string>;
   author: string;
@@ -479,6 +479,10 @@ export type MeetingGetAnswer = {
   local?: Time;
   /** Cancelled or moved ones */
   exceptions?: Array<Occurrence>;
+  /** The group that meets; nil: all members */
+  group?: string | null;
+  /** What has set its time */
+  origin?: 'hand' | 'effect' | 'constitution';
 };
 
 export type MeetingListAnswer = {
@@ -1791,7 +1795,7 @@ export type MeetingCallBody = {
   at: number;
   /** How long it lasts */
   for_ms: number;
-  repeat?: 'weekly' | 'monthly' | 'never';
+  repeat?: 'weekly' | 'monthly' | 'quarterly' | 'yearly' | 'never';
   /** Where it is: an address or a link */
   place?: string;
   /** Topics: proposal/ID, poll/ID, decision/POLL/QUESTION, meeting/ID, or a text */
@@ -1800,6 +1804,8 @@ export type MeetingCallBody = {
   zone?: ZoneInput;
   /** `at` plus the zone's offset; only needed for a local time that clocks skip on that day */
   local?: number;
+  /** The group that meets, under a constitution */
+  group?: string;
 };
 
 /** Cancel a meeting and all its repetitions */
@@ -1833,7 +1839,7 @@ export type MeetingUpdateBody = {
   at?: number;
   /** How long it lasts */
   for_ms?: number;
-  repeat?: 'weekly' | 'monthly' | 'never';
+  repeat?: 'weekly' | 'monthly' | 'quarterly' | 'yearly' | 'never';
   /** Where it is: an address or a link */
   place?: string;
   /** All its topics, as in meeting.call */
@@ -2741,8 +2747,8 @@ export type MeetingCalledEvent = {
   at: Time;
   /** How long it lasts */
   for_ms: Integer;
-  repeat: 'weekly' | 'monthly' | 'never';
-  /** The chair who called it */
+  repeat: 'weekly' | 'monthly' | 'quarterly' | 'yearly' | 'never';
+  /** The member who called it */
   author: string;
 };
 
@@ -2763,8 +2769,8 @@ export type MeetingChangedEvent = {
   at: Time;
   /** How long it lasts */
   for_ms: Integer;
-  repeat: 'weekly' | 'monthly' | 'never';
-  /** The chair who changed it */
+  repeat: 'weekly' | 'monthly' | 'quarterly' | 'yearly' | 'never';
+  /** The member who changed it */
   author: string;
   /** The number of its changes */
   sequence: Integer;
@@ -2785,7 +2791,7 @@ export type MeetingCancelledEvent = {
   title: string;
   /** The reason, or empty */
   reason: string;
-  /** The chair who cancelled it */
+  /** The member who cancelled it */
   author: string;
 };
 
@@ -2809,7 +2815,7 @@ export type MeetingOccurrenceEvent = {
   at: Time;
   /** The reason, or empty */
   reason: string;
-  /** The chair who changed it */
+  /** The member who changed it */
   author: string;
   /** The number of the meeting's changes */
   sequence: Integer;
@@ -3305,7 +3311,7 @@ export type Meeting = {
   /** The first occurrence */
   at: Time;
   for_ms: Integer;
-  repeat: 'weekly' | 'monthly' | null;
+  repeat: 'weekly' | 'monthly' | 'quarterly' | 'yearly' | null;
   place: string | null;
   agenda: Array<string>;
   author: string;
@@ -3325,6 +3331,10 @@ export type Meeting = {
   local?: Time;
   /** Cancelled or moved ones */
   exceptions?: Array<Occurrence>;
+  /** The group that meets; nil: all members */
+  group?: string | null;
+  /** What has set its time */
+  origin?: 'hand' | 'effect' | 'constitution';
 };
 
 export type MemberKey = {
