@@ -49,6 +49,9 @@ bool cluster_time_has_epoch(const struct machine_head *head, struct slice nonce)
  * command is refused, unless the table of replies has its reply. */
 bool cluster_time_is_old(const struct machine_head *head, const struct envelope *envelope);
 
+/* Sends the event cluster.changed with the present settings. */
+enum conclave_code cluster_report_settings(struct machine_context *context) MUST_USE;
+
 /* Changes who may read. */
 enum conclave_code cluster_set_reads(struct machine_context *context, enum cluster_reads reads)
     MUST_USE;

@@ -52,7 +52,7 @@ static enum conclave_code parse(struct machine_context *context, const struct co
     return code;
 }
 
-static enum conclave_code send_event(struct machine_context *context)
+enum conclave_code cluster_report_settings(struct machine_context *context)
 {
     struct cluster_record cluster;
     struct replacement_record replacement = {.auto_replace_s = 0};
@@ -98,5 +98,7 @@ enum conclave_code cluster_apply_set(struct machine_context *context, const stru
     if (code == CONCLAVE_OK && body.ballot_checks.data != NULL) {
         code = set_ballot_checks(context, body.ballot_checks);
     }
-    return code == CONCLAVE_OK && (sets_reads || sets_replacement) ? send_event(context) : code;
+    return code == CONCLAVE_OK && (sets_reads || sets_replacement)
+               ? cluster_report_settings(context)
+               : code;
 }

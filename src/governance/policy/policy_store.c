@@ -3,27 +3,37 @@
 
 #include "governance/policy/possible.h"
 #include "governance/state/events.h"
+#include "governance/state/in_file.h"
 
 #define POLICY_VERSION 1u
+
+/* Decodes what a record has before the policy. */
+static void decode_origin(struct decoder *decoder, struct policy_version *out)
+{
+    uint8_t record_version = decode_u8(decoder);
+    out->author = decode_slice(decoder);
+    out->index = decode_u64(decoder);
+    out->time_ms = decode_u64(decoder);
+    decoder->failed |= record_version != POLICY_VERSION;
+}
 
 enum conclave_code policy_load(struct kv_transaction *transaction, struct slice id,
                                uint32_t version, struct policy_version *out)
 {
     struct slice value;
     out->version = version;
-    enum conclave_code code =
-        store_get_version(transaction, KEY_POLICY_ID, KEY_POLICY, id, &out->version, &value);
+    enum conclave_code code = version == 0 ? in_file_find(transaction, KEY_POLICY_ID, id)
+                                           : CONCLAVE_OK;
+    if (code == CONCLAVE_OK) {
+        code = store_get_version(transaction, KEY_POLICY_ID, KEY_POLICY, id, &out->version, &value);
+    }
     if (code != CONCLAVE_OK) {
         return code;
     }
     struct decoder decoder = decoder_of(value);
-    uint8_t record_version = decode_u8(&decoder);
-    out->author = decode_slice(&decoder);
-    out->index = decode_u64(&decoder);
-    out->time_ms = decode_u64(&decoder);
+    decode_origin(&decoder, out);
     policy_decode(&decoder, &out->policy);
-    bool whole = decoder_done(&decoder) && record_version == POLICY_VERSION;
-    return whole ? CONCLAVE_OK : CONCLAVE_CORRUPT;
+    return decoder_done(&decoder) ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
 enum conclave_code policy_insert(struct machine_context *context, struct slice id,
@@ -56,6 +66,47 @@ enum conclave_code policy_insert(struct machine_context *context, struct slice i
         return code;
     }
     return event_policy_changed(context, id, *version);
+}
+
+enum conclave_code policies_begin_file(struct machine_context *context)
+{
+    return in_file_begin(context->transaction, KEY_POLICY_ID);
+}
+
+/* Sets `same` to whether the policy is equal to the newest version with this id. */
+static enum conclave_code is_stored(struct machine_context *context, struct slice id,
+                                    const struct policy *policy, bool *same)
+{
+    struct policy_version newest = {0};
+    struct slice value;
+    *same = false;
+    enum conclave_code code = store_get_version(context->transaction, KEY_POLICY_ID, KEY_POLICY, id,
+                                                &newest.version, &value);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    struct decoder decoder = decoder_of(value);
+    decode_origin(&decoder, &newest);
+    buffer_clear(&context->record);
+    policy_encode(&context->record, policy);
+    if (decoder.failed || context->record.status != CONCLAVE_OK) {
+        return decoder.failed ? CONCLAVE_CORRUPT : store_buffer_failure(&context->record);
+    }
+    *same = slice_equal(slice_of(value.data + decoder.offset, value.size - decoder.offset),
+                        buffer_slice(&context->record));
+    return CONCLAVE_OK;
+}
+
+enum conclave_code policy_adopt(struct machine_context *context, struct slice id,
+                                struct slice author, const struct policy *policy)
+{
+    bool same;
+    uint32_t version;
+    enum conclave_code code = is_stored(context, id, policy, &same);
+    if (code == CONCLAVE_OK && !same) {
+        code = policy_insert(context, id, author, policy, &version);
+    }
+    return code == CONCLAVE_OK ? in_file_add(context->transaction, KEY_POLICY_ID, id) : code;
 }
 
 enum conclave_code policy_begin_presets(struct machine_context *context, struct slice author)
@@ -91,6 +142,9 @@ enum conclave_code policy_apply_put(struct machine_context *context, const struc
     struct policy_body body = {0};
     struct policy policy;
     uint32_t version;
+    if (has_constitution(context)) {
+        return refuse(context, REFUSAL_FILE_HAS_RULES, .kind = command->envelope->kind);
+    }
     enum conclave_code code = codec_decode_map(command->envelope->body, fields,
                                                sizeof fields / sizeof fields[0], true, &body,
                                                &context->error);

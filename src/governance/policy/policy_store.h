@@ -12,8 +12,8 @@ struct policy_version {
     struct policy policy;
 };
 
-/* Loads a version of a policy, or the newest if `version` is 0. Returns NOT_FOUND if there is none.
- * The slices point into the store. */
+/* Loads a version of a policy, or the one in force if `version` is 0. Returns NOT_FOUND if there is
+ * none. The slices point into the store. */
 enum conclave_code policy_load(struct kv_transaction *transaction, struct slice id,
                                uint32_t version, struct policy_version *out) MUST_USE;
 
@@ -21,6 +21,13 @@ enum conclave_code policy_load(struct kv_transaction *transaction, struct slice 
 enum conclave_code policy_insert(struct machine_context *context, struct slice id,
                                  struct slice author, const struct policy *policy,
                                  uint32_t *version) MUST_USE;
+
+/* A constitution replaces all policies. policies_begin_file takes them out of force. policy_adopt
+ * puts one into force, with a new version if it has changed. No argument may point into the
+ * store. */
+enum conclave_code policies_begin_file(struct machine_context *context) MUST_USE;
+enum conclave_code policy_adopt(struct machine_context *context, struct slice id,
+                                struct slice author, const struct policy *policy) MUST_USE;
 
 /* Stores the policies that state machine version 4 adds, when it comes into force. */
 enum conclave_code policy_begin_presets(struct machine_context *context, struct slice author)

@@ -1,5 +1,6 @@
 /* policy.get and policy.list. */
 #include "governance/policy/policy_store.h"
+#include "governance/state/in_file.h"
 #include "governance/state/query.h"
 #include "common/schema/policy.h"
 
@@ -65,10 +66,10 @@ enum conclave_code query_policy_list(const struct query *query)
     if (code != CONCLAVE_OK) {
         return code;
     }
-    struct key prefix;
     struct scan scan;
-    key_begin(&prefix, KEY_POLICY_ID);
-    scan_begin(&scan, &prefix);
-    code = query_scan_after(query, &scan, params.after);
+    code = in_file_scan(query->transaction, KEY_POLICY_ID, &scan);
+    if (code == CONCLAVE_OK) {
+        code = query_scan_after(query, &scan, params.after);
+    }
     return code == CONCLAVE_OK ? query_list(query, params.limit, &scan, write_policy, NULL) : code;
 }

@@ -96,6 +96,11 @@
  *   RECENT          see recent.h                empty; open and newest first     recent.c
  *   SHARE           see share.h                 number of items in the share     share.c
  *   SHARE_ITEM      see share.h                 key of the item's share          share.c
+ *   CONSTITUTION                                version in force u32             constitution.c
+ *   CONSTITUTION    version u32                 one version, without its texts   constitution.c
+ *   CONSTITUTION    version u32, part u8        the packed file, or its source   constitution.c
+ *   IN_FILE                                     empty; there is a constitution   in_file.c
+ *   IN_FILE         key space u8, id            empty; a policy or track of it   in_file.c
  *
  * A subject (state/subject.h) is its kind u8 and its id. The scope of a delegation
  * (delegation/delegation.h) is its kind u8, and an id that ends with a zero byte.
@@ -185,7 +190,7 @@ enum key_space {
     KEY_REVIEW = 0x66,
     KEY_FORMER_AUTHOR = 0x67,
     KEY_CONSTITUTION = 0x80,
-    KEY_NOT_IN_FILE = 0x81,
+    KEY_IN_FILE = 0x81,
     KEY_GROUP = 0x88,
     KEY_SEATS = 0x89,
     KEY_POWER = 0x8a,

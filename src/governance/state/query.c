@@ -256,3 +256,14 @@ const msgpack_object *query_map_value(const msgpack_object *map, const char *key
     }
     return NULL;
 }
+
+size_t query_read_number(struct slice text, uint32_t *number)
+{
+    size_t size = 0;
+    uint64_t found = 0;
+    while (size < text.size && size < 10 && text.data[size] >= '0' && text.data[size] <= '9') {
+        found = 10 * found + (uint64_t)(text.data[size++] - '0');
+    }
+    *number = found > UINT32_MAX ? UINT32_MAX : (uint32_t)found;
+    return size;
+}

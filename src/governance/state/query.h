@@ -44,6 +44,9 @@ void query_begin_shape(const struct query *query, uint32_t pairs);
 enum conclave_code query_scan_after(const struct query *query, struct scan *scan,
                                     struct slice after) MUST_USE;
 
+/* Reads a number at the start of a text. Returns the number of digits. */
+size_t query_read_number(struct slice text, uint32_t *number);
+
 /* One page of a list. Items are packed and counted here until `limit` or LIMIT_PAGE_BYTES is
  * reached. */
 struct page {

@@ -130,3 +130,20 @@ enum conclave_code scan_next(struct kv_transaction *transaction, struct scan *sc
     key_u8(&scan->next, 0);
     return CONCLAVE_OK;
 }
+
+enum conclave_code store_remove_prefix(struct kv_transaction *transaction, const struct key *prefix)
+{
+    struct scan scan;
+    struct slice rest;
+    enum conclave_code code;
+    scan_begin(&scan, prefix);
+    while ((code = scan_next(transaction, &scan, &rest, NULL)) == CONCLAVE_OK) {
+        struct key key = *prefix;
+        key_bytes(&key, rest);
+        code = store_remove(transaction, &key);
+        if (code != CONCLAVE_OK) {
+            return code;
+        }
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}

@@ -64,6 +64,10 @@ enum conclave_code store_remove(struct kv_transaction *transaction, const struct
 enum conclave_code store_remove_if_present(struct kv_transaction *transaction,
                                            const struct key *key) MUST_USE;
 
+/* Removes all keys that start with `prefix`. */
+enum conclave_code store_remove_prefix(struct kv_transaction *transaction, const struct key *prefix)
+    MUST_USE;
+
 /* A scan over all keys with a prefix, in order. Keys may be written and removed during the scan. */
 struct scan {
     struct key prefix;

@@ -109,18 +109,6 @@ static enum conclave_code write_past(const struct query *query, struct history *
     return CONCLAVE_OK;
 }
 
-/* Reads a number at the start of a text. Returns the number of digits. */
-static size_t read_number(struct slice text, uint32_t *number)
-{
-    size_t size = 0;
-    uint64_t found = 0;
-    while (size < text.size && size < 10 && text.data[size] >= '0' && text.data[size] <= '9') {
-        found = 10 * found + (uint64_t)(text.data[size++] - '0');
-    }
-    *number = found > UINT32_MAX ? UINT32_MAX : (uint32_t)found;
-    return size;
-}
-
 static enum conclave_code list_steps(const struct query *query, struct history *history,
                                      uint32_t after, uint64_t limit)
 {
@@ -159,7 +147,7 @@ enum conclave_code query_proposal_steps(const struct query *query)
     struct history history = {0};
     uint32_t after = 0;
     enum conclave_code code = query_decode(query, &params);
-    if (code == CONCLAVE_OK && read_number(params.after, &after) != params.after.size) {
+    if (code == CONCLAVE_OK && query_read_number(params.after, &after) != params.after.size) {
         return query_refuse(query, CONCLAVE_BAD_REQUEST, "after \"%.*s\" is not a number",
                             TEXT_ARGUMENTS(params.after));
     }
@@ -228,7 +216,7 @@ static enum conclave_code scan_after_review(const struct query *query, struct sl
     if (after.size == 0) {
         return CONCLAVE_OK;
     }
-    size_t size = read_number(after, &round);
+    size_t size = query_read_number(after, &round);
     enum conclave_code code = CONCLAVE_NOT_FOUND;
     if (size > 0 && size < after.size && after.data[size] == '/') {
         struct slice id = slice_of(after.data + size + 1, after.size - size - 1);

@@ -1,4 +1,5 @@
 /* track.get and track.list. */
+#include "governance/state/in_file.h"
 #include "governance/state/query.h"
 #include "governance/track/track_store.h"
 #include "common/schema/track.h"
@@ -64,10 +65,10 @@ enum conclave_code query_track_list(const struct query *query)
     if (code != CONCLAVE_OK) {
         return code;
     }
-    struct key prefix;
     struct scan scan;
-    key_begin(&prefix, KEY_TRACK_ID);
-    scan_begin(&scan, &prefix);
-    code = query_scan_after(query, &scan, params.after);
+    code = in_file_scan(query->transaction, KEY_TRACK_ID, &scan);
+    if (code == CONCLAVE_OK) {
+        code = query_scan_after(query, &scan, params.after);
+    }
     return code == CONCLAVE_OK ? query_list(query, params.limit, &scan, write_track, NULL) : code;
 }

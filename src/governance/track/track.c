@@ -7,20 +7,20 @@
 #include "governance/policy/policy_store.h"
 #include "governance/poll/poll_request.h"
 
-static const char *const kind_names[] = {"review", "discussion", "vote", "work"};
-static const char *const late_names[] = {"remind", "escalate", "return", "next"};
+static const char *const kind_names[] = {"review", "discussion", "vote", "work", "enact"};
+static const char *const late_names[] = {"remind", "escalate", "return", "next", "reject"};
 
 #define COUNT_OF(array_) (sizeof(array_) / sizeof((array_)[0]))
 
 const char *step_kind_name(enum step_kind kind)
 {
-    ASSERT(kind >= STEP_REVIEW && kind <= STEP_WORK);
+    ASSERT(kind >= STEP_REVIEW && kind <= STEP_ENACT);
     return kind_names[kind - 1];
 }
 
 const char *step_late_name(enum step_late late)
 {
-    ASSERT(late >= LATE_REMIND && late <= LATE_NEXT);
+    ASSERT(late >= LATE_REMIND && late <= LATE_REJECT);
     return late_names[late - 1];
 }
 
@@ -93,6 +93,9 @@ struct step_map {
     const msgpack_object *policies;
     const msgpack_object *classes;
     const msgpack_object *delegation;
+    /* In a constitution, `by` and `objections` have several forms. */
+    const msgpack_object *groups;
+    const msgpack_object *objections_or_ignore;
 };
 
 #define FIELD(name_, type_, required_, member_)                                       \
@@ -132,16 +135,54 @@ static const struct codec_field work_fields[] = {
     FIELD("late", STRING, false, late),
 };
 
-static const struct {
+static const struct codec_field file_review_fields[] = {
+    NAME_AND_KIND,
+    FIELD("by", ANY, true, groups),
+    FIELD("approvals", U64, true, approvals),
+    FIELD("objections", ANY, false, objections_or_ignore),
+    FIELD("within", U64, true, within_ms),
+    FIELD("late", STRING, false, late),
+    FIELD("keep_reviews", BOOL, false, keep_reviews),
+};
+static const struct codec_field file_vote_fields[] = {
+    NAME_AND_KIND,
+    FIELD("by", ANY, false, groups),
+    FIELD("policy", STRING, true, policy),
+    FIELD("policies", MAP, false, policies),
+    FIELD("open_for", U64, true, within_ms),
+    FIELD("classes", ARRAY, false, classes),
+    FIELD("delegation", MAP, false, delegation),
+};
+static const struct codec_field enact_fields[] = {
+    NAME_AND_KIND,
+    FIELD("after", U64, false, at_least_ms),
+};
+
+struct step_form {
     const struct codec_field *fields;
     size_t count;
-    const char *within; /* the key from which this kind of step reads `within_ms` */
-} kinds[] = {
+    const char *within; /* the key from which this kind of step reads `within_ms`, or NULL */
+};
+
+/* The forms of steps by kind: in track.put, and in a constitution. */
+static const struct step_form put_forms[] = {
     {review_fields, COUNT_OF(review_fields), "within"},
     {discussion_fields, COUNT_OF(discussion_fields), "at_most"},
     {vote_fields, COUNT_OF(vote_fields), "open_for"},
     {work_fields, COUNT_OF(work_fields), "within"},
 };
+static const struct step_form file_forms[] = {
+    {file_review_fields, COUNT_OF(file_review_fields), "within"},
+    {discussion_fields, COUNT_OF(discussion_fields), "at_most"},
+    {file_vote_fields, COUNT_OF(file_vote_fields), "open_for"},
+    {work_fields, COUNT_OF(work_fields), "within"},
+    {enact_fields, COUNT_OF(enact_fields), NULL},
+};
+
+static const struct step_form *form_of(const struct track *track, int kind)
+{
+    return track->of_constitution ? &file_forms[kind - 1] : &put_forms[kind - 1];
+}
 
 static enum conclave_code check_number(struct machine_context *context,
                                        const struct track_step *step, const char *field,
@@ -164,20 +205,50 @@ static enum conclave_code check_time(struct machine_context *context, const stru
                   .got_ms = time_ms, .limit_ms = LIMIT_STEP_MS);
 }
 
+/* Reads `by` of a step in a constitution: a list of groups, or one name. */
+static enum conclave_code parse_groups(struct machine_context *context, const msgpack_object *by,
+                                       struct track_step *step)
+{
+    msgpack_object name = *by;
+    const msgpack_object one = {.type = MSGPACK_OBJECT_ARRAY, .via.array = {1, &name}};
+    enum conclave_code code = labels_parse(
+        context, "by", by->type == MSGPACK_OBJECT_STR ? &one : by, LIMIT_CLASSES, &step->classes);
+    return code == CONCLAVE_OK && step->classes.count == 0
+               ? refuse(context, REFUSAL_FILE_NOBODY, .field = slice_of_text("by"))
+               : code;
+}
+
+/* Reads `objections` of a review in a constitution: a number, or "ignore". */
+static enum conclave_code parse_objections(struct machine_context *context,
+                                           const msgpack_object *value, struct track_step *step,
+                                           uint64_t *objections)
+{
+    struct slice word;
+    step->sponsors = codec_get_string(value, &word) == CONCLAVE_OK && slice_is_text(word, "ignore");
+    return step->sponsors || codec_get_u64(value, objections) == CONCLAVE_OK
+               ? CONCLAVE_OK
+               : refuse(context, REFUSAL_FILE_OBJECTIONS, .field = slice_of_text("objections"),
+                        .step = step->name);
+}
+
 static enum conclave_code parse_review(struct machine_context *context, const struct step_map *map,
                                        struct track_step *step)
 {
-    if (!envelope_label_valid(map->by)) {
+    uint64_t objections = map->objections;
+    if (map->groups == NULL && !envelope_label_valid(map->by)) {
         return refuse(context, REFUSAL_STEP_LABEL, .step = step->name, .label = map->by,
                       .limit = LIMIT_LABEL_BYTES);
     }
     enum conclave_code code = check_number(context, step, "approvals", map->approvals, 1);
+    if (code == CONCLAVE_OK && map->objections_or_ignore != NULL) {
+        code = parse_objections(context, map->objections_or_ignore, step, &objections);
+    }
     if (code == CONCLAVE_OK) {
-        code = check_number(context, step, "objections", map->objections, 0);
+        code = check_number(context, step, "objections", objections, 0);
     }
     step->by = map->by;
     step->approvals = (uint32_t)map->approvals;
-    step->objections = (uint32_t)map->objections;
+    step->objections = (uint32_t)objections;
     step->keep_reviews = map->keep_reviews;
     return code;
 }
@@ -195,10 +266,15 @@ static enum conclave_code parse_discussion(struct machine_context *context,
 
 /* Refuses a policy that does not exist, or that cannot decide about a single proposal. */
 static enum conclave_code check_policy(struct machine_context *context,
-                                       const struct track_step *step, struct slice policy)
+                                       const struct track_step *step, const char *field,
+                                       struct slice policy)
 {
     struct policy_version found;
     enum conclave_code code = policy_load(context->transaction, policy, 0, &found);
+    if (code == CONCLAVE_NOT_FOUND && has_constitution(context)) {
+        return refuse(context, REFUSAL_FILE_POLICY_UNKNOWN, .field = slice_of_text(field),
+                      .policy = policy);
+    }
     if (code == CONCLAVE_NOT_FOUND) {
         return refuse(context, REFUSAL_STEP_POLICY, .step = step->name, .policy = policy);
     }
@@ -225,7 +301,7 @@ static enum conclave_code parse_policies(struct machine_context *context, const 
         enum conclave_code code =
             check_text(context, "policies", policy->category, 1, LIMIT_NAME_BYTES);
         if (code == CONCLAVE_OK) {
-            code = check_policy(context, step, policy->policy);
+            code = check_policy(context, step, "policies", policy->policy);
         }
         if (code != CONCLAVE_OK) {
             return code;
@@ -238,7 +314,11 @@ static enum conclave_code parse_policies(struct machine_context *context, const 
 static enum conclave_code parse_vote(struct machine_context *context, const struct step_map *map,
                                      struct track_step *step)
 {
-    enum conclave_code code = check_policy(context, step, map->policy);
+    if (map->groups != NULL && map->classes != NULL) {
+        return refuse(context, REFUSAL_FILE_VOTERS_TWICE, .field = slice_of_text("classes"),
+                      .step = step->name);
+    }
+    enum conclave_code code = check_policy(context, step, "policy", map->policy);
     step->policy = map->policy;
     if (code == CONCLAVE_OK && map->policies != NULL) {
         code = parse_policies(context, map->policies, step);
@@ -266,6 +346,14 @@ static enum conclave_code parse_work(struct machine_context *context, const stru
     }
     return map->report_ms == 0 ? CONCLAVE_OK
                                : check_time(context, step, "report_every", map->report_ms);
+}
+
+static enum conclave_code parse_enact(struct machine_context *context, const struct step_map *map,
+                                      struct track_step *step)
+{
+    step->at_least_ms = map->at_least_ms;
+    return map->at_least_ms == 0 ? CONCLAVE_OK
+                                 : check_time(context, step, "after", map->at_least_ms);
 }
 
 /* Decodes a step's map. In a refusal, names the step: the field is "step 2: within". */
@@ -318,11 +406,15 @@ static enum conclave_code decode_step(struct machine_context *context, const msg
         return refuse(context, REFUSAL_STEP_NAME, .step = map->name);
     }
     *kind = find_name(kind_names, COUNT_OF(kind_names), map->kind);
-    if (*kind == 0) {
+    if (*kind == 0 && track->of_constitution) {
+        return refuse(context, REFUSAL_FILE_STEP_KIND, .field = slice_of_text("kind"),
+                      .step = map->name, .value = map->kind);
+    }
+    if (*kind == 0 || (*kind == STEP_ENACT && !track->of_constitution)) {
         return refuse(context, REFUSAL_STEP_KIND, .step = map->name, .value = map->kind);
     }
-    return decode_fields(context, object, kinds[*kind - 1].fields, kinds[*kind - 1].count, true,
-                         number, map);
+    const struct step_form *form = form_of(track, *kind);
+    return decode_fields(context, object, form->fields, form->count, true, number, map);
 }
 
 static enum conclave_code parse_step(struct machine_context *context, const msgpack_object *object,
@@ -336,14 +428,23 @@ static enum conclave_code parse_step(struct machine_context *context, const msgp
         return code;
     }
     int late = find_name(late_names, COUNT_OF(late_names), map.late);
-    if (late == 0) {
+    if (late == 0 && track->of_constitution) {
+        return refuse(context, REFUSAL_FILE_STEP_LATE, .field = slice_of_text("late"),
+                      .step = map.name, .value = map.late);
+    }
+    if (late == 0 || (late == LATE_REJECT && !track->of_constitution)) {
         return refuse(context, REFUSAL_STEP_LATE, .step = map.name, .value = map.late);
     }
     *step = (struct track_step){.name = map.name,
                                 .kind = (enum step_kind)kind,
                                 .within_ms = map.within_ms,
                                 .late = (enum step_late)late};
-    code = check_time(context, step, kinds[kind - 1].within, map.within_ms);
+    if (form_of(track, kind)->within != NULL) {
+        code = check_time(context, step, form_of(track, kind)->within, map.within_ms);
+    }
+    if (code == CONCLAVE_OK && map.groups != NULL) {
+        code = parse_groups(context, map.groups, step);
+    }
     if (code != CONCLAVE_OK) {
         return code;
     }
@@ -360,9 +461,18 @@ static enum conclave_code parse_step(struct machine_context *context, const msgp
     case STEP_WORK:
         return parse_work(context, &map, step);
     case STEP_ENACT:
-        return CONCLAVE_OK;
+        return parse_enact(context, &map, step);
     }
     UNREACHABLE("kind of step");
+}
+
+enum conclave_code track_parse_step(struct machine_context *context, const msgpack_object *object,
+                                    struct track *track)
+{
+    ASSERT(track->step_count < LIMIT_STEPS);
+    enum conclave_code code = parse_step(context, object, track);
+    track->step_count += code == CONCLAVE_OK;
+    return code;
 }
 
 /* --- Tracks --- */
@@ -398,8 +508,8 @@ static enum conclave_code parse_categories(struct machine_context *context,
     return CONCLAVE_OK;
 }
 
-enum conclave_code track_parse(struct machine_context *context, const msgpack_object *map,
-                               struct track *track)
+enum conclave_code track_parse_head(struct machine_context *context, const msgpack_object *map,
+                                    struct track *track, const msgpack_object **steps)
 {
     static const struct codec_field fields[] = {
         {"title", CODEC_STRING, false, offsetof(struct track_map, title), 0, 0},
@@ -410,9 +520,8 @@ enum conclave_code track_parse(struct machine_context *context, const msgpack_ob
         {"steps", CODEC_ARRAY, true, offsetof(struct track_map, steps), 1, LIMIT_STEPS},
     };
     struct track_map found = {.title = slice_of("", 0), .purpose = slice_of("", 0)};
-    *track = (struct track){0};
-    enum conclave_code code =
-        codec_decode_map(map, fields, COUNT_OF(fields), true, &found, &context->error);
+    enum conclave_code code = codec_decode_map(map, fields, COUNT_OF(fields),
+                                               !track->of_constitution, &found, &context->error);
     if (code == CONCLAVE_OK) {
         code = check_text(context, "title", found.title, 0, LIMIT_TITLE_BYTES);
     }
@@ -425,9 +534,18 @@ enum conclave_code track_parse(struct machine_context *context, const msgpack_ob
     if (code == CONCLAVE_OK && found.categories != NULL) {
         code = parse_categories(context, found.categories, track);
     }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < found.steps->via.array.size; i++) {
-        code = parse_step(context, &found.steps->via.array.ptr[i], track);
-        track->step_count += code == CONCLAVE_OK;
+    *steps = found.steps;
+    return code;
+}
+
+enum conclave_code track_parse(struct machine_context *context, const msgpack_object *map,
+                               struct track *track)
+{
+    const msgpack_object *steps;
+    *track = (struct track){0};
+    enum conclave_code code = track_parse_head(context, map, track, &steps);
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < steps->via.array.size; i++) {
+        code = track_parse_step(context, &steps->via.array.ptr[i], track);
     }
     if (code == CONCLAVE_OK && track->admits && track_find_vote(track) == track->step_count) {
         return refuse(context, REFUSAL_TRACK_ADMITS);

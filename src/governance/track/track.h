@@ -56,8 +56,10 @@ struct track_step {
     enum step_late late;
 
     /* Only in a review step. */
-    struct slice by; /* the class or role of the reviewers; under a constitution see `classes` */
-    bool sponsors;   /* `objections: ignore`: the review only collects approvals */
+    /* The class or role of the reviewers. Under a constitution it is only for showing: `members`,
+     * or the names in `classes` joined with ",". */
+    struct slice by;
+    bool sponsors; /* `objections: ignore`: the review only collects approvals */
     uint32_t approvals;
     uint32_t objections; /* objections allowed; one more returns the proposal to its author */
     bool keep_reviews;   /* reviews count for later revisions too */
@@ -83,7 +85,9 @@ struct track {
     struct slice purpose; /* key "for": the proposals that the track is meant for */
     uint32_t category_count;
     struct slice categories[LIMIT_TRACK_CATEGORIES];
-    bool admits;         /* a proposal that passes its vote makes its author an active member */
+    /* A proposal that passes its vote makes its author an active member. Under a constitution, one
+     * of `effects` does that. */
+    bool admits;
     uint32_t step_count; /* 0 only for the preset track "direct" */
     struct track_step steps[LIMIT_STEPS];
 
@@ -108,12 +112,21 @@ const char *step_late_name(enum step_late late);
 enum conclave_code track_parse(struct machine_context *context, const msgpack_object *map,
                                struct track *track) MUST_USE;
 
-/* Writes the track as a map, including defaults. track_parse reads the same track from it. */
+/* The two halves of track_parse, for the tracks of a constitution. The first reads the keys that
+ * all tracks have, and finds the array of steps. The second appends one step. If `of_constitution`
+ * is set, the first ignores other keys, and the second reads the step as a file has it. */
+enum conclave_code track_parse_head(struct machine_context *context, const msgpack_object *map,
+                                    struct track *track, const msgpack_object **steps) MUST_USE;
+enum conclave_code track_parse_step(struct machine_context *context, const msgpack_object *object,
+                                    struct track *track) MUST_USE;
+
+/* Writes the track as a map, including defaults. track_parse reads the same track from it, unless
+ * it is the track of a constitution. */
 void track_write(struct buffer *buffer, const struct track *track);
 
 /* Encode and decode the track in a record. */
 void track_encode(struct buffer *buffer, const struct track *track);
-void track_decode(struct decoder *decoder, struct track *track);
+void track_decode(struct decoder *decoder, bool of_constitution, struct track *track);
 
 /* Returns the index of the step with this name, or of the first vote. Returns step_count if there
  * is none. */

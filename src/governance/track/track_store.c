@@ -3,9 +3,11 @@
 
 #include "governance/state/body.h"
 #include "governance/state/events.h"
+#include "governance/state/in_file.h"
 #include "common/schema/track.h"
 
-#define TRACK_VERSION 1u
+#define TRACK_VERSION              1u
+#define TRACK_VERSION_CONSTITUTION 2u
 
 /* Makes the key of a category, in lower case because categories are case-insensitive. */
 static void category_key(struct key *key, struct slice category)
@@ -16,13 +18,28 @@ static void category_key(struct key *key, struct slice category)
     }
 }
 
+/* Decodes what a record has before the track. Returns the record's version. */
+static uint8_t decode_origin(struct decoder *decoder, struct track_version *out)
+{
+    uint8_t record_version = decode_u8(decoder);
+    out->author = decode_slice(decoder);
+    out->index = decode_u64(decoder);
+    out->time_ms = decode_u64(decoder);
+    decoder->failed |= record_version != TRACK_VERSION &&
+                       record_version != TRACK_VERSION_CONSTITUTION;
+    return record_version;
+}
+
 enum conclave_code track_load(struct kv_transaction *transaction, struct slice id, uint32_t version,
                               struct buffer *copy, struct track_version *out)
 {
     struct slice value;
     out->version = version;
-    enum conclave_code code =
-        store_get_version(transaction, KEY_TRACK_ID, KEY_TRACK, id, &out->version, &value);
+    enum conclave_code code = version == 0 ? in_file_find(transaction, KEY_TRACK_ID, id)
+                                           : CONCLAVE_OK;
+    if (code == CONCLAVE_OK) {
+        code = store_get_version(transaction, KEY_TRACK_ID, KEY_TRACK, id, &out->version, &value);
+    }
     if (code == CONCLAVE_OK && copy != NULL) {
         buffer_clear(copy);
         buffer_append(copy, value.data, value.size);
@@ -33,13 +50,9 @@ enum conclave_code track_load(struct kv_transaction *transaction, struct slice i
         return code;
     }
     struct decoder decoder = decoder_of(value);
-    uint8_t record_version = decode_u8(&decoder);
-    out->author = decode_slice(&decoder);
-    out->index = decode_u64(&decoder);
-    out->time_ms = decode_u64(&decoder);
-    track_decode(&decoder, &out->track);
-    bool whole = decoder_done(&decoder) && record_version == TRACK_VERSION;
-    return whole ? CONCLAVE_OK : CONCLAVE_CORRUPT;
+    uint8_t record_version = decode_origin(&decoder, out);
+    track_decode(&decoder, record_version == TRACK_VERSION_CONSTITUTION, &out->track);
+    return decoder_done(&decoder) ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
 enum conclave_code track_of_category(struct kv_transaction *transaction, struct slice category,
@@ -72,6 +85,20 @@ static enum conclave_code check_categories(struct machine_context *context, stru
     return CONCLAVE_OK;
 }
 
+static enum conclave_code add_categories(struct machine_context *context, struct slice id,
+                                         const struct track *track)
+{
+    struct key key;
+    enum conclave_code code = CONCLAVE_OK;
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < track->category_count; i++) {
+        category_key(&key, track->categories[i]);
+        buffer_clear(&context->record);
+        encode_bytes(&context->record, id.data, id.size);
+        code = store_put(context->transaction, &key, &context->record);
+    }
+    return code;
+}
+
 /* Updates the index of categories: removes those of the track's previous version, and adds those of
  * the new one. */
 static enum conclave_code write_categories(struct machine_context *context, struct slice id,
@@ -83,13 +110,7 @@ static enum conclave_code write_categories(struct machine_context *context, stru
         category_key(&key, before->categories[i]);
         code = store_remove(context->transaction, &key);
     }
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < track->category_count; i++) {
-        category_key(&key, track->categories[i]);
-        buffer_clear(&context->record);
-        encode_bytes(&context->record, id.data, id.size);
-        code = store_put(context->transaction, &key, &context->record);
-    }
-    return code;
+    return code == CONCLAVE_OK ? add_categories(context, id, track) : code;
 }
 
 /* Writes a version of a track that has passed all checks, and sends the event. */
@@ -102,7 +123,8 @@ static enum conclave_code write_version(struct machine_context *context, struct 
     if (code != CONCLAVE_OK) {
         return code;
     }
-    struct buffer *record = record_begin(context, TRACK_VERSION);
+    struct buffer *record = record_begin(
+        context, version->track.of_constitution ? TRACK_VERSION_CONSTITUTION : TRACK_VERSION);
     encode_slice(record, version->author);
     encode_u64(record, version->index);
     encode_u64(record, version->time_ms);
@@ -150,6 +172,9 @@ enum conclave_code track_apply_put(struct machine_context *context, const struct
 {
     struct track_put_body body = {0};
     struct track_version version = {.author = command->envelope->author};
+    if (has_constitution(context)) {
+        return refuse(context, REFUSAL_FILE_HAS_RULES, .kind = command->envelope->kind);
+    }
     enum conclave_code code = body_decode(context, command, &body);
     if (code == CONCLAVE_OK && slice_is_text(body.id, TRACK_DIRECT)) {
         return refuse(context, REFUSAL_TRACK_DIRECT);
@@ -166,6 +191,62 @@ enum conclave_code track_apply_put(struct machine_context *context, const struct
         codec_write_u64(&context->result, version.version);
     }
     return code;
+}
+
+enum conclave_code tracks_begin_file(struct machine_context *context)
+{
+    struct key categories;
+    key_begin(&categories, KEY_TRACK_CATEGORY);
+    enum conclave_code code = in_file_begin(context->transaction, KEY_TRACK_ID);
+    return code == CONCLAVE_OK ? store_remove_prefix(context->transaction, &categories) : code;
+}
+
+/* Stores the track as its next version, unless it is equal to the newest one. */
+static enum conclave_code write_if_changed(struct machine_context *context, struct slice id,
+                                           struct slice author, const struct track *track)
+{
+    struct track_version version = {0};
+    struct slice value;
+    enum conclave_code code = store_get_version(context->transaction, KEY_TRACK_ID, KEY_TRACK, id,
+                                                &version.version, &value);
+    if (code == CONCLAVE_OK) {
+        struct decoder decoder = decoder_of(value);
+        (void)decode_origin(&decoder, &version);
+        buffer_clear(&context->record);
+        track_encode(&context->record, track);
+        if (decoder.failed || context->record.status != CONCLAVE_OK) {
+            return decoder.failed ? CONCLAVE_CORRUPT : store_buffer_failure(&context->record);
+        }
+        struct slice stored = slice_of(value.data + decoder.offset, value.size - decoder.offset);
+        if (slice_equal(stored, buffer_slice(&context->record))) {
+            return CONCLAVE_OK;
+        }
+    } else if (code != CONCLAVE_NOT_FOUND) {
+        return code;
+    }
+    if (version.version == UINT32_MAX) {
+        return refuse(context, REFUSAL_TRACK_VERSIONS_FULL, .track = id);
+    }
+    version.version++;
+    version.author = author;
+    version.index = context->index;
+    version.time_ms = context->head.time_ms;
+    version.track = *track;
+    return write_version(context, id, &version);
+}
+
+enum conclave_code track_adopt(struct machine_context *context, struct slice id,
+                               struct slice author, const struct track *track)
+{
+    ASSERT(track->of_constitution);
+    enum conclave_code code = check_categories(context, id, track);
+    if (code == CONCLAVE_OK) {
+        code = add_categories(context, id, track);
+    }
+    if (code == CONCLAVE_OK) {
+        code = in_file_add(context->transaction, KEY_TRACK_ID, id);
+    }
+    return code == CONCLAVE_OK ? write_if_changed(context, id, author, track) : code;
 }
 
 enum conclave_code track_begin_presets(struct machine_context *context, struct slice author)

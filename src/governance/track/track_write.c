@@ -1,12 +1,32 @@
 /* Writes tracks, as maps for clients and as records of the state. */
+#include "governance/group/group.h"
 #include "governance/state/query.h"
 #include "governance/track/track.h"
 
 /* --- Maps --- */
 
-static void write_review(struct buffer *buffer, const struct track_step *step)
+static void pair_labels(struct buffer *buffer, const char *key, const struct labels *labels)
+{
+    codec_write_text(buffer, key);
+    labels_write(buffer, labels);
+}
+
+/* Returns the groups that a review in a constitution names. */
+static struct labels reviewers(const struct track_step *step)
+{
+    const struct labels members = {.count = 1, .items = {slice_of_text(GROUP_MEMBERS)}};
+    return step->classes.count > 0 ? step->classes : members;
+}
+
+static void write_review(struct buffer *buffer, const struct track *track,
+                         const struct track_step *step)
 {
     pair_string(buffer, "by", step->by);
+    if (track->of_constitution) {
+        const struct labels groups = reviewers(step);
+        pair_labels(buffer, "groups", &groups);
+        pair_bool(buffer, "sponsors", step->sponsors);
+    }
     pair_u64(buffer, "approvals", step->approvals);
     pair_u64(buffer, "objections", step->objections);
     pair_u64(buffer, "within", step->within_ms);
@@ -25,8 +45,7 @@ static void write_vote(struct buffer *buffer, const struct track_step *step)
     }
     pair_u64(buffer, "open_for", step->within_ms);
     if (step->classes.count > 0) {
-        codec_write_text(buffer, "classes");
-        labels_write(buffer, &step->classes);
+        pair_labels(buffer, "classes", &step->classes);
     }
     if (step->delegation_steps > 0) {
         codec_write_text(buffer, "delegation");
@@ -36,18 +55,25 @@ static void write_vote(struct buffer *buffer, const struct track_step *step)
     }
 }
 
-static void write_step(struct buffer *buffer, const struct track_step *step)
+static void write_step(struct buffer *buffer, const struct track *track,
+                       const struct track_step *step)
 {
-    static const uint32_t pairs[] = {
-        [STEP_REVIEW] = 8, [STEP_DISCUSSION] = 5, [STEP_VOTE] = 5, [STEP_WORK] = 4};
+    static const uint32_t pairs[] = {[STEP_REVIEW] = 8,
+                                     [STEP_DISCUSSION] = 5,
+                                     [STEP_VOTE] = 5,
+                                     [STEP_WORK] = 4,
+                                     [STEP_ENACT] = 3};
     uint32_t optional = (step->classes.count > 0 ? 1u : 0u) + (step->report_ms > 0 ? 1u : 0u) +
                         (step->delegation_steps > 0 ? 1u : 0u);
+    if (step->kind == STEP_REVIEW) {
+        optional = track->of_constitution ? 2 : 0;
+    }
     codec_write_map(buffer, pairs[step->kind] + optional);
     pair_string(buffer, "name", step->name);
     pair_text(buffer, "kind", step_kind_name(step->kind));
     switch (step->kind) {
     case STEP_REVIEW:
-        write_review(buffer, step);
+        write_review(buffer, track, step);
         break;
     case STEP_DISCUSSION:
         pair_u64(buffer, "at_least", step->at_least_ms);
@@ -65,13 +91,33 @@ static void write_step(struct buffer *buffer, const struct track_step *step)
         pair_text(buffer, "late", step_late_name(step->late));
         break;
     case STEP_ENACT:
+        pair_u64(buffer, "after", step->at_least_ms);
         break;
     }
 }
 
+#define CONSTITUTION_PAIRS 8u
+
+static void write_constitution_pairs(struct buffer *buffer, const struct track *track)
+{
+    pair_labels(buffer, "from", &track->from);
+    pair_labels(buffer, "managers", &track->managers);
+    pair_labels(buffer, "may", &track->may);
+    pair_labels(buffer, "repeal", &track->repeal);
+    codec_write_text(buffer, "effects");
+    if (track->effects.size > 0) {
+        codec_write_raw(buffer, track->effects);
+    } else {
+        codec_write_array(buffer, 0);
+    }
+    pair_bool(buffer, "recuse", track->recuse);
+    pair_bool(buffer, "amends", track->amends);
+    pair_u64(buffer, "max_open", track->max_open);
+}
+
 void track_write(struct buffer *buffer, const struct track *track)
 {
-    codec_write_map(buffer, 5);
+    codec_write_map(buffer, 5 + (track->of_constitution ? CONSTITUTION_PAIRS : 0));
     pair_string(buffer, "title", track->title);
     pair_string(buffer, "for", track->purpose);
     pair_bool(buffer, "admits", track->admits);
@@ -83,19 +129,42 @@ void track_write(struct buffer *buffer, const struct track *track)
     codec_write_text(buffer, "steps");
     codec_write_array(buffer, track->step_count);
     for (uint32_t i = 0; i < track->step_count; i++) {
-        write_step(buffer, &track->steps[i]);
+        write_step(buffer, track, &track->steps[i]);
+    }
+    if (track->of_constitution) {
+        write_constitution_pairs(buffer, track);
     }
 }
 
 /* --- Records. The fields that a kind of step does not have are stored as zeros. --- */
 
-static void encode_step(struct buffer *buffer, const struct track_step *step)
+/* Encodes the names, joined with ",", as one slice. */
+static void encode_joined(struct buffer *buffer, const struct labels *names)
+{
+    size_t size = names->count - 1;
+    for (uint32_t i = 0; i < names->count; i++) {
+        size += names->items[i].size;
+    }
+    encode_u16(buffer, (uint16_t)size);
+    for (uint32_t i = 0; i < names->count; i++) {
+        encode_bytes(buffer, ",", i > 0 ? 1 : 0);
+        encode_bytes(buffer, names->items[i].data, names->items[i].size);
+    }
+}
+
+static void encode_step(struct buffer *buffer, const struct track *track,
+                        const struct track_step *step)
 {
     encode_slice(buffer, step->name);
     encode_u8(buffer, (uint8_t)step->kind);
     encode_u64(buffer, step->within_ms);
     encode_u8(buffer, (uint8_t)step->late);
-    encode_slice(buffer, step->by);
+    if (track->of_constitution && step->kind == STEP_REVIEW) {
+        const struct labels groups = reviewers(step);
+        encode_joined(buffer, &groups);
+    } else {
+        encode_slice(buffer, step->by);
+    }
     encode_u32(buffer, step->approvals);
     encode_u32(buffer, step->objections);
     encode_u8(buffer, step->keep_reviews ? 1 : 0);
@@ -126,8 +195,8 @@ static void decode_step(struct decoder *decoder, struct track_step *step)
     step->report_ms = decode_u64(decoder);
     step->policy = decode_slice(decoder);
     step->policy_count = decode_u8(decoder);
-    if (step->kind < STEP_REVIEW || step->kind > STEP_WORK || step->late < LATE_REMIND ||
-        step->late > LATE_NEXT || step->policy_count > LIMIT_STEP_POLICIES) {
+    if (step->kind < STEP_REVIEW || step->kind > STEP_ENACT || step->late < LATE_REMIND ||
+        step->late > LATE_REJECT || step->policy_count > LIMIT_STEP_POLICIES) {
         step->policy_count = 0;
         decoder->failed = true;
     }
@@ -138,6 +207,39 @@ static void decode_step(struct decoder *decoder, struct track_step *step)
     labels_decode(decoder, &step->classes);
     step->delegation_steps = decode_u8(decoder);
     step->delegation_quorum = decode_u8(decoder) != 0;
+}
+
+/* The record of a constitution's track goes on after its steps. */
+static void encode_constitution_part(struct buffer *buffer, const struct track *track)
+{
+    labels_encode(buffer, &track->from);
+    labels_encode(buffer, &track->managers);
+    labels_encode(buffer, &track->may);
+    labels_encode(buffer, &track->repeal);
+    encode_slice(buffer, track->effects);
+    encode_u8(buffer, track->recuse ? 1 : 0);
+    encode_u8(buffer, track->amends ? 1 : 0);
+    encode_u8(buffer, track->elects ? 1 : 0);
+    encode_u32(buffer, track->max_open);
+    for (uint32_t i = 0; i < track->step_count; i++) {
+        encode_u8(buffer, track->steps[i].sponsors ? 1 : 0);
+    }
+}
+
+static void decode_constitution_part(struct decoder *decoder, struct track *track)
+{
+    labels_decode(decoder, &track->from);
+    labels_decode(decoder, &track->managers);
+    labels_decode(decoder, &track->may);
+    labels_decode(decoder, &track->repeal);
+    track->effects = decode_slice(decoder);
+    track->recuse = decode_u8(decoder) != 0;
+    track->amends = decode_u8(decoder) != 0;
+    track->elects = decode_u8(decoder) != 0;
+    track->max_open = decode_u32(decoder);
+    for (uint32_t i = 0; i < track->step_count; i++) {
+        track->steps[i].sponsors = decode_u8(decoder) != 0;
+    }
 }
 
 void track_encode(struct buffer *buffer, const struct track *track)
@@ -152,13 +254,16 @@ void track_encode(struct buffer *buffer, const struct track *track)
     }
     encode_u8(buffer, (uint8_t)track->step_count);
     for (uint32_t i = 0; i < track->step_count; i++) {
-        encode_step(buffer, &track->steps[i]);
+        encode_step(buffer, track, &track->steps[i]);
+    }
+    if (track->of_constitution) {
+        encode_constitution_part(buffer, track);
     }
 }
 
-void track_decode(struct decoder *decoder, struct track *track)
+void track_decode(struct decoder *decoder, bool of_constitution, struct track *track)
 {
-    *track = (struct track){0};
+    *track = (struct track){.of_constitution = of_constitution};
     track->title = decode_slice(decoder);
     track->purpose = decode_slice(decoder);
     track->admits = decode_u8(decoder) != 0;
@@ -177,5 +282,8 @@ void track_decode(struct decoder *decoder, struct track *track)
     }
     for (; track->step_count < step_count; track->step_count++) {
         decode_step(decoder, &track->steps[track->step_count]);
+    }
+    if (of_constitution) {
+        decode_constitution_part(decoder, track);
     }
 }

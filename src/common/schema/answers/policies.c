@@ -3,7 +3,8 @@
 
 /* clang-format off */
 #define FRACTION ITEM("numerator", NUMBER), ITEM("denominator", NUMBER)
-#define LATE     DEFAULTED("late", WORD("remind, escalate, return or next"), "Default `remind`")
+#define LATE     DEFAULTED("late", WORD("remind, escalate, return, next or reject"), \
+                           "Default `remind`; `reject` only in a constitution")
 
 const struct shape shapes_of_policies[] = {
     BODY("policy.put", F("policy", NAMED("policy_map"), "")),
@@ -78,12 +79,23 @@ const struct shape shapes_of_policies[] = {
         DEFAULTED("admits", FLAG, ""),
         DEFAULTED("categories", LIST(TEXT), ""),
         F("steps", LIST(ONE_OF(OR(NAMED("review_step")), OR(NAMED("discussion_step")),
-                               OR(NAMED("vote_step")), OR(NAMED("work_step")))),
-          "1 to 12; only `direct` has none")),
+                               OR(NAMED("vote_step")), OR(NAMED("work_step")),
+                               OR(NAMED("enact_step")))),
+          "1 to 12; only `direct` has none"),
+        MAY("from", LIST(TEXT), "This and the following: only the track of a constitution"),
+        MAY("managers", LIST(TEXT), ""),
+        MAY("may", LIST(TEXT), "Powers and commands"),
+        MAY("repeal", LIST(ID), ""),
+        MAY("effects", LIST(NAMED("effect")), "The fixed effects, with `$author` and `$member`"),
+        MAY("recuse", FLAG, ""),
+        MAY("amends", FLAG, "It is the amending track"),
+        MAY("max_open", NUMBER, "")),
     SHAPE("review_step", "",
         F("name", ID, ""),
         F("kind", WORD("review"), ""),
-        F("by", TEXT, "A class or role"),
+        F("by", TEXT, "A class or role, or the `groups` joined with commas"),
+        MAY("groups", LIST(TEXT), "Only the track of a constitution"),
+        MAY("sponsors", FLAG, "Likewise: objections are ignored"),
         F("approvals", NUMBER, "1 to 1000"),
         DEFAULTED("objections", NUMBER, "0 (default) to 1000"),
         F("within", NUMBER, ""),
@@ -109,6 +121,10 @@ const struct shape shapes_of_policies[] = {
         F("within", NUMBER, ""),
         MAY("report_every", NUMBER, "At least 1000"),
         LATE),
+    SHAPE("enact_step", "Only in the track of a constitution.",
+        F("name", ID, ""),
+        F("kind", WORD("enact"), ""),
+        DEFAULTED("after", NUMBER, "Default 0")),
 
     END_OF_SHAPES
 };

@@ -1,0 +1,337 @@
+/* See adopt.h. */
+#include "governance/constitution/adopt.h"
+
+#include <sodium.h>
+
+#include "common/base/state_version.h"
+#include "common/codec/object.h"
+#include "common/schema/constitution.h"
+#include "governance/cluster/cluster.h"
+#include "governance/constitution/amendable.h"
+#include "governance/constitution/file_track.h"
+#include "governance/group/group.h"
+#include "governance/group/power.h"
+#include "governance/meeting/meeting_adopt.h"
+#include "governance/notice/notice.h"
+#include "governance/policy/policy_store.h"
+#include "governance/policy/possible.h"
+#include "governance/state/body.h"
+#include "governance/state/events.h"
+#include "governance/state/trial.h"
+#include "governance/track/manager.h"
+#include "governance/track/track_store.h"
+
+/* --- Policies --- */
+
+/* Refuses a policy whose experts are no group of the file, or can never be enough. */
+static enum conclave_code check_experts(struct machine_context *context, struct file *file,
+                                        const struct policy *policy)
+{
+    const size_t prefix_size = sizeof LABEL_EXPERT_PREFIX - 1;
+    uint8_t name[sizeof LABEL_EXPERT_PREFIX + LIMIT_LABEL_BYTES];
+    ASSERT(policy->expert_domain.size <= LIMIT_LABEL_BYTES);
+    memcpy(name, LABEL_EXPERT_PREFIX, prefix_size);
+    memcpy(name + prefix_size, policy->expert_domain.data, policy->expert_domain.size);
+    const struct labels experts = {
+        .count = 1, .items = {slice_of(name, prefix_size + policy->expert_domain.size)}};
+    place_text(&file->place, 2, "experts");
+    if (file_find(file->groups, experts.items[0]) == NULL) {
+        return refuse(context, REFUSAL_FILE_GROUP_UNKNOWN, .group = experts.items[0]);
+    }
+    uint64_t seats = file_seats(file, &experts);
+    return policy->rule.expert_approvals > seats
+               ? refuse(context, REFUSAL_FILE_EXPERT_SEATS, .group = experts.items[0],
+                        .got = policy->rule.expert_approvals, .limit = seats)
+               : CONCLAVE_OK;
+}
+
+static enum conclave_code adopt_policy(struct machine_context *context, struct adoption *adoption,
+                                       uint32_t index)
+{
+    struct file *file = &adoption->file;
+    const msgpack_object *map = &file->policies->via.map.ptr[index].val;
+    struct slice id = file_name(file->policies, index);
+    struct policy policy;
+    place_entry(&file->place, "policies", id);
+    enum conclave_code code = check_id(context, "policies", id);
+    if (code == CONCLAVE_OK) {
+        code = map->type == MSGPACK_OBJECT_MAP
+                   ? policy_parse(context, map, &policy)
+                   : refuse(context, REFUSAL_FIELD_NOT_MAP, .field = id);
+    }
+    if (code == CONCLAVE_OK) {
+        code = possible_policy(context, id, &policy);
+    }
+    if (code == CONCLAVE_OK && policy.rule.has_veto &&
+        file_find(file->groups, policy.veto_class) == NULL) {
+        place_text(&file->place, 2, "veto");
+        return refuse(context, REFUSAL_FILE_GROUP_UNKNOWN, .group = policy.veto_class);
+    }
+    if (code == CONCLAVE_OK && policy.rule.has_experts) {
+        code = check_experts(context, file, &policy);
+    }
+    return code == CONCLAVE_OK ? policy_adopt(context, id, adoption->author, &policy) : code;
+}
+
+static enum conclave_code adopt_policies(struct machine_context *context, struct adoption *adoption)
+{
+    enum conclave_code code = policies_begin_file(context);
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < file_count(adoption->file.policies); i++) {
+        code = adopt_policy(context, adoption, i);
+    }
+    return code;
+}
+
+/* --- Tracks --- */
+
+/* Returns whether a track of the file names this one in `repeal`. */
+static bool repeals_others(const struct file *file, struct slice id)
+{
+    for (uint32_t i = 0; i < file_count(file->tracks); i++) {
+        const msgpack_object *names =
+            file_find(&file->tracks->via.map.ptr[i].val, slice_of_text("repeal"));
+        bool is_list = names != NULL && names->type == MSGPACK_OBJECT_ARRAY;
+        for (uint32_t j = 0; is_list && j < names->via.array.size; j++) {
+            struct slice name;
+            if (codec_get_string(&names->via.array.ptr[j], &name) == CONCLAVE_OK &&
+                slice_equal(name, id)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+static enum conclave_code adopt_track(struct machine_context *context, struct adoption *adoption,
+                                      uint32_t index, struct buffer *effects)
+{
+    struct file *file = &adoption->file;
+    struct slice *amending = &adoption->constitution.amending_track;
+    struct slice id = file_name(file->tracks, index);
+    struct track track;
+    enum conclave_code code = file_track_read(context, file, index, effects, &track);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    place_entry(&file->place, "tracks", id);
+    if (track.category_count == 0 && track.effects.size == 0 && track.may.count == 0 &&
+        !repeals_others(file, id)) {
+        return refuse(context, REFUSAL_FILE_TRACK_UNUSED, .track = id);
+    }
+    if (track.amends && amending->size > 0) {
+        place_text(&file->place, 2, "may");
+        return refuse(context, REFUSAL_AMENDING_TWICE, .other = *amending, .track = id);
+    }
+    if (track.amends) {
+        *amending = id;
+        code = amendable_check(context, file, id, &track);
+    }
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    place_entry(&file->place, "tracks", id);
+    place_text(&file->place, 2, "categories");
+    return track_adopt(context, id, adoption->author, &track);
+}
+
+static enum conclave_code check_default_category(struct machine_context *context, struct file *file)
+{
+    struct slice track;
+    if (file->default_category.data == NULL) {
+        return CONCLAVE_OK;
+    }
+    place_text(&file->place, 0, "default_category");
+    enum conclave_code code =
+        track_of_category(context->transaction, file->default_category, &track);
+    return code == CONCLAVE_NOT_FOUND
+               ? refuse(context, REFUSAL_FILE_DEFAULT_CATEGORY, .value = file->default_category)
+               : code;
+}
+
+static enum conclave_code adopt_tracks(struct machine_context *context, struct adoption *adoption)
+{
+    struct file *file = &adoption->file;
+    struct buffer effects;
+    /* A record holds the effects as one slice. They fit, because the rest of the file is larger
+     * than the effect that `admits` adds. */
+    buffer_init(&effects, UINT16_MAX);
+    enum conclave_code code = tracks_begin_file(context);
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < file_count(file->tracks); i++) {
+        code = adopt_track(context, adoption, i, &effects);
+    }
+    buffer_close(&effects);
+    if (code == CONCLAVE_OK && adoption->constitution.amending_track.size == 0) {
+        place_text(&file->place, 0, "tracks");
+        return refuse(context, REFUSAL_AMENDING_MISSING);
+    }
+    return code == CONCLAVE_OK ? check_default_category(context, file) : code;
+}
+
+/* --- The whole file --- */
+
+static enum conclave_code adopt_reads(struct machine_context *context, struct file *file)
+{
+    enum cluster_reads reads;
+    struct cluster_record cluster;
+    if (file->reads.data == NULL) {
+        return CONCLAVE_OK;
+    }
+    place_text(&file->place, 0, "reads");
+    enum conclave_code code = cluster_parse_reads(context, file->reads, &reads);
+    if (code == CONCLAVE_OK) {
+        code = cluster_load(context->transaction, &cluster);
+    }
+    if (code != CONCLAVE_OK || cluster.reads == reads) {
+        return code;
+    }
+    code = cluster_set_reads(context, reads);
+    return code == CONCLAVE_OK ? cluster_report_settings(context) : code;
+}
+
+static enum conclave_code adopt_sections(struct machine_context *context, struct adoption *adoption)
+{
+    struct file *file = &adoption->file;
+    struct slice refused = {0};
+    enum conclave_code code = groups_adopt(context, file->groups, &refused);
+    if (code != CONCLAVE_OK) {
+        place_entry(&file->place, "groups", refused);
+        return code;
+    }
+    code = powers_adopt(context, file->powers, &refused);
+    if (code != CONCLAVE_OK) {
+        place_entry(&file->place, "powers", refused);
+        return code;
+    }
+    code = adopt_policies(context, adoption);
+    if (code == CONCLAVE_OK) {
+        code = adopt_tracks(context, adoption);
+    }
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    code = meetings_adopt(context, adoption->author, file->meetings, &refused);
+    if (code != CONCLAVE_OK) {
+        place_entry(&file->place, "meetings", refused);
+        return code;
+    }
+    return adopt_reads(context, file);
+}
+
+/* Stores the new version, and tells watchers, members and the undecided proposals. */
+static enum conclave_code publish(struct machine_context *context, struct adoption *adoption,
+                                  struct slice packed)
+{
+    struct constitution *constitution = &adoption->constitution;
+    const struct enactment *enactment = adoption->enactment;
+    const struct slice none = slice_of_text("");
+    constitution->title = adoption->file.title;
+    constitution->default_category = adoption->file.default_category;
+    constitution->second_call_ms = adoption->file.second_call_ms;
+    constitution->by = enactment == NULL ? adoption->author : none;
+    constitution->proposal = enactment != NULL ? enactment->proposal : none;
+    constitution->decision = enactment != NULL ? enactment->decision : none;
+    constitution->index = context->index;
+    constitution->time_ms = context->head.time_ms;
+    const struct constitution_adopted_event event = {
+        .version = constitution->version,
+        .sha256 = slice_of(constitution->sha256, sizeof constitution->sha256),
+        .by = constitution->by,
+        .proposal = constitution->proposal};
+    const struct notice notice = {
+        .kind = NOTICE_CONSTITUTION,
+        .by = constitution->by,
+        .power = enactment == NULL && constitution->version > 1 ? slice_of_text("rules") : none,
+        .proposal = constitution->proposal,
+        .version = constitution->version,
+        .reason = adoption->reason};
+    enum conclave_code code = constitution_save(context, constitution, packed, adoption->source);
+    if (code == CONCLAVE_OK) {
+        code = event_emit(context, "constitution.adopted", &event);
+    }
+    if (code == CONCLAVE_OK) {
+        code = notice_add(context, &notice);
+    }
+    return code == CONCLAVE_OK ? workflow_constitution_changed(context) : code;
+}
+
+static enum conclave_code adopt_packed(struct machine_context *context, struct adoption *adoption,
+                                       struct slice packed)
+{
+    crypto_hash_sha256(adoption->constitution.sha256, packed.data, packed.size);
+    if (packed.size > LIMIT_CONSTITUTION_BYTES) {
+        return refuse(context, REFUSAL_FILE_LARGE, .got = packed.size,
+                      .limit = LIMIT_CONSTITUTION_BYTES);
+    }
+    if (context->head.state_version < STATE_VERSION_5) {
+        return refuse(context, REFUSAL_FILE_NEEDS_UPGRADE, .current = context->head.state_version);
+    }
+    enum conclave_code code = body_check_numbers(context, adoption->map);
+    if (code == CONCLAVE_OK) {
+        code = file_read(context, adoption->map, &adoption->file);
+    }
+    if (code == CONCLAVE_OK) {
+        adoption->constitution.version = ++context->head.constitution;
+        code = adopt_sections(context, adoption);
+    }
+    code = file_explain(context, &adoption->file, code);
+    return code == CONCLAVE_OK ? publish(context, adoption, packed) : code;
+}
+
+enum conclave_code constitution_adopt(struct machine_context *context, void *argument)
+{
+    struct adoption *adoption = argument;
+    struct buffer packed;
+    adoption->constitution = (struct constitution){0};
+    adoption->file = (struct file){.map = adoption->map};
+    buffer_init(&packed, KV_VALUE_BYTES);
+    codec_write_object(&packed, adoption->map);
+    enum conclave_code code = packed.status == CONCLAVE_OK
+                                  ? adopt_packed(context, adoption, buffer_slice(&packed))
+                                  : store_buffer_failure(&packed);
+    buffer_close(&packed);
+    return code;
+}
+
+/* Refuses a command that was written against another file than the one in force. */
+static enum conclave_code check_replaces(struct machine_context *context, struct slice replaces)
+{
+    struct constitution present;
+    if (!has_constitution(context)) {
+        return replaces.size == 0 ? CONCLAVE_OK : refuse(context, REFUSAL_FILE_REPLACES_NOTHING);
+    }
+    enum conclave_code code = constitution_load(context->transaction, 0, &present);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+    }
+    return slice_equal(replaces, slice_of(present.sha256, sizeof present.sha256))
+               ? CONCLAVE_OK
+               : refuse(context, REFUSAL_FILE_REPLACES_OTHER, .current = present.version);
+}
+
+enum conclave_code constitution_apply(struct machine_context *context,
+                                      const struct command *command)
+{
+    struct constitution_apply_body body = {0};
+    enum conclave_code code = power_require(context, command, POWER_RULES, slice_of_text(""));
+    if (code == CONCLAVE_OK) {
+        code = body_decode(context, command, &body);
+    }
+    if (code == CONCLAVE_OK) {
+        code = check_replaces(context, body.replaces);
+    }
+    struct adoption adoption = {.map = body.file,
+                                .source = body.source,
+                                .reason = body.reason,
+                                .author = command->envelope->author,
+                                .enactment = command->enactment};
+    if (code == CONCLAVE_OK) {
+        code = trial_all_or_none(context, constitution_adopt, &adoption);
+    }
+    if (code == CONCLAVE_OK) {
+        const struct constitution *adopted = &adoption.constitution;
+        codec_write_map(&context->result, 2);
+        pair_u64(&context->result, "version", adopted->version);
+        pair_bytes(&context->result, "sha256", slice_of(adopted->sha256, sizeof adopted->sha256));
+    }
+    return code;
+}

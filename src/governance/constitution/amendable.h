@@ -1,0 +1,13 @@
+/* The rules that keep a constitution amendable: nobody can block an amendment alone by office, and
+ * nobody can choose those who amend, except those who could replace the file anyway. */
+#ifndef GOVERNANCE_AMENDABLE_H
+#define GOVERNANCE_AMENDABLE_H
+
+#include "governance/constitution/file.h"
+
+/* Refuses an amending track, or powers over it, that break these rules. The file's powers and
+ * policies must be in force. Writes nothing. */
+enum conclave_code amendable_check(struct machine_context *context, struct file *file,
+                                   struct slice id, const struct track *track) MUST_USE;
+
+#endif

@@ -1,0 +1,260 @@
+/* See file.h. */
+#include "governance/constitution/file.h"
+
+#define COUNT_OF(array_) (sizeof(array_) / sizeof((array_)[0]))
+
+#define DEFAULT_SECOND_CALL_MS (90ull * 24u * 3600u * 1000u)
+
+/* Each group can have three powers of its own. */
+#define POWERS_MAX (4u * LIMIT_CONSTITUTION_ITEMS)
+
+/* --- Places --- */
+
+void place_key(struct place *place, uint32_t depth, struct slice key)
+{
+    ASSERT(depth <= place->depth && depth < PLACE_DEPTH_MAX);
+    place->parts[depth].key = key.data != NULL ? key : slice_of_text("");
+    place->depth = depth + 1;
+}
+
+void place_text(struct place *place, uint32_t depth, const char *key)
+{
+    place_key(place, depth, slice_of_text(key));
+}
+
+void place_index(struct place *place, uint32_t depth, uint32_t index)
+{
+    ASSERT(depth <= place->depth && depth < PLACE_DEPTH_MAX);
+    place->parts[depth].key = (struct slice){0};
+    place->parts[depth].index = index;
+    place->depth = depth + 1;
+}
+
+void place_entry(struct place *place, const char *section, struct slice name)
+{
+    place_text(place, 0, section);
+    if (name.size > 0) {
+        place_key(place, 1, name);
+    }
+}
+
+/* --- The outline --- */
+
+uint32_t file_count(const msgpack_object *section)
+{
+    return section != NULL && section->type == MSGPACK_OBJECT_MAP ? section->via.map.size : 0;
+}
+
+struct slice file_name(const msgpack_object *section, uint32_t index)
+{
+    ASSERT(index < file_count(section));
+    const msgpack_object *key = &section->via.map.ptr[index].key;
+    return key->type == MSGPACK_OBJECT_STR ? slice_of(key->via.str.ptr, key->via.str.size)
+                                           : slice_of_text("");
+}
+
+/* Returns the position of the first pair with this key, or the number of pairs. */
+static uint32_t find_key(const msgpack_object *map, struct slice key)
+{
+    uint32_t i = 0;
+    while (i < file_count(map) && !slice_equal(file_name(map, i), key)) {
+        i++;
+    }
+    return i;
+}
+
+const msgpack_object *file_find(const msgpack_object *map, struct slice key)
+{
+    uint32_t i = find_key(map, key);
+    return i < file_count(map) ? &map->via.map.ptr[i].val : NULL;
+}
+
+uint64_t file_seats(const struct file *file, const struct labels *groups)
+{
+    uint64_t total = 0;
+    for (uint32_t i = 0; i < groups->count; i++) {
+        const msgpack_object *group = file_find(file->groups, groups->items[i]);
+        const msgpack_object *value = file_find(group, slice_of_text("seats"));
+        uint64_t seats;
+        if (value == NULL || codec_get_u64(value, &seats) != CONCLAVE_OK || seats > LIMIT_SEATS) {
+            return UINT64_MAX;
+        }
+        total += seats;
+    }
+    return groups->count > 0 ? total : UINT64_MAX;
+}
+
+/* Refuses a section with too many entries, or whose keys are not distinct texts. */
+static enum conclave_code check_section(struct machine_context *context, struct file *file,
+                                        const char *name, const msgpack_object *section,
+                                        uint32_t count_max)
+{
+    place_text(&file->place, 0, name);
+    if (file_count(section) > count_max) {
+        return refuse(context, REFUSAL_FILE_SECTION_LARGE, .kind = slice_of_text(name),
+                      .got = file_count(section), .limit = count_max);
+    }
+    for (uint32_t i = 0; i < file_count(section); i++) {
+        struct slice key;
+        if (codec_get_string(&section->via.map.ptr[i].key, &key) != CONCLAVE_OK) {
+            return refuse(context, REFUSAL_FIELD_NAME_FORM);
+        }
+        if (find_key(section, key) < i) {
+            place_key(&file->place, 1, key);
+            return refuse(context, REFUSAL_FILE_NAME_TWICE, .kind = slice_of_text(name),
+                          .value = key);
+        }
+    }
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code check_sections(struct machine_context *context, struct file *file)
+{
+    const struct {
+        const char *name;
+        const msgpack_object *map;
+        uint32_t count_max;
+    } sections[] = {
+        {"groups", file->groups, LIMIT_CONSTITUTION_ITEMS},
+        {"powers", file->powers, POWERS_MAX},
+        {"policies", file->policies, LIMIT_CONSTITUTION_ITEMS},
+        {"tracks", file->tracks, LIMIT_CONSTITUTION_ITEMS},
+        {"meetings", file->meetings, LIMIT_CONSTITUTION_ITEMS},
+    };
+    enum conclave_code code = CONCLAVE_OK;
+    for (size_t i = 0; code == CONCLAVE_OK && i < COUNT_OF(sections); i++) {
+        code =
+            check_section(context, file, sections[i].name, sections[i].map, sections[i].count_max);
+    }
+    return code;
+}
+
+#define FIELD(name_, type_, required_, member_)                                   \
+    {                                                                             \
+        (name_), CODEC_##type_, (required_), offsetof(struct file, member_), 0, 0 \
+    }
+
+enum conclave_code file_read(struct machine_context *context, const msgpack_object *map,
+                             struct file *file)
+{
+    static const struct codec_field fields[] = {
+        FIELD("title", STRING, true, title),
+        FIELD("text", STRING, false, text),
+        FIELD("reads", STRING, false, reads),
+        FIELD("default_category", STRING, false, default_category),
+        FIELD("second_call", U64, false, second_call_ms),
+        FIELD("groups", MAP, false, groups),
+        FIELD("powers", MAP, false, powers),
+        FIELD("policies", MAP, false, policies),
+        FIELD("tracks", MAP, false, tracks),
+        FIELD("meetings", MAP, false, meetings),
+    };
+    *file = (struct file){.map = map, .second_call_ms = DEFAULT_SECOND_CALL_MS};
+    enum conclave_code code =
+        codec_decode_map(map, fields, COUNT_OF(fields), true, file, &context->error);
+    if (code == CONCLAVE_OK) {
+        code = check_text(context, "title", file->title, 1, LIMIT_TITLE_BYTES);
+    }
+    if (code == CONCLAVE_OK && (file->second_call_ms < LIMIT_SECOND_CALL_LEAST_MS ||
+                                file->second_call_ms > LIMIT_SECOND_CALL_MOST_MS)) {
+        place_text(&file->place, 0, "second_call");
+        return refuse(context, REFUSAL_FILE_SECOND_CALL, .got_ms = file->second_call_ms);
+    }
+    return code == CONCLAVE_OK ? check_sections(context, file) : code;
+}
+
+/* --- Refusals --- */
+
+/* Returns the value at the place, or NULL. */
+static const msgpack_object *value_at_place(const struct file *file)
+{
+    const msgpack_object *value = file->map;
+    for (uint32_t i = 0; value != NULL && i < file->place.depth; i++) {
+        uint32_t index = file->place.parts[i].index;
+        if (file->place.parts[i].key.data != NULL) {
+            value = file_find(value, file->place.parts[i].key);
+        } else {
+            bool has = value->type == MSGPACK_OBJECT_ARRAY && index < value->via.array.size;
+            value = has ? &value->via.array.ptr[index] : NULL;
+        }
+    }
+    return value;
+}
+
+/* Returns the last key of a field as refusals name it, such as "step 2: within" or
+ * "policy.veto.class". */
+static struct slice last_key(struct slice field)
+{
+    size_t start = field.size;
+    while (start > 0 && field.data[start - 1] != ' ' && field.data[start - 1] != '.') {
+        start--;
+    }
+    return start < field.size ? slice_of(field.data + start, field.size - start) : field;
+}
+
+/* Moves the place to `key` in the map at the place, or else in a map within that one. The place
+ * then points into the file, and not into `key`. */
+static void enter_key(struct file *file, struct slice key)
+{
+    const msgpack_object *map = value_at_place(file);
+    struct place *place = &file->place;
+    if (key.size == 0 || place->depth + 2 > PLACE_DEPTH_MAX) {
+        return;
+    }
+    if (file_find(map, key) != NULL) {
+        place_key(place, place->depth, file_name(map, find_key(map, key)));
+        return;
+    }
+    /* The keys of a section are names, and not fields. */
+    for (uint32_t i = 0; place->depth > 1 && i < file_count(map); i++) {
+        const msgpack_object *inner = &map->via.map.ptr[i].val;
+        if (file_find(inner, key) != NULL) {
+            place_key(place, place->depth, file_name(map, i));
+            place_key(place, place->depth, file_name(inner, find_key(inner, key)));
+            return;
+        }
+    }
+}
+
+/* Returns whether the key is reserved for a feature that this release does not have. */
+static bool is_reserved(struct slice key)
+{
+    static const char *const keys[] = {
+        "attempts",   "cap",         "close_when", "concerns",
+        "conditions", "elects",      "hidden",     "inactive_after",
+        "meeting",    "min_weight",  "pause",      "quiet",
+        "routes",     "self_review", "takes",      "trustees",
+    };
+    for (size_t i = 0; i < COUNT_OF(keys); i++) {
+        if (slice_is_text(key, keys[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+enum conclave_code file_explain(struct machine_context *context, struct file *file,
+                                enum conclave_code code)
+{
+    const struct refusal refusal = context->error.refusal;
+    struct refusal_details details;
+    struct codec_tree tree;
+    if (code == CONCLAVE_OK || store_failed(code) || refusal.reason == REFUSAL_NONE) {
+        return code;
+    }
+    enum conclave_code parsed = codec_parse(&tree, slice_of(refusal.details, refusal.size));
+    if (parsed != CONCLAVE_OK) {
+        return parsed;
+    }
+    parsed = refusal_unpack(&tree.root, &details);
+    ASSERT(parsed == CONCLAVE_OK); /* refusal_pack has packed the details */
+    struct slice key = last_key(details.field);
+    if (refusal.reason != REFUSAL_FIELD_MISSING) {
+        enter_key(file, key);
+    }
+    if (refusal.reason == REFUSAL_FIELD_UNKNOWN && is_reserved(key)) {
+        code = refuse(context, REFUSAL_FILE_KEY_UNSUPPORTED, .field = key);
+    }
+    codec_tree_close(&tree);
+    return code;
+}

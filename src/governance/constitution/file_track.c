@@ -1,0 +1,445 @@
+/* See file_track.h. */
+#include "governance/constitution/file_track.h"
+
+#include "common/codec/object.h"
+#include "governance/effect/effect.h"
+#include "governance/group/group.h"
+#include "governance/group/power.h"
+
+#define COUNT_OF(array_) (sizeof(array_) / sizeof((array_)[0]))
+
+#define DEFAULT_MAX_OPEN 8u
+#define ENACT_NAME       "enact"
+#define IN_TRACK         2u /* the depth of a track's keys in the file */
+
+struct track_map {
+    const msgpack_object *from, *managers, *may, *repeal, *effects;
+    bool recuse;
+    uint64_t max_open;
+    const msgpack_object *other; /* a key that track_parse_head reads */
+};
+
+/* The track that is being read. */
+struct reading {
+    struct machine_context *context;
+    struct file *file;
+    struct slice id;
+    struct track_map map;
+    struct track *track;
+};
+
+static void enter(struct reading *reading, const char *key)
+{
+    place_text(&reading->file->place, IN_TRACK, key);
+}
+
+void file_place_step(struct file *file, const struct track_step *step, const char *key)
+{
+    const msgpack_object *track = file_find(file->tracks, file->place.parts[1].key);
+    const msgpack_object *steps = file_find(track, slice_of_text("steps"));
+    place_text(&file->place, IN_TRACK, "steps");
+    /* The positions in the file differ from those in the track, where `enact` may be added. */
+    for (uint32_t i = 0; i < steps->via.array.size; i++) {
+        const msgpack_object *name = file_find(&steps->via.array.ptr[i], slice_of_text("name"));
+        if (slice_equal(slice_of(name->via.str.ptr, name->via.str.size), step->name)) {
+            place_index(&file->place, IN_TRACK + 1, i);
+            if (key != NULL && file_find(&steps->via.array.ptr[i], slice_of_text(key)) != NULL) {
+                place_text(&file->place, IN_TRACK + 2, key);
+            }
+            return;
+        }
+    }
+}
+
+/* --- Names --- */
+
+/* Refuses a name that is not a group, `members`, or `special` (may be NULL). */
+static enum conclave_code check_groups(struct reading *reading, const struct labels *groups,
+                                       const char *special)
+{
+    for (uint32_t i = 0; i < groups->count; i++) {
+        struct slice name = groups->items[i];
+        if (file_find(reading->file->groups, name) != NULL || slice_is_text(name, GROUP_MEMBERS) ||
+            (special != NULL && slice_is_text(name, special))) {
+            continue;
+        }
+        if (slice_is_text(name, GROUP_APPLICANTS)) {
+            return refuse(reading->context, REFUSAL_FILE_APPLICANTS, .track = reading->id);
+        }
+        return refuse(reading->context, REFUSAL_FILE_GROUP_UNKNOWN, .group = name);
+    }
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code read_groups(struct reading *reading, const char *key,
+                                      const msgpack_object *array, const char *special,
+                                      struct labels *groups)
+{
+    if (array == NULL) {
+        return CONCLAVE_OK;
+    }
+    enter(reading, key);
+    enum conclave_code code = labels_parse(reading->context, key, array, LABELS_MAX, groups);
+    return code == CONCLAVE_OK ? check_groups(reading, groups, special) : code;
+}
+
+static enum conclave_code read_from(struct reading *reading)
+{
+    struct labels *from = &reading->track->from;
+    from->items[0] = slice_of_text(reading->track->admits ? GROUP_APPLICANTS : GROUP_MEMBERS);
+    from->count = 1;
+    enum conclave_code code =
+        read_groups(reading, "from", reading->map.from, GROUP_APPLICANTS, from);
+    return code == CONCLAVE_OK && from->count == 0
+               ? refuse(reading->context, REFUSAL_FILE_NOBODY, .field = slice_of_text("from"))
+               : code;
+}
+
+typedef enum conclave_code check_name(struct reading *reading, struct slice name);
+
+/* Reads a list of names that can be longer than labels, and checks each one. */
+static enum conclave_code read_names(struct reading *reading, const char *key,
+                                     const msgpack_object *array, check_name *check,
+                                     struct labels *names)
+{
+    for (uint32_t i = 0; array != NULL && i < array->via.array.size; i++) {
+        struct slice name;
+        enter(reading, key);
+        place_index(&reading->file->place, IN_TRACK + 1, i);
+        if (codec_get_string(&array->via.array.ptr[i], &name) != CONCLAVE_OK) {
+            return refuse(reading->context, REFUSAL_FIELD_NOT_TEXTS, .field = slice_of_text(key));
+        }
+        if (labels_have(names, name)) {
+            return refuse(reading->context, REFUSAL_LABEL_TWICE, .field = slice_of_text(key),
+                          .label = name);
+        }
+        enum conclave_code code = check(reading, name);
+        if (code != CONCLAVE_OK) {
+            return code;
+        }
+        ASSERT(names->count < LABELS_MAX);
+        names->items[names->count++] = name;
+    }
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code check_may(struct reading *reading, struct slice name)
+{
+    enum power power;
+    struct slice group;
+    if (power_parse(name, &power, &group)) {
+        return group.size == 0 || file_find(reading->file->groups, group) != NULL
+                   ? CONCLAVE_OK
+                   : refuse(reading->context, REFUSAL_FILE_GROUP_UNKNOWN, .group = group);
+    }
+    /* This command would make a second amending track that keeps none of the rules. */
+    if (slice_is_text(name, "constitution.apply")) {
+        return refuse(reading->context, REFUSAL_FILE_MAY_APPLY, .track = reading->id);
+    }
+    return effect_may_be_written(name)
+               ? CONCLAVE_OK
+               : refuse(reading->context, REFUSAL_FILE_MAY_UNKNOWN, .value = name);
+}
+
+static enum conclave_code check_repeal(struct reading *reading, struct slice name)
+{
+    return file_find(reading->file->tracks, name) != NULL && envelope_id_valid(name)
+               ? CONCLAVE_OK
+               : refuse(reading->context, REFUSAL_FILE_TRACK_UNKNOWN, .track = name);
+}
+
+/* --- Fixed effects --- */
+
+static bool is_text(const msgpack_object *value, const char *text)
+{
+    struct slice found;
+    return value != NULL && codec_get_string(value, &found) == CONCLAVE_OK &&
+           slice_is_text(found, text);
+}
+
+/* Returns whether the value is or contains this text. LIMIT_NESTING bounds the recursion. */
+static bool contains_text(const msgpack_object *value, const char *text)
+{
+    bool found = is_text(value, text);
+    for (uint32_t i = 0; !found && i < file_count(value); i++) {
+        found = contains_text(&value->via.map.ptr[i].val, text);
+    }
+    uint32_t items = value->type == MSGPACK_OBJECT_ARRAY ? value->via.array.size : 0;
+    for (uint32_t i = 0; !found && i < items; i++) {
+        found = contains_text(&value->via.array.ptr[i], text);
+    }
+    return found;
+}
+
+static bool admits_author(const msgpack_object *effect)
+{
+    const msgpack_object *body = file_find(effect, slice_of_text("member.update"));
+    return is_text(file_find(body, slice_of_text("id")), "$author") &&
+           is_text(file_find(body, slice_of_text("status")), "active");
+}
+
+/* Writes the effect for which `admits` is short. */
+static void write_admission(struct buffer *packed)
+{
+    codec_write_map(packed, 1);
+    codec_write_text(packed, "member.update");
+    codec_write_map(packed, 2);
+    codec_write_text(packed, "id");
+    codec_write_text(packed, "$author");
+    codec_write_text(packed, "status");
+    codec_write_text(packed, "active");
+}
+
+static enum conclave_code check_effects(struct reading *reading)
+{
+    const msgpack_object *effects = reading->map.effects;
+    struct machine_context *context = reading->context;
+    if (reading->track->may.count > 0 && (effects != NULL || reading->track->admits)) {
+        enter(reading, "may");
+        return refuse(context, REFUSAL_FILE_EFFECTS_AND_MAY, .track = reading->id);
+    }
+    if (reading->map.recuse && (effects == NULL || !contains_text(effects, "$member"))) {
+        enter(reading, "recuse");
+        return refuse(context, REFUSAL_FILE_RECUSE, .track = reading->id);
+    }
+    if (effects == NULL) {
+        return CONCLAVE_OK;
+    }
+    enter(reading, "effects");
+    uint32_t count = effects->via.array.size + (reading->track->admits ? 1u : 0u);
+    if (count > LIMIT_EFFECTS) {
+        return refuse(context, REFUSAL_FIELD_MANY, .field = slice_of_text("effects"), .got = count,
+                      .limit = LIMIT_EFFECTS);
+    }
+    uint32_t refused = 0;
+    enum conclave_code code = effects_check_fixed(context, effects, &refused);
+    place_index(&reading->file->place, IN_TRACK + 1, refused);
+    return code;
+}
+
+static enum conclave_code pack_effects(struct reading *reading, struct buffer *packed)
+{
+    struct track *track = reading->track;
+    const msgpack_object *effects = reading->map.effects;
+    uint32_t count = effects != NULL ? effects->via.array.size : 0;
+    buffer_clear(packed);
+    if (count == 0 && !track->admits) {
+        return CONCLAVE_OK;
+    }
+    codec_write_array(packed, count + (track->admits ? 1u : 0u));
+    if (track->admits) {
+        write_admission(packed);
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        const msgpack_object *effect = &effects->via.array.ptr[i];
+        codec_write_object(packed, effect);
+        track->admits |= admits_author(effect);
+        track->elects |= file_find(effect, slice_of_text("group.elect")) != NULL;
+    }
+    track->effects = buffer_slice(packed);
+    return packed->status == CONCLAVE_OK ? CONCLAVE_OK : store_buffer_failure(packed);
+}
+
+/* --- Steps --- */
+
+static bool lists_category(const struct track *track, struct slice category)
+{
+    for (uint32_t i = 0; i < track->category_count; i++) {
+        if (track_category_equal(track->categories[i], category)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Refuses an entry of `policies` that could never apply. A misspelled category would otherwise get
+ * the default policy, which is usually weaker. */
+static enum conclave_code check_policies(struct reading *reading, const struct track_step *step)
+{
+    for (uint32_t i = 0; i < step->policy_count; i++) {
+        struct slice category = step->policies[i].category;
+        file_place_step(reading->file, step, "policies");
+        place_key(&reading->file->place, IN_TRACK + 3, category);
+        if (!lists_category(reading->track, category)) {
+            return refuse(reading->context, REFUSAL_FILE_POLICY_CATEGORY, .value = category,
+                          .track = reading->id);
+        }
+        for (uint32_t j = 0; j < i; j++) {
+            if (track_category_equal(step->policies[j].category, category)) {
+                return refuse(reading->context, REFUSAL_FILE_NAME_TWICE,
+                              .kind = slice_of_text("policies"), .value = category);
+            }
+        }
+    }
+    return CONCLAVE_OK;
+}
+
+/* Checks the groups of a step, and turns `members` into the empty list. */
+static enum conclave_code read_deciders(struct reading *reading, struct track_step *step)
+{
+    file_place_step(reading->file, step, "by");
+    enum conclave_code code = check_groups(reading, &step->classes, NULL);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    if (labels_have(&step->classes, slice_of_text(GROUP_MEMBERS))) {
+        step->classes.count = 0;
+    }
+    uint64_t seats = file_seats(reading->file, &step->classes);
+    if (step->kind == STEP_REVIEW && step->approvals > seats) {
+        file_place_step(reading->file, step, "approvals");
+        return refuse(reading->context, REFUSAL_FILE_REVIEW_SEATS, .step = step->name,
+                      .got = step->approvals, .limit = seats);
+    }
+    if (step->kind == STEP_VOTE && reading->map.recuse && seats < 2) {
+        return refuse(reading->context, REFUSAL_FILE_RECUSE_SEATS, .step = step->name);
+    }
+    return check_policies(reading, step);
+}
+
+/* Refuses a track that could enact without a vote, and adds the step `enact` if it is missing. */
+static enum conclave_code complete_steps(struct reading *reading)
+{
+    struct track *track = reading->track;
+    uint32_t vote = track_find_vote(track);
+    bool enacts = false;
+    enter(reading, "steps");
+    if (vote == track->step_count) {
+        return refuse(reading->context, REFUSAL_FILE_NO_VOTE, .track = reading->id);
+    }
+    for (uint32_t i = 0; i < track->step_count; i++) {
+        const struct track_step *step = &track->steps[i];
+        if (step->kind == STEP_ENACT && (i < vote || enacts)) {
+            file_place_step(reading->file, step, NULL);
+            return refuse(reading->context, REFUSAL_FILE_ENACT_PLACE, .step = step->name);
+        }
+        enacts |= step->kind == STEP_ENACT;
+    }
+    if (enacts) {
+        return CONCLAVE_OK;
+    }
+    uint32_t named = track_find_step(track, slice_of_text(ENACT_NAME));
+    if (named < track->step_count) {
+        file_place_step(reading->file, &track->steps[named], "name");
+        return refuse(reading->context, REFUSAL_FILE_ENACT_NAME, .track = reading->id);
+    }
+    if (track->step_count == LIMIT_STEPS) {
+        return refuse(reading->context, REFUSAL_FILE_STEPS_MANY, .track = reading->id,
+                      .limit = LIMIT_STEPS);
+    }
+    for (uint32_t i = track->step_count++; i > vote + 1; i--) {
+        track->steps[i] = track->steps[i - 1];
+    }
+    track->steps[vote + 1] = (struct track_step){
+        .name = slice_of_text(ENACT_NAME), .kind = STEP_ENACT, .late = LATE_REMIND};
+    return CONCLAVE_OK;
+}
+
+/* Refuses a step that would undo an enacted proposal. */
+static enum conclave_code check_after_enact(struct reading *reading)
+{
+    bool enacted = false;
+    for (uint32_t i = 0; i < reading->track->step_count; i++) {
+        const struct track_step *step = &reading->track->steps[i];
+        if (enacted && step->late == LATE_REJECT) {
+            file_place_step(reading->file, step, "late");
+            return refuse(reading->context, REFUSAL_FILE_REJECT_ENACTED, .step = step->name);
+        }
+        enacted |= step->kind == STEP_ENACT;
+    }
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code read_steps(struct reading *reading, const msgpack_object *steps)
+{
+    struct track *track = reading->track;
+    enum conclave_code code = CONCLAVE_OK;
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < steps->via.array.size; i++) {
+        enter(reading, "steps");
+        place_index(&reading->file->place, IN_TRACK + 1, i);
+        code = track_parse_step(reading->context, &steps->via.array.ptr[i], track);
+    }
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < track->step_count; i++) {
+        code = read_deciders(reading, &track->steps[i]);
+    }
+    if (code == CONCLAVE_OK) {
+        code = complete_steps(reading);
+    }
+    return code == CONCLAVE_OK ? check_after_enact(reading) : code;
+}
+
+/* --- The track --- */
+
+#define FIELD(name_, type_, member_, min_, max_)                                           \
+    {                                                                                      \
+        (name_), CODEC_##type_, false, offsetof(struct track_map, member_), (min_), (max_) \
+    }
+
+static enum conclave_code decode(struct reading *reading, const msgpack_object *map)
+{
+    static const struct codec_field fields[] = {
+        FIELD("from", ARRAY, from, 0, 0),
+        FIELD("managers", ARRAY, managers, 0, 0),
+        FIELD("may", ARRAY, may, 0, LABELS_MAX),
+        FIELD("repeal", ARRAY, repeal, 0, LABELS_MAX),
+        FIELD("effects", ARRAY, effects, 1, 0),
+        FIELD("recuse", BOOL, recuse, 0, 0),
+        FIELD("max_open", U64, max_open, 1, LIMIT_MAX_OPEN),
+        FIELD("title", ANY, other, 0, 0),
+        FIELD("for", ANY, other, 0, 0),
+        FIELD("admits", ANY, other, 0, 0),
+        FIELD("categories", ANY, other, 0, 0),
+        FIELD("steps", ANY, other, 0, 0),
+    };
+    enum conclave_code code = check_id(reading->context, "tracks", reading->id);
+    if (code == CONCLAVE_OK && slice_is_text(reading->id, TRACK_DIRECT)) {
+        return refuse(reading->context, REFUSAL_TRACK_DIRECT);
+    }
+    if (code == CONCLAVE_OK && map->type != MSGPACK_OBJECT_MAP) {
+        return refuse(reading->context, REFUSAL_FIELD_NOT_MAP, .field = reading->id);
+    }
+    return code == CONCLAVE_OK ? codec_decode_map(map, fields, COUNT_OF(fields), true,
+                                                  &reading->map, &reading->context->error)
+                               : code;
+}
+
+enum conclave_code file_track_read(struct machine_context *context, struct file *file,
+                                   uint32_t index, struct buffer *effects, struct track *track)
+{
+    struct reading reading = {.context = context,
+                              .file = file,
+                              .id = file_name(file->tracks, index),
+                              .map = {.max_open = DEFAULT_MAX_OPEN},
+                              .track = track};
+    const msgpack_object *map = &file->tracks->via.map.ptr[index].val;
+    const msgpack_object *steps = NULL;
+    *track = (struct track){.of_constitution = true};
+    place_entry(&file->place, "tracks", reading.id);
+    enum conclave_code code = decode(&reading, map);
+    if (code == CONCLAVE_OK) {
+        code = track_parse_head(context, map, track, &steps);
+    }
+    if (code == CONCLAVE_OK) {
+        code = read_from(&reading);
+    }
+    if (code == CONCLAVE_OK) {
+        code =
+            read_groups(&reading, "managers", reading.map.managers, GROUP_AUTHOR, &track->managers);
+    }
+    if (code == CONCLAVE_OK) {
+        code = read_names(&reading, "may", reading.map.may, check_may, &track->may);
+    }
+    if (code == CONCLAVE_OK) {
+        code = read_names(&reading, "repeal", reading.map.repeal, check_repeal, &track->repeal);
+    }
+    if (code == CONCLAVE_OK) {
+        code = check_effects(&reading);
+    }
+    if (code == CONCLAVE_OK) {
+        code = pack_effects(&reading, effects);
+    }
+    track->recuse = reading.map.recuse;
+    track->max_open = (uint32_t)reading.map.max_open;
+    track->amends = labels_have(&track->may, slice_of_text("rules"));
+    return code == CONCLAVE_OK ? read_steps(&reading, steps) : code;
+}

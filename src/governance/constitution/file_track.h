@@ -1,0 +1,17 @@
+/* Reads and checks one track of a constitution. */
+#ifndef GOVERNANCE_FILE_TRACK_H
+#define GOVERNANCE_FILE_TRACK_H
+
+#include "governance/constitution/file.h"
+
+/* Reads the entry `index` of the file's tracks. The file's groups and policies must be in force.
+ * Fills in the defaults and the step `enact`. The track points into the file and into `effects`. */
+enum conclave_code file_track_read(struct machine_context *context, struct file *file,
+                                   uint32_t index, struct buffer *effects, struct track *track)
+    MUST_USE;
+
+/* Sets the place to a key of a step, or to the step if `key` is NULL. The place must be within the
+ * track. */
+void file_place_step(struct file *file, const struct track_step *step, const char *key);
+
+#endif
