@@ -1704,14 +1704,218 @@ export type CommentUnhideBody = {
   comment: number;
 };
 
+export type FileGroupInput = {
+  title?: string;
+  seats?: number;
+  /** Needs `seats` */
+  term?: number;
+  /** Needs `term` */
+  holdover?: number;
+  /** The holders of a new group */
+  initial?: Array<string | {
+    id: string;
+    until?: number;
+  }>;
+};
+
+export type EmptyResult = Record<string, never>;
+
+export type BallotCastResult = {
+  /** Counts the member's ballots in the poll */
+  ballot: Integer;
+  /** Answered questions */
+  answered: Integer;
+};
+
+export type ClusterArchiveResult = {
+  before: Integer;
+};
+
+export type ClusterTimeResult = {
+  back_ms: Integer;
+  epoch: Hex;
+};
+
+export type ClusterUpgradeResult = {
+  rules: Integer;
+};
+
+export type CommentAddResult = {
+  comment: Integer;
+};
+
+export type CommentEditResult = {
+  version: Integer;
+};
+
+export type ConstitutionApplyResult = {
+  version: Integer;
+  sha256: Hex;
+};
+
+export type MemberAdmitResult = {
+  number: Integer;
+};
+
+export type MemberRotateKeyResult = {
+  keys: Integer;
+};
+
+export type PolicyPutResult = {
+  version: Integer;
+};
+
+export type Decisions = Array<[question: string, outcome: Outcome]>;
+
+export type PollCloseResult = {
+  decisions: Decisions;
+};
+
+export type PollOpenResult = {
+  /** Its number of voters */
+  roll: Integer;
+  weight: Integer;
+  closes_at: Time;
+};
+
+export type ProposalReviseResult = {
+  revision: Integer;
+  sha256: Hex;
+};
+
+export type ProposalSubmitResult = {
+  revision: Integer;
+  sha256: Hex;
+};
+
+export type TaskAddResult = {
+  task: Integer;
+};
+
+export type ProposalReviewResult = {
+  approvals: Integer;
+  needed: Integer;
+  objections: Integer;
+  allowed: Integer;
+  step: string | null;
+};
+
+export type TrackPutResult = {
+  version: Integer;
+};
+
+/** One pair: a kind of command, and its body. */
+export type EffectInput = Record<string, 
+  | EmptyResult
+  | BallotCastResult
+  | ClusterArchiveResult
+  | ClusterTimeResult
+  | ClusterUpgradeResult
+  | CommentAddResult
+  | CommentEditResult
+  | ConstitutionApplyResult
+  | MemberAdmitResult
+  | MemberRotateKeyResult
+  | PolicyPutResult
+  | PollCloseResult
+  | PollOpenResult
+  | ProposalReviseResult
+  | ProposalSubmitResult
+  | TaskAddResult
+  | ProposalReviewResult
+  | TrackPutResult>;
+
+export type FileTrackInput = {
+  title?: string;
+  for?: string;
+  categories?: Array<string>;
+  /** Default `members`, or `applicants` with `admits` */
+  from?: Array<string>;
+  managers?: Array<string>;
+  /** Not with `effects` or `admits` */
+  may?: Array<string>;
+  effects?: Array<EffectInput>;
+  /** Short for a first effect that makes `$author` active */
+  admits?: boolean;
+  recuse?: boolean;
+  repeal?: Array<string>;
+  /** 1 to 200; default 8 */
+  max_open?: number;
+  /** As in `track_map`. But `by` of a review or vote is a list of groups, and `objections` can be `ignore` */
+  steps: Array<
+    | EmptyResult
+    | BallotCastResult
+    | ClusterArchiveResult
+    | ClusterTimeResult
+    | ClusterUpgradeResult
+    | CommentAddResult
+    | CommentEditResult
+    | ConstitutionApplyResult
+    | MemberAdmitResult
+    | MemberRotateKeyResult
+    | PolicyPutResult
+    | PollCloseResult
+    | PollOpenResult
+    | ProposalReviseResult
+    | ProposalSubmitResult
+    | TaskAddResult
+    | ProposalReviewResult
+    | TrackPutResult>;
+};
+
 /** Durations and times are in milliseconds. */
 export type ConstitutionFileInput = {
   title: string;
   text?: string;
+  /** Default: the setting stays */
   reads?: 'public' | 'members';
   default_category?: string;
+  /** 30 to 365 days; default 90 */
   second_call?: number;
+  groups?: Record<string, FileGroupInput>;
+  /** The groups that can use each power by hand */
   powers?: Record<string, Array<string>>;
+  /** Each a `policy_map`, without its defaults */
+  policies?: Record<string, 
+    | EmptyResult
+    | BallotCastResult
+    | ClusterArchiveResult
+    | ClusterTimeResult
+    | ClusterUpgradeResult
+    | CommentAddResult
+    | CommentEditResult
+    | ConstitutionApplyResult
+    | MemberAdmitResult
+    | MemberRotateKeyResult
+    | PolicyPutResult
+    | PollCloseResult
+    | PollOpenResult
+    | ProposalReviseResult
+    | ProposalSubmitResult
+    | TaskAddResult
+    | ProposalReviewResult
+    | TrackPutResult>;
+  tracks?: Record<string, FileTrackInput>;
+  /** Each a body of `meeting.call`, without `id` */
+  meetings?: Record<string, 
+    | EmptyResult
+    | BallotCastResult
+    | ClusterArchiveResult
+    | ClusterTimeResult
+    | ClusterUpgradeResult
+    | CommentAddResult
+    | CommentEditResult
+    | ConstitutionApplyResult
+    | MemberAdmitResult
+    | MemberRotateKeyResult
+    | PolicyPutResult
+    | PollCloseResult
+    | PollOpenResult
+    | ProposalReviseResult
+    | ProposalSubmitResult
+    | TaskAddResult
+    | ProposalReviewResult
+    | TrackPutResult>;
 };
 
 /** Adopt a constitution, or replace the one in force */
@@ -2124,113 +2328,6 @@ export type PollOpenBody = {
   delegation?: DelegationRuleInput;
 };
 
-export type EmptyResult = Record<string, never>;
-
-export type BallotCastResult = {
-  /** Counts the member's ballots in the poll */
-  ballot: Integer;
-  /** Answered questions */
-  answered: Integer;
-};
-
-export type ClusterArchiveResult = {
-  before: Integer;
-};
-
-export type ClusterTimeResult = {
-  back_ms: Integer;
-  epoch: Hex;
-};
-
-export type ClusterUpgradeResult = {
-  rules: Integer;
-};
-
-export type CommentAddResult = {
-  comment: Integer;
-};
-
-export type CommentEditResult = {
-  version: Integer;
-};
-
-export type ConstitutionApplyResult = {
-  version: Integer;
-  sha256: Hex;
-};
-
-export type MemberAdmitResult = {
-  number: Integer;
-};
-
-export type MemberRotateKeyResult = {
-  keys: Integer;
-};
-
-export type PolicyPutResult = {
-  version: Integer;
-};
-
-export type Decisions = Array<[question: string, outcome: Outcome]>;
-
-export type PollCloseResult = {
-  decisions: Decisions;
-};
-
-export type PollOpenResult = {
-  /** Its number of voters */
-  roll: Integer;
-  weight: Integer;
-  closes_at: Time;
-};
-
-export type ProposalReviseResult = {
-  revision: Integer;
-  sha256: Hex;
-};
-
-export type ProposalSubmitResult = {
-  revision: Integer;
-  sha256: Hex;
-};
-
-export type TaskAddResult = {
-  task: Integer;
-};
-
-export type ProposalReviewResult = {
-  approvals: Integer;
-  needed: Integer;
-  objections: Integer;
-  allowed: Integer;
-  step: string | null;
-};
-
-export type TrackPutResult = {
-  version: Integer;
-};
-
-/** One pair: a kind of command, and its body. */
-export type EffectInput = Record<string, 
-  | EmptyResult
-  | BallotCastResult
-  | ClusterArchiveResult
-  | ClusterTimeResult
-  | ClusterUpgradeResult
-  | CommentAddResult
-  | CommentEditResult
-  | ConstitutionApplyResult
-  | MemberAdmitResult
-  | MemberRotateKeyResult
-  | PolicyPutResult
-  | PollCloseResult
-  | PollOpenResult
-  | ProposalReviseResult
-  | ProposalSubmitResult
-  | TaskAddResult
-  | ProposalReviewResult
-  | TrackPutResult>;
-
 /** Revise a proposal */
 export type ProposalReviseBody = {
   /** The proposal */
@@ -2354,16 +2451,20 @@ export type ProposalReviewBody = {
 export type ReviewStepInput = {
   name: string;
   kind: 'review';
-  /** A class or role */
+  /** A class or role, or the `groups` joined with commas */
   by: string;
+  /** Only the track of a constitution */
+  groups?: Array<string>;
+  /** Likewise: objections are ignored */
+  sponsors?: boolean;
   /** 1 to 1000 */
   approvals: number;
   /** 0 (default) to 1000 */
   objections?: number;
   within: number;
   keep_reviews?: boolean;
-  /** Default `remind` */
-  late?: 'remind' | 'escalate' | 'return' | 'next';
+  /** Default `remind`; `reject` only in a constitution */
+  late?: 'remind' | 'escalate' | 'return' | 'next' | 'reject';
 };
 
 export type DiscussionStepInput = {
@@ -2371,8 +2472,8 @@ export type DiscussionStepInput = {
   kind: 'discussion';
   at_least: number;
   at_most: number;
-  /** Default `remind` */
-  late?: 'remind' | 'escalate' | 'return' | 'next';
+  /** Default `remind`; `reject` only in a constitution */
+  late?: 'remind' | 'escalate' | 'return' | 'next' | 'reject';
 };
 
 export type VoteStepInput = {
@@ -2392,8 +2493,16 @@ export type WorkStepInput = {
   within: number;
   /** At least 1000 */
   report_every?: number;
-  /** Default `remind` */
-  late?: 'remind' | 'escalate' | 'return' | 'next';
+  /** Default `remind`; `reject` only in a constitution */
+  late?: 'remind' | 'escalate' | 'return' | 'next' | 'reject';
+};
+
+/** Only in the track of a constitution. */
+export type EnactStepInput = {
+  name: string;
+  kind: 'enact';
+  /** Default 0 */
+  after?: number;
 };
 
 /** [TRACKS](../guides/TRACKS.md) explains the fields. Durations are in milliseconds. */
@@ -2403,7 +2512,19 @@ export type TrackMapInput = {
   admits?: boolean;
   categories?: Array<string>;
   /** 1 to 12; only `direct` has none */
-  steps: Array<ReviewStepInput | DiscussionStepInput | VoteStepInput | WorkStepInput>;
+  steps: Array<ReviewStepInput | DiscussionStepInput | VoteStepInput | WorkStepInput | EnactStepInput>;
+  /** This and the following: only the track of a constitution */
+  from?: Array<string>;
+  managers?: Array<string>;
+  /** Powers and commands */
+  may?: Array<string>;
+  repeal?: Array<string>;
+  /** The fixed effects, with `$author` and `$member` */
+  effects?: Array<EffectInput>;
+  recuse?: boolean;
+  /** It is the amending track */
+  amends?: boolean;
+  max_open?: number;
 };
 
 /** Make a track, or the next version of one */
@@ -2499,14 +2620,132 @@ export type Thread = {
   title: string;
 };
 
+export type FileGroup = {
+  title?: string;
+  seats?: Integer;
+  /** Needs `seats` */
+  term?: Integer;
+  /** Needs `term` */
+  holdover?: Integer;
+  /** The holders of a new group */
+  initial?: Array<string | {
+    id: string;
+    until?: Time;
+  }>;
+};
+
+/** One pair: a kind of command, and its body. */
+export type Effect = Record<string, 
+  | EmptyResult
+  | BallotCastResult
+  | ClusterArchiveResult
+  | ClusterTimeResult
+  | ClusterUpgradeResult
+  | CommentAddResult
+  | CommentEditResult
+  | ConstitutionApplyResult
+  | MemberAdmitResult
+  | MemberRotateKeyResult
+  | PolicyPutResult
+  | PollCloseResult
+  | PollOpenResult
+  | ProposalReviseResult
+  | ProposalSubmitResult
+  | TaskAddResult
+  | ProposalReviewResult
+  | TrackPutResult>;
+
+export type FileTrack = {
+  title?: string;
+  for?: string;
+  categories?: Array<string>;
+  /** Default `members`, or `applicants` with `admits` */
+  from?: Array<string>;
+  managers?: Array<string>;
+  /** Not with `effects` or `admits` */
+  may?: Array<string>;
+  effects?: Array<Effect>;
+  /** Short for a first effect that makes `$author` active */
+  admits?: boolean;
+  recuse?: boolean;
+  repeal?: Array<string>;
+  /** 1 to 200; default 8 */
+  max_open?: Integer;
+  /** As in `track_map`. But `by` of a review or vote is a list of groups, and `objections` can be `ignore` */
+  steps: Array<
+    | EmptyResult
+    | BallotCastResult
+    | ClusterArchiveResult
+    | ClusterTimeResult
+    | ClusterUpgradeResult
+    | CommentAddResult
+    | CommentEditResult
+    | ConstitutionApplyResult
+    | MemberAdmitResult
+    | MemberRotateKeyResult
+    | PolicyPutResult
+    | PollCloseResult
+    | PollOpenResult
+    | ProposalReviseResult
+    | ProposalSubmitResult
+    | TaskAddResult
+    | ProposalReviewResult
+    | TrackPutResult>;
+};
+
 /** Durations and times are in milliseconds. */
 export type ConstitutionFile = {
   title: string;
   text?: string;
+  /** Default: the setting stays */
   reads?: 'public' | 'members';
   default_category?: string;
+  /** 30 to 365 days; default 90 */
   second_call?: Integer;
+  groups?: Record<string, FileGroup>;
+  /** The groups that can use each power by hand */
   powers?: Record<string, Array<string>>;
+  /** Each a `policy_map`, without its defaults */
+  policies?: Record<string, 
+    | EmptyResult
+    | BallotCastResult
+    | ClusterArchiveResult
+    | ClusterTimeResult
+    | ClusterUpgradeResult
+    | CommentAddResult
+    | CommentEditResult
+    | ConstitutionApplyResult
+    | MemberAdmitResult
+    | MemberRotateKeyResult
+    | PolicyPutResult
+    | PollCloseResult
+    | PollOpenResult
+    | ProposalReviseResult
+    | ProposalSubmitResult
+    | TaskAddResult
+    | ProposalReviewResult
+    | TrackPutResult>;
+  tracks?: Record<string, FileTrack>;
+  /** Each a body of `meeting.call`, without `id` */
+  meetings?: Record<string, 
+    | EmptyResult
+    | BallotCastResult
+    | ClusterArchiveResult
+    | ClusterTimeResult
+    | ClusterUpgradeResult
+    | CommentAddResult
+    | CommentEditResult
+    | ConstitutionApplyResult
+    | MemberAdmitResult
+    | MemberRotateKeyResult
+    | PolicyPutResult
+    | PollCloseResult
+    | PollOpenResult
+    | ProposalReviseResult
+    | ProposalSubmitResult
+    | TaskAddResult
+    | ProposalReviewResult
+    | TrackPutResult>;
 };
 
 export type Constitution = {
@@ -3378,27 +3617,6 @@ export type Node = {
   index: Integer;
 };
 
-/** One pair: a kind of command, and its body. */
-export type Effect = Record<string, 
-  | EmptyResult
-  | BallotCastResult
-  | ClusterArchiveResult
-  | ClusterTimeResult
-  | ClusterUpgradeResult
-  | CommentAddResult
-  | CommentEditResult
-  | ConstitutionApplyResult
-  | MemberAdmitResult
-  | MemberRotateKeyResult
-  | PolicyPutResult
-  | PollCloseResult
-  | PollOpenResult
-  | ProposalReviseResult
-  | ProposalSubmitResult
-  | TaskAddResult
-  | ProposalReviewResult
-  | TrackPutResult>;
-
 export type Notice = {
   /** The number, as a text */
   id: string;
@@ -4077,16 +4295,20 @@ export type PastStep = {
 export type ReviewStep = {
   name: string;
   kind: 'review';
-  /** A class or role */
+  /** A class or role, or the `groups` joined with commas */
   by: string;
+  /** Only the track of a constitution */
+  groups?: Array<string>;
+  /** Likewise: objections are ignored */
+  sponsors?: boolean;
   /** 1 to 1000 */
   approvals: Integer;
   /** 0 (default) to 1000 */
   objections: Integer;
   within: Integer;
   keep_reviews: boolean;
-  /** Default `remind` */
-  late: 'remind' | 'escalate' | 'return' | 'next';
+  /** Default `remind`; `reject` only in a constitution */
+  late: 'remind' | 'escalate' | 'return' | 'next' | 'reject';
 };
 
 export type DiscussionStep = {
@@ -4094,8 +4316,8 @@ export type DiscussionStep = {
   kind: 'discussion';
   at_least: Integer;
   at_most: Integer;
-  /** Default `remind` */
-  late: 'remind' | 'escalate' | 'return' | 'next';
+  /** Default `remind`; `reject` only in a constitution */
+  late: 'remind' | 'escalate' | 'return' | 'next' | 'reject';
 };
 
 /** Makes a poll count delegations. It can be empty. */
@@ -4123,8 +4345,16 @@ export type WorkStep = {
   within: Integer;
   /** At least 1000 */
   report_every?: Integer;
-  /** Default `remind` */
-  late: 'remind' | 'escalate' | 'return' | 'next';
+  /** Default `remind`; `reject` only in a constitution */
+  late: 'remind' | 'escalate' | 'return' | 'next' | 'reject';
+};
+
+/** Only in the track of a constitution. */
+export type EnactStep = {
+  name: string;
+  kind: 'enact';
+  /** Default 0 */
+  after: Integer;
 };
 
 /** [TRACKS](../guides/TRACKS.md) explains the fields. Durations are in milliseconds. */
@@ -4134,7 +4364,19 @@ export type TrackMap = {
   admits: boolean;
   categories: Array<string>;
   /** 1 to 12; only `direct` has none */
-  steps: Array<ReviewStep | DiscussionStep | VoteStep | WorkStep>;
+  steps: Array<ReviewStep | DiscussionStep | VoteStep | WorkStep | EnactStep>;
+  /** This and the following: only the track of a constitution */
+  from?: Array<string>;
+  managers?: Array<string>;
+  /** Powers and commands */
+  may?: Array<string>;
+  repeal?: Array<string>;
+  /** The fixed effects, with `$author` and `$member` */
+  effects?: Array<Effect>;
+  recuse?: boolean;
+  /** It is the amending track */
+  amends?: boolean;
+  max_open?: Integer;
 };
 
 export type TrackWords = {
