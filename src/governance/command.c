@@ -12,7 +12,8 @@
  * 6. It was signed after log time was last set back (cluster/cluster_time.c).
  * 7. A key in force of its author signed it. This is checked here only if a key of the author has
  *    ended.
- * 8. It expires within 24 hours, its kind exists, and its author may send this kind.
+ * 8. It expires within 24 hours, its kind exists, and its author may send this kind. Under a
+ *    constitution, a table of powers takes the place of the chairs.
  * 9. Its body does not have the number 2^64-1 (from version 5 on), and the handler of its kind
  *    accepts it.
  *
@@ -45,6 +46,8 @@
 #include "governance/cluster/cluster.h"
 #include "governance/cluster/restore.h"
 #include "governance/cluster/set_aside.h"
+#include "governance/group/power.h"
+#include "governance/notice/notice.h"
 #include "governance/state/body.h"
 #include "governance/member/member.h"
 #include "governance/member/member_signature.h"
@@ -75,6 +78,46 @@ static bool is_known(const struct machine_context *context, const struct command
 /* Roles that depend on the poll or proposal. The handler checks them, not check_author. */
 #define ROLES_OF_ROLL     (ROLE_SET(ROLE_VOTER) | ROLE_SET(ROLE_EXPERT))
 #define ROLES_OF_PROPOSAL ROLE_SET(ROLE_AUTHOR)
+
+/* Under a constitution nobody is a chair. A command for chairs is then refused, unless a row says
+ * what it needs instead. */
+static const struct need {
+    const char *kind;
+    enum {
+        NEEDS_POWER,   /* the power in the row */
+        NEEDS_HANDLER, /* the handler decides, because the right depends on the body */
+        NEEDS_OWNER,   /* likewise, and the author need not be active */
+        NEEDS_FILE     /* only the constitution can make this change */
+    } what;
+    enum power power;
+} needs[] = {
+    {"cluster.archive", NEEDS_POWER, POWER_NODES},
+    {"cluster.set", NEEDS_POWER, POWER_NODES},
+    {"cluster.set-aside", NEEDS_POWER, POWER_NODES},
+    {"cluster.signers", NEEDS_POWER, POWER_NODES},
+    {"cluster.time", NEEDS_POWER, POWER_NODES},
+    {"cluster.upgrade", NEEDS_POWER, POWER_NODES},
+    {"comment.hide", NEEDS_POWER, POWER_MODERATE},
+    {"comment.unhide", NEEDS_POWER, POWER_MODERATE},
+    {"constitution.apply", NEEDS_POWER, POWER_RULES},
+    {"node.add", NEEDS_POWER, POWER_NODES},
+    {"node.lead", NEEDS_POWER, POWER_NODES},
+    {"node.remove", NEEDS_POWER, POWER_NODES},
+    {"node.update", NEEDS_POWER, POWER_NODES},
+    {.kind = "group.add", .what = NEEDS_HANDLER},
+    {.kind = "meeting.call", .what = NEEDS_HANDLER},
+    {.kind = "meeting.cancel", .what = NEEDS_HANDLER},
+    {.kind = "meeting.set-occurrence", .what = NEEDS_HANDLER},
+    {.kind = "meeting.update", .what = NEEDS_HANDLER},
+    {"member.admit", NEEDS_POWER, POWER_MEMBERSHIP},
+    {"member.update", NEEDS_POWER, POWER_MEMBERSHIP},
+    {.kind = "poll.cancel", .what = NEEDS_HANDLER},
+    {.kind = "poll.close", .what = NEEDS_HANDLER},
+    {.kind = "poll.open", .what = NEEDS_HANDLER},
+    {.kind = "proposal.move", .what = NEEDS_HANDLER},
+    {.kind = "policy.put", .what = NEEDS_FILE},
+    {.kind = "track.put", .what = NEEDS_FILE},
+};
 
 static const char GENESIS[] = GENESIS_KIND;
 
@@ -124,12 +167,43 @@ static bool is_up_to_roll(const struct command *command)
     return (command->rule->allowed & ROLES_OF_ROLL) != 0 && !MUTANT(suspended_leaves_roll);
 }
 
+static const struct need *find_need(struct slice kind)
+{
+    for (size_t i = 0; i < sizeof needs / sizeof needs[0]; i++) {
+        if (slice_is_text(kind, needs[i].kind)) {
+            return &needs[i];
+        }
+    }
+    return NULL;
+}
+
+/* Checks the author of a command that the author's roles do not allow, under a constitution. */
+static enum conclave_code check_need(struct machine_context *context, const struct command *command,
+                                     const struct need *need)
+{
+    role_set senders = need->what == NEEDS_OWNER ? ROLES_KEY_HOLDERS : ROLES_CONTRIBUTORS;
+    if ((command->author_roles & senders) == 0) {
+        return refuse(context, REFUSAL_AUTHOR_NOT_ACTIVE, .member = command->envelope->author);
+    }
+    if (need->what == NEEDS_FILE) {
+        bool policy = slice_is_text(command->envelope->kind, "policy.put");
+        return refuse(context, REFUSAL_POWER_ONLY_IN_FILE,
+                      .field = slice_of_text(policy ? "policies" : "tracks"));
+    }
+    return need->what == NEEDS_POWER ? power_require(context, command, need->power, slice_of("", 0))
+                                     : CONCLAVE_OK;
+}
+
 static enum conclave_code check_author(struct machine_context *context,
                                        const struct command *command)
 {
     const struct role_rule *rule = command->rule;
     if (is_up_to_roll(command) || role_allows(rule, command->author_roles, false)) {
         return CONCLAVE_OK;
+    }
+    const struct need *need = has_constitution(context) ? find_need(command->envelope->kind) : NULL;
+    if (need != NULL) {
+        return check_need(context, command, need);
     }
     if ((command->author_roles & ROLES_CONTRIBUTORS) == 0 && !MUTANT(suspended_may_act)) {
         return refuse(context, REFUSAL_AUTHOR_NOT_ACTIVE, .member = command->envelope->author);
@@ -141,8 +215,9 @@ static enum conclave_code check_author(struct machine_context *context,
         return refuse(context, REFUSAL_AUTHOR_APPLICANT, .kind = slice_of_text(rule->name),
                       .member = command->envelope->author);
     }
-    return refuse(context, REFUSAL_AUTHOR_NOT_CHAIR, .kind = slice_of_text(rule->name),
-                  .member = command->envelope->author);
+    return refuse(context,
+                  has_constitution(context) ? REFUSAL_POWER_NONE : REFUSAL_AUTHOR_NOT_CHAIR,
+                  .kind = slice_of_text(rule->name), .member = command->envelope->author);
 }
 
 static enum conclave_code load_author(struct machine_context *context, struct command *command)
@@ -153,7 +228,7 @@ static enum conclave_code load_author(struct machine_context *context, struct co
     struct member author;
     enum conclave_code code = member_load(context->transaction, command->author, &author);
     if (code == CONCLAVE_OK) {
-        command->author_roles = member_roles(&author);
+        command->author_roles = member_roles(&author, has_constitution(context));
     }
     return code;
 }
@@ -202,13 +277,29 @@ static enum conclave_code decide(struct machine_context *context, struct command
     return refuse(context, REFUSAL_KIND_UNKNOWN, .kind = envelope->kind);
 }
 
+/* Tells all members of an accepted command that has used a power by hand (power_require). */
+static enum conclave_code add_notice(struct machine_context *context,
+                                     const struct envelope *envelope)
+{
+    const struct notice notice = {.kind = NOTICE_ACT,
+                                  .by = envelope->author,
+                                  .power = slice_of_text(context->power_used),
+                                  .command = envelope->kind,
+                                  .body = envelope->body};
+    return notice_add(context, &notice);
+}
+
 /* Runs checks 8 and 9 on a new command, and stores its reply. */
 static enum conclave_code decide_and_store(struct machine_context *context, struct command *command)
 {
     enum conclave_code decided =
         part_begin(context, PART_COMMAND, context->position, command->envelope->bytes);
     if (decided == CONCLAVE_OK) {
+        context->power_used[0] = '\0';
         decided = decide(context, command);
+        if (decided == CONCLAVE_OK && context->power_used[0] != '\0') {
+            decided = add_notice(context, command->envelope);
+        }
     } else if (decided == CONCLAVE_SET_ASIDE) {
         decided = refuse(context, REFUSAL_COMMAND_SET_ASIDE, .entry = context->index);
     }

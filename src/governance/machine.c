@@ -10,6 +10,7 @@
 #include "governance/cluster/set_aside.h"
 #include "governance/command.h"
 #include "governance/internal_command.h"
+#include "governance/group/group.h"
 #include "governance/member/member_key.h"
 #include "governance/poll/poll_apply.h"
 #include "governance/state/head.h"
@@ -215,9 +216,12 @@ enum conclave_code machine_author(struct kv_transaction *transaction, struct sli
     if (code != CONCLAVE_OK) {
         return code;
     }
+    /* Most authors are no chairs, so their commands are spared this lookup. */
+    bool bound = false;
+    code = member_is_active_chair(&member) ? groups_in_force(transaction, &bound) : CONCLAVE_OK;
     out->number = number;
-    out->roles = member_roles(&member);
-    return member_keys_author(transaction, &member, out);
+    out->roles = member_roles(&member, bound);
+    return code == CONCLAVE_OK ? member_keys_author(transaction, &member, out) : code;
 }
 
 enum conclave_code machine_reply(struct kv_transaction *transaction, struct slice author,

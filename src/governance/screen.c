@@ -63,7 +63,8 @@ static enum conclave_code check_status(struct machine_context *context,
     /* An applicant may be the author of the proposal or comment that the command names. Only the
      * handler can tell, so assume here that they are. */
     bool applies = author.status == MEMBER_APPLICANT;
-    role_set roles = (role_set)(member_roles(&author) | (applies ? ROLE_SET(ROLE_AUTHOR) : 0u));
+    role_set roles = (role_set)(member_roles(&author, has_constitution(context)) |
+                                (applies ? ROLE_SET(ROLE_AUTHOR) : 0u));
     if (role_allows(&schema->rule, roles, false)) {
         return CONCLAVE_OK;
     }

@@ -126,6 +126,9 @@ static enum conclave_code adopt_track(struct machine_context *context, struct ad
         *amending = id;
         code = amendable_check(context, file, id, &track);
     }
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < track.may.count; i++) {
+        code = power_note_track(context, track.may.items[i], id);
+    }
     if (code != CONCLAVE_OK) {
         return code;
     }

@@ -18,6 +18,12 @@
 enum conclave_code groups_adopt(struct machine_context *context, const msgpack_object *groups,
                                 struct slice *refused) MUST_USE;
 
+/* Returns whether no group can have this name, such as `members`. */
+bool group_name_reserved(struct slice name);
+
+/* Sets `in_force` to whether the cluster has a constitution, for callers without a context. */
+enum conclave_code groups_in_force(struct kv_transaction *transaction, bool *in_force) MUST_USE;
+
 /* Sets `exists` to whether the constitution in force has this group. */
 enum conclave_code group_exists(struct kv_transaction *transaction, struct slice name, bool *exists)
     MUST_USE;
@@ -26,6 +32,17 @@ enum conclave_code group_exists(struct kv_transaction *transaction, struct slice
 enum conclave_code groups_include(struct kv_transaction *transaction, const struct labels *groups,
                                   const struct member *member, uint64_t now_ms, bool *included)
     MUST_USE;
+
+struct group_size {
+    uint32_t holders; /* active ones whose time is not over */
+    uint32_t seats;   /* 0: no limit */
+    bool can_vote;    /* it has holders, in more than half of its seats */
+};
+
+/* Reads the size of a group, of `members` or of `applicants` from counters. An unknown group has no
+ * holders. */
+enum conclave_code group_size(struct kv_transaction *transaction, struct slice name,
+                              uint64_t now_ms, struct group_size *size) MUST_USE;
 
 /* Copies to `voting` those groups that can vote and review: they exist, and have holders, in more
  * than half of their seats if they have seats. The slices are those of `groups`. */
@@ -40,5 +57,23 @@ enum conclave_code groups_count(struct kv_transaction *transaction, const struct
  * of the members are then outdated, so no roll may be built from them. */
 enum conclave_code groups_lapsed(struct kv_transaction *transaction, const struct labels *groups,
                                  uint64_t now_ms, bool *lapsed) MUST_USE;
+
+/* Writes the names of the groups that the member holds, as a packed array. */
+enum conclave_code groups_write_held(struct kv_transaction *transaction,
+                                     const struct member *member, uint64_t now_ms,
+                                     struct buffer *answer) MUST_USE;
+
+/* Keeps the groups in step with a member who is about to be written: updates the counters, and
+ * takes a member whose status allows no groups out of them, which changes the labels of `after`.
+ * `before` is NULL for a new member. Does nothing without a constitution. */
+enum conclave_code groups_follow(struct machine_context *context, const struct member *before,
+                                 struct member *after) MUST_USE;
+
+/* Adds one member to a group, or removes one, by the rules of group.add and group.remove. The
+ * caller has checked the power. No argument may point into the store. */
+enum conclave_code group_add_member(struct machine_context *context, struct slice name,
+                                    struct slice id) MUST_USE;
+enum conclave_code group_remove_member(struct machine_context *context, struct slice name,
+                                       struct slice id, bool resigns) MUST_USE;
 
 #endif

@@ -40,4 +40,25 @@ enum conclave_code power_holds(struct kv_transaction *transaction, const struct 
 enum conclave_code power_require(struct machine_context *context, const struct command *command,
                                  enum power power, struct slice group) MUST_USE;
 
+/* Sets `allowed` to whether power_require would accept the command. Refuses and notes nothing. */
+enum conclave_code power_allows(struct machine_context *context, const struct command *command,
+                                enum power power, struct slice group, bool *allowed) MUST_USE;
+
+/* Records that a track may use a power, so that refusals can name the track. Call it after
+ * powers_adopt, for each item of each track's `may`. Ignores names that are no power. */
+enum conclave_code power_note_track(struct machine_context *context, struct slice name,
+                                    struct slice track) MUST_USE;
+
+/* Writes the names of the powers that the member holds, or that the file gives to the group, as a
+ * packed array. */
+enum conclave_code powers_write_held(struct kv_transaction *transaction,
+                                     const struct member *member, uint64_t now_ms,
+                                     struct buffer *answer) MUST_USE;
+enum conclave_code powers_write_given(struct kv_transaction *transaction, struct slice group,
+                                      struct buffer *answer) MUST_USE;
+
+/* Sets `given` to whether the file gives any power to the group. */
+enum conclave_code powers_given(struct kv_transaction *transaction, struct slice group, bool *given)
+    MUST_USE;
+
 #endif

@@ -2,8 +2,10 @@
  * of open polls and the event stream. member_apply.c has the commands. */
 #include "governance/member/member.h"
 
+#include "governance/group/group.h"
 #include "governance/member/applicant.h"
 #include "governance/member/member_table.h"
+#include "governance/notice/notice.h"
 #include "governance/poll/roll_change.h"
 #include "governance/state/events.h"
 #include "governance/task/task_abandoned.h"
@@ -65,7 +67,7 @@ bool member_contributes(const struct member *member)
     return member->status == MEMBER_ACTIVE || member->status == MEMBER_APPLICANT;
 }
 
-role_set member_roles(const struct member *member)
+role_set member_roles(const struct member *member, bool bound)
 {
     switch (member->status) {
     case MEMBER_SUSPENDED:
@@ -80,7 +82,7 @@ role_set member_roles(const struct member *member)
         return ROLE_SET(ROLE_HISTORIC);
     case MEMBER_ACTIVE:
         return (role_set)(ROLE_SET(ROLE_MEMBER) |
-                          (member_is_active_chair(member) ? ROLE_SET(ROLE_CHAIR) : 0u));
+                          (!bound && member_is_active_chair(member) ? ROLE_SET(ROLE_CHAIR) : 0u));
     }
     UNREACHABLE("status of a member");
 }
@@ -234,7 +236,13 @@ enum conclave_code member_insert(struct machine_context *context, struct member 
     member->time_ms = context->head.time_ms;
     context->head.active_chairs += member_is_active_chair(member) ? 1 : 0;
     context->head.member_changes++;
-    code = member_save(context, member);
+    code = groups_follow(context, NULL, member);
+    if (code == CONCLAVE_OK) {
+        code = notice_skip_all(context, member->number);
+    }
+    if (code == CONCLAVE_OK) {
+        code = member_save(context, member);
+    }
     if (code == CONCLAVE_OK) {
         code = member_table_put(context, member);
     }
@@ -276,9 +284,9 @@ static enum roll_change_kind change_of_status(enum member_status status)
 enum conclave_code member_replace(struct machine_context *context, const struct member *before,
                                   struct member *after)
 {
-    enum conclave_code code = CONCLAVE_OK;
+    enum conclave_code code = groups_follow(context, before, after);
     struct roll_change_set changes = {0};
-    if (!labels_equal(&before->classes, &after->classes)) {
+    if (code == CONCLAVE_OK && !labels_equal(&before->classes, &after->classes)) {
         code = class_set_number(context, &after->classes, &after->class_set);
         roll_change_add(&changes, ROLL_CHANGE_CLASSES);
     }
@@ -325,8 +333,8 @@ enum conclave_code member_replace(struct machine_context *context, const struct 
 enum conclave_code member_check_chairs(struct machine_context *context, const struct member *before,
                                        const struct member *after)
 {
-    if (member_is_active_chair(before) && !member_is_active_chair(after) &&
-        context->head.active_chairs <= 1) {
+    if (!has_constitution(context) && member_is_active_chair(before) &&
+        !member_is_active_chair(after) && context->head.active_chairs <= 1) {
         return refuse(context, REFUSAL_CHAIR_LAST, .member = before->id);
     }
     return CONCLAVE_OK;

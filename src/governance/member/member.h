@@ -52,8 +52,9 @@ bool member_is_active_chair(const struct member *member);
 /* Returns whether the member may submit proposals, comment and own tasks. */
 bool member_contributes(const struct member *member);
 
-/* Returns the roles that follow from the member's status and own roles. */
-role_set member_roles(const struct member *member);
+/* Returns the roles that follow from the member's status and own roles. Under a constitution
+ * (`bound`) nobody has ROLE_CHAIR. */
+role_set member_roles(const struct member *member, bool bound);
 
 /* Finds the number of the member with this id, or returns NOT_FOUND. Sets `key_ended` if a key of
  * the member was replaced, removed or revoked. */
@@ -89,11 +90,13 @@ enum conclave_code member_save_id(struct machine_context *context, const struct 
 enum conclave_code member_save_key(struct machine_context *context, uint32_t number,
                                    const uint8_t public_key[MEMBER_KEY_BYTES]) MUST_USE;
 
-/* Refuses a change that leaves the cluster without an active chair, with LAST_CHAIR. */
+/* Refuses a change that leaves the cluster without an active chair, with LAST_CHAIR. A constitution
+ * protects nobody in this way. */
 enum conclave_code member_check_chairs(struct machine_context *context, const struct member *before,
                                        const struct member *after) MUST_USE;
 
-/* Writes the changes of a member, records them on the rolls of open polls, and sends the event. */
+/* Writes the changes of a member, records them in the groups and on the rolls of open polls, and
+ * sends the event. A change of the status may take labels from `after` (groups_follow). */
 enum conclave_code member_replace(struct machine_context *context, const struct member *before,
                                   struct member *after) MUST_USE;
 

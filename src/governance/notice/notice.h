@@ -32,4 +32,7 @@ struct notice {
 enum conclave_code notice_add(struct machine_context *context, const struct notice *notice)
     MUST_USE;
 
+/* Marks all notices so far as read for a new member. Does nothing without a constitution. */
+enum conclave_code notice_skip_all(struct machine_context *context, uint32_t member) MUST_USE;
+
 #endif

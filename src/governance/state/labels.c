@@ -38,7 +38,7 @@ enum conclave_code labels_parse(struct machine_context *context, const char *fie
     return CONCLAVE_OK;
 }
 
-static void remove_label(struct labels *labels, struct slice label)
+void labels_remove(struct labels *labels, struct slice label)
 {
     uint32_t kept = 0;
     for (uint32_t i = 0; i < labels->count; i++) {
@@ -61,7 +61,7 @@ static enum conclave_code remove_labels(struct machine_context *context, struct 
             return refuse(context, REFUSAL_LABEL_MISSING, .member = member,
                           .field = slice_of_text(change->one), .label = removed.items[i]);
         }
-        remove_label(labels, removed.items[i]);
+        labels_remove(labels, removed.items[i]);
     }
     return code;
 }

@@ -40,6 +40,9 @@ enum conclave_code labels_apply(struct machine_context *context, struct slice me
                                 const struct labels_change *change, uint32_t count_max,
                                 struct labels *labels) MUST_USE;
 
+/* Removes a label if the list has it. The others keep their order. */
+void labels_remove(struct labels *labels, struct slice label);
+
 bool labels_have(const struct labels *labels, struct slice label);
 bool labels_have_any(const struct labels *labels, const struct labels *wanted);
 bool labels_equal(const struct labels *a, const struct labels *b);

@@ -1,0 +1,127 @@
+/* See census.h. */
+#include "governance/group/census.h"
+
+#include <stdlib.h>
+
+#include "governance/member/member_table.h"
+
+_Static_assert(LIMIT_CONSTITUTION_ITEMS <= UINT8_MAX + 1, "a place in a census is one byte");
+
+/* The wanted labels in one class set (state/labels.h), as places in the census. */
+struct matches {
+    uint8_t count;
+    uint8_t places[LABELS_MAX];
+};
+
+static int compare_labels(const void *left, const void *right)
+{
+    struct slice a = ((const struct census_label *)left)->name;
+    struct slice b = ((const struct census_label *)right)->name;
+    return a.size != b.size ? (a.size < b.size ? -1 : 1) : memcmp(a.data, b.data, a.size);
+}
+
+struct census_label *census_find(struct census *census, struct slice name)
+{
+    const struct census_label wanted = {.name = name};
+    return bsearch(&wanted, census->labels, census->count, sizeof wanted, compare_labels);
+}
+
+/* Fills `sets`, which has an item for each class set, and sets `any` if a set has a wanted label.
+ */
+static enum conclave_code match_sets(struct machine_context *context, struct census *census,
+                                     struct matches *sets, bool *any)
+{
+    *any = false;
+    for (uint32_t set = 1; census->count > 0 && set <= context->head.class_sets; set++) {
+        struct labels labels;
+        enum conclave_code code = class_set_load(context->transaction, set, &labels);
+        if (code != CONCLAVE_OK) {
+            return code;
+        }
+        for (uint32_t i = 0; i < labels.count; i++) {
+            const struct census_label *label = census_find(census, labels.items[i]);
+            if (label != NULL) {
+                sets[set].places[sets[set].count++] = (uint8_t)(label - census->labels);
+                *any = true;
+            }
+        }
+    }
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code note(struct census *census, const struct matches *matches,
+                               const struct member_row *row, bool roles)
+{
+    for (uint32_t i = 0; i < matches->count; i++) {
+        struct census_label *label = &census->labels[matches->places[i]];
+        if (label->bitmap == NULL && (label->bitmap = calloc(1, census->bitmap_bytes)) == NULL) {
+            return CONCLAVE_NO_MEMORY;
+        }
+        label->bitmap[row->member / 8] |= (uint8_t)(1u << row->member % 8);
+        label->in_classes |= !roles;
+        label->in_roles |= roles;
+        label->counts.taken++;
+        label->counts.active += row->active;
+    }
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code count_row(struct machine_context *context, struct census *census,
+                                    const struct matches *sets, const struct member_row *row)
+{
+    if (row->class_set > context->head.class_sets || row->role_set > context->head.class_sets) {
+        return CONCLAVE_CORRUPT;
+    }
+    const struct matches *classes = &sets[row->class_set];
+    const struct matches *roles = &sets[row->role_set];
+    census->active += row->active;
+    if (!row->active && classes->count + roles->count > 0) {
+        struct member member;
+        enum conclave_code code = member_load(context->transaction, row->member, &member);
+        if (code != CONCLAVE_OK || !group_takes(&member)) {
+            return code;
+        }
+    }
+    enum conclave_code code = note(census, classes, row, false);
+    return code == CONCLAVE_OK ? note(census, roles, row, true) : code;
+}
+
+static enum conclave_code count_rows(struct machine_context *context, struct census *census,
+                                     const struct matches *sets)
+{
+    enum conclave_code code = CONCLAVE_OK;
+    for (uint32_t chunk = 0; code == CONCLAVE_OK; chunk++) {
+        struct member_rows rows;
+        code = member_table_read(context->transaction, chunk, &rows);
+        for (uint32_t i = 0; code == CONCLAVE_OK && i < rows.count; i++) {
+            code = count_row(context, census, sets, &rows.rows[i]);
+        }
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+enum conclave_code census_take(struct machine_context *context, struct census *census,
+                               bool count_all)
+{
+    qsort(census->labels, census->count, sizeof census->labels[0], compare_labels);
+    census->bitmap_bytes = group_bitmap_bytes(context->head.members);
+    struct matches *sets = calloc((size_t)context->head.class_sets + 1, sizeof *sets);
+    if (sets == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    bool any;
+    enum conclave_code code = match_sets(context, census, sets, &any);
+    if (code == CONCLAVE_OK && (any || count_all)) {
+        code = count_rows(context, census, sets);
+    }
+    free(sets);
+    return code;
+}
+
+void census_close(struct census *census)
+{
+    for (uint32_t i = 0; i < census->count; i++) {
+        free(census->labels[i].bitmap);
+    }
+    census->count = 0;
+}

@@ -1,0 +1,34 @@
+/* A census finds the members who have certain labels, in one pass over the member table. An
+ * adoption needs it for the groups that it creates. */
+#ifndef GOVERNANCE_CENSUS_H
+#define GOVERNANCE_CENSUS_H
+
+#include "governance/group/group_record.h"
+
+/* What a census finds about one label. Only active and suspended members count. */
+struct census_label {
+    struct slice name;
+    bool in_classes;
+    bool in_roles;
+    struct group_counts counts;
+    uint8_t *bitmap; /* of the members who have it (group_bitmap_bytes); NULL: there are none */
+};
+
+struct census {
+    uint32_t count;
+    struct census_label labels[LIMIT_CONSTITUTION_ITEMS];
+    size_t bitmap_bytes;
+    uint32_t active; /* all active members; counted only with `count_all` */
+};
+
+/* Takes the census for the distinct names that the caller has set, and reorders them. Without
+ * `count_all`, reads the members only if some member has ever had one of the labels. */
+enum conclave_code census_take(struct machine_context *context, struct census *census,
+                               bool count_all) MUST_USE;
+
+/* Returns the label with this name after census_take, or NULL. */
+struct census_label *census_find(struct census *census, struct slice name);
+
+void census_close(struct census *census);
+
+#endif

@@ -1,0 +1,226 @@
+/* Answers who belongs to a group. See group.h. */
+#include "governance/group/group.h"
+
+#include "governance/group/seats.h"
+
+bool group_name_reserved(struct slice name)
+{
+    return slice_is_text(name, GROUP_MEMBERS) || slice_is_text(name, GROUP_APPLICANTS) ||
+           slice_is_text(name, GROUP_AUTHOR) || slice_is_text(name, "all");
+}
+
+enum conclave_code groups_in_force(struct kv_transaction *transaction, bool *in_force)
+{
+    struct group_totals totals;
+    enum conclave_code code = group_totals_load(transaction, &totals);
+    *in_force = code == CONCLAVE_OK;
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+enum conclave_code group_exists(struct kv_transaction *transaction, struct slice name, bool *exists)
+{
+    struct group group;
+    enum conclave_code code = group_load(transaction, name, &group);
+    *exists = code == CONCLAVE_OK;
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+/* Loads the seats only if a term may have lapsed, which is rare. Otherwise there are none. */
+static enum conclave_code load_overdue_seats(struct kv_transaction *transaction,
+                                             const struct group *group, uint64_t now_ms,
+                                             struct seats *seats)
+{
+    bool overdue;
+    seats->count = 0;
+    enum conclave_code code = seats_overdue(transaction, group, now_ms, &overdue);
+    return code == CONCLAVE_OK && overdue ? seats_load(transaction, group, seats) : code;
+}
+
+static enum conclave_code includes(struct kv_transaction *transaction, struct slice name,
+                                   const struct member *member, uint64_t now_ms, bool *included)
+{
+    bool active = member->status == MEMBER_ACTIVE;
+    *included = (active && slice_is_text(name, GROUP_MEMBERS)) ||
+                (member->status == MEMBER_APPLICANT && slice_is_text(name, GROUP_APPLICANTS));
+    if (*included || !active ||
+        !(labels_have(&member->classes, name) || labels_have(&member->roles, name))) {
+        return CONCLAVE_OK;
+    }
+    struct group group;
+    struct seats seats;
+    enum conclave_code code = group_load(transaction, name, &group);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    code = load_overdue_seats(transaction, &group, now_ms, &seats);
+    const struct seat *seat = seats_held_by(&seats, member->number);
+    *included = group_has(&group, member) && (seat == NULL || !seat_lapsed(&group, seat, now_ms));
+    return code;
+}
+
+enum conclave_code groups_include(struct kv_transaction *transaction, const struct labels *groups,
+                                  const struct member *member, uint64_t now_ms, bool *included)
+{
+    enum conclave_code code = CONCLAVE_OK;
+    *included = false;
+    for (uint32_t i = 0; code == CONCLAVE_OK && !*included && i < groups->count; i++) {
+        code = includes(transaction, groups->items[i], member, now_ms, included);
+    }
+    return code;
+}
+
+/* Counts the active holders whose time is not over. */
+static enum conclave_code count_holders(struct kv_transaction *transaction,
+                                        const struct group *group, uint64_t now_ms, uint32_t *count)
+{
+    struct group_counts counts;
+    struct seats seats;
+    enum conclave_code code = group_counts_load(transaction, group, &counts);
+    *count = counts.active;
+    if (code == CONCLAVE_OK) {
+        code = load_overdue_seats(transaction, group, now_ms, &seats);
+    }
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < seats.count; i++) {
+        if (!seat_lapsed(group, &seats.items[i], now_ms)) {
+            continue;
+        }
+        struct member holder = {.status = MEMBER_ACTIVE};
+        if (counts.active < counts.taken) {
+            code = member_load(transaction, seats.items[i].holder, &holder);
+        }
+        *count -= holder.status == MEMBER_ACTIVE;
+    }
+    return code;
+}
+
+enum conclave_code group_size(struct kv_transaction *transaction, struct slice name,
+                              uint64_t now_ms, struct group_size *size)
+{
+    struct group_totals totals;
+    struct group group;
+    enum conclave_code code;
+    *size = (struct group_size){0};
+    if (slice_is_text(name, GROUP_MEMBERS) || slice_is_text(name, GROUP_APPLICANTS)) {
+        code = group_totals_load(transaction, &totals);
+        size->holders = slice_is_text(name, GROUP_MEMBERS) ? totals.active : totals.applicants;
+    } else if ((code = group_load(transaction, name, &group)) == CONCLAVE_OK) {
+        size->seats = group.seats;
+        code = count_holders(transaction, &group, now_ms, &size->holders);
+    }
+    size->can_vote = size->holders > size->seats / 2;
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+enum conclave_code groups_voting(struct kv_transaction *transaction, const struct labels *groups,
+                                 uint64_t now_ms, struct labels *voting)
+{
+    struct labels kept = {0};
+    enum conclave_code code = CONCLAVE_OK;
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < groups->count; i++) {
+        struct group_size size;
+        code = group_size(transaction, groups->items[i], now_ms, &size);
+        if (size.can_vote) {
+            kept.items[kept.count++] = groups->items[i];
+        }
+    }
+    *voting = kept;
+    return code;
+}
+
+/* Adds to `count` the holders of the group `name` who belong to none of the groups `counted`. */
+static enum conclave_code count_others(struct kv_transaction *transaction, struct slice name,
+                                       const struct labels *counted, uint64_t now_ms, uint32_t most,
+                                       uint32_t *count)
+{
+    struct group group;
+    uint32_t number = 0;
+    enum conclave_code code = group_load(transaction, name, &group);
+    while (code == CONCLAVE_OK && *count < most &&
+           (code = group_next_member(transaction, &group, &number)) == CONCLAVE_OK) {
+        struct member member;
+        bool holds = false;
+        bool known = false;
+        code = member_load(transaction, number, &member);
+        if (code == CONCLAVE_OK) {
+            code = includes(transaction, name, &member, now_ms, &holds);
+        }
+        if (code == CONCLAVE_OK && holds) {
+            code = groups_include(transaction, counted, &member, now_ms, &known);
+        }
+        *count += holds && !known;
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+enum conclave_code groups_count(struct kv_transaction *transaction, const struct labels *groups,
+                                uint64_t now_ms, uint32_t most, uint32_t *count)
+{
+    /* Counters give the applicants and the largest other group. Only the holders of the remaining
+     * groups are read, because they may belong to several. */
+    struct labels counted = {.count = 1};
+    uint32_t applicants = 0;
+    uint32_t largest = 0;
+    enum conclave_code code = CONCLAVE_OK;
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < groups->count; i++) {
+        struct group_size size;
+        code = group_size(transaction, groups->items[i], now_ms, &size);
+        if (slice_is_text(groups->items[i], GROUP_APPLICANTS)) {
+            applicants = size.holders;
+        } else if (size.holders > largest) {
+            largest = size.holders;
+            counted.items[0] = groups->items[i];
+        }
+    }
+    *count = applicants + largest;
+    bool complete = largest == 0 || labels_have(groups, slice_of_text(GROUP_MEMBERS));
+    for (uint32_t i = 0; code == CONCLAVE_OK && !complete && i < groups->count; i++) {
+        if (!labels_have(&counted, groups->items[i])) {
+            code = count_others(transaction, groups->items[i], &counted, now_ms, most, count);
+            counted.items[counted.count++] = groups->items[i];
+        }
+    }
+    *count = *count < most ? *count : most;
+    return code;
+}
+
+enum conclave_code groups_lapsed(struct kv_transaction *transaction, const struct labels *groups,
+                                 uint64_t now_ms, bool *lapsed)
+{
+    *lapsed = false;
+    for (uint32_t i = 0; !*lapsed && i < groups->count; i++) {
+        struct group group;
+        enum conclave_code code = group_load(transaction, groups->items[i], &group);
+        if (code == CONCLAVE_OK) {
+            code = seats_overdue(transaction, &group, now_ms, lapsed);
+        }
+        if (code != CONCLAVE_OK && code != CONCLAVE_NOT_FOUND) {
+            return code;
+        }
+    }
+    return CONCLAVE_OK;
+}
+
+enum conclave_code groups_write_held(struct kv_transaction *transaction,
+                                     const struct member *member, uint64_t now_ms,
+                                     struct buffer *answer)
+{
+    const struct labels *lists[] = {&member->classes, &member->roles};
+    struct slice held[2 * LABELS_MAX];
+    uint32_t count = 0;
+    enum conclave_code code = CONCLAVE_OK;
+    for (size_t list = 0; list < sizeof lists / sizeof lists[0]; list++) {
+        for (uint32_t i = 0; code == CONCLAVE_OK && i < lists[list]->count; i++) {
+            bool holds = false;
+            held[count] = lists[list]->items[i];
+            if (!group_name_reserved(held[count])) {
+                code = includes(transaction, held[count], member, now_ms, &holds);
+            }
+            count += holds;
+        }
+    }
+    codec_write_array(answer, count);
+    for (uint32_t i = 0; i < count; i++) {
+        codec_write_string(answer, held[i]);
+    }
+    return code;
+}

@@ -1,0 +1,154 @@
+/* Keeps the counters, bitmaps and seats of groups in step with the records of members. Every change
+ * of a member passes through groups_follow (group.h). */
+#include "governance/group/group.h"
+#include "governance/group/holder.h"
+
+static enum conclave_code recount_totals(struct machine_context *context,
+                                         const struct member *before, const struct member *after)
+{
+    struct group_totals totals;
+    enum conclave_code code = group_totals_load(context->transaction, &totals);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+    }
+    totals.active -= before->status == MEMBER_ACTIVE;
+    totals.active += after->status == MEMBER_ACTIVE;
+    totals.applicants -= before->status == MEMBER_APPLICANT;
+    totals.applicants += after->status == MEMBER_APPLICANT;
+    return group_totals_save(context, &totals);
+}
+
+static enum conclave_code recount_group(struct machine_context *context, struct slice name,
+                                        const struct member *before, const struct member *after)
+{
+    struct group group;
+    struct group_counts counts;
+    enum conclave_code code = group_load(context->transaction, name, &group);
+    if (code == CONCLAVE_OK) {
+        code = group_counts_load(context->transaction, &group, &counts);
+    }
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    bool had = group_has(&group, before);
+    bool has = group_has(&group, after);
+    if (!had && !has) {
+        return CONCLAVE_OK;
+    }
+    counts.taken = counts.taken - had + has;
+    counts.active -= had && before->status == MEMBER_ACTIVE;
+    counts.active += has && after->status == MEMBER_ACTIVE;
+    code = group_counts_save(context, &group, &counts);
+    return code == CONCLAVE_OK && had != has
+               ? group_bitmap_mark(context, &group, after->number, has)
+               : code;
+}
+
+static bool has_label(const struct member *member, struct slice label)
+{
+    return labels_have(&member->classes, label) || labels_have(&member->roles, label);
+}
+
+/* Recounts each group that the member joins or leaves, and all groups of a member whose status
+ * changes. A member never has the label of a group in both lists. */
+static enum conclave_code recount_groups(struct machine_context *context,
+                                         const struct member *before, const struct member *after)
+{
+    const struct labels *old[] = {&before->classes, &before->roles};
+    const struct labels *new[] = {&after->classes, &after->roles};
+    enum conclave_code code = CONCLAVE_OK;
+    for (size_t list = 0; list < sizeof old / sizeof old[0]; list++) {
+        for (uint32_t i = 0; code == CONCLAVE_OK && i < old[list]->count; i++) {
+            if (before->status != after->status || !has_label(after, old[list]->items[i])) {
+                code = recount_group(context, old[list]->items[i], before, after);
+            }
+        }
+        for (uint32_t i = 0; code == CONCLAVE_OK && i < new[list]->count; i++) {
+            if (!has_label(before, new[list]->items[i])) {
+                code = recount_group(context, new[list]->items[i], before, after);
+            }
+        }
+    }
+    return code;
+}
+
+/* Removes the labels that are groups. */
+static enum conclave_code strip(struct machine_context *context, struct labels *labels)
+{
+    enum conclave_code code = CONCLAVE_OK;
+    for (uint32_t i = labels->count; code == CONCLAVE_OK && i > 0; i--) {
+        bool exists;
+        code = group_exists(context->transaction, labels->items[i - 1], &exists);
+        if (exists) {
+            labels_remove(labels, labels->items[i - 1]);
+        }
+    }
+    return code;
+}
+
+/* Takes the seat and the next term in one group from a member who leaves. */
+static enum conclave_code vacate(struct machine_context *context, const struct group *group,
+                                 const struct member *member)
+{
+    struct holders holders;
+    enum conclave_code code = holders_begin(&holders, context, group_name(group));
+    struct seat *held = seats_held_by(&holders.seats, member->number);
+    struct seat *promised = seats_promised_to(&holders.seats, member->number);
+    if (code == CONCLAVE_OK && promised == NULL && !group_has(group, member)) {
+        buffer_close(&holders.record);
+        return CONCLAVE_OK;
+    }
+    if (held != NULL) {
+        held->holder = 0;
+    }
+    if (promised != NULL) {
+        promised->successor = 0;
+    }
+    return holders_end(
+        &holders, code == CONCLAVE_OK ? holder_changed(&holders, member->id, "left", 0) : code);
+}
+
+static enum conclave_code vacate_all(struct machine_context *context, const struct member *member)
+{
+    struct scan scan;
+    struct group group;
+    enum conclave_code code;
+    group_scan(&scan);
+    while ((code = group_next(context->transaction, &scan, &group)) == CONCLAVE_OK) {
+        bool waiting;
+        code = seats_have_successor(context->transaction, &group, &waiting);
+        if (code == CONCLAVE_OK && (waiting || group_has(&group, member))) {
+            code = vacate(context, &group, member);
+        }
+        if (code != CONCLAVE_OK) {
+            return code;
+        }
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+enum conclave_code groups_follow(struct machine_context *context, const struct member *before,
+                                 struct member *after)
+{
+    static const struct member nobody = {.status = MEMBER_RETIRED};
+    if (!has_constitution(context)) {
+        return CONCLAVE_OK;
+    }
+    before = before == NULL ? &nobody : before;
+    enum conclave_code code = CONCLAVE_OK;
+    /* An adoption does not rewrite the labels of applicants and former members. So these are also
+     * stripped when such a member becomes active, who would otherwise gain the groups. */
+    if (group_takes(before) != group_takes(after)) {
+        code = strip(context, &after->classes);
+        if (code == CONCLAVE_OK) {
+            code = strip(context, &after->roles);
+        }
+    }
+    if (code == CONCLAVE_OK && group_takes(before) && !group_takes(after)) {
+        code = vacate_all(context, before);
+    }
+    if (code == CONCLAVE_OK && before->status != after->status) {
+        code = recount_totals(context, before, after);
+    }
+    return code == CONCLAVE_OK ? recount_groups(context, before, after) : code;
+}

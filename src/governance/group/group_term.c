@@ -1,0 +1,224 @@
+/* See group_term.h. Also has the timer that ends terms. */
+#include "governance/group/group_term.h"
+
+#include "governance/notice/notice.h"
+#include "governance/state/timer.h"
+
+/* The leader plans at least TIMER_US for a timer, and more in a large cluster, in which a timer may
+ * build a roll (node/consensus/propose/work.c). One timer hands over as many seats as fit into that
+ * time. The numbers decide the order of writes, so they belong to the state machine version. */
+#define TIMER_US         250u
+#define MEMBERS_A_US     2u
+#define SEAT_US          100u
+#define SEAT_AND_POLL_US 10u /* the old and the new holder may be on the roll of each open poll */
+#define SEATS_A_TIMER    64u
+
+static msgpack_object text_object(struct slice text)
+{
+    return (msgpack_object){.type = MSGPACK_OBJECT_STR,
+                            .via.str = {(uint32_t)text.size, (const char *)text.data}};
+}
+
+/* Adds the notice of an ended term, worded as the command with the same result. */
+static enum conclave_code add_notice(struct holders *holders, const char *command,
+                                     struct slice member)
+{
+    msgpack_object id = text_object(member);
+    msgpack_object_kv pairs[] = {
+        {text_object(slice_of_text("group")), text_object(group_name(&holders->group))},
+        {text_object(slice_of_text("members")),
+         {.type = MSGPACK_OBJECT_ARRAY, .via.array = {1, &id}}},
+    };
+    const msgpack_object body = {.type = MSGPACK_OBJECT_MAP, .via.map = {2, pairs}};
+    const struct notice notice = {
+        .kind = NOTICE_TERM, .command = slice_of_text(command), .body = &body};
+    return notice_add(holders->context, &notice);
+}
+
+/* Takes the seat from its holder, whose term is over. */
+static enum conclave_code end_term(struct holders *holders, struct seat *seat)
+{
+    struct member holder;
+    struct buffer record;
+    buffer_init(&record, KV_VALUE_BYTES);
+    enum conclave_code code =
+        member_load_copy(holders->context->transaction, seat->holder, &record, &holder);
+    if (code == CONCLAVE_OK) {
+        code = holder_leave(holders, &holder, "ended");
+    }
+    if (code == CONCLAVE_OK) {
+        code = add_notice(holders, "group.remove", holder.id);
+    }
+    buffer_close(&record);
+    return code;
+}
+
+/* Begins a term of the member in a seat that is vacant or their own. Another seat of theirs becomes
+ * vacant. Refuses only before it has changed anything. */
+static enum conclave_code begin_term(struct holders *holders, struct seat *seat,
+                                     const struct member *member, uint64_t from_ms)
+{
+    const struct group *group = &holders->group;
+    uint64_t until_ms = group->term_ms > 0 ? from_ms + group->term_ms : 0;
+    enum conclave_code code = group_has(group, member)
+                                  ? holder_changed(holders, member->id, "seated", until_ms)
+                                  : holder_join(holders, member, "seated", until_ms);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    struct seat *former = seats_held_by(&holders->seats, member->number);
+    if (former != NULL) {
+        former->holder = 0;
+    }
+    seat_begin_term(group, seat, member->number, from_ms);
+    return CONCLAVE_OK;
+}
+
+/* --- Elections --- */
+
+/* Returns whether an election can give the seat to somebody. */
+static bool is_open(const struct seat *seat, uint64_t now_ms)
+{
+    return seat->successor == 0 &&
+           (seat->holder == 0 || seat->until_ms <= now_ms + seat->term_ms / 4);
+}
+
+/* Returns the open seat that an election fills first: a vacant one before one with a holder, and
+ * then the one with the earliest end. Returns NULL if no seat is open. */
+static struct seat *first_open(struct seats *seats, uint64_t now_ms)
+{
+    struct seat *best = NULL;
+    for (uint32_t i = 0; i < seats->count; i++) {
+        struct seat *seat = &seats->items[i];
+        if (!is_open(seat, now_ms)) {
+            continue;
+        }
+        bool alike = best != NULL && (seat->holder == 0) == (best->holder == 0);
+        if (best == NULL || (alike ? seat->until_ms < best->until_ms : seat->holder == 0)) {
+            best = seat;
+        }
+    }
+    return best;
+}
+
+/* Counts the seats that no election can fill now. After an amendment has lowered `seats`, they may
+ * be all that the group has, although other seats are open. */
+static uint32_t count_closed(const struct seats *seats, uint64_t now_ms)
+{
+    uint32_t closed = 0;
+    for (uint32_t i = 0; i < seats->count; i++) {
+        closed += !is_open(&seats->items[i], now_ms);
+    }
+    return closed;
+}
+
+enum conclave_code holder_elect(struct holders *holders, const struct member *member)
+{
+    struct machine_context *context = holders->context;
+    const struct group *group = &holders->group;
+    struct seats *seats = &holders->seats;
+    uint64_t now_ms = context->head.time_ms;
+    if (group->term_ms == 0) {
+        return holder_add(holders, member, true);
+    }
+    enum conclave_code code = holder_check_status(holders, member);
+    if (code != CONCLAVE_OK || seats_promised_to(seats, member->number) != NULL) {
+        return code;
+    }
+    struct seat *own = seats_held_by(seats, member->number);
+    if (own != NULL && own->until_ms > now_ms + own->term_ms / 4) {
+        return refuse(context, REFUSAL_GROUP_TERM_RUNS, .member = member->id,
+                      .group = group_name(group), .time = own->until_ms - own->term_ms / 4);
+    }
+    struct seat *seat = own != NULL && is_open(own, now_ms) ? own : first_open(seats, now_ms);
+    if (seat == NULL || count_closed(seats, now_ms) >= group->seats) {
+        return refuse(context, REFUSAL_GROUP_NO_OPEN_SEAT, .group = group_name(group));
+    }
+    if (seat->holder != 0 && seat->until_ms >= now_ms) {
+        seat->successor = member->number;
+        return holder_changed(holders, member->id, "elected", seat->until_ms + group->term_ms);
+    }
+    if (seat == own) {
+        code = add_notice(holders, "group.elect", member->id);
+    } else if (seat->holder != 0) {
+        code = end_term(holders, seat);
+    }
+    return code == CONCLAVE_OK ? begin_term(holders, seat, member, now_ms) : code;
+}
+
+/* --- The timer --- */
+
+/* Seats the successor from the end of the last term on. `renews`: the seat has not lost a holder,
+ * so no notice tells of that end yet. */
+static enum conclave_code seat_successor(struct holders *holders, struct seat *seat, bool renews)
+{
+    struct member successor;
+    enum conclave_code code = holders_load(holders, seat->successor, &successor);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    seat->successor = 0;
+    /* An amendment may have abolished the vacant seat, and the successor may have joined as many
+     * other groups as a member can hold. Then the promise is void. */
+    if (renews && !group_has(&holders->group, &successor)) {
+        code = holders_check_room(holders);
+    }
+    if (code == CONCLAVE_OK) {
+        code = begin_term(holders, seat, &successor, seat->until_ms);
+    }
+    if (code != CONCLAVE_OK) {
+        return store_failed(code) ? code : holder_changed(holders, successor.id, "ended", 0);
+    }
+    return renews ? add_notice(holders, "group.elect", successor.id) : CONCLAVE_OK;
+}
+
+static enum conclave_code hand_over(struct holders *holders, struct seat *seat)
+{
+    if (seat->holder == 0 || seat->holder == seat->successor) {
+        return seat_successor(holders, seat, true);
+    }
+    enum conclave_code code = end_term(holders, seat);
+    return code == CONCLAVE_OK && seat->successor != 0 ? seat_successor(holders, seat, false)
+                                                       : code;
+}
+
+/* Returns the seat that has been due for longest, or NULL if none is due. */
+static struct seat *first_due(struct holders *holders)
+{
+    struct seat *first = NULL;
+    uint64_t first_ms = holders->context->head.time_ms;
+    for (uint32_t i = 0; i < holders->seats.count; i++) {
+        uint64_t due_ms = seat_due_ms(&holders->group, &holders->seats.items[i]);
+        if (due_ms < first_ms) {
+            first = &holders->seats.items[i];
+            first_ms = due_ms;
+        }
+    }
+    return first;
+}
+
+static uint32_t seats_of_timer(const struct machine_head *head)
+{
+    uint32_t seats = (TIMER_US + head->members / MEMBERS_A_US) /
+                     (SEAT_US + head->open_polls * SEAT_AND_POLL_US);
+    return seats < 1 ? 1 : seats < SEATS_A_TIMER ? seats : SEATS_A_TIMER;
+}
+
+enum conclave_code group_timer_term(struct machine_context *context, uint32_t number)
+{
+    struct group group;
+    enum conclave_code code = seats_group(context->transaction, number, &group);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    struct holders holders;
+    code = holders_begin(&holders, context, group_name(&group));
+    for (uint32_t left = seats_of_timer(&context->head); code == CONCLAVE_OK && left > 0; left--) {
+        struct seat *seat = first_due(&holders);
+        if (seat == NULL) {
+            break;
+        }
+        code = hand_over(&holders, seat);
+    }
+    return holders_end(&holders, code);
+}

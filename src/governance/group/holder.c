@@ -1,0 +1,205 @@
+/* See holder.h. */
+#include "governance/group/holder.h"
+
+#include "common/schema/group.h"
+#include "governance/group/group.h"
+#include "governance/state/events.h"
+
+enum conclave_code holders_begin(struct holders *holders, struct machine_context *context,
+                                 struct slice name)
+{
+    holders->context = context;
+    holders->seats.count = 0;
+    buffer_init(&holders->record, KV_VALUE_BYTES);
+    enum conclave_code code = group_named(context, name, &holders->group);
+    return code == CONCLAVE_OK ? seats_load(context->transaction, &holders->group, &holders->seats)
+                               : code;
+}
+
+enum conclave_code holders_end(struct holders *holders, enum conclave_code code)
+{
+    buffer_close(&holders->record);
+    return code == CONCLAVE_OK ? seats_save(holders->context, &holders->group, &holders->seats)
+                               : code;
+}
+
+enum conclave_code holders_find(struct holders *holders, struct slice id, struct member *member)
+{
+    return member_named(holders->context, id, &holders->record, member);
+}
+
+enum conclave_code holders_load(struct holders *holders, uint32_t number, struct member *member)
+{
+    return member_load_copy(holders->context->transaction, number, &holders->record, member);
+}
+
+enum conclave_code holder_check_status(struct holders *holders, const struct member *member)
+{
+    return group_takes(member)
+               ? CONCLAVE_OK
+               : refuse(holders->context, REFUSAL_GROUP_MEMBER_STATUS, .member = member->id,
+                        .state = slice_of_text(member_status_name(member->status)),
+                        .group = group_name(&holders->group));
+}
+
+enum conclave_code holders_check_room(struct holders *holders)
+{
+    const struct group *group = &holders->group;
+    struct group_counts counts;
+    enum conclave_code code = group_counts_load(holders->context->transaction, group, &counts);
+    uint32_t taken = counts.taken;
+    /* Without terms a new holder would stay, so a promised seat is not free. */
+    for (uint32_t i = 0; group->term_ms == 0 && i < holders->seats.count; i++) {
+        taken += holders->seats.items[i].holder == 0 && holders->seats.items[i].successor != 0;
+    }
+    return code == CONCLAVE_OK && group->seats > 0 && taken >= group->seats
+               ? refuse(holders->context, REFUSAL_GROUP_FULL, .group = group_name(group),
+                        .limit = group->seats)
+               : code;
+}
+
+enum conclave_code holder_changed(struct holders *holders, struct slice member, const char *change,
+                                  uint64_t until_ms)
+{
+    const struct group_changed_event event = {.group = group_name(&holders->group),
+                                              .member = member,
+                                              .change = slice_of_text(change),
+                                              .until = until_ms};
+    return event_emit(holders->context, "group.changed", &event);
+}
+
+/* Removes the first label that is no group from a full list, or refuses. */
+static enum conclave_code make_room(struct holders *holders, struct slice member,
+                                    struct labels *labels)
+{
+    for (uint32_t i = 0; i < labels->count; i++) {
+        bool exists;
+        enum conclave_code code =
+            group_exists(holders->context->transaction, labels->items[i], &exists);
+        if (code != CONCLAVE_OK) {
+            return code;
+        }
+        if (!exists) {
+            labels_remove(labels, labels->items[i]);
+            return CONCLAVE_OK;
+        }
+    }
+    return refuse(holders->context, REFUSAL_GROUPS_OF_MEMBER_FULL, .member = member,
+                  .limit = labels->count, .group = group_name(&holders->group));
+}
+
+enum conclave_code holder_join(struct holders *holders, const struct member *member,
+                               const char *change, uint64_t until_ms)
+{
+    const struct group *group = &holders->group;
+    ASSERT(group_takes(member) && !group_has(group, member));
+    struct member after = *member;
+    struct labels *labels = group->in_roles ? &after.roles : &after.classes;
+    enum conclave_code code = labels->count < (group->in_roles ? LIMIT_ROLES : LIMIT_CLASSES)
+                                  ? CONCLAVE_OK
+                                  : make_room(holders, member->id, labels);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    labels->items[labels->count++] = group_name(group);
+    code = member_replace(holders->context, member, &after);
+    return code == CONCLAVE_OK ? holder_changed(holders, member->id, change, until_ms) : code;
+}
+
+enum conclave_code holder_leave(struct holders *holders, const struct member *member,
+                                const char *change)
+{
+    const struct group *group = &holders->group;
+    ASSERT(group_has(group, member));
+    struct seat *seat = seats_held_by(&holders->seats, member->number);
+    if (seat != NULL) {
+        seat->holder = 0;
+    }
+    struct member after = *member;
+    labels_remove(group->in_roles ? &after.roles : &after.classes, group_name(group));
+    enum conclave_code code = member_replace(holders->context, member, &after);
+    return code == CONCLAVE_OK ? holder_changed(holders, member->id, change, 0) : code;
+}
+
+/* Returns the vacant seat whose term has longest to run, or NULL if none has a running term. */
+static struct seat *longest_vacancy(struct seats *seats, uint64_t now_ms)
+{
+    struct seat *best = NULL;
+    for (uint32_t i = 0; i < seats->count; i++) {
+        struct seat *seat = &seats->items[i];
+        if (seat->holder == 0 && seat->until_ms >= now_ms &&
+            (best == NULL || seat->until_ms > best->until_ms)) {
+            best = seat;
+        }
+    }
+    return best;
+}
+
+enum conclave_code holder_add(struct holders *holders, const struct member *member, bool lenient)
+{
+    struct machine_context *context = holders->context;
+    const struct group *group = &holders->group;
+    if (group_has(group, member)) {
+        return lenient ? CONCLAVE_OK
+                       : refuse(context, REFUSAL_GROUP_HELD_ALREADY, .member = member->id,
+                                .group = group_name(group));
+    }
+    enum conclave_code code = holder_check_status(holders, member);
+    if (code == CONCLAVE_OK) {
+        code = holders_check_room(holders);
+    }
+    if (code != CONCLAVE_OK || group->term_ms == 0) {
+        return code == CONCLAVE_OK ? holder_join(holders, member, "added", 0) : code;
+    }
+    struct seat *seat = longest_vacancy(&holders->seats, context->head.time_ms);
+    if (seat == NULL) {
+        return refuse(context, REFUSAL_GROUP_NEEDS_ELECTION, .group = group_name(group));
+    }
+    seat->holder = member->number;
+    return holder_join(holders, member, "added", seat->until_ms);
+}
+
+enum conclave_code holder_remove(struct holders *holders, const struct member *member,
+                                 const char *change, bool lenient)
+{
+    struct seat *promised = seats_promised_to(&holders->seats, member->number);
+    if (promised != NULL) {
+        promised->successor = 0;
+    }
+    if (group_has(&holders->group, member)) {
+        return holder_leave(holders, member, change);
+    }
+    if (promised != NULL) {
+        return holder_changed(holders, member->id, change, 0);
+    }
+    return lenient ? CONCLAVE_OK
+                   : refuse(holders->context, REFUSAL_GROUP_NOT_HELD, .member = member->id,
+                            .group = group_name(&holders->group));
+}
+
+enum conclave_code group_add_member(struct machine_context *context, struct slice name,
+                                    struct slice id)
+{
+    struct holders holders;
+    struct member member;
+    enum conclave_code code = holders_begin(&holders, context, name);
+    if (code == CONCLAVE_OK) {
+        code = holders_find(&holders, id, &member);
+    }
+    return holders_end(&holders, code == CONCLAVE_OK ? holder_add(&holders, &member, true) : code);
+}
+
+enum conclave_code group_remove_member(struct machine_context *context, struct slice name,
+                                       struct slice id, bool resigns)
+{
+    struct holders holders;
+    struct member member;
+    enum conclave_code code = holders_begin(&holders, context, name);
+    if (code == CONCLAVE_OK) {
+        code = holders_find(&holders, id, &member);
+    }
+    if (code == CONCLAVE_OK) {
+        code = holder_remove(&holders, &member, resigns ? "resigned" : "removed", true);
+    }
+    return holders_end(&holders, code);
+}

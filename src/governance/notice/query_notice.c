@@ -1,0 +1,114 @@
+/* notice.list, and the item for unread notices on the to-do list. */
+#include <stdio.h>
+
+#include "common/schema/notice.h"
+#include "governance/member/member.h"
+#include "governance/member/query_member.h"
+#include "governance/notice/notice_record.h"
+#include "governance/state/todo.h"
+
+#define NOTICE_PAIRS 11u
+#define NUMBER_BYTES sizeof "4294967295"
+
+static struct slice number_text(char text[NUMBER_BYTES], uint32_t number)
+{
+    return slice_of(text, (size_t)snprintf(text, NUMBER_BYTES, "%u", number));
+}
+
+static void write_notice(struct buffer *item, uint32_t number, const struct notice_record *notice)
+{
+    char id[NUMBER_BYTES];
+    codec_write_map(item, NOTICE_PAIRS);
+    pair_string(item, "id", number_text(id, number));
+    pair_u64(item, "number", number);
+    pair_text(item, "kind", notice_kind_name(notice->kind));
+    pair_string_or_nil(item, "by", notice->by);
+    pair_string_or_nil(item, "power", notice->power);
+    pair_string_or_nil(item, "proposal", notice->proposal);
+    codec_write_text(item, "effect");
+    if (notice->command.size == 0) {
+        codec_write_nil(item);
+    } else {
+        codec_write_map(item, 1);
+        codec_write_string(item, notice->command);
+        if (notice->body.size > 0) {
+            codec_write_raw(item, notice->body);
+        } else {
+            codec_write_map(item, 0);
+        }
+    }
+    codec_write_text(item, "version");
+    if (notice->version > 0) {
+        codec_write_u64(item, notice->version);
+    } else {
+        codec_write_nil(item);
+    }
+    pair_string(item, "reason", notice->reason);
+    pair_u64(item, "index", notice->index);
+    pair_u64(item, "time", notice->time_ms);
+}
+
+/* The notices with numbers above `low`, up to `high`. */
+struct range {
+    uint32_t low;
+    uint32_t high;
+};
+
+static enum conclave_code find_range(const struct query *query,
+                                     const struct notice_list_params *params, struct range *range)
+{
+    *range = (struct range){0};
+    enum conclave_code code = notice_latest(query->transaction, &range->high);
+    if (code == CONCLAVE_OK && params->unread.size > 0) {
+        uint32_t member;
+        code = query_member_number(query, params->unread, &member);
+        if (code == CONCLAVE_OK) {
+            code = notice_read_through(query->transaction, member, &range->low);
+        }
+    }
+    if (code != CONCLAVE_OK || params->after.size == 0) {
+        return code;
+    }
+    uint32_t after;
+    if (query_read_number(params->after, &after) != params->after.size) {
+        return query_refuse(query, CONCLAVE_BAD_REQUEST, "after is not the number of a notice");
+    }
+    if (params->recent && after <= range->high) {
+        range->high = after > 0 ? after - 1 : 0;
+    } else if (!params->recent && after > range->low) {
+        range->low = after;
+    }
+    return CONCLAVE_OK;
+}
+
+enum conclave_code query_notice_list(const struct query *query)
+{
+    struct notice_list_params params;
+    struct range range;
+    enum conclave_code code = query_decode(query, &params);
+    if (code == CONCLAVE_OK) {
+        code = find_range(query, &params, &range);
+    }
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    struct page page;
+    page_open(&page, params.limit);
+    while (range.low < range.high && !page_full(&page)) {
+        uint32_t number = params.recent ? range.high-- : ++range.low;
+        struct notice_record notice;
+        code = notice_load(query->transaction, number, &notice);
+        if (code != CONCLAVE_OK) {
+            break;
+        }
+        write_notice(&page.item, number, &notice);
+        if (!page_claim_item(&page)) {
+            break;
+        }
+    }
+    if (code == CONCLAVE_OK) {
+        code = page_finish(&page, query);
+    }
+    page_close(&page);
+    return code;
+}
