@@ -52,7 +52,9 @@
       .details = "The new author, who must be an active member, may revise and withdraw the " \
                  "proposal. The former one may not do this any more. Possible only in the stages " \
                  "`submitted` and `revision`, and not on a track with `admits`. Neither author " \
-                 "may review the proposal.", \
+                 "may review the proposal, and from state machine version 5 on the new one must " \
+                 "not have reviewed it. Under a constitution, a manager can replace an author " \
+                 "who has left.", \
       .example = "{'id': 'P-001', 'to': 'bob'}", .done = "{to} is now the author of {id}") \
     C(proposal_withdraw, PROPOSAL_WITHDRAW, "proposal.withdraw", STATE_VERSION_2, EDITORS, \
       .summary = "Withdraw a proposal", \

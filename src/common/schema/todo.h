@@ -10,11 +10,12 @@
 
 #define TODO_ITEM(F) \
     F(kind, WORD, REQUIRED, 0, 0, \
-      "vote, quorum, question, answered, mention, concern, task, reassign, review, revise, plan, " \
-      "report, stuck, apply, applicant or meeting") \
+      "vote, quorum, question, answered, mention, concern, task, reassign, review, discuss, " \
+      "revise, plan, report, repeat, stuck, apply, applicant, moved, cancelled or meeting") \
     F(id, TEXT, REQUIRED, 0, 0, \
       "What to act on: the poll, proposal or meeting, or the number of the comment or task") \
-    F(on, TEXT, REQUIRED, 0, 0, "Its subject, such as proposal/P-001, or empty") \
+    F(on, TEXT, REQUIRED, 0, 0, \
+      "Its subject, such as proposal/P-001, or empty. For `apply` under a constitution: track/ID") \
     F(title, TEXT, REQUIRED, 0, 0, "Its title") \
     F(detail, TEXT, REQUIRED, 0, 0, "More about it in a few words, or empty") \
     F(since, TIME, REQUIRED, 0, 0, "Since when it waits") \

@@ -1,9 +1,10 @@
 /* See comment.h. */
 #include "governance/discussion/comment.h"
 
-#define COMMENT_VERSION      1u
-#define COMMENT_TEXT_VERSION 1u
-#define THREAD_VERSION       1u
+#define COMMENT_VERSION            1u
+#define COMMENT_VERSION_STAYS_OPEN 2u /* the same fields; `stays_open` is true */
+#define COMMENT_TEXT_VERSION       1u
+#define THREAD_VERSION             1u
 
 #define COMMENT_FIELDS(FIELD) \
     FIELD(U8, kind)           \
@@ -72,7 +73,8 @@ static enum conclave_code decode_record(struct slice record, struct comment *com
     struct decoder decoder = decoder_of(record);
     uint8_t version = decode_u8(&decoder);
     comment_decode(&decoder, comment);
-    bool whole = decoder_done(&decoder) && version == COMMENT_VERSION &&
+    comment->stays_open = version == COMMENT_VERSION_STAYS_OPEN;
+    bool whole = decoder_done(&decoder) && (version == COMMENT_VERSION || comment->stays_open) &&
                  comment->kind >= COMMENT_PLAIN && comment->kind <= COMMENT_CONCERN &&
                  comment->mentions.size % 4 == 0 && comment->versions > 0 &&
                  subject_parse(comment->on, &subject);
@@ -108,7 +110,8 @@ enum conclave_code comment_load_copy(struct kv_transaction *transaction, uint64_
 enum conclave_code comment_save(struct machine_context *context, const struct comment *comment)
 {
     struct key key;
-    struct buffer *record = record_begin(context, COMMENT_VERSION);
+    struct buffer *record =
+        record_begin(context, comment->stays_open ? COMMENT_VERSION_STAYS_OPEN : COMMENT_VERSION);
     comment_encode(record, comment);
     key_of_u64(&key, KEY_COMMENT, comment->number);
     return store_put(context->transaction, &key, record);

@@ -35,6 +35,7 @@ struct comment {
     uint64_t hidden_ms;
     uint64_t hidden_index; /* log index of the command with the reason for hiding */
     uint32_t hidden_position;
+    bool stays_open; /* a concern that was hidden under a constitution, which does not end it */
 };
 
 /* An earlier version of a comment's text: where the log has it, and when it was written. */
@@ -55,11 +56,11 @@ static inline bool comment_can_be_open(const struct comment *comment)
     return comment->kind == COMMENT_QUESTION || comment->kind == COMMENT_CONCERN;
 }
 
-/* Returns whether this is a visible question or concern that is not resolved. */
+/* Returns whether this is a question or concern that was neither resolved nor ended by hiding. */
 static inline bool comment_is_open(const struct comment *comment)
 {
     return comment_can_be_open(comment) && comment->resolved_by.size == 0 &&
-           comment->hidden_by.size == 0;
+           (comment->hidden_by.size == 0 || comment->stays_open);
 }
 
 struct subject comment_subject(const struct comment *comment);

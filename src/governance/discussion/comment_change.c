@@ -2,6 +2,7 @@
 #include "governance/discussion/comment_command.h"
 #include "governance/discussion/waiting.h"
 #include "governance/state/body.h"
+#include "governance/track/manager.h"
 #include "governance/track/workflow.h"
 #include "common/schema/comment.h"
 
@@ -12,30 +13,66 @@ enum change {
     CHANGE_REOPEN
 };
 
-/* Refuses a change that has no effect. Only questions and concerns can be resolved and reopened,
- * and only by their author or a chair. */
+/* Refuses to resolve or reopen a comment, unless the command comes from its author or a chair.
+ * Under a constitution, the managers of a proposal may resolve its concerns instead. Then sets
+ * `manages`. */
+static enum conclave_code check_resolver(struct machine_context *context,
+                                         const struct command *command,
+                                         const struct comment *comment, enum change change,
+                                         bool *manages)
+{
+    const struct subject subject = comment_subject(comment);
+    struct member member;
+    enum conclave_code code = CONCLAVE_OK;
+    bool author = slice_equal(comment->author, command->envelope->author);
+    role_set roles = (role_set)(command->author_roles | (author ? ROLE_SET(ROLE_AUTHOR) : 0u));
+    if (role_allows(command->rule, roles, false)) {
+        return CONCLAVE_OK;
+    }
+    if (has_constitution(context) && change == CHANGE_RESOLVE && comment->kind == COMMENT_CONCERN &&
+        subject.kind == SUBJECT_PROPOSAL) {
+        code = member_load(context->transaction, command->author, &member);
+        if (code == CONCLAVE_OK) {
+            code = manager_is(context->transaction, subject.id, &member, context->head.time_ms,
+                              manages);
+        }
+    }
+    if (code != CONCLAVE_OK || *manages) {
+        return code;
+    }
+    return refuse(
+        context, has_constitution(context) ? REFUSAL_COMMENT_NOT_MANAGED : REFUSAL_COMMENT_BY_OTHER,
+        .comment = comment->number, .member = comment->author);
+}
+
+static bool is_already(const struct comment *comment, enum change change)
+{
+    const bool was[] = {comment->hidden_by.size > 0, comment->hidden_by.size == 0,
+                        comment->resolved_by.size > 0, comment->resolved_by.size == 0};
+    return was[change];
+}
+
+/* Refuses a change that has no effect. Only questions and concerns can be resolved and reopened.
+ * Sets `manages` as check_resolver does. */
 static enum conclave_code check_change(struct machine_context *context,
                                        const struct command *command, const struct comment *comment,
-                                       enum change change)
+                                       enum change change, bool *manages)
 {
     static const char *const already[] = {"hidden", "visible", "resolved", "open"};
-    bool was[] = {comment->hidden_by.size > 0, comment->hidden_by.size == 0,
-                  comment->resolved_by.size > 0, comment->resolved_by.size == 0};
     if (change == CHANGE_RESOLVE || change == CHANGE_REOPEN) {
-        bool author = slice_equal(comment->author, command->envelope->author);
-        role_set roles = (role_set)(command->author_roles | (author ? ROLE_SET(ROLE_AUTHOR) : 0u));
-        if (!role_allows(command->rule, roles, false)) {
-            return refuse(context, REFUSAL_COMMENT_BY_OTHER, .comment = comment->number,
-                          .member = comment->author);
+        enum conclave_code code = check_resolver(context, command, comment, change, manages);
+        if (code != CONCLAVE_OK) {
+            return code;
         }
         if (!comment_can_be_open(comment)) {
             return refuse(context, REFUSAL_COMMENT_NEVER_OPEN, .comment = comment->number,
                           .state = slice_of_text(comment_kind_name(comment->kind)));
         }
     }
-    return was[change] ? refuse(context, REFUSAL_COMMENT_STATE, .comment = comment->number,
-                                .state = slice_of_text(already[change]))
-                       : CONCLAVE_OK;
+    return is_already(comment, change) && command->enactment == NULL
+               ? refuse(context, REFUSAL_COMMENT_STATE, .comment = comment->number,
+                        .state = slice_of_text(already[change]))
+               : CONCLAVE_OK;
 }
 
 static void set_state(const struct machine_context *context, const struct command *command,
@@ -47,9 +84,11 @@ static void set_state(const struct machine_context *context, const struct comman
         comment->hidden_ms = context->head.time_ms;
         comment->hidden_index = context->index;
         comment->hidden_position = context->position;
+        comment->stays_open = has_constitution(context) && comment->kind == COMMENT_CONCERN;
         return;
     case CHANGE_UNHIDE:
         comment->hidden_by = slice_of("", 0);
+        comment->stays_open = false;
         return;
     case CHANGE_RESOLVE:
         comment->resolved_by = command->envelope->author;
@@ -103,12 +142,16 @@ static enum conclave_code apply_change(struct machine_context *context,
 {
     struct comment comment;
     struct buffer copy;
+    bool manages = false;
     buffer_init(&copy, KV_VALUE_BYTES);
     enum conclave_code code = comment_named(context, number, &copy, &comment);
     if (code == CONCLAVE_OK) {
-        code = check_change(context, command, &comment, change);
+        code = check_change(context, command, &comment, change, &manages);
     }
-    if (code == CONCLAVE_OK) {
+    if (code == CONCLAVE_OK && manages) {
+        code = manager_acted(context, command, comment_subject(&comment).id, slice_of("", 0));
+    }
+    if (code == CONCLAVE_OK && !is_already(&comment, change)) {
         code = save_change(context, command, change, &comment);
     }
     buffer_close(&copy);

@@ -335,7 +335,7 @@ enum conclave_code waiting_begin(struct machine_context *context, const struct c
             code = count_open(context, comment, counts, true);
         }
     }
-    return code == CONCLAVE_OK
+    return code == CONCLAVE_OK && comment->hidden_by.size == 0
                ? set_mentions(context, comment, comment->mentions, slice_of("", 0), true)
                : code;
 }
@@ -370,7 +370,7 @@ enum conclave_code waiting_end(struct machine_context *context, const struct com
 enum conclave_code waiting_change(struct machine_context *context, const struct comment *comment,
                                   struct slice mentions)
 {
-    if (!can_wait(comment)) {
+    if (!can_wait(comment) || comment->hidden_by.size > 0) {
         return CONCLAVE_OK;
     }
     enum conclave_code code = CONCLAVE_OK;

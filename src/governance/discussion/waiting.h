@@ -5,7 +5,7 @@
  * - An open question or concern waits for its author once another member has replied to it, until
  *   the author comments on the same subject. It has a key in COMMENT_WAITING, too.
  * - Open concerns, and open questions that mention nobody, wait for the owner of the subject: the
- *   author of the proposal, the member who opened the poll, or the chair who called the meeting.
+ *   author of the proposal, the member who opened the poll, or the member who called the meeting.
  *   THREAD_OPEN lists them, and THREAD_OWNED has the subjects for each owner, so that a proposal
  *   can get another author at the cost of one key.
  *
@@ -13,7 +13,8 @@
  * member whom they mention, and as many for the owner of their subjects (state/share.h). Further
  * ones are accepted and shown in their threads, but wait for nobody.
  *
- * A hidden comment waits for nobody, and neither does a resolved question or concern. The to-do
+ * A resolved question or concern waits for nobody. Neither does a hidden comment, except that a
+ * concern that stays open (comment.h) still waits for its author and the owner. The to-do
  * list leaves out concerns about proposals that were rejected or withdrawn. */
 #ifndef GOVERNANCE_WAITING_H
 #define GOVERNANCE_WAITING_H

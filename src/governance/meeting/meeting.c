@@ -2,13 +2,14 @@
 #include "governance/meeting/meeting.h"
 
 #include "common/base/mutant.h"
+#include "common/base/state_version.h"
 #include "governance/state/recent.h"
 
 /* Versions of the stored records. The _LOCAL ones are written only for meetings that have a time
- * zone or exceptions, and _BOUND only for those with a group or an origin. */
+ * zone or exceptions, and _FULL only for those with an origin, a group or `missed_ms`. */
 #define MEETING_VERSION              1u
 #define MEETING_VERSION_LOCAL        2u
-#define MEETING_VERSION_BOUND        3u
+#define MEETING_VERSION_FULL         3u
 #define MEETING_COMING_VERSION       1u
 #define MEETING_COMING_VERSION_LOCAL 2u
 
@@ -28,8 +29,8 @@
     FIELD(U64, changed_ms)
 RECORD_FUNCTIONS(meeting, MEETING_FIELDS)
 
-/* The additional fields in a record of MEETING_VERSION_LOCAL. MEETING_VERSION_BOUND has them too,
- * and then the origin and the group. */
+/* The additional fields in a record of MEETING_VERSION_LOCAL. MEETING_VERSION_FULL has them too,
+ * and then the origin, the group and `missed_ms`. */
 struct local_times {
     struct meeting_zone zone;
     uint64_t local_ms;
@@ -97,8 +98,8 @@ static bool is_local(const struct meeting_times *times)
 
 static uint8_t version_of(const struct meeting *meeting)
 {
-    if (meeting->origin != MEETING_BY_HAND || meeting->group.size > 0) {
-        return MEETING_VERSION_BOUND;
+    if (meeting->origin != MEETING_BY_HAND || meeting->group.size > 0 || meeting->missed_ms != 0) {
+        return MEETING_VERSION_FULL;
     }
     return is_local(&meeting->times) ? MEETING_VERSION_LOCAL : MEETING_VERSION;
 }
@@ -112,8 +113,9 @@ static enum conclave_code decode(struct slice value, struct slice id, struct mee
     if (version >= MEETING_VERSION_LOCAL) {
         local_times_decode(&decoder, &local);
     }
-    meeting->origin = version == MEETING_VERSION_BOUND ? decode_u8(&decoder) : MEETING_BY_HAND;
-    meeting->group = version == MEETING_VERSION_BOUND ? decode_slice(&decoder) : (struct slice){0};
+    meeting->origin = version == MEETING_VERSION_FULL ? decode_u8(&decoder) : MEETING_BY_HAND;
+    meeting->group = version == MEETING_VERSION_FULL ? decode_slice(&decoder) : (struct slice){0};
+    meeting->missed_ms = version == MEETING_VERSION_FULL ? decode_u64(&decoder) : 0;
     meeting->id = id;
     meeting->times.zone = local.zone;
     meeting->times.local_ms = local.local_ms;
@@ -134,9 +136,10 @@ static struct buffer *encode(struct machine_context *context, const struct meeti
     if (version >= MEETING_VERSION_LOCAL) {
         local_times_encode(record, &local);
     }
-    if (version == MEETING_VERSION_BOUND) {
+    if (version == MEETING_VERSION_FULL) {
         encode_u8(record, meeting->origin);
         encode_slice(record, meeting->group);
+        encode_u64(record, meeting->missed_ms);
     }
     return record;
 }
@@ -206,11 +209,51 @@ static struct recent_item recent_item_of(const struct meeting *meeting)
                                 .id = meeting->id};
 }
 
+/* Returns `missed_ms` for a meeting that changes now. */
+static uint64_t find_missed(const struct machine_context *context, const struct meeting *was,
+                            const struct meeting *meeting)
+{
+    uint64_t now_ms = context->head.time_ms;
+    uint64_t told_ms = 0;
+    uint64_t next_ms = 0;
+    if (was == NULL || context->head.state_version < STATE_VERSION_5) {
+        return 0;
+    }
+    bool was_told = was->status == MEETING_CALLED && meeting_next(&was->times, now_ms, &told_ms) &&
+                    told_ms > now_ms && told_ms - now_ms <= MEETING_NOTICE_MS;
+    if (meeting->status == MEETING_CALLED) {
+        (void)meeting_next(&meeting->times, now_ms, &next_ms);
+    }
+    uint64_t missed_ms = was_told && told_ms != next_ms ? told_ms : was->missed_ms;
+    return missed_ms == next_ms ? 0 : missed_ms;
+}
+
+static void missed_key(struct key *key, const struct meeting *meeting)
+{
+    key_of_u64(key, KEY_MEETING_MISSED, meeting->missed_ms);
+    key_bytes(key, meeting->id);
+}
+
+static enum conclave_code move_missed(struct kv_transaction *transaction, const struct meeting *was,
+                                      const struct meeting *meeting)
+{
+    struct key key;
+    enum conclave_code code = CONCLAVE_OK;
+    if (was != NULL && was->missed_ms != 0) {
+        missed_key(&key, was);
+        code = store_remove(transaction, &key);
+    }
+    missed_key(&key, meeting);
+    return code == CONCLAVE_OK && meeting->missed_ms != 0 ? store_put_empty(transaction, &key)
+                                                          : code;
+}
+
 enum conclave_code meeting_save(struct machine_context *context, const struct meeting *was,
-                                const struct meeting *meeting)
+                                struct meeting *meeting)
 {
     struct key key;
     ASSERT(was == NULL || slice_equal(was->id, meeting->id));
+    meeting->missed_ms = find_missed(context, was, meeting);
     const struct buffer *record = encode(context, meeting);
     key_of_id(&key, KEY_MEETING, meeting->id);
     enum conclave_code code = store_put(context->transaction, &key, record);
@@ -219,12 +262,36 @@ enum conclave_code meeting_save(struct machine_context *context, const struct me
         code = store_remove(context->transaction, &key);
     }
     if (code == CONCLAVE_OK) {
+        code = move_missed(context->transaction, was, meeting);
+    }
+    if (code == CONCLAVE_OK) {
         const struct recent_item before = recent_item_of(was == NULL ? meeting : was);
         const struct recent_item item = recent_item_of(meeting);
         code = recent_put(context, was == NULL ? NULL : &before, &item);
     }
     return code == CONCLAVE_OK && meeting->status == MEETING_CALLED ? put_coming(context, meeting)
                                                                     : code;
+}
+
+void meeting_missed_scan(struct scan *scan, uint64_t now_ms)
+{
+    struct key key;
+    key_begin(&key, KEY_MEETING_MISSED);
+    scan_begin(scan, &key);
+    key_u64(&key, now_ms < UINT64_MAX ? now_ms + 1 : now_ms);
+    scan_after(scan, &key);
+}
+
+enum conclave_code meeting_missed_next(struct kv_transaction *transaction, struct scan *scan,
+                                       struct slice *id)
+{
+    struct slice rest;
+    enum conclave_code code = scan_next(transaction, scan, &rest, NULL);
+    if (code != CONCLAVE_OK || rest.size <= 8) {
+        return code == CONCLAVE_OK ? CONCLAVE_CORRUPT : code;
+    }
+    *id = slice_of(rest.data + 8, rest.size - 8);
+    return CONCLAVE_OK;
 }
 
 /* --- Coming meetings --- */

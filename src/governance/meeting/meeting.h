@@ -21,6 +21,9 @@
 #include "governance/meeting/meeting_times.h"
 #include "governance/state/context.h"
 
+/* A meeting is on the to-do lists from this long before it begins. */
+#define MEETING_NOTICE_MS (7u * MEETING_DAY_MS)
+
 enum meeting_status {
     MEETING_CALLED = 1,
     MEETING_CANCELLED
@@ -47,6 +50,9 @@ struct meeting {
     uint64_t index;      /* log index of the command that called it */
     uint64_t time_ms;
     uint64_t changed_ms;
+    /* From STATE_VERSION_5 on: the beginning that was on the to-do lists when the meeting was last
+     * moved or cancelled; 0: none. meeting_save sets it. */
+    uint64_t missed_ms;
     /* Only under a constitution: */
     uint8_t origin;     /* enum meeting_origin */
     struct slice group; /* the group that meets; empty: all members */
@@ -70,7 +76,13 @@ enum conclave_code meeting_load_copy(struct kv_transaction *transaction, struct 
 /* Writes a meeting and its place in the index. `was` is the meeting before the change, or NULL if
  * it is new. No slice may point into the store. */
 enum conclave_code meeting_save(struct machine_context *context, const struct meeting *was,
-                                const struct meeting *meeting) MUST_USE;
+                                struct meeting *meeting) MUST_USE;
+
+/* Start a scan of the meetings whose `missed_ms` is after `now_ms`, and read the next id, which
+ * points into the store. meeting_missed_next returns NOT_FOUND at the end. */
+void meeting_missed_scan(struct scan *scan, uint64_t now_ms);
+enum conclave_code meeting_missed_next(struct kv_transaction *transaction, struct scan *scan,
+                                       struct slice *id) MUST_USE;
 
 /* A scan of the meetings that are neither cancelled nor over, in the order of their ends. */
 struct meeting_scan {

@@ -9,6 +9,7 @@
 #include "governance/poll/roll_change.h"
 #include "governance/state/events.h"
 #include "governance/task/task_abandoned.h"
+#include "governance/track/review_sweep.h"
 
 #define MEMBER_VERSION  3u /* record version 3 adds the name of the model, if it is known */
 #define MEMBER_ID_BYTES 5u /* size of a MEMBER_ID value */
@@ -323,6 +324,9 @@ enum conclave_code member_replace(struct machine_context *context, const struct 
     code = roll_change_note(context, after->number, &changes);
     if (code == CONCLAVE_OK && before->status != after->status) {
         code = task_update_abandoned(context, after->number);
+    }
+    if (code == CONCLAVE_OK && changes.count > 0) {
+        code = reviews_changed(context);
     }
     if (code != CONCLAVE_OK) {
         return code;

@@ -140,7 +140,8 @@ enum conclave_code proposal_apply_submit(struct machine_context *context,
     struct replaces replaces;
     code = check_replaces(context, &body, &replaces);
     if (code == CONCLAVE_OK && context->head.state_version >= STATE_VERSION_4) {
-        code = workflow_check_submit(context, command, body.category, body.track);
+        code =
+            workflow_check_submit(context, command, body.category, body.track, replaces.count > 0);
     }
     return code == CONCLAVE_OK ? insert(context, command, &body, &replaces) : code;
 }
@@ -181,6 +182,9 @@ static enum conclave_code revise(struct machine_context *context, const struct c
     enum conclave_code code = check_replaces(context, body, &replaces);
     if (code == CONCLAVE_OK && body->replaces == NULL) {
         code = replaces_load(context->transaction, proposal->id, proposal->revision, &replaces);
+    }
+    if (code == CONCLAVE_OK && replaces.count > 0) {
+        code = workflow_check_replacing(context, proposal);
     }
     bool categorized = body->category.data != NULL &&
                        !slice_equal(body->category, proposal->category);

@@ -4,6 +4,7 @@
 #include "governance/proposal/proposal_record.h"
 #include "governance/state/body.h"
 #include "governance/state/events.h"
+#include "governance/track/manager.h"
 #include "governance/track/workflow.h"
 #include "common/schema/proposal.h"
 
@@ -19,6 +20,41 @@ static enum conclave_code load_new_author(struct machine_context *context, struc
     return code;
 }
 
+/* Sets `manages` to whether the command comes from a manager of the proposal under a constitution,
+ * and not from its author. Refuses such a command unless the author has left. */
+static enum conclave_code check_manager(struct machine_context *context,
+                                        const struct command *command, struct slice id,
+                                        bool *manages)
+{
+    struct proposal proposal;
+    struct member member;
+    uint32_t author;
+    bool key_ended;
+    *manages = false;
+    enum conclave_code code = has_constitution(context)
+                                  ? proposal_load(context->transaction, id, &proposal)
+                                  : CONCLAVE_NOT_FOUND;
+    if (code != CONCLAVE_OK || slice_equal(proposal.author, command->envelope->author)) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    code = member_load(context->transaction, command->author, &member);
+    if (code == CONCLAVE_OK) {
+        code = manager_is(context->transaction, id, &member, context->head.time_ms, manages);
+    }
+    if (code != CONCLAVE_OK || !*manages) {
+        return code;
+    }
+    code = member_find(context->transaction, proposal.author, &author, &key_ended);
+    if (code == CONCLAVE_OK) {
+        code = member_load(context->transaction, author, &member);
+    }
+    if (code == CONCLAVE_OK && member.status != MEMBER_RETIRED && member.status != MEMBER_REVOKED &&
+        member.status != MEMBER_HISTORIC) {
+        return refuse(context, REFUSAL_TRANSFER_AUTHOR_STAYS, .proposal = id, .member = member.id);
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+}
+
 enum conclave_code proposal_apply_transfer(struct machine_context *context,
                                            const struct command *command)
 {
@@ -27,18 +63,30 @@ enum conclave_code proposal_apply_transfer(struct machine_context *context,
     struct member author;
     struct buffer copy;
     struct buffer record;
+    bool manages = false;
     enum conclave_code code = body_decode(context, command, &body);
     if (code != CONCLAVE_OK) {
         return code;
     }
     buffer_init(&copy, KV_VALUE_BYTES);
     buffer_init(&record, KV_VALUE_BYTES);
-    code = proposal_load_editable(context, command, body.id, &copy, &proposal);
+    code = check_manager(context, command, body.id, &manages);
+    if (code == CONCLAVE_OK) {
+        struct command acting = *command; /* a manager acts in place of the author */
+        acting.author_roles |= manages ? ROLE_SET(ROLE_AUTHOR) : 0u;
+        code = proposal_load_editable(context, &acting, body.id, &copy, &proposal);
+    }
     if (code == CONCLAVE_OK) {
         code = workflow_check_transfer(context, &proposal);
     }
     if (code == CONCLAVE_OK) {
         code = load_new_author(context, body.to, &record, &author);
+    }
+    if (code == CONCLAVE_OK) {
+        code = workflow_check_new_author(context, &proposal, &author);
+    }
+    if (code == CONCLAVE_OK && manages) {
+        code = manager_acted(context, command, body.id, slice_of("", 0));
     }
     if (code == CONCLAVE_OK) {
         const struct proposal_transferred_event event = {

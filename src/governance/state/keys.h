@@ -69,6 +69,8 @@
  *   STEP            proposal u32, number u32    a step that has ended            workflow_run.c
  *   REVIEW          proposal, round, member u32 a review, place of its reason    review.c
  *   FORMER_AUTHOR   proposal u32, member u32    empty                            authors.c
+ *   REVIEW_SWEEP                                progress of a recount            review_sweep.c
+ *   DISCUSSED       proposal u32, member u32    step of their latest comment     discussed.c
  *   TIMER           time u64, kind u8, u32      empty; due at that log time      timer.c
  *   TASK            task u32                    a task (no task: latest number)  task.c
  *   TASK            task u32, change u32        a change, place of its note      task.c
@@ -79,6 +81,7 @@
  *   MEETING_COMING  end u64, id                 its times, unless it has a zone  meeting.c
  *                                               or exceptions; the end is the
  *                                               maximum if the meeting repeats
+ *   MEETING_MISSED  time u64, id                empty; it does not begin then    meeting.c
  *   TASK_ABANDONED  member u32                  empty; an inactive member with   task_abandoned.c
  *                                               unfinished tasks
  *   COMMENT         comment u64                 a comment, place of its text     comment.c
@@ -178,6 +181,7 @@ enum key_space {
     KEY_REPLACES = 0x4e,
     KEY_MEETING = 0x68,
     KEY_MEETING_COMING = 0x69,
+    KEY_MEETING_MISSED = 0x6b,
     KEY_TIMER = 0x6c,
     KEY_RECENT = 0x6e,
     KEY_TRACK_ID = 0x60,
@@ -189,6 +193,8 @@ enum key_space {
     KEY_STEP = 0x65,
     KEY_REVIEW = 0x66,
     KEY_FORMER_AUTHOR = 0x67,
+    KEY_REVIEW_SWEEP = 0x6d,
+    KEY_DISCUSSED = 0x6f,
     KEY_CONSTITUTION = 0x80,
     KEY_IN_FILE = 0x81,
     KEY_GROUP = 0x88,

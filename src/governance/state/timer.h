@@ -17,7 +17,8 @@ enum timer_kind {
     TIMER_TERM = 0, /* the earliest end of a term in the group with this number */
     TIMER_STEP = 1, /* a step of a proposal's track; `number` is chosen by governance/track */
     TIMER_SWEEP,    /* proposals must be brought under a new constitution; `number` is 0 */
-    TIMER_VOTES     /* votes that wait may be able to open; `number` is 0 */
+    TIMER_VOTES,    /* votes that wait may be able to open; `number` is 0 */
+    TIMER_REVIEWS   /* open reviews must be counted again; `number` is 0 */
 };
 
 /* The handlers, which the state machine calls when a timer is due:
@@ -34,7 +35,8 @@ enum timer_kind {
     H(TIMER_TERM, group_timer_term)   \
     H(TIMER_STEP, track_timer_step)   \
     H(TIMER_SWEEP, track_timer_sweep) \
-    H(TIMER_VOTES, track_timer_votes)
+    H(TIMER_VOTES, track_timer_votes) \
+    H(TIMER_REVIEWS, track_timer_reviews)
 
 /* Sets a timer. It is due as soon as log time is past `due_ms`. As with the deadline of a poll, a
  * command at exactly `due_ms` is still in time. Each combination of time, kind and number is one

@@ -19,10 +19,11 @@
     S(todo_tasks)           /* unfinished tasks of the member */                           \
     S(todo_abandoned_tasks) /* unfinished tasks of members who are not active */           \
     S(todo_reviews)         /* proposals that the member may review */                     \
+    S(todo_discussions)     /* proposals under discussion */                               \
     S(todo_own_proposals)   /* the member's proposals that were returned, or need tasks */ \
-    S(todo_stuck)           /* for chairs: proposals that cannot go forward */             \
+    S(todo_stuck)           /* for managers: proposals that cannot go forward */           \
     S(todo_applicants)      /* applicants who have not applied, or wait for a chair */     \
-    S(todo_meetings)        /* meetings that are running or begin within a week */
+    S(todo_meetings)        /* meetings within a week, also if moved or cancelled */
 
 struct member;
 struct todo_list;
@@ -31,7 +32,9 @@ struct todo_list;
 struct todo {
     const struct query *query;
     const struct member *member;
-    bool is_chair;
+    bool is_chair; /* never under a constitution */
+    bool has_constitution;
+    uint32_t state_version;
     uint64_t now_ms; /* log time; advances also while no command is decided */
     struct todo_list *list;
 };

@@ -7,6 +7,9 @@
 #define TASK_VERSION         1u
 #define TASK_CHANGE_VERSION  1u
 #define TASK_SUBJECT_VERSION 1u
+/* The version of a task that is unplanned, and of a subject that has such tasks. The task has no
+ * more fields, and the subject has their two counts. */
+#define UNPLANNED_VERSION 2u
 
 #define TASK_FIELDS(FIELD) \
     FIELD(SLICE, on)       \
@@ -69,8 +72,9 @@ static enum conclave_code decode(struct slice value, uint32_t number, struct tas
     uint8_t version = decode_u8(&decoder);
     task_decode(&decoder, task);
     task->number = number;
-    bool valid = decoder_done(&decoder) && version == TASK_VERSION && task->status >= TASK_OPEN &&
-                 task->status <= TASK_DROPPED;
+    task->unplanned = version == UNPLANNED_VERSION;
+    bool valid = decoder_done(&decoder) && (version == TASK_VERSION || task->unplanned) &&
+                 task->status >= TASK_OPEN && task->status <= TASK_DROPPED;
     return valid ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
@@ -136,7 +140,12 @@ enum conclave_code task_subject_load(struct kv_transaction *transaction, struct 
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
     task_subject_decode(&decoder, subject);
-    bool valid = decoder_done(&decoder) && version == TASK_SUBJECT_VERSION;
+    if (version == UNPLANNED_VERSION) {
+        subject->unplanned = decode_u32(&decoder);
+        subject->unplanned_unfinished = decode_u32(&decoder);
+    }
+    bool valid = decoder_done(&decoder) &&
+                 version == (subject->unplanned > 0 ? UNPLANNED_VERSION : TASK_SUBJECT_VERSION);
     return valid ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
@@ -145,7 +154,11 @@ enum conclave_code task_count(struct kv_transaction *transaction, struct slice s
 {
     struct task_subject state;
     enum conclave_code code = task_subject_load(transaction, subject, &state);
-    *counts = (struct task_counts){.tasks = state.tasks, .unfinished = state.unfinished};
+    *counts =
+        (struct task_counts){.tasks = state.tasks,
+                             .unfinished = state.unfinished,
+                             .planned = state.tasks - state.unplanned,
+                             .planned_unfinished = state.unfinished - state.unplanned_unfinished};
     return code;
 }
 
@@ -265,6 +278,11 @@ static enum conclave_code save_subject(struct machine_context *context, const st
         after.unfinished--;
     }
     after.unfinished += task_is_finished(task->status) ? 0 : 1;
+    if (task->unplanned) {
+        after.unplanned += after.tasks - before.tasks;
+        after.unplanned_unfinished = after.unplanned_unfinished + after.unfinished -
+                                     before.unfinished;
+    }
     code = find_due(context->transaction, task->on, &after);
     if (code == CONCLAVE_OK) {
         code = move_due(context->transaction, task->on, &before, &after);
@@ -273,8 +291,13 @@ static enum conclave_code save_subject(struct machine_context *context, const st
         return code;
     }
     struct key key;
-    struct buffer *record = record_begin(context, TASK_SUBJECT_VERSION);
+    struct buffer *record =
+        record_begin(context, after.unplanned > 0 ? UNPLANNED_VERSION : TASK_SUBJECT_VERSION);
     task_subject_encode(record, &after);
+    if (after.unplanned > 0) {
+        encode_u32(record, after.unplanned);
+        encode_u32(record, after.unplanned_unfinished);
+    }
     subject_key(&key, task->on);
     return store_put(context->transaction, &key, record);
 }
@@ -326,7 +349,8 @@ enum conclave_code task_save(struct machine_context *context, uint32_t author,
     enum conclave_code code = was == NULL ? store_put_u32(context->transaction, &key, task->number)
                                           : CONCLAVE_OK;
     if (code == CONCLAVE_OK) {
-        struct buffer *record = record_begin(context, TASK_VERSION);
+        struct buffer *record =
+            record_begin(context, task->unplanned ? UNPLANNED_VERSION : TASK_VERSION);
         task_encode(record, task);
         key_of_u32(&key, KEY_TASK, task->number);
         code = store_put(context->transaction, &key, record);

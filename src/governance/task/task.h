@@ -29,6 +29,10 @@ enum task_status {
 struct task_counts {
     uint32_t tasks;
     uint32_t unfinished; /* how many of `tasks` are unfinished */
+    /* Likewise for the tasks that a work step counts. From STATE_VERSION_5 on, these are only those
+     * that the proposal's author, a chair or a manager has added. */
+    uint32_t planned;
+    uint32_t planned_unfinished;
 };
 
 /* Counts the tasks of a subject, such as "proposal/P-001" (state/subject.h). Reads one record,

@@ -1,6 +1,7 @@
 /* The commands about tasks: add and update. */
 #include "common/base/mutant.h"
 #include "common/base/state_version.h"
+#include "governance/group/power.h"
 #include "governance/member/member.h"
 #include "governance/poll/decision.h"
 #include "governance/state/body.h"
@@ -8,8 +9,33 @@
 #include "governance/task/task_record.h"
 #include "governance/task/task_share.h"
 #include "governance/task/task_subject.h"
+#include "governance/track/manager.h"
 #include "governance/track/workflow.h"
 #include "common/schema/task.h"
+
+/* Finds the rights of the command's author. An effect has only the power that its track allows. */
+static enum conclave_code find_rights(struct machine_context *context,
+                                      const struct command *command, const struct subject *subject,
+                                      struct task_rights *rights)
+{
+    struct member member;
+    if (command->enactment != NULL) {
+        *rights = (struct task_rights){.moderates = true};
+        return power_require(context, command, POWER_MODERATE, slice_of("", 0));
+    }
+    enum conclave_code code = member_load(context->transaction, command->author, &member);
+    return code == CONCLAVE_OK
+               ? task_subject_rights(context->transaction, has_constitution(context),
+                                     context->head.time_ms, subject, &member, rights)
+               : code;
+}
+
+static enum conclave_code note_manager(struct machine_context *context,
+                                       const struct command *command,
+                                       const struct task_rights *rights)
+{
+    return manager_acted(context, command, slice_of_text(rights->proposal), slice_of("", 0));
+}
 
 /* Finds the new owner of a task. Refuses a member who is neither active nor an applicant. An author
  * who does not manage the tasks of the subject may only name themselves. */
@@ -22,7 +48,9 @@ static enum conclave_code check_owner(struct machine_context *context,
     buffer_init(&record, KV_VALUE_BYTES);
     enum conclave_code code = member_named(context, id, &record, &member);
     if (code == CONCLAVE_OK && !manages && member.number != command->author) {
-        code = refuse(context, REFUSAL_TASK_FOR_OTHER, .member = id);
+        code = refuse(context,
+                      has_constitution(context) ? REFUSAL_TASK_NOT_GIVER : REFUSAL_TASK_FOR_OTHER,
+                      .member = id);
     }
     if (code == CONCLAVE_OK && !member_contributes(&member)) {
         code = refuse(context, REFUSAL_TASK_OWNER_NOT_ACTIVE, .member = id,
@@ -83,8 +111,16 @@ static enum conclave_code check_subject(struct machine_context *context, struct 
     return code;
 }
 
+/* Returns whether work steps count a new task. The power `moderate` does not plan work. */
+static bool is_planned(const struct machine_context *context, const struct task_rights *rights)
+{
+    return context->head.state_version < STATE_VERSION_5 || rights->is_author || rights->manages ||
+           (rights->moderates && !has_constitution(context));
+}
+
 static enum conclave_code insert(struct machine_context *context, const struct command *command,
-                                 const struct task_add_body *body, uint32_t owner)
+                                 const struct task_add_body *body, uint32_t owner,
+                                 const struct task_rights *rights)
 {
     struct task task = {.on = body->on,
                         .title = body->title,
@@ -94,13 +130,17 @@ static enum conclave_code insert(struct machine_context *context, const struct c
                         .due_ms = body->due == SCHEMA_ABSENT ? 0 : body->due,
                         .changes = 1,
                         .time_ms = context->head.time_ms,
-                        .changed_ms = context->head.time_ms};
+                        .changed_ms = context->head.time_ms,
+                        .unplanned = !is_planned(context, rights)};
     enum conclave_code code = task_next_number(context->transaction, &task.number);
     if (code == CONCLAVE_OK) {
         code = task_share_charge(context, command, NULL, &task, false);
     }
     if (code == CONCLAVE_OK) {
         code = task_save(context, command->author, NULL, &task);
+    }
+    if (code == CONCLAVE_OK && rights->manages && !rights->is_author) {
+        code = note_manager(context, command, rights);
     }
     if (code != CONCLAVE_OK) {
         return code;
@@ -121,45 +161,46 @@ enum conclave_code task_apply_add(struct machine_context *context, const struct 
 {
     struct task_add_body body = {0};
     struct subject subject;
-    bool manages = false;
+    struct task_rights rights;
     uint32_t owner = 0;
     enum conclave_code code = body_decode(context, command, &body);
     if (code == CONCLAVE_OK) {
         code = check_subject(context, body.on, &subject);
     }
     if (code == CONCLAVE_OK) {
-        code = task_subject_managed(context, command, &subject, &manages);
+        code = find_rights(context, command, &subject, &rights);
     }
     if (code == CONCLAVE_OK) {
-        code = check_owner(context, command, body.owner, manages, &owner);
+        code = check_owner(context, command, body.owner, task_rights_any(&rights), &owner);
     }
     if (code == CONCLAVE_OK && body.due != SCHEMA_ABSENT) {
         code = check_due(context, body.due);
     }
-    return code == CONCLAVE_OK ? insert(context, command, &body, owner) : code;
+    return code == CONCLAVE_OK ? insert(context, command, &body, owner, &rights) : code;
 }
 
 /* --- task.update --- */
 
-/* Refuses a command by a member who may not change the task. Sets `manages` if they may also give
- * it to another member. */
+/* Refuses a command by a member who may not change the task. Sets `rights`. */
 static enum conclave_code check_author(struct machine_context *context,
                                        const struct command *command, const struct task *task,
-                                       bool *manages)
+                                       struct task_rights *rights)
 {
     struct subject subject;
     struct member owner;
     if (!subject_parse(task->on, &subject)) {
         return CONCLAVE_CORRUPT;
     }
-    enum conclave_code code = task_subject_managed(context, command, &subject, manages);
-    if (code != CONCLAVE_OK || *manages || task->owner == command->author) {
+    enum conclave_code code = find_rights(context, command, &subject, rights);
+    if (code != CONCLAVE_OK || task_rights_any(rights) || task->owner == command->author) {
         return code;
     }
     code = member_load(context->transaction, task->owner, &owner);
-    return code == CONCLAVE_OK
-               ? refuse(context, REFUSAL_TASK_BY_OTHER, .task = task->number, .member = owner.id)
-               : code;
+    return code == CONCLAVE_OK ? refuse(context,
+                                        has_constitution(context) ? REFUSAL_TASK_NOT_MANAGED
+                                                                  : REFUSAL_TASK_BY_OTHER,
+                                        .task = task->number, .member = owner.id)
+                               : code;
 }
 
 /* Returns whether the command finishes the task and changes nothing else. From version 5 on no
@@ -246,18 +287,22 @@ static enum conclave_code update(struct machine_context *context, const struct c
                                  const struct task_update_body *body, struct buffer *copy)
 {
     struct task was;
-    bool manages = false;
+    struct task_rights rights = {0};
     enum conclave_code code =
         task_load_copy(context->transaction, (uint32_t)body->task, copy, &was);
     if (code == CONCLAVE_NOT_FOUND) {
         return refuse(context, REFUSAL_TASK_UNKNOWN, .task = body->task);
     }
     if (code == CONCLAVE_OK) {
-        code = check_author(context, command, &was, &manages);
+        code = check_author(context, command, &was, &rights);
+    }
+    if (code == CONCLAVE_OK && command->enactment != NULL && only_finishes(context, body) &&
+        task_is_finished(was.status)) {
+        return CONCLAVE_OK; /* the aim is reached */
     }
     struct task task = was;
     if (code == CONCLAVE_OK) {
-        code = change(context, command, body, manages, &task);
+        code = change(context, command, body, task_rights_any(&rights), &task);
     }
     if (code == CONCLAVE_OK) {
         code = task_share_charge(context, command, &was, &task, only_finishes(context, body));
@@ -265,11 +310,16 @@ static enum conclave_code update(struct machine_context *context, const struct c
     if (code == CONCLAVE_OK) {
         code = task_save(context, command->author, &was, &task);
     }
+    if (code == CONCLAVE_OK && rights.manages && !rights.is_author && !rights.moderates &&
+        (was.owner != command->author || task.owner != command->author)) {
+        code = note_manager(context, command, &rights);
+    }
     if (code == CONCLAVE_OK) {
         code = emit_changed(context, command, &task);
     }
-    return code == CONCLAVE_OK && task_is_finished(task.status) ? report_finished(context, &task)
-                                                                : code;
+    return code == CONCLAVE_OK && task_is_finished(task.status) && !task.unplanned
+               ? report_finished(context, &task)
+               : code;
 }
 
 enum conclave_code task_apply_update(struct machine_context *context, const struct command *command)

@@ -19,6 +19,7 @@ struct task {
     uint32_t changes; /* number of changes in the task's history; adding the task is the first */
     uint64_t time_ms; /* when it was added */
     uint64_t changed_ms;
+    bool unplanned; /* work steps do not count it (task.h) */
 };
 
 /* A change of a task, with the status, owner and deadline after it. The command at `index` and
@@ -40,6 +41,8 @@ struct task_subject {
     uint32_t unfinished;
     uint64_t due_ms;
     uint32_t due_task;
+    uint32_t unplanned; /* how many of `tasks` are unplanned */
+    uint32_t unplanned_unfinished;
 };
 
 const char *task_status_name(uint8_t status);

@@ -16,7 +16,9 @@ static enum conclave_code check_added(struct machine_context *context,
     share_key(share, SHARE_SUBJECT_TASKS, command->author);
     key_bytes(share, task->on);
     enum conclave_code code = task_count(context->transaction, task->on, &counts);
-    if (code == CONCLAVE_OK && counts.tasks >= unreserved) {
+    /* A constitution has no chairs, so the reserved tasks are for the author and the managers. */
+    bool may_use_reserved = has_constitution(context) && !task->unplanned;
+    if (code == CONCLAVE_OK && counts.tasks >= unreserved && !may_use_reserved) {
         return refuse(context, REFUSAL_TASKS_FULL, .limit = unreserved);
     }
     if (code == CONCLAVE_OK) {

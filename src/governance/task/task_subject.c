@@ -1,8 +1,10 @@
 /* See task_subject.h. */
 #include "governance/task/task_subject.h"
 
+#include "governance/group/power.h"
 #include "governance/poll/decision.h"
 #include "governance/proposal/proposal.h"
+#include "governance/track/manager.h"
 
 static void add_proposal(struct task_proposals *proposals, struct slice id)
 {
@@ -67,28 +69,29 @@ enum conclave_code task_subject_proposals(struct kv_transaction *transaction,
     return code == CONCLAVE_OK ? add_decided(transaction, &decision, proposals) : code;
 }
 
-enum conclave_code task_subject_is_author(struct kv_transaction *transaction,
-                                          const struct subject *subject, struct slice member,
-                                          bool *is)
+enum conclave_code task_subject_rights(struct kv_transaction *transaction, bool has_constitution,
+                                       uint64_t now_ms, const struct subject *subject,
+                                       const struct member *member, struct task_rights *rights)
 {
     struct task_proposals proposals;
     struct proposal proposal;
-    *is = false;
+    *rights =
+        (struct task_rights){.moderates = !has_constitution && member_is_active_chair(member)};
+    if (member->status != MEMBER_ACTIVE || rights->moderates) {
+        return CONCLAVE_OK;
+    }
     enum conclave_code code = task_subject_proposals(transaction, subject, &proposals);
     if (code == CONCLAVE_OK && proposals.count == 1) {
         code = proposal_load(transaction, slice_of_text(proposals.ids[0]), &proposal);
-        *is = code == CONCLAVE_OK && slice_equal(proposal.author, member);
+        rights->is_author = code == CONCLAVE_OK && slice_equal(proposal.author, member->id);
+    }
+    if (code == CONCLAVE_OK && proposals.count == 1 && has_constitution) {
+        memcpy(rights->proposal, proposals.ids[0], proposal.id.size + 1u);
+        code = manager_is(transaction, proposal.id, member, now_ms, &rights->manages);
+    }
+    if (code == CONCLAVE_OK && has_constitution) {
+        code = power_holds(transaction, member, POWER_MODERATE, slice_of("", 0), now_ms,
+                           &rights->moderates);
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
-}
-
-enum conclave_code task_subject_managed(struct machine_context *context,
-                                        const struct command *command,
-                                        const struct subject *subject, bool *may)
-{
-    *may = (command->author_roles & ROLES_CHAIRS) != 0;
-    return *may || (command->author_roles & ROLES_MEMBERS) == 0
-               ? CONCLAVE_OK
-               : task_subject_is_author(context->transaction, subject, command->envelope->author,
-                                        may);
 }

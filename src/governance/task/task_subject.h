@@ -3,6 +3,7 @@
 #ifndef GOVERNANCE_TASK_SUBJECT_H
 #define GOVERNANCE_TASK_SUBJECT_H
 
+#include "governance/member/member.h"
 #include "governance/state/subject.h"
 
 /* A list of proposal ids. */
@@ -18,15 +19,23 @@ enum conclave_code task_subject_proposals(struct kv_transaction *transaction,
                                           const struct subject *subject,
                                           struct task_proposals *proposals) MUST_USE;
 
-/* Sets `is` to whether the member is the author of the subject's only proposal. */
-enum conclave_code task_subject_is_author(struct kv_transaction *transaction,
-                                          const struct subject *subject, struct slice member,
-                                          bool *is) MUST_USE;
+/* The reasons why a member may give and change the tasks of others on one subject. */
+struct task_rights {
+    bool moderates;                    /* the member is a chair, or has the power `moderate` */
+    bool is_author;                    /* of the subject's only proposal */
+    bool manages;                      /* that proposal, under a constitution */
+    char proposal[LIMIT_ID_BYTES + 1]; /* its id, if `manages` */
+};
 
-/* Sets `may` to whether the command's author may manage all tasks of the subject. Chairs may. The
- * author of the subject's only proposal may, too, but not as an applicant. */
-enum conclave_code task_subject_managed(struct machine_context *context,
-                                        const struct command *command,
-                                        const struct subject *subject, bool *may) MUST_USE;
+static inline bool task_rights_any(const struct task_rights *rights)
+{
+    return rights->moderates || rights->is_author || rights->manages;
+}
+
+/* Finds the rights of a member. Only active members have any. */
+enum conclave_code task_subject_rights(struct kv_transaction *transaction, bool has_constitution,
+                                       uint64_t now_ms, const struct subject *subject,
+                                       const struct member *member, struct task_rights *rights)
+    MUST_USE;
 
 #endif

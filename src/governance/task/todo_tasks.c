@@ -74,14 +74,13 @@ static enum conclave_code add_abandoned(const struct todo *todo, const struct me
 {
     char detail[LIMIT_ID_BYTES + 32];
     struct subject subject;
-    bool manages = todo->is_chair;
+    struct task_rights rights;
     if (!subject_parse(task->on, &subject)) {
         return CONCLAVE_CORRUPT;
     }
-    enum conclave_code code = manages ? CONCLAVE_OK
-                                      : task_subject_is_author(todo->query->transaction, &subject,
-                                                               todo->member->id, &manages);
-    if (code != CONCLAVE_OK || !manages) {
+    enum conclave_code code = task_subject_rights(todo->query->transaction, todo->has_constitution,
+                                                  todo->now_ms, &subject, todo->member, &rights);
+    if (code != CONCLAVE_OK || !task_rights_any(&rights)) {
         return code;
     }
     (void)snprintf(detail, sizeof detail, "%.*s is %s", (int)owner->id.size,

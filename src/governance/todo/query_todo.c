@@ -12,6 +12,7 @@
 #include "common/base/memory.h"
 #include "governance/member/member.h"
 #include "governance/member/query_member.h"
+#include "governance/state/head.h"
 #include "governance/state/todo.h"
 #include "common/schema/todo.h"
 
@@ -231,12 +232,19 @@ static enum conclave_code collect(const struct query *query, uint32_t number,
                                   struct todo_list *list)
 {
     struct member member;
+    struct machine_head head = {0};
     struct todo todo = {.query = query, .member = &member, .list = list};
     enum conclave_code code = member_load(query->transaction, number, &member);
     if (code == CONCLAVE_OK) {
         code = query_now(query, &todo.now_ms);
     }
-    todo.is_chair = code == CONCLAVE_OK && member_is_active_chair(&member);
+    if (code == CONCLAVE_OK) {
+        code = head_load(query->transaction, &head);
+    }
+    todo.state_version = head.state_version;
+    todo.has_constitution = head.constitution > 0;
+    todo.is_chair = code == CONCLAVE_OK && !todo.has_constitution &&
+                    member_is_active_chair(&member);
     for (size_t i = 0; code == CONCLAVE_OK && i < sizeof sources / sizeof sources[0]; i++) {
         list->source++;
         code = sources[i](&todo);

@@ -1,5 +1,6 @@
 /* Applications: proposals on a track that admits their authors. Only applicants submit them. If a
  * poll about an application passes, its author becomes an active member. */
+#include "common/base/state_version.h"
 #include "governance/member/member.h"
 #include "governance/state/share.h"
 #include "governance/track/workflow.h"
@@ -43,7 +44,7 @@ static enum conclave_code check_share(struct machine_context *context,
 
 enum conclave_code workflow_check_submit(struct machine_context *context,
                                          const struct command *command, struct slice category,
-                                         struct slice track)
+                                         struct slice track, bool replaces)
 {
     struct track_version version;
     enum conclave_code code = CONCLAVE_OK;
@@ -60,9 +61,23 @@ enum conclave_code workflow_check_submit(struct machine_context *context,
     if (code != CONCLAVE_OK || version.track.step_count == 0) {
         return code;
     }
+    if (version.track.admits && replaces && context->head.state_version >= STATE_VERSION_5) {
+        return refuse(context, REFUSAL_APPLICATION_REPLACES);
+    }
     /* Shares do not limit applications, because an applicant can have only one open. */
     return version.track.admits ? check_application(context, command, track)
                                 : check_share(context, command);
+}
+
+enum conclave_code workflow_check_replacing(struct machine_context *context,
+                                            const struct proposal *proposal)
+{
+    struct workflow_run run;
+    enum conclave_code code = workflow_run_load(context->transaction, proposal->number, NULL, &run);
+    if (code == CONCLAVE_OK && run.admits != 0 && context->head.state_version >= STATE_VERSION_5) {
+        return refuse(context, REFUSAL_APPLICATION_REPLACES);
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
 enum conclave_code workflow_admit(struct workflow *workflow)

@@ -2,11 +2,12 @@
 #include "governance/track/review.h"
 
 #include "common/base/mutant.h"
-#include "governance/member/member.h"
+#include "common/base/state_version.h"
+#include "governance/group/group.h"
 #include "governance/state/body.h"
 #include "governance/state/events.h"
 #include "governance/track/authors.h"
-#include "governance/track/step_counts.h"
+#include "governance/track/reviewers.h"
 #include "governance/track/workflow_step.h"
 #include "common/schema/track.h"
 
@@ -43,46 +44,107 @@ enum conclave_code review_read(struct slice value, struct review *review)
     return whole ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
-/* Counts the stored reviews of the present round. */
-static enum conclave_code count_round(struct kv_transaction *transaction, struct workflow_run *run)
+enum conclave_code review_given(struct kv_transaction *transaction, uint32_t proposal,
+                                uint32_t member, bool *given)
 {
-    struct key prefix;
+    struct key key;
     struct scan scan;
-    struct slice value;
-    struct review review;
-    enum conclave_code code;
-    key_of_u32_u32(&prefix, KEY_REVIEW, run->number, run->round);
-    scan_begin(&scan, &prefix);
-    while ((code = scan_next(transaction, &scan, NULL, &value)) == CONCLAVE_OK &&
-           (code = review_read(value, &review)) == CONCLAVE_OK) {
-        run->approvals += review.verdict == REVIEW_APPROVE ? 1 : 0;
-        run->objections += review.verdict == REVIEW_OBJECT ? 1 : 0;
+    struct slice rest;
+    enum conclave_code code = CONCLAVE_OK;
+    *given = false;
+    key_of_u32(&key, KEY_REVIEW, proposal);
+    scan_begin(&scan, &key);
+    while (code == CONCLAVE_OK && !*given) {
+        code = scan_next(transaction, &scan, &rest, NULL);
+        if (code != CONCLAVE_OK || rest.size != 2 * sizeof(uint32_t)) {
+            return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK
+                   : code == CONCLAVE_OK      ? CONCLAVE_CORRUPT
+                                              : code;
+        }
+        uint32_t round = load_be32(rest.data);
+        review_key(&key, proposal, round, UINT32_MAX);
+        scan_after(&scan, &key);
+        review_key(&key, proposal, round, member);
+        code = store_has(transaction, &key, given);
     }
-    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    return code;
+}
+
+static enum conclave_code find_reviewers(const struct workflow *workflow,
+                                         struct reviewers *reviewers)
+{
+    return reviewers_find(workflow->context->transaction, workflow->context->head.time_ms,
+                          &workflow->run, &workflow->version.track, reviewers);
+}
+
+/* Sets the counts of the run from its reviews, and from the members as they are now. */
+static enum conclave_code count(struct workflow *workflow, bool *can_end)
+{
+    struct workflow_run *run = &workflow->run;
+    struct reviewers reviewers;
+    struct review_tally tally;
+    enum conclave_code code = find_reviewers(workflow, &reviewers);
+    if (code == CONCLAVE_OK) {
+        code =
+            reviewers_tally(&reviewers, workflow->context->head.state_version, run, NULL, &tally);
+    }
+    if (code == CONCLAVE_OK) {
+        run->by = reviewers.by;
+        run->approvals = tally.approvals;
+        run->objections = tally.objections;
+        run->needed = tally.needed;
+        *can_end = tally.can_end;
+    }
+    return code;
 }
 
 enum conclave_code review_begin(struct workflow *workflow, uint32_t round)
 {
-    struct kv_transaction *transaction = workflow->context->transaction;
     struct workflow_run *run = &workflow->run;
     const struct track_step *step = &workflow->version.track.steps[run->step];
-    struct reviewers reviewers = {0};
-    bool enough = false;
+    bool can_end = false;
     run->round = round == 0 ? run->steps : round;
-    run->approvals = 0;
-    run->objections = 0;
     run->by = MUTANT(wrong_reviewers_asked) && step->keep_reviews ? step[1].by : step->by;
     run->needed = step->approvals;
     run->allowed = step->objections;
-    enum conclave_code code = round == 0 ? CONCLAVE_OK : count_round(transaction, run);
-    if (code == CONCLAVE_OK) {
-        code = reviewers_enough(transaction, &reviewers, run, &enough);
-    }
-    run->stuck = enough ? STUCK_NOT : STUCK_NO_REVIEWERS;
+    enum conclave_code code = count(workflow, &can_end);
+    run->stuck = can_end ? STUCK_NOT : STUCK_NO_REVIEWERS;
     return code;
 }
 
 /* --- proposal.review --- */
+
+/* Refuses a review by a member who is not among the reviewers of the step. */
+static enum conclave_code check_group(const struct workflow *workflow,
+                                      const struct command *command)
+{
+    struct machine_context *context = workflow->context;
+    const struct workflow_run *run = &workflow->run;
+    struct reviewers reviewers;
+    struct member member;
+    bool included = false;
+    enum conclave_code code = find_reviewers(workflow, &reviewers);
+    if (code == CONCLAVE_OK) {
+        code = member_load(context->transaction, command->author, &member);
+    }
+    if (code == CONCLAVE_OK) {
+        code = reviewers_include(&reviewers, &member, &included);
+    }
+    if (code != CONCLAVE_OK || included || MUTANT(anybody_reviews)) {
+        return code;
+    }
+    if (!reviewers.of_constitution) {
+        return refuse(context, REFUSAL_REVIEW_BY_OTHER, .member = member.id, .label = run->by,
+                      .step = run->name);
+    }
+    code = groups_include(context->transaction, &workflow->version.track.steps[run->step].classes,
+                          &member, context->head.time_ms, &included);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    return refuse(context, included ? REFUSAL_REVIEW_SEATS : REFUSAL_REVIEW_GROUP,
+                  .member = member.id, .group = reviewers.by, .step = run->name);
+}
 
 /* Refuses a review if the proposal's present step does not allow one, or this member may not
  * review. */
@@ -92,7 +154,6 @@ static enum conclave_code check_reviewer(const struct workflow *workflow,
 {
     struct machine_context *context = workflow->context;
     const struct workflow_run *run = &workflow->run;
-    struct member member;
     if (MUTANT(returned_proposal_reviewed) && run->state == RUN_RETURNED &&
         !slice_equal(proposal->author, command->envelope->author)) {
         return CONCLAVE_OK;
@@ -115,14 +176,10 @@ static enum conclave_code check_reviewer(const struct workflow *workflow,
     if (code == CONCLAVE_OK && was_author) {
         return refuse(context, REFUSAL_REVIEW_FORMER, .proposal = run->id);
     }
-    if (code == CONCLAVE_OK) {
-        code = member_load(context->transaction, command->author, &member);
+    if (code == CONCLAVE_OK && command->author == run->recused) {
+        return refuse(context, REFUSAL_REVIEW_RECUSED, .proposal = run->id);
     }
-    if (code == CONCLAVE_OK && !reviewer_is(&member, run->by) && !MUTANT(anybody_reviews)) {
-        return refuse(context, REFUSAL_REVIEW_BY_OTHER, .member = member.id, .label = run->by,
-                      .step = run->name);
-    }
-    return code;
+    return code == CONCLAVE_OK ? check_group(workflow, command) : code;
 }
 
 static enum conclave_code check_review(struct machine_context *context,
@@ -148,6 +205,12 @@ static enum conclave_code check_review(struct machine_context *context,
     return CONCLAVE_OK;
 }
 
+/* Returns whether the present step counts reviews with this verdict. */
+static bool is_counted(const struct workflow *workflow, uint8_t verdict)
+{
+    return verdict == REVIEW_APPROVE || !workflow->version.track.steps[workflow->run.step].sponsors;
+}
+
 /* Subtracts the review with this key from the counts. Returns NOT_FOUND if there is no such
  * review. */
 static enum conclave_code subtract_review(struct workflow *workflow, const struct key *key)
@@ -160,12 +223,14 @@ static enum conclave_code subtract_review(struct workflow *workflow, const struc
         return code;
     }
     code = review_read(value, &review);
-    uint32_t *count = code == CONCLAVE_OK && review.verdict == REVIEW_OBJECT ? &run->objections
-                                                                             : &run->approvals;
-    if (code != CONCLAVE_OK || *count == 0) {
+    if (code != CONCLAVE_OK || !is_counted(workflow, review.verdict)) {
+        return code;
+    }
+    uint32_t *counted = review.verdict == REVIEW_OBJECT ? &run->objections : &run->approvals;
+    if (*counted == 0) {
         return CONCLAVE_CORRUPT;
     }
-    (*count)--;
+    (*counted)--;
     return CONCLAVE_OK;
 }
 
@@ -194,7 +259,8 @@ static enum conclave_code store_review(struct workflow *workflow, uint32_t membe
         return code;
     }
     run->approvals += review->verdict == REVIEW_APPROVE ? 1 : 0;
-    run->objections += review->verdict == REVIEW_OBJECT ? 1 : 0;
+    run->objections += review->verdict == REVIEW_OBJECT && is_counted(workflow, REVIEW_OBJECT) ? 1
+                                                                                               : 0;
     review_encode(record_begin(context, REVIEW_VERSION), review);
     return store_put(context->transaction, &key, &context->record);
 }
@@ -214,7 +280,10 @@ static enum conclave_code emit_review(const struct workflow *workflow, struct sl
     return event_emit(workflow->context, "proposal.reviewed", &event);
 }
 
-enum conclave_code review_evaluate(struct workflow *workflow, uint8_t verdict)
+/* Sends the proposal back to its author if there are too many objections, or ends the review step
+ * if there are enough approvals. Otherwise only saves the workflow run. `verdict` is that of the
+ * latest review, because only a new objection returns a proposal. */
+static enum conclave_code evaluate(struct workflow *workflow, uint8_t verdict)
 {
     struct workflow_run *run = &workflow->run;
     bool objected = run->objections > run->allowed + (MUTANT(extra_objection_allowed) ? 1u : 0u);
@@ -228,6 +297,29 @@ enum conclave_code review_evaluate(struct workflow *workflow, uint8_t verdict)
         run->stuck = STUCK_NOT;
     }
     return workflow_run_save(workflow->context, run);
+}
+
+/* Evaluates the reviews. If the step goes on, records whether it can end. */
+static enum conclave_code settle(struct workflow *workflow, uint8_t verdict, bool can_end)
+{
+    struct workflow_run *run = &workflow->run;
+    uint32_t step = run->steps;
+    if (can_end && run->stuck == STUCK_NO_REVIEWERS &&
+        workflow->context->head.state_version >= STATE_VERSION_5) {
+        run->stuck = STUCK_NOT;
+    }
+    enum conclave_code code = evaluate(workflow, verdict);
+    bool goes_on = run->steps == step && run->state == RUN_ACTIVE && run->stuck == STUCK_NOT;
+    return code == CONCLAVE_OK && goes_on && !can_end ? workflow_stuck(workflow, STUCK_NO_REVIEWERS)
+                                                      : code;
+}
+
+enum conclave_code review_recount(struct workflow *workflow)
+{
+    bool can_end = false;
+    ASSERT(workflow->run.state == RUN_ACTIVE && workflow->run.kind == STEP_REVIEW);
+    enum conclave_code code = count(workflow, &can_end);
+    return code == CONCLAVE_OK ? settle(workflow, REVIEW_APPROVE, can_end) : code;
 }
 
 static void write_result(struct workflow *workflow, const struct workflow_run *counted)
@@ -259,13 +351,19 @@ static enum conclave_code apply_review(struct workflow *workflow, const struct c
     review->time_ms = context->head.time_ms;
     review->index = context->index;
     review->position = context->position;
+    bool can_end = workflow->run.stuck != STUCK_NO_REVIEWERS;
     enum conclave_code code = store_review(workflow, command->author, review);
+    /* A reviewer may have been revoked in this entry, before a sweep could notice it. */
+    if (code == CONCLAVE_OK && context->head.state_version >= STATE_VERSION_5 &&
+        is_counted(workflow, review->verdict)) {
+        code = count(workflow, &can_end);
+    }
     if (code == CONCLAVE_OK) {
         code = emit_review(workflow, command->envelope->author, review);
     }
     const struct workflow_run counted = workflow->run;
     if (code == CONCLAVE_OK) {
-        code = review_evaluate(workflow, review->verdict);
+        code = settle(workflow, review->verdict, can_end);
     }
     write_result(workflow, &counted);
     return code;

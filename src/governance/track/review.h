@@ -37,9 +37,13 @@ enum conclave_code review_begin(struct workflow *workflow, uint32_t round) MUST_
  * workflow run. */
 enum conclave_code review_drop(struct workflow *workflow, uint32_t member) MUST_USE;
 
-/* Sends the proposal back to its author if there are too many objections, or ends the review step
- * if there are enough approvals. Otherwise only saves the workflow run. `verdict` is that of the
- * latest review, because only a new objection returns a proposal. */
-enum conclave_code review_evaluate(struct workflow *workflow, uint8_t verdict) MUST_USE;
+/* Counts the reviews and the reviewers of an active review step again, because members have
+ * changed. Ends the step if it has enough approvals now. Otherwise saves the workflow run, which is
+ * stuck if the step cannot end. */
+enum conclave_code review_recount(struct workflow *workflow) MUST_USE;
+
+/* Sets `given` to whether the member has reviewed the proposal in any round. */
+enum conclave_code review_given(struct kv_transaction *transaction, uint32_t proposal,
+                                uint32_t member, bool *given) MUST_USE;
 
 #endif

@@ -1,17 +1,22 @@
 /* Reminds applicants to apply, and adds to a chair's to-do list the applicants who wait for a
  * chair. Applicants with an open application are left out, because its steps are in the to-do lists
- * of the members who act next. */
+ * of the members who act next. Under a constitution, the holders of `register` take the place of
+ * the chairs. */
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "governance/group/group.h"
+#include "governance/group/power.h"
 #include "governance/member/applicant.h"
 #include "governance/member/member.h"
 #include "governance/proposal/proposal.h"
 #include "governance/state/todo.h"
+#include "governance/track/track_store.h"
 #include "governance/track/workflow_run.h"
 
 /* An applicant appears on the chairs' to-do lists after this time without an open application. */
 #define PATIENCE_MS  (UINT64_C(7) * 24 * 3600 * 1000)
+#define TRACK_BYTES  (sizeof "track/" + LIMIT_ID_BYTES)
 #define DETAIL_BYTES (LIMIT_ID_BYTES + 64u)
 
 /* Whether and why an applicant waits for a chair. */
@@ -115,6 +120,31 @@ static enum conclave_code find_failed(const struct todo *todo, struct slice id, 
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
+/* Writes "track/ID" for the first track of the constitution on which applicants may submit.
+ * Returns NOT_FOUND if there is none. */
+static enum conclave_code find_track(const struct todo *todo, char on[TRACK_BYTES])
+{
+    struct key prefix;
+    struct scan scan;
+    struct slice id;
+    struct track_version version;
+    enum conclave_code code;
+    key_begin(&prefix, KEY_TRACK_ID);
+    scan_begin(&scan, &prefix);
+    while ((code = scan_next(todo->query->transaction, &scan, &id, NULL)) == CONCLAVE_OK) {
+        code = track_load(todo->query->transaction, id, 0, NULL, &version);
+        if (code == CONCLAVE_OK &&
+            labels_have(&version.track.from, slice_of_text(GROUP_APPLICANTS))) {
+            (void)snprintf(on, TRACK_BYTES, "track/%.*s", (int)id.size, (const char *)id.data);
+            return CONCLAVE_OK;
+        }
+        if (store_failed(code)) {
+            return code;
+        }
+    }
+    return code;
+}
+
 /* Reminds an applicant who has not submitted any proposal, or whose latest one was rejected or
  * withdrawn. */
 static enum conclave_code remind(const struct todo *todo)
@@ -133,7 +163,13 @@ static enum conclave_code remind(const struct todo *todo)
     if (code != CONCLAVE_OK || has || (!first && detail[0] == '\0')) {
         return code;
     }
+    char on[TRACK_BYTES] = "";
+    code = todo->has_constitution ? find_track(todo, on) : CONCLAVE_OK;
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
     return todo_add(todo, &(struct todo_waiting){.kind = "apply",
+                                                 .on = slice_of_text(on),
                                                  .id = todo->member->id,
                                                  .title = slice_of_text("Apply for membership"),
                                                  .detail = detail,
@@ -151,8 +187,13 @@ enum conclave_code todo_applicants(const struct todo *todo)
     if (todo->member->status == MEMBER_APPLICANT) {
         return remind(todo);
     }
-    if (!todo->is_chair) {
-        return CONCLAVE_OK;
+    bool registers = todo->is_chair;
+    if (todo->has_constitution) {
+        code = power_holds(todo->query->transaction, todo->member, POWER_REGISTER, slice_of("", 0),
+                           todo->now_ms, &registers);
+    }
+    if (code != CONCLAVE_OK || !registers) {
+        return code;
     }
     applicant_scan(&scan);
     while (left > 0 && code == CONCLAVE_OK) {

@@ -1,12 +1,17 @@
-/* Adds proposals to a member's to-do list: those that the member may review, the member's own
- * proposals that need a revision or tasks, and for chairs those that wait for a chair. */
+/* Adds proposals to a member's to-do list: those that the member may review or discuss, the
+ * member's own proposals that need them, and for managers those that cannot go forward. Without a
+ * constitution the chairs are the managers. Under one a track may have none, so a proposal that is
+ * stuck is also on its author's list. */
 #include <stdio.h>
 
 #include "governance/proposal/proposal.h"
 #include "governance/state/subject.h"
 #include "governance/state/todo.h"
 #include "governance/track/authors.h"
+#include "governance/track/discussed.h"
+#include "governance/track/manager.h"
 #include "governance/track/review.h"
+#include "governance/track/reviewers.h"
 #include "governance/track/step_counts.h"
 
 #define DETAIL_BYTES (LIMIT_NAME_BYTES + 64u) /* space for a step's name and a reason */
@@ -47,27 +52,59 @@ static enum conclave_code add(const struct todo *todo, const char *kind,
 
 /* --- Reviews --- */
 
+/* Sets `asked` to whether the step waits for this reviewer. An objection can block a step for ever,
+ * so its member is asked again after a revision, and when the step is late. */
+static enum conclave_code is_asked(const struct todo *todo, const struct workflow_run *run,
+                                   const struct proposal *proposal, bool sponsors, bool *asked,
+                                   const char **detail)
+{
+    struct key key;
+    struct slice value;
+    struct review review;
+    review_key(&key, run->number, run->round, todo->member->number);
+    enum conclave_code code = store_get(todo->query->transaction, &key, &value);
+    *asked = code == CONCLAVE_NOT_FOUND;
+    if (code == CONCLAVE_OK) {
+        code = review_read(value, &review);
+    }
+    if (code == CONCLAVE_OK && review.verdict == REVIEW_OBJECT) {
+        bool is_revised = review.revision < proposal->revision;
+        *asked = is_revised || run->late != 0;
+        *detail = is_revised ? "revised since your objection"
+                  : sponsors ? "it lacks sponsors"
+                             : "late, and you have objected";
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
 static enum conclave_code add_review(const struct todo *todo, const struct workflow_run *run)
 {
+    struct kv_transaction *transaction = todo->query->transaction;
+    struct reviewers reviewers;
     struct proposal proposal;
-    struct key key;
-    bool reviewed;
+    const char *detail = NULL;
+    bool included = false;
     bool was_author = false;
-    if (!reviewer_is(todo->member, run->by) || run->author == todo->member->number ||
+    bool asked = false;
+    if (run->author == todo->member->number || run->recused == todo->member->number ||
         !todo_has_room(todo, run->author, run->due_ms, run->since_ms)) {
         return CONCLAVE_OK;
     }
-    review_key(&key, run->number, run->round, todo->member->number);
-    enum conclave_code code = store_has(todo->query->transaction, &key, &reviewed);
+    enum conclave_code code = reviewers_find(transaction, todo->now_ms, run, NULL, &reviewers);
     if (code == CONCLAVE_OK) {
-        code = former_author_is(todo->query->transaction, run->number, todo->member->number,
-                                &was_author);
+        code = reviewers_include(&reviewers, todo->member, &included);
     }
-    if (code != CONCLAVE_OK || reviewed || was_author) {
+    if (code == CONCLAVE_OK && included) {
+        code = former_author_is(transaction, run->number, todo->member->number, &was_author);
+    }
+    if (code != CONCLAVE_OK || !included || was_author) {
         return code;
     }
     code = load_proposal(todo, run, &proposal);
-    return code == CONCLAVE_OK ? add(todo, "review", run, proposal.title, NULL) : code;
+    if (code == CONCLAVE_OK) {
+        code = is_asked(todo, run, &proposal, reviewers.sponsors, &asked, &detail);
+    }
+    return code == CONCLAVE_OK && asked ? add(todo, "review", run, proposal.title, detail) : code;
 }
 
 enum conclave_code todo_reviews(const struct todo *todo)
@@ -88,10 +125,115 @@ enum conclave_code todo_reviews(const struct todo *todo)
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
+/* --- Discussions --- */
+
+/* Adds the proposal with this id if it is under discussion, until the member has commented. */
+static enum conclave_code add_discussion(const struct todo *todo, struct slice id)
+{
+    struct kv_transaction *transaction = todo->query->transaction;
+    struct proposal proposal;
+    struct workflow_run run;
+    bool has_commented = false;
+    enum conclave_code code = proposal_load(transaction, id, &proposal);
+    if (code == CONCLAVE_OK) {
+        code = workflow_run_load(transaction, proposal.number, NULL, &run);
+    }
+    if (code != CONCLAVE_OK || run.state != RUN_ACTIVE || run.kind != STEP_DISCUSSION ||
+        run.author == todo->member->number) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+    }
+    code = discussed_has(transaction, &run, todo->member->number, &has_commented);
+    return code == CONCLAVE_OK && !has_commented ? add(todo, "discuss", &run, proposal.title, NULL)
+                                                 : code;
+}
+
+enum conclave_code todo_discussions(const struct todo *todo)
+{
+    struct key prefix;
+    struct scan scan;
+    struct slice id;
+    enum conclave_code code;
+    if (todo->member->status != MEMBER_ACTIVE) {
+        return CONCLAVE_OK;
+    }
+    key_begin(&prefix, KEY_RUN_OPEN);
+    scan_begin(&scan, &prefix);
+    while ((code = scan_next(todo->query->transaction, &scan, &id, NULL)) == CONCLAVE_OK) {
+        code = add_discussion(todo, id);
+        if (code != CONCLAVE_OK) {
+            return code;
+        }
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+/* --- Why a proposal cannot go forward --- */
+
+static const char *reason_of(const struct workflow_run *run)
+{
+    switch ((enum workflow_run_stuck)run->stuck) {
+    case STUCK_NO_REVIEWERS:
+        return "too few members may review it";
+    case STUCK_OBJECTIONS:
+        return "too many objections after its vote began";
+    case STUCK_NO_POLL:
+        return "its poll could not be opened";
+    case STUCK_NO_QUORUM:
+        return "its poll had no quorum";
+    case STUCK_CANCELLED:
+        return "its poll was cancelled";
+    case STUCK_LATE:
+        return "it is late";
+    case STUCK_NOT:
+        break;
+    }
+    UNREACHABLE("workflow run that is not stuck");
+}
+
+/* Sets `waits` to whether a workflow run that is marked as stuck still is. */
+static enum conclave_code is_stuck(const struct todo *todo, struct reviewers_known *known,
+                                   const struct workflow_run *run, const struct proposal *proposal,
+                                   bool *waits)
+{
+    struct reviewers reviewers;
+    struct review_tally tally;
+    *waits = run->stuck != STUCK_NOT && !step_has_other_poll(run, proposal);
+    if (run->stuck != STUCK_NO_REVIEWERS) {
+        return CONCLAVE_OK;
+    }
+    /* Count the reviewers again, because there may be new ones. */
+    enum conclave_code code =
+        reviewers_find(todo->query->transaction, todo->now_ms, run, NULL, &reviewers);
+    if (code == CONCLAVE_OK) {
+        code = reviewers_tally(&reviewers, todo->state_version, run, known, &tally);
+    }
+    *waits = code == CONCLAVE_OK && !tally.can_end;
+    return code;
+}
+
+/* Adds the proposal with the reason why it is stuck, if it is. */
+static enum conclave_code add_stuck(const struct todo *todo, struct reviewers_known *known,
+                                    const char *kind, const struct workflow_run *run)
+{
+    struct proposal proposal;
+    char detail[DETAIL_BYTES];
+    bool waits = false;
+    enum conclave_code code = load_proposal(todo, run, &proposal);
+    if (code == CONCLAVE_OK) {
+        code = is_stuck(todo, known, run, &proposal, &waits);
+    }
+    if (code != CONCLAVE_OK || !waits) {
+        return code;
+    }
+    snprintf(detail, sizeof detail, "%.*s: %s", (int)run->name.size, (const char *)run->name.data,
+             reason_of(run));
+    return add(todo, kind, run, proposal.title, detail);
+}
+
 /* --- Proposals of the member --- */
 
 /* Adds a proposal in a work step if it has no unfinished tasks. `applicant` is NULL in the list of
- * the proposal's author. In a chair's list it is the author, who is an applicant and cannot add
+ * the proposal's author. In a manager's list it is the author, who is an applicant and cannot add
  * tasks. */
 static enum conclave_code add_plan(const struct todo *todo, const struct workflow_run *run,
                                    const struct member *applicant)
@@ -113,8 +255,8 @@ static enum conclave_code add_plan(const struct todo *todo, const struct workflo
     return add(todo, "plan", run, proposal.title, detail);
 }
 
-/* Adds the member's own proposal if it was returned for revision, or needs a report or tasks.
- * Applicants cannot add tasks, so add_of_other lists their proposals for the chairs. */
+/* Adds the member's own proposal if it was returned for revision, or is stuck, or needs a report or
+ * tasks. Applicants cannot add tasks, so add_of_other lists their proposals for the managers. */
 static enum conclave_code add_own(const struct todo *todo, const struct workflow_run *run)
 {
     struct proposal proposal;
@@ -122,6 +264,12 @@ static enum conclave_code add_own(const struct todo *todo, const struct workflow
     enum conclave_code code = load_proposal(todo, run, &proposal);
     if (code != CONCLAVE_OK || run->state == RUN_RETURNED) {
         return code == CONCLAVE_OK ? add(todo, "revise", run, proposal.title, NULL) : code;
+    }
+    if (run->constitution != 0) {
+        code = add_stuck(todo, NULL, "stuck", run);
+    }
+    if (code != CONCLAVE_OK || run->kind != STEP_WORK) {
+        return code;
     }
     if (run->asked_ms != 0) {
         snprintf(detail, sizeof detail, "%.*s", (int)run->name.size, (const char *)run->name.data);
@@ -149,42 +297,39 @@ enum conclave_code todo_own_proposals(const struct todo *todo)
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-/* --- Proposals that cannot go forward --- */
+/* --- Proposals that the member manages --- */
 
-static const char *reason_of(const struct workflow_run *run)
+static enum conclave_code is_managed(const struct todo *todo, const struct workflow_run *run,
+                                     bool *manages)
 {
-    switch ((enum workflow_run_stuck)run->stuck) {
-    case STUCK_NO_REVIEWERS:
-        return "too few members may review it";
-    case STUCK_OBJECTIONS:
-        return "too many objections after its vote began";
-    case STUCK_NO_POLL:
-        return "its poll could not be opened";
-    case STUCK_NO_QUORUM:
-        return "its poll had no quorum";
-    case STUCK_CANCELLED:
-        return "its poll was cancelled";
-    case STUCK_LATE:
-        return "it is late";
-    case STUCK_NOT:
-        break;
-    }
-    UNREACHABLE("workflow run that is not stuck");
+    *manages = !todo->has_constitution; /* then the member is a chair */
+    return *manages || run->author == todo->member->number
+               ? CONCLAVE_OK
+               : manager_is(todo->query->transaction, run->id, todo->member, todo->now_ms, manages);
 }
 
-/* Adds a proposal to a chair's list if its author cannot take the next action. Either it was
+/* Adds a proposal to a manager's list if its author cannot take the next action. Either it was
  * returned and its author may not revise it, or it needs tasks and its author is an applicant. */
 static enum conclave_code add_of_other(const struct todo *todo, const struct workflow_run *run)
 {
     struct member author;
     struct proposal proposal;
     char detail[DETAIL_BYTES];
+    bool manages = false;
     enum conclave_code code = member_load(todo->query->transaction, run->author, &author);
-    if (code == CONCLAVE_OK && run->state == RUN_ACTIVE) {
-        return author.status == MEMBER_APPLICANT ? add_plan(todo, run, &author) : CONCLAVE_OK;
-    }
-    if (code != CONCLAVE_OK || member_contributes(&author)) {
+    if (code != CONCLAVE_OK) {
         return code;
+    }
+    bool is_returned = run->state == RUN_RETURNED;
+    if (is_returned ? !member_contributes(&author)
+                    : run->kind == STEP_WORK && author.status == MEMBER_APPLICANT) {
+        code = is_managed(todo, run, &manages);
+    }
+    if (code != CONCLAVE_OK || !manages) {
+        return code;
+    }
+    if (!is_returned) {
+        return add_plan(todo, run, &author);
     }
     snprintf(detail, sizeof detail, "%.*s: its author is %s", (int)run->name.size,
              (const char *)run->name.data, member_status_name(author.status));
@@ -192,40 +337,22 @@ static enum conclave_code add_of_other(const struct todo *todo, const struct wor
     return code == CONCLAVE_OK ? add(todo, "stuck", run, proposal.title, detail) : code;
 }
 
-static enum conclave_code add_stuck(const struct todo *todo, struct reviewers *reviewers,
-                                    const struct workflow_run *run)
-{
-    struct proposal proposal;
-    char detail[DETAIL_BYTES];
-    bool enough = false;
-    enum conclave_code code = CONCLAVE_OK;
-    if (run->stuck == STUCK_NO_REVIEWERS) {
-        /* Count the reviewers again, because a chair may have given the role to more members. */
-        code = reviewers_enough(todo->query->transaction, reviewers, run, &enough);
-    }
-    if (code == CONCLAVE_OK) {
-        code = load_proposal(todo, run, &proposal);
-    }
-    if (code != CONCLAVE_OK || enough || step_has_other_poll(run, &proposal)) {
-        return code;
-    }
-    snprintf(detail, sizeof detail, "%.*s: %s", (int)run->name.size, (const char *)run->name.data,
-             reason_of(run));
-    return add(todo, "stuck", run, proposal.title, detail);
-}
-
 enum conclave_code todo_stuck(const struct todo *todo)
 {
     struct scan scan;
     struct workflow_run run;
-    struct reviewers reviewers = {0};
+    struct reviewers_known known = {0};
     enum conclave_code code;
-    if (!todo->is_chair) {
+    if (todo->has_constitution ? todo->member->status != MEMBER_ACTIVE : !todo->is_chair) {
         return CONCLAVE_OK;
     }
     workflow_run_scan(&scan, LIST_STUCK, 0);
     while ((code = workflow_run_next(todo->query->transaction, &scan, &run)) == CONCLAVE_OK) {
-        code = add_stuck(todo, &reviewers, &run);
+        bool manages = false;
+        code = is_managed(todo, &run, &manages);
+        if (code == CONCLAVE_OK && manages) {
+            code = add_stuck(todo, &known, "stuck", &run);
+        }
         if (code != CONCLAVE_OK) {
             return code;
         }

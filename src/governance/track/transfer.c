@@ -1,7 +1,8 @@
 /* Updates the workflow run of a proposal that gets another author. */
+#include "common/base/state_version.h"
+#include "governance/group/group.h"
 #include "governance/track/authors.h"
 #include "governance/track/review.h"
-#include "governance/track/step_counts.h"
 #include "governance/track/workflow.h"
 #include "governance/track/workflow_step.h"
 
@@ -16,24 +17,50 @@ enum conclave_code workflow_check_transfer(struct machine_context *context,
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-/* Removes the new author's review, and checks again whether the review step ends. If too few
- * members may still review the proposal, it waits for a chair. */
+enum conclave_code workflow_check_new_author(struct machine_context *context,
+                                             const struct proposal *proposal,
+                                             const struct member *author)
+{
+    struct workflow workflow;
+    const struct track *track = &workflow.version.track;
+    bool has_reviewed = false;
+    bool may_submit = true;
+    if (context->head.state_version < STATE_VERSION_5) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = workflow_open(&workflow, context, proposal->number);
+    if (code == CONCLAVE_OK) {
+        code = review_given(context->transaction, proposal->number, author->number, &has_reviewed);
+    }
+    if (code == CONCLAVE_OK && track->of_constitution) {
+        code = groups_include(context->transaction, &track->from, author, context->head.time_ms,
+                              &may_submit);
+    }
+    if (code == CONCLAVE_OK && track->effects.size > 0) {
+        code = refuse(context, REFUSAL_TRANSFER_FIXED, .proposal = proposal->id,
+                      .track = workflow.run.track);
+    } else if (code == CONCLAVE_OK && !may_submit) {
+        code = refuse(context, REFUSAL_TRANSFER_FROM, .member = author->id,
+                      .track = workflow.run.track);
+    } else if (code == CONCLAVE_OK && has_reviewed) {
+        code = refuse(context, REFUSAL_TRANSFER_REVIEWER, .proposal = proposal->id,
+                      .member = author->id);
+    }
+    workflow_close(&workflow);
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+/* Checks again whether the review step can end. Before STATE_VERSION_5 the new author may have a
+ * review, which is removed. */
 static enum conclave_code count_again(struct workflow *workflow)
 {
     struct workflow_run *run = &workflow->run;
-    struct reviewers reviewers = {0};
-    uint32_t step = run->steps;
-    bool enough = true;
     enum conclave_code code = review_drop(workflow, run->author);
-    if (code != CONCLAVE_OK || run->state == RUN_RETURNED) {
-        return code == CONCLAVE_OK ? workflow_run_save(workflow->context, run) : code;
+    if (code != CONCLAVE_OK) {
+        return code;
     }
-    code = review_evaluate(workflow, REVIEW_APPROVE);
-    if (code == CONCLAVE_OK && run->steps == step && run->state == RUN_ACTIVE &&
-        run->stuck == STUCK_NOT) {
-        code = reviewers_enough(workflow->context->transaction, &reviewers, run, &enough);
-    }
-    return code == CONCLAVE_OK && !enough ? workflow_stuck(workflow, STUCK_NO_REVIEWERS) : code;
+    return run->state == RUN_RETURNED ? workflow_run_save(workflow->context, run)
+                                      : review_recount(workflow);
 }
 
 enum conclave_code workflow_transferred(struct machine_context *context, uint32_t proposal,

@@ -13,13 +13,14 @@
 #include "governance/state/context.h"
 #include "governance/tally/tally.h"
 
+struct member;
 struct proposal;
 
 /* Refuses a new proposal if its track does not exist, or if the author may not submit proposals on
  * it. If `track` has no data, checks the track that lists the category. */
 enum conclave_code workflow_check_submit(struct machine_context *context,
                                          const struct command *command, struct slice category,
-                                         struct slice track) MUST_USE;
+                                         struct slice track, bool replaces) MUST_USE;
 
 /* Begins the workflow run of a new proposal by the member `author`. If `track` is empty, uses the
  * track that lists the proposal's category, or `direct` if there is none. */
@@ -35,6 +36,17 @@ enum conclave_code workflow_check_category(struct machine_context *context,
  * applicant. `proposal` must be in the store. */
 enum conclave_code workflow_check_transfer(struct machine_context *context,
                                            const struct proposal *proposal) MUST_USE;
+
+/* Refuses a new author who has reviewed the proposal, or may not submit on its track. Refuses any
+ * if the track fixes the effects, because they were resolved for the first author. Does nothing
+ * before STATE_VERSION_5. */
+enum conclave_code workflow_check_new_author(struct machine_context *context,
+                                             const struct proposal *proposal,
+                                             const struct member *author) MUST_USE;
+
+/* Refuses a revision that lets an application replace proposals, from STATE_VERSION_5 on. */
+enum conclave_code workflow_check_replacing(struct machine_context *context,
+                                            const struct proposal *proposal) MUST_USE;
 
 /* Reports that a proposal has another author. Reviews of it by the new author no longer count.
  * `author` is the new author's member number. */

@@ -1,0 +1,124 @@
+/* See review_sweep.h. There is at most one sweep, so that the work of a thousand changes is that of
+ * two sweeps. It has the record REVIEW_SWEEP and one timer. */
+#include "governance/track/review_sweep.h"
+
+#include "common/base/state_version.h"
+#include "governance/state/timer.h"
+#include "governance/track/review.h"
+#include "governance/track/workflow_step.h"
+
+#define SWEEP_VERSION 1u
+
+struct review_sweep {
+    uint32_t after; /* number of the proposal that was counted last; 0: none */
+    uint8_t again;  /* 1: reviewers have changed since the first proposal was counted */
+};
+#define SWEEP_FIELDS(FIELD) \
+    FIELD(U32, after)       \
+    FIELD(U8, again)
+RECORD_FUNCTIONS(review_sweep, SWEEP_FIELDS)
+
+/* Loads the sweep, or returns NOT_FOUND. */
+static enum conclave_code load(struct kv_transaction *transaction, struct review_sweep *sweep)
+{
+    struct key key;
+    struct slice value;
+    key_begin(&key, KEY_REVIEW_SWEEP);
+    enum conclave_code code = store_get(transaction, &key, &value);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    struct decoder decoder = decoder_of(value);
+    uint8_t version = decode_u8(&decoder);
+    review_sweep_decode(&decoder, sweep);
+    return decoder_done(&decoder) && version == SWEEP_VERSION ? CONCLAVE_OK : CONCLAVE_CORRUPT;
+}
+
+static enum conclave_code save(struct machine_context *context, const struct review_sweep *sweep)
+{
+    struct key key;
+    key_begin(&key, KEY_REVIEW_SWEEP);
+    review_sweep_encode(record_begin(context, SWEEP_VERSION), sweep);
+    return store_put(context->transaction, &key, &context->record);
+}
+
+/* Finds the first proposal in review whose number is above `after`, or returns NOT_FOUND. */
+static enum conclave_code find_next(struct kv_transaction *transaction, uint32_t after,
+                                    uint32_t *number)
+{
+    struct scan scan;
+    struct workflow_run run;
+    workflow_run_scan(&scan, LIST_REVIEWS, 0);
+    struct key key = scan.prefix;
+    key_u32(&key, after);
+    scan_after(&scan, &key);
+    enum conclave_code code = workflow_run_next(transaction, &scan, &run);
+    *number = code == CONCLAVE_OK ? run.number : 0;
+    return code;
+}
+
+/* Stores the sweep and sets its timer, or ends the sweep if no proposal is left. */
+static enum conclave_code go_on(struct machine_context *context, struct review_sweep sweep)
+{
+    struct key key;
+    uint32_t number;
+    enum conclave_code code = find_next(context->transaction, sweep.after, &number);
+    if (code == CONCLAVE_NOT_FOUND && sweep.again != 0) {
+        sweep = (struct review_sweep){0};
+        code = find_next(context->transaction, 0, &number);
+    }
+    if (code == CONCLAVE_NOT_FOUND) {
+        key_begin(&key, KEY_REVIEW_SWEEP);
+        return store_remove_if_present(context->transaction, &key);
+    }
+    if (code == CONCLAVE_OK) {
+        code = save(context, &sweep);
+    }
+    return code == CONCLAVE_OK ? timer_set(context, context->head.time_ms - 1u, TIMER_REVIEWS, 0)
+                               : code;
+}
+
+enum conclave_code reviews_changed(struct machine_context *context)
+{
+    struct review_sweep sweep;
+    if (context->head.state_version < STATE_VERSION_5) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = load(context->transaction, &sweep);
+    if (code == CONCLAVE_NOT_FOUND) {
+        return go_on(context, (struct review_sweep){0});
+    }
+    if (code != CONCLAVE_OK || sweep.after == 0 || sweep.again != 0) {
+        return code;
+    }
+    sweep.again = 1;
+    return save(context, &sweep);
+}
+
+static enum conclave_code recount(struct machine_context *context, uint32_t proposal)
+{
+    struct workflow workflow;
+    enum conclave_code code = workflow_open(&workflow, context, proposal);
+    if (code == CONCLAVE_OK) {
+        code = review_recount(&workflow);
+    }
+    workflow_close(&workflow);
+    return code;
+}
+
+enum conclave_code track_timer_reviews(struct machine_context *context, uint32_t number)
+{
+    struct review_sweep sweep;
+    (void)number;
+    enum conclave_code code = load(context->transaction, &sweep);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    code = find_next(context->transaction, sweep.after, &number);
+    if (code != CONCLAVE_OK && code != CONCLAVE_NOT_FOUND) {
+        return code;
+    }
+    sweep.after = code == CONCLAVE_OK ? number : UINT32_MAX;
+    code = go_on(context, sweep);
+    return code == CONCLAVE_OK && number != 0 ? recount(context, number) : code;
+}

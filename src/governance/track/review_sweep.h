@@ -1,0 +1,11 @@
+/* When members leave or change their groups, a review may become impossible, or need fewer
+ * approvals. A sweep then counts all open reviews again, one in each timer. */
+#ifndef GOVERNANCE_REVIEW_SWEEP_H
+#define GOVERNANCE_REVIEW_SWEEP_H
+
+#include "governance/state/context.h"
+
+/* Reports that the reviewers of any step may have changed. Does nothing before STATE_VERSION_5. */
+enum conclave_code reviews_changed(struct machine_context *context) MUST_USE;
+
+#endif

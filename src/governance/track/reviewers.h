@@ -1,0 +1,60 @@
+/* The members who may review a proposal in its present step, and what their reviews add up to. */
+#ifndef GOVERNANCE_REVIEWERS_H
+#define GOVERNANCE_REVIEWERS_H
+
+#include "governance/member/member.h"
+#include "governance/track/workflow_run.h"
+
+/* The reviewers of one step of a track at one time. The slices point into the track. */
+struct reviewers {
+    struct kv_transaction *transaction;
+    uint64_t now_ms;
+    bool of_constitution;
+    struct slice by;      /* their class or role, or the names of their groups */
+    struct labels groups; /* under a constitution: those groups that can review now */
+    uint32_t approvals;   /* as the track says */
+    bool sponsors;        /* objections do not count */
+    bool capped;          /* the step needs no more approvals than there are reviewers */
+};
+
+/* Finds the reviewers of a review step. `track` may be NULL: then the function loads the run's
+ * track if it needs it, and the slices point into the store. */
+enum conclave_code reviewers_find(struct kv_transaction *transaction, uint64_t now_ms,
+                                  const struct workflow_run *run, const struct track *track,
+                                  struct reviewers *reviewers) MUST_USE;
+
+/* Sets `included` to whether the member is active and one of the reviewers. Does not exclude the
+ * authors of a proposal, or the recused member. */
+enum conclave_code reviewers_include(const struct reviewers *reviewers, const struct member *member,
+                                     bool *included) MUST_USE;
+
+/* A cache of the numbers of reviewers. Set it to zeros before the first use. It is valid until the
+ * next write, because the slices point into the store. */
+#define REVIEWERS_KNOWN 8u
+struct reviewers_known {
+    uint32_t count;
+    struct {
+        struct slice by;
+        uint32_t members;
+        uint32_t most; /* where the count stopped, or would have */
+    } items[REVIEWERS_KNOWN];
+};
+
+/* The state of the present round of reviews. */
+struct review_tally {
+    uint32_t approvals;
+    uint32_t objections;
+    uint32_t needed;
+    bool can_end; /* the members who may still review can end the step */
+};
+
+/* Counts the reviews of the run's round, and the members who may still review: the reviewers,
+ * without present and former authors and the recused member.
+ *
+ * From STATE_VERSION_5 on, the reviews of revoked members do not count. Other members who have
+ * left keep their reviews, and cannot change them. `known` may be NULL. */
+enum conclave_code reviewers_tally(const struct reviewers *reviewers, uint32_t state_version,
+                                   const struct workflow_run *run, struct reviewers_known *known,
+                                   struct review_tally *tally) MUST_USE;
+
+#endif
