@@ -1,0 +1,167 @@
+/* See kv_overlay.h. */
+#include "common/kv/kv_overlay.h"
+
+#include "common/kv/kv_memory.h"
+
+static const struct kv_operations overlay_operations;
+
+static struct kv_overlay *overlay_of(struct kv_transaction *transaction)
+{
+    ASSERT(transaction != NULL && transaction->operations == &overlay_operations);
+    return (struct kv_overlay *)transaction;
+}
+
+/* --- Reading --- */
+
+static enum conclave_code overlay_get(struct kv_transaction *transaction, struct slice key,
+                                      struct slice *value)
+{
+    struct kv_overlay *overlay = overlay_of(transaction);
+    enum conclave_code code = kv_get(overlay->written, key, value);
+    if (code != CONCLAVE_NOT_FOUND) {
+        return code;
+    }
+    return kv_get(overlay->removed, key, NULL) == CONCLAVE_OK ? CONCLAVE_NOT_FOUND
+                                                              : kv_get(overlay->below, key, value);
+}
+
+/* The result of a seek. */
+struct found {
+    enum conclave_code code;
+    struct slice key, value;
+};
+
+static struct found seek_in(struct kv_transaction *transaction, struct slice start, bool forward)
+{
+    struct found found = {0};
+    found.code = forward ? kv_seek(transaction, start, &found.key, &found.value)
+                         : kv_seek_last(transaction, start, &found.key, &found.value);
+    return found;
+}
+
+static bool is_before(struct slice a, struct slice b)
+{
+    int order = memcmp(a.data, b.data, a.size < b.size ? a.size : b.size);
+    return order < 0 || (order == 0 && a.size < b.size);
+}
+
+/* Returns whether a seek in this direction reaches `a` strictly before `b`. */
+static bool is_nearer(const struct found *a, const struct found *b, bool forward)
+{
+    if (a->code != CONCLAVE_OK || b->code != CONCLAVE_OK) {
+        return a->code == CONCLAVE_OK;
+    }
+    return forward ? is_before(a->key, b->key) : is_before(b->key, a->key);
+}
+
+static enum conclave_code seek(struct kv_overlay *overlay, struct slice start, bool forward,
+                               struct slice *key, struct slice *value)
+{
+    uint8_t next[KV_KEY_BYTES + 1];
+    const struct found written = seek_in(overlay->written, start, forward);
+    struct found below = seek_in(overlay->below, start, forward);
+    while (is_nearer(&below, &written, forward) &&
+           kv_get(overlay->removed, below.key, NULL) == CONCLAVE_OK) {
+        below =
+            seek_in(overlay->below, forward ? kv_key_after(below.key, next) : below.key, forward);
+    }
+    if (below.code != CONCLAVE_OK && below.code != CONCLAVE_NOT_FOUND) {
+        return below.code;
+    }
+    const struct found *nearer = is_nearer(&below, &written, forward) ? &below : &written;
+    if (nearer->code == CONCLAVE_OK) {
+        *key = nearer->key;
+        if (value != NULL) {
+            *value = nearer->value;
+        }
+    }
+    return nearer->code;
+}
+
+static enum conclave_code overlay_seek(struct kv_transaction *transaction, struct slice from,
+                                       struct slice *key, struct slice *value)
+{
+    return seek(overlay_of(transaction), from, true, key, value);
+}
+
+static enum conclave_code overlay_seek_last(struct kv_transaction *transaction, struct slice before,
+                                            struct slice *key, struct slice *value)
+{
+    return seek(overlay_of(transaction), before, false, key, value);
+}
+
+/* --- Writing --- */
+
+static enum conclave_code overlay_put(struct kv_transaction *transaction, struct slice key,
+                                      struct slice value)
+{
+    return kv_put(overlay_of(transaction)->written, key, value);
+}
+
+static enum conclave_code overlay_remove(struct kv_transaction *transaction, struct slice key)
+{
+    struct kv_overlay *overlay = overlay_of(transaction);
+    enum conclave_code code = overlay_get(transaction, key, NULL);
+    if (code == CONCLAVE_OK) {
+        code = kv_put(overlay->removed, key, slice_of("", 0));
+    }
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    code = kv_remove(overlay->written, key); /* last, because `key` may point into this pair */
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+static const struct kv_operations overlay_operations = {
+    .get = overlay_get,
+    .put = overlay_put,
+    .remove = overlay_remove,
+    .seek = overlay_seek,
+    .seek_last = overlay_seek_last,
+};
+
+/* --- Opening and closing --- */
+
+/* Begins a write transaction in a new, empty store. */
+static enum conclave_code layer_open(struct kv_transaction **layer)
+{
+    struct kv *store = NULL;
+    enum conclave_code code = kv_memory_open(&store);
+    if (code == CONCLAVE_OK) {
+        code = kv_begin(store, true, layer);
+    }
+    if (code != CONCLAVE_OK) {
+        kv_close(store);
+    }
+    return code;
+}
+
+static void layer_close(struct kv_transaction *layer)
+{
+    struct kv *store = layer->kv;
+    kv_abort(layer);
+    kv_close(store);
+}
+
+enum conclave_code kv_overlay_open(struct kv_overlay *overlay, struct kv_transaction *below)
+{
+    ASSERT(overlay != NULL && below != NULL);
+    *overlay = (struct kv_overlay){
+        .base = {.kv = below->kv, .operations = &overlay_operations, .write = true},
+        .below = below};
+    enum conclave_code code = layer_open(&overlay->written);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    code = layer_open(&overlay->removed);
+    if (code != CONCLAVE_OK) {
+        layer_close(overlay->written);
+    }
+    return code;
+}
+
+void kv_overlay_close(struct kv_overlay *overlay)
+{
+    layer_close(overlay->written);
+    layer_close(overlay->removed);
+}

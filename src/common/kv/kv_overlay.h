@@ -1,0 +1,27 @@
+/* A write transaction on top of another transaction, which it only reads. It keeps its writes in
+ * memory, and discards them when it is closed.
+ *
+ * LMDB's nested transactions cannot do this job: the transaction below may be read-only, or belong
+ * to a backend that cannot undo writes, and a digest (kv_digest.h) must never see the writes.
+ */
+#ifndef KV_KV_OVERLAY_H
+#define KV_KV_OVERLAY_H
+
+#include "common/kv/kv.h"
+
+struct kv_overlay {
+    struct kv_transaction base; /* must be first, because the struct is used as a kv_transaction */
+    struct kv_transaction *below;
+    struct kv_transaction *written; /* the pairs that were put, in a store of its own */
+    struct kv_transaction *removed; /* the keys to skip in `below`, likewise */
+};
+
+/* Opens an overlay on `below`, which is not owned and must not be written while the overlay is
+ * open. So its slices stay valid. Errors: NO_MEMORY. */
+enum conclave_code kv_overlay_open(struct kv_overlay *overlay, struct kv_transaction *below)
+    MUST_USE;
+
+/* Discards the writes. Never call commit or abort on an overlay. */
+void kv_overlay_close(struct kv_overlay *overlay);
+
+#endif
