@@ -9,6 +9,7 @@
 #include "governance/cluster/restore.h"
 #include "governance/cluster/set_aside.h"
 #include "governance/command.h"
+#include "governance/context_open.h"
 #include "governance/internal_command.h"
 #include "governance/group/group.h"
 #include "governance/member/member_key.h"
@@ -18,60 +19,12 @@
 #include "governance/state/replies.h"
 #include "governance/state/timer.h"
 
-#define RESULT_BYTES (64u * 1024u)
-
 /* Greater log times are invalid, because sums with them could overflow. */
 #define TIME_MS_MAX (UINT64_MAX / 4)
 
-static enum conclave_code context_open(struct machine_context *context,
-                                       struct kv_transaction *transaction, uint64_t index,
-                                       const struct machine_sink *sink)
-{
-    *context = (struct machine_context){
-        .transaction = transaction,
-        .index = index,
-        .sink = sink,
-        .state_version_max = sink->state_version_max == 0 ? STATE_VERSION_MAX
-                                                          : sink->state_version_max,
-    };
-    buffer_init(&context->result, RESULT_BYTES);
-    buffer_init(&context->reply, RESULT_BYTES);
-    buffer_init(&context->event, RESULT_BYTES);
-    buffer_init(&context->events.stored, EVENT_LIST_BYTES);
-    buffer_init(&context->record, KV_VALUE_BYTES);
-    buffer_init(&context->replies, KV_VALUE_BYTES / 2);
-    buffer_init(&context->refusals, KV_VALUE_BYTES / 2);
-    context->poll = poll_new();
-    if (context->poll == NULL) {
-        return CONCLAVE_NO_MEMORY;
-    }
-    enum conclave_code code = head_load(transaction, &context->head);
-    if (code == CONCLAVE_OK && context->head.state_version > context->state_version_max) {
-        code = CONCLAVE_BAD_VERSION;
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    struct cluster_record cluster;
-    code = cluster_load(transaction, &cluster);
-    if (code == CONCLAVE_OK) {
-        context->has_cluster = true;
-        memcpy(context->cluster_id, cluster.id, ENVELOPE_CLUSTER_BYTES);
-    }
-    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
-}
-
-static void context_close(struct machine_context *context)
-{
-    poll_free(context->poll);
-    buffer_close(&context->result);
-    buffer_close(&context->reply);
-    buffer_close(&context->event);
-    buffer_close(&context->events.stored);
-    buffer_close(&context->record);
-    buffer_close(&context->replies);
-    buffer_close(&context->refusals);
-}
+/* If a closing makes a proposal due for enactment, this many timers run in the same entry. The
+ * leader proposes any others as usual. */
+#define TIMERS_AFTER_CLOSINGS 16u
 
 static enum conclave_code apply_closing(struct machine_context *context, uint32_t number,
                                         struct slice id)
@@ -106,6 +59,10 @@ static enum conclave_code apply_batch(struct machine_context *context, const str
         struct slice id;
         code = codec_get_string(&batch->closes[i], &id);
         code = code == CONCLAVE_OK ? apply_closing(context, i, id) : CONCLAVE_CORRUPT;
+    }
+    if (code == CONCLAVE_OK && context->enactment_due) {
+        uint32_t ran;
+        code = timer_run_due(context, TIMERS_AFTER_CLOSINGS, &ran);
     }
     for (uint32_t i = 0; code == CONCLAVE_OK && i < batch->internal_count; i++) {
         struct slice bytes;

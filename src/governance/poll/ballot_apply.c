@@ -73,7 +73,11 @@ static enum conclave_code check_poll(struct machine_context *context, const stru
         return refuse(context, poll->imported ? REFUSAL_POLL_IMPORTED : REFUSAL_POLL_NOT_IMPORTED,
                       .poll = poll->id);
     }
-    return body->imported == NULL ? CONCLAVE_OK : check_imported(context, body->imported);
+    if (body->imported == NULL) {
+        return CONCLAVE_OK;
+    }
+    return has_constitution(context) ? refuse(context, REFUSAL_POLL_IMPORT_BOUND)
+                                     : check_imported(context, body->imported);
 }
 
 /* Refuses a second ballot if either ballot answers or reviews a question that does not allow

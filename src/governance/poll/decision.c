@@ -6,10 +6,12 @@
 #include "governance/poll/closing.h"
 #include "governance/poll/contest_record.h"
 #include "governance/poll/in_force.h"
+#include "governance/poll/poll_pool.h"
 #include "governance/poll/poll_recent.h"
 #include "governance/poll/poll_subjects.h"
 #include "governance/poll/replace.h"
 #include "governance/poll/roll_change.h"
+#include "governance/poll/straw.h"
 #include "governance/poll/supersede.h"
 #include "governance/poll/tally_record.h"
 #include "governance/proposal/proposal.h"
@@ -171,6 +173,10 @@ static enum conclave_code settle_proposal(struct machine_context *context, const
     if (question->proposal.size > 0) {
         code = proposal_decided(context, question->proposal, outcome, poll->imported);
     }
+    /* Under a constitution only an enactment puts a decision in force (enact.h). */
+    if (poll->constitution > 0 && outcome == TALLY_PASSED) {
+        return code;
+    }
     if (code == CONCLAVE_OK) {
         code = in_force_decided(context, poll, question, outcome);
     }
@@ -257,6 +263,12 @@ enum conclave_code decision_close(struct machine_context *context, struct poll *
     }
     if (code == CONCLAVE_OK) {
         code = poll_recent_put(context, poll);
+    }
+    if (code == CONCLAVE_OK) {
+        code = poll_pool_release(context, poll);
+    }
+    if (code == CONCLAVE_OK) {
+        code = straw_ended(context, poll);
     }
     if (code == CONCLAVE_OK) {
         code = decide_all(context, poll, by, decisions);

@@ -3,6 +3,7 @@
 
 #include "governance/poll/poll_subjects.h"
 #include "governance/poll/replace.h"
+#include "governance/poll/straw.h"
 #include "governance/proposal/proposal.h"
 
 #define NONE_TITLE "None of these"
@@ -87,7 +88,8 @@ static enum conclave_code parse_option(struct machine_context *context, struct p
     struct poll_option *option = &poll->options[poll->option_count];
     *option = (struct poll_option){.id = body.id, .title = body.title, .proposal = body.proposal};
     if (body.proposal.size > 0) {
-        code = attach_proposal(context, poll, question, option);
+        code = straw_refuse_field(context, "questions.options.proposal");
+        code = code == CONCLAVE_OK ? attach_proposal(context, poll, question, option) : code;
     }
     if (code == CONCLAVE_OK && option->title.size == 0) {
         return refuse(context, REFUSAL_OPTION_UNTITLED, .value = body.id, .question = question->id);

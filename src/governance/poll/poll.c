@@ -7,10 +7,10 @@
 #include "governance/poll/tally_record.h"
 
 /* Versions of the stored records. POLL: 2 adds the roll, which polls may share, 3 the options,
- * delegations and the hash of the questions. PROGRESS: 2 adds the number of roll changes, 3 the
- * chair who ended the poll early. Each record is written in the earliest version that can hold
- * it. */
-#define POLL_VERSION     3u
+ * delegations and the hash of the questions, 4 the fields for a constitution. PROGRESS: 2 adds the
+ * number of roll changes, 3 the chair who ended the poll early. Each record is written in the
+ * earliest version that can hold it. */
+#define POLL_VERSION     4u
 #define PROGRESS_VERSION 3u
 
 const char *poll_state_name(enum poll_state state)
@@ -137,7 +137,10 @@ static uint32_t decode_roll_labels(struct decoder *decoder, struct slice *labels
 
 void poll_encode(struct buffer *buffer, const struct poll *poll)
 {
-    uint8_t version = poll->has_asked ? 3 : poll->roll != poll->number ? 2 : 1;
+    uint8_t version = poll->constitution > 0       ? 4
+                      : poll->has_asked            ? 3
+                      : poll->roll != poll->number ? 2
+                                                   : 1;
     encode_u8(buffer, version);
     encode_u32(buffer, poll->number);
     if (version > 1) {
@@ -166,6 +169,12 @@ void poll_encode(struct buffer *buffer, const struct poll *poll)
     }
     if (version > 2) {
         poll_encode_options(buffer, poll);
+    }
+    if (version > 3) {
+        encode_u32(buffer, poll->constitution);
+        encode_u8(buffer, (uint8_t)poll->pool);
+        encode_u32(buffer, poll->recused);
+        encode_u32(buffer, poll->call);
     }
 }
 
@@ -223,7 +232,12 @@ enum conclave_code poll_decode(struct poll *poll, struct slice record)
     } else {
         poll_clear_options(poll);
     }
-    return decoder_done(&decoder) ? CONCLAVE_OK : CONCLAVE_CORRUPT;
+    poll->constitution = version > 3 ? decode_u32(&decoder) : 0;
+    poll->pool = version > 3 ? decode_u8(&decoder) : POLL_POOL_COMMON;
+    poll->recused = version > 3 ? decode_u32(&decoder) : 0;
+    poll->call = version > 3 ? decode_u32(&decoder) : 0;
+    return decoder_done(&decoder) && poll->pool <= POLL_POOL_ELECTION ? CONCLAVE_OK
+                                                                      : CONCLAVE_CORRUPT;
 }
 
 /* --- The record PROGRESS --- */
@@ -337,7 +351,9 @@ struct tally_roll poll_question_roll(const struct poll *poll, uint32_t question)
 {
     ASSERT(question < poll->question_count);
     const struct poll_question *asked = &poll->questions[question];
-    struct tally_roll roll = {.heads = poll->roll_heads, .weight = poll->roll_weight};
+    struct tally_roll roll = {.heads = poll->roll_heads,
+                              .weight = poll->roll_weight,
+                              .absent_halvings = poll->call > 1 ? poll->call - 1 : 0};
     if (asked->veto_label != POLL_NO_LABEL) {
         roll.veto_heads = poll->veto_heads[asked->veto_label];
     }
@@ -345,6 +361,14 @@ struct tally_roll poll_question_roll(const struct poll *poll, uint32_t question)
         roll.expert_heads = poll->expert_heads[asked->expert_label];
     }
     return roll;
+}
+
+struct tally_parts poll_question_parts(const struct poll *poll, uint32_t question)
+{
+    return (struct tally_parts){
+        .cast = &poll->counts[question].tally,
+        .carried = poll->carried.heads > 0 ? &poll->carried.tallies[question] : NULL,
+        .carried_in_quorum = poll->delegation_quorum};
 }
 
 uint64_t poll_quorum_missing(const struct poll *poll, uint32_t question)

@@ -34,6 +34,13 @@ enum poll_closed_by {
     POLL_BY_CANCEL
 };
 
+/* The places that a poll can use under a constitution (poll_pool.h). */
+enum poll_pool {
+    POLL_POOL_COMMON = 0,
+    POLL_POOL_AMENDMENT,
+    POLL_POOL_ELECTION
+};
+
 /* An option of a question. */
 struct poll_option {
     struct slice id;
@@ -119,6 +126,11 @@ struct poll {
     /* The poll may close once it is settled: all its questions' policies allow that. */
     bool early_close;
     uint64_t min_open_ms;
+    uint32_t
+        constitution; /* its version when the poll opened; if 0, so are the next three fields */
+    enum poll_pool pool;
+    uint32_t recused; /* number of a member who is left off the roll; 0: none */
+    uint32_t call;    /* 2 or more for a further call (call.h); otherwise 0 */
 
     /* The roll (the list of voters) and its totals, also frozen when the poll opens. */
     uint32_t roll; /* number of the poll that froze the roll: an earlier poll if it is shared */
@@ -159,6 +171,12 @@ struct poll {
     struct poll_option options[LIMIT_POLL_OPTIONS];
 };
 
+/* Returns whether poll.open opened the poll under a constitution (straw.h). */
+static inline bool poll_is_straw(const struct poll *poll)
+{
+    return poll->constitution > 0 && poll->author.size > 0;
+}
+
 const char *poll_state_name(enum poll_state state);
 const char *poll_closed_by_name(enum poll_closed_by by); /* NULL for POLL_BY_NOBODY */
 
@@ -195,11 +213,18 @@ enum conclave_code poll_hold(struct machine_context *context, struct slice id, s
  * settled, and when it is due. */
 enum conclave_code poll_flush(struct machine_context *context) MUST_USE;
 
+/* Writes the unsaved progress of `poll`, if it has any, and leaves it marked as unsaved. For a
+ * trial, whose writes are discarded. */
+enum conclave_code poll_save_copy(struct machine_context *context, struct poll *poll) MUST_USE;
+
 /* Return the totals of the roll for one question, and the totals of the members who can still
  * answer it. poll_question_outstanding counts only members without a ballot, so it is valid only
  * for polls without revotes. */
 struct tally_roll poll_question_roll(const struct poll *poll, uint32_t question);
 struct tally_outstanding poll_question_outstanding(const struct poll *poll, uint32_t question);
+
+/* Returns the votes on a question: those cast, and those that delegates carried. */
+struct tally_parts poll_question_parts(const struct poll *poll, uint32_t question);
 
 /* Returns how many answers are missing for the quorum of a question, or how much weight if its
  * policy counts weight. Returns 0 if the quorum is met or there is none. */

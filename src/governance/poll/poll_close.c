@@ -1,6 +1,8 @@
 /* Closes and cancels polls. */
 #include "governance/poll/decision.h"
 #include "governance/poll/poll_apply.h"
+#include "governance/poll/poll_request.h"
+#include "governance/poll/straw.h"
 #include "governance/state/body.h"
 #include "common/schema/poll.h"
 
@@ -28,15 +30,39 @@ enum conclave_code poll_close_due(struct machine_context *context, struct slice 
     return code;
 }
 
-/* Makes the poll that a command names the current one. Refuses it if it is not open. */
-static enum conclave_code hold_open(struct machine_context *context, struct slice id,
-                                    struct poll **poll)
+static enum conclave_code check_open(struct machine_context *context, const struct poll *poll)
+{
+    return poll->state == POLL_STATE_OPEN
+               ? CONCLAVE_OK
+               : refuse(context, REFUSAL_POLL_IS_OVER, .poll = poll->id,
+                        .state = slice_of_text(poll_state_name(poll->state)));
+}
+
+/* Makes the poll that a command names the current one. Refuses it if the author may not end it, or
+ * if it has ended. But an effect has then reached its aim, so `reached` is set instead. */
+static enum conclave_code hold_open(struct machine_context *context, const struct command *command,
+                                    struct slice id, struct poll **poll, bool *reached)
 {
     enum conclave_code code = poll_hold(context, id, poll);
-    if (code == CONCLAVE_OK && (*poll)->state != POLL_STATE_OPEN) {
-        return refuse(context, REFUSAL_POLL_IS_OVER, .poll = id,
-                      .state = slice_of_text(poll_state_name((*poll)->state)));
+    if (code == CONCLAVE_OK) {
+        code = straw_check_end(context, command, *poll);
     }
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    *reached = command->enactment != NULL &&
+               ((*poll)->state != POLL_STATE_OPEN || context->head.time_ms > (*poll)->closes_at_ms);
+    return *reached ? CONCLAVE_OK : check_open(context, *poll);
+}
+
+static enum conclave_code cancel(struct machine_context *context, struct poll *poll,
+                                 struct slice by, struct slice reason)
+{
+    struct buffer decisions;
+    buffer_init(&decisions, KV_VALUE_BYTES);
+    const struct decision_end end = {.by = POLL_BY_CANCEL, .reason = reason, .author = by};
+    enum conclave_code code = decision_close(context, poll, &end, &decisions);
+    buffer_close(&decisions);
     return code;
 }
 
@@ -44,11 +70,12 @@ enum conclave_code poll_apply_close(struct machine_context *context, const struc
 {
     struct poll_close_body body = {0};
     struct poll *poll;
+    bool reached = false;
     enum conclave_code code = body_decode(context, command, &body);
     if (code == CONCLAVE_OK) {
-        code = hold_open(context, body.id, &poll);
+        code = hold_open(context, command, body.id, &poll, &reached);
     }
-    if (code != CONCLAVE_OK) {
+    if (code != CONCLAVE_OK || reached) {
         return code;
     }
     /* After the deadline, the leader is about to close the poll anyway. So it counts as closed by
@@ -72,22 +99,28 @@ enum conclave_code poll_apply_cancel(struct machine_context *context, const stru
 {
     struct poll_cancel_body body = {0};
     struct poll *poll;
+    bool reached = false;
     enum conclave_code code = body_decode(context, command, &body);
     if (code == CONCLAVE_OK) {
-        code = hold_open(context, body.id, &poll);
+        code = hold_open(context, command, body.id, &poll, &reached);
     }
-    if (code != CONCLAVE_OK) {
+    if (code != CONCLAVE_OK || reached) {
         return code;
     }
     if (context->head.time_ms > poll->closes_at_ms && !poll_waits(poll)) {
         return refuse(context, REFUSAL_POLL_PAST_CANCEL, .poll = body.id,
                       .time = poll->closes_at_ms);
     }
-    struct buffer decisions;
-    buffer_init(&decisions, KV_VALUE_BYTES);
-    const struct decision_end end = {
-        .by = POLL_BY_CANCEL, .reason = body.reason, .author = command->envelope->author};
-    code = decision_close(context, poll, &end, &decisions);
-    buffer_close(&decisions);
-    return code;
+    return cancel(context, poll, command->envelope->author, body.reason);
+}
+
+enum conclave_code poll_cancel_requested(struct machine_context *context, struct slice id,
+                                         struct slice by, struct slice reason)
+{
+    struct poll *poll;
+    enum conclave_code code = poll_hold(context, id, &poll);
+    if (code == CONCLAVE_OK) {
+        code = check_open(context, poll);
+    }
+    return code == CONCLAVE_OK ? cancel(context, poll, by, reason) : code;
 }

@@ -37,19 +37,17 @@ void poll_verdict_now(const struct poll *poll, uint32_t question, struct tally_v
 {
     struct tally_roll roll = poll_question_roll(poll, question);
     const struct poll_question *asked = &poll->questions[question];
-    bool has_carried = poll->carried.heads > 0;
-    const struct tally_parts parts = {.cast = &poll->counts[question].tally,
-                                      .carried = has_carried ? &poll->carried.tallies[question]
-                                                             : NULL,
-                                      .carried_in_quorum = poll->delegation_quorum};
+    const struct tally_parts parts = poll_question_parts(poll, question);
     if (asked->option_count == 0) {
         tally_decide_parts(&parts, &asked->policy.rule, &roll, verdict);
         return;
     }
     struct contest contest = poll_contest(poll, question);
     const struct poll_sums *sums = &poll->sums[asked->contest];
-    const struct contest_parts contest_parts = {
-        .tally = parts, .cast = &sums->cast, .carried = has_carried ? &sums->carried : NULL};
+    const struct contest_parts contest_parts = {.tally = parts,
+                                                .cast = &sums->cast,
+                                                .carried = parts.carried != NULL ? &sums->carried
+                                                                                 : NULL};
     struct contest_result own = {0};
     result = result == NULL ? &own : result;
     contest_decide(&contest_parts, &contest, &roll, result);

@@ -6,6 +6,7 @@
 #include "governance/poll/draft_options.h"
 #include "governance/poll/poll_asked.h"
 #include "governance/poll/poll_contest.h"
+#include "governance/poll/poll_pool.h"
 #include "governance/poll/poll_recent.h"
 #include "governance/poll/poll_record.h"
 #include "governance/poll/poll_subjects.h"
@@ -13,6 +14,8 @@
 #include "governance/poll/supersede.h"
 #include "governance/proposal/proposal.h"
 #include "governance/state/events.h"
+
+#define VOTERS_BESIDE_RECUSED 2u /* so that nobody decides alone about the recused member */
 
 /* --- Checking --- */
 
@@ -38,6 +41,7 @@ enum conclave_code poll_draft_times(struct machine_context *context, struct poll
         return refuse(context, REFUSAL_POLL_LENGTH, .got_ms = length_ms,
                       .limit_ms = LIMIT_POLL_DURATION_MS);
     }
+    poll->constitution = context->head.constitution;
     poll->opened_at_ms = context->head.time_ms;
     poll->closes_at_ms = poll->opened_at_ms + length_ms;
     return CONCLAVE_OK;
@@ -103,7 +107,7 @@ static enum conclave_code attach_proposal(struct machine_context *context,
         return code;
     }
     bool may_be_put = false;
-    if (context->head.state_version >= STATE_VERSION_4) {
+    if (context->head.state_version >= STATE_VERSION_4 && !has_constitution(context)) {
         code = poll_may_ask_again(context->transaction, &proposal, &may_be_put);
     }
     if (code != CONCLAVE_OK) {
@@ -194,17 +198,25 @@ enum conclave_code poll_draft_roll(struct machine_context *context, struct poll 
     if (code == CONCLAVE_OK && poll->roll_heads == 0) {
         return refuse(context, REFUSAL_ROLL_EMPTY);
     }
+    if (code == CONCLAVE_OK && poll->recused != 0 && poll->roll_heads < VOTERS_BESIDE_RECUSED) {
+        return refuse(context, REFUSAL_ROLL_RECUSED_FEW, .least = VOTERS_BESIDE_RECUSED);
+    }
+    /* An amendment must always be possible, also where the roll is too large for delegations. */
+    if (poll->pool == POLL_POOL_AMENDMENT && poll->roll_heads > LIMIT_READ_ROLL) {
+        poll->delegation_steps = 0;
+    }
     return code == CONCLAVE_OK ? draft_check_roll(context, poll) : code;
 }
 
 /* --- Writing --- */
 
 /* Updates a proposal that the poll asks about, and reserves the decisions on the proposals that it
- * replaces. */
+ * replaces, except under a constitution (enact.h). */
 static enum conclave_code write_subject(struct machine_context *context, const struct poll *poll,
                                         const struct poll_question *question)
 {
-    enum conclave_code code = replace_claim(context, poll, question);
+    enum conclave_code code = poll->constitution > 0 ? CONCLAVE_OK
+                                                     : replace_claim(context, poll, question);
     return code == CONCLAVE_OK && question->proposal.size > 0
                ? proposal_put_to_vote(context, question->proposal, poll->id)
                : code;
@@ -284,6 +296,9 @@ static enum conclave_code write_records(struct machine_context *context, struct 
     }
     if (code == CONCLAVE_OK) {
         code = poll_put_due(context->transaction, poll);
+    }
+    if (code == CONCLAVE_OK) {
+        code = poll_pool_take(context, poll);
     }
     return code == CONCLAVE_OK ? poll_recent_put(context, poll) : code;
 }

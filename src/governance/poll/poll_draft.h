@@ -27,7 +27,8 @@ struct poll_draft_question {
 /* Refuses the poll if too many are open, or if its id is taken. */
 enum conclave_code poll_draft_place(struct machine_context *context, struct slice id) MUST_USE;
 
-/* Sets when the poll opens and closes. Refuses a poll that is too long. */
+/* Sets when the poll opens and closes, and under which constitution. Refuses a poll that is too
+ * long. */
 enum conclave_code poll_draft_times(struct machine_context *context, struct poll *poll,
                                     uint64_t length_ms) MUST_USE;
 

@@ -173,21 +173,32 @@ static enum conclave_code note_settled(struct machine_context *context, struct p
     return code == CONCLAVE_OK ? poll_put_due(context->transaction, poll) : code;
 }
 
-static enum conclave_code save(struct machine_context *context, struct poll *poll)
+static enum conclave_code write_progress(struct machine_context *context, struct poll *poll)
 {
-    enum conclave_code code = note_settled(context, poll);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
     buffer_clear(&context->record);
     poll_encode_progress(&context->record, poll);
     struct key key;
     key_of_u32(&key, KEY_PROGRESS, poll->number);
-    code = store_put(context->transaction, &key, &context->record);
+    enum conclave_code code = store_put(context->transaction, &key, &context->record);
+    return code == CONCLAVE_OK ? poll_save_sums(context, poll) : code;
+}
+
+static enum conclave_code save(struct machine_context *context, struct poll *poll)
+{
+    enum conclave_code code = note_settled(context, poll);
     if (code == CONCLAVE_OK) {
-        code = poll_save_sums(context, poll);
+        code = write_progress(context, poll);
     }
     poll->dirty = code != CONCLAVE_OK;
+    return code;
+}
+
+enum conclave_code poll_save_copy(struct machine_context *context, struct poll *poll)
+{
+    uint64_t sums_dirty = poll->sums_dirty;
+    enum conclave_code code = poll->held && poll->dirty ? write_progress(context, poll)
+                                                        : CONCLAVE_OK;
+    poll->sums_dirty = sums_dirty;
     return code;
 }
 

@@ -1,9 +1,11 @@
 /* The command poll.open. Reads its body; poll_draft.c has the rules. */
 #include "common/base/state_version.h"
+#include "governance/group/group.h"
 #include "governance/poll/poll_draft.h"
 #include "governance/poll/poll_possible.h"
 #include "governance/poll/poll_request.h"
 #include "governance/poll/replace.h"
+#include "governance/poll/straw.h"
 
 struct open_body {
     struct slice id;
@@ -97,6 +99,12 @@ static enum conclave_code parse_question(struct machine_context *context, const 
         code = check_text(context, field_name(context, "questions.title", "the question's title"),
                           body.title, 0, LIMIT_TITLE_BYTES);
     }
+    if (code == CONCLAVE_OK && body.proposal.data != NULL) {
+        code = straw_refuse_field(context, "questions.proposal");
+    }
+    if (code == CONCLAVE_OK && body.supersedes.data != NULL) {
+        code = straw_refuse_field(context, "questions.supersedes");
+    }
     if (code != CONCLAVE_OK) {
         return code;
     }
@@ -144,21 +152,36 @@ static enum conclave_code parse_delegation(struct machine_context *context,
                                                  : code;
 }
 
-/* Drafts the poll's roll for these classes. */
-static enum conclave_code draft_roll(struct machine_context *context, const msgpack_object *classes,
-                                     struct poll *poll, struct roll_draft *roll)
+/* Reads the classes or groups that may vote. */
+static enum conclave_code parse_electorate(struct machine_context *context,
+                                           const msgpack_object *classes, struct poll *poll)
 {
-    if (classes != NULL) {
-        enum conclave_code code =
-            labels_parse(context, "classes", classes, LIMIT_CLASSES, &poll->electorate);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
-        if (poll->electorate.count == 0) {
-            return refuse(context, REFUSAL_CLASSES_EMPTY);
-        }
+    if (classes == NULL) {
+        return CONCLAVE_OK;
     }
-    return poll_draft_roll(context, poll, roll);
+    enum conclave_code code =
+        labels_parse(context, "classes", classes, LIMIT_CLASSES, &poll->electorate);
+    if (code == CONCLAVE_OK && poll->electorate.count == 0) {
+        return refuse(context, REFUSAL_CLASSES_EMPTY);
+    }
+    if (code == CONCLAVE_OK && has_constitution(context) &&
+        labels_have(&poll->electorate, slice_of_text(GROUP_MEMBERS))) {
+        poll->electorate.count = 0;
+    }
+    return code;
+}
+
+/* Checks the right to open a straw poll. This comes first, so that a member without the power
+ * causes little work. */
+static enum conclave_code check_straw(struct machine_context *context,
+                                      const struct command *command, const struct open_body *body,
+                                      struct poll *poll)
+{
+    if (body->imported != NULL) {
+        return refuse(context, REFUSAL_POLL_IMPORT_BOUND);
+    }
+    enum conclave_code code = parse_electorate(context, body->classes, poll);
+    return code == CONCLAVE_OK ? straw_check_open(context, command, poll) : code;
 }
 
 static enum conclave_code parse_poll(struct machine_context *context, const struct command *command,
@@ -180,6 +203,9 @@ static enum conclave_code parse_poll(struct machine_context *context, const stru
     size_t field_count = count_fields(context, sizeof fields / sizeof fields[0], 2);
     enum conclave_code code = codec_decode_map(command->envelope->body, fields, field_count, true,
                                                &body, &context->error);
+    if (code == CONCLAVE_OK && has_constitution(context)) {
+        code = check_straw(context, command, &body, poll);
+    }
     if (code == CONCLAVE_OK) {
         code = check_id(context, "id", body.id);
     }
@@ -204,8 +230,11 @@ static enum conclave_code parse_poll(struct machine_context *context, const stru
     if (code == CONCLAVE_OK) {
         code = replace_check(context, poll);
     }
+    if (code == CONCLAVE_OK && !has_constitution(context)) {
+        code = parse_electorate(context, body.classes, poll);
+    }
     if (code == CONCLAVE_OK) {
-        code = draft_roll(context, body.classes, poll, roll);
+        code = poll_draft_roll(context, poll, roll);
     }
     poll->id = body.id;
     poll->title = body.title;
@@ -240,6 +269,9 @@ enum conclave_code poll_apply_open(struct machine_context *context, const struct
         code = poll_draft_write(context, poll, &roll);
     }
     roll_draft_close(&roll);
+    if (code == CONCLAVE_OK) {
+        code = straw_opened(context, command, poll);
+    }
     if (code == CONCLAVE_OK) {
         write_result(context, poll);
     }

@@ -5,20 +5,24 @@
 
 #include "common/base/mutant.h"
 #include "common/base/state_version.h"
+#include "governance/policy/policy_store.h"
 #include "governance/poll/poll_draft.h"
+#include "governance/poll/poll_pool.h"
 #include "governance/poll/poll_possible.h"
 #include "governance/poll/replace.h"
 
 #define ID_TRIES 1000u /* limit for N in the poll id PROPOSAL-vote-N */
 
 /* Finds the first free id of the form PROPOSAL-vote, PROPOSAL-vote-2 and so on. The end of a long
- * proposal id is left out. */
+ * proposal id is left out. Under a constitution, straw polls must not block a vote by taking all
+ * these ids. So N then goes on above the number of polls, until an id is free. */
 static enum conclave_code choose_id(struct machine_context *context, struct slice proposal,
                                     uint8_t id[LIMIT_ID_BYTES], size_t *id_size)
 {
     ASSERT(proposal.size > 0);
     enum conclave_code code = CONCLAVE_OK;
-    for (unsigned number = 1; number <= ID_TRIES; number++) {
+    for (unsigned tries = 1; tries <= ID_TRIES || has_constitution(context); tries++) {
+        unsigned number = tries <= ID_TRIES ? tries : context->head.polls + tries;
         char end[sizeof "-vote-" + 10];
         int end_size = number == 1 ? snprintf(end, sizeof end, "-vote")
                                    : snprintf(end, sizeof end, "-vote-%u", number);
@@ -60,6 +64,10 @@ static enum conclave_code draft(struct machine_context *context, const struct po
     }
     poll->delegation_steps = request->delegation_steps;
     poll->delegation_quorum = request->delegation_quorum && !MUTANT(carried_never_in_track_quorum);
+    poll->pool = request->pool;
+    poll->recused = request->recused;
+    poll->call = request->call > 1 ? request->call : 0;
+    poll->early_close = poll->early_close && poll->call == 0;
     poll->id = id;
     poll->title = poll->questions[0].title;
     code = poll_draft_roll(context, poll, roll);
@@ -80,16 +88,55 @@ static enum conclave_code open_current(struct machine_context *context,
     return code == CONCLAVE_OK ? poll_flush(context) : code;
 }
 
+enum conclave_code poll_request_waits(struct machine_context *context,
+                                      const struct poll_request *request, bool *waits)
+{
+    static const struct labels all = {0};
+    uint8_t bytes[EXPERT_GROUP_BYTES];
+    struct policy_version found;
+    struct slice lapsed = {0};
+    bool has_place;
+    ASSERT(has_constitution(context));
+    enum conclave_code code = poll_pool_has_place(context, request->pool, &has_place);
+    if (code == CONCLAVE_OK) {
+        code = policy_load(context->transaction, request->policy, 0, &found);
+    }
+    if (code == CONCLAVE_OK) {
+        code = roll_voting_lapsed(context, request->classes != NULL ? request->classes : &all,
+                                  &found.policy, bytes, &lapsed);
+    }
+    *waits = !has_place || lapsed.size > 0 || (context->in_timer && context->timer_built_roll);
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code; /* opening refuses an unknown policy */
+}
+
+/* Refuses the poll if the places that it can use are taken. */
+static enum conclave_code check_place(struct machine_context *context,
+                                      const struct poll_request *request)
+{
+    if (has_constitution(context)) {
+        bool has_place;
+        enum conclave_code code = poll_pool_has_place(context, request->pool, &has_place);
+        return code == CONCLAVE_OK && !has_place
+                   ? refuse(context, REFUSAL_POLLS_FULL, .limit = context->head.open_polls)
+                   : code;
+    }
+    ASSERT(request->pool == POLL_POOL_COMMON && request->recused == 0 && request->call <= 1);
+    if (context->head.state_version >= STATE_VERSION_5 && !request->by_chair &&
+        context->head.open_polls >= LIMIT_OPEN_POLLS - LIMIT_CHAIRS_OPEN_POLLS) {
+        return refuse(context, REFUSAL_SHARE_POLLS, .limit = context->head.open_polls);
+    }
+    return CONCLAVE_OK;
+}
+
 enum conclave_code poll_open_requested(struct machine_context *context,
                                        const struct poll_request *request,
                                        uint8_t id[LIMIT_ID_BYTES], size_t *id_size)
 {
     ASSERT(context->head.state_version >= STATE_VERSION_4);
-    if (context->head.state_version >= STATE_VERSION_5 && !request->by_chair &&
-        context->head.open_polls >= LIMIT_OPEN_POLLS - LIMIT_CHAIRS_OPEN_POLLS) {
-        return refuse(context, REFUSAL_SHARE_POLLS, .limit = context->head.open_polls);
+    enum conclave_code code = check_place(context, request);
+    if (code == CONCLAVE_OK) {
+        code = choose_id(context, request->proposal, id, id_size);
     }
-    enum conclave_code code = choose_id(context, request->proposal, id, id_size);
     if (code != CONCLAVE_OK) {
         return code;
     }

@@ -6,7 +6,7 @@
 #ifndef GOVERNANCE_POLL_REQUEST_H
 #define GOVERNANCE_POLL_REQUEST_H
 
-#include "governance/state/labels.h"
+#include "governance/poll/poll.h"
 
 struct poll_request {
     struct slice proposal; /* the poll has one question, about this proposal */
@@ -17,7 +17,17 @@ struct poll_request {
     uint32_t delegation_steps;    /* 0: delegations do not count */
     bool delegation_quorum;
     bool by_chair; /* requested by a chair: may use a poll slot that is reserved for chairs */
+    /* Only under a constitution, where `classes` are groups (roll_voting.h): */
+    enum poll_pool pool;
+    uint32_t recused; /* number of a member who may not vote; 0: none */
+    uint32_t call;    /* 2 or more for a further call (call.h) */
 };
+
+/* Sets `waits` if the poll cannot open now, but can later without anybody's help: it has no free
+ * place, a term in one of its groups has just ended, or a timer of this entry has built a roll.
+ * Only under a constitution. */
+enum conclave_code poll_request_waits(struct machine_context *context,
+                                      const struct poll_request *request, bool *waits) MUST_USE;
 
 /* Opens the poll. Sets `id` to the poll's id, which is made from the proposal's id.
  *
@@ -26,6 +36,11 @@ struct poll_request {
 enum conclave_code poll_open_requested(struct machine_context *context,
                                        const struct poll_request *request,
                                        uint8_t id[LIMIT_ID_BYTES], size_t *id_size) MUST_USE;
+
+/* Cancels an open poll in the name of the member `by`, and makes it context->poll. No slice may
+ * point into the store. Refuses a poll that has ended. */
+enum conclave_code poll_cancel_requested(struct machine_context *context, struct slice id,
+                                         struct slice by, struct slice reason) MUST_USE;
 
 /* Reads a map {steps?, quorum?}, which says how delegated votes count. */
 enum conclave_code poll_read_delegation(struct machine_context *context, const msgpack_object *map,

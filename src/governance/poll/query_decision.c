@@ -6,6 +6,7 @@
 #include "governance/poll/query_contest.h"
 #include "governance/poll/query_poll.h"
 #include "governance/poll/roll_change.h"
+#include "governance/poll/roll_groups.h"
 #include "governance/poll/supersede.h"
 #include "governance/proposal/standing.h"
 #include "governance/state/head.h"
@@ -96,6 +97,27 @@ static enum conclave_code write_links(const struct query *query, struct buffer *
     return write_replaced_by(query, buffer, id, proposal);
 }
 
+static uint32_t count_pairs(const struct poll *poll)
+{
+    return DECISION_PAIRS + query_count_binding(poll) + (poll->constitution > 0) +
+           (poll->recused != 0);
+}
+
+/* Writes the pairs for a poll under a constitution, whose decision can pass and not be in force. */
+static enum conclave_code write_binding(const struct query *query, struct buffer *buffer,
+                                        const struct poll *poll, struct slice id)
+{
+    struct key key;
+    bool in_force = false;
+    enum conclave_code code = in_force_key(query->transaction, id, &key);
+    if (code == CONCLAVE_OK) {
+        code = store_has(query->transaction, &key, &in_force);
+    }
+    query_write_binding(buffer, poll);
+    pair_bool(buffer, "in_force", in_force);
+    return code == CONCLAVE_OK ? query_write_recused(query, buffer, poll) : code;
+}
+
 static enum conclave_code write_pairs(const struct query *query, struct buffer *buffer,
                                       const struct decision *decision, const struct poll *poll)
 {
@@ -129,6 +151,9 @@ static enum conclave_code write_pairs(const struct query *query, struct buffer *
     if (code == CONCLAVE_OK) {
         code = write_links(query, buffer, slice_of(id, size), question->proposal);
     }
+    if (code == CONCLAVE_OK && poll->constitution > 0) {
+        code = write_binding(query, buffer, poll, slice_of(id, size));
+    }
     return code == CONCLAVE_OK ? write_changes(query, buffer, poll) : code;
 }
 
@@ -152,8 +177,9 @@ static enum conclave_code get_decision(const struct query *query,
     if (code != CONCLAVE_OK) {
         return code;
     }
-    query_begin_shape(query, DECISION_PAIRS);
-    return write_pairs(query, query->answer, &decision, poll);
+    query_begin_shape(query, count_pairs(poll) + 1);
+    code = write_pairs(query, query->answer, &decision, poll);
+    return code == CONCLAVE_OK ? roll_groups_write(query->transaction, poll, query->answer) : code;
 }
 
 enum conclave_code query_decision_get(const struct query *query)
@@ -199,7 +225,7 @@ static enum conclave_code write_decision(const struct query *query, struct decis
     if (code != CONCLAVE_OK) {
         return code;
     }
-    codec_write_map(item, DECISION_PAIRS);
+    codec_write_map(item, count_pairs(items->poll));
     return write_pairs(query, item, decision, items->poll);
 }
 

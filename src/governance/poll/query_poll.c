@@ -39,6 +39,20 @@ static uint64_t quorum_missing(const struct poll *poll)
     return most;
 }
 
+uint32_t query_count_binding(const struct poll *poll)
+{
+    return poll->constitution > 0 ? 3 : 0;
+}
+
+void query_write_binding(struct buffer *buffer, const struct poll *poll)
+{
+    if (poll->constitution > 0) {
+        pair_u64(buffer, "constitution", poll->constitution);
+        pair_bool(buffer, "straw", poll_is_straw(poll));
+        pair_u64(buffer, "call", poll->call);
+    }
+}
+
 static void write_pairs(struct buffer *buffer, const struct poll *poll)
 {
     const char *by = poll_closed_by_name(poll->closed_by);
@@ -77,6 +91,7 @@ static void write_pairs(struct buffer *buffer, const struct poll *poll)
         codec_write_nil(buffer);
     }
     pair_string_or_nil(buffer, "category", poll->category);
+    query_write_binding(buffer, poll);
     codec_write_text(buffer, "asked");
     if (poll->has_asked) {
         codec_write_bytes(buffer, slice_of(poll->asked, sizeof poll->asked));
@@ -85,11 +100,28 @@ static void write_pairs(struct buffer *buffer, const struct poll *poll)
     }
 }
 
+enum conclave_code query_write_recused(const struct query *query, struct buffer *buffer,
+                                       const struct poll *poll)
+{
+    struct member member;
+    if (poll->recused == 0) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = member_load(query->transaction, poll->recused, &member);
+    if (code == CONCLAVE_OK) {
+        pair_string(buffer, "recused", member.id);
+    }
+    return code;
+}
+
 static enum conclave_code write_poll(const struct query *query, const struct poll *poll)
 {
-    query_begin_shape(query, POLL_PAIRS + 2);
+    query_begin_shape(query, POLL_PAIRS + 2 + query_count_binding(poll) + (poll->recused != 0));
     write_pairs(query->answer, poll);
     enum conclave_code code = query_write_delegation(query, query->answer, poll);
+    if (code == CONCLAVE_OK) {
+        code = query_write_recused(query, query->answer, poll);
+    }
     codec_write_text(query->answer, "questions");
     codec_write_array(query->answer, poll->question_count);
     for (uint32_t i = 0; code == CONCLAVE_OK && i < poll->question_count; i++) {
@@ -157,7 +189,7 @@ static enum conclave_code write_matching(const struct query *query, struct poll_
         wanted = items->on_roll;
     }
     if (code == CONCLAVE_OK && wanted) {
-        codec_write_map(item, POLL_PAIRS);
+        codec_write_map(item, POLL_PAIRS + query_count_binding(poll));
         write_pairs(item, items->poll);
     }
     return code;

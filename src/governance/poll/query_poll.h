@@ -13,6 +13,15 @@ enum conclave_code query_write_tally(const struct query *query, struct buffer *b
 /* Writes the pair "closed_early": the chair who ended the poll and the remaining time, or nil. */
 void query_write_early(struct buffer *buffer, const struct poll *poll);
 
+/* Count and write the pairs that only a poll under a constitution has: "constitution", "straw" and
+ * "call". */
+uint32_t query_count_binding(const struct poll *poll);
+void query_write_binding(struct buffer *buffer, const struct poll *poll);
+
+/* Writes the pair "recused" if the poll has a recused member. */
+enum conclave_code query_write_recused(const struct query *query, struct buffer *buffer,
+                                       const struct poll *poll) MUST_USE;
+
 /* Finds and loads the poll with this id. Refuses an unknown id with UNKNOWN_POLL. */
 enum conclave_code query_load_poll(const struct query *query, struct slice id, struct poll *poll)
     MUST_USE;

@@ -1,4 +1,5 @@
 /* Writes the map "tally", and answers the query `tally`. */
+#include "governance/effect/effect_store.h"
 #include "governance/poll/decision.h"
 #include "governance/poll/query_contest.h"
 #include "governance/poll/query_poll.h"
@@ -94,12 +95,28 @@ static void write_figures(struct buffer *buffer, const struct poll *poll, uint32
     pair_u64(buffer, "left_out", poll->cast_heads - answers);
 }
 
+/* Writes what the question is under a constitution, and the effects that a yes is for. */
+static enum conclave_code write_effects(const struct query *query, struct buffer *buffer,
+                                        const struct poll *poll, const struct poll_question *asked)
+{
+    struct slice effects = {0};
+    enum conclave_code code =
+        asked->proposal.size == 0
+            ? CONCLAVE_OK
+            : effects_load(query->transaction, asked->proposal, asked->proposal_revision, &effects);
+    query_write_binding(buffer, poll);
+    codec_write_text(buffer, "effects");
+    effects_write(buffer, effects);
+    return code;
+}
+
 enum conclave_code query_write_tally(const struct query *query, struct buffer *buffer,
                                      const struct poll *poll, uint32_t question)
 {
     const struct poll_question *asked = &poll->questions[question];
     struct tally_roll roll = poll_question_roll(poll, question);
-    codec_write_map(buffer, TALLY_PAIRS + (asked->option_count > 0 ? CONTEST_PAIRS : 0));
+    codec_write_map(buffer, TALLY_PAIRS + query_count_binding(poll) + (poll->constitution > 0) +
+                                (asked->option_count > 0 ? CONTEST_PAIRS : 0));
     pair_string(buffer, "question", asked->id);
     pair_string(buffer, "title", asked->title);
     pair_string_or_nil(buffer, "proposal", asked->proposal);
@@ -120,6 +137,9 @@ enum conclave_code query_write_tally(const struct query *query, struct buffer *b
     pair_string_or_nil(buffer, "supersedes", asked->supersedes);
     enum conclave_code code =
         query_write_replaces(query, buffer, asked->proposal, asked->proposal_revision);
+    if (code == CONCLAVE_OK && poll->constitution > 0) {
+        code = write_effects(query, buffer, poll, asked);
+    }
     return code == CONCLAVE_OK ? write_verdict_of(query, buffer, poll, question) : code;
 }
 

@@ -1,27 +1,32 @@
 /* See roll_draft.h. */
 #include "governance/poll/roll_draft.h"
 
+#include "common/base/memory.h"
 #include "common/base/mutant.h"
 #include "common/base/state_version.h"
+#include "governance/group/group.h"
 #include "governance/member/member_table.h"
 #include "governance/poll/roll.h"
+#include "governance/poll/roll_groups.h"
 #include "governance/poll/roll_open.h"
 #include "governance/poll/roll_share.h"
 #include "governance/state/labels.h"
 
-#define MASK_BYTES_MAX  (LIMIT_QUESTIONS / 8u)
-#define KNOWN_STANDINGS 256u
-#define DRAFT_BYTES     ((size_t)LIMIT_MEMBERS * (ROLL_VOTER_BYTES + 2u * MASK_BYTES_MAX))
+#define MASK_BYTES_MAX (LIMIT_QUESTIONS / 8u)
+#define KNOWN_RIGHTS   256u
+#define DRAFT_BYTES    ((size_t)LIMIT_MEMBERS * (ROLL_VOTER_BYTES + 2u * MASK_BYTES_MAX))
 
 void roll_draft_open(struct roll_draft *draft)
 {
     *draft = (struct roll_draft){0};
     buffer_init(&draft->voters, DRAFT_BYTES);
+    buffer_init(&draft->groups, KV_VALUE_BYTES);
 }
 
 void roll_draft_close(struct roll_draft *draft)
 {
     buffer_close(&draft->voters);
+    buffer_close(&draft->groups);
 }
 
 /* Returns whether one of the roles is "expert:<domain>". */
@@ -39,28 +44,22 @@ static bool is_expert(const struct labels *roles, struct slice domain)
     return false;
 }
 
-/* A member's rights in the poll, which follow from its classes and roles. */
-struct standing {
-    bool elector;
-    uint64_t veto_mask, expert_mask; /* as in a roll_voter */
-};
-
-static struct standing standing_of(const struct poll *poll, const struct labels *classes,
-                                   const struct labels *roles)
+static struct roll_rights rights_of(const struct poll *poll, const struct labels *classes,
+                                    const struct labels *roles)
 {
-    struct standing standing = {.elector = poll->electorate.count == 0 ||
-                                           labels_have_any(classes, &poll->electorate)};
-    for (uint32_t i = 0; standing.elector && i < poll->veto_class_count; i++) {
+    struct roll_rights rights = {.elector = poll->electorate.count == 0 ||
+                                            labels_have_any(classes, &poll->electorate)};
+    for (uint32_t i = 0; rights.elector && i < poll->veto_class_count; i++) {
         if (labels_have(classes, poll->veto_classes[i])) {
-            standing.veto_mask |= UINT64_C(1) << i;
+            rights.veto_mask |= UINT64_C(1) << i;
         }
     }
     for (uint32_t i = 0; i < poll->domain_count; i++) {
         if (is_expert(roles, poll->domains[i])) {
-            standing.expert_mask |= UINT64_C(1) << i;
+            rights.expert_mask |= UINT64_C(1) << i;
         }
     }
-    return standing;
+    return rights;
 }
 
 static void encode_mask(struct buffer *buffer, uint64_t mask, uint32_t count)
@@ -89,22 +88,21 @@ static void raise_heads(uint64_t *heads, uint64_t mask)
 
 /* Adds a member to the roll and its sums, if the member may vote or review. */
 static void enrol(struct poll *poll, struct roll_draft *draft, const struct member_row *row,
-                  const struct standing *standing)
+                  const struct roll_rights *rights)
 {
-    bool active = row->active || (draft->any_status && standing->elector);
-    if ((!MUTANT(suspended_on_roll) && !active) ||
-        (!standing->elector && standing->expert_mask == 0)) {
+    bool active = row->active || (draft->any_status && rights->elector);
+    if ((!MUTANT(suspended_on_roll) && !active) || (!rights->elector && rights->expert_mask == 0)) {
         return;
     }
     add_voter(draft, &(struct roll_voter){.member = row->member,
                                           .weight = row->weight,
                                           .class_set = row->class_set,
-                                          .elector = standing->elector,
-                                          .veto_mask = standing->veto_mask,
-                                          .expert_mask = standing->expert_mask});
-    raise_heads(poll->veto_heads, standing->veto_mask);
-    raise_heads(poll->expert_heads, standing->expert_mask);
-    if (standing->elector) {
+                                          .elector = rights->elector,
+                                          .veto_mask = rights->veto_mask,
+                                          .expert_mask = rights->expert_mask});
+    raise_heads(poll->veto_heads, rights->veto_mask);
+    raise_heads(poll->expert_heads, rights->expert_mask);
+    if (rights->elector) {
         poll->roll_heads++;
         poll->roll_weight += row->weight;
     }
@@ -131,21 +129,21 @@ static enum conclave_code enrol_records(struct machine_context *context, struct 
                                        .weight = member.weight,
                                        .class_set = member.class_set,
                                        .active = member.status == MEMBER_ACTIVE};
-        const struct standing standing = standing_of(poll, &member.classes, &member.roles);
-        enrol(poll, draft, &row, &standing);
+        const struct roll_rights rights = rights_of(poll, &member.classes, &member.roles);
+        enrol(poll, draft, &row, &rights);
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
 /* A cache entry: the rights that follow from one combination of classes and roles. Many members
  * have the same combination. */
-struct known_standing {
+struct known_rights {
     uint32_t class_set, role_set; /* 0: this entry is unused */
-    struct standing standing;
+    struct roll_rights rights;
 };
 
-static enum conclave_code find_standing(struct kv_transaction *transaction, const struct poll *poll,
-                                        const struct member_row *row, struct known_standing *known)
+static enum conclave_code find_rights(struct kv_transaction *transaction, const struct poll *poll,
+                                      const struct member_row *row, struct known_rights *known)
 {
     if (known->class_set == row->class_set && known->role_set == row->role_set) {
         return CONCLAVE_OK;
@@ -157,9 +155,9 @@ static enum conclave_code find_standing(struct kv_transaction *transaction, cons
         code = class_set_load(transaction, row->role_set, &roles);
     }
     if (code == CONCLAVE_OK) {
-        *known = (struct known_standing){.class_set = row->class_set,
-                                         .role_set = row->role_set,
-                                         .standing = standing_of(poll, &classes, &roles)};
+        *known = (struct known_rights){.class_set = row->class_set,
+                                       .role_set = row->role_set,
+                                       .rights = rights_of(poll, &classes, &roles)};
     }
     return code;
 }
@@ -167,37 +165,125 @@ static enum conclave_code find_standing(struct kv_transaction *transaction, cons
 static enum conclave_code enrol_table(struct machine_context *context, struct poll *poll,
                                       struct roll_draft *draft)
 {
-    struct known_standing known[KNOWN_STANDINGS] = {0};
+    struct known_rights known[KNOWN_RIGHTS] = {0};
     struct member_rows rows;
     enum conclave_code code;
     for (uint32_t place = 0;
          (code = member_table_read(context->transaction, place, &rows)) == CONCLAVE_OK; place++) {
         for (uint32_t i = 0; i < rows.count; i++) {
             const struct member_row *row = &rows.rows[i];
-            uint32_t at = (row->class_set * 31u + row->role_set) % KNOWN_STANDINGS;
-            code = find_standing(context->transaction, poll, row, &known[at]);
+            uint32_t at = (row->class_set * 31u + row->role_set) % KNOWN_RIGHTS;
+            code = find_rights(context->transaction, poll, row, &known[at]);
             if (code != CONCLAVE_OK) {
                 return code;
             }
-            enrol(poll, draft, row, &known[at].standing);
+            enrol(poll, draft, row, &known[at].rights);
         }
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
+/* --- Under a constitution --- */
+
+/* The names of the groups of experts, which must outlive a struct roll_groups. */
+struct expert_groups {
+    uint8_t names[LIMIT_QUESTIONS][EXPERT_GROUP_BYTES];
+};
+
+static enum conclave_code grant_rights(const struct poll *poll, const struct roll_voting *voting,
+                                       struct expert_groups *experts, struct roll_groups *groups)
+{
+    enum conclave_code code = CONCLAVE_OK;
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < poll->electorate.count; i++) {
+        code = roll_groups_grant(groups, poll->electorate.items[i],
+                                 &(struct roll_rights){.elector = true});
+    }
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < poll->veto_class_count; i++) {
+        const struct roll_rights rights = {.veto_mask = voting->veto_mask & UINT64_C(1) << i};
+        code = roll_groups_grant(groups, poll->veto_classes[i], &rights);
+    }
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < poll->domain_count; i++) {
+        const struct roll_rights rights = {.expert_mask = voting->expert_mask & UINT64_C(1) << i};
+        code = roll_groups_grant(groups, roll_expert_group(poll->domains[i], experts->names[i]),
+                                 &rights);
+    }
+    return code;
+}
+
+/* Returns the rights that every active member has. */
+static struct roll_rights rights_of_all(const struct poll *poll)
+{
+    struct roll_rights rights = {.elector = poll->electorate.count == 0};
+    for (uint32_t i = 0; i < poll->veto_class_count; i++) {
+        rights.veto_mask |= (uint64_t)slice_is_text(poll->veto_classes[i], GROUP_MEMBERS) << i;
+    }
+    return rights;
+}
+
+static enum conclave_code enrol_holders(struct kv_transaction *transaction, struct poll *poll,
+                                        struct roll_draft *draft, struct roll_groups *groups)
+{
+    const struct roll_rights of_all = rights_of_all(poll);
+    struct member_rows rows;
+    enum conclave_code code;
+    for (uint32_t place = 0; (code = member_table_read(transaction, place, &rows)) == CONCLAVE_OK;
+         place++) {
+        for (uint32_t i = 0; i < rows.count; i++) {
+            const struct member_row *row = &rows.rows[i];
+            struct roll_rights rights = of_all;
+            if (!row->active || row->member == poll->recused) {
+                continue;
+            }
+            code = roll_groups_enrol(groups, row, &rights);
+            if (code != CONCLAVE_OK) {
+                return code;
+            }
+            rights.veto_mask = rights.elector ? rights.veto_mask : 0;
+            enrol(poll, draft, row, &rights);
+        }
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+static enum conclave_code enrol_groups(struct machine_context *context, struct poll *poll,
+                                       struct roll_draft *draft)
+{
+    struct expert_groups experts;
+    struct roll_groups *groups = roll_groups_new(context->transaction);
+    if (groups == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    context->timer_built_roll = context->timer_built_roll || context->in_timer;
+    enum conclave_code code = grant_rights(poll, &draft->voting, &experts, groups);
+    if (code == CONCLAVE_OK) {
+        code = enrol_holders(context->transaction, poll, draft, groups);
+    }
+    roll_groups_pack(groups, &draft->groups);
+    memory_free(groups);
+    return code == CONCLAVE_OK ? draft->groups.status : code;
+}
+
+/* --- Drafting and writing --- */
+
 enum conclave_code roll_draft_make(struct machine_context *context, struct poll *poll,
                                    struct roll_draft *draft)
 {
     ASSERT(poll->roll == 0 && poll->roll_heads == 0 && poll->roll_weight == 0);
-    enum conclave_code code = roll_share_find(context, poll);
+    enum conclave_code code =
+        poll->constitution > 0 ? roll_voting_find(context, poll, &draft->voting) : CONCLAVE_OK;
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    code = roll_share_find(context, poll);
     if (code != CONCLAVE_NOT_FOUND) {
         return code;
     }
     draft->any_status = context->head.state_version >= STATE_VERSION_4 && roll_ignores_status(poll);
     draft->veto_bytes = (poll->veto_class_count + 7) / 8;
     draft->expert_bytes = (poll->domain_count + 7) / 8;
-    code = context->head.state_version < STATE_VERSION_4 ? enrol_records(context, poll, draft)
-                                                         : enrol_table(context, poll, draft);
+    code = poll->constitution > 0                          ? enrol_groups(context, poll, draft)
+           : context->head.state_version < STATE_VERSION_4 ? enrol_records(context, poll, draft)
+                                                           : enrol_table(context, poll, draft);
     return code == CONCLAVE_OK ? draft->voters.status : code;
 }
 
@@ -230,6 +316,11 @@ enum conclave_code roll_draft_write(struct machine_context *context, const struc
         code = write_voters(context, poll->roll, draft);
         if (code == CONCLAVE_OK) {
             code = roll_share_put(context, poll);
+        }
+        if (code == CONCLAVE_OK && poll->constitution > 0) {
+            struct key key;
+            key_of_u32(&key, KEY_ROLL_GROUPS, poll->roll);
+            code = store_put(context->transaction, &key, &draft->groups);
         }
     }
     return code == CONCLAVE_OK ? roll_open_add(context, poll->roll) : code;

@@ -4,13 +4,15 @@
 #ifndef GOVERNANCE_ROLL_DRAFT_H
 #define GOVERNANCE_ROLL_DRAFT_H
 
-#include "governance/poll/poll.h"
+#include "governance/poll/roll_voting.h"
 
 struct roll_draft {
     struct buffer voters; /* packed as in the chunks of a roll */
     uint32_t veto_bytes;  /* size of a voter's veto mask */
     uint32_t expert_bytes;
-    bool any_status; /* also include members who are not active (roll_ignores_status) */
+    struct buffer groups;      /* under a constitution: the voters by group (roll_groups.h) */
+    struct roll_voting voting; /* under a constitution */
+    bool any_status;           /* also include members who are not active (roll_ignores_status) */
 };
 
 void roll_draft_open(struct roll_draft *draft);
@@ -18,7 +20,8 @@ void roll_draft_close(struct roll_draft *draft);
 
 /* Drafts the roll, and sets its sums in `poll`. The caller has set the poll's electorate, veto
  * classes and domains. If an earlier poll has the same roll, sets poll->roll and leaves the draft
- * empty. Writes nothing. */
+ * empty. Under a constitution it can narrow the electorate or refuse it (roll_voting_find). Writes
+ * nothing. */
 enum conclave_code roll_draft_make(struct machine_context *context, struct poll *poll,
                                    struct roll_draft *draft) MUST_USE;
 

@@ -19,8 +19,9 @@ bool roll_ignores_status(const struct poll *poll)
     return poll->imported && poll->electorate.count > 0;
 }
 
-/* Makes the key of a roll from the electorate, veto classes and domains. Apart from the members,
- * the roll depends only on these. */
+/* Makes the key of a roll from the electorate, veto classes and domains, and under a constitution
+ * from its version and the recused member. Apart from the members, the roll depends only on these.
+ */
 static enum conclave_code shared_key(struct machine_context *context, const struct poll *poll,
                                      struct key *key)
 {
@@ -31,6 +32,10 @@ static enum conclave_code shared_key(struct machine_context *context, const stru
     encode_texts(record, poll->domains, poll->domain_count);
     if (roll_ignores_status(poll)) {
         encode_u8(record, 1);
+    }
+    if (poll->constitution > 0) {
+        encode_u32(record, poll->constitution);
+        encode_u32(record, poll->recused);
     }
     if (record->status == CONCLAVE_OK) {
         auth_sha256(buffer_slice(record), hash);

@@ -221,12 +221,29 @@ void query_put_item(const struct query *query, const void *item, struct buffer *
 
 /* --- The log --- */
 
+static enum conclave_code read_effect(const struct query *query, uint64_t index, uint32_t position,
+                                      struct buffer *bytes)
+{
+    struct key key;
+    struct slice command;
+    key_of_u64(&key, KEY_EFFECT_COMMAND, index);
+    key_u32(&key, position);
+    enum conclave_code code = store_get_known(query->transaction, &key, &command);
+    if (code == CONCLAVE_OK) {
+        buffer_append(bytes, command.data, command.size);
+    }
+    return code;
+}
+
 enum conclave_code query_command(const struct query *query, uint64_t index, uint32_t position,
                                  struct buffer *bytes, struct envelope *envelope)
 {
     ASSERT(query->log != NULL);
     buffer_clear(bytes);
-    enum conclave_code code = query->log->read_command(query->log->context, index, position, bytes);
+    enum conclave_code code =
+        position >= QUERY_EFFECT_POSITION
+            ? read_effect(query, index, position, bytes)
+            : query->log->read_command(query->log->context, index, position, bytes);
     if (code == CONCLAVE_OK) {
         code = bytes->status;
     }

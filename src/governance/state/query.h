@@ -148,6 +148,10 @@ static inline void pair_two(struct buffer *buffer, const char *key, uint64_t fir
     codec_write_u64(buffer, second);
 }
 
+/* Added to the position of an effect, whose command is in the state (EFFECT_COMMAND) and not in the
+ * log. */
+#define QUERY_EFFECT_POSITION 0x80000000u
+
 /* Reads a command from the log and decodes it. Returns CORRUPT if the log does not have it. `bytes`
  * must be initialised and outlive the envelope. */
 enum conclave_code query_command(const struct query *query, uint64_t index, uint32_t position,

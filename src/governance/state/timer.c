@@ -108,12 +108,17 @@ static enum conclave_code call_handler(struct machine_context *context, const st
     }
 }
 
+void timer_add_load(struct machine_context *context, uint32_t load)
+{
+    context->timer_load += context->in_timer ? load : 0;
+}
+
 enum conclave_code timer_run_due(struct machine_context *context, uint32_t max, uint32_t *ran)
 {
     struct scan scan;
     struct timer timer;
     *ran = 0;
-    while (*ran < max) {
+    while (*ran < max && !context->timer_built_roll && context->timer_load < TIMER_LOAD_MOST) {
         scan_timers(&scan); /* again from the start, because a handler may set an earlier timer */
         enum conclave_code code = read_next(context->transaction, &scan, &timer);
         if (code == CONCLAVE_NOT_FOUND ||
@@ -128,7 +133,9 @@ enum conclave_code timer_run_due(struct machine_context *context, uint32_t max, 
         }
         if (code == CONCLAVE_OK) {
             code = part_begin(context, PART_TIMER, context->parts->timer_count++, slice_of("", 0));
+            context->in_timer = true;
             code = part_end(context, code == CONCLAVE_OK ? call_handler(context, &timer) : code);
+            context->in_timer = false;
         }
         if (store_failed(code)) {
             return code;

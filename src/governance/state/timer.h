@@ -55,8 +55,16 @@ enum conclave_code timer_next(struct kv_transaction *transaction, uint64_t *due_
 enum conclave_code timer_count_due(struct kv_transaction *transaction, uint64_t now_ms,
                                    uint32_t max, uint32_t *count) MUST_USE;
 
+/* The work that the timers of one entry may do under a constitution, in changes of a member. The
+ * leader cannot foresee it, because it depends on the effects of proposals. */
+#define TIMER_LOAD_MOST 1000u
+
+/* Counts work towards TIMER_LOAD_MOST. Does nothing outside a timer. */
+void timer_add_load(struct machine_context *context, uint32_t load);
+
 /* Runs the timers that are due at the log time of the batch, earliest first, at most `max` of them.
- * Sets `ran` to their number. Returns only failures. */
+ * Under a constitution it stops once the entry's timers have built a roll or reached
+ * TIMER_LOAD_MOST. Sets `ran` to their number. Returns only failures. */
 enum conclave_code timer_run_due(struct machine_context *context, uint32_t max, uint32_t *ran)
     MUST_USE;
 

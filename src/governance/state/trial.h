@@ -12,7 +12,8 @@
 /* May refuse after it has written. Must decide alike each time that it runs on the same state. */
 typedef enum conclave_code trial_function(struct machine_context *context, void *argument);
 
-/* Runs the function and returns its code. Changes only context->error. Trials can be nested. */
+/* Runs the function and returns its code. Changes only context->error and context->timer_load, so
+ * slices into the store stay valid. Trials can be nested. */
 enum conclave_code trial_run(struct machine_context *context, trial_function *function,
                              void *argument) MUST_USE;
 

@@ -167,6 +167,18 @@ bool tally_share_reaches(uint64_t share, uint64_t of, struct tally_fraction frac
     return comparison == TALLY_GREATER ? left > right : left >= right;
 }
 
+/* Returns how much of the roll's `total` counts, if `present` of it has answered. */
+static uint64_t counted_of(const struct tally_roll *roll, uint64_t total, uint64_t present)
+{
+    if (roll->absent_halvings == 0) {
+        return total;
+    }
+    ASSERT(present <= total);
+    return present + (roll->absent_halvings < TALLY_ABSENT_IGNORED
+                          ? (total - present) >> roll->absent_halvings
+                          : 0);
+}
+
 static void decide_support(const struct tally *tally, const struct tally_rule *rule,
                            const struct tally_roll *roll, struct tally_verdict *verdict)
 {
@@ -180,7 +192,8 @@ static void decide_support(const struct tally *tally, const struct tally_rule *r
         if (rule->base == TALLY_CAST) {
             verdict->support_of += tally->abstain_weight;
         } else if (rule->base == TALLY_ELIGIBLE) {
-            verdict->support_of = roll->weight;
+            verdict->support_of =
+                counted_of(roll, roll->weight, verdict->support_of + tally->abstain_weight);
         }
         /* With a pass share below one half, a minority may win, so a tie passes too. */
         tie_matters = (uint64_t)rule->pass.numerator * 2 >= rule->pass.denominator;
@@ -201,7 +214,8 @@ static void decide_quorum(const struct tally *tally, const struct tally_rule *ru
     ASSERT(heads <= roll->heads && weight <= roll->weight);
     bool by_weight = rule->quorum == TALLY_QUORUM_WEIGHT;
     verdict->quorum_have = by_weight ? weight : heads;
-    verdict->quorum_of = by_weight ? roll->weight : roll->heads;
+    verdict->quorum_of =
+        counted_of(roll, by_weight ? roll->weight : roll->heads, verdict->quorum_have);
     verdict->quorum_met = rule->quorum == TALLY_QUORUM_NONE ||
                           tally_share_reaches(verdict->quorum_have, verdict->quorum_of,
                                               rule->quorum_share, TALLY_AT_LEAST);

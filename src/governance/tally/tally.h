@@ -100,7 +100,13 @@ struct tally_roll {
     uint64_t veto_heads; /* members of the electorate in the veto's class */
     /* Experts in the question's domain on the roll, also outside the electorate. */
     uint64_t expert_heads;
+    /* In a further call, the quorum and the base count the absent heads and weight only after they
+     * were halved this often, rounded down. Only for a yesno or score question that cannot close
+     * early. */
+    uint32_t absent_halvings;
 };
+
+#define TALLY_ABSENT_IGNORED 64u /* so many halvings leave nothing */
 
 enum tally_choice {
     TALLY_NONE = 0,

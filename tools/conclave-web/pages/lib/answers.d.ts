@@ -608,6 +608,15 @@ export type DecisionGetAnswer = {
   replaced_by: string | null;
   /** Decisions that failed to supersede it; at most 100 */
   upheld_by: Array<string>;
+  /** Its version when the poll opened */
+  constitution?: Integer;
+  /** A straw poll is never in force */
+  straw?: boolean;
+  /** From 2 for a further call, which discounts the absent; otherwise 0 */
+  call?: Integer;
+  /** Under a constitution: it was enacted, and not replaced */
+  in_force?: boolean;
+  recused?: string;
   /** While the poll was open; at most 100 */
   roll_changes: Array<{
     member: string;
@@ -625,6 +634,12 @@ export type DecisionGetAnswer = {
   }>;
   /** With the parameter `words` */
   words?: DecisionWords;
+  /** Who could vote, by group; without a constitution by class. At most 256 */
+  roll_groups: Array<{
+    group: string;
+    heads: Integer;
+    weight: Integer;
+  }>;
 };
 
 export type DecisionListAnswer = {
@@ -3817,7 +3832,7 @@ export type TallyWords = {
   experts: string;
 };
 
-/** The tally of one question. The optional fields appear if it has options. */
+/** The tally of one question. Only one with options has them and a result. */
 export type Tally = {
   question: string;
   title: string;
@@ -3856,6 +3871,14 @@ export type Tally = {
   supersedes: string | null;
   /** Proposals that are superseded if it passes */
   replaces: Array<string>;
+  /** Its version when the poll opened */
+  constitution?: Integer;
+  /** A straw poll is never in force */
+  straw?: boolean;
+  /** From 2 for a further call, which discounts the absent; otherwise 0 */
+  call?: Integer;
+  /** Under a constitution: those of its proposal */
+  effects?: Array<Effect>;
   options?: Array<Option>;
   seats?: Integer;
   none?: string | null;
@@ -3922,6 +3945,15 @@ export type Decision = {
   replaced_by: string | null;
   /** Decisions that failed to supersede it; at most 100 */
   upheld_by: Array<string>;
+  /** Its version when the poll opened */
+  constitution?: Integer;
+  /** A straw poll is never in force */
+  straw?: boolean;
+  /** From 2 for a further call, which discounts the absent; otherwise 0 */
+  call?: Integer;
+  /** Under a constitution: it was enacted, and not replaced */
+  in_force?: boolean;
+  recused?: string;
   /** While the poll was open; at most 100 */
   roll_changes: Array<{
     member: string;
@@ -3973,18 +4005,26 @@ export type Poll = {
   quorum_missing: Integer;
   /** Equal for polls with the same roll */
   roll_number: Integer;
-  /** Classes */
+  /** Classes or groups; empty: all members */
   electorate: Array<string>;
   imported: {
     source: string;
     sha256: Hex;
   } | null;
   category: string | null;
+  /** Its version when the poll opened */
+  constitution?: Integer;
+  /** A straw poll is never in force */
+  straw?: boolean;
+  /** From 2 for a further call, which discounts the absent; otherwise 0 */
+  call?: Integer;
   asked: Hex | null;
   /** With the parameter `words` */
   words?: PollWords;
   /** Nil if delegations do not count */
   delegation: Delegations | null;
+  /** Left off the roll, because the proposal is about this member */
+  recused?: string;
   questions: Array<Tally>;
 };
 
@@ -4013,13 +4053,19 @@ export type PollSummary = {
   quorum_missing: Integer;
   /** Equal for polls with the same roll */
   roll_number: Integer;
-  /** Classes */
+  /** Classes or groups; empty: all members */
   electorate: Array<string>;
   imported: {
     source: string;
     sha256: Hex;
   } | null;
   category: string | null;
+  /** Its version when the poll opened */
+  constitution?: Integer;
+  /** A straw poll is never in force */
+  straw?: boolean;
+  /** From 2 for a further call, which discounts the absent; otherwise 0 */
+  call?: Integer;
   asked: Hex | null;
   /** With the parameter `words` */
   words?: PollWords;
@@ -4414,6 +4460,16 @@ export type Page = {
   next?: string;
   /** True if the order is `recent` */
   recent?: boolean;
+};
+
+/** Only for polls that opened under a constitution. */
+export type Binding = {
+  /** Its version when the poll opened */
+  constitution?: Integer;
+  /** A straw poll is never in force */
+  straw?: boolean;
+  /** From 2 for a further call, which discounts the absent; otherwise 0 */
+  call?: Integer;
 };
 
 export type Figures = {

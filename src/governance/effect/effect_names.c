@@ -1,0 +1,94 @@
+/* The members and groups that effects name. Only fields that hold ids or groups count. Otherwise an
+ * author could escape a manager by giving the manager's id as a reason. */
+#include "governance/effect/effect.h"
+#include "governance/effect/effect_kind.h"
+#include "governance/group/group.h"
+#include "governance/state/query.h"
+
+static const char *const MEMBER_FIELDS[] = {"members", "owner"};
+static const char *const GROUP_FIELDS[] = {"group", "classes",   "add_classes", "remove_classes",
+                                           "roles", "add_roles", "remove_roles"};
+
+#define COUNT(array_) (sizeof(array_) / sizeof(array_)[0])
+
+/* Returns the values of a field: the items of a list, one value, or none. */
+static msgpack_object_array values_of(const struct effect *effect, const char *field)
+{
+    const msgpack_object *value = query_map_value(effect->body, field);
+    if (value != NULL && value->type == MSGPACK_OBJECT_ARRAY) {
+        return value->via.array;
+    }
+    return (msgpack_object_array){.size = value != NULL, .ptr = (msgpack_object *)(uintptr_t)value};
+}
+
+static bool field_has(const struct effect *effect, const char *field, struct slice wanted)
+{
+    msgpack_object_array values = values_of(effect, field);
+    for (uint32_t i = 0; i < values.size; i++) {
+        struct slice text;
+        if (codec_get_string(&values.ptr[i], &text) == CONCLAVE_OK && slice_equal(text, wanted)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+uint32_t effect_count_members(const struct effect *effect)
+{
+    uint32_t count = (effect->kind->flags & EFFECT_ON_MEMBER) != 0;
+    for (size_t i = 0; i < COUNT(MEMBER_FIELDS); i++) {
+        count += values_of(effect, MEMBER_FIELDS[i]).size;
+    }
+    return count;
+}
+
+static bool names_member(const struct effect *effect, struct slice id)
+{
+    bool named = (effect->kind->flags & EFFECT_ON_MEMBER) != 0 && field_has(effect, "id", id);
+    for (size_t i = 0; !named && i < COUNT(MEMBER_FIELDS); i++) {
+        named = field_has(effect, MEMBER_FIELDS[i], id);
+    }
+    return named;
+}
+
+/* Adds those of `labels` to `named` that the effect names as a group. */
+static void add_groups(const struct effect *effect, const struct labels *labels,
+                       struct labels *named)
+{
+    for (uint32_t i = 0; i < labels->count; i++) {
+        for (size_t j = 0; j < COUNT(GROUP_FIELDS) && !labels_have(named, labels->items[i]); j++) {
+            if (field_has(effect, GROUP_FIELDS[j], labels->items[i])) {
+                named->items[named->count++] = labels->items[i];
+            }
+        }
+    }
+}
+
+enum conclave_code effects_name(struct kv_transaction *transaction, struct slice packed,
+                                const struct member *member, uint64_t now_ms, bool *named)
+{
+    struct codec_tree tree;
+    struct effect effect;
+    struct labels classes = {0};
+    struct labels roles = {0};
+    *named = false;
+    enum conclave_code code = effects_parse(packed, &tree);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    const msgpack_object_array *effects = &tree.root.via.array;
+    for (uint32_t i = 0; !*named && i < effects->size && effect_read(&effects->ptr[i], &effect);
+         i++) {
+        *named = names_member(&effect, member->id);
+        add_groups(&effect, &member->classes, &classes);
+        add_groups(&effect, &member->roles, &roles);
+    }
+    codec_tree_close(&tree);
+    if (!*named) {
+        code = groups_include(transaction, &classes, member, now_ms, named);
+    }
+    if (code == CONCLAVE_OK && !*named) {
+        code = groups_include(transaction, &roles, member, now_ms, named);
+    }
+    return code;
+}

@@ -1,0 +1,18 @@
+/* The effects of each revision of a proposal, as a packed array. Empty bytes mean no effects. */
+#ifndef GOVERNANCE_EFFECT_STORE_H
+#define GOVERNANCE_EFFECT_STORE_H
+
+#include "governance/state/context.h"
+
+/* Stores the effects of a revision, if it has any. */
+enum conclave_code effects_save(struct machine_context *context, struct slice proposal,
+                                uint32_t revision, struct slice packed) MUST_USE;
+
+/* Loads the effects of a revision. `packed` points into the store, or is empty. */
+enum conclave_code effects_load(struct kv_transaction *transaction, struct slice proposal,
+                                uint32_t revision, struct slice *packed) MUST_USE;
+
+/* Writes effects as an array in an answer. */
+void effects_write(struct buffer *buffer, struct slice packed);
+
+#endif

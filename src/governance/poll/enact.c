@@ -1,0 +1,38 @@
+/* See enact.h. */
+#include "governance/poll/enact.h"
+
+#include "governance/poll/in_force.h"
+#include "governance/poll/replace.h"
+#include "governance/proposal/replaces.h"
+#include "governance/proposal/standing.h"
+
+enum conclave_code decision_check_enact(struct machine_context *context, struct slice proposal,
+                                        uint32_t revision)
+{
+    struct replaces replaces = {0};
+    enum conclave_code code = replaces_load(context->transaction, proposal, revision, &replaces);
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < replaces.count; i++) {
+        code = standing_check_in_force(context, slice_of_text(replaces.ids[i]));
+    }
+    return code;
+}
+
+enum conclave_code decision_enact(struct machine_context *context, struct slice id)
+{
+    uint32_t number;
+    struct poll *poll = poll_new();
+    enum conclave_code code = poll == NULL ? CONCLAVE_NO_MEMORY
+                                           : poll_find(context->transaction, id, &number);
+    if (code == CONCLAVE_OK) {
+        code = poll_load(context->transaction, number, poll);
+    }
+    if (code == CONCLAVE_OK) {
+        ASSERT(poll->constitution > 0 && !poll_is_straw(poll) && poll->question_count == 1);
+        code = in_force_decided(context, poll, &poll->questions[0], TALLY_PASSED);
+    }
+    if (code == CONCLAVE_OK) {
+        code = replace_settle(context, poll, &poll->questions[0], TALLY_PASSED);
+    }
+    poll_free(poll);
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+}

@@ -1,0 +1,19 @@
+/* Puts decisions in force under a constitution. There, a vote that passes changes nothing until its
+ * proposal is enacted.
+ *
+ * Such a vote does not reserve the proposals that it replaces, because a reservation could block
+ * all rivals. So the later of two rivals is refused when it is to be enacted. */
+#ifndef GOVERNANCE_ENACT_H
+#define GOVERNANCE_ENACT_H
+
+#include "governance/state/context.h"
+
+/* Refuses a revision if one of the proposals that it replaces is no longer in force. */
+enum conclave_code decision_check_enact(struct machine_context *context, struct slice proposal,
+                                        uint32_t revision) MUST_USE;
+
+/* Puts the passed decision of this poll in force, and replaces what its proposal replaces. The
+ * proposal has passed decision_check_enact, and has been accepted. Returns only failures. */
+enum conclave_code decision_enact(struct machine_context *context, struct slice poll) MUST_USE;
+
+#endif

@@ -1,0 +1,242 @@
+/* See roll_groups.h. */
+#include "governance/poll/roll_groups.h"
+
+#include <stdlib.h>
+
+#include "common/base/memory.h"
+#include "governance/group/group.h"
+#include "governance/poll/roll.h"
+#include "governance/state/query.h"
+
+#define GROUPS_MAX  LIMIT_CONSTITUTION_ITEMS
+#define OTHERS_MAX  256u /* labels that are remembered not to be groups */
+#define LABEL_SLOTS (4u * (GROUPS_MAX + OTHERS_MAX))
+#define CACHED_SETS 1024u
+#define NOT_A_GROUP UINT16_MAX
+
+struct counted_group {
+    struct slice name;
+    struct roll_rights rights;
+    uint64_t heads, weight;
+};
+
+struct label_slot {
+    struct slice label; /* empty: the slot is free */
+    uint16_t group;     /* index into `counted`, or NOT_A_GROUP */
+};
+
+/* The groups in one set of labels (state/labels.h), and all their rights. */
+struct cached_set {
+    uint32_t number; /* 0: unused */
+    uint32_t count;
+    uint16_t groups[LABELS_MAX];
+    struct roll_rights rights;
+};
+
+struct roll_groups {
+    struct kv_transaction *transaction;
+    bool by_class; /* every label counts, as long as `counted` has space */
+    uint32_t count, others;
+    struct counted_group counted[GROUPS_MAX];
+    struct label_slot slots[LABEL_SLOTS];
+    struct cached_set classes[CACHED_SETS], roles[CACHED_SETS];
+    enum conclave_code code; /* the first error of count_voter */
+};
+
+struct roll_groups *roll_groups_new(struct kv_transaction *transaction)
+{
+    struct roll_groups *groups = memory_allocate_zeroed(1, sizeof *groups);
+    if (groups != NULL) {
+        groups->transaction = transaction;
+    }
+    return groups;
+}
+
+/* Returns the slot that has the label, or the free one where it belongs (FNV-1a, linear probing).
+ */
+static struct label_slot *slot_of(struct roll_groups *groups, struct slice label)
+{
+    uint32_t hash = 2166136261u;
+    for (size_t i = 0; i < label.size; i++) {
+        hash = (hash ^ label.data[i]) * 16777619u;
+    }
+    struct label_slot *slot = &groups->slots[hash % LABEL_SLOTS];
+    while (slot->label.size > 0 && !slice_equal(slot->label, label)) {
+        slot = &groups->slots[++hash % LABEL_SLOTS];
+    }
+    return slot;
+}
+
+static enum conclave_code find_group(struct roll_groups *groups, struct slice label,
+                                     uint16_t *group)
+{
+    struct label_slot *slot = slot_of(groups, label);
+    bool counts = groups->count < GROUPS_MAX;
+    if (slot->label.size > 0) {
+        *group = slot->group;
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = counts && !groups->by_class
+                                  ? group_exists(groups->transaction, label, &counts)
+                                  : CONCLAVE_OK;
+    *group = NOT_A_GROUP;
+    if (code == CONCLAVE_OK && counts) {
+        *group = (uint16_t)groups->count++;
+        groups->counted[*group].name = label;
+        *slot = (struct label_slot){.label = label, .group = *group};
+    } else if (code == CONCLAVE_OK && groups->others < OTHERS_MAX) {
+        groups->others++;
+        *slot = (struct label_slot){.label = label, .group = NOT_A_GROUP};
+    }
+    return code;
+}
+
+static void add_rights(struct roll_rights *rights, const struct roll_rights *more)
+{
+    rights->elector = rights->elector || more->elector;
+    rights->veto_mask |= more->veto_mask;
+    rights->expert_mask |= more->expert_mask;
+}
+
+enum conclave_code roll_groups_grant(struct roll_groups *groups, struct slice name,
+                                     const struct roll_rights *rights)
+{
+    uint16_t group;
+    enum conclave_code code = find_group(groups, name, &group);
+    if (code == CONCLAVE_OK && group != NOT_A_GROUP) {
+        add_rights(&groups->counted[group].rights, rights);
+    }
+    return code;
+}
+
+/* Makes `set` hold the set with this number. */
+static enum conclave_code load_set(struct roll_groups *groups, uint32_t number,
+                                   struct cached_set *set)
+{
+    struct labels labels;
+    if (set->number == number) {
+        return CONCLAVE_OK;
+    }
+    *set = (struct cached_set){.number = number};
+    enum conclave_code code = class_set_load(groups->transaction, number, &labels);
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < labels.count; i++) {
+        uint16_t group;
+        code = find_group(groups, labels.items[i], &group);
+        if (group != NOT_A_GROUP) {
+            set->groups[set->count++] = group;
+            add_rights(&set->rights, &groups->counted[group].rights);
+        }
+    }
+    return code;
+}
+
+static bool set_has(const struct cached_set *set, uint16_t group)
+{
+    for (uint32_t i = 0; i < set->count; i++) {
+        if (set->groups[i] == group) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Counts a voter in the groups of `set`, except in those of `done`, which may be NULL. */
+static void count_in(struct roll_groups *groups, const struct cached_set *set,
+                     const struct cached_set *done, uint32_t weight)
+{
+    for (uint32_t i = 0; i < set->count; i++) {
+        if (done == NULL || !set_has(done, set->groups[i])) {
+            groups->counted[set->groups[i]].heads++;
+            groups->counted[set->groups[i]].weight += weight;
+        }
+    }
+}
+
+enum conclave_code roll_groups_enrol(struct roll_groups *groups, const struct member_row *row,
+                                     struct roll_rights *rights)
+{
+    struct cached_set *classes = &groups->classes[row->class_set % CACHED_SETS];
+    struct cached_set *roles = &groups->roles[row->role_set % CACHED_SETS];
+    enum conclave_code code = load_set(groups, row->class_set, classes);
+    if (code == CONCLAVE_OK) {
+        code = load_set(groups, row->role_set, roles);
+    }
+    add_rights(rights, &classes->rights);
+    add_rights(rights, &roles->rights);
+    if (rights->elector) {
+        count_in(groups, classes, NULL, row->weight);
+        count_in(groups, roles, classes, row->weight);
+    }
+    return code;
+}
+
+/* --- Answers --- */
+
+static int compare_names(const void *first, const void *second)
+{
+    struct slice a = ((const struct counted_group *)first)->name;
+    struct slice b = ((const struct counted_group *)second)->name;
+    int order = memcmp(a.data, b.data, a.size < b.size ? a.size : b.size);
+    return order != 0 ? order : (a.size > b.size) - (a.size < b.size);
+}
+
+void roll_groups_pack(const struct roll_groups *groups, struct buffer *packed)
+{
+    struct counted_group sorted[GROUPS_MAX];
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < groups->count; i++) {
+        if (groups->counted[i].heads > 0) {
+            sorted[count++] = groups->counted[i];
+        }
+    }
+    qsort(sorted, count, sizeof sorted[0], compare_names);
+    codec_write_array(packed, count);
+    for (uint32_t i = 0; i < count; i++) {
+        codec_write_map(packed, 3);
+        pair_string(packed, "group", sorted[i].name);
+        pair_u64(packed, "heads", sorted[i].heads);
+        pair_u64(packed, "weight", sorted[i].weight);
+    }
+}
+
+static void count_voter(void *context, const struct roll_voter *voter)
+{
+    struct roll_groups *groups = context;
+    struct cached_set *classes = &groups->classes[voter->class_set % CACHED_SETS];
+    if (voter->elector && groups->code == CONCLAVE_OK) {
+        groups->code = load_set(groups, voter->class_set, classes);
+        count_in(groups, classes, NULL, voter->weight);
+    }
+}
+
+static enum conclave_code write_by_class(struct kv_transaction *transaction, uint32_t roll,
+                                         struct buffer *buffer)
+{
+    struct roll_groups *groups = roll_groups_new(transaction);
+    if (groups == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    groups->by_class = true;
+    enum conclave_code code = roll_visit_all(transaction, roll, count_voter, groups);
+    code = code == CONCLAVE_OK ? groups->code : code;
+    roll_groups_pack(groups, buffer);
+    memory_free(groups);
+    return code;
+}
+
+enum conclave_code roll_groups_write(struct kv_transaction *transaction, const struct poll *poll,
+                                     struct buffer *buffer)
+{
+    struct key key;
+    struct slice packed;
+    codec_write_text(buffer, "roll_groups");
+    if (poll->constitution == 0) {
+        return write_by_class(transaction, poll->roll, buffer);
+    }
+    key_of_u32(&key, KEY_ROLL_GROUPS, poll->roll);
+    enum conclave_code code = store_get_known(transaction, &key, &packed);
+    if (code == CONCLAVE_OK) {
+        codec_write_raw(buffer, packed);
+    }
+    return code;
+}

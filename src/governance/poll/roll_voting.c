@@ -1,0 +1,104 @@
+/* See roll_voting.h. */
+#include "governance/poll/roll_voting.h"
+
+#include "governance/group/group.h"
+
+struct slice roll_expert_group(struct slice domain, uint8_t bytes[EXPERT_GROUP_BYTES])
+{
+    size_t prefix = sizeof LABEL_EXPERT_PREFIX - 1;
+    ASSERT(domain.size > 0 && domain.size <= LIMIT_LABEL_BYTES);
+    memcpy(bytes, LABEL_EXPERT_PREFIX, prefix);
+    memcpy(bytes + prefix, domain.data, domain.size);
+    return slice_of(bytes, prefix + domain.size);
+}
+
+/* Sets `lapsed` to the group if it is lapsed, and `lapsed` is still empty. */
+static enum conclave_code note_lapsed(const struct machine_context *context, struct slice name,
+                                      struct slice *lapsed)
+{
+    const struct labels group = {.count = 1, .items = {name}};
+    bool is_lapsed = false;
+    enum conclave_code code =
+        groups_lapsed(context->transaction, &group, context->head.time_ms, &is_lapsed);
+    *lapsed = is_lapsed && lapsed->size == 0 ? name : *lapsed;
+    return code;
+}
+
+enum conclave_code roll_voting_lapsed(const struct machine_context *context,
+                                      const struct labels *electorate, const struct policy *policy,
+                                      uint8_t bytes[EXPERT_GROUP_BYTES], struct slice *lapsed)
+{
+    enum conclave_code code = CONCLAVE_OK;
+    *lapsed = slice_of("", 0);
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < electorate->count; i++) {
+        code = note_lapsed(context, electorate->items[i], lapsed);
+    }
+    if (code == CONCLAVE_OK && policy->rule.has_veto) {
+        code = note_lapsed(context, policy->veto_class, lapsed);
+    }
+    if (code == CONCLAVE_OK && policy->rule.has_experts) {
+        code = note_lapsed(context, roll_expert_group(policy->expert_domain, bytes), lapsed);
+    }
+    return code;
+}
+
+static enum conclave_code check_lapsed(struct machine_context *context, const struct poll *poll)
+{
+    for (uint32_t i = 0; i < poll->question_count; i++) {
+        uint8_t bytes[EXPERT_GROUP_BYTES];
+        struct slice lapsed;
+        enum conclave_code code = roll_voting_lapsed(context, &poll->electorate,
+                                                     &poll->questions[i].policy, bytes, &lapsed);
+        if (code != CONCLAVE_OK || lapsed.size > 0) {
+            return code != CONCLAVE_OK ? code
+                                       : refuse(context, REFUSAL_ROLL_LAPSED, .group = lapsed);
+        }
+    }
+    return CONCLAVE_OK;
+}
+
+/* Sets a bit of `mask` if the group can vote. */
+static enum conclave_code note_voting(const struct machine_context *context, struct slice name,
+                                      uint32_t bit, uint64_t *mask)
+{
+    const struct labels group = {.count = 1, .items = {name}};
+    struct labels voting = {0};
+    enum conclave_code code =
+        groups_voting(context->transaction, &group, context->head.time_ms, &voting);
+    *mask |= (uint64_t)voting.count << bit;
+    return code;
+}
+
+static enum conclave_code narrow_electorate(struct machine_context *context, struct poll *poll)
+{
+    struct labels voting = {0};
+    if (poll->electorate.count == 0) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code =
+        groups_voting(context->transaction, &poll->electorate, context->head.time_ms, &voting);
+    if (code == CONCLAVE_OK && voting.count == 0 && poll->pool != POLL_POOL_AMENDMENT) {
+        return refuse(context, REFUSAL_ROLL_GROUP_CANNOT_VOTE, .group = poll->electorate.items[0]);
+    }
+    poll->electorate = voting;
+    return code;
+}
+
+enum conclave_code roll_voting_find(struct machine_context *context, struct poll *poll,
+                                    struct roll_voting *voting)
+{
+    *voting = (struct roll_voting){0};
+    enum conclave_code code = check_lapsed(context, poll);
+    if (code == CONCLAVE_OK) {
+        code = narrow_electorate(context, poll);
+    }
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < poll->veto_class_count; i++) {
+        code = note_voting(context, poll->veto_classes[i], i, &voting->veto_mask);
+    }
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < poll->domain_count; i++) {
+        uint8_t bytes[EXPERT_GROUP_BYTES];
+        code = note_voting(context, roll_expert_group(poll->domains[i], bytes), i,
+                           &voting->expert_mask);
+    }
+    return code;
+}

@@ -1,0 +1,162 @@
+/* See straw.h. */
+#include "governance/poll/straw.h"
+
+#include "governance/group/group.h"
+#include "governance/group/power.h"
+#include "governance/poll/poll_pool.h"
+#include "governance/state/share.h"
+
+/* Returns the number of powers that a poll needs, and the group of each: `polls:G` for every group
+ * of its electorate, or `polls` if all members vote. */
+static uint32_t count_scopes(const struct poll *poll)
+{
+    return poll->electorate.count > 0 ? poll->electorate.count : 1;
+}
+
+static struct slice scope_of(const struct poll *poll, uint32_t i)
+{
+    return poll->electorate.count > 0 ? poll->electorate.items[i] : slice_of("", 0);
+}
+
+static enum conclave_code require_power(struct machine_context *context,
+                                        const struct command *command, const struct poll *poll)
+{
+    enum conclave_code code = CONCLAVE_OK;
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < count_scopes(poll); i++) {
+        code = power_require(context, command, POWER_POLLS, scope_of(poll, i));
+    }
+    return code;
+}
+
+/* --- Opening --- */
+
+static enum conclave_code check_groups(struct machine_context *context, const struct labels *groups)
+{
+    for (uint32_t i = 0; i < groups->count; i++) {
+        bool exists;
+        enum conclave_code code = group_exists(context->transaction, groups->items[i], &exists);
+        if (code != CONCLAVE_OK || !exists) {
+            return code != CONCLAVE_OK
+                       ? code
+                       : refuse(context, REFUSAL_STRAW_GROUP_UNKNOWN, .group = groups->items[i]);
+        }
+    }
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code check_place(struct machine_context *context,
+                                      const struct command *command)
+{
+    struct key share;
+    bool has_place;
+    bool votes_wait = false;
+    bool full = false;
+    share_key(&share, SHARE_STRAW_POLLS, command->author);
+    enum conclave_code code = poll_pool_has_place(context, POLL_POOL_COMMON, &has_place);
+    if (code == CONCLAVE_OK && command->enactment == NULL) {
+        code = poll_pool_votes_wait(context->transaction, &votes_wait);
+    }
+    if (code == CONCLAVE_OK && command->enactment == NULL) {
+        code = share_is_full(context->transaction, &share, LIMIT_STRAW_POLLS, &full);
+    }
+    if (code == CONCLAVE_OK && full) {
+        return refuse(context, REFUSAL_STRAW_TOO_MANY, .member = command->envelope->author,
+                      .limit = LIMIT_STRAW_POLLS);
+    }
+    return code == CONCLAVE_OK && (!has_place || votes_wait)
+               ? refuse(context, REFUSAL_STRAW_NO_PLACE)
+               : code;
+}
+
+enum conclave_code straw_check_open(struct machine_context *context, const struct command *command,
+                                    const struct poll *poll)
+{
+    ASSERT(has_constitution(context));
+    enum conclave_code code = check_groups(context, &poll->electorate);
+    if (code == CONCLAVE_OK) {
+        code = require_power(context, command, poll);
+    }
+    return code == CONCLAVE_OK ? check_place(context, command) : code;
+}
+
+enum conclave_code straw_refuse_field(struct machine_context *context, const char *field)
+{
+    return has_constitution(context)
+               ? refuse(context, REFUSAL_STRAW_FIELD, .field = slice_of_text(field))
+               : CONCLAVE_OK;
+}
+
+enum conclave_code straw_opened(struct machine_context *context, const struct command *command,
+                                const struct poll *poll)
+{
+    struct key share;
+    const struct share_item item = {.kind = SHARE_STRAW_POLLS, .number = poll->number};
+    share_key(&share, SHARE_STRAW_POLLS, command->author);
+    return poll_is_straw(poll) && command->enactment == NULL ? share_hold(context, &share, &item)
+                                                             : CONCLAVE_OK;
+}
+
+enum conclave_code straw_ended(struct machine_context *context, const struct poll *poll)
+{
+    const struct share_item item = {.kind = SHARE_STRAW_POLLS, .number = poll->number};
+    return poll_is_straw(poll) ? share_release(context, &item) : CONCLAVE_OK;
+}
+
+/* --- Ending --- */
+
+/* Sets `holds` to whether the member has the power through a group that the file names, and not
+ * merely as one of all members or applicants. */
+static enum conclave_code holds_office(struct machine_context *context, const struct member *member,
+                                       struct slice scope, bool *holds)
+{
+    struct labels groups;
+    struct labels named = {0};
+    enum conclave_code code = power_groups(context->transaction, POWER_POLLS, scope, &groups);
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < groups.count; i++) {
+        if (!slice_is_text(groups.items[i], GROUP_MEMBERS) &&
+            !slice_is_text(groups.items[i], GROUP_APPLICANTS)) {
+            named.items[named.count++] = groups.items[i];
+        }
+    }
+    return code == CONCLAVE_OK
+               ? groups_include(context->transaction, &named, member, context->head.time_ms, holds)
+               : code;
+}
+
+/* Refuses to end the straw poll of another member, unless the author holds an office for it. */
+static enum conclave_code require_office(struct machine_context *context,
+                                         const struct command *command, const struct poll *poll)
+{
+    struct member member;
+    bool for_all = false;
+    bool holds = true;
+    enum conclave_code code = member_load(context->transaction, command->author, &member);
+    if (code == CONCLAVE_OK) {
+        code = holds_office(context, &member, slice_of("", 0), &for_all);
+    }
+    for (uint32_t i = 0; code == CONCLAVE_OK && !for_all && holds && i < count_scopes(poll); i++) {
+        code = holds_office(context, &member, scope_of(poll, i), &holds);
+    }
+    return code == CONCLAVE_OK && !holds
+               ? refuse(context, REFUSAL_STRAW_OF_OTHER, .poll = poll->id, .member = poll->author)
+               : code;
+}
+
+enum conclave_code straw_check_end(struct machine_context *context, const struct command *command,
+                                   const struct poll *poll)
+{
+    if (!has_constitution(context)) {
+        return CONCLAVE_OK;
+    }
+    /* A poll whose closing was set aside never ends by itself. Ending it is part of the repair. */
+    if (poll->state == POLL_STATE_OPEN && poll_waits(poll) && command->enactment == NULL) {
+        return power_require(context, command, POWER_NODES, slice_of("", 0));
+    }
+    if (!poll_is_straw(poll)) {
+        return refuse(context, REFUSAL_POLL_BINDING, .poll = poll->id);
+    }
+    enum conclave_code code = require_power(context, command, poll);
+    bool by_other = command->enactment == NULL &&
+                    !slice_equal(poll->author, command->envelope->author);
+    return code == CONCLAVE_OK && by_other ? require_office(context, command, poll) : code;
+}
