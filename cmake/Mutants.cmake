@@ -78,7 +78,7 @@ set(MUTANTS
     "open_concern_ignored|governance/track/workflow_step.c|a discussion ends while a concern is open"
     "work_never_ends|governance/track/workflow_step.c|work does not end with its last task"
     "failed_vote_advances|governance/track/workflow.c|a proposal goes on after a vote that failed"
-    "track_poll_closes_late|governance/track/workflow_step.c|the poll of a track's vote closes too late"
+    "track_poll_closes_late|governance/track/workflow_vote.c|the poll of a track's vote closes too late"
     "removed_key_accepted|governance/member/member_signature.c|commands that are signed with a removed key have their effect"
     "option_revote_added|governance/tally/contest.c|a revote on options is added to the first ballot"
     "carried_options_ignored|governance/tally/contest_decide.c|carried votes for options are left out"
@@ -90,8 +90,8 @@ set(MUTANTS
     "forgery_accepted|governance/member/member_signature.c|the state machine takes a forged signature for valid"
     "forwarded_unchecked|node/consensus/signature/forwarded.c|the leader proposes forwarded commands unchecked"
     "forger_quarantines_others|node/consensus/signature/blame.c|the checkpoint of a leader that accepted a forgery quarantines the others"
-    "category_policy_ignored|governance/track/workflow_step.c|the poll of a track's vote ignores the policy of the category"
-    "track_poll_without_category|governance/track/workflow_step.c|the poll of a track's vote has no category"
+    "category_policy_ignored|governance/track/workflow_vote.c|the poll of a track's vote ignores the policy of the category"
+    "track_poll_without_category|governance/track/workflow_vote.c|the poll of a track's vote has no category"
     "scoped_delegation_ignored|governance/poll/closing_lines.c|only delegations for all polls count"
     "delegation_expires_at_close|governance/poll/closing_lines.c|a delegation expires between the deadline and the closing"
     "delegation_chain_cut|governance/tally/carry.c|a chain of delegates has one step at most"
@@ -161,8 +161,8 @@ set(UNIT_MUTANTS
     "extra_objection_allowed|governance/track/review.c|test_audit_workflow|one objection too many is allowed"
     "objections_ignored|governance/track/review.c|test_audit_workflow|approvals end a review despite its objections"
     "wrong_reviewers_asked|governance/track/review.c|test_audit_workflow|a review asks the reviewers of the next step"
-    "category_policy_ignored|governance/track/workflow_step.c|test_audit_workflow|a track's poll ignores the policy of its category"
-    "track_poll_without_category|governance/track/workflow_step.c|test_audit_workflow|a track's poll has no category"
+    "category_policy_ignored|governance/track/workflow_vote.c|test_audit_workflow|a track's poll ignores the policy of its category"
+    "track_poll_without_category|governance/track/workflow_vote.c|test_audit_workflow|a track's poll has no category"
 )
 add_custom_target(unit-mutants)
 foreach(MUTANT IN LISTS UNIT_MUTANTS)

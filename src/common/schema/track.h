@@ -32,7 +32,9 @@
       .summary = "Move a proposal to a step of its track", \
       .details = \
           "The step begins anew, even if the proposal is already in it. A vote opens a new poll. " \
-          "`done` ends the track. Impossible while a poll about the proposal is open.", \
+          "`done` ends the track. Impossible while a poll about the proposal is open. " \
+          "Under a constitution it is for managers, and only repeats a stuck step or ends a work " \
+          "step.", \
       .example = "{'id': 'P-003', 'to': 'vote', 'why': 'Everybody agrees'}", \
       .done = "moved {id} to {to}") \
     C(proposal_reject, PROPOSAL_REJECT, "proposal.reject", STATE_VERSION_5, CONTRIBUTORS, \
@@ -79,14 +81,14 @@
 #define PROPOSAL_STEPS_ITEM(F) \
     F(id, TEXT, REQUIRED, 0, 0, "The number of the step in this history, from 1") \
     F(step, ID, REQUIRED, 0, 0, "The step") \
-    F(kind, WORD, REQUIRED, 0, 0, "review, discussion, vote or work") \
+    F(kind, WORD, REQUIRED, 0, 0, "review, discussion, vote, work or enact") \
     F(since, TIME, REQUIRED, 0, 0, "When it began") \
     F(until, TIME, REQUIRED, 0, 0, "When it ended, or 0") \
     F(end, TEXT, REQUIRED, 0, 0, \
-      "Why it ended: done, late, returned, revised, rejected, decided, moved, withdrawn; or " \
-      "empty") \
-    F(by, ID, REQUIRED, 0, 0, "The chair who moved the proposal, or empty") \
-    F(why, TEXT, REQUIRED, 0, 0, "The chair's reason, or empty")
+      "Why it ended: done, late, returned, revised, rejected, decided, moved, withdrawn, " \
+      "repeated, restarted; or empty") \
+    F(by, ID, REQUIRED, 0, 0, "The member who ended it by hand, or empty") \
+    F(why, TEXT, REQUIRED, 0, 0, "That member's reason, or empty")
 
 #define TRACK_GET(F) \
     F(id, ID, REQUIRED, 0, 0, "The track") \
@@ -116,9 +118,9 @@
 #define PROPOSAL_LATE(F) \
     F(proposal, ID, REQUIRED, 0, 0, "The proposal") \
     F(step, ID, REQUIRED, 0, 0, "The step") \
-    F(kind, WORD, REQUIRED, 0, 0, "review, discussion, vote or work") \
+    F(kind, WORD, REQUIRED, 0, 0, "review, discussion, vote, work or enact") \
     F(due, TIME, REQUIRED, 0, 0, "When the step should have ended") \
-    F(late, WORD, REQUIRED, 0, 0, "remind, escalate, return or next")
+    F(late, WORD, REQUIRED, 0, 0, "remind, escalate, return, next or reject")
 
 #define PROPOSAL_REPORT_DUE(F) \
     F(proposal, ID, REQUIRED, 0, 0, "The proposal") \
@@ -139,17 +141,18 @@
     F(track, ID, REQUIRED, 0, 0, "Its track") \
     F(from, ID, REQUIRED, 0, 0, "The step that ended, or empty") \
     F(end, TEXT, REQUIRED, 0, 0, \
-      "Why it ended: done, late, returned, revised, rejected, decided, moved, withdrawn; or " \
-      "empty") \
+      "Why it ended: done, late, returned, revised, rejected, decided, moved, withdrawn, " \
+      "repeated, restarted; or empty") \
     F(step, ID, REQUIRED, 0, 0, "The step that began; empty: none") \
-    F(kind, TEXT, REQUIRED, 0, 0, "Its kind: review, discussion, vote, work; or empty") \
+    F(kind, TEXT, REQUIRED, 0, 0, "Its kind: review, discussion, vote, work, enact; or empty") \
     F(by, TEXT, REQUIRED, 0, 0, "The class or role that reviews, or empty") \
     F(due, TIME, REQUIRED, 0, 0, "When it should end, or 0")
 
 #define PROPOSAL_STUCK(F) \
     F(proposal, ID, REQUIRED, 0, 0, "The proposal") \
     F(step, ID, REQUIRED, 0, 0, "The step") \
-    F(why, WORD, REQUIRED, 0, 0, "no_reviewers, objections, no_poll, no_quorum, cancelled or late")
+    F(why, WORD, REQUIRED, 0, 0, \
+      "no_reviewers, objections, no_poll, no_quorum, cancelled, late or absent")
 
 #define TRACK_CHANGED(F) \
     F(track, ID, REQUIRED, 0, 0, "The track") \
@@ -163,7 +166,7 @@
     E(proposal_step, PROPOSAL_STEP, "proposal.step", \
       "a proposal began a step of its track, or ended one") \
     E(proposal_stuck, PROPOSAL_STUCK, "proposal.stuck", \
-      "a proposal cannot go forward without a chair") \
+      "a proposal cannot go forward without a chair, a manager or its author") \
     E(track_changed, TRACK_CHANGED, "track.changed", "a track has a new version")
 
 TRACK_COMMANDS(SCHEMA_BODY)

@@ -7,8 +7,9 @@
 #include "governance/state/recent.h"
 #include "governance/track/workflow.h"
 
-#define PROPOSAL_VERSION 1u
-#define REVISION_VERSION 1u
+#define PROPOSAL_VERSION         1u
+#define REVISION_VERSION         1u
+#define REVISION_VERSION_EFFECTS 2u /* adds the hash of the body alone, and the member */
 
 static const char *const stage_names[] = {"submitted", "voting",   "accepted",
                                           "rejected",  "revision", "withdrawn"};
@@ -17,14 +18,16 @@ static const char *const stage_names[] = {"submitted", "voting",   "accepted",
 
 /* The stages that may follow each stage. An accepted or rejected proposal can only be put to the
  * vote again, by a poll that supersedes the decision. Only tracks move a proposal between SUBMITTED
- * and REVISION. */
+ * and REVISION, and reject it without a poll. */
 static const unsigned legal_next[] = {
-    [PROPOSAL_SUBMITTED] = BIT(PROPOSAL_VOTING) | BIT(PROPOSAL_REVISION) | BIT(PROPOSAL_WITHDRAWN),
+    [PROPOSAL_SUBMITTED] = BIT(PROPOSAL_VOTING) | BIT(PROPOSAL_REJECTED) | BIT(PROPOSAL_REVISION) |
+                           BIT(PROPOSAL_WITHDRAWN),
     [PROPOSAL_VOTING] = BIT(PROPOSAL_SUBMITTED) | BIT(PROPOSAL_ACCEPTED) | BIT(PROPOSAL_REJECTED) |
                         BIT(PROPOSAL_REVISION),
     [PROPOSAL_ACCEPTED] = BIT(PROPOSAL_VOTING),
     [PROPOSAL_REJECTED] = BIT(PROPOSAL_VOTING),
-    [PROPOSAL_REVISION] = BIT(PROPOSAL_VOTING) | BIT(PROPOSAL_SUBMITTED) | BIT(PROPOSAL_WITHDRAWN),
+    [PROPOSAL_REVISION] = BIT(PROPOSAL_VOTING) | BIT(PROPOSAL_REJECTED) | BIT(PROPOSAL_SUBMITTED) |
+                          BIT(PROPOSAL_WITHDRAWN),
     [PROPOSAL_WITHDRAWN] = 0,
 };
 
@@ -121,7 +124,14 @@ enum conclave_code proposal_revision_load(struct kv_transaction *transaction, ui
     out->time_ms = decode_u64(&decoder);
     out->body_index = decode_u64(&decoder);
     out->body_position = decode_u32(&decoder);
-    bool whole = decoder_done(&decoder) && version == REVISION_VERSION;
+    memcpy(out->body_sha256, out->sha256, PROPOSAL_SHA256_BYTES);
+    out->member = slice_of("", 0);
+    if (version == REVISION_VERSION_EFFECTS) {
+        decode_bytes(&decoder, out->body_sha256, PROPOSAL_SHA256_BYTES);
+        out->member = decode_slice(&decoder);
+    }
+    bool whole = decoder_done(&decoder) &&
+                 (version == REVISION_VERSION || version == REVISION_VERSION_EFFECTS);
     return whole ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
@@ -212,7 +222,9 @@ enum conclave_code proposal_save(struct machine_context *context, const struct p
 enum conclave_code proposal_revision_save(struct machine_context *context, uint32_t number,
                                           uint32_t revision, const struct proposal_revision *from)
 {
-    struct buffer *record = record_begin(context, REVISION_VERSION);
+    bool has_effects = memcmp(from->sha256, from->body_sha256, PROPOSAL_SHA256_BYTES) != 0;
+    struct buffer *record =
+        record_begin(context, has_effects ? REVISION_VERSION_EFFECTS : REVISION_VERSION);
     encode_slice(record, from->title);
     encode_slice(record, from->category);
     encode_slice(record, from->author);
@@ -221,6 +233,10 @@ enum conclave_code proposal_revision_save(struct machine_context *context, uint3
     encode_u64(record, from->time_ms);
     encode_u64(record, from->body_index);
     encode_u32(record, from->body_position);
+    if (has_effects) {
+        encode_bytes(record, from->body_sha256, PROPOSAL_SHA256_BYTES);
+        encode_slice(record, from->member);
+    }
     struct key key;
     key_of_u32_u32(&key, KEY_REVISION, number, revision);
     return store_put(context->transaction, &key, record);
@@ -274,36 +290,13 @@ static enum proposal_stage stage_voted(const struct machine_context *context,
     return next == 0 || upheld ? before : next;
 }
 
-/* Loads a proposal, changes its stage and saves it. The new stage is VOTING if `poll` is given. If
- * `poll` is empty, the new stage follows from `outcome`. */
-static enum conclave_code move_on(struct machine_context *context, struct slice id,
-                                  struct slice poll, enum tally_outcome outcome, bool corrects)
+static enum conclave_code save_in_stage(struct machine_context *context, struct proposal *proposal,
+                                        enum proposal_stage stage)
 {
-    struct buffer copy;
-    buffer_init(&copy, KV_VALUE_BYTES);
-    struct proposal proposal;
-    enum conclave_code code = proposal_load_copy(context->transaction, id, &copy, &proposal);
-    if (code == CONCLAVE_NOT_FOUND) {
-        code = CONCLAVE_CORRUPT;
-    }
-    if (code == CONCLAVE_OK) {
-        enum proposal_stage was = proposal.stage;
-        enum proposal_stage next = PROPOSAL_VOTING;
-        if (poll.size > 0) {
-            proposal.poll = poll;
-            proposal.stage_before = was;
-        } else {
-            next = stage_voted(context, proposal.stage_before, outcome, corrects);
-        }
-        ASSERT(proposal_may_move(was, next));
-        proposal.stage = next;
-        code = proposal_save(context, &proposal, was);
-    }
-    if (code == CONCLAVE_OK && poll.size == 0) {
-        code = workflow_decided(context, proposal.number, outcome);
-    }
-    buffer_close(&copy);
-    return code;
+    enum proposal_stage was = proposal->stage;
+    ASSERT(proposal_may_move(was, stage));
+    proposal->stage = stage;
+    return proposal_save(context, proposal, was);
 }
 
 enum conclave_code proposal_put_stage(struct machine_context *context, struct slice id,
@@ -314,10 +307,7 @@ enum conclave_code proposal_put_stage(struct machine_context *context, struct sl
     struct proposal proposal;
     enum conclave_code code = proposal_load_copy(context->transaction, id, &copy, &proposal);
     if (code == CONCLAVE_OK) {
-        enum proposal_stage was = proposal.stage;
-        ASSERT(proposal_may_move(was, stage));
-        proposal.stage = stage;
-        code = proposal_save(context, &proposal, was);
+        code = save_in_stage(context, &proposal, stage);
     }
     buffer_close(&copy);
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
@@ -326,12 +316,40 @@ enum conclave_code proposal_put_stage(struct machine_context *context, struct sl
 enum conclave_code proposal_put_to_vote(struct machine_context *context, struct slice id,
                                         struct slice poll)
 {
+    struct buffer copy;
+    struct proposal proposal;
     ASSERT(poll.size > 0);
-    return move_on(context, id, poll, TALLY_CANCELLED, false);
+    buffer_init(&copy, KV_VALUE_BYTES);
+    enum conclave_code code = proposal_load_copy(context->transaction, id, &copy, &proposal);
+    if (code == CONCLAVE_OK) {
+        proposal.poll = poll;
+        proposal.stage_before = proposal.stage;
+        code = save_in_stage(context, &proposal, PROPOSAL_VOTING);
+    }
+    buffer_close(&copy);
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
 enum conclave_code proposal_decided(struct machine_context *context, struct slice id,
                                     enum tally_outcome outcome, bool corrects)
 {
-    return move_on(context, id, slice_of("", 0), outcome, corrects);
+    struct buffer copy;
+    struct proposal proposal;
+    enum workflow_verdict verdict = VERDICT_BY_OUTCOME;
+    buffer_init(&copy, KV_VALUE_BYTES);
+    enum conclave_code code = proposal_load_copy(context->transaction, id, &copy, &proposal);
+    if (code == CONCLAVE_OK) {
+        code = workflow_poll_ends(context, proposal.number, outcome, &verdict);
+    }
+    if (code == CONCLAVE_OK && verdict != VERDICT_TO_ENACT) {
+        enum proposal_stage before = proposal.stage_before;
+        code = save_in_stage(
+            context, &proposal,
+            verdict == VERDICT_TO_CALL ? before : stage_voted(context, before, outcome, corrects));
+    }
+    if (code == CONCLAVE_OK) {
+        code = workflow_decided(context, proposal.number, outcome, verdict);
+    }
+    buffer_close(&copy);
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }

@@ -25,7 +25,7 @@ struct proposal {
     enum proposal_stage stage;
     enum proposal_stage stage_before; /* VOTING only: stage to return to if nothing is decided */
     uint32_t revision;                /* number of the newest revision, from 1 */
-    uint8_t sha256[PROPOSAL_SHA256_BYTES]; /* hash of the newest revision's body */
+    uint8_t sha256[PROPOSAL_SHA256_BYTES]; /* hash of the newest revision */
     uint64_t index;                        /* index of the log entry that submitted the proposal */
     uint64_t time_ms;
     struct slice poll; /* id of the latest poll about the proposal; empty: none */
@@ -35,8 +35,10 @@ struct proposal {
 struct proposal_revision {
     struct slice title;
     struct slice category;
-    struct slice author; /* the member who made the revision */
-    uint8_t sha256[PROPOSAL_SHA256_BYTES];
+    struct slice author;                        /* the member who made the revision */
+    uint8_t sha256[PROPOSAL_SHA256_BYTES];      /* of the body and the effects */
+    uint8_t body_sha256[PROPOSAL_SHA256_BYTES]; /* the same if the revision has no effects */
+    struct slice member; /* the member whom its fixed effects concern; empty: none */
     uint64_t index;
     uint64_t time_ms;
     /* Place in the log of the command that contains the body. A revision without a new body has the
@@ -58,6 +60,10 @@ enum conclave_code proposal_revision_load(struct kv_transaction *transaction, ui
                                           uint32_t revision, struct proposal_revision *out)
     MUST_USE;
 
+/* Loads a proposal with the slices in `copy`, so that they stay valid after writes. */
+enum conclave_code proposal_load_copy(struct kv_transaction *transaction, struct slice id,
+                                      struct buffer *copy, struct proposal *proposal) MUST_USE;
+
 /* Adds all earlier proposals to the index RECENT, when version 4 comes into force. */
 enum conclave_code proposal_recent_begin(struct machine_context *context) MUST_USE;
 
@@ -73,7 +79,7 @@ bool proposal_stage_decided(enum proposal_stage stage);
  * accepted or rejected proposal is allowed if the poll supersedes that decision. */
 bool proposal_may_be_put(const struct proposal *proposal, bool supersedes);
 
-/* Moves a proposal to the stage `revision`, or back to `submitted`, as its track says. */
+/* Moves a proposal to another stage without a poll, as its track says. */
 enum conclave_code proposal_put_stage(struct machine_context *context, struct slice id,
                                       enum proposal_stage stage) MUST_USE;
 

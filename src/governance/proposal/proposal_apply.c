@@ -2,12 +2,14 @@
 #include <sodium.h>
 
 #include "common/base/state_version.h"
+#include "governance/effect/effect_store.h"
 #include "governance/member/applicant.h"
 #include "governance/member/member.h"
 #include "governance/proposal/proposal_record.h"
 #include "governance/proposal/replaces.h"
 #include "governance/state/body.h"
 #include "governance/state/events.h"
+#include "governance/track/placement.h"
 #include "governance/track/workflow.h"
 #include "common/schema/proposal.h"
 
@@ -18,13 +20,26 @@ struct proposal_body {
     struct slice body;
     const msgpack_object *replaces; /* from STATE_VERSION_4 on */
     struct slice track;             /* from STATE_VERSION_4 on */
+    const msgpack_object *effects;  /* from STATE_VERSION_5 on */
+    struct slice member;            /* from STATE_VERSION_5 on */
 };
 
-/* Returns the number of fields in the current state machine version. The last `since_4` fields are
- * new in version 4. */
-static size_t count_fields(const struct machine_context *context, size_t all, size_t since_4)
+/* Decodes a body by the fields of the current state machine version. The last two fields are new in
+ * version 5, and the `since_4` fields before them in version 4. */
+static enum conclave_code decode(struct machine_context *context, const struct command *command,
+                                 const struct codec_field *fields, size_t count, size_t since_4,
+                                 struct proposal_body *body)
 {
-    return context->head.state_version < STATE_VERSION_4 ? all - since_4 : all;
+    count -= context->head.state_version < STATE_VERSION_5 ? 2 : 0;
+    count -= context->head.state_version < STATE_VERSION_4 ? since_4 : 0;
+    enum conclave_code code =
+        codec_decode_map(command->envelope->body, fields, count, true, body, &context->error);
+    if (code == CONCLAVE_OK && !has_constitution(context) &&
+        (body->effects != NULL || body->member.data != NULL)) {
+        return refuse(context, REFUSAL_EFFECTS_NEED_CONSTITUTION,
+                      .field = slice_of_text(body->effects != NULL ? "effects" : "member"));
+    }
+    return code;
 }
 
 static enum conclave_code check_replaces(struct machine_context *context,
@@ -44,9 +59,72 @@ static enum conclave_code check_body(struct machine_context *context, struct sli
     return CONCLAVE_OK;
 }
 
-static void hash_body(struct slice body, uint8_t sha256[PROPOSAL_SHA256_BYTES])
+static struct placement_request request_of(const struct command *command,
+                                           const struct proposal_body *body,
+                                           const struct replaces *replaces)
 {
-    crypto_hash_sha256(sha256, body.data, body.size);
+    return (struct placement_request){.proposal = body->id,
+                                      .author = command->author,
+                                      .category = body->category,
+                                      .track = body->track,
+                                      .effects = body->effects,
+                                      .member = body->member,
+                                      .replaces = replaces};
+}
+
+/* Sets the hash of a revision from that of its body. No body has the same hash as a revision with
+ * effects, because UTF-8 has no byte 0xff. */
+static void hash_revision(struct proposal_revision *revision, struct slice effects)
+{
+    static const char prefix[] = "\xff"
+                                 "conclave effects";
+    crypto_hash_sha256_state state;
+    if (effects.size == 0) {
+        memcpy(revision->sha256, revision->body_sha256, PROPOSAL_SHA256_BYTES);
+        return;
+    }
+    crypto_hash_sha256_init(&state);
+    crypto_hash_sha256_update(&state, (const uint8_t *)prefix, sizeof prefix - 1);
+    crypto_hash_sha256_update(&state, revision->body_sha256, PROPOSAL_SHA256_BYTES);
+    crypto_hash_sha256_update(&state, effects.data, effects.size);
+    crypto_hash_sha256_final(&state, revision->sha256);
+}
+
+/* Writes the newest revision of a proposal, and sets the proposal's hash. If the command has no
+ * body, `revision` has that of the revision before. `placement` is empty without a constitution. */
+static enum conclave_code write_revision(struct machine_context *context,
+                                         const struct command *command,
+                                         const struct proposal_body *body,
+                                         const struct replaces *replaces,
+                                         const struct placement *placement,
+                                         struct proposal *proposal,
+                                         struct proposal_revision *revision)
+{
+    struct slice effects = buffer_slice(&placement->effects);
+    if (body->body.data != NULL) {
+        crypto_hash_sha256(revision->body_sha256, body->body.data, body->body.size);
+        revision->body_index = context->index;
+        revision->body_position = context->position;
+    }
+    if (has_constitution(context)) {
+        proposal->category = slice_of_text(placement->category);
+    }
+    revision->title = proposal->title;
+    revision->category = proposal->category;
+    revision->author = command->envelope->author;
+    revision->member = slice_of_text(placement->member);
+    revision->index = context->index;
+    revision->time_ms = context->head.time_ms;
+    hash_revision(revision, effects);
+    memcpy(proposal->sha256, revision->sha256, PROPOSAL_SHA256_BYTES);
+    enum conclave_code code =
+        proposal_revision_save(context, proposal->number, proposal->revision, revision);
+    if (code == CONCLAVE_OK) {
+        code = replaces_save(context, proposal->id, proposal->revision, replaces);
+    }
+    return code == CONCLAVE_OK && effects.size > 0
+               ? effects_save(context, proposal->id, proposal->revision, effects)
+               : code;
 }
 
 static void write_result(struct machine_context *context, const struct proposal *proposal)
@@ -59,7 +137,8 @@ static void write_result(struct machine_context *context, const struct proposal 
 }
 
 static enum conclave_code insert(struct machine_context *context, const struct command *command,
-                                 const struct proposal_body *body, const struct replaces *replaces)
+                                 const struct proposal_body *body, const struct replaces *replaces,
+                                 const struct placement *placement)
 {
     struct proposal proposal = {.number = ++context->head.proposals,
                                 .id = body->id,
@@ -71,23 +150,15 @@ static enum conclave_code insert(struct machine_context *context, const struct c
                                 .revision = 1,
                                 .index = context->index,
                                 .time_ms = context->head.time_ms};
-    hash_body(body->body, proposal.sha256);
-    struct proposal_revision revision = {.title = body->title,
-                                         .category = body->category,
-                                         .author = command->envelope->author,
-                                         .index = context->index,
-                                         .time_ms = context->head.time_ms,
-                                         .body_index = context->index,
-                                         .body_position = context->position};
-    memcpy(revision.sha256, proposal.sha256, PROPOSAL_SHA256_BYTES);
-    enum conclave_code code = proposal_revision_save(context, proposal.number, 1, &revision);
-    if (code == CONCLAVE_OK) {
-        code = replaces_save(context, body->id, 1, replaces);
-    }
+    struct proposal_revision revision = {.index = 0};
+    enum conclave_code code =
+        write_revision(context, command, body, replaces, placement, &proposal, &revision);
     if (code == CONCLAVE_OK) {
         code = proposal_save(context, &proposal, 0);
     }
-    if (code == CONCLAVE_OK && context->head.state_version >= STATE_VERSION_4) {
+    if (code == CONCLAVE_OK && has_constitution(context)) {
+        code = workflow_begin_placed(context, &proposal, command->author, placement);
+    } else if (code == CONCLAVE_OK && context->head.state_version >= STATE_VERSION_4) {
         code = workflow_begin(context, &proposal, command->author, body->track);
     }
     if (code == CONCLAVE_OK && (command->author_roles & ROLE_SET(ROLE_APPLICANT)) != 0) {
@@ -107,11 +178,12 @@ enum conclave_code proposal_apply_submit(struct machine_context *context,
         {"body", CODEC_STRING, true, offsetof(struct proposal_body, body), 0, 0},
         {"replaces", CODEC_ARRAY, false, offsetof(struct proposal_body, replaces), 0, 0},
         {"track", CODEC_STRING, false, offsetof(struct proposal_body, track), 0, 0},
+        {"effects", CODEC_ARRAY, false, offsetof(struct proposal_body, effects), 0, 0},
+        {"member", CODEC_STRING, false, offsetof(struct proposal_body, member), 0, 0},
     };
     struct proposal_body body = {0};
-    size_t field_count = count_fields(context, sizeof fields / sizeof fields[0], 2);
-    enum conclave_code code = codec_decode_map(command->envelope->body, fields, field_count, true,
-                                               &body, &context->error);
+    enum conclave_code code =
+        decode(context, command, fields, sizeof fields / sizeof fields[0], 2, &body);
     if (code == CONCLAVE_OK) {
         code = check_id(context, "id", body.id);
     }
@@ -138,12 +210,21 @@ enum conclave_code proposal_apply_submit(struct machine_context *context,
         return refuse(context, REFUSAL_PROPOSAL_EXISTS, .proposal = body.id);
     }
     struct replaces replaces;
+    struct placement placement;
+    placement_open(&placement);
     code = check_replaces(context, &body, &replaces);
-    if (code == CONCLAVE_OK && context->head.state_version >= STATE_VERSION_4) {
+    if (code == CONCLAVE_OK && has_constitution(context)) {
+        const struct placement_request request = request_of(command, &body, &replaces);
+        code = placement_for_submit(context, &request, &placement);
+    } else if (code == CONCLAVE_OK && context->head.state_version >= STATE_VERSION_4) {
         code =
             workflow_check_submit(context, command, body.category, body.track, replaces.count > 0);
     }
-    return code == CONCLAVE_OK ? insert(context, command, &body, &replaces) : code;
+    if (code == CONCLAVE_OK) {
+        code = insert(context, command, &body, &replaces, &placement);
+    }
+    placement_close(&placement);
+    return code;
 }
 
 enum conclave_code proposal_load_editable(struct machine_context *context,
@@ -160,8 +241,10 @@ enum conclave_code proposal_load_editable(struct machine_context *context,
     bool author = slice_equal(proposal->author, command->envelope->author);
     role_set roles = (role_set)(command->author_roles | (author ? ROLE_SET(ROLE_AUTHOR) : 0u));
     if (!role_allows(command->rule, roles, false)) {
-        return refuse(context, REFUSAL_PROPOSAL_BY_OTHER, .proposal = id,
-                      .member = proposal->author);
+        return refuse(context,
+                      has_constitution(context) ? REFUSAL_PROPOSAL_NOT_OWN
+                                                : REFUSAL_PROPOSAL_BY_OTHER,
+                      .proposal = id, .member = proposal->author);
     }
     if (proposal->stage != PROPOSAL_SUBMITTED && proposal->stage != PROPOSAL_REVISION) {
         return refuse(context, REFUSAL_PROPOSAL_STAGE, .proposal = id,
@@ -171,7 +254,8 @@ enum conclave_code proposal_load_editable(struct machine_context *context,
 }
 
 static enum conclave_code revise(struct machine_context *context, const struct command *command,
-                                 const struct proposal_body *body, struct proposal *proposal)
+                                 const struct proposal_body *body, struct proposal *proposal,
+                                 struct placement *placement)
 {
     if (proposal->revision >= LIMIT_REVISIONS) {
         return refuse(context, REFUSAL_REVISIONS_FULL, .proposal = proposal->id,
@@ -188,7 +272,11 @@ static enum conclave_code revise(struct machine_context *context, const struct c
     }
     bool categorized = body->category.data != NULL &&
                        !slice_equal(body->category, proposal->category);
-    if (code == CONCLAVE_OK && categorized && (command->author_roles & ROLES_CHAIRS) == 0) {
+    if (code == CONCLAVE_OK && has_constitution(context)) {
+        const struct placement_request request = request_of(command, body, &replaces);
+        code = placement_for_revision(context, proposal, &request, true, placement);
+        categorized = !track_category_equal(slice_of_text(placement->category), proposal->category);
+    } else if (code == CONCLAVE_OK && categorized && (command->author_roles & ROLES_CHAIRS) == 0) {
         code = workflow_check_category(context, proposal);
     }
     if (code != CONCLAVE_OK) {
@@ -205,28 +293,15 @@ static enum conclave_code revise(struct machine_context *context, const struct c
     if (body->category.data != NULL) {
         proposal->category = body->category;
     }
-    if (body->body.data != NULL) {
-        hash_body(body->body, proposal->sha256);
-    }
-    struct proposal_revision revision = {
-        .title = proposal->title,
-        .category = proposal->category,
-        .author = command->envelope->author,
-        .index = context->index,
-        .time_ms = context->head.time_ms,
-        .body_index = body->body.data != NULL ? context->index : last.body_index,
-        .body_position = body->body.data != NULL ? context->position : last.body_position};
-    memcpy(revision.sha256, proposal->sha256, PROPOSAL_SHA256_BYTES);
     proposal->revision++;
-    code = proposal_revision_save(context, proposal->number, proposal->revision, &revision);
-    if (code == CONCLAVE_OK) {
-        code = replaces_save(context, proposal->id, proposal->revision, &replaces);
-    }
+    code = write_revision(context, command, body, &replaces, placement, proposal, &last);
     if (code == CONCLAVE_OK) {
         code = proposal_save(context, proposal, proposal->stage);
     }
     if (code == CONCLAVE_OK) {
-        code = workflow_revised(context, proposal->number);
+        code = has_constitution(context)
+                   ? workflow_revised_placed(context, proposal, placement, categorized)
+                   : workflow_revised(context, proposal->number);
     }
     write_result(context, proposal);
     return code;
@@ -241,13 +316,15 @@ enum conclave_code proposal_apply_revise(struct machine_context *context,
         {"category", CODEC_STRING, false, offsetof(struct proposal_body, category), 0, 0},
         {"body", CODEC_STRING, false, offsetof(struct proposal_body, body), 0, 0},
         {"replaces", CODEC_ARRAY, false, offsetof(struct proposal_body, replaces), 0, 0},
+        {"effects", CODEC_ARRAY, false, offsetof(struct proposal_body, effects), 0, 0},
+        {"member", CODEC_STRING, false, offsetof(struct proposal_body, member), 0, 0},
     };
     struct proposal_body body = {0};
-    size_t field_count = count_fields(context, sizeof fields / sizeof fields[0], 1);
-    enum conclave_code code = codec_decode_map(command->envelope->body, fields, field_count, true,
-                                               &body, &context->error);
+    enum conclave_code code =
+        decode(context, command, fields, sizeof fields / sizeof fields[0], 1, &body);
     if (code == CONCLAVE_OK && body.title.data == NULL && body.category.data == NULL &&
-        body.body.data == NULL && body.replaces == NULL) {
+        body.body.data == NULL && body.replaces == NULL && body.effects == NULL &&
+        body.member.data == NULL) {
         return refuse(context, REFUSAL_REVISION_EMPTY);
     }
     if (code == CONCLAVE_OK && body.title.data != NULL) {
@@ -267,7 +344,10 @@ enum conclave_code proposal_apply_revise(struct machine_context *context,
     struct proposal proposal;
     code = proposal_load_editable(context, command, body.id, &copy, &proposal);
     if (code == CONCLAVE_OK) {
-        code = revise(context, command, &body, &proposal);
+        struct placement placement;
+        placement_open(&placement);
+        code = revise(context, command, &body, &proposal, &placement);
+        placement_close(&placement);
     }
     buffer_close(&copy);
     return code;

@@ -6,12 +6,8 @@
 
 enum conclave_code proposal_decode(struct slice record, struct proposal *proposal) MUST_USE;
 
-/* Loads a proposal with the slices in `copy`, so that they stay valid after writes. */
-enum conclave_code proposal_load_copy(struct kv_transaction *transaction, struct slice id,
-                                      struct buffer *copy, struct proposal *proposal) MUST_USE;
-
-/* Loads the proposal that a command changes, likewise. Refuses the command if the proposal's stage
- * or the sender's role does not allow it. */
+/* Loads the proposal that a command changes, with the slices in `copy`. Refuses the command if the
+ * proposal's stage or the sender's role does not allow it. */
 enum conclave_code proposal_load_editable(struct machine_context *context,
                                           const struct command *command, struct slice id,
                                           struct buffer *copy, struct proposal *proposal) MUST_USE;

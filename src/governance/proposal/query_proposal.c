@@ -1,4 +1,5 @@
 /* proposal.get and proposal.list. Bodies are read from the log. */
+#include "governance/effect/effect_store.h"
 #include "governance/proposal/proposal.h"
 #include "governance/proposal/query_standing.h"
 #include "governance/proposal/underway.h"
@@ -7,7 +8,7 @@
 #include "governance/track/workflow.h"
 #include "common/schema/proposal.h"
 
-#define PROPOSAL_PAIRS (12u + STANDING_PAIRS + WORKFLOW_PAIRS)
+#define PROPOSAL_PAIRS (14u + STANDING_PAIRS + WORKFLOW_PAIRS)
 
 static enum conclave_code load_revision(const struct query *query, const struct proposal *proposal,
                                         uint32_t number, struct proposal_revision *revision)
@@ -21,7 +22,11 @@ static enum conclave_code write_pairs(const struct query *query, struct buffer *
                                       const struct proposal *proposal)
 {
     struct proposal_revision revision;
+    struct slice effects;
     enum conclave_code code = load_revision(query, proposal, proposal->revision, &revision);
+    if (code == CONCLAVE_OK) {
+        code = effects_load(query->transaction, proposal->id, proposal->revision, &effects);
+    }
     if (code != CONCLAVE_OK) {
         return code;
     }
@@ -37,6 +42,9 @@ static enum conclave_code write_pairs(const struct query *query, struct buffer *
     pair_u64(buffer, "time", proposal->time_ms);
     pair_u64(buffer, "revised", revision.time_ms);
     pair_string_or_nil(buffer, "poll", proposal->poll);
+    codec_write_text(buffer, "effects");
+    effects_write(buffer, effects);
+    pair_string_or_nil(buffer, "member", revision.member);
     code = query_write_standing(query, buffer, proposal);
     return code == CONCLAVE_OK ? workflow_write(query->transaction, proposal, buffer) : code;
 }

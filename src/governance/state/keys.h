@@ -67,6 +67,10 @@
  *   RUN_LIST        list u8, see workflow_run.c empty                            workflow_run.c
  *   RUN_OPEN        id of a proposal            empty; its track has not ended   workflow_run.c
  *   STEP            proposal u32, number u32    a step that has ended            workflow_run.c
+ *   LEFT_TRACK      proposal u32, number u32    the track of the steps up to it  workflow_run.c
+ *   VOTE_QUEUE      pool u8, time u64,          empty; its vote waits for a poll workflow_vote.c
+ *                   proposal u32
+ *   SWEEP                                       progress, time of last restore   workflow_sweep.c
  *   REVIEW          proposal, round, member u32 a review, place of its reason    review.c
  *   FORMER_AUTHOR   proposal u32, member u32    empty                            authors.c
  *   REVIEW_SWEEP                                progress of a recount            review_sweep.c
@@ -212,7 +216,8 @@ enum key_space {
     KEY_ROLL_GROUPS = 0x92,
     KEY_POLL_POOL = 0x93,
     KEY_VOTE_QUEUE = 0x98,
-    KEY_SWEEP = 0x99
+    KEY_SWEEP = 0x99,
+    KEY_LEFT_TRACK = 0x9a
 };
 
 struct key {

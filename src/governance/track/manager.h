@@ -9,11 +9,25 @@
 enum conclave_code manager_is(struct kv_transaction *transaction, struct slice proposal,
                               const struct member *member, uint64_t now_ms, bool *manages) MUST_USE;
 
+enum manager_relation {
+    MANAGER_NOT,
+    MANAGER_CONCERNED, /* a manager of the track, but the effects name the member or their group */
+    MANAGER_IS
+};
+
+/* Like manager_is, with the reason. Only under a constitution. */
+enum conclave_code manager_relation(struct kv_transaction *transaction, struct slice proposal,
+                                    const struct member *member, uint64_t now_ms,
+                                    enum manager_relation *relation) MUST_USE;
+
 /* Adds the notice that the author of the command has acted as a manager of the proposal. */
 enum conclave_code manager_acted(struct machine_context *context, const struct command *command,
                                  struct slice proposal, struct slice reason) MUST_USE;
 
 /* Reports that the constitution has changed, so that undecided proposals follow the new one. */
 enum conclave_code workflow_constitution_changed(struct machine_context *context) MUST_USE;
+
+/* Reports that the cluster was restored, so that the waits of `enact` steps start again. */
+enum conclave_code workflow_restored(struct machine_context *context) MUST_USE;
 
 #endif

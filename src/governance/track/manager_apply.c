@@ -1,12 +1,58 @@
-/* The commands with which chairs and managers move proposals by hand. */
+/* The commands with which chairs, managers and authors move proposals by hand. */
+#include "governance/notice/notice.h"
+#include "governance/poll/poll_request.h"
 #include "governance/state/body.h"
+#include "governance/track/manager.h"
 #include "governance/track/workflow_step.h"
 #include "common/schema/track.h"
 
+/* Refuses the command unless its author manages the proposal. */
+static enum conclave_code check_manager(const struct workflow *workflow,
+                                        const struct command *command)
+{
+    struct machine_context *context = workflow->context;
+    const struct workflow_run *run = &workflow->run;
+    struct member member;
+    enum manager_relation relation = MANAGER_NOT;
+    enum conclave_code code = member_load(context->transaction, command->author, &member);
+    if (code == CONCLAVE_OK) {
+        code = manager_relation(context->transaction, run->id, &member, context->head.time_ms,
+                                &relation);
+    }
+    if (code != CONCLAVE_OK || relation == MANAGER_IS) {
+        return code;
+    }
+    if (relation == MANAGER_CONCERNED) {
+        return refuse(context, REFUSAL_MANAGER_CONCERNED, .proposal = run->id);
+    }
+    const struct labels *managers = &workflow->version.track.managers;
+    return managers->count == 0 && run->constitution != 0
+               ? refuse(context, REFUSAL_TRACK_WITHOUT_MANAGERS, .proposal = run->id,
+                        .track = run->track)
+               : refuse(context, REFUSAL_NOT_MANAGER, .proposal = run->id, .track = run->track);
+}
+
+/* Opens the proposal of a command that exists only under a constitution. */
+static enum conclave_code open_bound(struct workflow *workflow, struct machine_context *context,
+                                     const struct command *command, struct slice id,
+                                     struct proposal *proposal)
+{
+    if (!has_constitution(context)) {
+        *workflow = (struct workflow){.context = context};
+        return refuse(context, REFUSAL_MANAGERS_NEED_CONSTITUTION, .kind = command->envelope->kind);
+    }
+    return workflow_open_named(workflow, context, id, proposal);
+}
+
+static bool is_stuck(const struct workflow_run *run)
+{
+    return run->state == RUN_ACTIVE && run->stuck != STUCK_NOT;
+}
+
 /* --- proposal.move --- */
 
-static enum conclave_code check_move(struct machine_context *context,
-                                     const struct proposal *proposal)
+static enum conclave_code check_chairs_move(struct machine_context *context,
+                                            const struct proposal *proposal)
 {
     if (proposal->stage == PROPOSAL_WITHDRAWN) {
         return refuse(context, REFUSAL_MOVE_WITHDRAWN, .proposal = proposal->id);
@@ -16,6 +62,48 @@ static enum conclave_code check_move(struct machine_context *context,
                       .proposal = proposal->id);
     }
     return CONCLAVE_OK;
+}
+
+/* Refuses a manager's move unless it repeats a stuck step or ends a work step. */
+static enum conclave_code check_managers_move(const struct workflow *workflow,
+                                              const struct proposal *proposal, uint32_t to)
+{
+    const struct workflow_run *run = &workflow->run;
+    bool ends_work = run->state == RUN_ACTIVE && run->kind == STEP_WORK && to == run->step + 1u;
+    if (!ends_work && !(is_stuck(run) && to == run->step)) {
+        return refuse(workflow->context, REFUSAL_MOVE_SKIPS, .proposal = run->id,
+                      .step = run->name);
+    }
+    return run->constitution == 0 ? check_chairs_move(workflow->context, proposal) : CONCLAVE_OK;
+}
+
+static enum conclave_code move(struct workflow *workflow, const struct command *command,
+                               const struct proposal *proposal,
+                               const struct proposal_move_body *body)
+{
+    struct machine_context *context = workflow->context;
+    struct workflow_run *run = &workflow->run;
+    const struct track *track = &workflow->version.track;
+    uint32_t to = track_find_step(track, body->to);
+    bool bound = has_constitution(context);
+    enum conclave_code code = bound ? check_manager(workflow, command)
+                                    : check_chairs_move(context, proposal);
+    if (code == CONCLAVE_OK && to == track->step_count && !slice_is_text(body->to, TRACK_DONE)) {
+        return refuse(context, REFUSAL_MOVE_STEP_UNKNOWN, .track = run->track, .step = body->to);
+    }
+    if (code == CONCLAVE_OK && bound) {
+        code = check_managers_move(workflow, proposal, to);
+    }
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    if (!bound) { /* after a chair's move, every review begins anew */
+        run->reached = 0;
+        run->kept_round = 0;
+    }
+    const struct departure departure = {.end = END_MOVED, .by = command->envelope->author};
+    code = workflow_to(workflow, to, &departure);
+    return code == CONCLAVE_OK ? manager_acted(context, command, body->id, body->why) : code;
 }
 
 enum conclave_code proposal_apply_move(struct machine_context *context,
@@ -30,18 +118,147 @@ enum conclave_code proposal_apply_move(struct machine_context *context,
     }
     code = workflow_open_named(&workflow, context, body.id, &proposal);
     if (code == CONCLAVE_OK) {
-        code = check_move(context, &proposal);
+        code = move(&workflow, command, &proposal, &body);
+    }
+    workflow_close(&workflow);
+    return code;
+}
+
+/* --- proposal.reject --- */
+
+static enum conclave_code check_rejection(const struct workflow *workflow,
+                                          const struct proposal *proposal)
+{
+    struct machine_context *context = workflow->context;
+    const struct workflow_run *run = &workflow->run;
+    bool under_vote = proposal->stage == PROPOSAL_VOTING;
+    bool is_void = false;
+    if (proposal_stage_decided(proposal->stage) || proposal->stage == PROPOSAL_WITHDRAWN) {
+        return refuse(context, REFUSAL_REJECT_DECIDED, .proposal = run->id,
+                      .state = slice_of_text(proposal_stage_name(proposal->stage)));
+    }
+    if (under_vote && run->constitution == 0) {
+        return refuse(context, REFUSAL_REJECT_EARLIER_POLL, .proposal = run->id,
+                      .poll = proposal->poll);
+    }
+    /* A late timer gives a manager no more time. */
+    uint64_t now_ms = context->head.time_ms;
+    enum conclave_code code = workflow_wait_is_void(workflow, &is_void);
+    bool is_over = under_vote && (run->kind == STEP_VOTE ? now_ms > run->due_ms
+                                                         : run->kind == STEP_ENACT &&
+                                                               now_ms >= run->due_ms && !is_void);
+    return code == CONCLAVE_OK && is_over
+               ? refuse(context, REFUSAL_REJECT_TOO_LATE, .proposal = run->id, .step = run->name,
+                        .time = run->due_ms)
+               : code;
+}
+
+static enum conclave_code reject(struct workflow *workflow, const struct command *command,
+                                 bool under_vote, struct slice reason)
+{
+    struct machine_context *context = workflow->context;
+    const struct workflow_run *run = &workflow->run;
+    const struct departure departure = {.end = END_REJECTED, .by = command->envelope->author};
+    /* The run ends first, so that the cancelled poll does not make it stuck. */
+    enum conclave_code code = workflow_stop(workflow, &departure, RUN_REJECTED);
+    if (code == CONCLAVE_OK && under_vote && run->kind == STEP_VOTE) {
+        code = poll_cancel_requested(context, run->poll, departure.by, reason);
     }
     if (code == CONCLAVE_OK) {
-        const struct track *track = &workflow.version.track;
-        const struct departure departure = {.end = END_MOVED, .by = command->envelope->author};
-        uint32_t to = track_find_step(track, body.to);
-        if (to == track->step_count && !slice_is_text(body.to, TRACK_DONE)) {
-            code = refuse(context, REFUSAL_MOVE_STEP_UNKNOWN, .track = workflow.run.track,
-                          .step = body.to);
-        } else {
-            code = workflow_to(&workflow, to, &departure);
-        }
+        code = proposal_put_stage(context, run->id, PROPOSAL_REJECTED);
+    }
+    return code == CONCLAVE_OK ? manager_acted(context, command, run->id, reason) : code;
+}
+
+enum conclave_code proposal_apply_reject(struct machine_context *context,
+                                         const struct command *command)
+{
+    struct proposal_reject_body body = {0};
+    struct workflow workflow;
+    struct proposal proposal;
+    enum conclave_code code = body_decode(context, command, &body);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    code = open_bound(&workflow, context, command, body.id, &proposal);
+    if (code == CONCLAVE_OK) {
+        code = check_manager(&workflow, command);
+    }
+    if (code == CONCLAVE_OK) {
+        code = check_rejection(&workflow, &proposal);
+    }
+    if (code == CONCLAVE_OK) {
+        code = reject(&workflow, command, proposal.stage == PROPOSAL_VOTING, body.reason);
+    }
+    workflow_close(&workflow);
+    return code;
+}
+
+/* --- proposal.repeat --- */
+
+static enum conclave_code repeat_as_author(struct workflow *workflow,
+                                           const struct departure *departure, struct slice reason)
+{
+    struct workflow_run *run = &workflow->run;
+    bool moved = false;
+    enum conclave_code code = workflow_follow_constitution(workflow, &moved);
+    if (code != CONCLAVE_OK || moved) {
+        return code;
+    }
+    if (run->stuck == STUCK_NO_QUORUM) {
+        run->repeats++;
+    }
+    if (run->stuck == STUCK_ABSENT) {
+        run->call = run->call == 0 ? 2 : (uint8_t)(run->call + (run->call < CALLS_COUNTED ? 1 : 0));
+        code = notice_add(workflow->context, &(struct notice){.kind = NOTICE_CALL,
+                                                              .by = departure->by,
+                                                              .proposal = run->id,
+                                                              .version = run->call,
+                                                              .reason = reason});
+    }
+    return code == CONCLAVE_OK ? workflow_to(workflow, run->step, departure) : code;
+}
+
+static enum conclave_code repeat(struct workflow *workflow, const struct command *command,
+                                 const struct proposal *proposal, struct slice reason)
+{
+    struct machine_context *context = workflow->context;
+    const struct workflow_run *run = &workflow->run;
+    const struct departure departure = {.end = END_REPEATED, .by = command->envelope->author};
+    bool is_author = run->author == command->author;
+    if (!is_stuck(run)) {
+        return refuse(context, REFUSAL_REPEAT_NOT_STUCK, .proposal = run->id);
+    }
+    if (is_author && workflow_run_author_repeats(run)) {
+        return repeat_as_author(workflow, &departure, reason);
+    }
+    enum conclave_code code = check_manager(workflow, command);
+    if (code == CONCLAVE_NOT_CHAIR && is_author && run->stuck == STUCK_NO_QUORUM) {
+        return refuse(context, REFUSAL_REPEATS_USED, .proposal = run->id,
+                      .limit = LIMIT_VOTE_REPEATS);
+    }
+    if (code == CONCLAVE_OK) {
+        code = check_managers_move(workflow, proposal, run->step);
+    }
+    if (code == CONCLAVE_OK) {
+        code = workflow_to(workflow, run->step, &departure);
+    }
+    return code == CONCLAVE_OK ? manager_acted(context, command, run->id, reason) : code;
+}
+
+enum conclave_code proposal_apply_repeat(struct machine_context *context,
+                                         const struct command *command)
+{
+    struct proposal_repeat_body body = {0};
+    struct workflow workflow;
+    struct proposal proposal;
+    enum conclave_code code = body_decode(context, command, &body);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    code = open_bound(&workflow, context, command, body.id, &proposal);
+    if (code == CONCLAVE_OK) {
+        code = repeat(&workflow, command, &proposal, body.reason);
     }
     workflow_close(&workflow);
     return code;

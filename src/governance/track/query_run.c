@@ -1,15 +1,68 @@
 /* The track and step of a proposal in the answers of proposal.get and proposal.list. */
+#include "governance/group/group.h"
 #include "governance/state/query.h"
 #include "governance/track/step_counts.h"
 #include "governance/track/workflow.h"
 
-#define STEP_PAIRS 19u
+#define STEP_PAIRS       19u
+#define STEP_BOUND_PAIRS 6u /* only on the track of a constitution */
+
+/* Writes the sentence of the check that stopped the proposal, or nil. */
+static enum conclave_code write_why(struct buffer *buffer, const struct refusal *why)
+{
+    char text[REFUSAL_SENTENCE_BYTES] = "";
+    struct codec_tree tree = {0};
+    struct refusal_details details;
+    enum conclave_code code = CONCLAVE_OK;
+    if (why->reason != REFUSAL_NONE) {
+        code = codec_parse(&tree, slice_of(why->details, why->size));
+        code = code == CONCLAVE_OK ? refusal_unpack(&tree.root, &details) : code;
+        if (code == CONCLAVE_OK) {
+            refusal_write_sentence(text, sizeof text, why->reason, &details);
+        }
+    }
+    codec_tree_close(&tree);
+    pair_string_or_nil(buffer, "why", slice_of_text(text));
+    return code == CONCLAVE_BAD_REQUEST ? CONCLAVE_CORRUPT : code;
+}
+
+static enum conclave_code write_bound(struct kv_transaction *transaction, struct buffer *buffer,
+                                      const struct workflow_run *run)
+{
+    struct track_version version;
+    enum conclave_code code = track_load(transaction, run->track, run->version, NULL, &version);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+    }
+    const struct track_step *step = &version.track.steps[run->step];
+    struct labels groups = run->everybody != 0 && step->kind == STEP_VOTE ? (struct labels){0}
+                                                                          : step->classes;
+    if (groups.count == 0 && (step->kind == STEP_REVIEW || step->kind == STEP_VOTE)) {
+        groups.items[groups.count++] = slice_of_text(GROUP_MEMBERS);
+    }
+    codec_write_text(buffer, "managers");
+    labels_write(buffer, &version.track.managers);
+    codec_write_text(buffer, "groups");
+    labels_write(buffer, &groups);
+    pair_bool(buffer, "sponsors", step->sponsors);
+    pair_bool(buffer, "waits", run->waits != 0);
+    pair_u64(buffer, "call", run->call);
+    pair_u64(buffer, "repeats", LIMIT_VOTE_REPEATS - run->repeats);
+    return CONCLAVE_OK;
+}
+
+/* A new constitution can also return or withdraw a proposal that is older than the first one. */
+static bool has_why(const struct workflow_run *run)
+{
+    return run->constitution != 0 || run->why.reason != REFUSAL_NONE;
+}
 
 static void write_step(struct buffer *buffer, const struct workflow_run *run,
                        const struct step_counts *counts)
 {
     const char *stuck = workflow_run_stuck_name(run->stuck);
-    codec_write_map(buffer, STEP_PAIRS);
+    codec_write_map(buffer, STEP_PAIRS + (run->constitution != 0 ? STEP_BOUND_PAIRS : 0) +
+                                (has_why(run) ? 1 : 0));
     pair_u64(buffer, "version", run->version);
     pair_string(buffer, "name", run->name);
     pair_text(buffer, "kind", step_kind_name(run->kind));
@@ -41,19 +94,34 @@ enum conclave_code workflow_write(struct kv_transaction *transaction,
         pair_text(buffer, "track", TRACK_DIRECT);
         codec_write_text(buffer, "step");
         codec_write_nil(buffer);
+        codec_write_text(buffer, "constitution");
+        codec_write_nil(buffer);
         return CONCLAVE_OK;
     }
     if (code == CONCLAVE_OK) {
         code = step_count(transaction, proposal, &counts);
     }
-    if (code == CONCLAVE_OK) {
-        if (step_has_other_poll(&run, proposal)) {
-            run.stuck = STUCK_NOT;
-            run.poll = proposal->poll;
-        }
-        pair_string(buffer, "track", run.track);
-        codec_write_text(buffer, "step");
-        write_step(buffer, &run, &counts);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    if (step_has_other_poll(&run, proposal)) {
+        run.stuck = STUCK_NOT;
+        run.poll = proposal->poll;
+    }
+    pair_string(buffer, "track", run.track);
+    codec_write_text(buffer, "step");
+    write_step(buffer, &run, &counts);
+    if (run.constitution != 0) {
+        code = write_bound(transaction, buffer, &run);
+    }
+    if (code == CONCLAVE_OK && has_why(&run)) {
+        code = write_why(buffer, &run.why);
+    }
+    codec_write_text(buffer, "constitution");
+    if (run.constitution != 0) {
+        codec_write_u64(buffer, run.constitution);
+    } else {
+        codec_write_nil(buffer);
     }
     return code;
 }

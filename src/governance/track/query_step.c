@@ -15,7 +15,7 @@ struct history {
     uint32_t proposal;
     uint32_t revision; /* number of the proposal's newest revision */
     struct workflow_run run;
-    struct track_version version;
+    struct track_version version; /* of the current item */
     struct buffer command; /* the command, read from the log, that has the current item's reason */
 };
 
@@ -35,25 +35,20 @@ static enum conclave_code open_history(const struct query *query, struct slice i
     }
     history->proposal = proposal.number;
     history->revision = proposal.revision;
-    code = workflow_run_load(query->transaction, proposal.number, NULL, &history->run);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = track_load(query->transaction, history->run.track, history->run.version, NULL,
-                      &history->version);
-    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+    return workflow_run_load(query->transaction, proposal.number, NULL, &history->run);
 }
 
 /* Reads a reason from the command at this place in the log. After OK the caller closes `envelope`.
  */
 static enum conclave_code read_reason(const struct query *query, struct history *history,
-                                      uint64_t index, uint32_t position, const char *field,
-                                      struct envelope *envelope, struct slice *reason)
+                                      uint64_t index, uint32_t position, struct envelope *envelope,
+                                      struct slice *reason)
 {
     enum conclave_code code = query_command(query, index, position, &history->command, envelope);
     if (code != CONCLAVE_OK) {
         return code;
     }
+    const char *field = slice_is_text(envelope->kind, "proposal.move") ? "why" : "reason";
     const msgpack_object *value = query_map_value(envelope->body, field);
     if (value != NULL && codec_get_string(value, reason) != CONCLAVE_OK) {
         envelope_close(envelope);
@@ -81,10 +76,12 @@ static enum conclave_code write_past(const struct query *query, struct history *
     enum conclave_code code =
         is_present ? CONCLAVE_OK
                    : past_step_load(query->transaction, history->proposal, number, &past);
+    if (code == CONCLAVE_OK) {
+        code = workflow_run_track_at(query->transaction, run, number, &history->version);
+    }
     bool has_reason = code == CONCLAVE_OK && past.why_index != 0 && query->log != NULL;
     if (has_reason) {
-        code =
-            read_reason(query, history, past.why_index, past.why_position, "why", &envelope, &why);
+        code = read_reason(query, history, past.why_index, past.why_position, &envelope, &why);
     }
     if (code != CONCLAVE_OK) {
         return code;
@@ -181,9 +178,11 @@ static enum conclave_code write_review(const struct query *query, void *context,
     if (code == CONCLAVE_OK) {
         code = member_load(query->transaction, load_be32(rest.data + 4), &member);
     }
+    if (code == CONCLAVE_OK) {
+        code = workflow_run_track_at(query->transaction, &history->run, round, &history->version);
+    }
     if (code == CONCLAVE_OK && query->log != NULL) {
-        code = read_reason(query, history, review.index, review.position, "reason", &envelope,
-                           &reason);
+        code = read_reason(query, history, review.index, review.position, &envelope, &reason);
     }
     if (code != CONCLAVE_OK) {
         return code;

@@ -182,6 +182,8 @@ static const char *reason_of(const struct workflow_run *run)
         return "its poll had no quorum";
     case STUCK_CANCELLED:
         return "its poll was cancelled";
+    case STUCK_ABSENT:
+        return "too many members did not vote";
     case STUCK_LATE:
         return "it is late";
     case STUCK_NOT:

@@ -3,16 +3,22 @@
  *
  * docs/guides/TRACKS.md explains the rules. common/schema/answers/policies.c describes the map.
  *
- * track.c         reads and checks maps
- * track_write.c   writes maps and records
- * track_preset.c  the tracks that every cluster has
- * track_store.c   versions and categories of tracks, and track.put
- * workflow_run.c  the record of where a proposal is on its track
- * workflow.c      moves proposals from step to step
- * application.c   proposals whose vote admits their author
- * transfer.c      proposals that get another author
- * track_timer.c   what happens when a step's time is over
- * review.c        proposal.review
+ * track.c           reads and checks maps
+ * track_write.c     writes maps and records
+ * track_preset.c    the tracks that every cluster has
+ * track_store.c     versions and categories of tracks, and track.put
+ * workflow_run.c    the record of where a proposal is on its track
+ * workflow.c        moves proposals from step to step
+ * workflow_start.c  starts a track, and takes a revised proposal back
+ * workflow_vote.c   opens the poll of a vote step, or lets it wait
+ * workflow_enact.c  the step `enact`
+ * workflow_sweep.c  brings proposals under a new constitution
+ * placement.c       chooses a proposal's track and effects under a constitution
+ * manager_apply.c   proposal.move, proposal.reject and proposal.repeat
+ * application.c     proposals whose vote admits their author
+ * transfer.c        proposals that get another author
+ * track_timer.c     what happens when a step's time is over
+ * review.c          proposal.review
  */
 #ifndef GOVERNANCE_TRACK_H
 #define GOVERNANCE_TRACK_H

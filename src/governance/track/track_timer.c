@@ -2,8 +2,24 @@
 #include "common/base/mutant.h"
 #include "governance/state/events.h"
 #include "governance/state/timer.h"
+#include "governance/track/review.h"
 #include "governance/track/workflow_step.h"
 #include "common/schema/track.h"
+
+/* Rejects the proposal. An accepted one cannot be rejected, and waits for a manager instead. */
+static enum conclave_code reject_late(struct workflow *workflow, bool *moved)
+{
+    struct proposal proposal;
+    enum conclave_code code = workflow_proposal(workflow, &proposal);
+    *moved = code == CONCLAVE_OK && workflow_is_undecided(workflow, &proposal);
+    if (!*moved) {
+        return code == CONCLAVE_OK ? workflow_stuck(workflow, STUCK_LATE) : code;
+    }
+    code = proposal_put_stage(workflow->context, workflow->run.id, PROPOSAL_REJECTED);
+    return code == CONCLAVE_OK
+               ? workflow_stop(workflow, &(struct departure){.end = END_REJECTED}, RUN_REJECTED)
+               : code;
+}
 
 /* Runs the action (enum step_late) that the track sets for an overdue step. Sets `moved` if the
  * step has ended. */
@@ -25,8 +41,9 @@ static enum conclave_code handle_late(struct workflow *workflow, bool *moved)
     case LATE_REMIND:
         return CONCLAVE_OK;
     case LATE_ESCALATE:
-    case LATE_REJECT:
         return workflow_stuck(workflow, STUCK_LATE);
+    case LATE_REJECT:
+        return reject_late(workflow, moved);
     case LATE_RETURN:
         code = workflow_return(workflow, STUCK_LATE);
         *moved = run->state != RUN_ACTIVE;
@@ -57,10 +74,18 @@ static enum conclave_code handle(struct workflow *workflow)
     struct workflow_run *run = &workflow->run;
     uint64_t now_ms = workflow->context->head.time_ms;
     bool moved = false;
-    enum conclave_code code = CONCLAVE_OK;
     run->timer_ms = 0; /* the timer was removed before this call */
-    if (run->kind == STEP_DISCUSSION) {
+    if (run->kind == STEP_ENACT) {
+        return workflow_enact(workflow);
+    }
+    enum conclave_code code = workflow_follow_constitution(workflow, &moved);
+    if (code == CONCLAVE_OK && !moved && run->kind == STEP_DISCUSSION) {
         code = workflow_try(workflow, &moved);
+    }
+    if (code == CONCLAVE_OK && !moved && workflow_review_is_complete(workflow)) {
+        uint32_t steps = run->steps;
+        code = review_recount(workflow);
+        moved = run->steps != steps || run->state != RUN_ACTIVE;
     }
     if (code == CONCLAVE_OK && !moved && run->report_ms != 0 && now_ms > run->report_ms) {
         code = ask_for_report(workflow);

@@ -2,103 +2,12 @@
 #include "governance/track/workflow.h"
 
 #include "common/base/mutant.h"
-#include "common/base/state_version.h"
-#include "governance/state/share.h"
+#include "governance/poll/call.h"
 #include "governance/track/workflow_step.h"
-
-/* Counts a new workflow run towards the quota (share) of the member who submitted the proposal. It
- * stays there after a transfer, because the new author has not consented. */
-static enum conclave_code hold_share(struct machine_context *context,
-                                     const struct workflow_run *run)
-{
-    struct key share;
-    share_key(&share, SHARE_PROPOSALS, run->author);
-    return share_hold(context, &share,
-                      &(struct share_item){.kind = SHARE_PROPOSALS, .number = run->number});
-}
-
-enum conclave_code workflow_begin(struct machine_context *context, const struct proposal *proposal,
-                                  uint32_t author, struct slice track)
-{
-    struct workflow workflow = {.context = context};
-    struct workflow_run *run = &workflow.run;
-    enum conclave_code code = CONCLAVE_OK;
-    if (track.size == 0) {
-        code = track_of_category(context->transaction, proposal->category, &track);
-    }
-    if (code == CONCLAVE_NOT_FOUND) {
-        return CONCLAVE_OK;
-    }
-    buffer_init(&workflow.workflow_run_bytes, KV_VALUE_BYTES);
-    buffer_init(&workflow.track_bytes, KV_VALUE_BYTES);
-    if (code == CONCLAVE_OK) {
-        /* Copy `track`, because it may point into the store. */
-        buffer_append(&workflow.workflow_run_bytes, track.data, track.size);
-        code = workflow.workflow_run_bytes.status;
-    }
-    if (code == CONCLAVE_OK) {
-        *run = (struct workflow_run){.number = proposal->number,
-                                     .id = proposal->id,
-                                     .author = author,
-                                     .track = buffer_slice(&workflow.workflow_run_bytes)};
-        code = track_load(context->transaction, run->track, 0, &workflow.track_bytes,
-                          &workflow.version);
-    }
-    if (code == CONCLAVE_OK && workflow.version.track.step_count > 0) {
-        run->version = workflow.version.version;
-        run->of = (uint8_t)workflow.version.track.step_count;
-        run->admits = workflow.version.track.admits ? 1 : 0;
-        code = hold_share(context, run);
-        if (code == CONCLAVE_OK) {
-            code = workflow_to(&workflow, 0, &(struct departure){.end = END_NONE});
-        }
-    }
-    workflow_close(&workflow);
-    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
-}
-
-/* Handles a revision.
- * - A returned proposal repeats the step that returned it. Instead of a vote, it repeats the
- *   discussion before the vote, if there is one, so that members can read the revision before they
- *   vote again.
- * - A review begins anew if it has reviews of an earlier revision. */
-static enum conclave_code revised(struct workflow *workflow)
-{
-    const struct workflow_run *run = &workflow->run;
-    const struct track_step *step = &workflow->version.track.steps[run->step];
-    if (run->state == RUN_RETURNED) {
-        bool discuss = step->kind == STEP_VOTE && run->step > 0 && step[-1].kind == STEP_DISCUSSION;
-        return workflow_to(workflow, run->step - (discuss ? 1u : 0u),
-                           &(struct departure){.end = END_NONE});
-    }
-    if (run->state == RUN_ACTIVE && step->kind == STEP_REVIEW && !step->keep_reviews &&
-        run->approvals + run->objections > 0) {
-        return workflow_to(workflow, run->step, &(struct departure){.end = END_REVISED});
-    }
-    return CONCLAVE_OK;
-}
 
 static enum conclave_code withdrawn(struct workflow *workflow)
 {
     return workflow_stop(workflow, &(struct departure){.end = END_WITHDRAWN}, RUN_WITHDRAWN);
-}
-
-/* Calls a function with the workflow run of a proposal, if it has one. */
-static enum conclave_code with_run(struct machine_context *context, uint32_t proposal,
-                                   enum conclave_code (*function)(struct workflow *workflow))
-{
-    struct workflow workflow;
-    if (context->head.state_version < STATE_VERSION_4) {
-        return CONCLAVE_OK;
-    }
-    enum conclave_code code = workflow_open(&workflow, context, proposal);
-    if (code == CONCLAVE_OK) {
-        code = function(&workflow);
-    } else if (code == CONCLAVE_NOT_FOUND) {
-        code = CONCLAVE_OK;
-    }
-    workflow_close(&workflow);
-    return code;
 }
 
 enum conclave_code workflow_check_category(struct machine_context *context,
@@ -112,14 +21,9 @@ enum conclave_code workflow_check_category(struct machine_context *context,
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-enum conclave_code workflow_revised(struct machine_context *context, uint32_t proposal)
-{
-    return with_run(context, proposal, revised);
-}
-
 enum conclave_code workflow_withdrawn(struct machine_context *context, uint32_t proposal)
 {
-    return with_run(context, proposal, withdrawn);
+    return workflow_with_run(context, proposal, withdrawn);
 }
 
 /* Handles a poll that passed. Any poll about a proposal counts as the vote of its track, even if a
@@ -133,7 +37,12 @@ static enum conclave_code passed(struct workflow *workflow)
     uint32_t next = vote == track->step_count ? run->step : vote + 1;
     bool over = run->state == RUN_DONE || run->state == RUN_WITHDRAWN;
     bool is_there = run->state == RUN_ACTIVE && run->step >= next;
-    enum conclave_code code = workflow_admit(workflow);
+    enum conclave_code code = CONCLAVE_OK;
+    if (run->constitution == 0) {
+        code = workflow_admit(workflow);
+    } else if (track->steps[next].kind == STEP_ENACT && track->steps[next].at_least_ms == 0) {
+        workflow->context->enactment_due = true;
+    }
     if (code != CONCLAVE_OK || over || is_there ||
         (MUTANT(chair_poll_does_not_advance) && run->kind != STEP_VOTE)) {
         return code;
@@ -194,23 +103,69 @@ static enum conclave_code cancelled(struct workflow *workflow)
     return undecided(workflow, STUCK_CANCELLED);
 }
 
-enum conclave_code workflow_decided(struct machine_context *context, uint32_t proposal,
-                                    enum tally_outcome outcome)
+/* Returns whether the poll that is closing is about an amendment, and has failed only because
+ * members did not vote. */
+static bool earns_call(const struct workflow *workflow, enum tally_outcome outcome)
 {
+    return workflow->version.track.amends && workflow->run.state == RUN_ACTIVE &&
+           outcome != TALLY_PASSED && outcome != TALLY_CANCELLED &&
+           poll_absence(workflow->context->poll) != ABSENCE_NONE;
+}
+
+static enum conclave_code awaits_call(struct workflow *workflow)
+{
+    if (workflow->run.call != 0 && poll_absence(workflow->context->poll) == ABSENCE_TOTAL) {
+        workflow->run.everybody = 1;
+    }
+    return undecided(workflow, STUCK_ABSENT);
+}
+
+enum conclave_code workflow_poll_ends(struct machine_context *context, uint32_t proposal,
+                                      enum tally_outcome outcome, enum workflow_verdict *verdict)
+{
+    struct workflow workflow;
+    *verdict = VERDICT_BY_OUTCOME;
+    if (!has_constitution(context)) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = workflow_open(&workflow, context, proposal);
+    if (code == CONCLAVE_OK && workflow.run.constitution != 0 && outcome == TALLY_PASSED) {
+        *verdict = VERDICT_TO_ENACT;
+    } else if (code == CONCLAVE_OK && earns_call(&workflow, outcome)) {
+        *verdict = VERDICT_TO_CALL;
+    }
+    /* The sweep has skipped a proposal that was under vote when the constitution changed. */
+    bool was_skipped =
+        code == CONCLAVE_NOT_FOUND ||
+        (code == CONCLAVE_OK && workflow.run.constitution != context->head.constitution);
+    workflow_close(&workflow);
+    if (was_skipped) {
+        return outcome == TALLY_PASSED ? CONCLAVE_OK : workflow_sweep_again(context);
+    }
+    return code;
+}
+
+enum conclave_code workflow_decided(struct machine_context *context, uint32_t proposal,
+                                    enum tally_outcome outcome, enum workflow_verdict verdict)
+{
+    if (verdict == VERDICT_TO_CALL) {
+        return workflow_with_run(context, proposal, awaits_call);
+    }
     switch (outcome) {
     case TALLY_PASSED:
-        return with_run(context, proposal, passed);
+        return workflow_with_run(context, proposal, passed);
     case TALLY_NO_QUORUM:
-        return with_run(context, proposal, without_quorum);
+        return workflow_with_run(context, proposal, without_quorum);
     case TALLY_CANCELLED:
-        return with_run(context, proposal, cancelled);
+        return workflow_with_run(context, proposal, cancelled);
     case TALLY_TIED:
-        return with_run(context, proposal, not_chosen);
+        return workflow_with_run(context, proposal, not_chosen);
     case TALLY_FAILED:
     case TALLY_REJECTED_BY_VETO:
     case TALLY_TO_REVISION:
     case TALLY_EXPERTS_MISSING:
-        return with_run(context, proposal, MUTANT(failed_vote_advances) ? passed : not_passed);
+        return workflow_with_run(context, proposal,
+                                 MUTANT(failed_vote_advances) ? passed : not_passed);
     }
     UNREACHABLE("outcome");
 }
@@ -224,7 +179,7 @@ static enum conclave_code with_run_of(struct machine_context *context, struct sl
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
     }
-    return with_run(context, proposal.number, function);
+    return workflow_with_run(context, proposal.number, function);
 }
 
 static enum conclave_code concern_ended(struct workflow *workflow)

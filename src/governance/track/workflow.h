@@ -14,6 +14,7 @@
 #include "governance/tally/tally.h"
 
 struct member;
+struct placement;
 struct proposal;
 
 /* Refuses a new proposal if its track does not exist, or if the author may not submit proposals on
@@ -26,6 +27,16 @@ enum conclave_code workflow_check_submit(struct machine_context *context,
  * track that lists the proposal's category, or `direct` if there is none. */
 enum conclave_code workflow_begin(struct machine_context *context, const struct proposal *proposal,
                                   uint32_t author, struct slice track) MUST_USE;
+
+/* Like workflow_begin and workflow_revised, under a constitution. `recategorized` says that the
+ * revision has another category. No argument may point into the store. */
+enum conclave_code workflow_begin_placed(struct machine_context *context,
+                                         const struct proposal *proposal, uint32_t author,
+                                         const struct placement *placement) MUST_USE;
+enum conclave_code workflow_revised_placed(struct machine_context *context,
+                                           const struct proposal *proposal,
+                                           const struct placement *placement, bool recategorized)
+    MUST_USE;
 
 /* Refuses a new category if the proposal has left the first step of its track, because the category
  * can change the policy of the vote. `proposal` must be in the store. */
@@ -53,12 +64,26 @@ enum conclave_code workflow_check_replacing(struct machine_context *context,
 enum conclave_code workflow_transferred(struct machine_context *context, uint32_t proposal,
                                         uint32_t author) MUST_USE;
 
+/* What the end of a poll means for its proposal. */
+enum workflow_verdict {
+    VERDICT_BY_OUTCOME, /* the outcome gives the stage */
+    VERDICT_TO_ENACT,   /* the proposal stays in the stage `voting` until it is enacted */
+    VERDICT_TO_CALL     /* the amendment is not rejected: its author can ask for a further call */
+};
+
+/* Reports that context->poll, which is about the proposal, is ending, and finds the verdict. The
+ * caller then writes the proposal's stage, and calls workflow_decided. */
+enum conclave_code workflow_poll_ends(struct machine_context *context, uint32_t proposal,
+                                      enum tally_outcome outcome, enum workflow_verdict *verdict)
+    MUST_USE;
+
 /* Report that a proposal was revised or withdrawn, or that a poll about it has ended. The
  * proposal's record has been written. */
 enum conclave_code workflow_revised(struct machine_context *context, uint32_t proposal) MUST_USE;
 enum conclave_code workflow_withdrawn(struct machine_context *context, uint32_t proposal) MUST_USE;
 enum conclave_code workflow_decided(struct machine_context *context, uint32_t proposal,
-                                    enum tally_outcome outcome) MUST_USE;
+                                    enum tally_outcome outcome, enum workflow_verdict verdict)
+    MUST_USE;
 
 /* Report that a concern about a proposal is no longer open, or that a task was finished on the
  * proposal or on a decision about it. `proposal` is its id. */
@@ -72,8 +97,8 @@ enum conclave_code workflow_task_finished(struct machine_context *context, struc
 enum conclave_code workflow_commented(struct machine_context *context, struct slice proposal,
                                       uint32_t author) MUST_USE;
 
-/* Writes the pairs `track` and `step` of a proposal in an answer. */
-#define WORKFLOW_PAIRS 2u
+/* Writes the pairs `track`, `step` and `constitution` of a proposal in an answer. */
+#define WORKFLOW_PAIRS 3u
 enum conclave_code workflow_write(struct kv_transaction *transaction,
                                   const struct proposal *proposal, struct buffer *buffer) MUST_USE;
 

@@ -1,8 +1,12 @@
 /* See workflow_run.h. */
 #include "governance/track/workflow_run.h"
 
-#define RUN_VERSION       1u
-#define PAST_STEP_VERSION 1u
+#include "common/base/state_version.h"
+
+#define RUN_VERSION        1u
+#define RUN_VERSION_5      2u /* state machine version 5 adds RUN_FIELDS_5 and the refusal */
+#define LEFT_TRACK_VERSION 1u
+#define PAST_STEP_VERSION  1u
 
 #define RUN_FIELDS(FIELD)  \
     FIELD(U32, number)     \
@@ -34,6 +38,39 @@
     FIELD(SLICE, poll)
 RECORD_FUNCTIONS(workflow_run, RUN_FIELDS)
 
+#define RUN_FIELDS_5(FIELD)    \
+    FIELD(U8, reached)         \
+    FIELD(U32, kept_round)     \
+    FIELD(U32, constitution)   \
+    FIELD(U32, recused)        \
+    FIELD(U32, policy_version) \
+    FIELD(U8, waits)           \
+    FIELD(U8, pool)            \
+    FIELD(U8, repeats)         \
+    FIELD(U8, call)            \
+    FIELD(U8, everybody)
+
+static void encode_5(struct buffer *buffer, const struct workflow_run *record)
+{
+    bool has_why = record->why.reason != REFUSAL_NONE;
+    RUN_FIELDS_5(RECORD_ENCODE)
+    encode_slice(buffer, slice_of_text(has_why ? refusal_name(record->why.reason) : ""));
+    encode_slice(buffer, slice_of(record->why.details, has_why ? record->why.size : 0));
+}
+
+static void decode_5(struct decoder *decoder, struct workflow_run *record)
+{
+    RUN_FIELDS_5(RECORD_DECODE)
+    struct slice reason = decode_slice(decoder);
+    struct slice details = decode_slice(decoder);
+    decoder->failed = decoder->failed || details.size > sizeof record->why.details;
+    if (reason.size > 0 && !decoder->failed) {
+        record->why.reason = refusal_from_name(reason);
+        record->why.size = (uint32_t)details.size;
+        memcpy(record->why.details, details.data, details.size);
+    }
+}
+
 #define PAST_STEP_FIELDS(FIELD) \
     FIELD(U8, step)             \
     FIELD(U8, end)              \
@@ -48,9 +85,10 @@ RECORD_FUNCTIONS(past_step, PAST_STEP_FIELDS)
 
 static const char *const state_names[] = {"active", "returned", "done", "rejected", "withdrawn"};
 static const char *const stuck_names[] = {NULL,        "no_reviewers", "objections", "no_poll",
-                                          "no_quorum", "cancelled",    "late"};
-static const char *const end_names[] = {"",         "done",  "late",      "returned", "revised",
-                                        "rejected", "moved", "withdrawn", "decided"};
+                                          "no_quorum", "cancelled",    "late",       "absent"};
+static const char *const end_names[] = {"",        "done",     "late",     "returned",
+                                        "revised", "rejected", "moved",    "withdrawn",
+                                        "decided", "repeated", "restarted"};
 
 const char *workflow_run_state_name(uint8_t state)
 {
@@ -90,9 +128,13 @@ enum conclave_code workflow_run_load(struct kv_transaction *transaction, uint32_
     uint8_t version = decode_u8(&decoder);
     *run = (struct workflow_run){0};
     workflow_run_decode(&decoder, run);
-    bool whole = decoder_done(&decoder) && version == RUN_VERSION && run->state >= RUN_ACTIVE &&
-                 run->state <= RUN_WITHDRAWN && run->stuck < COUNT_OF(stuck_names) &&
-                 run->kind >= STEP_REVIEW && run->kind <= STEP_WORK;
+    if (version == RUN_VERSION_5) {
+        decode_5(&decoder, run);
+    }
+    bool whole = decoder_done(&decoder) && (version == RUN_VERSION || version == RUN_VERSION_5) &&
+                 run->state >= RUN_ACTIVE && run->state <= RUN_WITHDRAWN &&
+                 run->stuck < COUNT_OF(stuck_names) && run->kind >= STEP_REVIEW &&
+                 run->kind <= STEP_ENACT;
     return whole ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
@@ -107,6 +149,7 @@ static uint8_t lists_of(const struct workflow_run *run)
         lists |= run->kind == STEP_WORK ? 1u << LIST_AUTHOR : 0u;
         lists |= run->kind == STEP_REVIEW ? 1u << LIST_REVIEWS : 0u;
         lists |= run->stuck != STUCK_NOT ? 1u << LIST_STUCK : 0u;
+        lists |= run->stuck != STUCK_NOT && run->constitution != 0 ? 1u << LIST_AUTHOR : 0u;
     }
     return (uint8_t)lists;
 }
@@ -161,7 +204,11 @@ enum conclave_code workflow_run_save(struct machine_context *context, struct wor
     if (code != CONCLAVE_OK) {
         return code;
     }
-    workflow_run_encode(record_begin(context, RUN_VERSION), run);
+    bool is_5 = context->head.state_version >= STATE_VERSION_5;
+    workflow_run_encode(record_begin(context, is_5 ? RUN_VERSION_5 : RUN_VERSION), run);
+    if (is_5) {
+        encode_5(&context->record, run);
+    }
     struct key key;
     key_of_u32(&key, KEY_RUN, run->number);
     return store_put(context->transaction, &key, &context->record);
@@ -173,6 +220,53 @@ enum conclave_code workflow_run_transfer(struct machine_context *context, struct
     enum conclave_code code = update_lists(context, run, 0);
     run->author = author;
     return code == CONCLAVE_OK ? workflow_run_save(context, run) : code;
+}
+
+bool workflow_run_author_repeats(const struct workflow_run *run)
+{
+    return run->constitution != 0 && run->state == RUN_ACTIVE &&
+           (run->stuck == STUCK_ABSENT || run->stuck == STUCK_NO_POLL ||
+            (run->stuck == STUCK_NO_QUORUM && run->repeats < LIMIT_VOTE_REPEATS));
+}
+
+enum conclave_code workflow_run_leave_track(struct machine_context *context,
+                                            const struct workflow_run *run)
+{
+    struct key key;
+    struct buffer *record = record_begin(context, LEFT_TRACK_VERSION);
+    encode_slice(record, run->track);
+    encode_u32(record, run->version);
+    key_of_u32_u32(&key, KEY_LEFT_TRACK, run->number, run->steps);
+    return store_put(context->transaction, &key, record);
+}
+
+enum conclave_code workflow_run_track_at(struct kv_transaction *transaction,
+                                         const struct workflow_run *run, uint32_t number,
+                                         struct track_version *version)
+{
+    struct key key;
+    struct scan scan;
+    struct slice value;
+    struct slice track = run->track;
+    uint32_t version_number = run->version;
+    ASSERT(number >= 1);
+    key_of_u32(&key, KEY_LEFT_TRACK, run->number);
+    scan_begin(&scan, &key);
+    key_u32(&key, number - 1);
+    scan_after(&scan, &key);
+    enum conclave_code code = scan_next(transaction, &scan, NULL, &value);
+    if (code == CONCLAVE_OK) {
+        struct decoder decoder = decoder_of(value);
+        uint8_t record_version = decode_u8(&decoder);
+        track = decode_slice(&decoder);
+        version_number = decode_u32(&decoder);
+        bool whole = decoder_done(&decoder) && record_version == LEFT_TRACK_VERSION;
+        code = whole ? CONCLAVE_OK : CONCLAVE_CORRUPT;
+    }
+    if (!store_failed(code)) {
+        code = track_load(transaction, track, version_number, NULL, version);
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
 enum conclave_code past_step_save(struct machine_context *context, uint32_t proposal,

@@ -7,7 +7,7 @@
 #ifndef GOVERNANCE_WORKFLOW_RUN_H
 #define GOVERNANCE_WORKFLOW_RUN_H
 
-#include "governance/track/track.h"
+#include "governance/track/track_store.h"
 
 enum workflow_run_state {
     RUN_ACTIVE = 1,
@@ -17,7 +17,7 @@ enum workflow_run_state {
     RUN_WITHDRAWN
 };
 
-/* Why a proposal cannot go forward without a chair. */
+/* Why a proposal cannot go forward without a chair, a manager or its author. */
 enum workflow_run_stuck {
     STUCK_NOT = 0,
     STUCK_NO_REVIEWERS, /* fewer members may review the proposal than must approve it */
@@ -25,7 +25,8 @@ enum workflow_run_stuck {
     STUCK_NO_POLL,      /* the poll could not be opened */
     STUCK_NO_QUORUM,    /* the poll had no quorum */
     STUCK_CANCELLED,    /* the poll was cancelled */
-    STUCK_LATE          /* the step is late, and its track says `escalate` */
+    STUCK_LATE,         /* the step is late, and its track says `escalate` */
+    STUCK_ABSENT        /* an amendment failed only because members did not vote */
 };
 
 /* Why a step ended. */
@@ -38,8 +39,13 @@ enum step_end {
     END_REJECTED,
     END_MOVED, /* a chair moved the proposal */
     END_WITHDRAWN,
-    END_DECIDED /* a poll passed before the track came to its vote */
+    END_DECIDED,  /* a poll passed before the track came to its vote */
+    END_REPEATED, /* by proposal.repeat */
+    END_RESTARTED /* the track starts again, or the wait of `enact` does */
 };
+
+/* Further calls are counted up to this one, which discounts any weight of absent members. */
+#define CALLS_COUNTED 64u
 
 /* The progress of one proposal on its track. The slices point into the store or into a copy of the
  * record. */
@@ -52,7 +58,7 @@ struct workflow_run {
     uint8_t state;      /* enum workflow_run_state */
     uint8_t stuck;      /* enum workflow_run_stuck */
     uint8_t lists;      /* bit i: the run is in list i (enum workflow_run_list) */
-    uint8_t admits;     /* 1: an application for membership that has not passed a vote yet */
+    uint8_t admits;     /* 1: an application for membership that is not accepted yet */
 
     /* The present step, or the last one. */
     uint8_t step; /* the step's index in the track */
@@ -77,9 +83,20 @@ struct workflow_run {
 
     struct slice poll; /* id of the poll of a vote step; empty: none */
 
+    /* From STATE_VERSION_5 on, for reviews that outlast a revision (`keep_reviews`). */
+    uint8_t reached;     /* index of the furthest step at which the proposal was revised */
+    uint32_t kept_round; /* the round of that step if it keeps reviews, or 0 */
+
     /* Only on the tracks of a constitution. */
-    uint32_t constitution; /* the version that the proposal follows; 0: another track */
-    uint32_t recused;      /* number of the member who neither reviews nor votes; 0: nobody */
+    uint32_t constitution;   /* the version that the proposal follows; 0: another track */
+    uint32_t recused;        /* number of the member who neither reviews nor votes; 0: nobody */
+    uint32_t policy_version; /* of the policy for the proposal's category */
+    uint8_t waits;           /* 1: the vote waits in the queue of `pool` (workflow_vote.c) */
+    uint8_t pool;            /* enum poll_pool */
+    uint8_t repeats;         /* how often the author has repeated a vote that had no quorum */
+    uint8_t call;            /* 0, or from 2 on the number of a further call of an amendment */
+    uint8_t everybody;       /* 1: nobody voted in a further call, so all active members vote */
+    struct refusal why; /* the check that returned or withdrew the proposal, or refused its poll */
 };
 
 /* A step that has ended. */
@@ -88,8 +105,8 @@ struct past_step {
     uint8_t end;  /* enum step_end */
     uint64_t since_ms;
     uint64_t until_ms;
-    struct slice by;    /* the chair who moved the proposal; empty: none */
-    uint64_t why_index; /* log index of the command with the chair's reason */
+    struct slice by;    /* the member who ended the step by hand; empty: none */
+    uint64_t why_index; /* log index of the command with that member's reason */
     uint32_t why_position;
 };
 
@@ -110,6 +127,19 @@ enum conclave_code workflow_run_save(struct machine_context *context, struct wor
 enum conclave_code workflow_run_transfer(struct machine_context *context, struct workflow_run *run,
                                          uint32_t author) MUST_USE;
 
+/* Returns whether the proposal is stuck, and its author may send proposal.repeat. */
+bool workflow_run_author_repeats(const struct workflow_run *run);
+
+/* Records the version of the track on which the steps so far were taken. Called before the workflow
+ * run gets another track or version. */
+enum conclave_code workflow_run_leave_track(struct machine_context *context,
+                                            const struct workflow_run *run) MUST_USE;
+
+/* Loads the version of the track on which the step with this number in the history was taken. */
+enum conclave_code workflow_run_track_at(struct kv_transaction *transaction,
+                                         const struct workflow_run *run, uint32_t number,
+                                         struct track_version *version) MUST_USE;
+
 /* Write and read a step that has ended. `number` is its place in the history, from 1. */
 enum conclave_code past_step_save(struct machine_context *context, uint32_t proposal,
                                   uint32_t number, const struct past_step *past) MUST_USE;
@@ -119,8 +149,8 @@ enum conclave_code past_step_load(struct kv_transaction *transaction, uint32_t p
 enum workflow_run_list {
     LIST_REVIEWS = 1, /* active workflow runs in a review */
     LIST_STUCK,       /* active workflow runs that wait for a chair */
-    LIST_AUTHOR, /* for each author: workflow runs that wait for a revision, or are in a work step
-                  */
+    LIST_AUTHOR, /* for each author: workflow runs that wait for a revision, are in a work step, or
+                    are stuck on the track of a constitution */
     LIST_APPLICATIONS, /* for each author: open applications */
     LIST_OPEN          /* active and returned workflow runs, by id; read by proposal/underway.c */
 };

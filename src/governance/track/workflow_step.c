@@ -2,7 +2,7 @@
 #include "governance/track/workflow_step.h"
 
 #include "common/base/mutant.h"
-#include "governance/poll/poll_request.h"
+#include "common/base/state_version.h"
 #include "governance/state/events.h"
 #include "governance/state/share.h"
 #include "governance/state/timer.h"
@@ -57,6 +57,31 @@ enum conclave_code workflow_proposal(const struct workflow *workflow, struct pro
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
+enum conclave_code workflow_proposal_copy(const struct workflow *workflow, struct buffer *copy,
+                                          struct proposal *proposal)
+{
+    enum conclave_code code =
+        proposal_load_copy(workflow->context->transaction, workflow->run.id, copy, proposal);
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+}
+
+enum conclave_code workflow_with_run(struct machine_context *context, uint32_t proposal,
+                                     enum conclave_code (*function)(struct workflow *workflow))
+{
+    struct workflow workflow;
+    if (context->head.state_version < STATE_VERSION_4) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = workflow_open(&workflow, context, proposal);
+    if (code == CONCLAVE_OK) {
+        code = function(&workflow);
+    } else if (code == CONCLAVE_NOT_FOUND) {
+        code = CONCLAVE_OK;
+    }
+    workflow_close(&workflow);
+    return code;
+}
+
 /* --- Timers --- */
 
 static void keep_sooner(uint64_t *soonest_ms, uint64_t time_ms)
@@ -75,6 +100,14 @@ static enum conclave_code clear_timer(struct workflow *workflow)
                        : timer_clear(workflow->context, due_ms, TIMER_STEP, run->number);
 }
 
+bool workflow_review_is_complete(const struct workflow *workflow)
+{
+    const struct workflow_run *run = &workflow->run;
+    bool sponsors = workflow->version.track.steps[run->step].sponsors;
+    return run->kind == STEP_REVIEW && workflow->context->head.state_version >= STATE_VERSION_5 &&
+           run->approvals >= run->needed && (sponsors || run->objections <= run->allowed);
+}
+
 enum conclave_code workflow_set_timer(struct workflow *workflow)
 {
     struct workflow_run *run = &workflow->run;
@@ -83,6 +116,13 @@ enum conclave_code workflow_set_timer(struct workflow *workflow)
     enum conclave_code code = clear_timer(workflow);
     if (code != CONCLAVE_OK || step->kind == STEP_VOTE) { /* a vote uses its poll's deadline */
         return code;
+    }
+    if (step->kind == STEP_ENACT) { /* a timer runs after its time, but this one at `due_ms` */
+        run->timer_ms = run->due_ms - 1;
+        return timer_set(workflow->context, run->timer_ms, TIMER_STEP, run->number);
+    }
+    if (workflow->context->head.time_ms == run->since_ms && workflow_review_is_complete(workflow)) {
+        keep_sooner(&soonest_ms, run->since_ms);
     }
     /* A discussion never ends in the command that begins it, so it needs a timer even if at_least
      * is 0. */
@@ -110,9 +150,9 @@ static enum conclave_code end_step(struct workflow *workflow, const struct depar
 {
     struct machine_context *context = workflow->context;
     struct workflow_run *run = &workflow->run;
-    bool moved = departure->end == END_MOVED;
+    bool by_hand = departure->by.size > 0;
     bool active = run->state == RUN_ACTIVE;
-    if (!active && !moved) {
+    if (!active && !by_hand) {
         return CONCLAVE_OK;
     }
     /* If a chair moves the proposal after its step has ended, the history gets another item with
@@ -122,10 +162,13 @@ static enum conclave_code end_step(struct workflow *workflow, const struct depar
                                    .end = (uint8_t)departure->end,
                                    .since_ms = active ? run->since_ms : context->head.time_ms,
                                    .until_ms = context->head.time_ms,
-                                   .by = moved ? departure->by : slice_of("", 0),
-                                   .why_index = moved ? context->index : 0,
-                                   .why_position = moved ? context->position : 0};
+                                   .by = by_hand ? departure->by : slice_of("", 0),
+                                   .why_index = by_hand ? context->index : 0,
+                                   .why_position = by_hand ? context->position : 0};
     enum conclave_code code = past_step_save(context, run->number, run->steps, &past);
+    if (code == CONCLAVE_OK) {
+        code = workflow_vote_unqueue(workflow);
+    }
     return code == CONCLAVE_OK ? clear_timer(workflow) : code;
 }
 
@@ -148,20 +191,31 @@ static enum conclave_code emit_step(const struct workflow *workflow, struct slic
     return event_emit(workflow->context, "proposal.step", &event);
 }
 
+enum conclave_code workflow_release_share(struct workflow *workflow)
+{
+    const struct workflow_run *run = &workflow->run;
+    const struct share_item item = {.kind = run->constitution == 0 ? SHARE_PROPOSALS
+                                                                   : SHARE_TRACK_PROPOSALS,
+                                    .number = run->number};
+    return share_release(workflow->context, &item);
+}
+
 enum conclave_code workflow_stop(struct workflow *workflow, const struct departure *departure,
                                  enum workflow_run_state state)
 {
     struct workflow_run *run = &workflow->run;
     enum conclave_code code = end_step(workflow, departure);
     if (code == CONCLAVE_OK && state != RUN_RETURNED) {
-        const struct share_item item = {.kind = SHARE_PROPOSALS, .number = run->number};
-        code = share_release(workflow->context, &item);
+        code = workflow_release_share(workflow);
     }
     if (code != CONCLAVE_OK) {
         return code;
     }
     run->state = (uint8_t)state;
     run->stuck = STUCK_NOT;
+    if (state == RUN_RETURNED && workflow->context->head.state_version >= STATE_VERSION_5) {
+        run->late = 0;
+    }
     run->due_ms = 0;
     run->report_ms = 0;
     run->asked_ms = 0;
@@ -169,8 +223,7 @@ enum conclave_code workflow_stop(struct workflow *workflow, const struct departu
     return code == CONCLAVE_OK ? emit_step(workflow, run->name, departure->end) : code;
 }
 
-/* Sends the event that the proposal waits for a chair, if it does. */
-static enum conclave_code emit_stuck(const struct workflow *workflow)
+enum conclave_code workflow_emit_stuck(const struct workflow *workflow)
 {
     const struct workflow_run *run = &workflow->run;
     if (run->stuck == STUCK_NOT) {
@@ -188,64 +241,49 @@ enum conclave_code workflow_stuck(struct workflow *workflow, enum workflow_run_s
     bool is_new = workflow->run.stuck != stuck;
     workflow->run.stuck = (uint8_t)stuck;
     enum conclave_code code = workflow_run_save(workflow->context, &workflow->run);
-    return code == CONCLAVE_OK && is_new ? emit_stuck(workflow) : code;
+    return code == CONCLAVE_OK && is_new ? workflow_emit_stuck(workflow) : code;
 }
 
-enum conclave_code workflow_return(struct workflow *workflow, enum workflow_run_stuck stuck)
+bool workflow_is_undecided(const struct workflow *workflow, const struct proposal *proposal)
 {
-    struct proposal proposal;
-    enum conclave_code code = workflow_proposal(workflow, &proposal);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    if (proposal.stage != PROPOSAL_SUBMITTED) {
-        return workflow_stuck(workflow, stuck);
-    }
-    code = proposal_put_stage(workflow->context, workflow->run.id, PROPOSAL_REVISION);
+    bool awaits_enactment = proposal->stage == PROPOSAL_VOTING && workflow->run.constitution != 0 &&
+                            workflow->run.kind != STEP_VOTE;
+    return proposal->stage == PROPOSAL_SUBMITTED || awaits_enactment;
+}
+
+static enum conclave_code hand_back(struct workflow *workflow)
+{
+    enum conclave_code code =
+        proposal_put_stage(workflow->context, workflow->run.id, PROPOSAL_REVISION);
     return code == CONCLAVE_OK
                ? workflow_stop(workflow, &(struct departure){.end = END_RETURNED}, RUN_RETURNED)
                : code;
 }
 
-/* --- Beginning a step --- */
-
-/* Opens the poll of a vote step, or finds the one that a chair has opened. If the poll is refused,
- * returns the refusal and writes nothing. */
-static enum conclave_code open_vote(struct workflow *workflow, const struct track_step *step,
-                                    bool by_chair)
+enum conclave_code workflow_send_back(struct workflow *workflow, const struct refusal *why)
 {
-    struct workflow_vote *vote = &workflow->vote;
-    struct proposal proposal;
-    enum conclave_code code = workflow_proposal(workflow, &proposal);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    if (proposal.stage == PROPOSAL_VOTING) {
-        memcpy(vote->id, proposal.poll.data, proposal.poll.size);
-        vote->id_size = proposal.poll.size;
-        return CONCLAVE_OK;
-    }
-    const struct poll_request request = {
-        .proposal = workflow->run.id,
-        .policy = MUTANT(category_policy_ignored) ? step->policy
-                                                  : track_policy_for(step, proposal.category),
-        .open_for_ms = step->within_ms + (MUTANT(track_poll_closes_late) ? 1 : 0),
-        .classes = &step->classes,
-        .category = MUTANT(track_poll_without_category) ? slice_of("", 0) : proposal.category,
-        .delegation_steps = step->delegation_steps,
-        .delegation_quorum = step->delegation_quorum,
-        .by_chair = by_chair};
-    size_t id_size;
-    code = poll_open_requested(workflow->context, &request, vote->id, &id_size);
-    if (code == CONCLAVE_OK) {
-        vote->id_size = id_size;
-        vote->closes_ms = workflow->context->head.time_ms + step->within_ms;
-    }
-    return code;
+    workflow->run.why = *why;
+    return hand_back(workflow);
 }
 
-/* Begins a step. `again` is true if a revision restarts the same step. */
-static enum conclave_code begin_step(struct workflow *workflow, uint32_t to, bool again)
+enum conclave_code workflow_return(struct workflow *workflow, enum workflow_run_stuck stuck)
+{
+    struct proposal proposal;
+    bool moved = false;
+    enum conclave_code code = workflow_follow_constitution(workflow, &moved);
+    if (code == CONCLAVE_OK && !moved) {
+        code = workflow_proposal(workflow, &proposal);
+    }
+    if (code != CONCLAVE_OK || moved) {
+        return code;
+    }
+    return workflow_is_undecided(workflow, &proposal) ? hand_back(workflow)
+                                                      : workflow_stuck(workflow, stuck);
+}
+
+/* --- Beginning a step --- */
+
+static enum conclave_code begin_step(struct workflow *workflow, uint32_t to)
 {
     struct workflow_run *run = &workflow->run;
     const struct track_step *step = &workflow->version.track.steps[to];
@@ -259,20 +297,20 @@ static enum conclave_code begin_step(struct workflow *workflow, uint32_t to, boo
     run->name = step->name;
     run->steps++;
     run->since_ms = now_ms;
-    run->due_ms = now_ms + step->within_ms;
+    run->due_ms = now_ms + (step->kind == STEP_ENACT ? step->at_least_ms : step->within_ms);
     run->report_ms = step->report_ms == 0 ? 0 : now_ms + step->report_ms;
     run->asked_ms = 0;
     run->by = slice_of("", 0);
-    run->poll = slice_of(workflow->vote.id, workflow->vote.id_size);
+    run->poll = slice_of("", 0);
+    run->why.reason = REFUSAL_NONE;
     if (step->kind == STEP_REVIEW) {
-        code = review_begin(workflow, again && step->keep_reviews ? run->round : 0);
+        code = review_begin(workflow, to == run->reached ? run->kept_round : 0);
     } else {
         run->approvals = run->needed = 0;
         run->objections = run->allowed = 0;
     }
     if (step->kind == STEP_VOTE) {
-        run->due_ms = workflow->vote.closes_ms;
-        run->stuck = workflow->vote.id_size == 0 ? STUCK_NO_POLL : STUCK_NOT;
+        code = workflow_vote_begin(workflow);
     }
     return code == CONCLAVE_OK ? workflow_set_timer(workflow) : code;
 }
@@ -286,32 +324,47 @@ enum conclave_code workflow_resubmit(struct workflow *workflow)
                : code;
 }
 
+/* Returns the first step from `to` on that is not a finished review which outlasts revisions. */
+static uint32_t skip_kept_reviews(const struct workflow *workflow, uint32_t to)
+{
+    const struct track_step *steps = workflow->version.track.steps;
+    while (to < workflow->run.reached && steps[to].kind == STEP_REVIEW && steps[to].keep_reviews) {
+        to++;
+    }
+    return to;
+}
+
 enum conclave_code workflow_to(struct workflow *workflow, uint32_t to,
                                const struct departure *departure)
 {
     const struct track *track = &workflow->version.track;
     struct workflow_run *run = &workflow->run;
+    bool by_hand = departure->by.size > 0;
+    bool moved = false;
+    enum conclave_code code = workflow_follow_constitution(workflow, &moved);
+    if (code != CONCLAVE_OK || moved) {
+        return code;
+    }
+    to = skip_kept_reviews(workflow, to);
     if (to >= track->step_count) {
         return workflow_stop(workflow, departure, RUN_DONE);
     }
     workflow->vote = (struct workflow_vote){.id_size = 0};
     if (track->steps[to].kind == STEP_VOTE) {
-        enum conclave_code refusal =
-            open_vote(workflow, &track->steps[to], departure->end == END_MOVED);
-        if (store_failed(refusal) || (refusal != CONCLAVE_OK && departure->end == END_MOVED)) {
-            return refusal;
-        }
+        code = workflow_vote_open(workflow, &track->steps[to], by_hand);
     }
-    bool was_active = run->state == RUN_ACTIVE;
-    bool revised = departure->end == END_REVISED || departure->end == END_NONE;
-    bool again = revised && to == run->step && run->steps > 0;
-    struct slice from = was_active || departure->end == END_MOVED ? run->name : slice_of("", 0);
-    enum conclave_code code = end_step(workflow, departure);
+    if (by_hand && to == run->step && to == run->reached) { /* the review begins anew */
+        run->kept_round = 0;
+    }
+    struct slice from = run->state == RUN_ACTIVE || by_hand ? run->name : slice_of("", 0);
+    if (code == CONCLAVE_OK) {
+        code = end_step(workflow, departure);
+    }
     if (code == CONCLAVE_OK) {
         code = workflow_resubmit(workflow);
     }
     if (code == CONCLAVE_OK) {
-        code = begin_step(workflow, to, again);
+        code = begin_step(workflow, to);
     }
     if (code == CONCLAVE_OK) {
         code = workflow_run_save(workflow->context, run);
@@ -319,7 +372,10 @@ enum conclave_code workflow_to(struct workflow *workflow, uint32_t to,
     if (code == CONCLAVE_OK) {
         code = emit_step(workflow, from, departure->end);
     }
-    return code == CONCLAVE_OK ? emit_stuck(workflow) : code;
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    return workflow->vote.returns ? hand_back(workflow) : workflow_emit_stuck(workflow);
 }
 
 enum conclave_code workflow_next(struct workflow *workflow, enum step_end end)

@@ -6,11 +6,17 @@
 #include "governance/track/workflow_run.h"
 #include "governance/track/track_store.h"
 
+struct placement;
+
 /* The poll of a vote step that is beginning. */
 struct workflow_vote {
     uint8_t id[LIMIT_ID_BYTES];
     size_t id_size;     /* 0: the step has no poll */
     uint64_t closes_ms; /* the poll's deadline; 0: unknown, because a chair opened the poll */
+    /* Only on the tracks of a constitution, if the step has no poll. */
+    bool waits;   /* it must wait for one */
+    bool returns; /* the proposal could not be enacted, so it returns to its author */
+    struct refusal why;
 };
 
 /* A workflow run with its track. Both have their own copies of the records, so their slices stay
@@ -18,6 +24,7 @@ struct workflow_vote {
 struct workflow {
     struct machine_context *context;
     struct buffer workflow_run_bytes, track_bytes;
+    uint8_t track_id[LIMIT_ID_BYTES]; /* for run.track when the track starts */
     struct workflow_run run;
     struct track_version version;
     struct workflow_vote vote;
@@ -37,7 +44,16 @@ enum conclave_code workflow_open_named(struct workflow *workflow, struct machine
 enum conclave_code workflow_proposal(const struct workflow *workflow, struct proposal *proposal)
     MUST_USE;
 
-/* Why the present step ends. `by` is the chair who sent the current command, for END_MOVED. */
+/* Like workflow_proposal, with the slices in `copy`, which the caller has initialised. */
+enum conclave_code workflow_proposal_copy(const struct workflow *workflow, struct buffer *copy,
+                                          struct proposal *proposal) MUST_USE;
+
+/* Calls a function with the workflow run of a proposal, if it has one. */
+enum conclave_code workflow_with_run(struct machine_context *context, uint32_t proposal,
+                                     enum conclave_code (*function)(struct workflow *workflow))
+    MUST_USE;
+
+/* Why the present step ends. `by` is the sender of the current command, if that ends it by hand. */
 struct departure {
     enum step_end end;
     struct slice by;
@@ -56,10 +72,20 @@ enum conclave_code workflow_stop(struct workflow *workflow, const struct departu
 /* Begins the next step. */
 enum conclave_code workflow_next(struct workflow *workflow, enum step_end end) MUST_USE;
 
+/* Returns whether the proposal is undecided, and neither returned nor in an open poll. */
+bool workflow_is_undecided(const struct workflow *workflow, const struct proposal *proposal);
+
 /* Returns the proposal to its author for a revision. A proposal under vote or an accepted one
  * cannot be revised: it waits for a chair instead, for the reason `stuck`. */
 enum conclave_code workflow_return(struct workflow *workflow, enum workflow_run_stuck stuck)
     MUST_USE;
+
+/* Returns the proposal to its author, because a check has refused it. */
+enum conclave_code workflow_send_back(struct workflow *workflow, const struct refusal *why)
+    MUST_USE;
+
+/* Removes the proposal from the quota (share) of the member who submitted it. */
+enum conclave_code workflow_release_share(struct workflow *workflow) MUST_USE;
 
 /* Changes the proposal's stage from `revision` to `submitted`, because it goes on along its track.
  * Does nothing in other stages. */
@@ -75,11 +101,63 @@ enum conclave_code workflow_admit(struct workflow *workflow) MUST_USE;
 enum conclave_code workflow_stuck(struct workflow *workflow, enum workflow_run_stuck stuck)
     MUST_USE;
 
+/* Sends the event that the proposal is stuck, if it is. */
+enum conclave_code workflow_emit_stuck(const struct workflow *workflow) MUST_USE;
+
+/* Returns whether the present step is a review that could end now. A review can begin so, if it
+ * needs no approvals or has kept them. It then ends in a timer. */
+bool workflow_review_is_complete(const struct workflow *workflow);
+
 /* Sets the timer for the next deadline of the present step. The caller saves the workflow run. */
 enum conclave_code workflow_set_timer(struct workflow *workflow) MUST_USE;
 
 /* Begins the next step if a discussion has lasted long enough and has no open concerns, or if all
  * tasks of a work step are finished. Sets `moved` to whether it did. */
 enum conclave_code workflow_try(struct workflow *workflow, bool *moved) MUST_USE;
+
+/* --- workflow_start.c --- */
+
+/* Begins the first step of the placement's track. Nothing of an earlier start counts any more. */
+enum conclave_code workflow_start(struct workflow *workflow, const struct placement *placement)
+    MUST_USE;
+
+/* --- workflow_vote.c --- */
+
+/* Tries to open the poll of a vote step that is about to begin, and sets workflow->vote. Returns a
+ * refusal only if `by_chair` on a track that is not of a constitution, and then writes nothing. */
+enum conclave_code workflow_vote_open(struct workflow *workflow, const struct track_step *step,
+                                      bool by_chair) MUST_USE;
+
+/* Copies workflow->vote to the workflow run, and puts a vote that waits into its queue. */
+enum conclave_code workflow_vote_begin(struct workflow *workflow) MUST_USE;
+
+/* Takes the vote out of its queue, if it waits. The caller saves the workflow run. */
+enum conclave_code workflow_vote_unqueue(struct workflow *workflow) MUST_USE;
+
+/* --- workflow_enact.c --- */
+
+/* Refuses a proposal that could not be enacted now. `proposal` must not point into the store. */
+enum conclave_code workflow_check_enact(struct workflow *workflow, const struct proposal *proposal)
+    MUST_USE;
+
+/* Sets `is_void` to whether the proposal is in the wait of `enact`, and this wait must start again
+ * because the cluster was restored or down. */
+enum conclave_code workflow_wait_is_void(const struct workflow *workflow, bool *is_void) MUST_USE;
+
+/* Handles the timer of an `enact` step. */
+enum conclave_code workflow_enact(struct workflow *workflow) MUST_USE;
+
+/* --- workflow_sweep.c --- */
+
+/* Brings an undecided proposal that is not under vote under the constitution in force. Sets `moved`
+ * if it was restarted, returned or withdrawn. The caller must then leave it alone. */
+enum conclave_code workflow_follow_constitution(struct workflow *workflow, bool *moved) MUST_USE;
+
+/* Starts the sweep from its beginning. */
+enum conclave_code workflow_sweep_again(struct machine_context *context) MUST_USE;
+
+/* Reads the log time of the latest restore under a constitution, or 0. */
+enum conclave_code workflow_restored_at(struct kv_transaction *transaction, uint64_t *time_ms)
+    MUST_USE;
 
 #endif

@@ -3,8 +3,10 @@
 
 /* clang-format off */
 const struct shape shapes_of_proposals[] = {
-    BODY("proposal.submit", MAY("replaces", LIST(ID), ""), MAY("effects", LIST(NAMED("effect")), "")),
-    BODY("proposal.revise", MAY("replaces", LIST(ID), ""), MAY("effects", LIST(NAMED("effect")), "")),
+    BODY("proposal.submit", MAY("replaces", LIST(ID), ""),
+        MAY("effects", LIST(NAMED("effect")), "")),
+    BODY("proposal.revise", MAY("replaces", LIST(ID), ""),
+        MAY("effects", LIST(NAMED("effect")), "")),
     RESULT("proposal.submit", F("revision", NUMBER, ""), F("sha256", BYTES(32), "")),
     RESULT("proposal.revise", F("revision", NUMBER, ""), F("sha256", BYTES(32), "")),
     RESULT("proposal.review",
@@ -38,10 +40,13 @@ const struct shape shapes_of_proposals[] = {
         F("time", TIME, ""),
         F("revised", TIME, ""),
         F("poll", NULLABLE(ID), "The latest one"),
+        F("effects", LIST(NAMED("effect")), "The commands that run when it is enacted"),
+        F("member", NULLABLE(ID), "Whom its fixed effects concern"),
         F("replaces", LIST(ID), ""),
         F("standing", NULLABLE(NAMED("standing")), "If it is accepted, from version 4 on"),
         F("track", ID, ""),
         F("step", NULLABLE(NAMED("step")), "Nil on the track `direct`"),
+        F("constitution", NULLABLE(NUMBER), "The version whose rules it follows"),
         WORDS("proposal_words")),
     SHAPE("revision", "",
         F("revision", NUMBER, ""),
@@ -61,13 +66,14 @@ const struct shape shapes_of_proposals[] = {
     SHAPE("step", "Times and numbers that its kind does not have are 0.",
         F("version", NUMBER, "The track's version"),
         F("name", ID, ""),
-        F("kind", WORD("review, discussion, vote or work"), ""),
+        F("kind", WORD("review, discussion, vote, work or enact"), ""),
         F("number", NUMBER, ""),
         F("of", NUMBER, "All steps"),
         F("state", WORD("active, returned, done, rejected or withdrawn"),
           "`returned`: waits for a revision"),
-        F("stuck", NULLABLE(WORD("no_reviewers, objections, no_poll, no_quorum, cancelled or "
-                                 "late")), "Why it waits for a chair"),
+        F("stuck", NULLABLE(WORD("no_reviewers, objections, no_poll, no_quorum, cancelled, "
+                                 "late or absent")),
+          "Why it waits for a chair, a manager or its author"),
         F("since", TIME, ""),
         F("due", TIME, ""),
         F("late", FLAG, ""),
@@ -79,7 +85,14 @@ const struct shape shapes_of_proposals[] = {
         F("concerns", NUMBER, "Open ones"),
         F("tasks", NUMBER, "Unfinished ones"),
         F("poll", NULLABLE(ID), ""),
-        F("report_due", TIME, "")),
+        F("report_due", TIME, ""),
+        MAY("managers", LIST(TEXT), "This field and the following need a constitution"),
+        MAY("groups", LIST(TEXT), "Those that review or vote"),
+        MAY("sponsors", FLAG, "The review only collects approvals"),
+        MAY("waits", FLAG, "The vote waits for a free poll"),
+        MAY("call", NUMBER, "From 2 on in a further call of an amendment, otherwise 0"),
+        MAY("repeats", NUMBER, "How often the author can still repeat a vote without a quorum"),
+        MAY("why", NULLABLE(TEXT), "The check that returned or withdrew it, or refused its poll")),
 
     END_OF_SHAPES
 };

@@ -720,12 +720,18 @@ export type ProposalGetAnswer = {
   revised: Time;
   /** The latest one */
   poll: string | null;
+  /** The commands that run when it is enacted */
+  effects: Array<Effect>;
+  /** Whom its fixed effects concern */
+  member: string | null;
   replaces: Array<string>;
   /** If it is accepted, from version 4 on */
   standing: Standing | null;
   track: string;
   /** Nil on the track `direct` */
   step: Step | null;
+  /** The version whose rules it follows */
+  constitution: Integer | null;
   /** With the parameter `words` */
   words?: ProposalWords;
   body: string | null;
@@ -3369,10 +3375,10 @@ export type ProposalLateEvent = {
   proposal: string;
   /** The step */
   step: string;
-  kind: 'review' | 'discussion' | 'vote' | 'work';
+  kind: 'review' | 'discussion' | 'vote' | 'work' | 'enact';
   /** When the step should have ended */
   due: Time;
-  late: 'remind' | 'escalate' | 'return' | 'next';
+  late: 'remind' | 'escalate' | 'return' | 'next' | 'reject';
 };
 
 /** the author of a proposal should report on the work */
@@ -3431,11 +3437,11 @@ export type ProposalStepEvent = {
   track: string;
   /** The step that ended, or empty */
   from: string;
-  /** Why it ended: done, late, returned, revised, rejected, decided, moved, withdrawn; or empty */
+  /** Why it ended: done, late, returned, revised, rejected, decided, moved, withdrawn, repeated, restarted; or empty */
   end: string;
   /** The step that began; empty: none */
   step: string;
-  /** Its kind: review, discussion, vote, work; or empty */
+  /** Its kind: review, discussion, vote, work, enact; or empty */
   kind: string;
   /** The class or role that reviews, or empty */
   by: string;
@@ -3443,7 +3449,7 @@ export type ProposalStepEvent = {
   due: Time;
 };
 
-/** a proposal cannot go forward without a chair */
+/** a proposal cannot go forward without a chair, a manager or its author */
 export type ProposalStuckEvent = {
   type: 'proposal.stuck';
   /** The log entry */
@@ -3456,7 +3462,14 @@ export type ProposalStuckEvent = {
   proposal: string;
   /** The step */
   step: string;
-  why: 'no_reviewers' | 'objections' | 'no_poll' | 'no_quorum' | 'cancelled' | 'late';
+  why:
+    | 'no_reviewers'
+    | 'objections'
+    | 'no_poll'
+    | 'no_quorum'
+    | 'cancelled'
+    | 'late'
+    | 'absent';
 };
 
 /** a track has a new version */
@@ -4109,14 +4122,21 @@ export type Step = {
   /** The track's version */
   version: Integer;
   name: string;
-  kind: 'review' | 'discussion' | 'vote' | 'work';
+  kind: 'review' | 'discussion' | 'vote' | 'work' | 'enact';
   number: Integer;
   /** All steps */
   of: Integer;
   /** `returned`: waits for a revision */
   state: 'active' | 'returned' | 'done' | 'rejected' | 'withdrawn';
-  /** Why it waits for a chair */
-  stuck: 'no_reviewers' | 'objections' | 'no_poll' | 'no_quorum' | 'cancelled' | 'late' | null;
+  /** Why it waits for a chair, a manager or its author */
+  stuck: 
+    | 'no_reviewers'
+    | 'objections'
+    | 'no_poll'
+    | 'no_quorum'
+    | 'cancelled'
+    | 'late'
+    | 'absent' | null;
   since: Time;
   due: Time;
   late: boolean;
@@ -4132,6 +4152,20 @@ export type Step = {
   tasks: Integer;
   poll: string | null;
   report_due: Time;
+  /** This field and the following need a constitution */
+  managers?: Array<string>;
+  /** Those that review or vote */
+  groups?: Array<string>;
+  /** The review only collects approvals */
+  sponsors?: boolean;
+  /** The vote waits for a free poll */
+  waits?: boolean;
+  /** From 2 on in a further call of an amendment, otherwise 0 */
+  call?: Integer;
+  /** How often the author can still repeat a vote without a quorum */
+  repeats?: Integer;
+  /** The check that returned or withdrew it, or refused its poll */
+  why?: string | null;
 };
 
 export type ProposalWords = {
@@ -4163,12 +4197,18 @@ export type Proposal = {
   revised: Time;
   /** The latest one */
   poll: string | null;
+  /** The commands that run when it is enacted */
+  effects: Array<Effect>;
+  /** Whom its fixed effects concern */
+  member: string | null;
   replaces: Array<string>;
   /** If it is accepted, from version 4 on */
   standing: Standing | null;
   track: string;
   /** Nil on the track `direct` */
   step: Step | null;
+  /** The version whose rules it follows */
+  constitution: Integer | null;
   /** With the parameter `words` */
   words?: ProposalWords;
 };
@@ -4279,16 +4319,20 @@ export type TodoItem = {
     | 'task'
     | 'reassign'
     | 'review'
+    | 'discuss'
     | 'revise'
     | 'plan'
     | 'report'
+    | 'repeat'
     | 'stuck'
     | 'apply'
     | 'applicant'
+    | 'moved'
+    | 'cancelled'
     | 'meeting';
   /** What to act on: the poll, proposal or meeting, or the number of the comment or task */
   id: string;
-  /** Its subject, such as proposal/P-001, or empty */
+  /** Its subject, such as proposal/P-001, or empty. For `apply` under a constitution: track/ID */
   on: string;
   /** Its title */
   title: string;
@@ -4325,16 +4369,16 @@ export type PastStep = {
   id: string;
   /** The step */
   step: string;
-  kind: 'review' | 'discussion' | 'vote' | 'work';
+  kind: 'review' | 'discussion' | 'vote' | 'work' | 'enact';
   /** When it began */
   since: Time;
   /** When it ended, or 0 */
   until: Time;
-  /** Why it ended: done, late, returned, revised, rejected, decided, moved, withdrawn; or empty */
+  /** Why it ended: done, late, returned, revised, rejected, decided, moved, withdrawn, repeated, restarted; or empty */
   end: string;
-  /** The chair who moved the proposal, or empty */
+  /** The member who ended it by hand, or empty */
   by: string;
-  /** The chair's reason, or empty */
+  /** That member's reason, or empty */
   why: string;
 };
 

@@ -1,0 +1,509 @@
+/* See placement.h. */
+#include "governance/track/placement.h"
+
+#include "governance/constitution/constitution.h"
+#include "governance/effect/effect.h"
+#include "governance/group/group.h"
+#include "governance/policy/policy_store.h"
+#include "governance/state/share.h"
+#include "governance/track/track_store.h"
+#include "governance/track/workflow_run.h"
+
+/* The most tracks on which written effects are tried, because each try runs them. */
+#define TRACKS_TRIED 16u
+
+/* A placement in progress. The slices point into the buffers, so they survive trials. */
+struct search {
+    struct machine_context *context;
+    const struct placement_request *request;
+    struct placement *placement;
+    const msgpack_object *written; /* NULL: the author has written no effects */
+    struct buffer author_bytes, track_bytes;
+    struct member author;
+    struct track_version version; /* of the track in placement->track */
+    char default_category[LIMIT_NAME_BYTES + 1];
+    char amending_track[LIMIT_ID_BYTES + 1];
+};
+
+/* Copies a text into an array. The callers have checked its length. */
+#define COPY_TEXT(array_, text_) copy_text(array_, sizeof(array_), text_)
+static void copy_text(char *to, size_t size, struct slice text)
+{
+    ASSERT(text.size < size);
+    if (text.size > 0) {
+        memcpy(to, text.data, text.size);
+    }
+    to[text.size] = '\0';
+}
+
+void placement_open(struct placement *placement)
+{
+    *placement = (struct placement){.version = 0};
+    buffer_init(&placement->effects, KV_VALUE_BYTES);
+}
+
+void placement_close(struct placement *placement)
+{
+    buffer_close(&placement->effects);
+}
+
+enum conclave_code placement_may_submit(struct kv_transaction *transaction,
+                                        const struct track *track, const struct member *member,
+                                        uint64_t now_ms, bool *may)
+{
+    enum conclave_code code = groups_include(transaction, &track->from, member, now_ms, may);
+    if (code != CONCLAVE_OK || *may || !track->amends || member->status != MEMBER_ACTIVE) {
+        return code;
+    }
+    /* All active members take the place of voters who cannot vote. */
+    struct labels voting;
+    code =
+        groups_voting(transaction, &track->steps[track_find_vote(track)].classes, now_ms, &voting);
+    *may = code == CONCLAVE_OK && voting.count == 0;
+    return code;
+}
+
+enum conclave_code placement_policy_version(struct kv_transaction *transaction,
+                                            const struct track *track, struct slice category,
+                                            uint32_t *version)
+{
+    struct policy_version policy;
+    uint32_t vote = track_find_vote(track);
+    ASSERT(vote < track->step_count);
+    enum conclave_code code =
+        policy_load(transaction, track_policy_for(&track->steps[vote], category), 0, &policy);
+    *version = code == CONCLAVE_OK ? policy.version : 0;
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+}
+
+/* --- Choosing the track --- */
+
+/* Makes a track of the file the one of the placement. Returns NOT_FOUND if there is none. */
+static enum conclave_code take_track(struct search *search, struct slice id)
+{
+    enum conclave_code code =
+        track_load(search->context->transaction, id, 0, &search->track_bytes, &search->version);
+    if (code == CONCLAVE_OK) {
+        COPY_TEXT(search->placement->track, id);
+    }
+    return code;
+}
+
+static enum conclave_code choose_by_category(struct search *search, struct slice category)
+{
+    struct slice id;
+    struct slice named = search->request->track;
+    enum conclave_code code = track_of_category(search->context->transaction, category, &id);
+    if (code == CONCLAVE_NOT_FOUND) {
+        return refuse(search->context, REFUSAL_CATEGORY_UNKNOWN, .value = category);
+    }
+    if (code == CONCLAVE_OK && named.size > 0 && !slice_equal(named, id)) {
+        return refuse(search->context, REFUSAL_CATEGORY_OF_OTHER_TRACK, .value = category,
+                      .track = id, .other = named);
+    }
+    COPY_TEXT(search->placement->category, category);
+    code = code == CONCLAVE_OK ? take_track(search, id) : code;
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+}
+
+static enum conclave_code choose_by_default(struct search *search)
+{
+    return search->default_category[0] == '\0'
+               ? refuse(search->context, REFUSAL_CATEGORY_MISSING)
+               : choose_by_category(search, slice_of_text(search->default_category));
+}
+
+static enum conclave_code choose_named(struct search *search)
+{
+    struct slice id = search->request->track;
+    const struct track *track = &search->version.track;
+    enum conclave_code code = take_track(search, id);
+    if (code == CONCLAVE_NOT_FOUND) {
+        return refuse(search->context, REFUSAL_TRACK_NOT_IN_CONSTITUTION, .track = id);
+    }
+    if (code != CONCLAVE_OK || track->category_count == 0) {
+        return code;
+    }
+    for (uint32_t i = 0; i < track->category_count; i++) {
+        if (track_category_equal(track->categories[i], slice_of_text(search->default_category))) {
+            return choose_by_default(search);
+        }
+    }
+    return refuse(search->context, REFUSAL_TRACK_NEEDS_CATEGORY, .track = id,
+                  .value = track->categories[0]);
+}
+
+/* Makes the effects that the proposal has on the chosen track, and checks that they can run. */
+static enum conclave_code make_effects(struct search *search)
+{
+    const struct track *track = &search->version.track;
+    struct buffer *effects = &search->placement->effects;
+    const struct enactment enactment = {.proposal = search->request->proposal,
+                                        .track = slice_of_text(search->placement->track),
+                                        .fixed = track->effects.size > 0,
+                                        .may = &track->may};
+    buffer_clear(effects);
+    enum conclave_code code = effects_make(search->context, enactment.track, track,
+                                           search->author.id, search->request->member,
+                                           search->written, effects);
+    return code == CONCLAVE_OK && effects->size > 0
+               ? effects_check(search->context, &enactment, search->author.id,
+                               buffer_slice(effects))
+               : code;
+}
+
+/* Sets `takes` to whether the track is one for written effects, and open to the author. */
+static enum conclave_code take_if_open(struct search *search, struct slice id, bool *takes)
+{
+    const struct track *track = &search->version.track;
+    enum conclave_code code = take_track(search, id);
+    *takes = false;
+    if (code == CONCLAVE_OK && track->category_count == 0 && track->may.count > 0) {
+        code = placement_may_submit(search->context->transaction, track, &search->author,
+                                    search->context->head.time_ms, takes);
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+/* Chooses the first track that allows the written effects. The amending track allows all, so it
+ * comes last. */
+static enum conclave_code choose_by_effects(struct search *search)
+{
+    struct key prefix;
+    struct scan scan;
+    struct slice id;
+    uint32_t tried = 0;
+    bool takes = false;
+    enum conclave_code code;
+    key_begin(&prefix, KEY_TRACK_ID);
+    scan_begin(&scan, &prefix);
+    while ((code = scan_next(search->context->transaction, &scan, &id, NULL)) == CONCLAVE_OK) {
+        code = take_if_open(search, id, &takes);
+        if (code != CONCLAVE_OK) {
+            return code;
+        }
+        if (!takes || search->version.track.amends) {
+            continue;
+        }
+        if (++tried > TRACKS_TRIED) {
+            return refuse(search->context, REFUSAL_TRACK_NOT_NAMED, .limit = TRACKS_TRIED);
+        }
+        code = make_effects(search);
+        if (code != CONCLAVE_NOT_CHAIR) {
+            return code;
+        }
+    }
+    if (code == CONCLAVE_NOT_FOUND) {
+        code = take_if_open(search, slice_of_text(search->amending_track), &takes);
+    }
+    return code != CONCLAVE_OK || takes ? code : choose_by_default(search);
+}
+
+static enum conclave_code choose_track(struct search *search)
+{
+    const struct placement_request *request = search->request;
+    if (request->category.size > 0) {
+        return choose_by_category(search, request->category);
+    }
+    if (request->track.size > 0) {
+        return choose_named(search);
+    }
+    return search->written != NULL ? choose_by_effects(search) : choose_by_default(search);
+}
+
+/* --- Replacing --- */
+
+/* Finds the track that is responsible for an accepted proposal. `id` points into the store, and is
+ * empty if no track is. */
+static enum conclave_code find_owner(struct kv_transaction *transaction,
+                                     const struct proposal *proposal, struct slice *id,
+                                     struct track_version *version)
+{
+    enum conclave_code code;
+    if (proposal->category.size > 0) {
+        code = track_of_category(transaction, proposal->category, id);
+    } else {
+        struct workflow_run run;
+        code = workflow_run_load(transaction, proposal->number, NULL, &run);
+        code = code == CONCLAVE_OK && run.constitution == 0 ? CONCLAVE_NOT_FOUND : code;
+        *id = code == CONCLAVE_OK ? run.track : *id;
+    }
+    if (code == CONCLAVE_OK) {
+        code = track_load(transaction, *id, 0, NULL, version);
+    }
+    bool fits = code == CONCLAVE_OK &&
+                (proposal->category.size > 0 || version->track.category_count == 0);
+    *id = fits ? *id : slice_of("", 0);
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+static enum conclave_code check_replaced(struct machine_context *context, struct slice track,
+                                         struct slice category, struct slice id)
+{
+    struct proposal replaced;
+    struct track_version version;
+    struct constitution constitution;
+    struct slice owner = slice_of("", 0);
+    enum conclave_code code = proposal_load(context->transaction, id, &replaced);
+    if (code == CONCLAVE_OK) {
+        code = find_owner(context->transaction, &replaced, &owner, &version);
+    }
+    if (code == CONCLAVE_OK) {
+        code = constitution_load(context->transaction, 0, &constitution);
+    }
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+    }
+    if (owner.size > 0 && version.track.repeal.count > 0) {
+        return labels_have(&version.track.repeal, track)
+                   ? CONCLAVE_OK
+                   : refuse(context, REFUSAL_REPLACES_NEEDS_TRACK, .proposal = id,
+                            .track = version.track.repeal.items[0]);
+    }
+    if (owner.size > 0 && replaced.category.size > 0) {
+        return track_category_equal(replaced.category, category) && slice_equal(owner, track)
+                   ? CONCLAVE_OK
+                   : refuse(context, REFUSAL_REPLACES_NEEDS_CATEGORY, .proposal = id,
+                            .value = replaced.category, .track = owner);
+    }
+    owner = owner.size > 0 ? owner : constitution.amending_track;
+    return slice_equal(owner, track)
+               ? CONCLAVE_OK
+               : refuse(context, REFUSAL_REPLACES_NEEDS_TRACK, .proposal = id, .track = owner);
+}
+
+enum conclave_code placement_check_replaces(struct machine_context *context, struct slice track,
+                                            struct slice category, const struct replaces *replaces)
+{
+    enum conclave_code code = CONCLAVE_OK;
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < replaces->count; i++) {
+        code = check_replaced(context, track, category, slice_of_text(replaces->ids[i]));
+    }
+    return code;
+}
+
+/* --- Checking the proposal on its track --- */
+
+static enum conclave_code check_author(struct search *search)
+{
+    struct machine_context *context = search->context;
+    const struct track *track = &search->version.track;
+    struct buffer names;
+    bool may = false;
+    enum conclave_code code = placement_may_submit(context->transaction, track, &search->author,
+                                                   context->head.time_ms, &may);
+    if (code != CONCLAVE_OK || may) {
+        return code;
+    }
+    buffer_init(&names, KV_VALUE_BYTES);
+    for (uint32_t i = 0; i < track->from.count; i++) {
+        buffer_append(&names, ", ", i == 0 ? 0 : 2);
+        buffer_append(&names, track->from.items[i].data, track->from.items[i].size);
+    }
+    code = names.status != CONCLAVE_OK
+               ? store_buffer_failure(&names)
+               : refuse(context, REFUSAL_TRACK_NOT_FOR_AUTHOR, .member = search->author.id,
+                        .track = slice_of_text(search->placement->track),
+                        .group = buffer_slice(&names));
+    buffer_close(&names);
+    return code;
+}
+
+static enum conclave_code check_content(struct search *search)
+{
+    struct machine_context *context = search->context;
+    const struct placement *placement = search->placement;
+    const struct track *track = &search->version.track;
+    const struct replaces *replaces = search->request->replaces;
+    struct slice id = slice_of_text(placement->track);
+    if (replaces->count > 0 && (placement->of_applicant || track->effects.size > 0)) {
+        return refuse(context, REFUSAL_TRACK_REPLACES_NOTHING, .track = id);
+    }
+    enum conclave_code code =
+        placement_check_replaces(context, id, slice_of_text(placement->category), replaces);
+    if (code == CONCLAVE_OK) {
+        code = make_effects(search);
+    }
+    if (code == CONCLAVE_OK && track->category_count == 0 && placement->effects.size == 0 &&
+        replaces->count == 0) {
+        return refuse(context, REFUSAL_TRACK_NEEDS_EFFECTS, .track = id);
+    }
+    return code;
+}
+
+/* Completes the placement. The effects have passed their check, so the member's id is valid. */
+static enum conclave_code finish(struct search *search)
+{
+    struct kv_transaction *transaction = search->context->transaction;
+    struct placement *placement = search->placement;
+    const struct track *track = &search->version.track;
+    struct slice member = search->request->member;
+    bool key_ended;
+    placement->version = search->version.version;
+    placement->amends = track->amends;
+    COPY_TEXT(placement->member, member);
+    enum conclave_code code = placement_policy_version(
+        transaction, track, slice_of_text(placement->category), &placement->policy_version);
+    if (code == CONCLAVE_OK && track->recuse && member.size > 0) {
+        code = member_find(transaction, member, &placement->recused, &key_ended);
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code; /* the effects admit the member */
+}
+
+/* Refuses another proposal of the author on the track. */
+static enum conclave_code check_max_open(struct search *search)
+{
+    struct machine_context *context = search->context;
+    struct slice track = slice_of_text(search->placement->track);
+    struct key share;
+    bool full = false;
+    uint32_t limit = search->version.track.max_open;
+    share_key(&share, SHARE_TRACK_PROPOSALS, search->author.number);
+    key_bytes(&share, track);
+    enum conclave_code code = share_is_full(context->transaction, &share, limit, &full);
+    return full ? refuse(context, REFUSAL_TRACK_MAX_OPEN, .track = track, .limit = limit) : code;
+}
+
+static enum conclave_code check_only_application(struct search *search)
+{
+    struct scan scan;
+    struct workflow_run open;
+    workflow_run_scan(&scan, LIST_APPLICATIONS, search->author.number);
+    enum conclave_code code = workflow_run_next(search->context->transaction, &scan, &open);
+    if (code == CONCLAVE_OK) {
+        return refuse(search->context, REFUSAL_APPLICATION_OPEN, .proposal = open.id);
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+static enum conclave_code search_open(struct search *search)
+{
+    struct machine_context *context = search->context;
+    const struct placement_request *request = search->request;
+    struct constitution constitution;
+    bool has_effects = request->effects != NULL && request->effects->via.array.size > 0;
+    search->written = has_effects ? request->effects : NULL;
+    buffer_init(&search->author_bytes, KV_VALUE_BYTES);
+    buffer_init(&search->track_bytes, KV_VALUE_BYTES);
+    enum conclave_code code = constitution_load(context->transaction, 0, &constitution);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+    }
+    COPY_TEXT(search->default_category, constitution.default_category);
+    COPY_TEXT(search->amending_track, constitution.amending_track);
+    code = member_load_copy(context->transaction, request->author, &search->author_bytes,
+                            &search->author);
+    search->placement->of_applicant = code == CONCLAVE_OK &&
+                                      search->author.status == MEMBER_APPLICANT;
+    return code == CONCLAVE_OK && request->member.size > 0
+               ? check_id(context, "member", request->member)
+               : code;
+}
+
+/* Places a proposal. `was_on` is its track so far, or empty if it is new. */
+static enum conclave_code place(struct machine_context *context,
+                                const struct placement_request *request, struct slice was_on,
+                                bool counted, struct placement *placement)
+{
+    struct search search = {.context = context, .request = request, .placement = placement};
+    enum conclave_code code = search_open(&search);
+    if (code == CONCLAVE_OK && placement->of_applicant && was_on.size == 0) {
+        code = check_only_application(&search);
+    }
+    if (code == CONCLAVE_OK) {
+        code = choose_track(&search);
+    }
+    if (code == CONCLAVE_OK) {
+        code = check_author(&search);
+    }
+    if (code == CONCLAVE_OK && counted && !slice_is_text(was_on, placement->track)) {
+        code = check_max_open(&search);
+    }
+    if (code == CONCLAVE_OK) {
+        code = check_content(&search);
+    }
+    if (code == CONCLAVE_OK) {
+        code = finish(&search);
+    }
+    buffer_close(&search.author_bytes);
+    buffer_close(&search.track_bytes);
+    return code;
+}
+
+enum conclave_code placement_for_submit(struct machine_context *context,
+                                        const struct placement_request *request,
+                                        struct placement *placement)
+{
+    return place(context, request, slice_of("", 0), true, placement);
+}
+
+/* --- Placing again --- */
+
+/* Copies of what the newest revision of a proposal has. */
+struct kept {
+    char track[LIMIT_ID_BYTES + 1];
+    char member[LIMIT_ID_BYTES + 1];
+    struct buffer effects; /* only if the author has written them */
+    struct codec_tree tree;
+};
+
+static enum conclave_code load_kept(struct machine_context *context,
+                                    const struct proposal *proposal, struct kept *kept)
+{
+    struct kv_transaction *transaction = context->transaction;
+    struct workflow_run run;
+    struct track_version version;
+    struct proposal_revision revision;
+    struct slice effects;
+    enum conclave_code code = workflow_run_load(transaction, proposal->number, NULL, &run);
+    if (code == CONCLAVE_NOT_FOUND) { /* the sweep is about to withdraw it */
+        return refuse(context, REFUSAL_PROPOSAL_WITHOUT_TRACK, .proposal = proposal->id);
+    }
+    if (code == CONCLAVE_OK) {
+        code = track_load(transaction, run.track, run.version, NULL, &version);
+    }
+    if (code == CONCLAVE_OK) {
+        code = proposal_revision_load(transaction, proposal->number, proposal->revision, &revision);
+    }
+    if (code == CONCLAVE_OK) {
+        code = effects_load(transaction, proposal->id, proposal->revision, &effects);
+    }
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+    }
+    COPY_TEXT(kept->track, run.track);
+    COPY_TEXT(kept->member, revision.member);
+    if (effects.size == 0 || version.track.effects.size > 0) {
+        return CONCLAVE_OK;
+    }
+    buffer_append(&kept->effects, effects.data, effects.size);
+    code = kept->effects.status;
+    return code == CONCLAVE_OK ? codec_parse(&kept->tree, buffer_slice(&kept->effects)) : code;
+}
+
+enum conclave_code placement_for_revision(struct machine_context *context,
+                                          const struct proposal *proposal,
+                                          const struct placement_request *changes, bool counted,
+                                          struct placement *placement)
+{
+    struct placement_request request = *changes;
+    struct kept kept = {.track = ""};
+    buffer_init(&kept.effects, KV_VALUE_BYTES);
+    enum conclave_code code = load_kept(context, proposal, &kept);
+    request.category = changes->category.data != NULL ? changes->category : proposal->category;
+    if (request.category.size == 0 && proposal->category.size == 0) {
+        request.track = slice_of_text(kept.track);
+    }
+    if (request.member.data == NULL && track_category_equal(request.category, proposal->category)) {
+        request.member = slice_of_text(kept.member);
+    }
+    if (request.effects == NULL && kept.effects.size > 0) {
+        request.effects = &kept.tree.root;
+    }
+    if (code == CONCLAVE_OK) {
+        code = place(context, &request, slice_of_text(kept.track), counted, placement);
+    }
+    codec_tree_close(&kept.tree);
+    buffer_close(&kept.effects);
+    return code;
+}

@@ -1,0 +1,67 @@
+/* Under a constitution, the file decides on which track a proposal goes, and which effects it has
+ * (docs/guides/CONSTITUTION.md). These functions find that placement for a submission or revision,
+ * and write nothing. */
+#ifndef GOVERNANCE_PLACEMENT_H
+#define GOVERNANCE_PLACEMENT_H
+
+#include "governance/member/member.h"
+#include "governance/proposal/proposal.h"
+#include "governance/proposal/replaces.h"
+#include "governance/track/track.h"
+
+/* What the author asks for. A field that the command lacks has no data, or is NULL. */
+struct placement_request {
+    struct slice proposal;
+    uint32_t author; /* member number */
+    struct slice category;
+    struct slice track;
+    const msgpack_object *effects;
+    struct slice member; /* for `$member` */
+    const struct replaces *replaces;
+};
+
+/* The texts are copies, so they stay valid after writes. */
+struct placement {
+    char track[LIMIT_ID_BYTES + 1];
+    char category[LIMIT_NAME_BYTES + 1];
+    char member[LIMIT_ID_BYTES + 1];
+    uint32_t version;        /* of the track */
+    uint32_t policy_version; /* of the policy for the category */
+    uint32_t recused;        /* member number, or 0 */
+    bool amends;             /* the track is the amending track */
+    bool of_applicant;
+    struct buffer effects; /* packed; empty: none */
+};
+
+void placement_open(struct placement *placement);
+void placement_close(struct placement *placement);
+
+/* Places a new proposal, or refuses it. */
+enum conclave_code placement_for_submit(struct machine_context *context,
+                                        const struct placement_request *request,
+                                        struct placement *placement) MUST_USE;
+
+/* Places a stored proposal again, or refuses. It keeps the category, effects and member that
+ * `changes` lacks. `changes` names no track. If `counted`, a move to another track is refused at
+ * that track's `max_open`. */
+enum conclave_code placement_for_revision(struct machine_context *context,
+                                          const struct proposal *proposal,
+                                          const struct placement_request *changes, bool counted,
+                                          struct placement *placement) MUST_USE;
+
+/* Sets `may` to whether the member may submit proposals on the track. */
+enum conclave_code placement_may_submit(struct kv_transaction *transaction,
+                                        const struct track *track, const struct member *member,
+                                        uint64_t now_ms, bool *may) MUST_USE;
+
+/* Finds the version in force of the policy for a proposal of this category on the track. */
+enum conclave_code placement_policy_version(struct kv_transaction *transaction,
+                                            const struct track *track, struct slice category,
+                                            uint32_t *version) MUST_USE;
+
+/* Refuses `replaces` unless a proposal on this track and of this category may replace them all. */
+enum conclave_code placement_check_replaces(struct machine_context *context, struct slice track,
+                                            struct slice category, const struct replaces *replaces)
+    MUST_USE;
+
+#endif

@@ -1,0 +1,149 @@
+/* The step `enact`, in which a proposal comes into force and its effects run.
+ *
+ * From the vote that passed until then, the proposal stays in the stage `voting`. The step ends in
+ * a timer, so proposals are enacted in order of time, and then of submission. */
+#include "governance/effect/effect.h"
+#include "governance/poll/enact.h"
+#include "governance/proposal/standing.h"
+#include "governance/state/events.h"
+#include "governance/state/share.h"
+#include "governance/track/workflow_step.h"
+#include "common/schema/proposal.h"
+
+/* A timer that is later than this suggests that the cluster was down, so members could not act. */
+#define ENACT_LATE_MS (3600u * 1000u)
+
+typedef enum conclave_code effects_function(struct machine_context *context,
+                                            const struct enactment *enactment, struct slice author,
+                                            struct slice packed);
+
+/* Calls effects_check or effects_run, if the track in force still allows the effects. */
+static enum conclave_code within_track(struct workflow *workflow, const struct proposal *proposal,
+                                       struct slice effects, struct slice decision,
+                                       effects_function *function)
+{
+    struct machine_context *context = workflow->context;
+    struct slice id = workflow->run.track;
+    struct track_version version;
+    struct buffer copy;
+    buffer_init(&copy, KV_VALUE_BYTES);
+    enum conclave_code code = track_load(context->transaction, id, 0, &copy, &version);
+    if (code == CONCLAVE_NOT_FOUND) {
+        code = refuse(context, REFUSAL_TRACK_NOT_IN_CONSTITUTION, .track = id);
+    } else if (code == CONCLAVE_OK) {
+        code = effects_allowed(context, id, &version.track, proposal->author, effects);
+    }
+    if (code == CONCLAVE_OK) {
+        const struct enactment enactment = {.proposal = proposal->id,
+                                            .decision = decision,
+                                            .track = id,
+                                            .fixed = version.track.effects.size > 0,
+                                            .may = &version.track.may};
+        code = function(context, &enactment, proposal->author, effects);
+    }
+    buffer_close(&copy);
+    return code;
+}
+
+/* Checks what the proposal replaces, and then checks or runs its effects. A refusal writes nothing.
+ * Sets `count` to the number of effects. */
+static enum conclave_code carry_out(struct workflow *workflow, const struct proposal *proposal,
+                                    struct slice decision, effects_function *function,
+                                    uint64_t *count)
+{
+    struct machine_context *context = workflow->context;
+    struct slice stored;
+    struct buffer effects;
+    struct codec_tree tree = {0};
+    *count = 0;
+    enum conclave_code code = decision_check_enact(context, proposal->id, proposal->revision);
+    if (code == CONCLAVE_OK) {
+        code = effects_load(context->transaction, proposal->id, proposal->revision, &stored);
+    }
+    if (code != CONCLAVE_OK || stored.size == 0) {
+        return code;
+    }
+    buffer_init(&effects, KV_VALUE_BYTES);
+    buffer_append(&effects, stored.data, stored.size);
+    code = effects.status == CONCLAVE_OK ? codec_parse(&tree, buffer_slice(&effects))
+                                         : effects.status;
+    if (code == CONCLAVE_OK) {
+        *count = tree.root.via.array.size;
+        code = within_track(workflow, proposal, buffer_slice(&effects), decision, function);
+    }
+    codec_tree_close(&tree);
+    buffer_close(&effects);
+    return code;
+}
+
+enum conclave_code workflow_check_enact(struct workflow *workflow, const struct proposal *proposal)
+{
+    uint64_t count;
+    return carry_out(workflow, proposal, slice_of("", 0), effects_check, &count);
+}
+
+static enum conclave_code enact(struct workflow *workflow, const struct proposal *proposal)
+{
+    struct machine_context *context = workflow->context;
+    struct proposal_enacted_event event = {.proposal = proposal->id,
+                                           .revision = proposal->revision};
+    uint8_t decision[STANDING_ID_BYTES]; /* the question has the id of its proposal */
+    size_t size = proposal->poll.size + 1 + proposal->id.size;
+    ASSERT(proposal->stage == PROPOSAL_VOTING && size <= sizeof decision);
+    memcpy(decision, proposal->poll.data, proposal->poll.size);
+    decision[proposal->poll.size] = '/';
+    memcpy(decision + proposal->poll.size + 1, proposal->id.data, proposal->id.size);
+
+    enum conclave_code code =
+        carry_out(workflow, proposal, slice_of(decision, size), effects_run, &event.effects);
+    if (code != CONCLAVE_OK) {
+        return store_failed(code) ? code : workflow_send_back(workflow, &context->error.refusal);
+    }
+    code = proposal_put_stage(context, proposal->id, PROPOSAL_ACCEPTED);
+    if (code == CONCLAVE_OK) {
+        code = decision_enact(context, proposal->poll);
+    }
+    if (code == CONCLAVE_OK) {
+        code = share_release(context, &(struct share_item){.kind = SHARE_TRACK_PROPOSALS,
+                                                           .number = proposal->number});
+    }
+    if (code == CONCLAVE_OK) {
+        code = event_emit(context, "proposal.enacted", &event);
+    }
+    workflow->run.admits = 0;
+    return code == CONCLAVE_OK ? workflow_next(workflow, END_DONE) : code;
+}
+
+enum conclave_code workflow_wait_is_void(const struct workflow *workflow, bool *is_void)
+{
+    const struct workflow_run *run = &workflow->run;
+    uint64_t restored_ms = 0;
+    *is_void = false;
+    if (run->state != RUN_ACTIVE || run->kind != STEP_ENACT || run->due_ms == run->since_ms) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = workflow_restored_at(workflow->context->transaction, &restored_ms);
+    *is_void = run->since_ms < restored_ms ||
+               workflow->context->head.time_ms > run->due_ms + ENACT_LATE_MS;
+    return code;
+}
+
+enum conclave_code workflow_enact(struct workflow *workflow)
+{
+    struct buffer copy;
+    struct proposal proposal;
+    bool is_void = false;
+    enum conclave_code code = workflow_wait_is_void(workflow, &is_void);
+    if (code != CONCLAVE_OK || is_void) {
+        return code == CONCLAVE_OK ? workflow_to(workflow, workflow->run.step,
+                                                 &(struct departure){.end = END_RESTARTED})
+                                   : code;
+    }
+    buffer_init(&copy, KV_VALUE_BYTES);
+    code = workflow_proposal_copy(workflow, &copy, &proposal);
+    if (code == CONCLAVE_OK) {
+        code = enact(workflow, &proposal);
+    }
+    buffer_close(&copy);
+    return code;
+}

@@ -1,0 +1,270 @@
+/* Brings undecided proposals under a new constitution, and restarts waits after a restore.
+ *
+ * There can be too many proposals for one log entry, so a timer sweeps them, a few in each entry.
+ * The rules do not depend on its speed: whatever would move a proposal that the sweep has not
+ * reached calls workflow_follow_constitution or workflow_wait_is_void first. */
+#include "governance/effect/effect_store.h"
+#include "governance/state/timer.h"
+#include "governance/track/manager.h"
+#include "governance/track/placement.h"
+#include "governance/track/review_sweep.h"
+#include "governance/track/workflow_step.h"
+
+#define SWEEP_VERSION 1u
+#define SWEEP_READS   256u /* the most proposals that one timer reads */
+#define SWEEP_MOVES   4u   /* the most that it moves; each can run a trial of its effects */
+
+static const enum proposal_stage swept[] = {PROPOSAL_SUBMITTED, PROPOSAL_REVISION, PROPOSAL_VOTING};
+#define SWEPT_STAGES (sizeof swept / sizeof swept[0])
+
+struct sweep {
+    uint64_t restored_ms; /* the time of the latest restore under a constitution, or 0 */
+    uint8_t stage;        /* index in `swept`; SWEPT_STAGES when the sweep is over */
+    uint8_t after_size;
+    uint8_t after[LIMIT_ID_BYTES]; /* the id of the last proposal that was swept in this stage */
+};
+
+#define SWEEP_FIELDS(FIELD) \
+    FIELD(U64, restored_ms) \
+    FIELD(U8, stage)        \
+    FIELD(U8, after_size)   \
+    FIELD(BYTES, after)
+RECORD_FUNCTIONS(sweep, SWEEP_FIELDS)
+
+static enum conclave_code sweep_load(struct kv_transaction *transaction, struct sweep *sweep)
+{
+    struct key key;
+    struct slice value;
+    *sweep = (struct sweep){.stage = SWEPT_STAGES};
+    key_begin(&key, KEY_SWEEP);
+    enum conclave_code code = store_get(transaction, &key, &value);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    struct decoder decoder = decoder_of(value);
+    uint8_t version = decode_u8(&decoder);
+    sweep_decode(&decoder, sweep);
+    bool whole = decoder_done(&decoder) && version == SWEEP_VERSION &&
+                 sweep->after_size <= sizeof sweep->after;
+    return whole ? CONCLAVE_OK : CONCLAVE_CORRUPT;
+}
+
+/* Saves the sweep, and sets its timer unless it is over. */
+static enum conclave_code sweep_save(struct machine_context *context, const struct sweep *sweep)
+{
+    struct key key;
+    key_begin(&key, KEY_SWEEP);
+    sweep_encode(record_begin(context, SWEEP_VERSION), sweep);
+    enum conclave_code code = store_put(context->transaction, &key, &context->record);
+    return code == CONCLAVE_OK && sweep->stage < SWEPT_STAGES
+               ? timer_set(context, context->head.time_ms, TIMER_SWEEP, 0)
+               : code;
+}
+
+enum conclave_code workflow_restored_at(struct kv_transaction *transaction, uint64_t *time_ms)
+{
+    struct sweep sweep;
+    enum conclave_code code = sweep_load(transaction, &sweep);
+    *time_ms = sweep.restored_ms;
+    return code;
+}
+
+enum conclave_code workflow_sweep_again(struct machine_context *context)
+{
+    struct sweep sweep = {.stage = 0};
+    enum conclave_code code = workflow_restored_at(context->transaction, &sweep.restored_ms);
+    return code == CONCLAVE_OK ? sweep_save(context, &sweep) : code;
+}
+
+enum conclave_code workflow_constitution_changed(struct machine_context *context)
+{
+    enum conclave_code code = workflow_sweep_again(context);
+    return code == CONCLAVE_OK ? reviews_changed(context) : code;
+}
+
+enum conclave_code workflow_restored(struct machine_context *context)
+{
+    const struct sweep sweep = {.restored_ms = context->head.time_ms};
+    return has_constitution(context) ? sweep_save(context, &sweep) : CONCLAVE_OK;
+}
+
+/* --- One proposal --- */
+
+/* Refuses a placement that is not that of the proposal's newest revision. */
+static enum conclave_code check_same_revision(struct machine_context *context,
+                                              const struct proposal *proposal,
+                                              const struct placement *placement)
+{
+    struct slice effects;
+    struct slice track = slice_of_text(placement->track);
+    if (!slice_is_text(proposal->category, placement->category)) {
+        return refuse(context, REFUSAL_TRACK_NEEDS_CATEGORY, .track = track,
+                      .value = slice_of_text(placement->category));
+    }
+    enum conclave_code code =
+        effects_load(context->transaction, proposal->id, proposal->revision, &effects);
+    return code == CONCLAVE_OK && !slice_equal(effects, buffer_slice(&placement->effects))
+               ? refuse(context, REFUSAL_TRACK_EFFECTS_CHANGED, .track = track)
+               : code;
+}
+
+/* Starts the proposal again under the file in force, or returns it if that refuses it. */
+static enum conclave_code restart(struct workflow *workflow, const struct proposal *proposal)
+{
+    struct machine_context *context = workflow->context;
+    struct replaces replaces;
+    struct placement placement;
+    const struct placement_request request = {
+        .proposal = proposal->id, .author = workflow->run.author, .replaces = &replaces};
+    placement_open(&placement);
+    enum conclave_code code =
+        replaces_load(context->transaction, proposal->id, proposal->revision, &replaces);
+    if (code == CONCLAVE_OK) {
+        code = placement_for_revision(context, proposal, &request, false, &placement);
+    }
+    if (code == CONCLAVE_OK) {
+        code = check_same_revision(context, proposal, &placement);
+    }
+    if (code == CONCLAVE_OK) {
+        code = workflow_start(workflow, &placement);
+    } else if (!store_failed(code)) {
+        code = workflow_send_back(workflow, &context->error.refusal);
+    }
+    placement_close(&placement);
+    return code;
+}
+
+static enum conclave_code withdraw(struct workflow *workflow)
+{
+    struct machine_context *context = workflow->context;
+    refusal_pack(&workflow->run.why, REFUSAL_TRACK_NOT_IN_CONSTITUTION,
+                 &(struct refusal_details){.track = workflow->run.track});
+    enum conclave_code code = proposal_put_stage(context, workflow->run.id, PROPOSAL_WITHDRAWN);
+    return code == CONCLAVE_OK
+               ? workflow_stop(workflow, &(struct departure){.end = END_WITHDRAWN}, RUN_WITHDRAWN)
+               : code;
+}
+
+static enum conclave_code follow(struct workflow *workflow, const struct proposal *proposal,
+                                 bool *moved)
+{
+    struct kv_transaction *transaction = workflow->context->transaction;
+    struct workflow_run *run = &workflow->run;
+    struct track_version version;
+    uint32_t policy_version = 0;
+    enum conclave_code code = track_load(transaction, run->track, 0, NULL, &version);
+    if (code == CONCLAVE_NOT_FOUND) {
+        *moved = true;
+        return withdraw(workflow);
+    }
+    if (code != CONCLAVE_OK || proposal->stage == PROPOSAL_REVISION) {
+        return code; /* the revision will be placed by the file in force */
+    }
+    code =
+        placement_policy_version(transaction, &version.track, proposal->category, &policy_version);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    *moved = run->constitution == 0 || run->version != version.version ||
+             run->policy_version != policy_version;
+    if (*moved) {
+        return restart(workflow, proposal);
+    }
+    run->constitution = workflow->context->head.constitution;
+    return workflow_run_save(workflow->context, run);
+}
+
+enum conclave_code workflow_follow_constitution(struct workflow *workflow, bool *moved)
+{
+    struct buffer copy;
+    struct proposal proposal;
+    *moved = false;
+    if (workflow->run.constitution == workflow->context->head.constitution) {
+        return CONCLAVE_OK;
+    }
+    buffer_init(&copy, KV_VALUE_BYTES);
+    enum conclave_code code = workflow_proposal_copy(workflow, &copy, &proposal);
+    if (code == CONCLAVE_OK &&
+        (proposal.stage == PROPOSAL_SUBMITTED || proposal.stage == PROPOSAL_REVISION)) {
+        code = follow(workflow, &proposal, moved);
+    }
+    buffer_close(&copy);
+    return code;
+}
+
+/* --- The timer --- */
+
+static enum conclave_code sweep_run(struct workflow *workflow, bool *moved)
+{
+    enum conclave_code code = workflow_wait_is_void(workflow, moved);
+    if (code == CONCLAVE_OK && *moved) {
+        return workflow_to(workflow, workflow->run.step, &(struct departure){.end = END_RESTARTED});
+    }
+    return code == CONCLAVE_OK ? workflow_follow_constitution(workflow, moved) : code;
+}
+
+static enum conclave_code sweep_proposal(struct machine_context *context, struct slice id,
+                                         bool *moved)
+{
+    struct proposal proposal;
+    struct workflow workflow;
+    enum conclave_code code = proposal_load(context->transaction, id, &proposal);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+    }
+    code = workflow_open(&workflow, context, proposal.number);
+    if (code == CONCLAVE_OK) {
+        code = sweep_run(&workflow, moved);
+    } else if (code == CONCLAVE_NOT_FOUND) { /* no constitution has the track `direct` */
+        code = proposal.stage == PROPOSAL_VOTING
+                   ? CONCLAVE_OK
+                   : proposal_put_stage(context, id, PROPOSAL_WITHDRAWN);
+    }
+    workflow_close(&workflow);
+    return code;
+}
+
+/* Advances the sweep to the next proposal. Returns NOT_FOUND when it is over. */
+static enum conclave_code sweep_next(struct kv_transaction *transaction, struct sweep *sweep)
+{
+    for (; sweep->stage < SWEPT_STAGES; sweep->stage++, sweep->after_size = 0) {
+        struct key key;
+        struct scan scan;
+        struct slice id;
+        key_begin(&key, KEY_PROPOSAL_STAGE);
+        key_u8(&key, (uint8_t)swept[sweep->stage]);
+        scan_begin(&scan, &key);
+        key_bytes(&key, slice_of(sweep->after, sweep->after_size));
+        scan_after(&scan, &key);
+        enum conclave_code code = scan_next(transaction, &scan, &id, NULL);
+        if (code == CONCLAVE_OK && id.size > sizeof sweep->after) {
+            return CONCLAVE_CORRUPT;
+        }
+        if (code == CONCLAVE_OK) {
+            memcpy(sweep->after, id.data, id.size);
+            sweep->after_size = (uint8_t)id.size;
+        }
+        if (code != CONCLAVE_NOT_FOUND) {
+            return code;
+        }
+    }
+    return CONCLAVE_NOT_FOUND;
+}
+
+enum conclave_code track_timer_sweep(struct machine_context *context, uint32_t number)
+{
+    struct sweep sweep;
+    uint32_t moves = 0;
+    (void)number;
+    enum conclave_code code = sweep_load(context->transaction, &sweep);
+    for (uint32_t reads = 0; code == CONCLAVE_OK && reads < SWEEP_READS && moves < SWEEP_MOVES;
+         reads++) {
+        bool moved = false;
+        code = sweep_next(context->transaction, &sweep);
+        if (code == CONCLAVE_OK) {
+            code = sweep_proposal(context, slice_of(sweep.after, sweep.after_size), &moved);
+        }
+        moves += moved ? 1 : 0;
+    }
+    return store_failed(code) ? code : sweep_save(context, &sweep);
+}
