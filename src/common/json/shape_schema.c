@@ -193,6 +193,19 @@ static json_t *convert_each(struct converter converter, const struct shape_type 
     return schemas;
 }
 
+/* Returns the schema of a command's body within another command, or within an answer. */
+static json_t *body_schema(struct converter converter, const char *kind)
+{
+    const struct schema_command *command = schema_find_command(slice_of_text(kind));
+    ASSERT(command != NULL);
+    if (converter.is_input) {
+        return shape_schema_body(converter.named, command);
+    }
+    return define(converter.named, kind, "_quoted",
+                  add_plain_fields(converter, new_object(), command->fields(),
+                                   shape_find(SHAPE_OF_BODY, kind)));
+}
+
 static json_t *any_event(json_t *named)
 {
     size_t count;
@@ -260,6 +273,8 @@ static json_t *convert_type(struct converter converter, const struct shape_type 
     case SHAPE_OBJECT:
     case SHAPE_PLAIN_ITEM:
         return add_fields(converter, new_object(), type);
+    case SHAPE_BODY:
+        return body_schema(converter, type->text);
     case SHAPE_ANY_EVENT:
         return any_event(converter.named);
     case SHAPE_ANY_RESULT:

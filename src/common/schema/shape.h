@@ -30,6 +30,7 @@ enum shape_form {
     SHAPE_ONE_OF,      /* a value of the type of any one of `fields` */
     SHAPE_OBJECT,      /* a map with these fields */
     SHAPE_PLAIN_ITEM,  /* a map with the fields in `items` of the query named `text` (schema.h) */
+    SHAPE_BODY,        /* the body of a command of the kind `text`, as its author wrote it */
     SHAPE_ANY_EVENT,   /* one of the events (schema.h) */
     SHAPE_ANY_RESULT   /* the result of one of the commands */
 };

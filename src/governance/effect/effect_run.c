@@ -86,7 +86,6 @@ static enum conclave_code count_members(struct machine_context *context,
         !envelope_label_valid(group.items[0])) {
         return CONCLAVE_OK;
     }
-    timer_add_load(context, TIMER_LOAD_MOST); /* finding the holders can read all members */
     return groups_count(context->transaction, &group, context->head.time_ms,
                         LIMIT_NAMED_MEMBERS + 1, count);
 }

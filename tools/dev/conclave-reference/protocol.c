@@ -81,6 +81,8 @@ static void print_type(FILE *file, const struct shape_type *type)
         print_words(file, type->text);
     } else if (type->form == SHAPE_NAMED) {
         (void)fprintf(file, "[%s](#%s-shape)", type->text, type->text);
+    } else if (type->form == SHAPE_BODY) {
+        (void)fputs("its body", file);
     } else if (type->form == SHAPE_NULLABLE) {
         print_inline(file, type, "", "", OR "nil");
     } else if (type->form == SHAPE_LIST || type->form == SHAPE_TUPLE) {

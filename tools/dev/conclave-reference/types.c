@@ -74,7 +74,8 @@ static void print_object(FILE *file, const json_t *object, int indent)
     json_object_foreach(properties, name, property)
     {
         print_help(file, property, indent + 2);
-        (void)fprintf(file, "%*s%s%s:%s", indent + 2, "", name,
+        const char *quote = strpbrk(name, ".-") != NULL ? "'" : "";
+        (void)fprintf(file, "%*s%s%s%s%s:%s", indent + 2, "", quote, name, quote,
                       is_required(object, name) ? "" : "?", space_before(property));
         print_type(file, property, indent + 2);
         (void)fprintf(file, ";\n");

@@ -55,7 +55,7 @@ const struct shape shapes_of_constitutions[] = {
         MAY("from", LIST(TEXT), "Default `members`, or `applicants` with `admits`"),
         MAY("managers", LIST(TEXT), ""),
         MAY("may", LIST(TEXT), "Not with `effects` or `admits`"),
-        MAY("effects", LIST(NAMED("effect")), ""),
+        MAY("effects", LIST(NAMED("fixed_effect")), ""),
         MAY("admits", FLAG, "Short for a first effect that makes `$author` active"),
         MAY("recuse", FLAG, ""),
         MAY("repeal", LIST(ID), ""),

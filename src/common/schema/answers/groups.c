@@ -35,12 +35,11 @@ const struct shape shapes_of_groups[] = {
         F("by", NULLABLE(ID), "The member who acted"),
         F("power", NULLABLE(TEXT), "The power that was used by hand"),
         F("proposal", NULLABLE(ID), ""),
-        F("effect", NULLABLE(NAMED("effect")), "What was done; for `term`, a `group.remove`"),
+        F("effect", NULLABLE(NAMED("act")), "What was done; for `term`, a `group.remove`"),
         F("version", NULLABLE(NUMBER), "Of the constitution, the revision or the call"),
         F("reason", TEXT, ""),
         F("index", NUMBER, ""),
         F("time", TIME, "")),
-    ALIAS("effect", "One pair: a kind of command, and its body.", BY_KEY(ANY_RESULT)),
 
     END_OF_SHAPES
 };

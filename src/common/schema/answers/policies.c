@@ -86,7 +86,7 @@ const struct shape shapes_of_policies[] = {
         MAY("managers", LIST(TEXT), ""),
         MAY("may", LIST(TEXT), "Powers and commands"),
         MAY("repeal", LIST(ID), ""),
-        MAY("effects", LIST(NAMED("effect")), "The fixed effects, with `$author` and `$member`"),
+        MAY("effects", LIST(NAMED("fixed_effect")), ""),
         MAY("recuse", FLAG, ""),
         MAY("amends", FLAG, "It is the amending track"),
         MAY("max_open", NUMBER, "")),

@@ -8,7 +8,8 @@ const struct shape shapes_of_polls[] = {
     BODY("poll.open",
         F("questions", LIST(NAMED("question")), ""),
         MAY("imported", IMPORTED, ""),
-        MAY("delegation", NAMED("delegation_rule"), "")),
+        MAY("delegation", OBJECT(MAY("steps", NUMBER, ""), MAY("quorum", FLAG, "")),
+            "As [delegation_rule](#delegation_rule-shape)")),
     SHAPE("question",
         "A poll has at most 512 options, and asks about at most 64 proposals. A proposal can be "
         "in one open poll at a time. Its stage must be `submitted` or `revision`, or the "

@@ -11,9 +11,9 @@
 #include "common/schema/shape.h"
 
 extern const struct shape shapes_of_ballots[], shapes_of_cluster[], shapes_of_constitutions[],
-    shapes_of_groups[], shapes_of_gateway[], shapes_of_log[], shapes_of_members[],
-    shapes_of_policies[], shapes_of_polls[], shapes_of_proposals[], shapes_of_reports[],
-    shapes_of_sessions[], shapes_of_tallies[], shapes_of_teamwork[];
+    shapes_of_effects[], shapes_of_groups[], shapes_of_gateway[], shapes_of_log[],
+    shapes_of_members[], shapes_of_policies[], shapes_of_polls[], shapes_of_proposals[],
+    shapes_of_reports[], shapes_of_sessions[], shapes_of_tallies[], shapes_of_teamwork[];
 
 /* clang-format off */
 
@@ -70,6 +70,7 @@ extern const struct shape shapes_of_ballots[], shapes_of_cluster[], shapes_of_co
 #define BASE64              TYPE(BASE64, NULL, 0, NULL)
 #define WORD(words_)        TYPE(WORD, words_, 0, NULL)
 #define NAMED(shape_)       TYPE(NAMED, shape_, 0, NULL)
+#define BODY_OF(kind_)      TYPE(BODY, kind_, 0, NULL)
 #define ANY_EVENT           TYPE(ANY_EVENT, NULL, 0, NULL)
 #define ANY_RESULT          TYPE(ANY_RESULT, NULL, 0, NULL)
 #define NULLABLE(type_)     WITH_FIELDS(NULLABLE, OR(type_))

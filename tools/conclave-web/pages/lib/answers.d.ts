@@ -1825,26 +1825,255 @@ export type TrackPutResult = {
   version: Integer;
 };
 
-/** One pair: a kind of command, and its body. */
-export type EffectInput = Record<string, 
-  | EmptyResult
-  | BallotCastResult
-  | ClusterArchiveResult
-  | ClusterTimeResult
-  | ClusterUpgradeResult
-  | CommentAddResult
-  | CommentEditResult
-  | ConstitutionApplyResult
-  | MemberAdmitResult
-  | MemberRotateKeyResult
-  | PolicyPutResult
-  | PollCloseResult
-  | PollOpenResult
-  | ProposalReviseResult
-  | ProposalSubmitResult
-  | TaskAddResult
-  | ProposalReviewResult
-  | TrackPutResult>;
+/** Add members to a group */
+export type GroupAddBody = {
+  /** The group */
+  group: string;
+  /** The new holders */
+  members: Array<string>;
+  /** The reason, for the notice */
+  reason?: string;
+};
+
+/** Give members a new term in a group */
+export type GroupElectBody = {
+  /** The group */
+  group: string;
+  /** The new holders */
+  members: Array<string>;
+  /** The reason, for the notice */
+  reason?: string;
+};
+
+/** Remove members from a group */
+export type GroupRemoveBody = {
+  /** The group */
+  group: string;
+  /** The holders who leave */
+  members?: Array<string>;
+  /** All holders leave */
+  all?: boolean;
+  /** The reason, for the notice */
+  reason?: string;
+};
+
+export type ZoneInput = {
+  name: string;
+  /** Seconds east of UTC */
+  offset: number;
+  changes?: Array<[from: number, offset: number]>;
+};
+
+/** Call a meeting */
+export type MeetingCallBody = {
+  /** The meeting's id */
+  id: string;
+  /** Its title */
+  title: string;
+  /** When it begins */
+  at: number;
+  /** How long it lasts */
+  for_ms: number;
+  repeat?: 'weekly' | 'monthly' | 'quarterly' | 'yearly' | 'never';
+  /** Where it is: an address or a link */
+  place?: string;
+  /** Topics: proposal/ID, poll/ID, decision/POLL/QUESTION, meeting/ID, or a text */
+  agenda?: Array<string>;
+  /** Its time zone */
+  zone?: ZoneInput;
+  /** `at` plus the zone's offset; only needed for a local time that clocks skip on that day */
+  local?: number;
+  /** The group that meets, under a constitution */
+  group?: string;
+};
+
+/** Cancel a meeting and all its repetitions */
+export type MeetingCancelBody = {
+  /** The meeting */
+  id: string;
+  /** The reason, stored in the log */
+  reason?: string;
+};
+
+/** Cancel, move or restore one occurrence of a meeting that repeats */
+export type MeetingSetOccurrenceBody = {
+  /** The meeting */
+  id: string;
+  /** The regular day of the occurrence in the meeting's time zone, such as 2027-01-14 */
+  day: string;
+  status: 'cancelled' | 'moved' | 'regular';
+  /** When it begins, if it is moved */
+  at?: number;
+  /** Why it is cancelled or moved */
+  reason?: string;
+};
+
+/** Change a meeting that is not over */
+export type MeetingUpdateBody = {
+  /** The meeting */
+  id: string;
+  /** The new title */
+  title?: string;
+  /** When it begins */
+  at?: number;
+  /** How long it lasts */
+  for_ms?: number;
+  repeat?: 'weekly' | 'monthly' | 'quarterly' | 'yearly' | 'never';
+  /** Where it is: an address or a link */
+  place?: string;
+  /** All its topics, as in meeting.call */
+  agenda?: Array<string>;
+  /** Its time zone */
+  zone?: ZoneInput;
+  /** `at` plus the zone's offset; only needed for a local time that clocks skip on that day */
+  local?: number;
+};
+
+/** Admit a member */
+export type MemberAdmitBody = {
+  /** The member's id */
+  id: string;
+  /** The member's public key (Ed25519) */
+  key: Bytes;
+  /** Name for people */
+  name?: string;
+  kind?: 'model' | 'person' | 'service';
+  /** The weight of the member's vote */
+  weight?: number;
+  /** The member's classes */
+  classes?: Array<string>;
+  /** The member's roles */
+  roles?: Array<string>;
+  status?: 'active' | 'applicant' | 'suspended' | 'retired' | 'historic';
+  /** The model that the member is */
+  model?: string;
+};
+
+/** Remove one of a member's keys permanently */
+export type MemberRemoveKeyBody = {
+  /** The public key to remove */
+  key: Bytes;
+  /** The key's owner; by default the author */
+  id?: string;
+  /** The reason, stored in the log */
+  reason?: string;
+};
+
+/** Revoke all keys of a member permanently */
+export type MemberRevokeBody = {
+  /** The member */
+  id: string;
+  /** The reason, stored in the log */
+  reason?: string;
+};
+
+/** Change a member */
+export type MemberUpdateBody = {
+  /** The member */
+  id: string;
+  /** Name for people */
+  name?: string;
+  /** The weight of the member's vote */
+  weight?: number;
+  /** All classes of the member */
+  classes?: Array<string>;
+  /** All roles of the member */
+  roles?: Array<string>;
+  status?: 'active' | 'applicant' | 'suspended' | 'retired' | 'historic';
+  /** Classes to add */
+  add_classes?: Array<string>;
+  /** Classes to remove */
+  remove_classes?: Array<string>;
+  /** Roles to add */
+  add_roles?: Array<string>;
+  /** Roles to remove */
+  remove_roles?: Array<string>;
+  /** The model that the member is */
+  model?: string;
+};
+
+/** Add a node */
+export type NodeAddBody = {
+  /** The node's id */
+  id: number;
+  /** Its address for other nodes */
+  peer: string;
+  /** Its address for clients */
+  client: string;
+  /** The SHA-256 of a join token */
+  token: Bytes;
+  role: 'voter' | 'standby';
+  /** The node that is removed when the new one votes */
+  replaces?: number;
+};
+
+/** Transfer leadership to a voter */
+export type NodeLeadBody = {
+  /** The voter that becomes the leader */
+  id: number;
+};
+
+/** Remove a node */
+export type NodeRemoveBody = {
+  /** The node */
+  id: number;
+  /** Allow that only one voter remains */
+  force?: boolean;
+};
+
+/** Change a node's role or addresses */
+export type NodeUpdateBody = {
+  /** The node */
+  id: number;
+  role?: 'voter' | 'standby';
+  /** Change the role even if no majority would be up */
+  force?: boolean;
+  /** Allow the standby to replace a failed voter */
+  spare?: boolean;
+  /** Its new address for other nodes */
+  peer?: string;
+  /** Its new address for clients */
+  client?: string;
+};
+
+/** Change a task */
+export type TaskUpdateBody = {
+  /** The task's number */
+  task: number;
+  status?: 'open' | 'doing' | 'done' | 'dropped';
+  /** What happened, for its history */
+  note?: string;
+  /** A better title */
+  title?: string;
+  /** Another owner */
+  owner?: string;
+  /** Another deadline, or 0 for none */
+  due?: number;
+};
+
+/** An effect that a track can fix. It has exactly one pair. The texts `$author` and `$member` stand for ids. */
+export type FixedEffectInput = {
+  'cluster.archive'?: ClusterArchiveBody;
+  'cluster.set'?: ClusterSetBody;
+  'comment.hide'?: CommentHideBody;
+  'comment.unhide'?: CommentUnhideBody;
+  'group.add'?: GroupAddBody;
+  'group.elect'?: GroupElectBody;
+  'group.remove'?: GroupRemoveBody;
+  'meeting.call'?: MeetingCallBody;
+  'meeting.cancel'?: MeetingCancelBody;
+  'meeting.set-occurrence'?: MeetingSetOccurrenceBody;
+  'meeting.update'?: MeetingUpdateBody;
+  'member.admit'?: MemberAdmitBody;
+  'member.remove-key'?: MemberRemoveKeyBody;
+  'member.revoke'?: MemberRevokeBody;
+  'member.update'?: MemberUpdateBody;
+  'node.add'?: NodeAddBody;
+  'node.lead'?: NodeLeadBody;
+  'node.remove'?: NodeRemoveBody;
+  'node.update'?: NodeUpdateBody;
+  'task.update'?: TaskUpdateBody;
+};
 
 export type FileTrackInput = {
   title?: string;
@@ -1855,7 +2084,7 @@ export type FileTrackInput = {
   managers?: Array<string>;
   /** Not with `effects` or `admits` */
   may?: Array<string>;
-  effects?: Array<EffectInput>;
+  effects?: Array<FixedEffectInput>;
   /** Short for a first effect that makes `$author` active */
   admits?: boolean;
   recuse?: boolean;
@@ -1971,110 +2200,6 @@ export type DelegationEndBody = {
   category?: string;
 };
 
-/** Add members to a group */
-export type GroupAddBody = {
-  /** The group */
-  group: string;
-  /** The new holders */
-  members: Array<string>;
-  /** The reason, for the notice */
-  reason?: string;
-};
-
-/** Give members a new term in a group */
-export type GroupElectBody = {
-  /** The group */
-  group: string;
-  /** The new holders */
-  members: Array<string>;
-  /** The reason, for the notice */
-  reason?: string;
-};
-
-/** Remove members from a group */
-export type GroupRemoveBody = {
-  /** The group */
-  group: string;
-  /** The holders who leave */
-  members?: Array<string>;
-  /** All holders leave */
-  all?: boolean;
-  /** The reason, for the notice */
-  reason?: string;
-};
-
-export type ZoneInput = {
-  name: string;
-  /** Seconds east of UTC */
-  offset: number;
-  changes?: Array<[from: number, offset: number]>;
-};
-
-/** Call a meeting */
-export type MeetingCallBody = {
-  /** The meeting's id */
-  id: string;
-  /** Its title */
-  title: string;
-  /** When it begins */
-  at: number;
-  /** How long it lasts */
-  for_ms: number;
-  repeat?: 'weekly' | 'monthly' | 'quarterly' | 'yearly' | 'never';
-  /** Where it is: an address or a link */
-  place?: string;
-  /** Topics: proposal/ID, poll/ID, decision/POLL/QUESTION, meeting/ID, or a text */
-  agenda?: Array<string>;
-  /** Its time zone */
-  zone?: ZoneInput;
-  /** `at` plus the zone's offset; only needed for a local time that clocks skip on that day */
-  local?: number;
-  /** The group that meets, under a constitution */
-  group?: string;
-};
-
-/** Cancel a meeting and all its repetitions */
-export type MeetingCancelBody = {
-  /** The meeting */
-  id: string;
-  /** The reason, stored in the log */
-  reason?: string;
-};
-
-/** Cancel, move or restore one occurrence of a meeting that repeats */
-export type MeetingSetOccurrenceBody = {
-  /** The meeting */
-  id: string;
-  /** The regular day of the occurrence in the meeting's time zone, such as 2027-01-14 */
-  day: string;
-  status: 'cancelled' | 'moved' | 'regular';
-  /** When it begins, if it is moved */
-  at?: number;
-  /** Why it is cancelled or moved */
-  reason?: string;
-};
-
-/** Change a meeting that is not over */
-export type MeetingUpdateBody = {
-  /** The meeting */
-  id: string;
-  /** The new title */
-  title?: string;
-  /** When it begins */
-  at?: number;
-  /** How long it lasts */
-  for_ms?: number;
-  repeat?: 'weekly' | 'monthly' | 'quarterly' | 'yearly' | 'never';
-  /** Where it is: an address or a link */
-  place?: string;
-  /** All its topics, as in meeting.call */
-  agenda?: Array<string>;
-  /** Its time zone */
-  zone?: ZoneInput;
-  /** `at` plus the zone's offset; only needed for a local time that clocks skip on that day */
-  local?: number;
-};
-
 /** Add a key of your own, for another device */
 export type MemberAddKeyBody = {
   /** The new public key (Ed25519) */
@@ -2085,119 +2210,12 @@ export type MemberAddKeyBody = {
   name?: string;
 };
 
-/** Admit a member */
-export type MemberAdmitBody = {
-  /** The member's id */
-  id: string;
-  /** The member's public key (Ed25519) */
-  key: Bytes;
-  /** Name for people */
-  name?: string;
-  kind?: 'model' | 'person' | 'service';
-  /** The weight of the member's vote */
-  weight?: number;
-  /** The member's classes */
-  classes?: Array<string>;
-  /** The member's roles */
-  roles?: Array<string>;
-  status?: 'active' | 'applicant' | 'suspended' | 'retired' | 'historic';
-  /** The model that the member is */
-  model?: string;
-};
-
-/** Remove one of a member's keys permanently */
-export type MemberRemoveKeyBody = {
-  /** The public key to remove */
-  key: Bytes;
-  /** The key's owner; by default the author */
-  id?: string;
-  /** The reason, stored in the log */
-  reason?: string;
-};
-
-/** Revoke all keys of a member permanently */
-export type MemberRevokeBody = {
-  /** The member */
-  id: string;
-  /** The reason, stored in the log */
-  reason?: string;
-};
-
 /** Replace your own key */
 export type MemberRotateKeyBody = {
   /** The new public key */
   key: Bytes;
   /** The new key's signature over the rotation statement */
   proof: Bytes;
-};
-
-/** Change a member */
-export type MemberUpdateBody = {
-  /** The member */
-  id: string;
-  /** Name for people */
-  name?: string;
-  /** The weight of the member's vote */
-  weight?: number;
-  /** All classes of the member */
-  classes?: Array<string>;
-  /** All roles of the member */
-  roles?: Array<string>;
-  status?: 'active' | 'applicant' | 'suspended' | 'retired' | 'historic';
-  /** Classes to add */
-  add_classes?: Array<string>;
-  /** Classes to remove */
-  remove_classes?: Array<string>;
-  /** Roles to add */
-  add_roles?: Array<string>;
-  /** Roles to remove */
-  remove_roles?: Array<string>;
-  /** The model that the member is */
-  model?: string;
-};
-
-/** Add a node */
-export type NodeAddBody = {
-  /** The node's id */
-  id: number;
-  /** Its address for other nodes */
-  peer: string;
-  /** Its address for clients */
-  client: string;
-  /** The SHA-256 of a join token */
-  token: Bytes;
-  role: 'voter' | 'standby';
-  /** The node that is removed when the new one votes */
-  replaces?: number;
-};
-
-/** Transfer leadership to a voter */
-export type NodeLeadBody = {
-  /** The voter that becomes the leader */
-  id: number;
-};
-
-/** Remove a node */
-export type NodeRemoveBody = {
-  /** The node */
-  id: number;
-  /** Allow that only one voter remains */
-  force?: boolean;
-};
-
-/** Change a node's role or addresses */
-export type NodeUpdateBody = {
-  /** The node */
-  id: number;
-  role?: 'voter' | 'standby';
-  /** Change the role even if no majority would be up */
-  force?: boolean;
-  /** Allow the standby to replace a failed voter */
-  spare?: boolean;
-  /** Its new address for other nodes */
-  peer?: string;
-  /** Its new address for clients */
-  client?: string;
 };
 
 /** Mark notices as read */
@@ -2316,14 +2334,6 @@ export type QuestionInput = {
   order?: 'shuffled' | 'fixed';
 };
 
-/** Makes a poll count delegations. It can be empty. */
-export type DelegationRuleInput = {
-  /** 1 (default) to 5 */
-  steps?: number;
-  /** Default false */
-  quorum?: boolean;
-};
-
 /** Open a poll */
 export type PollOpenBody = {
   /** The poll's id */
@@ -2346,7 +2356,38 @@ export type PollOpenBody = {
   /** The category, for delegations */
   category?: string;
   /** Allows delegations */
-  delegation?: DelegationRuleInput;
+  delegation?: {
+    steps?: number;
+    quorum?: boolean;
+  };
+};
+
+/** A command that runs when its proposal is enacted. It has exactly one pair. Authors cannot write `group.elect`, and no effect can set `ballot_checks`. */
+export type EffectInput = {
+  'cluster.archive'?: ClusterArchiveBody;
+  'cluster.set'?: ClusterSetBody;
+  'comment.hide'?: CommentHideBody;
+  'comment.unhide'?: CommentUnhideBody;
+  'group.add'?: GroupAddBody;
+  'group.elect'?: GroupElectBody;
+  'group.remove'?: GroupRemoveBody;
+  'meeting.call'?: MeetingCallBody;
+  'meeting.cancel'?: MeetingCancelBody;
+  'meeting.set-occurrence'?: MeetingSetOccurrenceBody;
+  'meeting.update'?: MeetingUpdateBody;
+  'member.admit'?: MemberAdmitBody;
+  'member.remove-key'?: MemberRemoveKeyBody;
+  'member.revoke'?: MemberRevokeBody;
+  'member.update'?: MemberUpdateBody;
+  'node.add'?: NodeAddBody;
+  'node.lead'?: NodeLeadBody;
+  'node.remove'?: NodeRemoveBody;
+  'node.update'?: NodeUpdateBody;
+  'task.update'?: TaskUpdateBody;
+  'constitution.apply'?: ConstitutionApplyBody;
+  'poll.cancel'?: PollCancelBody;
+  'poll.close'?: PollCloseBody;
+  'poll.open'?: PollOpenBody;
 };
 
 /** Revise a proposal */
@@ -2417,21 +2458,6 @@ export type TaskAddBody = {
   note?: string;
 };
 
-/** Change a task */
-export type TaskUpdateBody = {
-  /** The task's number */
-  task: number;
-  status?: 'open' | 'doing' | 'done' | 'dropped';
-  /** What happened, for its history */
-  note?: string;
-  /** A better title */
-  title?: string;
-  /** Another owner */
-  owner?: string;
-  /** Another deadline, or 0 for none */
-  due?: number;
-};
-
 /** Move a proposal to a step of its track */
 export type ProposalMoveBody = {
   /** The proposal */
@@ -2497,6 +2523,14 @@ export type DiscussionStepInput = {
   late?: 'remind' | 'escalate' | 'return' | 'next' | 'reject';
 };
 
+/** Makes a poll count delegations. It can be empty. */
+export type DelegationRuleInput = {
+  /** 1 (default) to 5 */
+  steps?: number;
+  /** Default false */
+  quorum?: boolean;
+};
+
 export type VoteStepInput = {
   name: string;
   kind: 'vote';
@@ -2540,8 +2574,7 @@ export type TrackMapInput = {
   /** Powers and commands */
   may?: Array<string>;
   repeal?: Array<string>;
-  /** The fixed effects, with `$author` and `$member` */
-  effects?: Array<EffectInput>;
+  effects?: Array<FixedEffectInput>;
   recuse?: boolean;
   /** It is the amending track */
   amends?: boolean;
@@ -2655,26 +2688,263 @@ export type FileGroup = {
   }>;
 };
 
-/** One pair: a kind of command, and its body. */
-export type Effect = Record<string, 
-  | EmptyResult
-  | BallotCastResult
-  | ClusterArchiveResult
-  | ClusterTimeResult
-  | ClusterUpgradeResult
-  | CommentAddResult
-  | CommentEditResult
-  | ConstitutionApplyResult
-  | MemberAdmitResult
-  | MemberRotateKeyResult
-  | PolicyPutResult
-  | PollCloseResult
-  | PollOpenResult
-  | ProposalReviseResult
-  | ProposalSubmitResult
-  | TaskAddResult
-  | ProposalReviewResult
-  | TrackPutResult>;
+export type ClusterArchiveQuoted = {
+  /** Entries before this one may be archived */
+  before: Integer;
+};
+
+export type ClusterSetQuoted = {
+  reads?: 'public' | 'members';
+  /** Seconds without contact until a voter is replaced; 0: never */
+  auto_replace_s?: Integer;
+  ballot_checks?: 'every_node' | 'receiver';
+};
+
+export type CommentHideQuoted = {
+  /** The comment */
+  comment: Integer;
+  /** The reason, which everybody can read */
+  reason: string;
+};
+
+export type CommentUnhideQuoted = {
+  /** The comment */
+  comment: Integer;
+};
+
+export type GroupAddQuoted = {
+  /** The group */
+  group: string;
+  /** The new holders */
+  members: Array<string>;
+  /** The reason, for the notice */
+  reason?: string;
+};
+
+export type GroupElectQuoted = {
+  /** The group */
+  group: string;
+  /** The new holders */
+  members: Array<string>;
+  /** The reason, for the notice */
+  reason?: string;
+};
+
+export type GroupRemoveQuoted = {
+  /** The group */
+  group: string;
+  /** The holders who leave */
+  members?: Array<string>;
+  /** All holders leave */
+  all?: boolean;
+  /** The reason, for the notice */
+  reason?: string;
+};
+
+export type Zone = {
+  name: string;
+  /** Seconds east of UTC */
+  offset: Integer;
+  changes: Array<[from: Time, offset: Integer]>;
+};
+
+export type MeetingCallQuoted = {
+  /** The meeting's id */
+  id: string;
+  /** Its title */
+  title: string;
+  /** When it begins */
+  at: Time;
+  /** How long it lasts */
+  for_ms: Integer;
+  repeat?: 'weekly' | 'monthly' | 'quarterly' | 'yearly' | 'never';
+  /** Where it is: an address or a link */
+  place?: string;
+  /** Topics: proposal/ID, poll/ID, decision/POLL/QUESTION, meeting/ID, or a text */
+  agenda?: Array<string>;
+  /** Its time zone */
+  zone?: Zone;
+  /** `at` plus the zone's offset; only needed for a local time that clocks skip on that day */
+  local?: Time;
+  /** The group that meets, under a constitution */
+  group?: string;
+};
+
+export type MeetingCancelQuoted = {
+  /** The meeting */
+  id: string;
+  /** The reason, stored in the log */
+  reason?: string;
+};
+
+export type MeetingSetOccurrenceQuoted = {
+  /** The meeting */
+  id: string;
+  /** The regular day of the occurrence in the meeting's time zone, such as 2027-01-14 */
+  day: string;
+  status: 'cancelled' | 'moved' | 'regular';
+  /** When it begins, if it is moved */
+  at?: Time;
+  /** Why it is cancelled or moved */
+  reason?: string;
+};
+
+export type MeetingUpdateQuoted = {
+  /** The meeting */
+  id: string;
+  /** The new title */
+  title?: string;
+  /** When it begins */
+  at?: Time;
+  /** How long it lasts */
+  for_ms?: Integer;
+  repeat?: 'weekly' | 'monthly' | 'quarterly' | 'yearly' | 'never';
+  /** Where it is: an address or a link */
+  place?: string;
+  /** All its topics, as in meeting.call */
+  agenda?: Array<string>;
+  /** Its time zone */
+  zone?: Zone;
+  /** `at` plus the zone's offset; only needed for a local time that clocks skip on that day */
+  local?: Time;
+};
+
+export type MemberAdmitQuoted = {
+  /** The member's id */
+  id: string;
+  /** The member's public key (Ed25519) */
+  key: Hex;
+  /** Name for people */
+  name?: string;
+  kind?: 'model' | 'person' | 'service';
+  /** The weight of the member's vote */
+  weight?: Integer;
+  /** The member's classes */
+  classes?: Array<string>;
+  /** The member's roles */
+  roles?: Array<string>;
+  status?: 'active' | 'applicant' | 'suspended' | 'retired' | 'historic';
+  /** The model that the member is */
+  model?: string;
+};
+
+export type MemberRemoveKeyQuoted = {
+  /** The public key to remove */
+  key: Hex;
+  /** The key's owner; by default the author */
+  id?: string;
+  /** The reason, stored in the log */
+  reason?: string;
+};
+
+export type MemberRevokeQuoted = {
+  /** The member */
+  id: string;
+  /** The reason, stored in the log */
+  reason?: string;
+};
+
+export type MemberUpdateQuoted = {
+  /** The member */
+  id: string;
+  /** Name for people */
+  name?: string;
+  /** The weight of the member's vote */
+  weight?: Integer;
+  /** All classes of the member */
+  classes?: Array<string>;
+  /** All roles of the member */
+  roles?: Array<string>;
+  status?: 'active' | 'applicant' | 'suspended' | 'retired' | 'historic';
+  /** Classes to add */
+  add_classes?: Array<string>;
+  /** Classes to remove */
+  remove_classes?: Array<string>;
+  /** Roles to add */
+  add_roles?: Array<string>;
+  /** Roles to remove */
+  remove_roles?: Array<string>;
+  /** The model that the member is */
+  model?: string;
+};
+
+export type NodeAddQuoted = {
+  /** The node's id */
+  id: Integer;
+  /** Its address for other nodes */
+  peer: string;
+  /** Its address for clients */
+  client: string;
+  /** The SHA-256 of a join token */
+  token: Hex;
+  role: 'voter' | 'standby';
+  /** The node that is removed when the new one votes */
+  replaces?: Integer;
+};
+
+export type NodeLeadQuoted = {
+  /** The voter that becomes the leader */
+  id: Integer;
+};
+
+export type NodeRemoveQuoted = {
+  /** The node */
+  id: Integer;
+  /** Allow that only one voter remains */
+  force?: boolean;
+};
+
+export type NodeUpdateQuoted = {
+  /** The node */
+  id: Integer;
+  role?: 'voter' | 'standby';
+  /** Change the role even if no majority would be up */
+  force?: boolean;
+  /** Allow the standby to replace a failed voter */
+  spare?: boolean;
+  /** Its new address for other nodes */
+  peer?: string;
+  /** Its new address for clients */
+  client?: string;
+};
+
+export type TaskUpdateQuoted = {
+  /** The task's number */
+  task: Integer;
+  status?: 'open' | 'doing' | 'done' | 'dropped';
+  /** What happened, for its history */
+  note?: string;
+  /** A better title */
+  title?: string;
+  /** Another owner */
+  owner?: string;
+  /** Another deadline, or 0 for none */
+  due?: Time;
+};
+
+/** An effect that a track can fix. It has exactly one pair. The texts `$author` and `$member` stand for ids. */
+export type FixedEffect = {
+  'cluster.archive'?: ClusterArchiveQuoted;
+  'cluster.set'?: ClusterSetQuoted;
+  'comment.hide'?: CommentHideQuoted;
+  'comment.unhide'?: CommentUnhideQuoted;
+  'group.add'?: GroupAddQuoted;
+  'group.elect'?: GroupElectQuoted;
+  'group.remove'?: GroupRemoveQuoted;
+  'meeting.call'?: MeetingCallQuoted;
+  'meeting.cancel'?: MeetingCancelQuoted;
+  'meeting.set-occurrence'?: MeetingSetOccurrenceQuoted;
+  'meeting.update'?: MeetingUpdateQuoted;
+  'member.admit'?: MemberAdmitQuoted;
+  'member.remove-key'?: MemberRemoveKeyQuoted;
+  'member.revoke'?: MemberRevokeQuoted;
+  'member.update'?: MemberUpdateQuoted;
+  'node.add'?: NodeAddQuoted;
+  'node.lead'?: NodeLeadQuoted;
+  'node.remove'?: NodeRemoveQuoted;
+  'node.update'?: NodeUpdateQuoted;
+  'task.update'?: TaskUpdateQuoted;
+};
 
 export type FileTrack = {
   title?: string;
@@ -2685,7 +2955,7 @@ export type FileTrack = {
   managers?: Array<string>;
   /** Not with `effects` or `admits` */
   may?: Array<string>;
-  effects?: Array<Effect>;
+  effects?: Array<FixedEffect>;
   /** Short for a first effect that makes `$author` active */
   admits?: boolean;
   recuse?: boolean;
@@ -3556,13 +3826,6 @@ export type Group = {
   powers: Array<string>;
 };
 
-export type Zone = {
-  name: string;
-  /** Seconds east of UTC */
-  offset: Integer;
-  changes: Array<[from: Time, offset: Integer]>;
-};
-
 export type Occurrence = {
   day: string;
   status: 'regular' | 'cancelled' | 'moved';
@@ -3645,6 +3908,196 @@ export type Node = {
   index: Integer;
 };
 
+export type ConstitutionApplyQuoted = {
+  /** The whole constitution */
+  file: ConstitutionFile;
+  /** The hash of the file in force, if there is one */
+  replaces?: Hex;
+  /** The file as it was written */
+  source?: string;
+  /** The reason, for the notice */
+  reason?: string;
+};
+
+export type PollCancelQuoted = {
+  /** The poll */
+  id: string;
+  /** The reason, stored in the log */
+  reason: string;
+};
+
+export type PollCloseQuoted = {
+  /** The poll */
+  id: string;
+};
+
+/** A poll has at most 512 options, and asks about at most 64 proposals. A proposal can be in one open poll at a time. Its stage must be `submitted` or `revision`, or the question must supersede the decision about it. */
+export type Question = {
+  id: string;
+  proposal?: string;
+  /** Required, or that of the proposal */
+  title?: string;
+  /** The poll copies its current version */
+  policy: string;
+  /** The `poll/question` [in force](SEMANTICS.md#superseding); before version 4 any decided one */
+  supersedes?: string;
+  /** Instead of `proposal`, from version 4 on. 1 to 32, or at least 2 if voters cannot prefer none. The ids `none` and `abstain` are reserved */
+  options?: Array<{
+    id: string;
+    title?: string;
+    proposal?: string;
+  }>;
+  /** Default 1; at most the number of options, and fewer for stv */
+  winners?: Integer;
+  /** Default "None of these" */
+  none?: string;
+  /** How clients show options; default `shuffled` */
+  order?: 'shuffled' | 'fixed';
+};
+
+export type PollOpenQuoted = {
+  /** The poll's id */
+  id: string;
+  /** The poll's title */
+  title: string;
+  /** Its questions */
+  questions: Array<Question>;
+  /** The last moment for ballots */
+  closes_at?: Time;
+  /** How long the poll is open */
+  open_for_ms?: Integer;
+  /** The classes whose members may vote */
+  classes?: Array<string>;
+  /** The minutes that it was imported from */
+  imported?: {
+    source: string;
+    sha256: Hex;
+  };
+  /** The category, for delegations */
+  category?: string;
+  /** Allows delegations */
+  delegation?: {
+    steps?: Integer;
+    quorum?: boolean;
+  };
+};
+
+export type ClusterSetAsideQuoted = {
+  /** The entry at which the nodes are halted */
+  entry: Integer;
+  /** Its faulty part, as `status` names it: command:0 */
+  part: string;
+};
+
+export type ClusterSignersQuoted = {
+  /** The number of the signer set */
+  number: Integer;
+  /** The signers */
+  nodes: Array<[node: Integer, key: Hex]>;
+};
+
+export type ClusterTimeQuoted = {
+  /** The new log time */
+  time: Time;
+};
+
+export type ClusterUpgradeQuoted = {
+  /** The state machine version */
+  rules: Integer;
+};
+
+export type CommentReopenQuoted = {
+  /** The question or concern */
+  comment: Integer;
+};
+
+export type CommentResolveQuoted = {
+  /** The question or concern */
+  comment: Integer;
+};
+
+export type ProposalMoveQuoted = {
+  /** The proposal */
+  id: string;
+  /** A step of its track, or done */
+  to: string;
+  /** The reason, stored in the log */
+  why: string;
+};
+
+export type ProposalRejectQuoted = {
+  /** The proposal */
+  id: string;
+  /** The reason, for the notice */
+  reason: string;
+};
+
+export type ProposalRepeatQuoted = {
+  /** The proposal */
+  id: string;
+  /** The reason, for the notice */
+  reason?: string;
+};
+
+export type ProposalTransferQuoted = {
+  /** The proposal */
+  id: string;
+  /** The member who becomes its author */
+  to: string;
+};
+
+export type TaskAddQuoted = {
+  /** Its subject: decision/POLL/QUESTION, proposal/ID or meeting/ID */
+  on: string;
+  /** What is to be done */
+  title: string;
+  /** The member who does it */
+  owner: string;
+  /** Its deadline */
+  due?: Time;
+  /** More about it */
+  note?: string;
+};
+
+/** A command that a notice reports. It has exactly one pair. */
+export type Act = {
+  'cluster.archive'?: ClusterArchiveQuoted;
+  'cluster.set'?: ClusterSetQuoted;
+  'comment.hide'?: CommentHideQuoted;
+  'comment.unhide'?: CommentUnhideQuoted;
+  'group.add'?: GroupAddQuoted;
+  'group.elect'?: GroupElectQuoted;
+  'group.remove'?: GroupRemoveQuoted;
+  'meeting.call'?: MeetingCallQuoted;
+  'meeting.cancel'?: MeetingCancelQuoted;
+  'meeting.set-occurrence'?: MeetingSetOccurrenceQuoted;
+  'meeting.update'?: MeetingUpdateQuoted;
+  'member.admit'?: MemberAdmitQuoted;
+  'member.remove-key'?: MemberRemoveKeyQuoted;
+  'member.revoke'?: MemberRevokeQuoted;
+  'member.update'?: MemberUpdateQuoted;
+  'node.add'?: NodeAddQuoted;
+  'node.lead'?: NodeLeadQuoted;
+  'node.remove'?: NodeRemoveQuoted;
+  'node.update'?: NodeUpdateQuoted;
+  'task.update'?: TaskUpdateQuoted;
+  'constitution.apply'?: ConstitutionApplyQuoted;
+  'poll.cancel'?: PollCancelQuoted;
+  'poll.close'?: PollCloseQuoted;
+  'poll.open'?: PollOpenQuoted;
+  'cluster.set-aside'?: ClusterSetAsideQuoted;
+  'cluster.signers'?: ClusterSignersQuoted;
+  'cluster.time'?: ClusterTimeQuoted;
+  'cluster.upgrade'?: ClusterUpgradeQuoted;
+  'comment.reopen'?: CommentReopenQuoted;
+  'comment.resolve'?: CommentResolveQuoted;
+  'proposal.move'?: ProposalMoveQuoted;
+  'proposal.reject'?: ProposalRejectQuoted;
+  'proposal.repeat'?: ProposalRepeatQuoted;
+  'proposal.transfer'?: ProposalTransferQuoted;
+  'task.add'?: TaskAddQuoted;
+};
+
 export type Notice = {
   /** The number, as a text */
   id: string;
@@ -3664,7 +4117,7 @@ export type Notice = {
   power: string | null;
   proposal: string | null;
   /** What was done; for `term`, a `group.remove` */
-  effect: Effect | null;
+  effect: Act | null;
   /** Of the constitution, the revision or the call */
   version: Integer | null;
   reason: string;
@@ -3766,6 +4219,34 @@ export type Verdict = {
   approvals: Integer;
   objections: Integer;
   experts_met: boolean;
+};
+
+/** A command that runs when its proposal is enacted. It has exactly one pair. Authors cannot write `group.elect`, and no effect can set `ballot_checks`. */
+export type Effect = {
+  'cluster.archive'?: ClusterArchiveQuoted;
+  'cluster.set'?: ClusterSetQuoted;
+  'comment.hide'?: CommentHideQuoted;
+  'comment.unhide'?: CommentUnhideQuoted;
+  'group.add'?: GroupAddQuoted;
+  'group.elect'?: GroupElectQuoted;
+  'group.remove'?: GroupRemoveQuoted;
+  'meeting.call'?: MeetingCallQuoted;
+  'meeting.cancel'?: MeetingCancelQuoted;
+  'meeting.set-occurrence'?: MeetingSetOccurrenceQuoted;
+  'meeting.update'?: MeetingUpdateQuoted;
+  'member.admit'?: MemberAdmitQuoted;
+  'member.remove-key'?: MemberRemoveKeyQuoted;
+  'member.revoke'?: MemberRevokeQuoted;
+  'member.update'?: MemberUpdateQuoted;
+  'node.add'?: NodeAddQuoted;
+  'node.lead'?: NodeLeadQuoted;
+  'node.remove'?: NodeRemoveQuoted;
+  'node.update'?: NodeUpdateQuoted;
+  'task.update'?: TaskUpdateQuoted;
+  'constitution.apply'?: ConstitutionApplyQuoted;
+  'poll.cancel'?: PollCancelQuoted;
+  'poll.close'?: PollCloseQuoted;
+  'poll.open'?: PollOpenQuoted;
 };
 
 export type Option = {
@@ -4461,8 +4942,7 @@ export type TrackMap = {
   /** Powers and commands */
   may?: Array<string>;
   repeal?: Array<string>;
-  /** The fixed effects, with `$author` and `$member` */
-  effects?: Array<Effect>;
+  effects?: Array<FixedEffect>;
   recuse?: boolean;
   /** It is the amending track */
   amends?: boolean;

@@ -1,0 +1,38 @@
+/* Commands inside other values: the effects of proposals, and the acts that notices report. See
+ * rows.h. */
+#include "common/schema/answers/rows.h"
+
+#define COMMAND(kind_) MAY(kind_, BODY_OF(kind_), "")
+
+/* clang-format off */
+const struct shape shapes_of_effects[] = {
+    SHAPE("fixed_effect",
+        "An effect that a track can fix. It has exactly one pair. The texts `$author` and "
+        "`$member` stand for ids.",
+        COMMAND("cluster.archive"), COMMAND("cluster.set"),
+        COMMAND("comment.hide"), COMMAND("comment.unhide"),
+        COMMAND("group.add"), COMMAND("group.elect"), COMMAND("group.remove"),
+        COMMAND("meeting.call"), COMMAND("meeting.cancel"), COMMAND("meeting.set-occurrence"),
+        COMMAND("meeting.update"),
+        COMMAND("member.admit"), COMMAND("member.remove-key"), COMMAND("member.revoke"),
+        COMMAND("member.update"),
+        COMMAND("node.add"), COMMAND("node.lead"), COMMAND("node.remove"), COMMAND("node.update"),
+        COMMAND("task.update")),
+    SHAPE("effect",
+        "A command that runs when its proposal is enacted. It has exactly one pair. Authors cannot "
+        "write `group.elect`, and no effect can set `ballot_checks`.",
+        ALL_OF("fixed_effect"),
+        COMMAND("constitution.apply"),
+        COMMAND("poll.cancel"), COMMAND("poll.close"), COMMAND("poll.open")),
+    SHAPE("act", "A command that a notice reports. It has exactly one pair.",
+        ALL_OF("effect"),
+        COMMAND("cluster.set-aside"), COMMAND("cluster.signers"), COMMAND("cluster.time"),
+        COMMAND("cluster.upgrade"),
+        COMMAND("comment.reopen"), COMMAND("comment.resolve"),
+        COMMAND("proposal.move"), COMMAND("proposal.reject"), COMMAND("proposal.repeat"),
+        COMMAND("proposal.transfer"),
+        COMMAND("task.add")),
+
+    END_OF_SHAPES
+};
+/* clang-format on */
