@@ -2,6 +2,7 @@
 #include "node/rpc/query.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 #include "node/rpc/access.h"
 #include "node/rpc/answer.h"
@@ -69,12 +70,12 @@ static void refuse_unread(struct rpc_request *request, enum conclave_code code)
     answer_refuse(request, &error);
 }
 
-static void refuse_large(struct rpc_request *request)
+static void refuse_large(struct rpc_request *request, uint32_t limit_bytes)
 {
     struct answer_error error;
     answer_error_set(&error, CONCLAVE_TOO_LARGE, "a request to read has at most %u bytes",
-                     LIMIT_QUERY_BYTES);
-    answer_error_add_u64(&error, "limit", LIMIT_QUERY_BYTES);
+                     limit_bytes);
+    answer_error_add_u64(&error, "limit", limit_bytes);
     answer_refuse(request, &error);
 }
 
@@ -83,9 +84,16 @@ void query_handle(struct rpc_request *request)
     ASSERT(request != NULL && request->stage == REQUEST_NEW);
     struct rpc *rpc = request->rpc;
     bool stale;
-    if (request->message_size > LIMIT_QUERY_BYTES) {
-        refuse_large(request);
+    /* This query contains a whole file, and costs as much as the command that adopts it. It pays in
+     * advance, because a connection could queue many before the first answer is charged. */
+    bool checks_file = strcmp(request->method->name, "constitution.check") == 0;
+    uint32_t limit_bytes = checks_file ? LIMIT_COMMAND_BYTES : LIMIT_QUERY_BYTES;
+    if (request->message_size > limit_bytes) {
+        refuse_large(request, limit_bytes);
         return;
+    }
+    if (checks_file) {
+        rate_limit_charge(request, RATE_LIMIT_COST_FILE_CHECK);
     }
     if (!request_decode_wait(request, &stale)) {
         return;

@@ -37,6 +37,7 @@
 #define RATE_LIMIT_COST_BAD_SIGNATURE    20u
 #define RATE_LIMIT_COST_UNKNOWN_AUTHOR   10u
 #define RATE_LIMIT_COST_MEMBER_OVER_RATE 10u
+#define RATE_LIMIT_COST_FILE_CHECK       200u /* constitution.check */
 #define RATE_LIMIT_CHECKS_OF_MEMBER      4u /* signature checks that cost their author one token */
 /* estimated disk space for a command's reply, leaf and records */
 #define RATE_LIMIT_STATE_BYTES     512u

@@ -573,6 +573,33 @@ static void the_request_of_a_read_has_a_size_limit(void **state)
     fixture_close(fixture);
 }
 
+/* Sends a constitution.check whose params are a text of this size. */
+static void check_file(struct rpc_fixture *fixture, uint32_t message_id, uint32_t size)
+{
+    static uint8_t params[11 + LIMIT_COMMAND_BYTES] = "\x81\xa4"
+                                                      "file\xdb";
+    for (unsigned i = 0; i < 4; i++) {
+        params[7 + i] = (uint8_t)(size >> (24 - 8 * i));
+    }
+    fixture_request(fixture, 1, message_id, "constitution.check", slice_of(params, 11 + size));
+}
+
+static void a_file_to_check_may_be_large_and_costs_more(void **state)
+{
+    (void)state;
+    struct rpc_fixture *fixture = open_with((struct rpc_limits){.connection = {100, 300}});
+    check_file(fixture, 1, LIMIT_COMMAND_BYTES);
+    fixture_expect_limit(fixture, 1, 1, "too_large", "limit", 96 * 1024);
+    /* Each check costs 201 tokens before it is answered. So the second leaves a debt. */
+    check_file(fixture, 2, 65536);
+    check_file(fixture, 3, 65536);
+    assert_true(fixture_silent(fixture, 1));
+    check_file(fixture, 4, 65536);
+    fixture_expect_error(fixture, 1, 4, "rate_limited", "this connection");
+    assert_int_equal(fixture->replica->read_count, 2);
+    fixture_close(fixture);
+}
+
 /* Sends messages of 1 MiB without their last byte. Expects them to use at most 256 MiB in total. */
 static void incomplete_messages_have_a_memory_limit(void **state)
 {
@@ -624,6 +651,7 @@ int main(void)
         cmocka_unit_test(the_oldest_unused_connection_is_closed_for_a_new_one),
         cmocka_unit_test(a_connection_has_a_memory_limit),
         cmocka_unit_test(the_request_of_a_read_has_a_size_limit),
+        cmocka_unit_test(a_file_to_check_may_be_large_and_costs_more),
         cmocka_unit_test(incomplete_messages_have_a_memory_limit),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
