@@ -1,5 +1,5 @@
-/* The rules that keep a constitution amendable: nobody can block an amendment alone by office, and
- * nobody can choose those who amend, except those who could replace the file anyway. */
+/* The rules that keep a constitution amendable: only its voters can stop an amendment, and only
+ * those who could replace the file anyway can choose these voters by hand. */
 #ifndef GOVERNANCE_AMENDABLE_H
 #define GOVERNANCE_AMENDABLE_H
 

@@ -216,6 +216,51 @@ static void enter_key(struct file *file, struct slice key)
     }
 }
 
+/* Extends the place, which is that of `value`, to the first text within it that equals `name`.
+ * Returns false, and leaves the place as it was, if there is none. */
+static bool enter_name(struct place *place, const msgpack_object *value, struct slice name)
+{
+    const uint32_t depth = place->depth;
+    if (value->type == MSGPACK_OBJECT_STR) {
+        return slice_equal(slice_of(value->via.str.ptr, value->via.str.size), name);
+    }
+    bool is_list = value->type == MSGPACK_OBJECT_ARRAY;
+    uint32_t count = is_list ? value->via.array.size : file_count(value);
+    for (uint32_t i = 0; depth < PLACE_DEPTH_MAX && i < count; i++) {
+        if (is_list) {
+            place_index(place, depth, i);
+        } else {
+            place_key(place, depth, file_name(value, i));
+        }
+        if (enter_name(place, is_list ? &value->via.array.ptr[i] : &value->via.map.ptr[i].val,
+                       name)) {
+            return true;
+        }
+    }
+    place->depth = depth;
+    return false;
+}
+
+/* Makes the place as exact as the details of a refusal allow. */
+static void refine_place(struct file *file, enum refusal_reason reason,
+                         const struct refusal_details *details)
+{
+    while (value_at_place(file) == NULL) {
+        file->place.depth--;
+    }
+    if (reason == REFUSAL_FIELD_MISSING || reason == REFUSAL_FILE_NAME_TWICE) {
+        return;
+    }
+    enter_key(file, last_key(details->field));
+    const struct slice names[] = {details->member, details->group, details->label, details->value,
+                                  details->policy};
+    for (size_t i = 0; file->place.depth > 1 && i < COUNT_OF(names); i++) {
+        if (names[i].size > 0 && enter_name(&file->place, value_at_place(file), names[i])) {
+            return;
+        }
+    }
+}
+
 /* Returns whether the key is reserved for a feature that this release does not have. */
 static bool is_reserved(struct slice key)
 {
@@ -249,9 +294,7 @@ enum conclave_code file_explain(struct machine_context *context, struct file *fi
     parsed = refusal_unpack(&tree.root, &details);
     ASSERT(parsed == CONCLAVE_OK); /* refusal_pack has packed the details */
     struct slice key = last_key(details.field);
-    if (refusal.reason != REFUSAL_FIELD_MISSING) {
-        enter_key(file, key);
-    }
+    refine_place(file, refusal.reason, &details);
     if (refusal.reason == REFUSAL_FIELD_UNKNOWN && is_reserved(key)) {
         code = refuse(context, REFUSAL_FILE_KEY_UNSUPPORTED, .field = key);
     }
