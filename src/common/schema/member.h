@@ -44,7 +44,8 @@
     F(remove_classes, LABELS, OPTIONAL, 0, LIMIT_CLASSES, "Classes to remove") \
     F(add_roles, LABELS, OPTIONAL, 0, LIMIT_ROLES, "Roles to add") \
     F(remove_roles, LABELS, OPTIONAL, 0, LIMIT_ROLES, "Roles to remove") \
-    F(model, TEXT, OPTIONAL, 1, LIMIT_MODEL_BYTES, "The model that the member is")
+    F(model, TEXT, OPTIONAL, 1, LIMIT_MODEL_BYTES, "The model that the member is") \
+    F(reason, TEXT, OPTIONAL, 0, LIMIT_TITLE_BYTES, "The reason, for the notice (version 5)")
 
 #define MEMBER_COMMANDS(C) \
     C(member_add_key, MEMBER_ADD_KEY, "member.add-key", STATE_VERSION_4, KEY_HOLDERS, \
@@ -53,21 +54,25 @@
     C(member_admit, MEMBER_ADMIT, "member.admit", STATE_VERSION_2, CHAIRS, \
       .summary = "Admit a member", \
       .details = "By default `kind` is model, `weight` 1 and `status` active. `status` is known " \
-                 "from version 4 on. An applicant cannot have the role `chair`.", \
+                 "from version 4 on. An applicant cannot have the role `chair`. Under a " \
+                 "constitution it needs `membership`, or `register` for an applicant of " \
+                 "weight 1, and `group:G` for each class and role.", \
       .example = "{'id': 'dora', 'key': " \
                  "'hex:646f72610000000000000000000000000000000000000000000000000000000a', " \
                  "'classes': ['general'], 'roles': ['expert:technical'], 'weight': 3}") \
     C(member_remove_key, MEMBER_REMOVE_KEY, "member.remove-key", STATE_VERSION_4, KEY_HOLDERS, \
       .summary = "Remove one of a member's keys permanently", \
       .details = "Members remove their own keys, also the one that signs the command. Chairs " \
-                 "remove those of others. A member's last key can only be revoked.", \
+                 "remove those of others. Under a constitution only an effect does. A member's " \
+                 "last key can only be revoked.", \
       .example = "{'key': 'hex:00', 'reason': 'phone sold'}") \
     C(member_revoke, MEMBER_REVOKE, "member.revoke", STATE_VERSION_2, CHAIRS, \
       .summary = "Revoke all keys of a member permanently", \
       .details = "For members whose only key is lost or stolen, or who are to leave for good. " \
                  "Earlier commands with these keys stay valid. " \
                  "Later ones are refused, including ballots in open polls. The owner can return " \
-                 "only as a new member.", \
+                 "only as a new member. Under a constitution, members revoke their own keys, " \
+                 "and only an effect revokes those of others.", \
       .example = "{'id': 'bob', 'reason': 'laptop stolen'}", \
       .done = "revoked the keys of {id} permanently") \
     C(member_rotate_key, MEMBER_ROTATE_KEY, "member.rotate-key", STATE_VERSION_2, KEY_HOLDERS, \
@@ -80,7 +85,8 @@
       .details = "Replaces the given fields. The statuses `applicant` and `historic`, and adding " \
                  "and removing labels, need version 4. `bad_value` if the command also replaces " \
                  "the same set, adds and removes the same label, or removes a label that the " \
-                 "member does not have.", \
+                 "member does not have. Under a constitution, classes and roles need `group:G` " \
+                 "and the other fields `membership`.", \
       .example = "{'id': 'bob', 'add_classes': ['general'], 'weight': 2}")
 
 #define MEMBER_GET(F) F(id, ID, REQUIRED, 0, 0, "The member")

@@ -81,6 +81,9 @@ enum conclave_code cluster_apply_set(struct machine_context *context, const stru
     bool sets_reads = false;
     bool sets_replacement = false;
     enum conclave_code code = parse(context, command, &body);
+    if (code == CONCLAVE_OK && body.reads.data != NULL && has_constitution(context)) {
+        return refuse(context, REFUSAL_POWER_ONLY_IN_FILE, .field = slice_of_text("reads"));
+    }
     if (code == CONCLAVE_OK && body.reads.data != NULL) {
         sets_reads = true;
         code = cluster_parse_reads(context, body.reads, &reads);

@@ -4,6 +4,7 @@
 #include "governance/cluster/node.h"
 #include "governance/cluster/replacement.h"
 #include "governance/cluster/restore.h"
+#include "governance/constitution/constitution.h"
 #include "governance/member/member.h"
 #include "governance/member/query_member.h"
 #include "governance/machine.h"
@@ -62,6 +63,22 @@ static void write_restored(struct buffer *answer, const struct restore_record *r
     }
 }
 
+static enum conclave_code write_constitution(const struct query *query)
+{
+    struct constitution constitution;
+    enum conclave_code code = constitution_load(query->transaction, 0, &constitution);
+    codec_write_text(query->answer, "constitution");
+    if (code != CONCLAVE_OK) {
+        codec_write_nil(query->answer);
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    codec_write_map(query->answer, 3);
+    pair_u64(query->answer, "version", constitution.version);
+    pair_bytes(query->answer, "sha256", slice_of(constitution.sha256, sizeof constitution.sha256));
+    pair_string(query->answer, "title", constitution.title);
+    return CONCLAVE_OK;
+}
+
 enum conclave_code query_cluster_get(const struct query *query)
 {
     struct cluster_record cluster;
@@ -94,7 +111,7 @@ enum conclave_code query_cluster_get(const struct query *query)
         return code;
     }
     struct buffer *answer = query->answer;
-    query_begin(query, 15);
+    query_begin(query, 16);
     pair_string(answer, "name", cluster.name);
     pair_bytes(answer, "cluster", slice_of(cluster.id, ENVELOPE_CLUSTER_BYTES));
     pair_u64(answer, "created", cluster.created_ms);
@@ -121,7 +138,7 @@ enum conclave_code query_cluster_get(const struct query *query)
     codec_write_map(answer, 2);
     pair_u64(answer, "found", head.internal_commands);
     pair_u64(answer, "ignored", head.internal_commands_ignored);
-    return CONCLAVE_OK;
+    return write_constitution(query);
 }
 
 /* Returns whether the table of replies would have the reply to a command with this nonce, if the

@@ -4,7 +4,11 @@
 #include "governance/cluster/cluster.h"
 #include "governance/cluster/node.h"
 #include "governance/cluster/signers.h"
+#include "governance/group/group.h"
+#include "governance/group/power.h"
 #include "governance/member/member_key.h"
+#include "governance/notice/notice.h"
+#include "governance/track/manager.h"
 
 #define RESTORE_VERSION   1u
 #define RECOVERED_VERSION 2u /* record version that adds the three numbers of a recovery */
@@ -80,8 +84,34 @@ static enum conclave_code check_former(struct machine_context *context,
     return CONCLAVE_OK;
 }
 
-/* Checks that the author is a chair and signed with a key in force. genesis_decode has verified the
- * signature with the key in the command. */
+/* Refuses an author who does not hold the power `nodes`, as chairs do without a constitution. If
+ * nobody holds it, any active member may sign, because a cluster that is lost cannot vote. */
+static enum conclave_code check_power(struct machine_context *context, const struct member *author)
+{
+    const struct slice all = slice_of("", 0);
+    uint64_t now_ms = context->head.time_ms;
+    struct labels groups;
+    uint32_t holders = 0;
+    bool holds;
+    enum conclave_code code =
+        power_holds(context->transaction, author, POWER_NODES, all, now_ms, &holds);
+    if (code != CONCLAVE_OK || holds) {
+        return code;
+    }
+    if (!has_constitution(context)) {
+        return refuse(context, REFUSAL_RESTORE_NOT_CHAIR, .member = author->id);
+    }
+    code = power_groups(context->transaction, POWER_NODES, all, &groups);
+    if (code == CONCLAVE_OK) {
+        code = groups_count(context->transaction, &groups, now_ms, 1, &holders);
+    }
+    return code == CONCLAVE_OK && (holders > 0 || author->status != MEMBER_ACTIVE)
+               ? refuse(context, REFUSAL_RESTORE_NOT_HOLDER, .member = author->id)
+               : code;
+}
+
+/* Checks that the author may restore, and signed with a key in force. genesis_decode has verified
+ * the signature with the key in the command. */
 static enum conclave_code check_chair(struct machine_context *context,
                                       const struct genesis *genesis, struct command *command)
 {
@@ -94,11 +124,11 @@ static enum conclave_code check_chair(struct machine_context *context,
     if (code == CONCLAVE_OK) {
         code = member_load(context->transaction, command->author, &chair);
     }
+    if (code == CONCLAVE_OK) {
+        code = check_power(context, &chair);
+    }
     if (code != CONCLAVE_OK) {
         return code;
-    }
-    if (!member_is_active_chair(&chair)) {
-        return refuse(context, REFUSAL_RESTORE_NOT_CHAIR, .member = genesis->chair);
     }
     struct member_keys keys;
     code = member_keys_load(context->transaction, &chair, &keys);
@@ -191,6 +221,7 @@ enum conclave_code restore_apply(struct machine_context *context, struct command
     }
     if (code == CONCLAVE_OK) {
         memcpy(context->cluster_id, genesis.cluster_id, ENVELOPE_CLUSTER_BYTES);
+        code = notice_add(context, &(struct notice){.kind = NOTICE_RESTORE, .by = genesis.chair});
     }
-    return code;
+    return code == CONCLAVE_OK && has_constitution(context) ? workflow_restored(context) : code;
 }

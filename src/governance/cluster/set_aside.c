@@ -3,6 +3,7 @@
 
 #include "common/base/state_version.h"
 #include "governance/cluster/signers.h"
+#include "governance/group/power.h"
 #include "governance/state/body.h"
 #include "common/schema/cluster.h"
 
@@ -17,6 +18,22 @@ static bool signed_by(const struct machine_author *author, const struct warrant 
     return valid;
 }
 
+/* Sets `holds` to whether the member holds the power `nodes`, as chairs do without a constitution.
+ */
+static enum conclave_code holds_nodes(struct kv_transaction *transaction, uint32_t number,
+                                      bool *holds)
+{
+    struct member member;
+    uint64_t now_ms;
+    enum conclave_code code = machine_time(transaction, &now_ms);
+    if (code == CONCLAVE_OK) {
+        code = member_load(transaction, number, &member);
+    }
+    return code == CONCLAVE_OK
+               ? power_holds(transaction, &member, POWER_NODES, slice_of("", 0), now_ms, holds)
+               : code;
+}
+
 enum conclave_code set_aside_check_chair(struct kv_transaction *transaction,
                                          const struct warrant *warrant)
 {
@@ -26,14 +43,16 @@ enum conclave_code set_aside_check_chair(struct kv_transaction *transaction,
     if (code == CONCLAVE_OK) {
         code = machine_author(transaction, warrant->author, &author);
     }
+    bool holds = false;
+    if (code == CONCLAVE_OK) {
+        code = holds_nodes(transaction, author.number, &holds);
+    }
     if (code != CONCLAVE_OK) {
         return store_failed(code) ? code : CONCLAVE_BAD_SIGNATURE;
     }
-    const struct schema_command *schema = schema_find_command(slice_of_text(SET_ASIDE_KIND));
     bool valid =
         slice_equal(warrant->cluster, slice_of(founding.cluster_id, sizeof founding.cluster_id)) &&
-        (author.roles & ROLE_SET(ROLE_REVOKED)) == 0 &&
-        role_allows(&schema->rule, author.roles, false) && signed_by(&author, warrant);
+        holds && signed_by(&author, warrant);
     return valid ? CONCLAVE_OK : CONCLAVE_BAD_SIGNATURE;
 }
 

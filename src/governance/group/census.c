@@ -78,7 +78,7 @@ static enum conclave_code count_row(struct machine_context *context, struct cens
     if (!row->active && classes->count + roles->count > 0) {
         struct member member;
         enum conclave_code code = member_load(context->transaction, row->member, &member);
-        if (code != CONCLAVE_OK || !group_takes(&member)) {
+        if (code != CONCLAVE_OK || !member_may_hold(&member)) {
             return code;
         }
     }

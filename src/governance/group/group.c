@@ -42,8 +42,7 @@ static enum conclave_code includes(struct kv_transaction *transaction, struct sl
     bool active = member->status == MEMBER_ACTIVE;
     *included = (active && slice_is_text(name, GROUP_MEMBERS)) ||
                 (member->status == MEMBER_APPLICANT && slice_is_text(name, GROUP_APPLICANTS));
-    if (*included || !active ||
-        !(labels_have(&member->classes, name) || labels_have(&member->roles, name))) {
+    if (*included || !active || !member_has_label(member, name)) {
         return CONCLAVE_OK;
     }
     struct group group;

@@ -44,11 +44,6 @@ static enum conclave_code recount_group(struct machine_context *context, struct 
                : code;
 }
 
-static bool has_label(const struct member *member, struct slice label)
-{
-    return labels_have(&member->classes, label) || labels_have(&member->roles, label);
-}
-
 /* Recounts each group that the member joins or leaves, and all groups of a member whose status
  * changes. A member never has the label of a group in both lists. */
 static enum conclave_code recount_groups(struct machine_context *context,
@@ -59,12 +54,12 @@ static enum conclave_code recount_groups(struct machine_context *context,
     enum conclave_code code = CONCLAVE_OK;
     for (size_t list = 0; list < sizeof old / sizeof old[0]; list++) {
         for (uint32_t i = 0; code == CONCLAVE_OK && i < old[list]->count; i++) {
-            if (before->status != after->status || !has_label(after, old[list]->items[i])) {
+            if (before->status != after->status || !member_has_label(after, old[list]->items[i])) {
                 code = recount_group(context, old[list]->items[i], before, after);
             }
         }
         for (uint32_t i = 0; code == CONCLAVE_OK && i < new[list]->count; i++) {
-            if (!has_label(before, new[list]->items[i])) {
+            if (!member_has_label(before, new[list]->items[i])) {
                 code = recount_group(context, new[list]->items[i], before, after);
             }
         }
@@ -138,13 +133,13 @@ enum conclave_code groups_follow(struct machine_context *context, const struct m
     enum conclave_code code = CONCLAVE_OK;
     /* An adoption does not rewrite the labels of applicants and former members. So these are also
      * stripped when such a member becomes active, who would otherwise gain the groups. */
-    if (group_takes(before) != group_takes(after)) {
+    if (member_may_hold(before) != member_may_hold(after)) {
         code = strip(context, &after->classes);
         if (code == CONCLAVE_OK) {
             code = strip(context, &after->roles);
         }
     }
-    if (code == CONCLAVE_OK && group_takes(before) && !group_takes(after)) {
+    if (code == CONCLAVE_OK && member_may_hold(before) && !member_may_hold(after)) {
         code = vacate_all(context, before);
     }
     if (code == CONCLAVE_OK && before->status != after->status) {

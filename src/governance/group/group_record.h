@@ -31,16 +31,10 @@ static inline const struct labels *group_labels(const struct group *group,
     return group->in_roles ? &member->roles : &member->classes;
 }
 
-/* Returns whether the member's status allows the labels of groups. */
-static inline bool group_takes(const struct member *member)
-{
-    return member->status == MEMBER_ACTIVE || member->status == MEMBER_SUSPENDED;
-}
-
 /* Returns whether the member has a place in the group, also while suspended. */
 static inline bool group_has(const struct group *group, const struct member *member)
 {
-    return group_takes(member) && labels_have(group_labels(group, member), group_name(group));
+    return member_may_hold(member) && labels_have(group_labels(group, member), group_name(group));
 }
 
 /* Loads a group of the constitution in force, or returns NOT_FOUND. */

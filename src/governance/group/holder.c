@@ -35,7 +35,7 @@ enum conclave_code holders_load(struct holders *holders, uint32_t number, struct
 
 enum conclave_code holder_check_status(struct holders *holders, const struct member *member)
 {
-    return group_takes(member)
+    return member_may_hold(member)
                ? CONCLAVE_OK
                : refuse(holders->context, REFUSAL_GROUP_MEMBER_STATUS, .member = member->id,
                         .state = slice_of_text(member_status_name(member->status)),
@@ -92,7 +92,7 @@ enum conclave_code holder_join(struct holders *holders, const struct member *mem
                                const char *change, uint64_t until_ms)
 {
     const struct group *group = &holders->group;
-    ASSERT(group_takes(member) && !group_has(group, member));
+    ASSERT(member_may_hold(member) && !group_has(group, member));
     struct member after = *member;
     struct labels *labels = group->in_roles ? &after.roles : &after.classes;
     enum conclave_code code = labels->count < (group->in_roles ? LIMIT_ROLES : LIMIT_CLASSES)

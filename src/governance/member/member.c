@@ -63,6 +63,16 @@ bool member_is_active_chair(const struct member *member)
     return member->status == MEMBER_ACTIVE && labels_have(&member->roles, slice_of_text("chair"));
 }
 
+bool member_has_label(const struct member *member, struct slice label)
+{
+    return labels_have(&member->classes, label) || labels_have(&member->roles, label);
+}
+
+bool member_may_hold(const struct member *member)
+{
+    return member->status == MEMBER_ACTIVE || member->status == MEMBER_SUSPENDED;
+}
+
 bool member_contributes(const struct member *member)
 {
     return member->status == MEMBER_ACTIVE || member->status == MEMBER_APPLICANT;

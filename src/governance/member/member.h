@@ -49,6 +49,12 @@ int member_status_from_name(struct slice name);
 
 bool member_is_active_chair(const struct member *member);
 
+/* Returns whether the member has this class or role. */
+bool member_has_label(const struct member *member, struct slice label);
+
+/* Returns whether the member's status allows a place in a group: active or suspended. */
+bool member_may_hold(const struct member *member);
+
 /* Returns whether the member may submit proposals, comment and own tasks. */
 bool member_contributes(const struct member *member);
 

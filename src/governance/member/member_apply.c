@@ -1,6 +1,7 @@
 /* The commands member.admit and member.update. */
 #include "common/base/state_version.h"
 #include "governance/member/member_key.h"
+#include "governance/member/member_power.h"
 #include "governance/state/body.h"
 #include "common/schema/member.h"
 
@@ -20,7 +21,8 @@ struct member_body {
     struct slice model; /* from version 4 on */
 };
 
-/* Checks the fields of the body and copies them to `member`. */
+/* Checks the fields of the body and copies them to `member`. Under a constitution the labels are
+ * left to member_change_apply. */
 static enum conclave_code fill_member(struct machine_context *context,
                                       const struct member_body *body, struct member *member)
 {
@@ -55,6 +57,9 @@ static enum conclave_code fill_member(struct machine_context *context,
         }
         member->weight = (uint32_t)body->weight;
     }
+    if (has_constitution(context)) {
+        return code;
+    }
     if (code == CONCLAVE_OK && body->classes != NULL) {
         code = labels_parse(context, "classes", body->classes, LIMIT_CLASSES, &member->classes);
     }
@@ -88,6 +93,61 @@ static enum conclave_code check_free(struct machine_context *context, const stru
         return refuse(context, REFUSAL_MEMBER_EXISTS, .member = member->id);
     }
     return member_check_key_free(context, member->public_key);
+}
+
+/* Makes a change under a constitution. `before` is NULL for a new member. */
+static enum conclave_code change_bound(struct machine_context *context,
+                                       const struct command *command,
+                                       const struct member_body *body, const struct member *before,
+                                       const struct member *after)
+{
+    const struct member_change change = {
+        .command = command,
+        .before = before,
+        .after = *after,
+        .sets_status = body->status.data != NULL,
+        .sets_other_fields = body->name.data != NULL || body->model.data != NULL ||
+                             body->weight != UINT64_MAX,
+        .classes = {body->classes, body->add_classes, body->remove_classes},
+        .roles = {body->roles, body->add_roles, body->remove_roles}};
+    return member_change_apply(context, &change);
+}
+
+/* Runs member.admit as an effect for an id that is taken. If it belongs to an applicant or a member
+ * of the wanted status with the same key, that member gets the rest of what was decided. Otherwise
+ * an officer could void the decision by registering the newcomer first. */
+static enum conclave_code admit_known(struct machine_context *context,
+                                      const struct command *command, const struct member_body *body,
+                                      const struct member *wanted)
+{
+    struct buffer record;
+    struct member before;
+    struct member_keys keys;
+    buffer_init(&record, KV_VALUE_BYTES);
+    enum conclave_code code = member_named(context, wanted->id, &record, &before);
+    if (code == CONCLAVE_OK) {
+        code = member_keys_load(context->transaction, &before, &keys);
+    }
+    if (code == CONCLAVE_OK &&
+        (member_keys_find(&keys, wanted->public_key) == keys.count ||
+         (before.status != wanted->status && before.status != MEMBER_APPLICANT))) {
+        code = refuse(context, REFUSAL_MEMBER_EXISTS, .member = wanted->id);
+    }
+    if (code == CONCLAVE_OK) {
+        const struct member_body additions = {
+            .add_classes = body->classes,
+            .add_roles = body->roles,
+            .status = slice_of_text(member_status_name(wanted->status)),
+            .weight = UINT64_MAX};
+        struct member after = before;
+        after.status = wanted->status;
+        code = fill_member(context, body, &after);
+        if (code == CONCLAVE_OK) {
+            code = change_bound(context, command, &additions, &before, &after);
+        }
+    }
+    buffer_close(&record);
+    return code;
 }
 
 enum conclave_code member_apply_admit(struct machine_context *context,
@@ -132,16 +192,20 @@ enum conclave_code member_apply_admit(struct machine_context *context,
         return code;
     }
     code = check_free(context, &member);
+    if (code == CONCLAVE_DUPLICATE_ID && command->enactment != NULL) {
+        return admit_known(context, command, &body, &member);
+    }
     if (code != CONCLAVE_OK) {
         return code;
     }
-    code = member_insert(context, &member);
+    code = has_constitution(context) ? change_bound(context, command, &body, NULL, &member)
+                                     : member_insert(context, &member);
     if (code != CONCLAVE_OK) {
         return code;
     }
     codec_write_map(&context->result, 1);
     codec_write_text(&context->result, "number");
-    codec_write_u64(&context->result, member.number);
+    codec_write_u64(&context->result, context->head.members);
     return CONCLAVE_OK;
 }
 
@@ -168,13 +232,17 @@ static enum conclave_code change_labels(struct machine_context *context,
 }
 
 static enum conclave_code update_member(struct machine_context *context,
+                                        const struct command *command,
                                         const struct member_body *body, const struct member *before)
 {
-    if (before->status == MEMBER_REVOKED) {
+    if (before->status == MEMBER_REVOKED && command->enactment == NULL) {
         return refuse(context, REFUSAL_KEY_REVOKED_FOR_GOOD, .member = before->id);
     }
     struct member after = *before;
     enum conclave_code code = fill_member(context, body, &after);
+    if (code == CONCLAVE_OK && has_constitution(context)) {
+        return change_bound(context, command, body, before, &after);
+    }
     if (code == CONCLAVE_OK) {
         code = change_labels(context, body, &after);
     }
@@ -208,7 +276,9 @@ static enum conclave_code decode_update(struct machine_context *context,
                                         const struct command *command, struct member_body *body)
 {
     struct member_update_body update = {0};
-    enum conclave_code code = body_decode(context, command, &update);
+    enum conclave_code code = context->head.state_version < STATE_VERSION_5
+                                  ? body_decode_until(context, command, "reason", &update)
+                                  : body_decode(context, command, &update);
     *body = (struct member_body){.id = update.id,
                                  .name = update.name,
                                  .status = update.status,
@@ -238,7 +308,7 @@ enum conclave_code member_apply_update(struct machine_context *context,
     struct member before;
     code = member_named(context, body.id, &record, &before);
     if (code == CONCLAVE_OK) {
-        code = update_member(context, &body, &before);
+        code = update_member(context, command, &body, &before);
     }
     buffer_close(&record);
     return code;

@@ -3,6 +3,7 @@
 #include "common/base/state_version.h"
 #include "governance/delegation/delegation.h"
 #include "governance/member/member_key.h"
+#include "governance/member/member_power.h"
 #include "governance/state/body.h"
 #include "governance/state/events.h"
 #include "common/schema/member.h"
@@ -192,10 +193,32 @@ static enum conclave_code remove_key(struct machine_context *context, const stru
     return code == CONCLAVE_OK ? emit_removed(context, &after, &removed, MEMBER_KEY_REMOVED) : code;
 }
 
-/* Loads the member whose key is to be removed. Only chairs may name another member. */
+/* Sets `gone` to whether the key was the member's, and is no longer in force. */
+static enum conclave_code key_is_gone(struct machine_context *context, const struct member *member,
+                                      struct slice public_key, bool *gone)
+{
+    struct key key;
+    struct member_keys keys;
+    uint32_t owner = 0;
+    key_of_id(&key, KEY_MEMBER_KEY, public_key);
+    enum conclave_code code = store_get_u32(context->transaction, &key, &owner);
+    *gone = code == CONCLAVE_OK && owner == member->number;
+    if (*gone && member->status != MEMBER_REVOKED) {
+        code = member_keys_load(context->transaction, member, &keys);
+        *gone = code == CONCLAVE_OK && member_keys_find(&keys, public_key.data) == keys.count;
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+/* Loads the member whose key is to be removed. Only chairs and effects may name another member. */
 static enum conclave_code load_owner(struct machine_context *context, const struct command *command,
                                      struct slice id, struct buffer *record, struct member *owner)
 {
+    if (has_constitution(context)) {
+        id = id.data == NULL ? command->envelope->author : id;
+        enum conclave_code code = member_keys_require(context, command, id);
+        return code == CONCLAVE_OK ? member_named(context, id, record, owner) : code;
+    }
     if (id.data == NULL || slice_equal(id, command->envelope->author)) {
         return member_load_copy(context->transaction, command->author, record, owner);
     }
@@ -217,8 +240,12 @@ enum conclave_code member_apply_remove_key(struct machine_context *context,
     struct buffer record;
     buffer_init(&record, KV_VALUE_BYTES);
     struct member owner = {0};
+    bool reached = false;
     code = load_owner(context, command, body.id, &record, &owner);
-    if (code == CONCLAVE_OK) {
+    if (code == CONCLAVE_OK && command->enactment != NULL) {
+        code = key_is_gone(context, &owner, body.key, &reached);
+    }
+    if (code == CONCLAVE_OK && !reached) {
         code = remove_key(context, &owner, &body);
     }
     buffer_close(&record);
@@ -340,6 +367,9 @@ static enum conclave_code revoke(struct machine_context *context, const struct m
     if (before->status == MEMBER_REVOKED) {
         return refuse(context, REFUSAL_KEY_REVOKED_ALREADY, .member = before->id);
     }
+    if (before->status == MEMBER_HISTORIC && has_constitution(context)) {
+        return refuse(context, REFUSAL_HISTORIC_STAYS, .member = before->id);
+    }
     struct member after = *before;
     struct member_keys keys;
     after.status = MEMBER_REVOKED;
@@ -365,6 +395,9 @@ enum conclave_code member_apply_revoke(struct machine_context *context,
 {
     struct member_revoke_body body = {0};
     enum conclave_code code = body_decode(context, command, &body);
+    if (code == CONCLAVE_OK && has_constitution(context)) {
+        code = member_keys_require(context, command, body.id);
+    }
     if (code != CONCLAVE_OK) {
         return code;
     }
@@ -372,7 +405,7 @@ enum conclave_code member_apply_revoke(struct machine_context *context,
     buffer_init(&record, KV_VALUE_BYTES);
     struct member before;
     code = member_named(context, body.id, &record, &before);
-    if (code == CONCLAVE_OK) {
+    if (code == CONCLAVE_OK && (before.status != MEMBER_REVOKED || command->enactment == NULL)) {
         code = revoke(context, &before, &body);
     }
     buffer_close(&record);

@@ -1,4 +1,6 @@
 /* member.get and member.list. */
+#include "governance/group/group.h"
+#include "governance/group/power.h"
 #include "governance/member/applicant.h"
 #include "governance/member/member_key.h"
 #include "governance/member/member_spelling.h"
@@ -73,6 +75,22 @@ static enum conclave_code write_keys(const struct query *query, const struct mem
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
+/* Writes the groups and the powers that the member holds now. */
+static enum conclave_code write_held(const struct query *query, const struct member *member)
+{
+    uint64_t now_ms;
+    enum conclave_code code = query_now(query, &now_ms);
+    if (code == CONCLAVE_OK) {
+        codec_write_text(query->answer, "groups");
+        code = groups_write_held(query->transaction, member, now_ms, query->answer);
+    }
+    if (code == CONCLAVE_OK) {
+        codec_write_text(query->answer, "powers");
+        code = powers_write_held(query->transaction, member, now_ms, query->answer);
+    }
+    return code;
+}
+
 enum conclave_code query_member_get(const struct query *query)
 {
     struct member_get_params params;
@@ -89,9 +107,14 @@ enum conclave_code query_member_get(const struct query *query)
     if (code != CONCLAVE_OK) {
         return code;
     }
-    query_begin_shape(query, MEMBER_PAIRS + 1);
+    bool bound;
+    code = groups_in_force(query->transaction, &bound);
+    query_begin_shape(query, MEMBER_PAIRS + (bound ? 3 : 1));
     write_pairs(query->answer, &member);
-    return write_keys(query, &member);
+    if (code == CONCLAVE_OK) {
+        code = write_keys(query, &member);
+    }
+    return code == CONCLAVE_OK && bound ? write_held(query, &member) : code;
 }
 
 static enum conclave_code write_numbered(const struct query *query, uint32_t number,

@@ -112,6 +112,12 @@
  *   CONSTITUTION    version u32, part u8        the packed file, or its source   constitution.c
  *   IN_FILE                                     empty; there is a constitution   in_file.c
  *   IN_FILE         key space u8, id            empty; a policy or track of it   in_file.c
+ *   GROUP           see group_record.c          groups, counters, holders        group_record.c
+ *   SEATS           group u32                   its seats that have a term       seats.c
+ *   POWER           name                        its groups, a track that has it  power.c
+ *   REGISTERED      member u32                  times of registering in a day    register.c
+ *   NOTICE          notice u32                  a notice (none: latest number)   notice.c
+ *   NOTICE_READ     member u32                  latest notice read u32           notice.c
  *
  * A subject (state/subject.h) is its kind u8 and its id. The scope of a delegation
  * (delegation/delegation.h) is its kind u8, and an id that ends with a zero byte.

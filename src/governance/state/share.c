@@ -10,7 +10,8 @@ static bool has_shares(const struct machine_context *context)
 
 bool share_limits(const struct machine_context *context, const struct command *command)
 {
-    return has_shares(context) && (command->author_roles & ROLES_CHAIRS) == 0;
+    return has_shares(context) && (command->author_roles & ROLES_CHAIRS) == 0 &&
+           command->enactment == NULL;
 }
 
 void share_key(struct key *share, enum share_kind kind, uint32_t author)

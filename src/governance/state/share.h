@@ -50,7 +50,7 @@ enum conclave_code share_hold(struct machine_context *context, const struct key 
 enum conclave_code share_release(struct machine_context *context, const struct share_item *item)
     MUST_USE;
 
-/* Returns whether shares limit the author of the command. They do not limit chairs. */
+/* Returns whether shares limit the author of the command. They do not limit chairs and effects. */
 bool share_limits(const struct machine_context *context, const struct command *command);
 
 #endif

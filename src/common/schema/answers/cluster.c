@@ -23,6 +23,9 @@ const struct shape shapes_of_cluster[] = {
         F("reads", WORD("public or members"), ""),
         F("auto_replace_s", NUMBER, ""),
         F("ballot_checks", WORD("every_node or receiver"), ""),
+        F("constitution", NULLABLE(OBJECT(
+            F("version", NUMBER, ""), F("sha256", BYTES(32), ""), F("title", TEXT, ""))),
+          "The one in force. Nil: the chairs hold all powers"),
         F("archive_before", NUMBER, "Entries before this index may be archived; 0: none"),
         F("nodes", LIST(TUPLE(ITEM("node", NUMBER), ITEM("peer", TEXT), ITEM("client", TEXT),
                               ITEM("key", NULLABLE(BYTES(32))))),

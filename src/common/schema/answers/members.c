@@ -6,7 +6,9 @@ const struct shape shapes_of_members[] = {
     RESULT("member.admit", F("number", NUMBER, "")),
     RESULT("member.rotate-key", F("keys", NUMBER, "")),
 
-    ANSWER("member.get", APPLIED_INDEX, ALL_OF("member"), F("keys", LIST(NAMED("member_key")), "")),
+    ANSWER("member.get", APPLIED_INDEX, ALL_OF("member"), F("keys", LIST(NAMED("member_key")), ""),
+        MAY("groups", LIST(TEXT), "Under a constitution: the groups that the member holds now"),
+        MAY("powers", LIST(TEXT), "Under a constitution: what the member may do by hand")),
     ANSWER("member.list", PAGE(NAMED("member"))),
     SHAPE("member", "",
         F("id", ID, ""),

@@ -1,0 +1,329 @@
+/* See member_power.h. */
+#include "governance/member/member_power.h"
+
+#include "governance/group/group.h"
+#include "governance/group/power.h"
+#include "governance/member/register.h"
+#include "governance/state/trial.h"
+
+/* Room for both lists of a member. */
+struct names {
+    uint32_t count;
+    struct slice items[2 * LABELS_MAX];
+};
+
+/* A change whose labels are sorted by their meaning. */
+struct plan {
+    const struct member_change *change;
+    struct member after; /* without the labels that mean nothing and are removed */
+    struct names joins;  /* groups */
+    struct names leaves;
+    bool drops_labels; /* some labels that mean nothing are removed */
+    bool is_own;       /* members change themselves by hand */
+};
+
+static bool names_have(const struct names *names, struct slice name)
+{
+    for (uint32_t i = 0; i < names->count; i++) {
+        if (slice_equal(names->items[i], name)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void names_add(struct names *names, struct slice name)
+{
+    if (!names_have(names, name)) {
+        ASSERT(names->count < sizeof names->items / sizeof names->items[0]);
+        names->items[names->count++] = name;
+    }
+}
+
+/* --- Labels --- */
+
+/* Adds the labels in an array of the command, which may be NULL, to `names`. */
+static enum conclave_code read_names(struct machine_context *context, const char *field,
+                                     const msgpack_object *array, struct names *names)
+{
+    struct labels labels = {0};
+    enum conclave_code code =
+        array == NULL ? CONCLAVE_OK : labels_parse(context, field, array, LABELS_MAX, &labels);
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < labels.count; i++) {
+        names_add(names, labels.items[i]);
+    }
+    return code;
+}
+
+/* The labels that a command names. A group may be named in either list, whichever one it is in. */
+struct named {
+    struct names kept; /* in a whole list */
+    struct names added;
+    struct names removed;
+};
+
+static enum conclave_code read_named(struct machine_context *context, const char *field,
+                                     const struct member_labels_change *list, struct named *named)
+{
+    if (list->all != NULL && (list->add != NULL || list->remove != NULL)) {
+        return refuse(context, REFUSAL_LABELS_REPLACED_AND_CHANGED, .field = slice_of_text(field));
+    }
+    enum conclave_code code = read_names(context, field, list->all, &named->kept);
+    if (code == CONCLAVE_OK) {
+        code = read_names(context, field, list->add, &named->added);
+    }
+    return code == CONCLAVE_OK ? read_names(context, field, list->remove, &named->removed) : code;
+}
+
+/* Counts the labels that a whole list omits as removed. */
+static void add_omitted(const struct member_labels_change *list, const struct labels *old,
+                        struct named *named)
+{
+    for (uint32_t i = 0; list->all != NULL && i < old->count; i++) {
+        if (!names_have(&named->kept, old->items[i])) {
+            names_add(&named->removed, old->items[i]);
+        }
+    }
+}
+
+static enum conclave_code plan_removal(struct machine_context *context, struct slice label,
+                                       struct plan *plan)
+{
+    bool is_group;
+    enum conclave_code code = group_exists(context->transaction, label, &is_group);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    bool has = member_has_label(&plan->after, label);
+    if (!has && !is_group) {
+        return refuse(context, REFUSAL_GROUP_UNKNOWN, .group = label);
+    }
+    if (!has && plan->change->command->enactment == NULL) {
+        return refuse(context, REFUSAL_GROUP_NOT_HELD, .member = plan->after.id, .group = label);
+    }
+    if (is_group) {
+        names_add(&plan->leaves, label);
+    } else {
+        labels_remove(&plan->after.classes, label);
+        labels_remove(&plan->after.roles, label);
+        plan->drops_labels = true;
+    }
+    return CONCLAVE_OK;
+}
+
+/* `kept`: the label is in a whole list, so it is no addition if the member has it. */
+static enum conclave_code plan_addition(struct machine_context *context, struct slice label,
+                                        bool kept, struct plan *plan)
+{
+    const struct member *before = plan->change->before;
+    bool is_group;
+    enum conclave_code code = group_exists(context->transaction, label, &is_group);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    if (names_have(&plan->leaves, label)) {
+        return refuse(context, REFUSAL_LABEL_BOTH_WAYS, .field = slice_of_text("groups"),
+                      .label = label);
+    }
+    if (kept && before != NULL && member_has_label(before, label) &&
+        (!is_group || member_may_hold(before))) {
+        return CONCLAVE_OK;
+    }
+    if (!is_group) {
+        return refuse(context, REFUSAL_GROUP_UNKNOWN, .group = label);
+    }
+    names_add(&plan->joins, label);
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code plan_labels(struct machine_context *context, struct plan *plan)
+{
+    const struct member_change *change = plan->change;
+    struct named named = {0};
+    enum conclave_code code = read_named(context, "classes", &change->classes, &named);
+    if (code == CONCLAVE_OK) {
+        code = read_named(context, "roles", &change->roles, &named);
+    }
+    add_omitted(&change->classes, &change->after.classes, &named);
+    add_omitted(&change->roles, &change->after.roles, &named);
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < named.removed.count; i++) {
+        code = plan_removal(context, named.removed.items[i], plan);
+    }
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < named.kept.count; i++) {
+        code = plan_addition(context, named.kept.items[i], true, plan);
+    }
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < named.added.count; i++) {
+        code = plan_addition(context, named.added.items[i], false, plan);
+    }
+    return code;
+}
+
+/* --- Powers --- */
+
+static bool changes_labels(const struct plan *plan)
+{
+    return plan->joins.count > 0 || plan->leaves.count > 0 || plan->drops_labels;
+}
+
+/* Returns whether the change admits or retires an applicant, which `register` may allow. */
+static bool concerns_register(const struct member_change *change)
+{
+    if (slice_is_text(change->command->envelope->kind, "member.admit")) {
+        return change->after.status == MEMBER_APPLICANT;
+    }
+    bool gone = change->before->status == MEMBER_RETIRED ||
+                change->before->status == MEMBER_REVOKED;
+    return change->after.status == MEMBER_RETIRED && change->sets_status &&
+           !change->sets_other_fields &&
+           (change->before->status == MEMBER_APPLICANT ||
+            (gone && change->command->enactment != NULL));
+}
+
+/* Requires `membership`, or else `register` if that is enough. Sets `registers` in the latter
+ * case. */
+static enum conclave_code require_membership(struct machine_context *context,
+                                             const struct member_change *change, bool *registers)
+{
+    const struct slice all = slice_of("", 0);
+    bool allowed;
+    enum conclave_code code =
+        power_allows(context, change->command, POWER_MEMBERSHIP, all, &allowed);
+    *registers = !allowed && concerns_register(change);
+    if (code == CONCLAVE_OK) {
+        code = power_require(context, change->command,
+                             *registers ? POWER_REGISTER : POWER_MEMBERSHIP, all);
+    }
+    if (code != CONCLAVE_OK || !*registers) {
+        return code;
+    }
+    if (change->after.status == MEMBER_RETIRED) {
+        return register_check_retire(context, change->before);
+    }
+    /* The vote on an application makes the applicant active, and shows no weight. */
+    return change->after.weight != 1
+               ? refuse(context, REFUSAL_REGISTER_PLAIN, .field = slice_of_text("weight"))
+               : CONCLAVE_OK;
+}
+
+static enum conclave_code require_groups(struct machine_context *context, const struct plan *plan,
+                                         const struct names *groups)
+{
+    enum conclave_code code = CONCLAVE_OK;
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < groups->count; i++) {
+        code = power_require(context, plan->change->command, POWER_GROUP, groups->items[i]);
+    }
+    return code;
+}
+
+static enum conclave_code require_powers(struct machine_context *context, const struct plan *plan,
+                                         bool *registers)
+{
+    const struct member_change *change = plan->change;
+    enum conclave_code code = CONCLAVE_OK;
+    *registers = false;
+    if (change->before == NULL || change->sets_status || change->sets_other_fields ||
+        !changes_labels(plan) || (plan->drops_labels && !plan->is_own)) {
+        code = require_membership(context, change, registers);
+    }
+    if (code == CONCLAVE_OK && !plan->is_own) {
+        code = require_groups(context, plan, &plan->leaves);
+    }
+    return code == CONCLAVE_OK ? require_groups(context, plan, &plan->joins) : code;
+}
+
+/* --- The change --- */
+
+static bool same_fields(const struct member *a, const struct member *b)
+{
+    return a->status == b->status && a->kind == b->kind && a->weight == b->weight &&
+           slice_equal(a->name, b->name) && slice_equal(a->model, b->model) &&
+           labels_equal(&a->classes, &b->classes) && labels_equal(&a->roles, &b->roles);
+}
+
+/* Writes the member's own fields first, because a new status can allow groups. */
+static enum conclave_code write_change(struct machine_context *context, void *argument)
+{
+    const struct plan *plan = argument;
+    const struct member *before = plan->change->before;
+    struct member after = plan->after;
+    enum conclave_code code = CONCLAVE_OK;
+    if (before == NULL) {
+        code = member_insert(context, &after);
+    } else if (!same_fields(before, &after)) {
+        code = member_replace(context, before, &after);
+    }
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < plan->leaves.count; i++) {
+        code = group_remove_member(context, plan->leaves.items[i], after.id, plan->is_own);
+    }
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < plan->joins.count; i++) {
+        code = group_add_member(context, plan->joins.items[i], after.id);
+    }
+    return code;
+}
+
+static enum conclave_code check_status(struct machine_context *context,
+                                       const struct member_change *change)
+{
+    bool was_historic = change->before != NULL && change->before->status == MEMBER_HISTORIC;
+    if (was_historic == (change->after.status == MEMBER_HISTORIC)) {
+        return CONCLAVE_OK;
+    }
+    return was_historic ? refuse(context, REFUSAL_HISTORIC_STAYS, .member = change->after.id)
+                        : refuse(context, REFUSAL_HISTORIC_CLOSED);
+}
+
+/* Answers an effect that changes a revoked member. If it only takes something away, it has reached
+ * its aim. Otherwise members could make a whole proposal fail by revoking their own keys. */
+static enum conclave_code check_revoked(struct machine_context *context, const struct plan *plan)
+{
+    bool gives = plan->joins.count > 0 || member_contributes(&plan->after);
+    return gives ? refuse(context, REFUSAL_KEY_REVOKED_FOR_GOOD, .member = plan->after.id)
+                 : CONCLAVE_OK;
+}
+
+enum conclave_code member_change_apply(struct machine_context *context,
+                                       const struct member_change *change)
+{
+    ASSERT(has_constitution(context));
+    const struct command *command = change->command;
+    const struct member *before = change->before;
+    struct plan plan = {.change = change,
+                        .after = change->after,
+                        .is_own = command->enactment == NULL && before != NULL &&
+                                  before->number == command->author};
+    bool registers = false;
+    enum conclave_code code = plan_labels(context, &plan);
+    if (code == CONCLAVE_OK) {
+        code = require_powers(context, &plan, &registers);
+    }
+    if (code == CONCLAVE_OK) {
+        code = check_status(context, change);
+    }
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    if (before != NULL && before->status == MEMBER_REVOKED) {
+        ASSERT(command->enactment != NULL);
+        return check_revoked(context, &plan);
+    }
+    bool is_counted = registers && before == NULL && command->enactment == NULL;
+    code = is_counted ? register_check_day(context, command) : CONCLAVE_OK;
+    if (code == CONCLAVE_OK) {
+        /* Only an addition to a group can be refused after the first write. */
+        code = plan.joins.count > 0 ? trial_all_or_none(context, write_change, &plan)
+                                    : write_change(context, &plan);
+    }
+    return code == CONCLAVE_OK && is_counted ? register_count(context, command->author) : code;
+}
+
+enum conclave_code member_keys_require(struct machine_context *context,
+                                       const struct command *command, struct slice owner)
+{
+    ASSERT(has_constitution(context));
+    if (command->enactment != NULL) {
+        return power_require(context, command, POWER_MEMBERSHIP, slice_of("", 0));
+    }
+    return slice_equal(owner, command->envelope->author)
+               ? CONCLAVE_OK
+               : refuse(context, REFUSAL_KEYS_ONLY_BY_EFFECT, .member = owner);
+}
