@@ -12,6 +12,7 @@
 struct converter {
     json_t *named;
     bool is_input; /* the value is in the body of a command */
+    bool as_sent;  /* the value is in an answer, but its defaults are not filled in */
 };
 
 static json_t *convert_type(struct converter converter, const struct shape_type *type);
@@ -116,11 +117,20 @@ static json_t *bytes_schema(struct converter converter, size_t size)
 static json_t *named_schema(struct converter converter, const char *name)
 {
     const struct shape *shape = shape_named(name);
+    converter.as_sent = false;
     if (!converter.is_input && json_object_get(converter.named, name) != NULL) {
         return reference(name);
     }
     return define(converter.named, name, converter.is_input ? "_input" : "",
                   with_help(convert_type(converter, shape->type), shape->help));
+}
+
+static json_t *as_sent_schema(struct converter converter, const char *name)
+{
+    converter.as_sent = true;
+    return converter.is_input ? named_schema(converter, name)
+                              : define(converter.named, name, "_quoted",
+                                       convert_type(converter, shape_named(name)->type));
 }
 
 static json_t *convert_plain_field(struct converter converter, const struct schema_field *field)
@@ -172,8 +182,9 @@ static json_t *add_fields(struct converter converter, json_t *object, const stru
             (void)add_fields(converter, object, field->type);
             continue;
         }
-        bool required = field->presence == SHAPE_ALWAYS ||
-                        (field->presence == SHAPE_DEFAULTED && !converter.is_input);
+        bool required =
+            field->presence == SHAPE_ALWAYS ||
+            (field->presence == SHAPE_DEFAULTED && !converter.is_input && !converter.as_sent);
         add_property(object, field->name, required,
                      with_help(convert_type(converter, field->type), field->help));
     }
@@ -258,6 +269,8 @@ static json_t *convert_type(struct converter converter, const struct shape_type 
         return field_schema_words(type->text);
     case SHAPE_NAMED:
         return named_schema(converter, type->text);
+    case SHAPE_AS_SENT:
+        return as_sent_schema(converter, type->text);
     case SHAPE_NULLABLE:
         return json_pack("{s:[o, o]}", "anyOf", convert_type(converter, type->fields->type),
                          of_type("null"));
@@ -287,7 +300,7 @@ static json_t *convert_type(struct converter converter, const struct shape_type 
 
 json_t *shape_schema_named(json_t *named, const char *name)
 {
-    return named_schema((struct converter){named, false}, name);
+    return named_schema((struct converter){.named = named}, name);
 }
 
 json_t *shape_schema_answer(json_t *named, const struct schema_query *query)
@@ -296,13 +309,13 @@ json_t *shape_schema_answer(json_t *named, const struct schema_query *query)
     ASSERT(shape != NULL); /* fails if no ANSWER row in answers/ describes this method */
     const struct shape_field *first = shape->type->fields;
     bool is_only_named = first->presence == SHAPE_INCLUDED && first[1].type == NULL;
-    return convert_type((struct converter){named, false},
+    return convert_type((struct converter){.named = named},
                         is_only_named ? first->type : shape->type);
 }
 
 json_t *shape_schema_event(json_t *named, const struct schema_event *event)
 {
-    const struct converter converter = {named, false};
+    const struct converter converter = {.named = named};
     json_t *object = with_help(new_object(), event->when);
     add_property(object, "type", true, field_schema_words(event->type));
     (void)add_fields(converter, object, shape_named("event_place")->type);
@@ -314,7 +327,7 @@ json_t *shape_schema_body(json_t *named, const struct schema_command *command)
 {
     const char *kind = command->rule.name;
     return define(named, kind, "_body",
-                  add_plain_fields((struct converter){named, true},
+                  add_plain_fields((struct converter){.named = named, .is_input = true},
                                    with_help(new_object(), command->summary), command->fields(),
                                    shape_find(SHAPE_OF_BODY, kind)));
 }
@@ -324,7 +337,7 @@ json_t *shape_schema_result(json_t *named, const struct schema_command *command)
     const struct shape *shape = shape_find(SHAPE_OF_RESULT, command->rule.name);
     return shape == NULL ? empty_result(named)
                          : define(named, shape->name, "_result",
-                                  convert_type((struct converter){named, false}, shape->type));
+                                  convert_type((struct converter){.named = named}, shape->type));
 }
 
 static json_t *titled(const char *title, json_t *schema)
@@ -334,7 +347,7 @@ static json_t *titled(const char *title, json_t *schema)
 
 static json_t *envelope_schema(json_t *named, const struct schema_command *command)
 {
-    const struct converter input = {named, true};
+    const struct converter input = {.named = named, .is_input = true};
     return tuple_of(json_pack("[o, o, o, o, o, o, o]",
                               titled("version", with(of_type("integer"), "const", json_integer(1))),
                               titled("cluster", bytes_schema(input, 16)),
@@ -347,7 +360,7 @@ static json_t *envelope_schema(json_t *named, const struct schema_command *comma
 
 json_t *shape_schema_command(json_t *named)
 {
-    const struct converter input = {named, true};
+    const struct converter input = {.named = named, .is_input = true};
     size_t count;
     const struct schema_command *commands = schema_commands(&count);
     json_t *envelopes = json_array();

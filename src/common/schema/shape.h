@@ -23,6 +23,7 @@ enum shape_form {
     SHAPE_BASE64,      /* bytes that JSON shows in base64url instead (entry_json.h) */
     SHAPE_WORD,        /* one of the words in `text`: "open, closed or cancelled" */
     SHAPE_NAMED,       /* a reference to the shape whose name is `text` */
+    SHAPE_AS_SENT,     /* like NAMED, for a map that is answered without its defaults filled in */
     SHAPE_NULLABLE,    /* nil, or a value of the type of fields[0] */
     SHAPE_LIST,        /* an array of values of the type of fields[0] */
     SHAPE_BY_KEY,      /* a map from arbitrary texts to values of the type of fields[0] */

@@ -7,7 +7,9 @@
 #include <sodium.h>
 
 #include "common/base/state_version.h"
+#include "common/codec/reader.h"
 #include "support/constitution.h"
+#include "support/shape_check.h"
 
 static struct machine_fixture fixture;
 
@@ -42,6 +44,22 @@ static void expect_list(const char *method, const char *params, const char *expe
     }
     assert_string_equal(text, expected);
     json_decref(answer);
+}
+
+/* Expects the answer to a query without parameters to be as the reference describes it. */
+static void expect_described(const char *method)
+{
+    struct buffer packed;
+    struct codec_tree tree;
+    buffer_init(&packed, LIMIT_PAGE_BYTES);
+    assert_int_equal(
+        machine_ask_packed(&fixture, slice_of_text(method), slice_of_text("\x80"), &packed),
+        CONCLAVE_OK);
+    assert_int_equal(codec_parse(&tree, buffer_slice(&packed)), CONCLAVE_OK);
+    const char *problem = shape_check_answer(slice_of_text(method), &tree.root);
+    assert_string_equal(problem != NULL ? problem : "", "");
+    codec_tree_close(&tree);
+    buffer_close(&packed);
 }
 
 static size_t count_events(const char *type)
@@ -229,6 +247,8 @@ static void a_track_is_answered_with_its_defaults(void **state)
            "{'name':'wait','kind':'enact','after':1000}");
     expect("track.get", "{'id':'motion'}", "track.repeal", "['amend']");
     expect("track.get", "{'id':'amend'}", "track.amends", "true");
+    expect_described("constitution.get");
+    expect_described("track.list");
 }
 
 static void track_put_lacks_the_keys_of_a_file(void **state)
@@ -279,6 +299,9 @@ static void the_charter_of_the_team_is_adopted(void **state)
                 "amend 1, charter 2, experts 1, join 1, offices 1, remove-member 1");
     expect("track.get", "{'id':'join'}", "track.admits", "true");
     expect("track.get", "{'id':'charter'}", "track.steps.4.kind", "'enact'");
+    expect_described("constitution.get");
+    expect_described("constitution.list");
+    expect_described("track.list");
 }
 
 static void earlier_versions_have_no_constitution(void **state)

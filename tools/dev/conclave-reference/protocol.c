@@ -79,7 +79,7 @@ static void print_type(FILE *file, const struct shape_type *type)
         [SHAPE_ANY_RESULT] = "map"};
     if (type->form == SHAPE_WORD) {
         print_words(file, type->text);
-    } else if (type->form == SHAPE_NAMED) {
+    } else if (type->form == SHAPE_NAMED || type->form == SHAPE_AS_SENT) {
         (void)fprintf(file, "[%s](#%s-shape)", type->text, type->text);
     } else if (type->form == SHAPE_BODY) {
         (void)fputs("its body", file);

@@ -71,6 +71,7 @@ extern const struct shape shapes_of_ballots[], shapes_of_cluster[], shapes_of_co
 #define WORD(words_)        TYPE(WORD, words_, 0, NULL)
 #define NAMED(shape_)       TYPE(NAMED, shape_, 0, NULL)
 #define BODY_OF(kind_)      TYPE(BODY, kind_, 0, NULL)
+#define AS_SENT(shape_)     TYPE(AS_SENT, shape_, 0, NULL)
 #define ANY_EVENT           TYPE(ANY_EVENT, NULL, 0, NULL)
 #define ANY_RESULT          TYPE(ANY_RESULT, NULL, 0, NULL)
 #define NULLABLE(type_)     WITH_FIELDS(NULLABLE, OR(type_))

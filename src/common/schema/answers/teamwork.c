@@ -3,7 +3,7 @@
 
 /* clang-format off */
 #define TASK_STATUS  WORD("open, doing, done or dropped")
-#define MEETING_BODY MAY("agenda", LIST(TEXT), ""), MAY("zone", NAMED("zone"), "")
+#define MEETING_BODY MAY("agenda", LIST(TEXT), ""), MAY("zone", AS_SENT("zone"), "")
 
 const struct shape shapes_of_teamwork[] = {
     RESULT("comment.add", F("comment", NUMBER, "")),

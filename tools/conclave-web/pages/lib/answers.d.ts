@@ -1739,90 +1739,68 @@ export type FileGroupInput = {
   }>;
 };
 
-export type EmptyResult = Record<string, never>;
+export type MethodInput = 'yesno' | 'score' | 'approval' | 'ranked' | 'stv';
 
-export type BallotCastResult = {
-  /** Counts the member's ballots in the poll */
-  ballot: Integer;
-  /** Answered questions */
-  answered: Integer;
-};
-
-export type ClusterArchiveResult = {
-  before: Integer;
-};
-
-export type ClusterTimeResult = {
-  back_ms: Integer;
-  epoch: Hex;
-};
-
-export type ClusterUpgradeResult = {
-  rules: Integer;
-};
-
-export type CommentAddResult = {
-  comment: Integer;
-};
-
-export type CommentEditResult = {
-  version: Integer;
-};
-
-export type ConstitutionApplyResult = {
-  version: Integer;
-  sha256: Hex;
-};
-
-export type MemberAdmitResult = {
-  number: Integer;
-};
-
-export type MemberRotateKeyResult = {
-  keys: Integer;
-};
-
-export type PolicyPutResult = {
-  version: Integer;
-};
-
-export type Decisions = Array<[question: string, outcome: Outcome]>;
-
-export type PollCloseResult = {
-  decisions: Decisions;
-};
-
-export type PollOpenResult = {
-  /** Its number of voters */
-  roll: Integer;
-  weight: Integer;
-  closes_at: Time;
-};
-
-export type ProposalReviseResult = {
-  revision: Integer;
-  sha256: Hex;
-};
-
-export type ProposalSubmitResult = {
-  revision: Integer;
-  sha256: Hex;
-};
-
-export type TaskAddResult = {
-  task: Integer;
-};
-
-export type ProposalReviewResult = {
-  approvals: Integer;
-  needed: Integer;
-  objections: Integer;
-  allowed: Integer;
-  step: string | null;
-};
-
-export type TrackPutResult = {
-  version: Integer;
+/** Answers have the defaults filled in. From version 4 on, settings that [can never work](SEMANTICS.md#what-can-never-work) are refused. */
+export type PolicyMapInput = {
+  title?: string;
+  /** The proposals for which it is meant */
+  for?: string;
+  /** Approval, ranked and stv need options and version 4 */
+  method: MethodInput;
+  /** Only score, and required there */
+  min?: number;
+  /** Required with `min`; above it, at most 1000 */
+  max?: number;
+  /** Only yesno and approval; default `decisive` */
+  base?: 'decisive' | 'cast' | 'eligible';
+  /** At most 1; denominator 1 to 10^6. Required, except for ranked (the share that prefers an option to `none`: at least 1/2, default `[1,2,">"]`). Not with stv */
+  pass?: [numerator: number, denominator: number, comparison: '>' | '>='];
+  /** Only approval: options on one ballot, 1 to 32 */
+  most?: number;
+  /** Only ranked, and required there */
+  unranked?: 'last' | 'skip';
+  /** Only ranked: `none` can be ranked (default) */
+  none?: boolean;
+  /** Only with options; default `said`; stv needs `listed` */
+  tie?: 'said' | 'listed';
+  quorum?: [numerator: number, denominator: number, of: 'heads' | 'weight'];
+  veto?: {
+    class: string;
+    trigger: 'explicit' | [by: 'score', at_most: number];
+    /** Least bytes; default 0 */
+    justification?: number;
+    share_of: 'roll' | 'answered';
+    /** A share of heads above 0 */
+    reject: [numerator: number, denominator: number];
+    /** A share above 0, at most `reject` */
+    revise: [numerator: number, denominator: number];
+  };
+  experts?: {
+    domain: string;
+    /** Needed */
+    approvals: number;
+    /** Tolerated */
+    objections: number;
+  };
+  /** Default: optional */
+  rationale?: {
+    mode: 'none' | 'optional' | 'required';
+    /** Bytes; default 0 */
+    min?: number;
+    /** Default 8192 */
+    max?: number;
+    /** Titles that must occur */
+    sections?: Array<string>;
+  };
+  /** Default `allowed` */
+  revote?: 'allowed' | 'final';
+  /** Whether models' ballots need `by`; version 4 */
+  by?: 'optional' | 'required';
+  /** Needs `final`. All questions of a poll must have it */
+  early_close?: {
+    min_open_ms: number;
+  };
 };
 
 /** Add members to a group */
@@ -2075,6 +2053,32 @@ export type FixedEffectInput = {
   'task.update'?: TaskUpdateBody;
 };
 
+/** Each kind of step has the keys that it has in `track_map`. */
+export type FileStepInput = {
+  name: string;
+  kind: 'review' | 'discussion' | 'vote' | 'enact' | 'work';
+  /** The groups that review or vote */
+  by?: Array<string> | string;
+  approvals?: number;
+  objections?: number | 'ignore';
+  keep_reviews?: boolean;
+  within?: number;
+  at_least?: number;
+  at_most?: number;
+  late?: 'remind' | 'escalate' | 'return' | 'next' | 'reject';
+  policy?: string;
+  policies?: Record<string, string>;
+  open_for?: number;
+  /** Another name for `by` of a vote */
+  classes?: Array<string>;
+  delegation?: {
+    steps?: number;
+    quorum?: boolean;
+  };
+  after?: number;
+  report_every?: number;
+};
+
 export type FileTrackInput = {
   title?: string;
   for?: string;
@@ -2091,26 +2095,21 @@ export type FileTrackInput = {
   repeal?: Array<string>;
   /** 1 to 200; default 8 */
   max_open?: number;
-  /** As in `track_map`. But `by` of a review or vote is a list of groups, and `objections` can be `ignore` */
-  steps: Array<
-    | EmptyResult
-    | BallotCastResult
-    | ClusterArchiveResult
-    | ClusterTimeResult
-    | ClusterUpgradeResult
-    | CommentAddResult
-    | CommentEditResult
-    | ConstitutionApplyResult
-    | MemberAdmitResult
-    | MemberRotateKeyResult
-    | PolicyPutResult
-    | PollCloseResult
-    | PollOpenResult
-    | ProposalReviseResult
-    | ProposalSubmitResult
-    | TaskAddResult
-    | ProposalReviewResult
-    | TrackPutResult>;
+  /** Exactly one is a vote */
+  steps: Array<FileStepInput>;
+};
+
+/** The body of `meeting.call`, without `id`. */
+export type FileMeetingInput = {
+  title: string;
+  at: number;
+  for_ms: number;
+  repeat?: 'weekly' | 'monthly' | 'quarterly' | 'yearly' | 'never';
+  place?: string;
+  agenda?: Array<string>;
+  zone?: ZoneInput;
+  local?: number;
+  group?: string;
 };
 
 /** Durations and times are in milliseconds. */
@@ -2125,47 +2124,9 @@ export type ConstitutionFileInput = {
   groups?: Record<string, FileGroupInput>;
   /** The groups that can use each power by hand */
   powers?: Record<string, Array<string>>;
-  /** Each a `policy_map`, without its defaults */
-  policies?: Record<string, 
-    | EmptyResult
-    | BallotCastResult
-    | ClusterArchiveResult
-    | ClusterTimeResult
-    | ClusterUpgradeResult
-    | CommentAddResult
-    | CommentEditResult
-    | ConstitutionApplyResult
-    | MemberAdmitResult
-    | MemberRotateKeyResult
-    | PolicyPutResult
-    | PollCloseResult
-    | PollOpenResult
-    | ProposalReviseResult
-    | ProposalSubmitResult
-    | TaskAddResult
-    | ProposalReviewResult
-    | TrackPutResult>;
+  policies?: Record<string, PolicyMapInput>;
   tracks?: Record<string, FileTrackInput>;
-  /** Each a body of `meeting.call`, without `id` */
-  meetings?: Record<string, 
-    | EmptyResult
-    | BallotCastResult
-    | ClusterArchiveResult
-    | ClusterTimeResult
-    | ClusterUpgradeResult
-    | CommentAddResult
-    | CommentEditResult
-    | ConstitutionApplyResult
-    | MemberAdmitResult
-    | MemberRotateKeyResult
-    | PolicyPutResult
-    | PollCloseResult
-    | PollOpenResult
-    | ProposalReviseResult
-    | ProposalSubmitResult
-    | TaskAddResult
-    | ProposalReviewResult
-    | TrackPutResult>;
+  meetings?: Record<string, FileMeetingInput>;
 };
 
 /** Adopt a constitution, or replace the one in force */
@@ -2222,70 +2183,6 @@ export type MemberRotateKeyBody = {
 export type NoticeAcknowledgeBody = {
   /** The number of the latest notice that you have read */
   through: number;
-};
-
-export type MethodInput = 'yesno' | 'score' | 'approval' | 'ranked' | 'stv';
-
-/** Answers have the defaults filled in. From version 4 on, settings that [can never work](SEMANTICS.md#what-can-never-work) are refused. */
-export type PolicyMapInput = {
-  title?: string;
-  /** The proposals for which it is meant */
-  for?: string;
-  /** Approval, ranked and stv need options and version 4 */
-  method: MethodInput;
-  /** Only score, and required there */
-  min?: number;
-  /** Required with `min`; above it, at most 1000 */
-  max?: number;
-  /** Only yesno and approval; default `decisive` */
-  base?: 'decisive' | 'cast' | 'eligible';
-  /** At most 1; denominator 1 to 10^6. Required, except for ranked (the share that prefers an option to `none`: at least 1/2, default `[1,2,">"]`). Not with stv */
-  pass?: [numerator: number, denominator: number, comparison: '>' | '>='];
-  /** Only approval: options on one ballot, 1 to 32 */
-  most?: number;
-  /** Only ranked, and required there */
-  unranked?: 'last' | 'skip';
-  /** Only ranked: `none` can be ranked (default) */
-  none?: boolean;
-  /** Only with options; default `said`; stv needs `listed` */
-  tie?: 'said' | 'listed';
-  quorum?: [numerator: number, denominator: number, of: 'heads' | 'weight'];
-  veto?: {
-    class: string;
-    trigger: 'explicit' | [by: 'score', at_most: number];
-    /** Least bytes; default 0 */
-    justification?: number;
-    share_of: 'roll' | 'answered';
-    /** A share of heads above 0 */
-    reject: [numerator: number, denominator: number];
-    /** A share above 0, at most `reject` */
-    revise: [numerator: number, denominator: number];
-  };
-  experts?: {
-    domain: string;
-    /** Needed */
-    approvals: number;
-    /** Tolerated */
-    objections: number;
-  };
-  /** Default: optional */
-  rationale?: {
-    mode: 'none' | 'optional' | 'required';
-    /** Bytes; default 0 */
-    min?: number;
-    /** Default 8192 */
-    max?: number;
-    /** Titles that must occur */
-    sections?: Array<string>;
-  };
-  /** Default `allowed` */
-  revote?: 'allowed' | 'final';
-  /** Whether models' ballots need `by`; version 4 */
-  by?: 'optional' | 'required';
-  /** Needs `final`. All questions of a poll must have it */
-  early_close?: {
-    min_open_ms: number;
-  };
 };
 
 /** Make a policy, or the next version of one */
@@ -2589,6 +2486,92 @@ export type TrackPutBody = {
   track: TrackMapInput;
 };
 
+export type BallotCastResult = {
+  /** Counts the member's ballots in the poll */
+  ballot: Integer;
+  /** Answered questions */
+  answered: Integer;
+};
+
+export type ClusterArchiveResult = {
+  before: Integer;
+};
+
+export type EmptyResult = Record<string, never>;
+
+export type ClusterTimeResult = {
+  back_ms: Integer;
+  epoch: Hex;
+};
+
+export type ClusterUpgradeResult = {
+  rules: Integer;
+};
+
+export type CommentAddResult = {
+  comment: Integer;
+};
+
+export type CommentEditResult = {
+  version: Integer;
+};
+
+export type ConstitutionApplyResult = {
+  version: Integer;
+  sha256: Hex;
+};
+
+export type MemberAdmitResult = {
+  number: Integer;
+};
+
+export type MemberRotateKeyResult = {
+  keys: Integer;
+};
+
+export type PolicyPutResult = {
+  version: Integer;
+};
+
+export type Decisions = Array<[question: string, outcome: Outcome]>;
+
+export type PollCloseResult = {
+  decisions: Decisions;
+};
+
+export type PollOpenResult = {
+  /** Its number of voters */
+  roll: Integer;
+  weight: Integer;
+  closes_at: Time;
+};
+
+export type ProposalReviseResult = {
+  revision: Integer;
+  sha256: Hex;
+};
+
+export type ProposalSubmitResult = {
+  revision: Integer;
+  sha256: Hex;
+};
+
+export type TaskAddResult = {
+  task: Integer;
+};
+
+export type ProposalReviewResult = {
+  approvals: Integer;
+  needed: Integer;
+  objections: Integer;
+  allowed: Integer;
+  step: string | null;
+};
+
+export type TrackPutResult = {
+  version: Integer;
+};
+
 /** The messages with which a client words times and events. */
 export type Catalogue = {
   language: string;
@@ -2688,6 +2671,69 @@ export type FileGroup = {
   }>;
 };
 
+export type Method = 'yesno' | 'score' | 'approval' | 'ranked' | 'stv';
+
+export type PolicyMapQuoted = {
+  title?: string;
+  /** The proposals for which it is meant */
+  for?: string;
+  /** Approval, ranked and stv need options and version 4 */
+  method: Method;
+  /** Only score, and required there */
+  min?: Integer;
+  /** Required with `min`; above it, at most 1000 */
+  max?: Integer;
+  /** Only yesno and approval; default `decisive` */
+  base?: 'decisive' | 'cast' | 'eligible';
+  /** At most 1; denominator 1 to 10^6. Required, except for ranked (the share that prefers an option to `none`: at least 1/2, default `[1,2,">"]`). Not with stv */
+  pass?: [numerator: Integer, denominator: Integer, comparison: '>' | '>='];
+  /** Only approval: options on one ballot, 1 to 32 */
+  most?: Integer;
+  /** Only ranked, and required there */
+  unranked?: 'last' | 'skip';
+  /** Only ranked: `none` can be ranked (default) */
+  none?: boolean;
+  /** Only with options; default `said`; stv needs `listed` */
+  tie?: 'said' | 'listed';
+  quorum?: [numerator: Integer, denominator: Integer, of: 'heads' | 'weight'];
+  veto?: {
+    class: string;
+    trigger: 'explicit' | [by: 'score', at_most: Integer];
+    /** Least bytes; default 0 */
+    justification?: Integer;
+    share_of: 'roll' | 'answered';
+    /** A share of heads above 0 */
+    reject: [numerator: Integer, denominator: Integer];
+    /** A share above 0, at most `reject` */
+    revise: [numerator: Integer, denominator: Integer];
+  };
+  experts?: {
+    domain: string;
+    /** Needed */
+    approvals: Integer;
+    /** Tolerated */
+    objections: Integer;
+  };
+  /** Default: optional */
+  rationale?: {
+    mode: 'none' | 'optional' | 'required';
+    /** Bytes; default 0 */
+    min?: Integer;
+    /** Default 8192 */
+    max?: Integer;
+    /** Titles that must occur */
+    sections?: Array<string>;
+  };
+  /** Default `allowed` */
+  revote?: 'allowed' | 'final';
+  /** Whether models' ballots need `by`; version 4 */
+  by?: 'optional' | 'required';
+  /** Needs `final`. All questions of a poll must have it */
+  early_close?: {
+    min_open_ms: Integer;
+  };
+};
+
 export type ClusterArchiveQuoted = {
   /** Entries before this one may be archived */
   before: Integer;
@@ -2741,11 +2787,11 @@ export type GroupRemoveQuoted = {
   reason?: string;
 };
 
-export type Zone = {
+export type ZoneQuoted = {
   name: string;
   /** Seconds east of UTC */
   offset: Integer;
-  changes: Array<[from: Time, offset: Integer]>;
+  changes?: Array<[from: Time, offset: Integer]>;
 };
 
 export type MeetingCallQuoted = {
@@ -2763,7 +2809,7 @@ export type MeetingCallQuoted = {
   /** Topics: proposal/ID, poll/ID, decision/POLL/QUESTION, meeting/ID, or a text */
   agenda?: Array<string>;
   /** Its time zone */
-  zone?: Zone;
+  zone?: ZoneQuoted;
   /** `at` plus the zone's offset; only needed for a local time that clocks skip on that day */
   local?: Time;
   /** The group that meets, under a constitution */
@@ -2804,7 +2850,7 @@ export type MeetingUpdateQuoted = {
   /** All its topics, as in meeting.call */
   agenda?: Array<string>;
   /** Its time zone */
-  zone?: Zone;
+  zone?: ZoneQuoted;
   /** `at` plus the zone's offset; only needed for a local time that clocks skip on that day */
   local?: Time;
 };
@@ -2946,6 +2992,32 @@ export type FixedEffect = {
   'task.update'?: TaskUpdateQuoted;
 };
 
+/** Each kind of step has the keys that it has in `track_map`. */
+export type FileStep = {
+  name: string;
+  kind: 'review' | 'discussion' | 'vote' | 'enact' | 'work';
+  /** The groups that review or vote */
+  by?: Array<string> | string;
+  approvals?: Integer;
+  objections?: Integer | 'ignore';
+  keep_reviews?: boolean;
+  within?: Integer;
+  at_least?: Integer;
+  at_most?: Integer;
+  late?: 'remind' | 'escalate' | 'return' | 'next' | 'reject';
+  policy?: string;
+  policies?: Record<string, string>;
+  open_for?: Integer;
+  /** Another name for `by` of a vote */
+  classes?: Array<string>;
+  delegation?: {
+    steps?: Integer;
+    quorum?: boolean;
+  };
+  after?: Integer;
+  report_every?: Integer;
+};
+
 export type FileTrack = {
   title?: string;
   for?: string;
@@ -2962,26 +3034,21 @@ export type FileTrack = {
   repeal?: Array<string>;
   /** 1 to 200; default 8 */
   max_open?: Integer;
-  /** As in `track_map`. But `by` of a review or vote is a list of groups, and `objections` can be `ignore` */
-  steps: Array<
-    | EmptyResult
-    | BallotCastResult
-    | ClusterArchiveResult
-    | ClusterTimeResult
-    | ClusterUpgradeResult
-    | CommentAddResult
-    | CommentEditResult
-    | ConstitutionApplyResult
-    | MemberAdmitResult
-    | MemberRotateKeyResult
-    | PolicyPutResult
-    | PollCloseResult
-    | PollOpenResult
-    | ProposalReviseResult
-    | ProposalSubmitResult
-    | TaskAddResult
-    | ProposalReviewResult
-    | TrackPutResult>;
+  /** Exactly one is a vote */
+  steps: Array<FileStep>;
+};
+
+/** The body of `meeting.call`, without `id`. */
+export type FileMeeting = {
+  title: string;
+  at: Time;
+  for_ms: Integer;
+  repeat?: 'weekly' | 'monthly' | 'quarterly' | 'yearly' | 'never';
+  place?: string;
+  agenda?: Array<string>;
+  zone?: ZoneQuoted;
+  local?: Time;
+  group?: string;
 };
 
 /** Durations and times are in milliseconds. */
@@ -2996,47 +3063,9 @@ export type ConstitutionFile = {
   groups?: Record<string, FileGroup>;
   /** The groups that can use each power by hand */
   powers?: Record<string, Array<string>>;
-  /** Each a `policy_map`, without its defaults */
-  policies?: Record<string, 
-    | EmptyResult
-    | BallotCastResult
-    | ClusterArchiveResult
-    | ClusterTimeResult
-    | ClusterUpgradeResult
-    | CommentAddResult
-    | CommentEditResult
-    | ConstitutionApplyResult
-    | MemberAdmitResult
-    | MemberRotateKeyResult
-    | PolicyPutResult
-    | PollCloseResult
-    | PollOpenResult
-    | ProposalReviseResult
-    | ProposalSubmitResult
-    | TaskAddResult
-    | ProposalReviewResult
-    | TrackPutResult>;
+  policies?: Record<string, PolicyMapQuoted>;
   tracks?: Record<string, FileTrack>;
-  /** Each a body of `meeting.call`, without `id` */
-  meetings?: Record<string, 
-    | EmptyResult
-    | BallotCastResult
-    | ClusterArchiveResult
-    | ClusterTimeResult
-    | ClusterUpgradeResult
-    | CommentAddResult
-    | CommentEditResult
-    | ConstitutionApplyResult
-    | MemberAdmitResult
-    | MemberRotateKeyResult
-    | PolicyPutResult
-    | PollCloseResult
-    | PollOpenResult
-    | ProposalReviseResult
-    | ProposalSubmitResult
-    | TaskAddResult
-    | ProposalReviewResult
-    | TrackPutResult>;
+  meetings?: Record<string, FileMeeting>;
 };
 
 export type Constitution = {
@@ -3826,6 +3855,13 @@ export type Group = {
   powers: Array<string>;
 };
 
+export type Zone = {
+  name: string;
+  /** Seconds east of UTC */
+  offset: Integer;
+  changes: Array<[from: Time, offset: Integer]>;
+};
+
 export type Occurrence = {
   day: string;
   status: 'regular' | 'cancelled' | 'moved';
@@ -4124,8 +4160,6 @@ export type Notice = {
   index: Integer;
   time: Time;
 };
-
-export type Method = 'yesno' | 'score' | 'approval' | 'ranked' | 'stv';
 
 /** Answers have the defaults filled in. From version 4 on, settings that [can never work](SEMANTICS.md#what-can-never-work) are refused. */
 export type PolicyMap = {
