@@ -1,7 +1,10 @@
-/* See planner.h. */
+/* See planner.h, and planning.h for the parts. */
 #include "client/constitution/planner.h"
 
-#include "client/words/words.h"
+#include "client/answer/pager.h"
+#include "client/constitution/planning.h"
+
+#define SHORT_LINES 12u /* of each part of the analysis, for voters */
 
 const char *planner_amending_track(struct answer file)
 {
@@ -16,17 +19,133 @@ const char *planner_amending_track(struct answer file)
     return "";
 }
 
+static bool read_members(struct assembly *assembly, struct source *source)
+{
+    struct pager members = pager_open(source, "id", "member.list");
+    pager_foreach (member, &members) {
+        assembly_add(assembly, member);
+    }
+    return members.code == CONCLAVE_OK && assembly_finish(assembly);
+}
+
+static const char *summary_text(const struct assembly *assembly, size_t change_count)
+{
+    struct scope *scope = assembly->scope;
+    const char *what = assembly->before.json == NULL ? words_say(scope, "plan.summary.first")
+                       : change_count == 0
+                           ? words_say(scope, "plan.summary.same")
+                           : words_count(scope, "plan.summary.changes", change_count);
+    return words_count(scope, "plan.summary", assembly->count, "what", what);
+}
+
+static json_t *make(struct planning *planning, struct source *source)
+{
+    const struct assembly *assembly = &planning->assembly;
+    if (!read_members(&planning->assembly, source) || !routes_find(planning)) {
+        return NULL;
+    }
+    struct answer consequences = transition_sentences(planning, source);
+    if (consequences.json == NULL) {
+        return NULL;
+    }
+    struct answer changes = planner_differences(assembly->before, assembly->file);
+    return json_pack("{s:s, s:s, s:O, s:O, s:O, s:O, s:O, s:O, s:O}", "summary",
+                     summary_text(assembly, answer_count(changes, "")), "members",
+                     scope_number(planning->scope, assembly->count), "changes", changes.json,
+                     "consequences", consequences.json, "alone", alone_sentences(planning).json,
+                     "tracks", routes_rows(planning).json, "powers", powers_rows(planning).json,
+                     "detours", powers_detours(planning).json, "warnings",
+                     cautions_sentences(planning).json);
+}
+
 struct answer planner_make(struct source *source, struct answer before, struct answer after)
 {
-    struct answer plan = answer_own(source->scope, json_object());
-    (void)json_object_set(plan.json, "changes", planner_differences(before, after).json);
-    return plan;
+    ASSERT(source != NULL && after.json != NULL);
+    struct scope scope = {.parent = source->scope};
+    struct planning planning = {.scope = &scope};
+    assembly_begin(&planning.assembly, answer_borrow(&scope, before.json),
+                   answer_borrow(&scope, after.json));
+    json_t *plan = make(&planning, source);
+    scope_clear(&scope);
+    struct answer result = answer_borrow(source->scope, NULL);
+    if (plan != NULL) {
+        result = answer_own(source->scope, plan);
+    } else if (source->code == CONCLAVE_OK) {
+        scope_fail(source->scope);
+    }
+    return scope.failed ? answer_borrow(source->scope, NULL) : result;
+}
+
+/* --- For voters --- */
+
+/* Returns the version of the constitution that has this hash. */
+static struct answer ask_version(struct source *source, const char *hash)
+{
+    struct pager versions = pager_open(source, "id", "constitution.list");
+    pager_foreach (version, &versions) {
+        if (answer_is(version, "sha256", hash)) {
+            return source_ask(source, "constitution.get",
+                              PARAMS(param_number("version", answer_u64(version, "version"))));
+        }
+    }
+    return versions.code == CONCLAVE_OK ? source_ask(source, "constitution.get")
+                                        : answer_borrow(source->scope, NULL);
+}
+
+static const char *plain_line(struct answer text)
+{
+    return answer_text(text, "");
+}
+
+static const char *warning_line(struct answer text)
+{
+    return words_say(text.scope, "plan.line.warning", "text", answer_text(text, ""));
+}
+
+static const char *track_line(struct answer row)
+{
+    return answer_has(row, "pass")
+               ? words_say(row.scope, "plan.line.track", "track", answer_text(row, "words.track"),
+                           "voters", answer_text(row, "words.voters"), "pass",
+                           answer_text(row, "words.pass"), "block", answer_text(row, "words.block"))
+               : "";
+}
+
+static void add_lines(struct answer lines, struct answer items, const char *(*line)(struct answer))
+{
+    answer_foreach (item, items, "") {
+        if (item_index < SHORT_LINES) {
+            words_add(lines, line(item));
+        }
+    }
+    if (answer_count(items, "") > SHORT_LINES) {
+        words_add(lines, words_count(lines.scope, "plan.line.more",
+                                     answer_count(items, "") - SHORT_LINES));
+    }
 }
 
 struct answer planner_lines(struct source *source, struct answer body)
 {
+    struct answer file = answer_borrow(source->scope, answer_at(body, "file").json);
+    struct answer lines = words_list(source->scope);
     struct answer in_force = source_ask(source, "constitution.get");
-    return in_force.json == NULL
-               ? in_force
-               : planner_differences(answer_at(in_force, "file"), answer_at(body, "file"));
+    if (in_force.json == NULL || file.json == NULL) {
+        return in_force.json == NULL ? in_force : lines;
+    }
+    if (!answer_is(in_force, "sha256", answer_text(body, "replaces"))) {
+        struct answer old = ask_version(source, answer_text(body, "replaces"));
+        words_add(lines, words_say(source->scope, "plan.line.earlier", "version",
+                                   answer_text(old, "version")));
+        words_add_all(lines, planner_differences(answer_at(old, "file"), file));
+        return old.json == NULL ? old : lines;
+    }
+    struct answer plan = planner_make(source, answer_at(in_force, "file"), file);
+    words_add_all(lines, answer_at(plan, "changes"));
+    add_lines(lines, answer_at(plan, "consequences"), plain_line);
+    words_add(lines, answer_text(plan, "summary"));
+    add_lines(lines, answer_at(plan, "alone"), plain_line);
+    add_lines(lines, answer_at(plan, "tracks"), track_line);
+    add_lines(lines, answer_at(plan, "detours"), plain_line);
+    add_lines(lines, answer_at(plan, "warnings"), warning_line);
+    return plan.json == NULL ? plan : lines;
 }

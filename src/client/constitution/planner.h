@@ -17,7 +17,8 @@ struct answer planner_differences(struct answer before, struct answer after) MUS
  *
  *     summary    a sentence
  *     members    the number of active members
- *     changes    sentences: the differences, and what happens to labels, chairs and proposals
+ *     changes    sentences: those of planner_differences
+ *     consequences  sentences: what happens to chairs, labels and undecided proposals
  *     alone      sentences: what members can do by hand
  *     tracks     [{track, categories, policy, voters, pass, unopposed, block, exact, words}]
  *     powers     [{powers, track, pass, block, exact, words}]; `track` is null for "by hand"

@@ -51,7 +51,7 @@ void plan_print(const struct output *output, struct answer plan, bool is_whole)
 {
     static const struct listing_column tracks[] = {
         {"TRACK", OUTPUT_WRAP, "{words.track}"},
-        {"VOTERS", OUTPUT_RIGHT, "{voters}"},
+        {"VOTERS", OUTPUT_RIGHT, "{words.voters}"},
         {"PASS", OUTPUT_RIGHT, "{words.pass}"},
         {"UNOPPOSED", OUTPUT_RIGHT, "{words.unopposed}"},
         {"BLOCK", OUTPUT_RIGHT, "{words.block}"},
@@ -65,6 +65,7 @@ void plan_print(const struct output *output, struct answer plan, bool is_whole)
     size_t most = is_whole ? SIZE_MAX : SHORT_ROWS;
     output_styled_words(output, OUTPUT_BOLD, 0, answer_text(plan, "summary"));
     print_texts(output, "Changes", answer_at(plan, "changes"), OUTPUT_PLAIN, SIZE_MAX);
+    print_texts(output, "Consequences", answer_at(plan, "consequences"), OUTPUT_PLAIN, most);
     print_texts(output, "What members can do alone", answer_at(plan, "alone"), OUTPUT_PLAIN, most);
     print_table(output, "The fewest members who can pass or block a proposal",
                 answer_at(plan, "tracks"), tracks, most);

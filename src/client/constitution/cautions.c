@@ -1,0 +1,232 @@
+/* Finds what is allowed, but probably not meant. See planning.h. */
+#include <string.h>
+
+#include "client/constitution/planning.h"
+#include "client/words/time.h"
+
+/* --- Groups --- */
+
+static void warn_of_groups(const struct planning *planning, struct answer list)
+{
+    const struct assembly *assembly = &planning->assembly;
+    struct answer empty = words_list(list.scope);
+    const char *name;
+    json_t *json;
+    json_object_foreach(answer_at(assembly->file, "groups").json, name, json)
+    {
+        struct answer group = answer_borrow(list.scope, json);
+        struct answer old = answer_field(answer_at(assembly->before, "groups"), name);
+        uint32_t count = assembly_holder_count(assembly, name);
+        if (count == 0) {
+            words_add(empty, name);
+        } else if (!assembly_can_vote(assembly, name)) {
+            words_add(list, words_count(list.scope, "plan.warn.seats", count, "group", name,
+                                        "seats", words_number(group, "seats")));
+        }
+        if (old.json != NULL && answer_count(group, "initial") > 0 &&
+            !json_equal(answer_at(old, "initial").json, answer_at(group, "initial").json)) {
+            words_add(list, words_say(list.scope, "plan.warn.initial", "group", name));
+        }
+    }
+    if (answer_count(empty, "") > 0) {
+        words_add(list, words_count(list.scope, "plan.warn.empty", answer_count(empty, ""), "names",
+                                    words_and(empty)));
+    }
+}
+
+/* --- Tracks --- */
+
+/* Returns whether the review can never end, whoever is the author. */
+static bool warn_of_review(const struct planning *planning, struct answer list,
+                           const struct route *route, struct answer step)
+{
+    const struct assembly *assembly = &planning->assembly;
+    struct scope scope = {.parent = list.scope};
+    struct answer track = answer_borrow(&scope, route->question.track.json);
+    step.scope = &scope;
+    uint64_t *reviewers = assembly_groups(assembly, coalition_step_groups(step), ASSEMBLY_VOTING);
+    uint32_t count = assembly_count(assembly, reviewers);
+    uint64_t needed = answer_u64(step, "approvals");
+    uint64_t *authors = assembly_groups(assembly, coalition_authors(track), ASSEMBLY_ACTING);
+    uint64_t *others = assembly_groups(assembly, coalition_authors(track), ASSEMBLY_ACTING);
+    assembly_remove(assembly, others, reviewers);
+    assembly_remove(assembly, authors, others);
+    if (count < needed) {
+        words_add(list,
+                  words_count(list.scope, "plan.warn.review", needed, "track", route->name, "step",
+                              answer_text(step, "name"), "reviewers", scope_number(&scope, count)));
+    } else if (count == needed && assembly_count(assembly, authors) > 0) {
+        words_add(list,
+                  words_say(list.scope, "plan.warn.own_review", "track", route->name, "step",
+                            answer_text(step, "name"), "names", assembly_names(assembly, authors)));
+    }
+    scope_clear(&scope);
+    return count < needed;
+}
+
+/* Returns whether a review explains why nothing can pass on the track. */
+static bool warn_of_reviews(const struct planning *planning, struct answer list,
+                            const struct route *route)
+{
+    struct answer track = route->question.track;
+    bool is_stuck = false;
+    answer_foreach (step, track, "steps") {
+        if (answer_is(step, "kind", "review") && !answer_is(step, "late", "next") &&
+            !answer_contains(track, "may", "rules")) {
+            is_stuck = warn_of_review(planning, list, route, step) || is_stuck;
+        }
+    }
+    return is_stuck;
+}
+
+static const char *why_impossible(const struct planning *planning, const struct route *route)
+{
+    const struct assembly *assembly = &planning->assembly;
+    struct answer policy = route->question.policy;
+    const char *experts = answer_format(policy, "expert:{experts.domain}");
+    uint32_t expert_count =
+        assembly_can_vote(assembly, experts) ? assembly_holder_count(assembly, experts) : 0;
+    if (route->figures.voters < (answer_has(route->question.track, "recuse") ? 3u : 1u)) {
+        return words_say(planning->scope,
+                         route->figures.voters == 0 ? "plan.never.voters" : "plan.never.recusal");
+    }
+    return expert_count < answer_u64(policy, "experts.approvals")
+               ? words_say(planning->scope, "plan.never.experts", "group", experts)
+               : words_say(planning->scope, "plan.never.authors");
+}
+
+static void warn_of_tracks(const struct planning *planning, struct answer list)
+{
+    bool is_stuck = false;
+    for (size_t i = 0; i < planning->route_count; i++) {
+        const struct route *route = &planning->routes[i];
+        if (i == 0 || route->name != route[-1].name) {
+            is_stuck = warn_of_reviews(planning, list, route);
+        }
+        if (route->figures.pass == COVER_NONE && !is_stuck) {
+            words_add(list, words_say(list.scope, "plan.warn.never", "track", route->label, "why",
+                                      why_impossible(planning, route)));
+        }
+        if (route->is_easiest && coalition_falls_back(&planning->assembly, route->question.track)) {
+            words_add(list, words_say(list.scope, "plan.warn.fallback", "track", route->name));
+        }
+    }
+}
+
+/* --- A group that can expel those who could recall it --- */
+
+static struct answer voters_of(const struct route *route)
+{
+    return coalition_step_groups(coalition_vote_step(route->question.track));
+}
+
+static bool is_decided_by(const struct route *route, const char *group)
+{
+    struct answer voters = voters_of(route);
+    return answer_count(voters, "") == 1 && answer_is(voters, "0", group);
+}
+
+/* Returns the quickest route on which others can remove the group's holders, or NULL. The amending
+ * track counts only if there is no other. */
+static const struct route *find_recall(const struct planning *planning, const char *group)
+{
+    const struct route *recall = NULL;
+    const struct route *amendment = NULL;
+    for (const struct route *route = planning->routes;
+         route < planning->routes + planning->route_count; route++) {
+        if (route->figures.pass == COVER_NONE || !route->is_easiest) {
+            continue;
+        }
+        if (answer_contains(route->question.track, "may", "rules")) {
+            amendment = is_decided_by(route, group) ? NULL : route;
+        } else if ((routes_changes(route->question.track, group) & ROUTES_REMOVE) != 0 &&
+                   !is_decided_by(route, group) &&
+                   (recall == NULL || route->least_ms < recall->least_ms)) {
+            recall = route;
+        }
+    }
+    return recall != NULL ? recall : amendment;
+}
+
+static bool removes_voters(struct answer track, struct answer voters)
+{
+    unsigned changes = routes_changes(track, "members");
+    answer_foreach (group, voters, "") {
+        changes |= routes_changes(track, answer_text(group, ""));
+    }
+    return (changes & ROUTES_REMOVE) != 0;
+}
+
+static bool removes_by_hand(const struct planning *planning, const char *group,
+                            struct answer voters)
+{
+    struct answer powers = answer_at(planning->assembly.file, "powers");
+    bool removes = answer_contains(powers, "membership", group);
+    answer_foreach (name, voters, "") {
+        const char *power = answer_format(name, "group:{}");
+        removes = removes || answer_contains(answer_field(powers, power), "", group);
+    }
+    return removes;
+}
+
+static void warn_of_purge(const struct planning *planning, struct answer list, const char *group)
+{
+    const struct route *recall = find_recall(planning, group);
+    if (recall == NULL) {
+        return;
+    }
+    struct answer voters = voters_of(recall);
+    if (removes_by_hand(planning, group, voters)) {
+        words_add(list, words_say(list.scope, "plan.warn.purge_by_hand", "group", group, "recall",
+                                  recall->name));
+        return;
+    }
+    for (const struct route *route = planning->routes;
+         route < planning->routes + planning->route_count; route++) {
+        if (route->figures.pass != COVER_NONE && route->least_ms <= recall->least_ms &&
+            removes_voters(route->question.track, voters) && is_decided_by(route, group)) {
+            words_add(list,
+                      words_say(list.scope, "plan.warn.purge", "group", group, "track", route->name,
+                                "time", words_length(list.scope, route->least_ms), "recall",
+                                recall->name, "recall_time",
+                                words_length(list.scope, recall->least_ms)));
+            return;
+        }
+    }
+}
+
+/* --- The whole --- */
+
+static void warn_of_powers(const struct planning *planning, struct answer list)
+{
+    const struct assembly *assembly = &planning->assembly;
+    const uint64_t *rulers = powers_holders(planning, "rules");
+    if (assembly_count(assembly, rulers) > 0) {
+        words_add(list, words_say(list.scope, "plan.warn.rules", "names",
+                                  assembly_names(assembly, rulers)));
+    }
+    if (assembly_count(assembly, powers_holders(planning, "nodes")) == 0) {
+        words_add(list, words_say(list.scope, "plan.warn.nodes"));
+    }
+    if (assembly->before.json == NULL && assembly->count == 1 &&
+        assembly_count(assembly, powers_holders(planning, "membership")) == 0) {
+        words_add(list, words_say(list.scope, "plan.warn.one_member"));
+    }
+}
+
+struct answer cautions_sentences(const struct planning *planning)
+{
+    struct answer list = words_list(planning->scope);
+    const char *name;
+    json_t *group;
+    warn_of_powers(planning, list);
+    json_object_foreach(answer_at(planning->assembly.file, "groups").json, name, group)
+    {
+        if (assembly_holder_count(&planning->assembly, name) > 0) {
+            warn_of_purge(planning, list, name);
+        }
+    }
+    warn_of_groups(planning, list);
+    warn_of_tracks(planning, list);
+    return list;
+}

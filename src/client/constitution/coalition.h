@@ -1,0 +1,62 @@
+/* Counts the fewest members who can pass or block a proposal on a track.
+ *
+ * Each figure is the least over all possible authors and, with `recuse`, over all members whom the
+ * proposal could concern. That member then takes no part. The figures are:
+ *
+ *   pass       the fewest who get it enacted, whatever the others do. They include the author,
+ *              unless that is an applicant, and all managers. They review before the others do,
+ *              because a review ends with its last approval.
+ *   unopposed  the same if all others do nothing
+ *   block      the fewest, without the author, who stop a proposal that all others support. They
+ *              object before the others approve.
+ *
+ * The figures describe the first call of a vote, without delegations. */
+#ifndef CONSTITUTION_COALITION_H
+#define CONSTITUTION_COALITION_H
+
+#include "client/constitution/cover.h"
+
+/* The ways to block, as bits. */
+enum coalition_way {
+    COALITION_MANAGER = 1 << 0,
+    COALITION_REVIEW = 1 << 1, /* by objections, or by withholding approvals */
+    COALITION_CONCERN = 1 << 2,
+    COALITION_VOTE = 1 << 3,
+    COALITION_QUORUM = 1 << 4,
+    COALITION_VETO = 1 << 5,
+    COALITION_EXPERTS = 1 << 6
+};
+
+struct coalition_question {
+    struct answer track, policy;
+    const char *group; /* a group that the proposal's own effects name, or NULL */
+    uint64_t budget;   /* as in struct cover */
+};
+
+struct coalition {
+    uint32_t voters;
+    uint32_t pass, unopposed, block; /* COVER_NONE: impossible */
+    unsigned ways;                   /* in which `block` members can block */
+    bool is_exact;                   /* otherwise fewer members may be enough */
+};
+
+/* Also adds the members who can pass a proposal alone to the set `alone`, unless that is NULL. */
+struct coalition coalition_count(const struct assembly *assembly,
+                                 const struct coalition_question *question, uint64_t *alone);
+
+/* --- Reading a track --- */
+
+/* Returns the number of steps that come before the proposal is enacted. */
+size_t coalition_step_count(struct answer track);
+
+struct answer coalition_vote_step(struct answer track);
+
+/* Returns the groups that vote or review in a step, or that may submit on a track. */
+struct answer coalition_step_groups(struct answer step);
+struct answer coalition_authors(struct answer track);
+
+/* Returns whether this is the amending track and its voters cannot vote. All members then take
+ * their place. */
+bool coalition_falls_back(const struct assembly *assembly, struct answer track);
+
+#endif

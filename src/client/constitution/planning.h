@@ -1,0 +1,74 @@
+/* What the parts of a plan share. Only the files of this folder include it.
+ *
+ * planner.c      reads the cluster, and puts the plan together
+ * differences.c  compares two files
+ * transition.c   what happens to labels, chairs and proposals
+ * routes.c       the figures of each track (coalition.h)
+ * powers.c       who can use each power, and the detours
+ * alone.c        what members can do alone
+ * cautions.c     the warnings */
+#ifndef CONSTITUTION_PLANNING_H
+#define CONSTITUTION_PLANNING_H
+
+#include "client/answer/source.h"
+#include "client/constitution/coalition.h"
+#include "client/words/words.h"
+
+/* A track with one of its policies. */
+struct route {
+    const char *name; /* of the track */
+    const char *policy_name;
+    struct coalition_question question;
+    struct answer categories; /* those that choose this policy */
+    const char *label;        /* "charter (breaking, security)" */
+    struct coalition figures;
+    uint64_t *alone;   /* the members who can pass it alone */
+    uint64_t least_ms; /* the shortest time from submission to enactment */
+    bool is_easiest;   /* no other route of its track needs fewer members */
+};
+
+struct planning {
+    struct scope *scope;
+    struct assembly assembly;
+    struct route *routes;
+    size_t route_count;
+};
+
+/* What effects can do to the holders of a group, as bits. */
+enum routes_change {
+    ROUTES_ADD = 1,
+    ROUTES_REMOVE = 2
+};
+
+/* The powers that name no group. The list ends with NULL. */
+extern const char *const powers_general[];
+
+/* --- routes.c --- */
+
+/* Fills `routes`. Returns false if memory runs out. */
+bool routes_find(struct planning *planning) MUST_USE;
+
+/* Returns the name of the policy that a vote step has for a category. */
+const char *routes_policy_for(struct answer vote, const char *category);
+
+/* Returns what a track's effects can do to a group's holders, or for `members` to all members. */
+unsigned routes_changes(struct answer track, const char *group);
+
+/* Adds `pass`, `block` and `exact` to a row of the plan, and these figures as texts to `words`. */
+void routes_write_figures(struct answer row, const struct coalition *figures);
+
+/* --- The parts of the plan, as planner.h describes them --- */
+
+struct answer routes_rows(const struct planning *planning);
+struct answer powers_rows(const struct planning *planning);
+struct answer powers_detours(const struct planning *planning);
+struct answer alone_sentences(const struct planning *planning);
+struct answer cautions_sentences(const struct planning *planning);
+
+/* The answer is missing after a failed query. */
+struct answer transition_sentences(const struct planning *planning, struct source *source);
+
+/* Returns a new set of the members who hold a power. */
+uint64_t *powers_holders(const struct planning *planning, const char *power);
+
+#endif

@@ -1,0 +1,259 @@
+/* Finds the easiest way to use each power, and the detours round each track. See planning.h. */
+#include <string.h>
+
+#include "client/constitution/planning.h"
+
+/* How often a track is counted again, because some of its managers hold the group concerned. */
+#define RECOUNTS_MAX 256u
+
+const char *const powers_general[] = {"rules",    "membership", "register", "polls",
+                                      "meetings", "moderate",   "nodes",    NULL};
+
+/* A way to do something: by hand, or on a route. */
+struct way {
+    const struct route *route; /* NULL: by hand, or impossible */
+    const char *power;
+    struct coalition figures;
+};
+
+static const struct way no_way = {
+    .figures = {.pass = COVER_NONE, .block = COVER_NONE, .is_exact = true}};
+
+uint64_t *powers_holders(const struct planning *planning, const char *power)
+{
+    const struct assembly *assembly = &planning->assembly;
+    return assembly_groups(assembly, answer_field(answer_at(assembly->file, "powers"), power),
+                           ASSEMBLY_ACTING);
+}
+
+static struct way by_hand(const struct planning *planning, const char *power)
+{
+    const struct assembly *assembly = &planning->assembly;
+    struct way way = no_way;
+    answer_foreach (group, answer_field(answer_at(assembly->file, "powers"), power), "") {
+        if (answer_is(group, "", "members") ||
+            assembly_holder_count(assembly, answer_text(group, "")) > 0) {
+            way.power = power;
+            way.figures.pass = 1;
+        }
+    }
+    return way;
+}
+
+static void prefer(struct way *best, struct way way)
+{
+    *best = way.figures.pass < best->figures.pass ? way : *best;
+}
+
+static struct way on_route(const struct route *route)
+{
+    return (struct way){.route = route, .figures = route->figures};
+}
+
+/* Returns the way on a route for effects that name a group. Its holders cannot manage these. */
+static struct way on_route_about(const struct planning *planning, const struct route *route,
+                                 const char *group, unsigned *recounts)
+{
+    struct way way = on_route(route);
+    struct coalition_question question = route->question;
+    if (answer_count(question.track, "managers") == 0 || !answer_has(question.track, "may") ||
+        assembly_holder_count(&planning->assembly, group) == 0) {
+        return way;
+    }
+    if (++*recounts > RECOUNTS_MAX) {
+        way.figures.is_exact = false;
+        return way;
+    }
+    question.group = group;
+    question.budget /= 8;
+    way.figures = coalition_count(&planning->assembly, &question, NULL);
+    return way;
+}
+
+/* Returns the easiest way to make one of these changes to a group or to `members`, other than an
+ * amendment. */
+static struct way way_to_change(const struct planning *planning, const char *group,
+                                unsigned changes, unsigned *recounts)
+{
+    struct way best = by_hand(planning, strcmp(group, "members") == 0
+                                            ? "membership"
+                                            : scope_format(planning->scope, "group:%s", group));
+    for (size_t i = 0; i < planning->route_count && best.figures.pass > 1; i++) {
+        const struct route *route = &planning->routes[i];
+        if (route->is_easiest && (routes_changes(route->question.track, group) & changes) != 0) {
+            prefer(&best, on_route_about(planning, route, group, recounts));
+        }
+    }
+    return best;
+}
+
+/* Returns the easiest way to use a whole power. The amending track has all powers. */
+static struct way way_to_use(const struct planning *planning, const char *power)
+{
+    struct way best = by_hand(planning, power);
+    for (size_t i = 0; i < planning->route_count; i++) {
+        struct answer track = planning->routes[i].question.track;
+        if (answer_contains(track, "may", power) || answer_contains(track, "may", "rules")) {
+            prefer(&best, on_route(&planning->routes[i]));
+        }
+    }
+    return best;
+}
+
+/* --- The table of powers --- */
+
+static const char *way_text(const struct planning *planning, struct way way)
+{
+    if (way.route != NULL) {
+        return words_say(planning->scope, "plan.way.track", "track", way.route->label);
+    }
+    return way.power == NULL ? words_say(planning->scope, "plan.way.none")
+                             : words_say(planning->scope, "plan.way.hand", "names",
+                                         assembly_names(&planning->assembly,
+                                                        powers_holders(planning, way.power)));
+}
+
+/* Adds a power to the row that has the same way and figures, or to a new one. */
+static void add_power(const struct planning *planning, struct answer rows, const char *power,
+                      struct way way)
+{
+    struct answer row = answer_own(rows.scope, json_pack("{s:[], s:s?, s:{s:s}}", "powers", "track",
+                                                         way.route == NULL ? NULL : way.route->name,
+                                                         "words", "way", way_text(planning, way)));
+    routes_write_figures(row, &way.figures);
+    answer_foreach (other, rows, "") {
+        if (json_equal(answer_at(other, "words").json, answer_at(row, "words").json)) {
+            words_add(answer_at(other, "powers"), power);
+            return;
+        }
+    }
+    words_add(answer_at(row, "powers"), power);
+    (void)json_array_append(rows.json, row.json);
+}
+
+struct answer powers_rows(const struct planning *planning)
+{
+    struct answer rows = words_list(planning->scope);
+    struct answer file = planning->assembly.file;
+    unsigned recounts = 0;
+    const char *name;
+    json_t *value;
+    for (const char *const *power = powers_general; *power != NULL; power++) {
+        add_power(planning, rows, *power, way_to_use(planning, *power));
+    }
+    json_object_foreach(answer_at(file, "powers").json, name, value)
+    {
+        if (strchr(name, ':') != NULL && strncmp(name, "group:", strlen("group:")) != 0) {
+            struct way way = way_to_use(planning, name);
+            prefer(&way, way_to_use(planning, name[0] == 'p' ? "polls" : "meetings"));
+            add_power(planning, rows, name, way);
+        }
+    }
+    json_object_foreach(answer_at(file, "groups").json, name, value)
+    {
+        const char *power = scope_format(planning->scope, "group:%s", name);
+        struct way way = way_to_change(planning, name, ROUTES_ADD | ROUTES_REMOVE, &recounts);
+        prefer(&way, way_to_use(planning, power));
+        add_power(planning, rows, power, way);
+    }
+    answer_foreach (row, rows, "") {
+        (void)json_object_set_new(answer_at(row, "words").json, "powers",
+                                  json_string(words_and(answer_at(row, "powers"))));
+    }
+    return rows;
+}
+
+/* --- Detours --- */
+
+struct detour {
+    struct way way;
+    const char *deed; /* "amend the file" */
+};
+
+/* The easiest ways to add and to remove the holders of each group, found when first needed. */
+struct detours {
+    const struct planning *planning;
+    struct detour known[LIMIT_CONSTITUTION_ITEMS + 1][2]; /* the first row is for `members` */
+    unsigned recounts;
+};
+
+static void offer_change(struct detours *detours, struct detour *best, const char *group,
+                         enum routes_change change)
+{
+    const struct planning *planning = detours->planning;
+    json_int_t number =
+        json_integer_value(json_object_get(planning->assembly.group_numbers, group));
+    struct detour *known = &detours->known[number][change == ROUTES_ADD];
+    if (known->deed == NULL) {
+        known->way = way_to_change(planning, group, change, &detours->recounts);
+        known->deed =
+            number == 0
+                ? words_say(planning->scope,
+                            change == ROUTES_ADD ? "plan.deed.admit" : "plan.deed.expel")
+                : words_say(planning->scope,
+                            change == ROUTES_ADD ? "plan.deed.appoint" : "plan.deed.dismiss",
+                            "group", group);
+    }
+    *best = known->way.figures.pass < best->way.figures.pass ? *known : *best;
+}
+
+static struct detour find_detour(struct detours *detours, const struct route *route,
+                                 struct detour amendment)
+{
+    struct answer policy = route->question.policy;
+    /* New voters cannot outvote anybody if all must agree. */
+    bool is_unanimous = answer_u64(policy, "pass.0") == answer_u64(policy, "pass.1");
+    struct detour best = amendment;
+    offer_change(detours, &best, "members", ROUTES_REMOVE);
+    answer_foreach (group, coalition_step_groups(coalition_vote_step(route->question.track)), "") {
+        offer_change(detours, &best, answer_text(group, ""), ROUTES_REMOVE);
+        if (!is_unanimous || route->figures.voters == 0) {
+            offer_change(detours, &best, answer_text(group, ""), ROUTES_ADD);
+        }
+    }
+    return best;
+}
+
+static const char *detour_text(const struct planning *planning, struct detour detour)
+{
+    const struct way *way = &detour.way;
+    return way->route != NULL
+               ? words_count(planning->scope, "plan.detour.track", way->figures.pass, "deed",
+                             detour.deed, "track", way->route->label)
+               : words_say(
+                     planning->scope, "plan.detour.hand", "deed", detour.deed, "names",
+                     assembly_names(&planning->assembly, powers_holders(planning, way->power)));
+}
+
+struct answer powers_detours(const struct planning *planning)
+{
+    struct scope *scope = planning->scope;
+    struct answer sentences = words_list(scope);
+    struct detours *detours = scope_allocate(scope, 1, sizeof *detours);
+    json_t *undercut = scope_json(scope, json_object()); /* lists of routes, by detour */
+    const struct detour amendment = {way_to_use(planning, "rules"),
+                                     words_say(scope, "plan.deed.amend")};
+    for (size_t i = 0; i < planning->route_count && detours != NULL; i++) {
+        const struct route *route = &planning->routes[i];
+        detours->planning = planning;
+        struct detour detour = find_detour(detours, route, amendment);
+        if (detour.way.figures.pass < route->figures.pass && route->figures.pass != COVER_NONE) {
+            const char *text = detour_text(planning, detour);
+            if (json_object_get(undercut, text) == NULL) {
+                (void)json_object_set_new(undercut, text, json_array());
+            }
+            words_add(answer_borrow(scope, json_object_get(undercut, text)), route->label);
+        }
+    }
+    const char *text;
+    json_t *labels;
+    json_object_foreach(undercut, text, labels)
+    {
+        words_add(sentences, words_say(scope, "plan.detour", "detour", text, "tracks",
+                                       words_and(answer_borrow(scope, labels))));
+    }
+    if (answer_count(sentences, "") == 0) {
+        words_add(sentences, words_say(scope, "plan.detour.none"));
+    }
+    return sentences;
+}

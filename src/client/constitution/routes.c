@@ -1,0 +1,230 @@
+/* Finds the figures of each track and policy. See planning.h. */
+#include <string.h>
+#include <strings.h>
+
+#include "client/constitution/planning.h"
+
+/* The budget of all searches together, and the least of one (struct cover). With these a plan takes
+ * a few seconds at the limits of a file. */
+#define BUDGET       200000u
+#define BUDGET_LEAST 200u
+
+const char *routes_policy_for(struct answer vote, const char *category)
+{
+    const char *key;
+    json_t *policy;
+    json_object_foreach(answer_at(vote, "policies").json, key, policy)
+    {
+        if (strcasecmp(key, category) == 0 && json_is_string(policy)) {
+            return json_string_value(policy);
+        }
+    }
+    return answer_text(vote, "policy");
+}
+
+static uint64_t least_time(struct answer track, struct answer policy)
+{
+    uint64_t time_ms = 0;
+    answer_foreach (step, track, "steps") {
+        if (step_index <= coalition_step_count(track)) {
+            uint64_t open_ms = answer_u64(step, "open_for");
+            uint64_t early_ms = answer_u64(policy, "early_close.min_open_ms");
+            time_ms += answer_has(policy, "early_close") && early_ms < open_ms ? early_ms : open_ms;
+            time_ms += answer_u64(step, "after");
+            time_ms += step_index < coalition_step_count(track) ? answer_u64(step, "at_least") : 0;
+        }
+    }
+    return time_ms;
+}
+
+/* Returns the route of a policy among those from `first` on. Adds it if it is new. */
+static struct route *route_of(struct planning *planning, size_t first, const char *name,
+                              const char *policy_name)
+{
+    for (size_t i = first; i < planning->route_count; i++) {
+        if (strcmp(planning->routes[i].policy_name, policy_name) == 0) {
+            return &planning->routes[i];
+        }
+    }
+    struct answer file = planning->assembly.file;
+    struct route *route = &planning->routes[planning->route_count++];
+    *route = (struct route){
+        .name = name,
+        .policy_name = policy_name,
+        .question = {.track = answer_field(answer_at(file, "tracks"), name),
+                     .policy = answer_field(answer_at(file, "policies"), policy_name)},
+        .categories = words_list(planning->scope),
+        .label = name};
+    route->least_ms = least_time(route->question.track, route->question.policy);
+    return route;
+}
+
+static void add_track(struct planning *planning, const char *name, struct answer track)
+{
+    struct answer vote = coalition_vote_step(track);
+    size_t first = planning->route_count;
+    answer_foreach (item, track, "categories") {
+        const char *category = answer_text(item, "");
+        words_add(route_of(planning, first, name, routes_policy_for(vote, category))->categories,
+                  category);
+    }
+    if (planning->route_count == first) {
+        (void)route_of(planning, first, name, answer_text(vote, "policy"));
+    }
+    for (size_t i = first; i < planning->route_count && planning->route_count > first + 1; i++) {
+        struct route *route = &planning->routes[i];
+        route->label =
+            words_note(planning->scope, name, words_list_join(route->categories, words_comma()));
+    }
+}
+
+static void count_routes(struct planning *planning)
+{
+    struct route *easiest = NULL;
+    for (size_t i = 0; i < planning->route_count; i++) {
+        struct route *route = &planning->routes[i];
+        route->question.budget = BUDGET_LEAST + BUDGET / planning->route_count;
+        route->alone = assembly_nobody(&planning->assembly, planning->scope);
+        route->figures = coalition_count(&planning->assembly, &route->question, route->alone);
+        if (easiest == NULL || easiest->name != route->name) {
+            easiest = route;
+        } else if (route->figures.pass < easiest->figures.pass) {
+            easiest->is_easiest = false;
+            easiest = route;
+        }
+        easiest->is_easiest = true;
+    }
+}
+
+bool routes_find(struct planning *planning)
+{
+    json_t *tracks = answer_at(planning->assembly.file, "tracks").json;
+    size_t most = 1;
+    const char *name;
+    json_t *track;
+    json_object_foreach(tracks, name, track)
+    {
+        most += 1 + answer_count(answer_borrow(planning->scope, track), "categories");
+    }
+    planning->routes = scope_allocate(planning->scope, most, sizeof *planning->routes);
+    if (planning->routes == NULL) {
+        return false;
+    }
+    json_object_foreach(tracks, name, track)
+    {
+        add_track(planning, name, answer_borrow(planning->scope, track));
+    }
+    count_routes(planning);
+    return !planning->scope->failed;
+}
+
+/* --- What effects can do --- */
+
+static unsigned changes_members(struct answer track)
+{
+    unsigned changes = answer_has(track, "admits") ? ROUTES_ADD : 0;
+    if (answer_contains(track, "may", "membership") ||
+        answer_contains(track, "may", "member.update")) {
+        return ROUTES_ADD | ROUTES_REMOVE;
+    }
+    changes |= answer_contains(track, "may", "member.admit") ? ROUTES_ADD : 0;
+    changes |= answer_contains(track, "may", "member.revoke") ? ROUTES_REMOVE : 0;
+    answer_foreach (effect, track, "effects") {
+        struct answer update = answer_field(effect, "member.update");
+        if (answer_is(update, "status", "active")) {
+            changes |= ROUTES_ADD;
+        } else if (answer_has(update, "status") ||
+                   answer_field(effect, "member.revoke").json != NULL) {
+            changes |= ROUTES_REMOVE;
+        }
+    }
+    return changes;
+}
+
+unsigned routes_changes(struct answer track, const char *group)
+{
+    static const char prefix[] = "group:";
+    if (strcmp(group, "members") == 0) {
+        return changes_members(track);
+    }
+    unsigned changes = 0;
+    answer_foreach (item, track, "may") {
+        const char *right = answer_text(item, "");
+        bool is_power = strncmp(right, prefix, sizeof prefix - 1) == 0 &&
+                        strcmp(right + sizeof prefix - 1, group) == 0;
+        bool does_both = is_power || strcmp(right, "member.update") == 0;
+        changes |= does_both || strcmp(right, "group.add") == 0 ? ROUTES_ADD : 0;
+        changes |= does_both || strcmp(right, "group.remove") == 0 ? ROUTES_REMOVE : 0;
+    }
+    answer_foreach (effect, track, "effects") {
+        struct answer update = answer_field(effect, "member.update");
+        bool adds = answer_is(answer_field(effect, "group.add"), "group", group) ||
+                    answer_is(answer_field(effect, "group.elect"), "group", group) ||
+                    answer_contains(update, "add_classes", group) ||
+                    answer_contains(update, "add_roles", group);
+        bool removes = answer_is(answer_field(effect, "group.remove"), "group", group) ||
+                       answer_contains(update, "remove_classes", group) ||
+                       answer_contains(update, "remove_roles", group);
+        changes |= (adds ? ROUTES_ADD : 0) | (removes ? ROUTES_REMOVE : 0);
+    }
+    return changes;
+}
+
+/* --- Rows --- */
+
+static void write_figure(struct answer row, const char *key, uint32_t figure, bool is_exact)
+{
+    struct scope *scope = row.scope;
+    (void)json_object_set_new(row.json, key,
+                              figure == COVER_NONE ? json_null()
+                                                   : json_string(scope_number(scope, figure)));
+    const char *text = figure == COVER_NONE      ? words_say(scope, "plan.figure.none")
+                       : is_exact || figure == 1 ? words_number(row, key)
+                                                 : words_say(scope, "plan.figure.at_most", "figure",
+                                                             words_number(row, key));
+    (void)json_object_set_new(json_object_get(row.json, "words"), key, json_string(text));
+}
+
+void routes_write_figures(struct answer row, const struct coalition *figures)
+{
+    write_figure(row, "pass", figures->pass, figures->is_exact);
+    write_figure(row, "block", figures->block, figures->is_exact);
+    (void)json_object_set_new(row.json, "exact", json_boolean(figures->is_exact));
+}
+
+static const char *ways_text(struct scope *scope, unsigned ways)
+{
+    static const struct {
+        enum coalition_way way;
+        const char *id;
+    } names[] = {{COALITION_MANAGER, "plan.block.manager"}, {COALITION_REVIEW, "plan.block.review"},
+                 {COALITION_CONCERN, "plan.block.concern"}, {COALITION_VOTE, "plan.block.vote"},
+                 {COALITION_QUORUM, "plan.block.quorum"},   {COALITION_VETO, "plan.block.veto"},
+                 {COALITION_EXPERTS, "plan.block.experts"}};
+    struct builder text = builder_begin(scope);
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        if ((ways & (unsigned)names[i].way) != 0) {
+            builder_add_item(&text, words_comma(), words_say(scope, names[i].id));
+        }
+    }
+    return text.text;
+}
+
+struct answer routes_rows(const struct planning *planning)
+{
+    struct scope *scope = planning->scope;
+    struct answer rows = words_list(scope);
+    for (size_t i = 0; i < planning->route_count; i++) {
+        const struct route *route = &planning->routes[i];
+        const struct coalition *figures = &route->figures;
+        struct answer row = answer_own(
+            scope, json_pack("{s:s, s:O, s:s, s:{s:s, s:s}}", "track", route->name, "categories",
+                             route->categories.json, "policy", route->policy_name, "words", "track",
+                             route->label, "blocked_by", ways_text(scope, figures->ways)));
+        write_figure(row, "voters", figures->voters, true);
+        write_figure(row, "unopposed", figures->unopposed, figures->is_exact);
+        routes_write_figures(row, figures);
+        (void)json_array_append(rows.json, row.json);
+    }
+    return rows;
+}
