@@ -45,9 +45,11 @@ static uint64_t changes_of(struct answer object, const char *key)
 static enum event_repeat repeat_of(struct answer meeting)
 {
     const char *repeat = answer_text(meeting, "repeat");
-    return strcmp(repeat, "weekly") == 0    ? EVENT_WEEKLY
-           : strcmp(repeat, "monthly") == 0 ? EVENT_MONTHLY
-                                            : EVENT_ONCE;
+    return strcmp(repeat, "weekly") == 0      ? EVENT_WEEKLY
+           : strcmp(repeat, "monthly") == 0   ? EVENT_MONTHLY
+           : strcmp(repeat, "quarterly") == 0 ? EVENT_QUARTERLY
+           : strcmp(repeat, "yearly") == 0    ? EVENT_YEARLY
+                                              : EVENT_ONCE;
 }
 
 /* Returns the regular local start time of the occurrence on `day`, such as "2027-01-14". */

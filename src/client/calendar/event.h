@@ -23,7 +23,9 @@
 enum event_repeat {
     EVENT_ONCE = 0,
     EVENT_WEEKLY,
-    EVENT_MONTHLY
+    EVENT_MONTHLY,
+    EVENT_QUARTERLY,
+    EVENT_YEARLY
 };
 
 /* An occurrence that is cancelled or moved. */

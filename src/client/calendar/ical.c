@@ -346,7 +346,10 @@ static void put_repeat(struct ical *ical, icalcomponent *component, enum event_r
     struct icalrecurrencetype rule;
     if (repeat != EVENT_ONCE) {
         lib.icalrecurrencetype_clear(&rule);
-        rule.freq = repeat == EVENT_WEEKLY ? ICAL_WEEKLY_RECURRENCE : ICAL_MONTHLY_RECURRENCE;
+        rule.freq = repeat == EVENT_WEEKLY   ? ICAL_WEEKLY_RECURRENCE
+                    : repeat == EVENT_YEARLY ? ICAL_YEARLY_RECURRENCE
+                                             : ICAL_MONTHLY_RECURRENCE;
+        rule.interval = repeat == EVENT_QUARTERLY ? 3 : 1;
         put(ical, component, lib.icalproperty_new_rrule(rule));
     }
 }

@@ -25,7 +25,7 @@ const char *words_todo_action(struct answer item);
 /* Returns sentences that tell an AI agent why the item is on the list, and how to settle it. */
 const char *words_todo_advice(struct answer item);
 
-/* Returns the label of the item's deadline: "closes", "begins" or "due". */
+/* Returns the label of the item's deadline, such as "closes", "begins" or "due". */
 const char *words_todo_due(struct answer item);
 
 #endif

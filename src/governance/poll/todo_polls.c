@@ -4,7 +4,9 @@
 #include <stdio.h>
 
 #include "governance/poll/open_polls.h"
+#include "governance/proposal/proposal.h"
 #include "governance/state/todo.h"
+#include "governance/track/manager.h"
 
 #define DETAIL_BYTES (LIMIT_ID_BYTES + 128u)
 
@@ -57,6 +59,24 @@ static void write_detail(const struct poll *poll, uint32_t count, uint32_t first
     ASSERT(size > 0 && (size_t)size < DETAIL_BYTES);
 }
 
+/* Sets `warned` to whether the member is told of a missing quorum. Under a constitution these are
+ * the member who opened the poll, and the author and the managers of its proposal. */
+static enum conclave_code is_warned(const struct todo *todo, const struct poll *poll, bool *warned)
+{
+    struct slice id = poll->questions[0].proposal;
+    struct proposal proposal;
+    *warned = todo->is_chair || slice_equal(poll->author, todo->member->id);
+    if (*warned || id.size == 0) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = proposal_load(todo->query->transaction, id, &proposal);
+    *warned = code == CONCLAVE_OK && slice_equal(proposal.author, todo->member->id);
+    if (code != CONCLAVE_OK || *warned) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+    }
+    return manager_is(todo->query->transaction, id, todo->member, todo->now_ms, warned);
+}
+
 /* Adds the poll if it is in the last quarter of its time and a question has no quorum yet. `head`
  * has only the poll's first fields; `whole` is memory into which all of it is loaded. */
 static enum conclave_code add_quorum(const struct todo *todo, const struct poll *head,
@@ -71,7 +91,11 @@ static enum conclave_code add_quorum(const struct todo *todo, const struct poll 
     }
     enum conclave_code code = poll_load(todo->query->transaction, head->number, whole);
     uint32_t count = code == CONCLAVE_OK ? count_short(whole, &first, &missing) : 0;
-    if (count == 0) {
+    bool warned = false;
+    if (count > 0) {
+        code = is_warned(todo, whole, &warned);
+    }
+    if (code != CONCLAVE_OK || !warned) {
         return code;
     }
     write_detail(whole, count, first, missing, detail);
@@ -100,7 +124,9 @@ static enum conclave_code add_poll(const struct todo *todo, struct open_polls *p
                                                      .since_ms = poll->opened_at_ms,
                                                      .due_ms = poll->closes_at_ms});
     }
-    return code == CONCLAVE_OK && todo->is_chair ? add_quorum(todo, poll, whole) : code;
+    bool may_be_warned = todo->has_constitution ? todo->member->status == MEMBER_ACTIVE
+                                                : todo->is_chair;
+    return code == CONCLAVE_OK && may_be_warned ? add_quorum(todo, poll, whole) : code;
 }
 
 enum conclave_code todo_polls(const struct todo *todo)

@@ -35,8 +35,9 @@ static enum conclave_code write_bound(struct kv_transaction *transaction, struct
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
     }
     const struct track_step *step = &version.track.steps[run->step];
-    struct labels groups = run->everybody != 0 && step->kind == STEP_VOTE ? (struct labels){0}
-                                                                          : step->classes;
+    bool is_everybody = step->kind == STEP_VOTE ? run->everybody != 0
+                                                : slice_is_text(run->by, GROUP_MEMBERS);
+    struct labels groups = is_everybody ? (struct labels){0} : step->classes;
     if (groups.count == 0 && (step->kind == STEP_REVIEW || step->kind == STEP_VOTE)) {
         groups.items[groups.count++] = slice_of_text(GROUP_MEMBERS);
     }

@@ -127,7 +127,8 @@ enum conclave_code todo_reviews(const struct todo *todo)
 
 /* --- Discussions --- */
 
-/* Adds the proposal with this id if it is under discussion, until the member has commented. */
+/* Adds the proposal with this id if it is under discussion, until the member has commented. The
+ * item's deadline is the earliest time at which the discussion can end by itself. */
 static enum conclave_code add_discussion(const struct todo *todo, struct slice id)
 {
     struct kv_transaction *transaction = todo->query->transaction;
@@ -143,8 +144,9 @@ static enum conclave_code add_discussion(const struct todo *todo, struct slice i
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
     }
     code = discussed_has(transaction, &run, todo->member->number, &has_commented);
-    return code == CONCLAVE_OK && !has_commented ? add(todo, "discuss", &run, proposal.title, NULL)
-                                                 : code;
+    return code == CONCLAVE_OK && !has_commented
+               ? add_due(todo, "discuss", &run, proposal.title, NULL, run.since_ms, run.timer_ms)
+               : code;
 }
 
 enum conclave_code todo_discussions(const struct todo *todo)
@@ -268,7 +270,7 @@ static enum conclave_code add_own(const struct todo *todo, const struct workflow
         return code == CONCLAVE_OK ? add(todo, "revise", run, proposal.title, NULL) : code;
     }
     if (run->constitution != 0) {
-        code = add_stuck(todo, NULL, "stuck", run);
+        code = add_stuck(todo, NULL, workflow_run_author_repeats(run) ? "repeat" : "stuck", run);
     }
     if (code != CONCLAVE_OK || run->kind != STEP_WORK) {
         return code;

@@ -1,7 +1,7 @@
 /* Updates the workflow run of a proposal that gets another author. */
 #include "common/base/state_version.h"
-#include "governance/group/group.h"
 #include "governance/track/authors.h"
+#include "governance/track/placement.h"
 #include "governance/track/review.h"
 #include "governance/track/workflow.h"
 #include "governance/track/workflow_step.h"
@@ -33,8 +33,8 @@ enum conclave_code workflow_check_new_author(struct machine_context *context,
         code = review_given(context->transaction, proposal->number, author->number, &has_reviewed);
     }
     if (code == CONCLAVE_OK && track->of_constitution) {
-        code = groups_include(context->transaction, &track->from, author, context->head.time_ms,
-                              &may_submit);
+        code = placement_may_submit(context->transaction, track, author, context->head.time_ms,
+                                    &may_submit);
     }
     if (code == CONCLAVE_OK && track->effects.size > 0) {
         code = refuse(context, REFUSAL_TRANSFER_FIXED, .proposal = proposal->id,

@@ -289,7 +289,10 @@ static void one_occurrence_is_cancelled_moved_and_restored(void **state)
         (unsigned long long)fixture.index, at("2027-01-01 00:00"), at("2027-01-04 16:00"));
     assert_int_equal(time_of("m", "next"), at("2027-01-11 16:00"));
     json_t *todo = machine_ask(&fixture, "todo", "{'member': 'chair'}");
-    machine_expect_at(todo, "items", "[]");
+    machine_expect_at(todo, "items",
+                      "[{'kind': 'cancelled', 'id': 'm', 'on': 'meeting/m', 'title': 'T', "
+                      "'detail': '', 'since': %lld, 'due': %lld}]",
+                      at("2027-01-01 00:00"), at("2027-01-04 16:00"));
     json_decref(todo);
     move("2027-01-18", "2027-01-06 09:00");
     todo = machine_ask(&fixture, "todo", "{'member': 'chair'}");

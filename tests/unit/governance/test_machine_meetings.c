@@ -173,7 +173,8 @@ static void refusals_say_what_to_do(void **state)
         {"bad_value", "2126-01-04 12:00", "",
          "the meeting cannot begin at 2126-01-04 12:00:00Z, which is more than 100 years ahead"},
         {"bad_value", "2026-01-29 12:00", ", 'repeat': 'monthly'",
-         "a monthly meeting cannot begin on day 29, which some months do not have: choose a day "
+         "a monthly or quarterly meeting cannot begin on day 29, which some months do not have: "
+         "choose a day "
          "from 1 to 28"},
         {"bad_value", "2026-01-03 12:00", ", 'repeat': 'daily'",
          "repeat \"daily\" is not weekly, monthly or never"},

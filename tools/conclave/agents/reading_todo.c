@@ -11,8 +11,8 @@
 
 /* The tools with which an agent reads an item and settles it, by the item's kind
  * (common/schema/todo.h). Arguments are pairs of a name and a value. Values in braces are replaced
- * (argument_value): `{id}`, `{on}` and `{number}` by fields of the item, and `{before}` by the
- * cursor that makes a list begin with the item's comment.
+ * (argument_value): `{id}`, `{on}` and `{number}` by fields of the item, `{track}` by the track of
+ * an application, and `{before}` by the cursor that makes a list begin with the item's comment.
  *
  * Kinds that concern only chairs are missing, because chairs settle them at the command line. */
 static const struct todo_way {
@@ -44,9 +44,15 @@ static const struct todo_way {
     {.kind = "review",
      .read = {"proposal_get", {{"id", "{id}"}}},
      .settle = {"review_give", {{"id", "{id}"}}}},
+    {.kind = "discuss",
+     .read = {"proposal_get", {{"id", "{id}"}}},
+     .settle = {"comment_add", {{"on", "{on}"}}}},
     {.kind = "revise",
      .read = {"proposal_get", {{"id", "{id}"}, {"reviews", "{true}"}}},
      .settle = {"proposal_revise", {{"id", "{id}"}}}},
+    {.kind = "repeat",
+     .read = {"proposal_get", {{"id", "{id}"}}},
+     .settle = {"proposal_manage", {{"id", "{id}"}, {"action", "repeat"}}}},
     {.kind = "task",
      .read = {"task_get", {{"task", "{number}"}}},
      .settle = {"task_update", {{"task", "{number}"}}},
@@ -63,7 +69,13 @@ static const struct todo_way {
      .settle = {"comment_add", {{"on", "{on}"}}}},
     {.kind = "apply",
      .read = {NULL, {{NULL}}},
-     .settle = {"proposal_submit", {{"track", "membership"}}}},
+     .settle = {"proposal_submit", {{"track", "{track}"}}},
+     .titled = ""},
+    {.kind = "notices",
+     .read = {"notice_list", {{NULL}}},
+     .settle = {"notice_acknowledge", {{"through", "{number}"}}}},
+    {.kind = "moved", .read = {"comment_list", {{"on", "{on}"}}}, .settle = {NULL, {{NULL}}}},
+    {.kind = "cancelled", .read = {"comment_list", {{"on", "{on}"}}}, .settle = {NULL, {{NULL}}}},
     {.kind = "meeting", .read = {"comment_list", {{"on", "{on}"}}}, .settle = {NULL, {{NULL}}}},
 };
 
@@ -105,6 +117,7 @@ static json_t *argument_value(struct answer item, const char *value)
            : strcmp(value, "{on}") == 0     ? json_string(quote_word(item, "on"))
            : strcmp(value, "{number}") == 0 ? quote_integer(item, "id")
            : strcmp(value, "{before}") == 0 ? json_integer((json_int_t)answer_u64(item, "id") - 1)
+           : strcmp(value, "{track}") == 0  ? json_string(todo_track(item))
            : strcmp(value, "{true}") == 0   ? json_true()
                                             : json_string(value);
 }

@@ -41,12 +41,18 @@ static bool sends_zone(const struct cli *cli, const struct meeting_clock *clock,
     if (!clock->has_zones || !args_given(&cli->args, "at")) {
         return false;
     }
-    /* A monthly meeting whose time was given in UTC stays in UTC if its local date is a day that
-     * some months lack, such as the 29th. */
-    bool needs_utc = strcmp(repeat, "monthly") == 0 && !clock->is_local &&
-                     day_of_month(at_s) <= MONTHLY_LAST_DAY &&
+    /* A monthly or quarterly meeting whose time was given in UTC stays in UTC if its local date is
+     * a day that some months lack, such as the 29th. */
+    bool needs_utc = (strcmp(repeat, "monthly") == 0 || strcmp(repeat, "quarterly") == 0) &&
+                     !clock->is_local && day_of_month(at_s) <= MONTHLY_LAST_DAY &&
                      day_of_month(at_s + zone_offset_at(&clock->zone, at_s)) > MONTHLY_LAST_DAY;
     return name[0] == '\0' ? !needs_utc : strcmp(name, clock->zone.name) == 0;
+}
+
+static bool repeats(const char *repeat)
+{
+    return strcmp(repeat, "weekly") == 0 || strcmp(repeat, "monthly") == 0 ||
+           strcmp(repeat, "quarterly") == 0 || strcmp(repeat, "yearly") == 0;
 }
 
 /* Writes the fields for --at and --zone, and sets `at_ms`. Returns 0 or the exit status. */
@@ -65,8 +71,7 @@ static int write_times(struct cli *cli, struct answer before, struct body *body,
     }
     if (sends_zone(cli, &clock, before, repeat)) {
         meeting_clock_write_zone(&clock, body);
-    } else if ((strcmp(repeat, "weekly") == 0 || strcmp(repeat, "monthly") == 0) &&
-               !answer_has(before, "zone") && !zone_is_utc(&clock.zone)) {
+    } else if (repeats(repeat) && !answer_has(before, "zone") && !zone_is_utc(&clock.zone)) {
         warnings_now(
             cli, "the meeting repeats by the day and time in UTC, not in your time zone %s: %s",
             clock.zone.name,
@@ -229,6 +234,7 @@ static int run_call(struct cli *cli)
         cli, "meeting.call", "called", answer_borrow(&cli->scope, NULL),
         PARAMS(param_text("id", args_word(&cli->args, 0)),
                param_text("title", args_word(&cli->args, 1)),
+               param_text("group", args_text(&cli->args, "group")),
                param_if(!args_given(&cli->args, "for"), param_number("for_ms", 3600000u))));
 }
 
@@ -324,7 +330,14 @@ static void print_meeting(struct cli *cli, struct answer meeting, uint64_t now_m
     output_field(output, "repeats", answer_text(meeting, "repeat"));
     output_field(output, "local", meeting_clock_text(meeting));
     output_field(output, "place", answer_text(meeting, "place"));
+    output_field(output, "group", answer_text(meeting, "group"));
     output_field(output, "called", answer_format(meeting, "{time:time} by {author}"));
+    output_field(output, "set by",
+                 answer_is(meeting, "origin", "constitution")
+                     ? "the constitution: only an amendment can move or cancel it"
+                 : answer_is(meeting, "origin", "effect")
+                     ? "a vote: only another vote can move or cancel it"
+                     : "");
 }
 
 /* Prints the meeting without its notes. */
@@ -404,9 +417,10 @@ static int run_show(struct cli *cli)
     {                                                                              \
         .name = "reason", .argument = "TEXT", .help = "Why; everybody can read it" \
     }
-#define REPEAT_OPTION                                                            \
-    {                                                                            \
-        .name = "repeat", .argument = "WORD", .help = "weekly, monthly or never" \
+#define REPEAT_OPTION                                         \
+    {                                                         \
+        .name = "repeat", .argument = "WORD",                 \
+        .help = "weekly, monthly, quarterly, yearly or never" \
     }
 #define PLACE_OPTION                                                                     \
     {                                                                                    \
@@ -419,6 +433,9 @@ static const struct args_option call_options[] = {
     REPEAT_OPTION,
     ZONE_OPTION("The time zone of the meeting and of --at, such as Europe/Berlin (default: yours)"),
     PLACE_OPTION,
+    {.name = "group",
+     .argument = "GROUP",
+     .help = "The group of the constitution that meets (default: all members)"},
     {.name = "agenda", .argument = "TOPIC", .help = "A topic; again for more", .repeatable = true},
     ARGS_END};
 
@@ -475,7 +492,7 @@ static const struct command meeting_commands[] = {
     {.verb = "call",
      .summary = "Call a meeting (chairs)",
      .usage = "ID TITLE --at TIME [--for DURATION] [--repeat WORD] [--zone ZONE] [--place TEXT] "
-              "[--agenda TOPIC]...",
+              "[--group GROUP] [--agenda TOPIC]...",
      .details = TOPIC_DETAILS "A meeting that repeats keeps its local time, also when clocks "
                               "change to summer time.",
      .examples = "conclave meeting call weekly 'Weekly meeting' --at 'monday 16:00' --repeat "

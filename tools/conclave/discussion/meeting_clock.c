@@ -319,11 +319,16 @@ const char *meeting_clock_text(struct answer meeting)
     if (answer_is(meeting, "zone.name", "") || gmtime_r(&seconds, &local) == NULL) {
         return "";
     }
-    size_t size = answer_is(meeting, "repeat", "weekly")
-                      ? strftime(time, sizeof time, "on %As at %H:%M", &local)
-                  : answer_is(meeting, "repeat", "monthly")
-                      ? strftime(time, sizeof time, "on day %-d of each month at %H:%M", &local)
-                      : strftime(time, sizeof time, "on %F at %H:%M", &local);
+    size_t size =
+        answer_is(meeting, "repeat", "weekly")
+            ? strftime(time, sizeof time, "on %As at %H:%M", &local)
+        : answer_is(meeting, "repeat", "monthly")
+            ? strftime(time, sizeof time, "on day %-d of each month at %H:%M", &local)
+        : answer_is(meeting, "repeat", "quarterly")
+            ? strftime(time, sizeof time, "on day %-d of every third month at %H:%M", &local)
+        : answer_is(meeting, "repeat", "yearly")
+            ? strftime(time, sizeof time, "on %-d %B at %H:%M", &local)
+            : strftime(time, sizeof time, "on %F at %H:%M", &local);
     return scope_format(meeting.scope, "%.*s in %s", (int)size, time,
                         answer_text(meeting, "zone.name"));
 }

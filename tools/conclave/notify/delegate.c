@@ -36,6 +36,24 @@ const char *delegate_in(struct answer delegations, struct answer poll)
     return answer_has(poll, "delegation") ? delegate : "";
 }
 
+/* Returns the message that says whether the delegate's ballot can count, or NULL if a query
+ * fails. */
+static const char *message_about(struct cli *cli, struct answer poll, const char *delegate)
+{
+    struct answer roll =
+        cli_ask(cli, "poll.roll",
+                PARAMS(param_text("id", answer_text(poll, "id")), param_text("member", delegate)),
+                .scope = poll.scope, .is_fresh = true, .is_quiet = true);
+    struct answer member = cli_ask(cli, "member.get", PARAMS(param_text("id", delegate)),
+                                   .scope = poll.scope, .is_fresh = true, .is_quiet = true);
+    if (roll.json == NULL || member.json == NULL) {
+        return NULL;
+    }
+    return answer_has(roll, "items.0.elector") && !answer_is(member, "status", "revoked")
+               ? "delegation.stands_in"
+               : "delegation.cannot_vote";
+}
+
 /* Adds the delegate to the details of one vote. */
 static void add_to_vote(struct cli *cli, struct answer delegations, struct answer item)
 {
@@ -43,10 +61,10 @@ static void add_to_vote(struct cli *cli, struct answer delegations, struct answe
     struct answer poll = cli_ask(cli, "poll.get", PARAMS(param_text("id", answer_text(item, "id"))),
                                  .scope = &scope, .is_fresh = true, .is_quiet = true);
     const char *delegate = delegate_in(delegations, poll);
-    if (delegate[0] != '\0') {
-        (void)json_object_set_new(
-            item.json, "detail",
-            json_string(words_say(&scope, "delegation.stands_in", "member", delegate)));
+    const char *message = delegate[0] == '\0' ? NULL : message_about(cli, poll, delegate);
+    if (message != NULL) {
+        (void)json_object_set_new(item.json, "detail",
+                                  json_string(words_say(&scope, message, "member", delegate)));
     }
     scope_clear(&scope);
 }

@@ -1,5 +1,5 @@
-/* Tells a member which delegate's ballot counts if the member does not vote
- * (docs/reference/SEMANTICS.md, "Delegation"). */
+/* Tells a member which delegate's ballot counts if the member does not vote, or that the delegate
+ * cannot vote (docs/reference/SEMANTICS.md, "Delegation"). */
 #ifndef NOTIFY_DELEGATE_H
 #define NOTIFY_DELEGATE_H
 

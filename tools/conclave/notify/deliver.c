@@ -14,6 +14,7 @@
 #include "frame/own_clock.h"
 #include "notify/delegate.h"
 #include "notify/message.h"
+#include "notify/notices.h"
 #include "notify/send.h"
 #include "frame/session.h"
 
@@ -209,6 +210,10 @@ static int plan_next(struct delivery *delivery, struct served *member, struct an
     if (has_news) {
         struct answer items = answer_borrow(answer.scope, plan.items);
         delegate_add(delivery->cli, member->recipient->member, items);
+        /* A message that was not delivered loses its item for the notices, so tell them again. */
+        struct answer told =
+            answer_borrow(answer.scope, stored->message == NULL ? stored->told.items : NULL);
+        notices_add(delivery->cli, member->recipient->member, items, notices_told(told));
         done = renew_message(delivery, member, answer, items, now_ms);
     }
     if (!done) {

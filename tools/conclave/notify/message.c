@@ -66,6 +66,9 @@ static void add_item(struct builder *text, struct answer item)
     const char *due = due_ms == 0 ? ""
                                   : words_say(scope, "todo.deadline", "due", words_todo_due(item),
                                               "time", words_date(scope, due_ms));
+    answer_foreach (notice, item, "notices") {
+        line = scope_format(scope, "%s\n  - %s", line, safe_text(notice, ""));
+    }
     builder_format(text, "%s\n", scope_join(scope, "\n  ", line, due, safe_text(item, "command")));
 }
 

@@ -1,6 +1,8 @@
 /* See plan.h. */
 #include "notify/plan.h"
 
+#include "voting/todo_item.h"
+
 #define HOUR_MS UINT64_C(3600000)
 #define DAY_MS  (24 * HOUR_MS)
 
@@ -40,13 +42,15 @@ static uint64_t find_reminder(uint64_t due_ms, uint64_t told_ms, uint64_t now_ms
 }
 
 /* Returns what to tell about an item: "new", "reminder", "waits", or NULL for nothing now. */
-static const char *decide(struct planning *planning, uint64_t due_ms, bool is_known,
+static const char *decide(struct planning *planning, struct answer item, bool is_known,
                           uint64_t told_ms)
 {
+    uint64_t due_ms = answer_u64(item, "due");
     uint64_t next_ms;
     /* The deadline, or UINT64_MAX if there is none or it has passed. */
     uint64_t end_ms = due_ms > planning->now_ms ? due_ms : UINT64_MAX;
-    uint64_t reminder_ms = find_reminder(due_ms, told_ms, planning->now_ms, &next_ms);
+    uint64_t reminder_ms =
+        find_reminder(todo_is_reminded(item) ? due_ms : 0, told_ms, planning->now_ms, &next_ms);
     bool has_digests = planning->digest_next_ms != UINT64_MAX;
     if (planning->is_digest) {
         return "waits";
@@ -75,12 +79,11 @@ static bool plan_item(struct planning *planning, struct answer item, const struc
     const char *key = answer_format(item, "{kind} {on} {id}");
     /* For a meeting, `since` is the time of its next occurrence. So each occurrence counts as a new
      * item, and so does a meeting that was moved. */
-    bool is_meeting = answer_is(item, "kind", "meeting");
-    uint64_t since_ms = answer_u64(item, is_meeting ? "due" : "since");
+    uint64_t since_ms = answer_u64(item, todo_is_meeting(item) ? "due" : "since");
     struct answer former = answer_field(answer_borrow(item.scope, told->items), key);
     bool is_known = former.json != NULL && answer_u64(former, "0") == since_ms;
     uint64_t told_ms = is_known ? answer_u64(former, "1") : 0;
-    const char *change = decide(planning, answer_u64(item, "due"), is_known, told_ms);
+    const char *change = decide(planning, item, is_known, told_ms);
     if (change != NULL) {
         json_t *copy = scope_json(item.scope, json_copy(item.json));
         if (json_object_set_new(copy, "change", json_string(change)) != 0 ||

@@ -14,6 +14,7 @@
 #include "terminal/text.h"
 #include "arguments/until.h"
 #include "notify/delegate.h"
+#include "notify/notices.h"
 #include "voting/todo_item.h"
 
 #define TELL_MS 1000u /* how long todo_tell may take */
@@ -137,6 +138,7 @@ static int run_todo(struct cli *cli)
     }
     if (own) {
         delegate_add(cli, own_id, answer_at(answer, "items"));
+        notices_add(cli, own_id, answer_at(answer, "items"), 0);
     }
     if (!cli->output.json) {
         todo_print_list(cli, member, answer, own, own_clock_cluster_ms(cli));

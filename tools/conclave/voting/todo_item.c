@@ -24,12 +24,17 @@ static const struct {
     {"task", "task update {id} --status done"},
     {"reassign", "task update {id} --owner MEMBER"},
     {"review", "proposal review {id} --approve"},
+    {"discuss", "proposal show {id}"},
     {"revise", "proposal revise {id}"},
     {"plan", "task add {id}"},
     {"report", "comment add {id}"},
+    {"repeat", "proposal repeat {id}"},
     {"stuck", "proposal show {id}"},
     {"meeting", "meeting show {id}"},
-    {"apply", "proposal submit {id} --track membership --title Application --file application.md"},
+    {"moved", "meeting show {id}"},
+    {"cancelled", "meeting show {id}"},
+    {"notices", "notice acknowledge {id}"},
+    {"apply", "proposal submit {id} --track {track} --title Application --file application.md"},
     {"applicant", "member show {id}"},
 };
 
@@ -84,6 +89,12 @@ const char *todo_with_options(const struct cli *cli, struct scope *scope, const 
     return text.text;
 }
 
+const char *todo_track(struct answer item)
+{
+    const char *on = answer_text(item, "on");
+    return strncmp(on, "track/", strlen("track/")) == 0 ? on + strlen("track/") : "membership";
+}
+
 const char *todo_command(const struct cli *cli, struct answer item)
 {
     /* The id of a proposal can be used only once, so a second application needs a new one. */
@@ -91,7 +102,9 @@ const char *todo_command(const struct cli *cli, struct answer item)
     const char *id = applies_again ? "NEW-ID" : shell_word(item.scope, answer_text(item, "id"));
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
         if (answer_is(item, "kind", kinds[i].kind)) {
-            struct answer values = answer_own(item.scope, json_pack("{s:s}", "id", id));
+            struct answer values =
+                answer_own(item.scope, json_pack("{s:s, s:s}", "id", id, "track",
+                                                 shell_word(item.scope, todo_track(item))));
             const char *command =
                 scope_format(item.scope, "conclave %s", answer_format(values, kinds[i].command));
             return cli == NULL ? command : todo_with_options(cli, item.scope, command);
@@ -130,11 +143,27 @@ void todo_print(const struct cli *cli, struct answer item, bool own, uint64_t no
     output_print(output, OUTPUT_PLAIN, "%*s", (int)gap_after(what, what_width), "");
     output_words(output, column + text_width(what) + gap_after(what, what_width),
                  words_note(item.scope, answer_text(item, "title"), answer_text(item, "detail")));
+    answer_foreach (notice, item, "notices") {
+        output_print(output, OUTPUT_PLAIN, "%*s- ", (int)column, "");
+        output_words(output, column + strlen("- "), answer_text(notice, ""));
+    }
     if (command[0] != '\0') {
         output_print(output, OUTPUT_PLAIN, "%*s", (int)column, "");
         output_safe(output, OUTPUT_ACCENT, command);
         output_print(output, OUTPUT_PLAIN, "\n");
     }
+}
+
+bool todo_is_meeting(struct answer item)
+{
+    return answer_is(item, "kind", "meeting") || answer_is(item, "kind", "moved") ||
+           answer_is(item, "kind", "cancelled");
+}
+
+bool todo_is_reminded(struct answer item)
+{
+    return !answer_is(item, "kind", "discuss") && !answer_is(item, "kind", "moved") &&
+           !answer_is(item, "kind", "cancelled");
 }
 
 bool todo_is_vote(struct answer item)

@@ -12,6 +12,9 @@ enum output_style todo_due_style(uint64_t due_ms, uint64_t now_ms);
  * `shown_ms` is the time that was left when the item was last shown. */
 bool todo_is_near(uint64_t left_ms, uint64_t shown_ms);
 
+/* Returns the track on which an item of the kind `apply` asks to apply. */
+const char *todo_track(struct answer item);
+
 /* Returns the command that settles the item, or "" for an unknown kind. The command has the options
  * of this program's own command line, such as --key. If somebody else or another machine will run
  * it, `cli` must be NULL, which leaves them out. */
@@ -33,6 +36,12 @@ const char *todo_with_options(const struct cli *cli, struct scope *scope, const 
  * first two columns. */
 void todo_print(const struct cli *cli, struct answer item, bool own, uint64_t now_ms, size_t column,
                 size_t due_width, size_t what_width);
+
+/* Returns whether the item is about a meeting. Its deadline then tells the occurrences apart. */
+bool todo_is_meeting(struct answer item);
+
+/* Returns whether members are reminded of the item's deadline. Other items are only news. */
+bool todo_is_reminded(struct answer item);
 
 /* Returns whether the item is an open poll without the member's ballot. A list that is shortened
  * keeps these items. */

@@ -18,6 +18,8 @@
 #include "frame/own_clock.h"
 #include "frame/session.h"
 #include "common/json/convert.h"
+#include "notify/delegate.h"
+#include "notify/notices.h"
 #include "voting/todo.h"
 #include "voting/todo_item.h"
 
@@ -137,11 +139,39 @@ static void remind(struct cli *cli, struct following *following)
     {
         struct answer item = answer_borrow(&following->round, json);
         uint64_t left_ms = time_left(item, now_ms);
-        if (todo_is_near(left_ms, answer_u64(item, "left"))) {
+        if (todo_is_reminded(item) && todo_is_near(left_ms, answer_u64(item, "left"))) {
             print_change(cli, following, "reminder", item);
             set_shown(item, left_ms);
         }
     }
+}
+
+/* Adds the details that need further queries. Call this before `items` replace the list. */
+static void complete(struct cli *cli, const struct following *following, struct answer items)
+{
+    if (answer_count(items, "") > 0) {
+        delegate_add(cli, following->member, items);
+        notices_add(cli, following->member, items,
+                    notices_told(answer_borrow(items.scope, following->items)));
+    }
+}
+
+/* Returns whether an item is new. A meeting at another time is. */
+static bool is_new(struct answer item, struct answer former)
+{
+    return former.json == NULL ||
+           (todo_is_meeting(item) && answer_u64(former, "due") != answer_u64(item, "due"));
+}
+
+/* Returns whether an item left the list only because another one says more about the same. */
+static bool is_replaced(struct answer former, struct answer items)
+{
+    if (answer_is(former, "kind", "notices")) {
+        return notices_told(items) != 0;
+    }
+    return answer_is(former, "kind", "meeting") &&
+           (answer_field(items, answer_format(former, "moved {on} {id}")).json != NULL ||
+            answer_field(items, answer_format(former, "cancelled {on} {id}")).json != NULL);
 }
 
 /* Prints how the list differs from the former one, and replaces the former one. */
@@ -149,12 +179,13 @@ static void print_differences(struct cli *cli, struct following *following, stru
 {
     uint64_t now_ms = own_clock_cluster_ms(cli);
     struct answer formers = answer_borrow(items.scope, following->items);
+    struct answer news = answer_own(items.scope, json_array());
     const char *key;
     json_t *json;
     json_object_foreach(formers.json, key, json)
     {
         struct answer item = answer_borrow(items.scope, json);
-        if (answer_field(items, key).json == NULL) {
+        if (answer_field(items, key).json == NULL && !is_replaced(item, items)) {
             print_change(cli, following, time_left(item, now_ms) > 0 ? "settled" : "over", item);
         }
     }
@@ -164,9 +195,13 @@ static void print_differences(struct cli *cli, struct following *following, stru
         struct answer former = answer_field(formers, key);
         bool is_known = former.json != NULL && answer_u64(former, "due") == answer_u64(item, "due");
         set_shown(item, is_known ? answer_u64(former, "left") : time_left(item, now_ms));
-        if (former.json == NULL) {
-            print_change(cli, following, "new", item);
+        if (is_new(item, former)) {
+            (void)json_array_append(news.json, json);
         }
+    }
+    complete(cli, following, news);
+    answer_foreach (item, news, "") {
+        print_change(cli, following, "new", item);
     }
     keep_items(following, items);
 }
@@ -176,6 +211,7 @@ static void print_first(struct cli *cli, struct following *following, struct ans
 {
     const struct output *output = &cli->output;
     uint64_t now_ms = own_clock_cluster_ms(cli);
+    complete(cli, following, answer_at(answer, "items"));
     keep_items(following, by_key(answer));
     answer_foreach (item, answer, "items") {
         set_shown(item, time_left(item, now_ms));
