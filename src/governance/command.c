@@ -43,6 +43,7 @@
 #include "common/base/mutant.h"
 #include "common/base/sha256.h"
 #include "common/base/state_version.h"
+#include "governance/author_status.h"
 #include "governance/cluster/cluster.h"
 #include "governance/cluster/restore.h"
 #include "governance/cluster/set_aside.h"
@@ -86,7 +87,6 @@ static const struct need {
     enum {
         NEEDS_POWER,   /* the power in the row */
         NEEDS_HANDLER, /* the handler decides, because the right depends on the body */
-        NEEDS_OWNER,   /* likewise, and the author need not be active */
         NEEDS_FILE     /* only the constitution can make this change */
     } what;
     enum power power;
@@ -110,7 +110,7 @@ static const struct need {
     {.kind = "meeting.set-occurrence", .what = NEEDS_HANDLER},
     {.kind = "meeting.update", .what = NEEDS_HANDLER},
     {.kind = "member.admit", .what = NEEDS_HANDLER},
-    {.kind = "member.revoke", .what = NEEDS_OWNER},
+    {.kind = "member.revoke", .what = NEEDS_HANDLER},
     {.kind = "member.update", .what = NEEDS_HANDLER},
     {.kind = "poll.cancel", .what = NEEDS_HANDLER},
     {.kind = "poll.close", .what = NEEDS_HANDLER},
@@ -178,14 +178,11 @@ static const struct need *find_need(struct slice kind)
     return NULL;
 }
 
-/* Checks the author of a command that the author's roles do not allow, under a constitution. */
+/* Checks the author of a command that the author's roles do not allow, under a constitution.
+ * load_author has checked the status. */
 static enum conclave_code check_need(struct machine_context *context, const struct command *command,
                                      const struct need *need)
 {
-    role_set senders = need->what == NEEDS_OWNER ? ROLES_KEY_HOLDERS : ROLES_CONTRIBUTORS;
-    if ((command->author_roles & senders) == 0) {
-        return refuse(context, REFUSAL_AUTHOR_NOT_ACTIVE, .member = command->envelope->author);
-    }
     if (need->what == NEEDS_FILE) {
         bool policy = slice_is_text(command->envelope->kind, "policy.put");
         return refuse(context, REFUSAL_POWER_ONLY_IN_FILE,
@@ -221,6 +218,7 @@ static enum conclave_code check_author(struct machine_context *context,
                   .kind = slice_of_text(rule->name), .member = command->envelope->author);
 }
 
+/* Sets the roles of the author, and refuses a command that the status rules out. */
 static enum conclave_code load_author(struct machine_context *context, struct command *command)
 {
     if (is_up_to_roll(command)) {
@@ -228,10 +226,14 @@ static enum conclave_code load_author(struct machine_context *context, struct co
     }
     struct member author;
     enum conclave_code code = member_load(context->transaction, command->author, &author);
-    if (code == CONCLAVE_OK) {
-        command->author_roles = member_roles(&author, has_constitution(context));
+    if (code != CONCLAVE_OK) {
+        return code;
     }
-    return code;
+    command->author_roles = member_roles(&author, has_constitution(context));
+    return author.status == MEMBER_ACTIVE || context->head.state_version < STATE_VERSION_5 ||
+                   MUTANT(suspended_may_act)
+               ? CONCLAVE_OK
+               : author_status_check(context, command->envelope, command->schema, &author);
 }
 
 static enum conclave_code decide(struct machine_context *context, struct command *command)

@@ -7,14 +7,12 @@
  * log. */
 #include "common/base/sha256.h"
 #include "common/base/state_version.h"
+#include "governance/author_status.h"
 #include "governance/cluster/cluster.h"
-#include "governance/group/group.h"
-#include "governance/group/power.h"
 #include "governance/member/member.h"
 #include "governance/poll/poll.h"
 #include "governance/poll/roll.h"
 #include "governance/state/head.h"
-#include "governance/state/query.h"
 #include "governance/state/replies.h"
 #include "common/schema/schema.h"
 
@@ -45,56 +43,6 @@ static enum conclave_code check_roll(struct machine_context *context, const stru
                                       : code;
 }
 
-static bool is_text(const msgpack_object *value, struct slice text)
-{
-    struct slice found;
-    return value != NULL && codec_get_string(value, &found) == CONCLAVE_OK &&
-           slice_equal(found, text);
-}
-
-/* Returns whether a group.remove names only its author, and a group with the author's label. */
-static bool resigns(const struct envelope *envelope, const struct member *author)
-{
-    const msgpack_object *group = query_map_value(envelope->body, "group");
-    const msgpack_object *members = query_map_value(envelope->body, "members");
-    const msgpack_object *named;
-    uint32_t count;
-    struct slice name;
-    return group != NULL && codec_get_string(group, &name) == CONCLAVE_OK &&
-           member_has_label(author, name) && members != NULL &&
-           codec_get_array(members, 1, 1, &named, &count) == CONCLAVE_OK &&
-           is_text(named, author->id);
-}
-
-/* Sets `allowed` to whether the status of an author who is not active leaves the command a chance.
- * Where only the handler can tell, assumes that it does. */
-static enum conclave_code has_chance(struct machine_context *context,
-                                     const struct envelope *envelope,
-                                     const struct schema_command *schema,
-                                     const struct member *author, bool *allowed)
-{
-    bool bound = has_constitution(context);
-    role_set roles = member_roles(author, bound);
-    if (bound && slice_is_text(envelope->kind, "member.revoke")) {
-        *allowed = (roles & ROLES_KEY_HOLDERS) != 0 &&
-                   is_text(query_map_value(envelope->body, "id"), author->id);
-        return CONCLAVE_OK;
-    }
-    if (author->status != MEMBER_APPLICANT) {
-        *allowed = slice_is_text(envelope->kind, "group.remove")
-                       ? bound && member_may_hold(author) && resigns(envelope, author)
-                       : role_allows(&schema->rule, roles, false);
-        return CONCLAVE_OK;
-    }
-    /* An applicant may be the author of the proposal or comment that the command names. A
-     * constitution can also make applicants managers, or give them powers. */
-    *allowed = role_allows(&schema->rule, (role_set)(roles | ROLE_SET(ROLE_AUTHOR)), false) ||
-               (bound && slice_is_text(envelope->kind, "proposal.move"));
-    return bound && !*allowed
-               ? powers_given(context->transaction, slice_of_text(GROUP_APPLICANTS), allowed)
-               : CONCLAVE_OK;
-}
-
 /* Refuses the command if its author is not an active member, and the author's status rules it
  * out. */
 static enum conclave_code check_status(struct machine_context *context,
@@ -113,14 +61,7 @@ static enum conclave_code check_status(struct machine_context *context,
     if ((schema->rule.allowed & ROLES_VOTERS) != 0) {
         return check_roll(context, command);
     }
-    bool allowed;
-    code = has_chance(context, envelope, schema, &author, &allowed);
-    if (code != CONCLAVE_OK || allowed) {
-        return code;
-    }
-    bool applies = author.status == MEMBER_APPLICANT;
-    return refuse(context, applies ? REFUSAL_AUTHOR_APPLICANT : REFUSAL_AUTHOR_NOT_ACTIVE,
-                  .kind = envelope->kind, .member = envelope->author);
+    return author_status_check(context, envelope, schema, &author);
 }
 
 /* Returns a refusal, or OK. If the command is a duplicate, sets `first` to its stored reply. */

@@ -13,11 +13,17 @@ struct matches {
     uint8_t places[LABELS_MAX];
 };
 
+static int compare_names(struct slice a, struct slice b)
+{
+    int order = memcmp(a.data, b.data, a.size < b.size ? a.size : b.size);
+    return order != 0 ? order : (a.size > b.size) - (a.size < b.size);
+}
+
 static int compare_labels(const void *left, const void *right)
 {
     struct slice a = ((const struct census_label *)left)->name;
     struct slice b = ((const struct census_label *)right)->name;
-    return a.size != b.size ? (a.size < b.size ? -1 : 1) : memcmp(a.data, b.data, a.size);
+    return compare_names(a, b);
 }
 
 struct census_label *census_find(struct census *census, struct slice name)
@@ -28,13 +34,12 @@ struct census_label *census_find(struct census *census, struct slice name)
 
 /* Fills `sets`, which has an item for each class set, and sets `any` if a set has a wanted label.
  */
-static enum conclave_code match_sets(struct machine_context *context, struct census *census,
-                                     struct matches *sets, bool *any)
+static enum conclave_code match_sets(struct census *census, struct matches *sets, bool *any)
 {
     *any = false;
-    for (uint32_t set = 1; census->count > 0 && set <= context->head.class_sets; set++) {
+    for (uint32_t set = 1; census->count > 0 && set <= census->head->class_sets; set++) {
         struct labels labels;
-        enum conclave_code code = class_set_load(context->transaction, set, &labels);
+        enum conclave_code code = class_set_load(census->transaction, set, &labels);
         if (code != CONCLAVE_OK) {
             return code;
         }
@@ -57,19 +62,22 @@ static enum conclave_code note(struct census *census, const struct matches *matc
         if (label->bitmap == NULL && (label->bitmap = calloc(1, census->bitmap_bytes)) == NULL) {
             return CONCLAVE_NO_MEMORY;
         }
-        label->bitmap[row->member / 8] |= (uint8_t)(1u << row->member % 8);
+        uint8_t *byte = &label->bitmap[row->member / 8];
+        uint8_t bit = (uint8_t)(1u << row->member % 8);
+        bool known = (*byte & bit) != 0; /* the member has it as a class and as a role */
+        *byte |= bit;
         label->in_classes |= !roles;
         label->in_roles |= roles;
-        label->counts.taken++;
-        label->counts.active += row->active;
+        label->counts.taken += !known;
+        label->counts.active += !known && row->active;
     }
     return CONCLAVE_OK;
 }
 
-static enum conclave_code count_row(struct machine_context *context, struct census *census,
-                                    const struct matches *sets, const struct member_row *row)
+static enum conclave_code count_row(struct census *census, const struct matches *sets,
+                                    const struct member_row *row)
 {
-    if (row->class_set > context->head.class_sets || row->role_set > context->head.class_sets) {
+    if (row->class_set > census->head->class_sets || row->role_set > census->head->class_sets) {
         return CONCLAVE_CORRUPT;
     }
     const struct matches *classes = &sets[row->class_set];
@@ -77,7 +85,7 @@ static enum conclave_code count_row(struct machine_context *context, struct cens
     census->active += row->active;
     if (!row->active && classes->count + roles->count > 0) {
         struct member member;
-        enum conclave_code code = member_load(context->transaction, row->member, &member);
+        enum conclave_code code = member_load(census->transaction, row->member, &member);
         if (code != CONCLAVE_OK || !member_may_hold(&member)) {
             return code;
         }
@@ -86,36 +94,83 @@ static enum conclave_code count_row(struct machine_context *context, struct cens
     return code == CONCLAVE_OK ? note(census, roles, row, true) : code;
 }
 
-static enum conclave_code count_rows(struct machine_context *context, struct census *census,
-                                     const struct matches *sets)
+static enum conclave_code count_rows(struct census *census, const struct matches *sets)
 {
     enum conclave_code code = CONCLAVE_OK;
     for (uint32_t chunk = 0; code == CONCLAVE_OK; chunk++) {
         struct member_rows rows;
-        code = member_table_read(context->transaction, chunk, &rows);
+        code = member_table_read(census->transaction, chunk, &rows);
         for (uint32_t i = 0; code == CONCLAVE_OK && i < rows.count; i++) {
-            code = count_row(context, census, sets, &rows.rows[i]);
+            code = count_row(census, sets, &rows.rows[i]);
         }
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-enum conclave_code census_take(struct machine_context *context, struct census *census,
-                               bool count_all)
+enum conclave_code census_take(struct census *census, bool count_all)
 {
     qsort(census->labels, census->count, sizeof census->labels[0], compare_labels);
-    census->bitmap_bytes = group_bitmap_bytes(context->head.members);
-    struct matches *sets = calloc((size_t)context->head.class_sets + 1, sizeof *sets);
+    census->bitmap_bytes = group_bitmap_bytes(census->head->members);
+    struct matches *sets = calloc((size_t)census->head->class_sets + 1, sizeof *sets);
     if (sets == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
     bool any;
-    enum conclave_code code = match_sets(context, census, sets, &any);
+    enum conclave_code code = match_sets(census, sets, &any);
     if (code == CONCLAVE_OK && (any || count_all)) {
-        code = count_rows(context, census, sets);
+        code = count_rows(census, sets);
     }
     free(sets);
     return code;
+}
+
+bool census_next(const struct census *census, const struct census_label *label, uint32_t *member)
+{
+    while (label->bitmap != NULL && *member < census->head->members) {
+        (*member)++;
+        if ((label->bitmap[*member / 8] & 1u << *member % 8) != 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Inserts a name into the sorted census. If the census is full, its last name gives way. */
+static void choose(struct census *census, struct slice name, bool *more)
+{
+    if (census_find(census, name) != NULL) {
+        return;
+    }
+    if (census->count == LIMIT_CONSTITUTION_ITEMS) {
+        *more = true;
+        if (compare_names(name, census->labels[census->count - 1].name) > 0) {
+            return;
+        }
+        census->count--;
+    }
+    uint32_t place = census->count++;
+    for (; place > 0 && compare_names(census->labels[place - 1].name, name) > 0; place--) {
+        census->labels[place] = census->labels[place - 1];
+    }
+    census->labels[place] = (struct census_label){.name = name};
+}
+
+enum conclave_code census_choose(struct census *census, struct slice after, bool *more)
+{
+    *more = false;
+    for (uint32_t set = 1; set <= census->head->class_sets; set++) {
+        struct labels labels;
+        enum conclave_code code = class_set_load(census->transaction, set, &labels);
+        if (code != CONCLAVE_OK) {
+            return code;
+        }
+        for (uint32_t i = 0; i < labels.count; i++) {
+            if (after.size == 0 || compare_names(labels.items[i], after) > 0) {
+                choose(census, labels.items[i], more);
+            }
+        }
+    }
+    return CONCLAVE_OK;
 }
 
 void census_close(struct census *census)

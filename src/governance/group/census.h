@@ -1,5 +1,5 @@
 /* A census finds the members who have certain labels, in one pass over the member table. An
- * adoption needs it for the groups that it creates. */
+ * adoption needs it for the groups that it creates, and queries for a cluster without groups. */
 #ifndef GOVERNANCE_CENSUS_H
 #define GOVERNANCE_CENSUS_H
 
@@ -15,16 +15,24 @@ struct census_label {
 };
 
 struct census {
+    struct kv_transaction *transaction;
+    const struct machine_head *head;
     uint32_t count;
     struct census_label labels[LIMIT_CONSTITUTION_ITEMS];
     size_t bitmap_bytes;
     uint32_t active; /* all active members; counted only with `count_all` */
 };
 
-/* Takes the census for the distinct names that the caller has set, and reorders them. Without
+/* Takes the census for the distinct names that the caller has set, and sorts them. Without
  * `count_all`, reads the members only if some member has ever had one of the labels. */
-enum conclave_code census_take(struct machine_context *context, struct census *census,
-                               bool count_all) MUST_USE;
+enum conclave_code census_take(struct census *census, bool count_all) MUST_USE;
+
+/* Sets the names of the census to the first labels after `after`, in the order of memcmp, that any
+ * member has or has had. Sets `more` if there are later ones. */
+enum conclave_code census_choose(struct census *census, struct slice after, bool *more) MUST_USE;
+
+/* Advances `member` to the next one who has the label. Start with 0. Returns false at the end. */
+bool census_next(const struct census *census, const struct census_label *label, uint32_t *member);
 
 /* Returns the label with this name after census_take, or NULL. */
 struct census_label *census_find(struct census *census, struct slice name);

@@ -232,10 +232,8 @@ static enum conclave_code strip_label(struct adoption *adoption, const struct ce
     struct buffer record;
     enum conclave_code code = CONCLAVE_OK;
     buffer_init(&record, KV_VALUE_BYTES);
-    for (uint32_t number = 1; code == CONCLAVE_OK && number <= context->head.members; number++) {
-        if ((label->bitmap[number / 8] & 1u << number % 8) == 0) {
-            continue;
-        }
+    uint32_t number = 0;
+    while (code == CONCLAVE_OK && census_next(&adoption->census, label, &number)) {
         struct member before;
         code = member_load_copy(context->transaction, number, &record, &before);
         if (code == CONCLAVE_OK) {
@@ -373,7 +371,7 @@ static enum conclave_code count_members(struct adoption *adoption)
     enum conclave_code code = group_totals_load(transaction, &adoption->totals);
     adoption->first = code == CONCLAVE_NOT_FOUND;
     if (code == CONCLAVE_OK || adoption->first) {
-        code = census_take(adoption->context, &adoption->census, adoption->first);
+        code = census_take(&adoption->census, adoption->first);
     }
     if (code != CONCLAVE_OK || !adoption->first) {
         return code;
@@ -392,7 +390,9 @@ enum conclave_code groups_adopt(struct machine_context *context, const msgpack_o
                                 struct slice *refused)
 {
     ASSERT(has_constitution(context));
-    struct adoption adoption = {.context = context};
+    struct adoption adoption = {
+        .context = context,
+        .census = {.transaction = context->transaction, .head = &context->head}};
     *refused = slice_of("", 0);
     enum conclave_code code = groups == NULL ? CONCLAVE_OK
                                              : read_groups(&adoption, groups, refused);

@@ -218,6 +218,7 @@ enum conclave_code group_timer_term(struct machine_context *context, uint32_t nu
         if (seat == NULL) {
             break;
         }
+        timer_add_load(context, 2);
         code = hand_over(&holders, seat);
     }
     return holders_end(&holders, code);

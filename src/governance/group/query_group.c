@@ -1,13 +1,68 @@
 /* group.get, group.list and group.holders. Without a constitution, they show the classes and roles
- * of the members as groups. */
+ * of the members as groups, and need a census for that. */
+#include "common/base/state_version.h"
 #include "common/schema/group.h"
+#include "governance/group/census.h"
 #include "governance/group/group.h"
 #include "governance/group/power.h"
 #include "governance/group/seats.h"
 #include "governance/member/query_member.h"
+#include "governance/state/head.h"
 
 #define GROUP_PAIRS  8u
 #define HOLDER_PAIRS 6u
+
+/* What the three queries read. */
+struct view {
+    const struct query *query;
+    struct machine_head head;
+    uint64_t now_ms;
+    struct census census; /* empty under a constitution */
+};
+
+/* Call census_close in any case. */
+static enum conclave_code view_open(struct view *view, const struct query *query, void *params)
+{
+    *view = (struct view){.query = query,
+                          .census = {.transaction = query->transaction, .head = &view->head}};
+    enum conclave_code code = query_decode(query, params);
+    if (code == CONCLAVE_OK) {
+        code = head_load(query->transaction, &view->head);
+    }
+    if (code == CONCLAVE_OK && view->head.state_version < STATE_VERSION_4) {
+        return query_refuse(query, CONCLAVE_NOT_FOUND,
+                            "groups are listed from state machine version 4 on");
+    }
+    return code == CONCLAVE_OK ? query_now(query, &view->now_ms) : code;
+}
+
+static struct group group_of_label(const struct census_label *label)
+{
+    struct group group = {0};
+    ASSERT(label->name.size < sizeof group.name);
+    memcpy(group.name, label->name.data, label->name.size);
+    return group;
+}
+
+static enum conclave_code find_group(struct view *view, struct slice name, struct group *group)
+{
+    enum conclave_code code;
+    if (view->head.constitution > 0) {
+        code = group_load(view->query->transaction, name, group);
+    } else {
+        struct census_label *label = &view->census.labels[view->census.count++];
+        label->name = name;
+        code = census_take(&view->census, false);
+        if (code == CONCLAVE_OK && label->bitmap == NULL) {
+            code = CONCLAVE_NOT_FOUND;
+        } else if (code == CONCLAVE_OK) {
+            *group = group_of_label(label);
+        }
+    }
+    return code == CONCLAVE_NOT_FOUND
+               ? query_refuse(view->query, code, "there is no group \"%.*s\"", TEXT_ARGUMENTS(name))
+               : code;
+}
 
 static void pair_u64_or_nil(struct buffer *buffer, const char *key, uint64_t value)
 {
@@ -19,14 +74,20 @@ static void pair_u64_or_nil(struct buffer *buffer, const char *key, uint64_t val
     }
 }
 
-static enum conclave_code write_pairs(const struct query *query, const struct group *group,
+/* --- Groups --- */
+
+static enum conclave_code write_pairs(struct view *view, const struct group *group,
                                       struct buffer *buffer)
 {
-    uint64_t now_ms;
+    struct kv_transaction *transaction = view->query->transaction;
+    const struct census_label *label = census_find(&view->census, group_name(group));
     struct group_size size = {0};
-    enum conclave_code code = query_now(query, &now_ms);
-    if (code == CONCLAVE_OK) {
-        code = group_size(query->transaction, group_name(group), now_ms, &size);
+    enum conclave_code code = CONCLAVE_OK;
+    if (label == NULL) {
+        code = group_size(transaction, group_name(group), view->now_ms, &size);
+    } else {
+        size.holders = label->counts.active;
+        size.can_vote = size.holders > 0;
     }
     pair_text(buffer, "id", group->name);
     pair_text(buffer, "title", group->title);
@@ -36,56 +97,92 @@ static enum conclave_code write_pairs(const struct query *query, const struct gr
     pair_u64_or_nil(buffer, "holdover", group->holdover_ms);
     pair_bool(buffer, "can_vote", size.can_vote);
     codec_write_text(buffer, "powers");
-    return code == CONCLAVE_OK ? powers_write_given(query->transaction, group_name(group), buffer)
-                               : code;
-}
-
-static enum conclave_code load_group(const struct query *query, struct slice name,
-                                     struct group *group)
-{
-    enum conclave_code code = group_load(query->transaction, name, group);
-    return code == CONCLAVE_NOT_FOUND
-               ? query_refuse(query, code, "there is no group \"%.*s\"", TEXT_ARGUMENTS(name))
-               : code;
+    return code == CONCLAVE_OK ? powers_write_given(transaction, group_name(group), buffer) : code;
 }
 
 enum conclave_code query_group_get(const struct query *query)
 {
     struct group_get_params params;
+    struct view view;
     struct group group;
-    enum conclave_code code = query_decode(query, &params);
+    enum conclave_code code = view_open(&view, query, &params);
     if (code == CONCLAVE_OK) {
-        code = load_group(query, params.group, &group);
+        code = find_group(&view, params.group, &group);
     }
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (code == CONCLAVE_OK) {
+        query_begin(query, GROUP_PAIRS);
+        code = write_pairs(&view, &group, query->answer);
     }
-    query_begin(query, GROUP_PAIRS);
-    return write_pairs(query, &group, query->answer);
+    census_close(&view.census);
+    return code;
 }
 
-static enum conclave_code write_group(const struct query *query, void *context, struct slice name,
+static enum conclave_code write_group(const struct query *query, void *view, struct slice name,
                                       struct slice value, struct buffer *item)
 {
-    (void)context;
     (void)value;
     struct group group;
     enum conclave_code code = group_load(query->transaction, name, &group);
     codec_write_map(item, GROUP_PAIRS);
-    return code == CONCLAVE_OK ? write_pairs(query, &group, item) : code;
+    return code == CONCLAVE_OK ? write_pairs(view, &group, item) : code;
+}
+
+static enum conclave_code list_groups(struct view *view, const struct group_list_params *params)
+{
+    struct scan scan;
+    group_scan(&scan);
+    enum conclave_code code = query_scan_after(view->query, &scan, params->after);
+    return code == CONCLAVE_OK ? query_list(view->query, params->limit, &scan, write_group, view)
+                               : code;
+}
+
+static enum conclave_code list_labels(struct view *view, const struct group_list_params *params)
+{
+    struct census *census = &view->census;
+    struct page page;
+    bool later;
+    page_open(&page, params->limit);
+    enum conclave_code code = census_choose(census, params->after, &later);
+    if (code == CONCLAVE_OK) {
+        code = census_take(census, false);
+    }
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < census->count; i++) {
+        if (census->labels[i].bitmap == NULL) {
+            continue;
+        }
+        if (page_full(&page)) {
+            break;
+        }
+        const struct group group = group_of_label(&census->labels[i]);
+        codec_write_map(&page.item, GROUP_PAIRS);
+        code = write_pairs(view, &group, &page.item);
+        if (!page_claim_item(&page)) {
+            break;
+        }
+    }
+    if (later && !page.more) {
+        page.more = true;
+        page.next = census->labels[census->count - 1].name;
+    }
+    code = code == CONCLAVE_OK ? page_finish(&page, view->query) : code;
+    page_close(&page);
+    return code;
 }
 
 enum conclave_code query_group_list(const struct query *query)
 {
     struct group_list_params params;
-    struct scan scan;
-    group_scan(&scan);
-    enum conclave_code code = query_decode(query, &params);
+    struct view view;
+    enum conclave_code code = view_open(&view, query, &params);
     if (code == CONCLAVE_OK) {
-        code = query_scan_after(query, &scan, params.after);
+        code = view.head.constitution > 0 ? list_groups(&view, &params)
+                                          : list_labels(&view, &params);
     }
-    return code == CONCLAVE_OK ? query_list(query, params.limit, &scan, write_group, NULL) : code;
+    census_close(&view.census);
+    return code;
 }
+
+/* --- Holders --- */
 
 /* `seat` is NULL for a holder without a term. */
 static enum conclave_code write_holder(const struct query *query, uint32_t number,
@@ -109,25 +206,31 @@ static enum conclave_code write_holder(const struct query *query, uint32_t numbe
     return code;
 }
 
-static enum conclave_code fill_holders(const struct query *query, const struct group *group,
+static enum conclave_code next_holder(const struct view *view, const struct group *group,
+                                      uint32_t *number)
+{
+    if (view->head.constitution > 0) {
+        return group_next_member(view->query->transaction, group, number);
+    }
+    return census_next(&view->census, &view->census.labels[0], number) ? CONCLAVE_OK
+                                                                       : CONCLAVE_NOT_FOUND;
+}
+
+/* Fills the page with the holders after the member `number`. */
+static enum conclave_code fill_holders(const struct view *view, const struct group *group,
                                        uint32_t number, struct page *page)
 {
     struct seats seats;
-    uint64_t now_ms;
-    enum conclave_code code = query_now(query, &now_ms);
-    if (code == CONCLAVE_OK) {
-        code = seats_load(query->transaction, group, &seats);
-    }
-    while (code == CONCLAVE_OK &&
-           (code = group_next_member(query->transaction, group, &number)) == CONCLAVE_OK) {
+    enum conclave_code code = seats_load(view->query->transaction, group, &seats);
+    while (code == CONCLAVE_OK && (code = next_holder(view, group, &number)) == CONCLAVE_OK) {
         const struct seat *seat = seats_held_by(&seats, number);
-        if (seat != NULL && seat_lapsed(group, seat, now_ms)) {
+        if (seat != NULL && seat_lapsed(group, seat, view->now_ms)) {
             continue;
         }
         if (page_full(page)) {
             break;
         }
-        code = write_holder(query, number, seat, &page->item);
+        code = write_holder(view->query, number, seat, &page->item);
         if (code == CONCLAVE_OK && !page_claim_item(page)) {
             break;
         }
@@ -138,24 +241,23 @@ static enum conclave_code fill_holders(const struct query *query, const struct g
 enum conclave_code query_group_holders(const struct query *query)
 {
     struct group_holders_params params;
+    struct view view;
     struct group group;
     uint32_t after = 0;
-    enum conclave_code code = query_decode(query, &params);
+    enum conclave_code code = view_open(&view, query, &params);
     if (code == CONCLAVE_OK) {
-        code = load_group(query, params.group, &group);
+        code = find_group(&view, params.group, &group);
     }
     if (code == CONCLAVE_OK && params.after.size > 0) {
         code = query_member_number(query, params.after, &after);
     }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    struct page page;
-    page_open(&page, params.limit);
-    code = fill_holders(query, &group, after, &page);
     if (code == CONCLAVE_OK) {
-        code = page_finish(&page, query);
+        struct page page;
+        page_open(&page, params.limit);
+        code = fill_holders(&view, &group, after, &page);
+        code = code == CONCLAVE_OK ? page_finish(&page, query) : code;
+        page_close(&page);
     }
-    page_close(&page);
+    census_close(&view.census);
     return code;
 }

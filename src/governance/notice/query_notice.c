@@ -112,3 +112,32 @@ enum conclave_code query_notice_list(const struct query *query)
     page_close(&page);
     return code;
 }
+
+enum conclave_code todo_notices(const struct todo *todo)
+{
+    struct kv_transaction *transaction = todo->query->transaction;
+    struct range unread = {0};
+    struct notice_record first;
+    if (todo->member->status != MEMBER_ACTIVE) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = notice_latest(transaction, &unread.high);
+    if (code == CONCLAVE_OK && unread.high > 0) {
+        code = notice_read_through(transaction, todo->member->number, &unread.low);
+    }
+    if (code != CONCLAVE_OK || unread.low >= unread.high) {
+        return code;
+    }
+    code = notice_load(transaction, unread.low + 1, &first);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    char id[NUMBER_BYTES];
+    char title[NUMBER_BYTES + sizeof " unread notices"];
+    uint32_t count = unread.high - unread.low;
+    (void)snprintf(title, sizeof title, "%u unread notice%s", count, count == 1 ? "" : "s");
+    return todo_add(todo, &(struct todo_waiting){.kind = "notices",
+                                                 .id = number_text(id, unread.high),
+                                                 .title = slice_of_text(title),
+                                                 .since_ms = first.time_ms});
+}

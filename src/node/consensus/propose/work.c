@@ -17,6 +17,11 @@
 #define TRACK_POLL_BYTES 100u /* size of the poll.open of a track's voting step */
 /* time per byte of a poll.open, because a 27-byte question copies a policy of up to 4 KiB */
 #define POLICIES_BYTE_US 2u
+/* A command about a group changes one member for every NAME_BYTES after its first UNNAMED_BYTES.
+ * Removing all holders takes longer, but can be repeated only after they were added again. */
+#define UNNAMED_BYTES 160u
+#define NAME_BYTES    4u
+#define HOLDER_US     30u
 
 enum work_kind work_kind(struct slice kind)
 {
@@ -31,7 +36,8 @@ enum work_kind work_kind(struct slice kind)
         {"proposal.move", WORK_MOVES},     {"task.update", WORK_MOVES},
         {"comment.resolve", WORK_MOVES},   {"comment.hide", WORK_MOVES},
         {"proposal.transfer", WORK_MOVES}, {"meeting.call", WORK_CALLS},
-        {"delegation.set", WORK_CALLS},
+        {"delegation.set", WORK_CALLS},    {"group.add", WORK_GROUP},
+        {"group.remove", WORK_GROUP},      {"constitution.apply", WORK_OPENS},
     };
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
         if (slice_is_text(kind, kinds[i].kind)) {
@@ -59,6 +65,9 @@ uint32_t work_us(enum work_kind kind, size_t bytes, const struct machine_times *
         return open_us(TRACK_POLL_BYTES, times);
     case WORK_CLOSES:
         return work_close_us(times);
+    case WORK_GROUP:
+        return (1 + (uint32_t)(bytes > UNNAMED_BYTES ? bytes - UNNAMED_BYTES : 0) / NAME_BYTES) *
+               (HOLDER_US + times->open_polls * ROLL_CHANGE_US);
     case WORK_MEMBER:
         return SMALL_US + times->open_polls * ROLL_CHANGE_US;
     }

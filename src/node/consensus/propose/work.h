@@ -23,6 +23,7 @@ enum work_kind {
     WORK_MOVES,  /* may begin the next step of a track, which may open a poll */
     WORK_CLOSES, /* poll.close, poll.cancel */
     WORK_MEMBER, /* changes a member */
+    WORK_GROUP,  /* changes the members that it names */
     WORK_CALLS   /* meeting.call and delegation.set */
 };
 
