@@ -157,20 +157,6 @@ static bool is_text(const msgpack_object *value, const char *text)
            slice_is_text(found, text);
 }
 
-/* Returns whether the value is or contains this text. LIMIT_NESTING bounds the recursion. */
-static bool contains_text(const msgpack_object *value, const char *text)
-{
-    bool found = is_text(value, text);
-    for (uint32_t i = 0; !found && i < file_count(value); i++) {
-        found = contains_text(&value->via.map.ptr[i].val, text);
-    }
-    uint32_t items = value->type == MSGPACK_OBJECT_ARRAY ? value->via.array.size : 0;
-    for (uint32_t i = 0; !found && i < items; i++) {
-        found = contains_text(&value->via.array.ptr[i], text);
-    }
-    return found;
-}
-
 static bool admits_author(const msgpack_object *effect)
 {
     const msgpack_object *body = file_find(effect, slice_of_text("member.update"));
@@ -198,7 +184,7 @@ static enum conclave_code check_effects(struct reading *reading)
         enter(reading, "may");
         return refuse(context, REFUSAL_FILE_EFFECTS_AND_MAY, .track = reading->id);
     }
-    if (reading->map.recuse && (effects == NULL || !contains_text(effects, "$member"))) {
+    if (reading->map.recuse && (effects == NULL || !effects_have_member(effects))) {
         enter(reading, "recuse");
         return refuse(context, REFUSAL_FILE_RECUSE, .track = reading->id);
     }

@@ -18,14 +18,16 @@ struct file_case {
     const char *patch;
 };
 
-#define GROUPS            "'groups':{'board':{},'clerk':{'seats':1},'jury':{'seats':3}}"
-#define VOTE              CONSTITUTION_VOTE
-#define VOTE_WITH(more_)  "{'name':'vote','kind':'vote','policy':'majority','open_for':9," more_ "}"
-#define REVIEW(more_)     "{'name':'r','kind':'review','approvals':1," more_ "}"
-#define SPONSORS(more_)   REVIEW("'objections':'ignore'," more_)
-#define WORK(name_)       "{'name':'" name_ "','kind':'work','within':9}"
-#define ENACT(name_)      "{'name':'" name_ "','kind':'enact'}"
-#define TALK(late_)       "{'name':'d','kind':'discussion','at_least':1,'at_most':9,'late':'" late_ "'}"
+#define GROUPS           "'groups':{'board':{},'clerk':{'seats':1},'jury':{'seats':3}}"
+#define VOTE             CONSTITUTION_VOTE
+#define VOTE_WITH(more_) "{'name':'vote','kind':'vote','policy':'majority','open_for':9," more_ "}"
+#define REVIEW(more_)    "{'name':'r','kind':'review','approvals':1," more_ "}"
+#define SPONSORS(more_)  REVIEW("'objections':'ignore'," more_)
+#define WORK(name_)      "{'name':'" name_ "','kind':'work','within':9}"
+#define ENACT(name_)     "{'name':'" name_ "','kind':'enact'}"
+#define TALK(late_)                                             \
+    "{'name':'d','kind':'discussion','at_least':1,'at_most':9," \
+    "'late':'" late_ "'}"
 #define TRACK(id_, keys_) "{" GROUPS ",'tracks':{'" id_ "':{" keys_ "}}}"
 #define MOTION(keys_)     TRACK("motion", keys_)
 #define STEPS(steps_)     MOTION("'steps':[" steps_ "]")
@@ -181,9 +183,11 @@ static void every_policy_and_review_can_pass(void **state)
         {NULL, NULL, EXPERTS("2") "}"},
         {"step_policy_options", "tracks.amend.steps.0.policy", POLICY("'method':'approval'")},
         {"file_review_seats", "tracks.motion.steps.0.approvals",
-         STEPS("{'name':'r','kind':'review','by':['clerk','jury'],'approvals':5,'within':9}," VOTE)},
+         STEPS("{'name':'r','kind':'review','by':['clerk','jury'],'approvals':5,'within':9},"
+               VOTE)},
         {NULL, NULL,
-         STEPS("{'name':'r','kind':'review','by':['clerk','jury'],'approvals':4,'within':9}," VOTE)},
+         STEPS("{'name':'r','kind':'review','by':['clerk','jury'],'approvals':4,'within':9},"
+               VOTE)},
         {"file_recuse_seats", "tracks.motion.steps.0.by",
          MOTION(REMOVAL ",'recuse':true,'steps':[" VOTE_WITH("'by':['clerk']") "]")},
     };
