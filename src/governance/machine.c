@@ -233,7 +233,8 @@ enum conclave_code machine_times(struct kv_transaction *transaction, struct mach
                                     .epoch_until_ms = head.epoch_until_ms,
                                     .open_polls = head.open_polls,
                                     .members = head.members,
-                                    .checks_ballots = head.checks_ballots};
+                                    .checks_ballots = head.checks_ballots,
+                                    .has_constitution = head.constitution > 0};
     memcpy(times->epoch, head.epoch, sizeof times->epoch);
     return code;
 }

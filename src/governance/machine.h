@@ -200,6 +200,7 @@ struct machine_times {
     uint32_t open_polls; /* polls that are not closed yet */
     uint32_t members;    /* members that were ever admitted */
     bool checks_ballots; /* every node checks the signatures of ballots (`ballot_checks`) */
+    bool has_constitution;
 };
 enum conclave_code machine_times(struct kv_transaction *transaction, struct machine_times *times)
     MUST_USE;

@@ -17,6 +17,7 @@
 #define TRACK_POLL_BYTES 100u /* size of the poll.open of a track's voting step */
 /* time per byte of a poll.open, because a 27-byte question copies a policy of up to 4 KiB */
 #define POLICIES_BYTE_US 2u
+#define FILE_BYTES_A_US  2u /* bytes of a proposed constitution that are checked per microsecond */
 /* A command about a group changes one member for every NAME_BYTES after its first UNNAMED_BYTES.
  * Removing all holders takes longer, but can be repeated only after they were added again. */
 #define UNNAMED_BYTES 160u
@@ -29,15 +30,15 @@ enum work_kind work_kind(struct slice kind)
         const char *kind;
         enum work_kind work;
     } kinds[] = {
-        {"poll.open", WORK_OPENS},         {"poll.close", WORK_CLOSES},
-        {"poll.cancel", WORK_CLOSES},      {"member.update", WORK_MEMBER},
-        {"member.revoke", WORK_MEMBER},    {"proposal.submit", WORK_MOVES},
-        {"proposal.revise", WORK_MOVES},   {"proposal.review", WORK_MOVES},
-        {"proposal.move", WORK_MOVES},     {"task.update", WORK_MOVES},
-        {"comment.resolve", WORK_MOVES},   {"comment.hide", WORK_MOVES},
-        {"proposal.transfer", WORK_MOVES}, {"meeting.call", WORK_CALLS},
-        {"delegation.set", WORK_CALLS},    {"group.add", WORK_GROUP},
-        {"group.remove", WORK_GROUP},      {"constitution.apply", WORK_OPENS},
+        {"poll.open", WORK_OPENS},          {"poll.close", WORK_CLOSES},
+        {"poll.cancel", WORK_CLOSES},       {"member.update", WORK_MEMBER},
+        {"member.revoke", WORK_MEMBER},     {"proposal.submit", WORK_PROPOSES},
+        {"proposal.revise", WORK_PROPOSES}, {"proposal.review", WORK_MOVES},
+        {"proposal.move", WORK_MOVES},      {"task.update", WORK_MOVES},
+        {"comment.resolve", WORK_MOVES},    {"comment.hide", WORK_MOVES},
+        {"proposal.transfer", WORK_MOVES},  {"meeting.call", WORK_CALLS},
+        {"delegation.set", WORK_CALLS},     {"group.add", WORK_GROUP},
+        {"group.remove", WORK_GROUP},       {"constitution.apply", WORK_OPENS},
     };
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
         if (slice_is_text(kind, kinds[i].kind)) {
@@ -63,6 +64,9 @@ uint32_t work_us(enum work_kind kind, size_t bytes, const struct machine_times *
         return CALL_US;
     case WORK_MOVES:
         return open_us(TRACK_POLL_BYTES, times);
+    case WORK_PROPOSES:
+        return open_us(TRACK_POLL_BYTES, times) +
+               (times->has_constitution ? (uint32_t)bytes / FILE_BYTES_A_US : 0);
     case WORK_CLOSES:
         return work_close_us(times);
     case WORK_GROUP:

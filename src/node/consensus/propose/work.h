@@ -19,12 +19,13 @@
 
 enum work_kind {
     WORK_SMALL,
-    WORK_OPENS,  /* poll.open */
-    WORK_MOVES,  /* may begin the next step of a track, which may open a poll */
-    WORK_CLOSES, /* poll.close, poll.cancel */
-    WORK_MEMBER, /* changes a member */
-    WORK_GROUP,  /* changes the members that it names */
-    WORK_CALLS   /* meeting.call and delegation.set */
+    WORK_OPENS,    /* poll.open */
+    WORK_MOVES,    /* may begin the next step of a track, which may open a poll */
+    WORK_PROPOSES, /* likewise, and under a constitution may try out its effects */
+    WORK_CLOSES,   /* poll.close, poll.cancel */
+    WORK_MEMBER,   /* changes a member */
+    WORK_GROUP,    /* changes the members that it names */
+    WORK_CALLS     /* meeting.call and delegation.set */
 };
 
 /* Classifies a command by its kind. */

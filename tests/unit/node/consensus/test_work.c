@@ -28,6 +28,18 @@ static void commands_that_begin_a_vote_are_long(void **state)
     assert_in_range(work_us(work_kind(slice_of_text("ballot.cast")), 300, &times), 1, 20);
 }
 
+/* It takes 13 to 17 ms to check an amendment of 44 KB with 256 groups, policies and tracks. Any
+ * member can submit such amendments without limit, because refused ones count for nothing. */
+static void large_amendments_are_long(void **state)
+{
+    const struct machine_times times = {.members = 10, .has_constitution = true};
+    (void)state;
+    assert_in_range(work_us(work_kind(slice_of_text("proposal.submit")), 44000, &times), 17000,
+                    30000);
+    assert_in_range(work_us(work_kind(slice_of_text("proposal.revise")), 44000, &times), 17000,
+                    30000);
+}
+
 /* With 1,000 coming meetings, it takes 95 us to call another one. If calls were estimated like
  * ballots, an entry with 1,000 calls could take ten times as long as allowed. */
 static void calls_of_meetings_are_longer_than_ballots(void **state)
@@ -65,6 +77,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(commands_that_begin_a_vote_are_long),
+        cmocka_unit_test(large_amendments_are_long),
         cmocka_unit_test(calls_of_meetings_are_longer_than_ballots),
         cmocka_unit_test(delegations_are_longer_than_ballots),
         cmocka_unit_test(closings_that_may_read_all_ballots_are_long),
