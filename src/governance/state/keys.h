@@ -70,7 +70,7 @@
  *   LEFT_TRACK      proposal u32, number u32    the track of the steps up to it  workflow_run.c
  *   VOTE_QUEUE      pool u8, time u64,          empty; its vote waits for a poll workflow_vote.c
  *                   proposal u32
- *   SWEEP                                       progress, time of last restore   workflow_sweep.c
+ *   SWEEP                                       progress, count of restores      workflow_sweep.c
  *   REVIEW          proposal, round, member u32 a review, place of its reason    review.c
  *   FORMER_AUTHOR   proposal u32, member u32    empty                            authors.c
  *   REVIEW_SWEEP                                progress of a recount            review_sweep.c

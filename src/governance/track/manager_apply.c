@@ -210,6 +210,8 @@ static enum conclave_code repeat_as_author(struct workflow *workflow,
     }
     if (run->stuck == STUCK_ABSENT) {
         run->call = run->call == 0 ? 2 : (uint8_t)(run->call + (run->call < CALLS_COUNTED ? 1 : 0));
+    }
+    if (run->call != 0) {
         code = notice_add(workflow->context, &(struct notice){.kind = NOTICE_CALL,
                                                               .by = departure->by,
                                                               .proposal = run->id,

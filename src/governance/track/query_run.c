@@ -73,7 +73,7 @@ static void write_step(struct buffer *buffer, const struct workflow_run *run,
     pair_string_or_nil(buffer, "stuck", stuck == NULL ? slice_of("", 0) : slice_of_text(stuck));
     pair_u64(buffer, "since", run->since_ms);
     pair_u64(buffer, "due", run->due_ms);
-    pair_bool(buffer, "late", run->late != 0);
+    pair_bool(buffer, "late", run->late != 0 && run->state != RUN_RETURNED);
     pair_string_or_nil(buffer, "by", run->by);
     pair_u64(buffer, "approvals", run->approvals);
     pair_u64(buffer, "needed", run->needed);

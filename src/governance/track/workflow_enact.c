@@ -117,13 +117,13 @@ static enum conclave_code enact(struct workflow *workflow, const struct proposal
 enum conclave_code workflow_wait_is_void(const struct workflow *workflow, bool *is_void)
 {
     const struct workflow_run *run = &workflow->run;
-    uint64_t restored_ms = 0;
+    uint32_t restores = 0;
     *is_void = false;
     if (run->state != RUN_ACTIVE || run->kind != STEP_ENACT || run->due_ms == run->since_ms) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = workflow_restored_at(workflow->context->transaction, &restored_ms);
-    *is_void = run->since_ms < restored_ms ||
+    enum conclave_code code = workflow_count_restores(workflow->context->transaction, &restores);
+    *is_void = run->restores != restores ||
                workflow->context->head.time_ms > run->due_ms + ENACT_LATE_MS;
     return code;
 }

@@ -213,9 +213,6 @@ enum conclave_code workflow_stop(struct workflow *workflow, const struct departu
     }
     run->state = (uint8_t)state;
     run->stuck = STUCK_NOT;
-    if (state == RUN_RETURNED && workflow->context->head.state_version >= STATE_VERSION_5) {
-        run->late = 0;
-    }
     run->due_ms = 0;
     run->report_ms = 0;
     run->asked_ms = 0;
@@ -311,6 +308,9 @@ static enum conclave_code begin_step(struct workflow *workflow, uint32_t to)
     }
     if (step->kind == STEP_VOTE) {
         code = workflow_vote_begin(workflow);
+    }
+    if (step->kind == STEP_ENACT) {
+        code = workflow_count_restores(workflow->context->transaction, &run->restores);
     }
     return code == CONCLAVE_OK ? workflow_set_timer(workflow) : code;
 }

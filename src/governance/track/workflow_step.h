@@ -156,8 +156,7 @@ enum conclave_code workflow_follow_constitution(struct workflow *workflow, bool 
 /* Starts the sweep from its beginning. */
 enum conclave_code workflow_sweep_again(struct machine_context *context) MUST_USE;
 
-/* Reads the log time of the latest restore under a constitution, or 0. */
-enum conclave_code workflow_restored_at(struct kv_transaction *transaction, uint64_t *time_ms)
-    MUST_USE;
+/* Reads how often the cluster was restored under a constitution. */
+enum conclave_code workflow_count_restores(struct kv_transaction *transaction, uint32_t *restores) MUST_USE;
 
 #endif

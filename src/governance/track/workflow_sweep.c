@@ -18,14 +18,14 @@ static const enum proposal_stage swept[] = {PROPOSAL_SUBMITTED, PROPOSAL_REVISIO
 #define SWEPT_STAGES (sizeof swept / sizeof swept[0])
 
 struct sweep {
-    uint64_t restored_ms; /* the time of the latest restore under a constitution, or 0 */
+    uint32_t restores; /* how often the cluster was restored under a constitution */
     uint8_t stage;        /* index in `swept`; SWEPT_STAGES when the sweep is over */
     uint8_t after_size;
     uint8_t after[LIMIT_ID_BYTES]; /* the id of the last proposal that was swept in this stage */
 };
 
 #define SWEEP_FIELDS(FIELD) \
-    FIELD(U64, restored_ms) \
+    FIELD(U32, restores) \
     FIELD(U8, stage)        \
     FIELD(U8, after_size)   \
     FIELD(BYTES, after)
@@ -61,18 +61,18 @@ static enum conclave_code sweep_save(struct machine_context *context, const stru
                : code;
 }
 
-enum conclave_code workflow_restored_at(struct kv_transaction *transaction, uint64_t *time_ms)
+enum conclave_code workflow_count_restores(struct kv_transaction *transaction, uint32_t *restores)
 {
     struct sweep sweep;
     enum conclave_code code = sweep_load(transaction, &sweep);
-    *time_ms = sweep.restored_ms;
+    *restores = sweep.restores;
     return code;
 }
 
 enum conclave_code workflow_sweep_again(struct machine_context *context)
 {
     struct sweep sweep = {.stage = 0};
-    enum conclave_code code = workflow_restored_at(context->transaction, &sweep.restored_ms);
+    enum conclave_code code = workflow_count_restores(context->transaction, &sweep.restores);
     return code == CONCLAVE_OK ? sweep_save(context, &sweep) : code;
 }
 
@@ -84,8 +84,13 @@ enum conclave_code workflow_constitution_changed(struct machine_context *context
 
 enum conclave_code workflow_restored(struct machine_context *context)
 {
-    const struct sweep sweep = {.restored_ms = context->head.time_ms};
-    return has_constitution(context) ? sweep_save(context, &sweep) : CONCLAVE_OK;
+    struct sweep sweep = {.stage = 0};
+    if (!has_constitution(context)) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = workflow_count_restores(context->transaction, &sweep.restores);
+    sweep.restores++;
+    return code == CONCLAVE_OK ? sweep_save(context, &sweep) : code;
 }
 
 /* --- One proposal --- */
