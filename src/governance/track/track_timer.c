@@ -6,16 +6,11 @@
 #include "governance/track/workflow_step.h"
 #include "common/schema/track.h"
 
-/* Rejects the proposal. An accepted one cannot be rejected, and waits for a manager instead. */
-static enum conclave_code reject_late(struct workflow *workflow, bool *moved)
+/* Only steps before `enact` can reject, so the proposal is undecided. */
+static enum conclave_code reject_late(struct workflow *workflow)
 {
-    struct proposal proposal;
-    enum conclave_code code = workflow_proposal(workflow, &proposal);
-    *moved = code == CONCLAVE_OK && workflow_is_undecided(workflow, &proposal);
-    if (!*moved) {
-        return code == CONCLAVE_OK ? workflow_stuck(workflow, STUCK_LATE) : code;
-    }
-    code = proposal_put_stage(workflow->context, workflow->run.id, PROPOSAL_REJECTED);
+    enum conclave_code code =
+        proposal_put_stage(workflow->context, workflow->run.id, PROPOSAL_REJECTED);
     return code == CONCLAVE_OK
                ? workflow_stop(workflow, &(struct departure){.end = END_REJECTED}, RUN_REJECTED)
                : code;
@@ -43,7 +38,8 @@ static enum conclave_code handle_late(struct workflow *workflow, bool *moved)
     case LATE_ESCALATE:
         return workflow_stuck(workflow, STUCK_LATE);
     case LATE_REJECT:
-        return reject_late(workflow, moved);
+        *moved = true;
+        return reject_late(workflow);
     case LATE_RETURN:
         code = workflow_return(workflow, STUCK_LATE);
         *moved = run->state != RUN_ACTIVE;

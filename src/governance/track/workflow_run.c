@@ -48,7 +48,7 @@ RECORD_FUNCTIONS(workflow_run, RUN_FIELDS)
     FIELD(U8, pool)            \
     FIELD(U8, repeats)         \
     FIELD(U8, call)            \
-    FIELD(U8, everybody) \
+    FIELD(U8, everybody)       \
     FIELD(U32, restores)
 
 static void encode_5(struct buffer *buffer, const struct workflow_run *record)

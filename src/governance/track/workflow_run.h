@@ -96,7 +96,7 @@ struct workflow_run {
     uint8_t repeats;         /* how often the author has repeated a vote that had no quorum */
     uint8_t call;            /* 0, or from 2 on the number of a further call of an amendment */
     uint8_t everybody;       /* 1: nobody voted in a further call, so all active members vote */
-    uint32_t restores; /* the count of restores when the wait of `enact` began */
+    uint32_t restores;       /* the count of restores when the wait of `enact` began */
     struct refusal why; /* the check that returned or withdrew the proposal, or refused its poll */
 };
 

@@ -241,7 +241,8 @@ enum conclave_code workflow_stuck(struct workflow *workflow, enum workflow_run_s
     return code == CONCLAVE_OK && is_new ? workflow_emit_stuck(workflow) : code;
 }
 
-bool workflow_is_undecided(const struct workflow *workflow, const struct proposal *proposal)
+/* Returns whether the proposal is undecided, and not in an open poll. */
+static bool can_return(const struct workflow *workflow, const struct proposal *proposal)
 {
     bool awaits_enactment = proposal->stage == PROPOSAL_VOTING && workflow->run.constitution != 0 &&
                             workflow->run.kind != STEP_VOTE;
@@ -274,8 +275,7 @@ enum conclave_code workflow_return(struct workflow *workflow, enum workflow_run_
     if (code != CONCLAVE_OK || moved) {
         return code;
     }
-    return workflow_is_undecided(workflow, &proposal) ? hand_back(workflow)
-                                                      : workflow_stuck(workflow, stuck);
+    return can_return(workflow, &proposal) ? hand_back(workflow) : workflow_stuck(workflow, stuck);
 }
 
 /* --- Beginning a step --- */

@@ -72,10 +72,7 @@ enum conclave_code workflow_stop(struct workflow *workflow, const struct departu
 /* Begins the next step. */
 enum conclave_code workflow_next(struct workflow *workflow, enum step_end end) MUST_USE;
 
-/* Returns whether the proposal is undecided, and neither returned nor in an open poll. */
-bool workflow_is_undecided(const struct workflow *workflow, const struct proposal *proposal);
-
-/* Returns the proposal to its author for a revision. A proposal under vote or an accepted one
+/* Returns the proposal to its author for a revision. A proposal in an open poll or an accepted one
  * cannot be revised: it waits for a chair instead, for the reason `stuck`. */
 enum conclave_code workflow_return(struct workflow *workflow, enum workflow_run_stuck stuck)
     MUST_USE;
@@ -157,6 +154,7 @@ enum conclave_code workflow_follow_constitution(struct workflow *workflow, bool 
 enum conclave_code workflow_sweep_again(struct machine_context *context) MUST_USE;
 
 /* Reads how often the cluster was restored under a constitution. */
-enum conclave_code workflow_count_restores(struct kv_transaction *transaction, uint32_t *restores) MUST_USE;
+enum conclave_code workflow_count_restores(struct kv_transaction *transaction, uint32_t *restores)
+    MUST_USE;
 
 #endif

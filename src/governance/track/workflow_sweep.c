@@ -19,13 +19,13 @@ static const enum proposal_stage swept[] = {PROPOSAL_SUBMITTED, PROPOSAL_REVISIO
 
 struct sweep {
     uint32_t restores; /* how often the cluster was restored under a constitution */
-    uint8_t stage;        /* index in `swept`; SWEPT_STAGES when the sweep is over */
+    uint8_t stage;     /* index in `swept`; SWEPT_STAGES when the sweep is over */
     uint8_t after_size;
     uint8_t after[LIMIT_ID_BYTES]; /* the id of the last proposal that was swept in this stage */
 };
 
 #define SWEEP_FIELDS(FIELD) \
-    FIELD(U32, restores) \
+    FIELD(U32, restores)    \
     FIELD(U8, stage)        \
     FIELD(U8, after_size)   \
     FIELD(BYTES, after)
