@@ -36,6 +36,20 @@ void tracks_open_audited(struct machine_fixture *fixture)
     admit(fixture, machine_real_key);
 }
 
+void tracks_admit(struct machine_fixture *fixture, const char *ids)
+{
+    char id[32];
+    for (int size = 0; sscanf(ids, "%31s%n", id, &size) == 1; ids += size) {
+        machine_ok(fixture, "chair", "member.admit", "{'id': '%s', 'key': '%s'}", id,
+                   machine_key(id));
+    }
+}
+
+void tracks_expect_reason(const struct machine_fixture *fixture, const char *reason)
+{
+    machine_expect_at(fixture->replies, "0.reason", "'%s'", reason);
+}
+
 void tracks_pass(struct machine_fixture *fixture, uint64_t ms)
 {
     fixture->time_ms += ms;
@@ -85,7 +99,27 @@ static void expect_list(json_t *answer, const char *first, const char *second, c
     json_t *item;
     json_array_foreach(json_object_get(answer, "items"), i, item)
     {
-        append(found, sizeof found, text_at(item, first), text_at(item, second));
+        if (strcmp(text_at(item, first), "notices") != 0 || strcmp(first, "kind") != 0) {
+            append(found, sizeof found, text_at(item, first), text_at(item, second));
+        }
+    }
+    assert_string_equal(found, expected);
+    json_decref(answer);
+}
+
+void tracks_expect_notices(struct machine_fixture *fixture, const char *expected)
+{
+    char found[1000] = "";
+    size_t i;
+    json_t *item;
+    json_t *answer = machine_ask(fixture, "notice.list", "{}");
+    json_array_foreach(json_object_get(answer, "items"), i, item)
+    {
+        const char *command =
+            json_object_iter_key(json_object_iter(json_object_get(item, "effect")));
+        if (strcmp(text_at(item, "kind"), "constitution") != 0) {
+            append(found, sizeof found, text_at(item, "kind"), command == NULL ? "" : command);
+        }
     }
     assert_string_equal(found, expected);
     json_decref(answer);

@@ -13,6 +13,15 @@ void tracks_open(struct machine_fixture *fixture);
 /* Does the same with an auditor (machine_audit.h), for which all four members sign. */
 void tracks_open_audited(struct machine_fixture *fixture);
 
+/* Admits members without classes or roles. `ids` are separated by spaces. */
+void tracks_admit(struct machine_fixture *fixture, const char *ids);
+
+/* Expects the last command to have been refused for this reason, such as "review_own". */
+void tracks_expect_reason(const struct machine_fixture *fixture, const char *reason);
+
+/* Expects the kinds and commands of the notices, except `constitution`: "manager task.add". */
+void tracks_expect_notices(struct machine_fixture *fixture, const char *expected);
+
 /* Lets time pass, and does what a leader does then: closes the polls and runs the timers that are
  * due. */
 void tracks_pass(struct machine_fixture *fixture, uint64_t ms);
@@ -27,7 +36,7 @@ void tracks_expect_field(struct machine_fixture *fixture, const char *id, const 
 /* Expects the history of a proposal's steps: "check returned, check done, vote". */
 void tracks_expect_steps(struct machine_fixture *fixture, const char *id, const char *expected);
 
-/* Expects the to-do list of a member: "review a, stuck b". */
+/* Expects the to-do list of a member: "review a, stuck b". Ignores the item for notices. */
 void tracks_expect_todo(struct machine_fixture *fixture, const char *member, const char *expected);
 
 #endif
