@@ -165,13 +165,33 @@ static void a_file_names_the_one_that_it_replaces(void **state)
     free(text);
 }
 
+static void an_amendment_names_its_decision(void **state)
+{
+    (void)state;
+    constitution_put(&fixture, "chair", constitution_file("{}"));
+    machine_ok(&fixture, "chair", "proposal.submit",
+               "{'id':'a','title':'A','body':'','effects':[{'constitution.apply':%s}]}",
+               constitution_body(&fixture, constitution_file("{'title':'Second'}")));
+    machine_ok(&fixture, "chair", "ballot.cast",
+               "{'poll':'a-vote','answers':[{'q':'a','a':'yes'}]}");
+    expect("constitution.get", "{}", "version", "1");
+    fixture.time_ms += CONSTITUTION_DAY_MS;
+    assert_int_equal(machine_close_due(&fixture), 1);
+    expect("constitution.get", "{}", "title", "'Second'");
+    expect("constitution.get", "{}", "by", "null");
+    expect("constitution.get", "{}", "proposal", "'a'");
+    expect("constitution.get", "{}", "decision", "'a-vote/a'");
+}
+
 static void only_what_the_file_lists_is_in_force(void **state)
 {
     (void)state;
     machine_ok(&fixture, "chair", "track.put",
                "{'id':'easy','track':{'categories':['MOTION','other'],'steps':[{'name':'w','kind':"
                "'work','within':1000}]}}");
-    constitution_put(&fixture, "chair", constitution_file("{" RULER "}"));
+    constitution_put(&fixture, "chair",
+                     constitution_file("{'groups':{'board':{'initial':['chair']}},'powers':{'rules'"
+                                       ":['board'],'polls':['board']}}"));
     expect_list("policy.list", "{}", "majority 1");
     expect_list("track.list", "{}", "amend 1, motion 1");
     expect_list("track.list", "{'after':'amend'}", "motion 1");
@@ -181,6 +201,12 @@ static void only_what_the_file_lists_is_in_force(void **state)
     expect("policy.get", "{'id':'unanimous','version':1}", "version", "1");
     expect("track.get", "{'id':'easy','version':1}", "track.categories", "['MOTION','other']");
     refused("bad_value", "chair", constitution_file("{'default_category':'other'," RULER "}"));
+
+    machine_refused(&fixture, "unknown_track", "chair", "proposal.submit",
+                    "{'id':'p','title':'P','body':'','track':'easy'}");
+    machine_refused(&fixture, "unknown_policy", "chair", "poll.open",
+                    "{'id':'p','title':'P','open_for_ms':1000,'questions':[{'id':'q','title':'Q','"
+                    "policy':'unanimous'}]}");
 
     /* Not even `rules` changes a single policy or track. */
     machine_refused(&fixture, "not_chair", "chair", "policy.put",
@@ -320,6 +346,7 @@ int main(void)
         TEST(the_file_is_stored_as_it_was_sent),
         TEST(first_a_chair_adopts_and_then_only_rules),
         TEST(a_file_names_the_one_that_it_replaces),
+        TEST(an_amendment_names_its_decision),
         TEST(only_what_the_file_lists_is_in_force),
         TEST(only_what_changes_gets_a_new_version),
         TEST(a_track_is_answered_with_its_defaults),
