@@ -57,6 +57,8 @@ static struct refusal_details sample(void)
         .track = slice_of_text("charter"),
         .step = slice_of_text("vote"),
         .meeting = slice_of_text("weekly"),
+        .group = slice_of_text("council"),
+        .power = slice_of_text("nodes"),
     };
 }
 
@@ -136,7 +138,12 @@ static void the_longest_details_fit(void **state)
                                             .now = UINT64_MAX,
                                             .got_ms = UINT64_MAX,
                                             .limit_ms = UINT64_MAX,
-                                            .task = UINT64_MAX};
+                                            .task = UINT64_MAX,
+                                            .track = longest,
+                                            .step = longest,
+                                            .meeting = longest,
+                                            .group = longest,
+                                            .power = longest};
     for (enum refusal_reason reason = 1; reason < REFUSAL_COUNT; reason++) {
         refusal_pack(&refusal, reason, &details); /* asserts that it fits */
         assert_true(refusal.size <= REFUSAL_DETAILS_BYTES);
