@@ -142,9 +142,6 @@ enum conclave_code policy_apply_put(struct machine_context *context, const struc
     struct policy_body body = {0};
     struct policy policy;
     uint32_t version;
-    if (has_constitution(context)) {
-        return refuse(context, REFUSAL_FILE_HAS_RULES, .kind = command->envelope->kind);
-    }
     enum conclave_code code = codec_decode_map(command->envelope->body, fields,
                                                sizeof fields / sizeof fields[0], true, &body,
                                                &context->error);

@@ -172,9 +172,6 @@ enum conclave_code track_apply_put(struct machine_context *context, const struct
 {
     struct track_put_body body = {0};
     struct track_version version = {.author = command->envelope->author};
-    if (has_constitution(context)) {
-        return refuse(context, REFUSAL_FILE_HAS_RULES, .kind = command->envelope->kind);
-    }
     enum conclave_code code = body_decode(context, command, &body);
     if (code == CONCLAVE_OK && slice_is_text(body.id, TRACK_DIRECT)) {
         return refuse(context, REFUSAL_TRACK_DIRECT);

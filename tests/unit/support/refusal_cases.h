@@ -490,7 +490,6 @@ static const struct {
     {REFUSAL_FILE_REPLACES_OTHER, "wrong_stage", "file_replaces_other", "{'current':4}"},
     {REFUSAL_FILE_REPLACES_NOTHING, "wrong_stage", "file_replaces_nothing", "{}"},
     {REFUSAL_FILE_NEEDS_UPGRADE, "unknown_kind", "file_needs_upgrade", "{'current':4}"},
-    {REFUSAL_FILE_HAS_RULES, "not_chair", "file_has_rules", "{'kind':'poll.open'}"},
     {REFUSAL_FILE_LARGE, "too_large", "file_large", "{'got':7,'limit':64}"},
     {REFUSAL_FILE_SECTION_LARGE, "limit_reached", "file_section_large",
      "{'kind':'poll.open','got':7,'limit':64}"},
