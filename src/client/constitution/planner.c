@@ -41,7 +41,7 @@ static const char *summary_text(const struct assembly *assembly, size_t change_c
 static json_t *make(struct planning *planning, struct source *source)
 {
     const struct assembly *assembly = &planning->assembly;
-    if (!read_members(&planning->assembly, source) || !routes_find(planning)) {
+    if (!read_members(&planning->assembly, source) || !planning_find_routes(planning)) {
         return NULL;
     }
     struct answer consequences = transition_sentences(planning, source);

@@ -46,7 +46,7 @@ extern const char *const powers_general[];
 /* --- routes.c --- */
 
 /* Fills `routes`. Returns false if memory runs out. */
-bool routes_find(struct planning *planning) MUST_USE;
+bool planning_find_routes(struct planning *planning) MUST_USE;
 
 /* Returns the name of the policy that a vote step has for a category. */
 const char *routes_policy_for(struct answer vote, const char *category);

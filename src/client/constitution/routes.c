@@ -96,7 +96,7 @@ static void count_routes(struct planning *planning)
     }
 }
 
-bool routes_find(struct planning *planning)
+bool planning_find_routes(struct planning *planning)
 {
     json_t *tracks = answer_at(planning->assembly.file, "tracks").json;
     size_t most = 1;

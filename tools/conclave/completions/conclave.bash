@@ -81,7 +81,7 @@ _conclave() {
     comment/list) options+=" --open --since --last --hidden --limit --after" ;;
     comment/show) options+=" --hidden" ;;
     meeting) words="call update occurrences skip move restore agenda cancel list show" ;;
-    meeting/call) options+=" --at --for --repeat --zone --place --agenda" ;;
+    meeting/call) options+=" --at --for --repeat --zone --place --group --agenda" ;;
     meeting/update) options+=" --title --at --for --repeat --zone --place --agenda --add" ;;
     meeting/occurrences) options+=" --limit --after" ;;
     meeting/skip) options+=" --reason" ;;

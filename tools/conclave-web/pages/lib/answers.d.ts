@@ -253,6 +253,12 @@ export type ClusterGetAnswer = {
   reads: 'public' | 'members';
   auto_replace_s: Integer;
   ballot_checks: 'every_node' | 'receiver';
+  /** The one in force. Nil: the chairs hold all powers */
+  constitution: {
+    version: Integer;
+    sha256: Hex;
+    title: string;
+  } | null;
   /** Entries before this index may be archived; 0: none */
   archive_before: Integer;
   /** A key is nil until the log has it */
@@ -527,6 +533,10 @@ export type MemberGetAnswer = {
   time: Time;
   model: string | null;
   keys: Array<MemberKey>;
+  /** Under a constitution: the groups that the member holds now */
+  groups?: Array<string>;
+  /** Under a constitution: what the member may do by hand */
+  powers?: Array<string>;
 };
 
 export type MemberListAnswer = {
@@ -1968,6 +1978,8 @@ export type MemberUpdateBody = {
   remove_roles?: Array<string>;
   /** The model that the member is */
   model?: string;
+  /** The reason, for the notice (version 5) */
+  reason?: string;
 };
 
 /** Add a node */
@@ -2912,6 +2924,8 @@ export type MemberUpdateQuoted = {
   remove_roles?: Array<string>;
   /** The model that the member is */
   model?: string;
+  /** The reason, for the notice (version 5) */
+  reason?: string;
 };
 
 export type NodeAddQuoted = {
@@ -4842,10 +4856,11 @@ export type TodoItem = {
     | 'stuck'
     | 'apply'
     | 'applicant'
+    | 'notices'
     | 'moved'
     | 'cancelled'
     | 'meeting';
-  /** What to act on: the poll, proposal or meeting, or the number of the comment or task */
+  /** What to act on: the poll, proposal or meeting, or the number of the comment, task or latest notice */
   id: string;
   /** Its subject, such as proposal/P-001, or empty. For `apply` under a constitution: track/ID */
   on: string;
