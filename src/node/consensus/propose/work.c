@@ -18,6 +18,9 @@
 /* time per byte of a poll.open, because a 27-byte question copies a policy of up to 4 KiB */
 #define POLICIES_BYTE_US 2u
 #define FILE_BYTES_A_US  2u /* bytes of a proposed constitution that are checked per microsecond */
+/* Under a constitution, even a small command can check the stored effects of a proposal. The
+ * largest take about as long as an entry may, so an entry has at most two such commands. */
+#define EFFECTS_US (LIMIT_ENTRY_WORK_US / 3u)
 /* A command about a group changes one member for every NAME_BYTES after its first UNNAMED_BYTES.
  * Removing all holders takes longer, but can be repeated only after they were added again. */
 #define UNNAMED_BYTES 160u
@@ -39,6 +42,7 @@ enum work_kind work_kind(struct slice kind)
         {"proposal.transfer", WORK_MOVES},  {"meeting.call", WORK_CALLS},
         {"delegation.set", WORK_CALLS},     {"group.add", WORK_GROUP},
         {"group.remove", WORK_GROUP},       {"constitution.apply", WORK_OPENS},
+        {"proposal.repeat", WORK_MOVES},    {"proposal.reject", WORK_CLOSES},
     };
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
         if (slice_is_text(kind, kinds[i].kind)) {
@@ -63,10 +67,10 @@ uint32_t work_us(enum work_kind kind, size_t bytes, const struct machine_times *
     case WORK_CALLS:
         return CALL_US;
     case WORK_MOVES:
-        return open_us(TRACK_POLL_BYTES, times);
+        return open_us(TRACK_POLL_BYTES, times) + (times->has_constitution ? EFFECTS_US : 0);
     case WORK_PROPOSES:
         return open_us(TRACK_POLL_BYTES, times) +
-               (times->has_constitution ? (uint32_t)bytes / FILE_BYTES_A_US : 0);
+               (times->has_constitution ? EFFECTS_US + (uint32_t)bytes / FILE_BYTES_A_US : 0);
     case WORK_CLOSES:
         return work_close_us(times);
     case WORK_GROUP:
@@ -80,7 +84,7 @@ uint32_t work_us(enum work_kind kind, size_t bytes, const struct machine_times *
 
 uint32_t work_timer_us(const struct machine_times *times)
 {
-    return work_us(WORK_MOVES, 0, times);
+    return open_us(TRACK_POLL_BYTES, times); /* the state machine limits the effects of timers */
 }
 
 /* Returns how many actions of `us` microseconds one log entry may cause, at least one. */

@@ -40,6 +40,19 @@ static void large_amendments_are_long(void **state)
                     30000);
 }
 
+/* A revision of the title checks the proposal's effects again. For 1,000 members that takes 20 ms.
+ */
+static void small_commands_can_check_large_effects(void **state)
+{
+    static const char *const kinds[] = {"proposal.revise", "proposal.review", "proposal.repeat"};
+    const struct machine_times times = {.members = 10, .has_constitution = true};
+    (void)state;
+    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
+        assert_int_equal(
+            LIMIT_ENTRY_WORK_US / work_us(work_kind(slice_of_text(kinds[i])), 150, &times), 2);
+    }
+}
+
 /* With 1,000 coming meetings, it takes 95 us to call another one. If calls were estimated like
  * ballots, an entry with 1,000 calls could take ten times as long as allowed. */
 static void calls_of_meetings_are_longer_than_ballots(void **state)
@@ -78,6 +91,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(commands_that_begin_a_vote_are_long),
         cmocka_unit_test(large_amendments_are_long),
+        cmocka_unit_test(small_commands_can_check_large_effects),
         cmocka_unit_test(calls_of_meetings_are_longer_than_ballots),
         cmocka_unit_test(delegations_are_longer_than_ballots),
         cmocka_unit_test(closings_that_may_read_all_ballots_are_long),
