@@ -38,6 +38,18 @@ static enum conclave_code apply_closing(struct machine_context *context, uint32_
     return part_end(context, code);
 }
 
+/* Runs the timers that the closings have made due. Once a part has been set aside, runs at most one
+ * for each closing, so that each faulty timer can be set aside too (PARTS_ASIDE_MOST). */
+static enum conclave_code enact_closed(struct machine_context *context, uint32_t closings)
+{
+    bool after_halt;
+    uint32_t ran;
+    enum conclave_code code = set_aside_any(context->transaction, &after_halt);
+    uint32_t most = after_halt && closings < TIMERS_AFTER_CLOSINGS ? closings
+                                                                   : TIMERS_AFTER_CLOSINGS;
+    return code == CONCLAVE_OK ? timer_run_due(context, most, &ran) : code;
+}
+
 static enum conclave_code apply_batch(struct machine_context *context, const struct batch *batch)
 {
     if (batch->time_ms > TIME_MS_MAX) {
@@ -61,8 +73,7 @@ static enum conclave_code apply_batch(struct machine_context *context, const str
         code = code == CONCLAVE_OK ? apply_closing(context, i, id) : CONCLAVE_CORRUPT;
     }
     if (code == CONCLAVE_OK && context->enactment_due) {
-        uint32_t ran;
-        code = timer_run_due(context, TIMERS_AFTER_CLOSINGS, &ran);
+        code = enact_closed(context, batch->close_count);
     }
     for (uint32_t i = 0; code == CONCLAVE_OK && i < batch->internal_count; i++) {
         struct slice bytes;

@@ -52,7 +52,7 @@ static enum conclave_code call_handler(struct machine_context *context, const st
         .kind = effect->name,
         .body = effect->body};
     const struct schema_command *schema = schema_find_command(effect->name);
-    ASSERT(schema != NULL);
+    ASSERT(schema != NULL && !context->in_effect);
     const struct command command = {.envelope = &envelope,
                                     .author = series->author_number,
                                     .author_roles = ROLE_SET(ROLE_MEMBER),
@@ -66,7 +66,9 @@ static enum conclave_code call_handler(struct machine_context *context, const st
                                   ? store_command(context, &envelope)
                                   : CONCLAVE_OK;
     if (code == CONCLAVE_OK) {
+        context->in_effect = true;
         code = effect->kind->apply(context, &command);
+        context->in_effect = false;
     }
     buffer_close(&context->result);
     context->result = result;

@@ -105,7 +105,8 @@ enum conclave_code poll_request_waits(struct machine_context *context,
         code = roll_voting_lapsed(context, request->classes != NULL ? request->classes : &all,
                                   &found.policy, bytes, &lapsed);
     }
-    *waits = !has_place || lapsed.size > 0 || (context->in_timer && context->timer_built_roll);
+    *waits = !has_place || context->in_effect || lapsed.size > 0 ||
+             (context->in_timer && context->timer_built_roll);
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code; /* opening refuses an unknown policy */
 }
 

@@ -87,6 +87,7 @@ struct machine_context {
     uint32_t refusal_count;
     struct codec_error error;
     bool in_trial;         /* the writes will be discarded, and nobody gets the events (trial.h) */
+    bool in_effect;        /* the handler of an effect is running */
     bool in_timer;         /* the current part of the entry is a timer */
     bool timer_built_roll; /* a timer of this entry has built a roll, so no other one may */
     uint32_t timer_load;   /* work of this entry's timers, also in trials; see TIMER_LOAD_MOST */

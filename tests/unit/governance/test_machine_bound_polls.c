@@ -8,7 +8,9 @@
 
 #include <cmocka.h>
 
+#include "governance/poll/poll_apply.h"
 #include "unit/support/bound_votes.h"
+#include "unit/support/machine_direct.h"
 
 static struct machine_fixture fixture;
 
@@ -158,6 +160,27 @@ static void nobody_ends_a_binding_poll(void **state)
     expect_in_force(1);
 }
 
+static enum conclave_code set_closing_aside(struct machine_context *context, void *id)
+{
+    return poll_let_wait(context, slice_of_text(id));
+}
+
+static void a_closing_that_was_set_aside_needs_nodes(void **state)
+{
+    (void)state;
+    char id[] = "P-vote";
+    prepare("{'groups':{'ops':{'initial':['cy']}},'powers':{'polls':['members'],'nodes':['ops']}}");
+    bound_submit(&fixture, "ann", "P", "motion", "");
+    bound_vote(&fixture, id, "P", "yes", "ann");
+    fixture.time_ms += DAY + 1;
+    assert_int_equal(machine_direct(&fixture, set_closing_aside, id), CONCLAVE_OK);
+    ending_refused("power_missing", "ann", id);
+    machine_ok(&fixture, "cy", "poll.close", "{'id':'P-vote'}");
+    assert_int_equal(bound_count_events(&fixture, "notice.added"), 1);
+    tracks_pass(&fixture, 0);
+    expect_in_force(1);
+}
+
 static void straw_polls_cannot_take_the_id_of_a_vote(void **state)
 {
     (void)state;
@@ -224,19 +247,15 @@ static void without_a_constitution_a_decision_counts_classes(void **state)
 static void half_of_the_seats_cannot_vote(void **state)
 {
     (void)state;
+    /* clang-format off */
     prepare("{'groups':{'council':{'seats':4,'initial':['ann','bob','cy']},"
-            "'staff':{'initial':['dee']}},'policies':{'vetoed':{'method':'yesno',"
-            "'pass':[1,2,'>'],'veto':{'class':'council','trigger':'explicit',"
-            "'share_of':'roll','reject':[1,2],'revise':[1,2]}}},'tracks':{'motion':{" VOTE_BY(
-                "'council'",
-                "majority") "},'amend':{" VOTE_BY("'council'",
-                                                  "majority") "},'both':{'categories':['both']"
-                                                              "," VOTE_BY("'council','staff'",
-                                                                          "majority") "},'veto':{'"
-                                                                                      "categories':"
-                                                                                      "['veto']"
-                                                                                      "," VOTE_BY("'members'",
-                                                                                                  "vetoed") "}}}");
+            "'staff':{'initial':['dee']}},'policies':{'vetoed':{'method':'yesno','pass':[1,2,'>'],"
+            "'veto':{'class':'council','trigger':'explicit','share_of':'roll','reject':[1,2],"
+            "'revise':[1,2]}}},'tracks':{'motion':{" VOTE_BY( "'council'", "majority") "},"
+            "'amend':{" VOTE_BY("'council'", "majority") "},'both':{'categories':['both'],"
+            VOTE_BY("'council','staff'", "majority") "},'veto':{'categories':['veto'],"
+            VOTE_BY("'members'", "vetoed") "}}}");
+    /* clang-format on */
     bound_submit(&fixture, "ann", "full", "veto", ",'category':'veto'");
     expect_poll("full-vote", "questions.0.roll.veto_class", "3");
     machine_ok(&fixture, "cy", "group.remove", "{'group':'council','members':['cy']}");
@@ -451,6 +470,7 @@ int main(void)
         MACHINE_TEST(straw_polls_need_their_power, &fixture, 5),
         MACHINE_TEST(a_member_has_eight_straw_polls_and_ends_no_other, &fixture, 5),
         MACHINE_TEST(nobody_ends_a_binding_poll, &fixture, 5),
+        MACHINE_TEST(a_closing_that_was_set_aside_needs_nodes, &fixture, 5),
         MACHINE_TEST(straw_polls_cannot_take_the_id_of_a_vote, &fixture, 5),
         MACHINE_TEST(a_roll_has_the_holders_at_its_opening, &fixture, 5),
         MACHINE_TEST(without_a_constitution_a_decision_counts_classes, &fixture, 5),

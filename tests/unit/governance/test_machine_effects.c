@@ -242,9 +242,10 @@ static void the_limits_hold(void **state)
 static void fixed_effects_allow_nothing_else(void **state)
 {
     (void)state;
-    prepare("'swap':{'effects':[" ADD(
-        "board", "$author") ",{'group.remove':{'group':'staff','members':['$member']}}]," STEPS
-                            "}");
+    /* clang-format off */
+    prepare("'swap':{'effects':[" ADD( "board", "$author") ",{'group.remove':{'group':'staff',"
+            "'members':['$member']}}]," STEPS "}");
+    /* clang-format on */
     bound_submit_refused(&fixture, "bad_value", "effect_member_missing", "swap", "");
     bound_submit_refused(&fixture, "unknown_member", "member_unknown", "swap", ",'member':'x'");
     bound_submit_refused(
@@ -289,11 +290,11 @@ static void the_track_must_still_allow_the_effects(void **state)
     bound_submit(&fixture, "ann", "same", "same", ",'member':'cy'");
     bound_submit(&fixture, "ann", "fixed", "fixed", ",'member':'cy'");
     bound_submit(&fixture, "ann", "may", "may", EFFECTS(ADD("board", "dee")));
-    adopt("'same':{'title':'New','effects':[" ADD(
-        "staff", "$member") "]," STEPS
-                            "},'fixed':{'effects':[" ADD(
-                                "board", "$author") "]," STEPS
-                                                    "},'may':{'may':['group:staff']," STEPS "}");
+    /* clang-format off */
+    adopt("'same':{'title':'New','effects':[" ADD( "staff", "$member") "]," STEPS "},"
+            "'fixed':{'effects':[" ADD( "board", "$author") "]," STEPS "},"
+            "'may':{'may':['group:staff']," STEPS "}");
+    /* clang-format on */
     support("same");
     support("fixed");
     support("may");
@@ -317,6 +318,22 @@ static void the_texts_of_effects_can_be_read(void **state)
                   "{'task.update':{'task':1,'note':'By vote'}}"));
     bound_expect(&fixture, "comment.get", "{'comment':1}", "hidden.reason", "'An insult'");
     bound_expect(&fixture, "task.history", "{'task':1}", "items.1.note", "'By vote'");
+}
+
+/* Opening the other vote at once would check its effects in the middle of these. */
+static void a_vote_that_an_effect_causes_waits(void **state)
+{
+    (void)state;
+    prepare("'t':{'may':['moderate'],'steps':[{'name':'work','kind':'work','within':864000000}"
+            "," CONSTITUTION_VOTE "]}");
+    bound_submit(&fixture, "bob", "O", "motion", "");
+    machine_ok(&fixture, "bob", "task.add", "{'on':'proposal/O','title':'Do','owner':'bob'}");
+    bound_submit(&fixture, "bob", "M", "t", EFFECTS("{'task.update':{'task':1,'status':'done'}}"));
+    machine_ok(&fixture, "bob", "task.add", "{'on':'proposal/M','title':'Do','owner':'bob'}");
+    enact("P", "amend", EFFECTS("{'task.update':{'task':2,'status':'done'}}"));
+    assert_int_equal(bound_count_events(&fixture, "poll.opened"), 0);
+    tracks_pass(&fixture, 1);
+    bound_expect(&fixture, "poll.get", "{'id':'M-vote'}", "state", "'open'");
 }
 
 static void only_ids_and_groups_name_a_manager(void **state)
@@ -365,6 +382,7 @@ int main(void)
         MACHINE_TEST(a_file_needs_sound_fixed_effects, &fixture, 5),
         MACHINE_TEST(the_track_must_still_allow_the_effects, &fixture, 5),
         MACHINE_TEST(the_texts_of_effects_can_be_read, &fixture, 5),
+        MACHINE_TEST(a_vote_that_an_effect_causes_waits, &fixture, 5),
         MACHINE_TEST(only_ids_and_groups_name_a_manager, &fixture, 5),
         cmocka_unit_test(the_shapes_list_the_kinds_of_effects),
     };
