@@ -170,4 +170,59 @@ test('members are told of everything, and no id changes', { timeout: 600_000 }, 
     assert.deepEqual([second, others], [first, []]);
     assert.deepEqual((await cluster.json(notify('each', '--undelivered'))).items, []);
   });
+
+  // Notifies ada, and returns the items of the message.
+  const tellAda = async () => {
+    receiver.events = [];
+    const told = await cluster.conclave(notify('news', '--once', '--config', configFor('ada.ini', ['ada'])));
+    assert.equal(told.status, 0, told.error);
+    return receiver.events.flatMap((event) => event.data.items);
+  };
+  const ada = path.join(cluster.directory, 'ada.key');
+
+  await t.test('a delegate who cannot vote is no promise', async () => {
+    const detailOf = async (id) => {
+      await cluster.json(['poll', 'open', id, '--title', id, '--for', '3d', '--question', 'q,title=Yes?', '--delegation']);
+      return (await tellAda()).find((item) => item.id === id).detail;
+    };
+    await cluster.json(['delegate', 'cleo'], { key: ada });
+    assert.match(await detailOf('before'), /the ballot of cleo counts for you/);
+    await cluster.json(['member', 'update', 'cleo', '--status', 'retired']);
+    assert.match(await detailOf('after'), /your delegate cleo cannot vote/);
+  });
+
+  await t.test('a meeting that does not take place, and each notice once, also in watch --mine', async (inner) => {
+    await cluster.json(['meeting', 'call', 'roof', 'Roof', '--at', 'in 3 hours']);
+    await tellAda();
+    const watch = spawn(path.join(binaryDirectory, 'conclave'), ['watch', '--mine', '--json'],
+      { env: { ...process.env, ...environment, CONCLAVE_KEY: ada }, stdio: ['ignore', 'pipe', 'inherit'] });
+    inner.after(() => watch.kill('SIGKILL'));
+    let out = '';
+    watch.stdout.on('data', (data) => { out += data; });
+    const lines = () => out.split('\n').slice(0, -1).map((line) => JSON.parse(line));
+    const changes = () => lines().filter(({ change }) => change !== 'waits');
+    // Waits for the next line of the watch, and expects the same item in a notification.
+    const next = async (count) => {
+      await until(`change ${count}`, () => changes().length >= count);
+      const { change, kind, notices } = changes()[count - 1];
+      assert.deepEqual((await tellAda()).map((item) => [item.change, item.kind, item.notices]), [[change, kind, notices]]);
+      return { kind, notices };
+    };
+    await until('the list', () => lines().some(({ id }) => id === 'roof'));
+    await cluster.json(['meeting', 'update', 'roof', '--at', 'in 5 hours']);
+    assert.equal((await next(1)).kind, 'meeting');
+    await cluster.json(['meeting', 'cancel', 'roof']);
+    assert.equal((await next(2)).kind, 'cancelled');
+    const vote = { name: 'vote', kind: 'vote', policy: 'majority', open_for: '1d' };
+    await cluster.json(['constitution', 'apply', '--yes', file('rules.json', JSON.stringify({
+      title: 'Rules',
+      groups: { board: { initial: ['chair'] }, helpers: {} },
+      powers: { 'group:helpers': ['board'] },
+      policies: { majority: { method: 'yesno', pass: [1, 2, '>'] } },
+      tracks: { amend: { may: ['rules'], steps: [vote] } },
+    }))]);
+    assert.match((await next(3)).notices.join('\n'), /^chair .*constitution[^\n]*$/);
+    await cluster.json(['member', 'update', 'bob', '--add-class', 'helpers']);
+    assert.match((await next(4)).notices.join('\n'), /^chair, by hand .*bob[^\n]*$/);
+  });
 });

@@ -197,6 +197,26 @@ static void meetings(void **state)
     expect(&answers, &everything, "hive", events);
 }
 
+#define REPEATING(id_)                                                                          \
+    "{'id': '" id_ "', 'title': 'T', 'at': '1785776400000', 'for_ms': '60000', 'repeat': '" id_ \
+    "', 'place': null, 'agenda': [], 'status': 'called', 'reason': null, 'sequence': '0', "     \
+    "'changed': '1782909015999'}"
+#define REPEATING_EVENT(id_, rule_)                                          \
+    "BEGIN:VEVENT\nUID:meeting-" id_ "@c0ffee\nDTSTAMP:20260701T123015Z\n"   \
+    "LAST-MODIFIED:20260701T123015Z\nSEQUENCE:0\nDTSTART:20260803T170000Z\n" \
+    "DTEND:20260803T170100Z\nRRULE:" rule_ "\nSUMMARY:T\n"                   \
+    "DESCRIPTION:conclave meeting show " id_ "\nSTATUS:CONFIRMED\nTRANSP:OPAQUE\nEND:VEVENT\n"
+
+/* The rules are those of RFC 5545, section 3.3.10. */
+static void quarters_and_years(void **state)
+{
+    (void)state;
+    struct answers answers = {.meetings = REPEATING("quarterly") "," REPEATING("yearly")};
+    static const char *const events[] = {REPEATING_EVENT("quarterly", "FREQ=MONTHLY;INTERVAL=3"),
+                                         REPEATING_EVENT("yearly", "FREQ=YEARLY"), NULL};
+    expect(&answers, &everything, "hive", events);
+}
+
 /* The event of a deadline on 3 August at 17:00 UTC. The object with the deadline has the title
  * "T". */
 #define DEADLINE(uid_, stamp_, sequence_, what_, description_, status_) \
@@ -489,6 +509,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(meetings),
+        cmocka_unit_test(quarters_and_years),
         cmocka_unit_test(meetings_in_time_zones),
         cmocka_unit_test(polls),
         cmocka_unit_test(tasks),
