@@ -12,6 +12,7 @@
 #include "governance/poll/roll_open.h"
 #include "governance/proposal/proposal.h"
 #include "governance/state/events.h"
+#include "governance/track/review_sweep.h"
 #include "governance/track/track_store.h"
 
 #define CLUSTER_VERSION 2u
@@ -203,7 +204,10 @@ static enum conclave_code enter_version(struct machine_context *context, struct 
 {
     bool had_tables = context->head.state_version >= STATE_VERSION_4;
     context->head.state_version = version;
-    if (had_tables || version < STATE_VERSION_4) {
+    if (had_tables) {
+        return reviews_changed(context); /* reviewers may have left unnoticed */
+    }
+    if (version < STATE_VERSION_4) {
         return CONCLAVE_OK;
     }
     enum conclave_code code = member_table_begin(context);

@@ -197,10 +197,14 @@ static enum conclave_code emit_changed(struct machine_context *context, struct s
 enum conclave_code meeting_call(struct machine_context *context, const struct meeting *was,
                                 struct meeting *meeting)
 {
-    meeting->sequence = was == NULL ? 0 : was->sequence + 1u;
+    struct slice author = meeting->author;
+    if (was != NULL) {
+        meeting->sequence = was->sequence + 1u;
+        meeting->author = was->author; /* its open comments are indexed under this member */
+    }
     enum conclave_code code = meeting_save(context, was, meeting);
     if (code == CONCLAVE_OK && was != NULL && was->status == MEETING_CALLED) {
-        return emit_changed(context, meeting->author, meeting);
+        return emit_changed(context, author, meeting);
     }
     const struct meeting_called_event event = {
         .meeting = meeting->id,
@@ -208,7 +212,7 @@ enum conclave_code meeting_call(struct machine_context *context, const struct me
         .at = meeting->times.at_ms,
         .for_ms = meeting->times.for_ms,
         .repeat = slice_of_text(meeting_repeat_name(meeting->times.repeat)),
-        .author = meeting->author};
+        .author = author};
     return code == CONCLAVE_OK ? event_emit(context, "meeting.called", &event) : code;
 }
 

@@ -100,6 +100,7 @@ static enum conclave_code recount(struct machine_context *context, uint32_t prop
     struct workflow workflow;
     enum conclave_code code = workflow_open(&workflow, context, proposal);
     if (code == CONCLAVE_OK) {
+        timer_add_load(context, 1u + workflow.run.approvals + workflow.run.objections);
         code = review_recount(&workflow);
     }
     workflow_close(&workflow);

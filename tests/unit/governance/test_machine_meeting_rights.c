@@ -140,8 +140,10 @@ static void an_officer_cannot_stop_the_meeting_of_a_vote(void **state)
                     "'effects':[{'meeting.call':{'id':'old'," FIELDS(LATER) "}}]}");
     propose("{'meeting.call':{'id':'m','repeat':'weekly'," FIELDS(LATER) "}}");
     machine_ok(&fixture, "ann", "meeting.call", "{'id':'m'," FIELDS(SOON) "}");
+    machine_ok(&fixture, "bob", "comment.add", "{'on':'meeting/m','kind':'concern','body':'No'}");
     machine_ok(&fixture, "ann", "meeting.cancel", "{'id':'m'}");
     pass_vote();
+    machine_ok(&fixture, "bob", "comment.resolve", "{'comment':1}");
     expect("m", "origin", "'effect'");
     expect("m", "next", LATER);
     expect_fixed("meeting_of_effect");

@@ -100,6 +100,19 @@ static void under_version_4_it_still_counts(void **state)
     tracks_expect(&fixture, "a", "voting: vote 2 active");
 }
 
+static void the_upgrade_notices_reviewers_who_have_left(void **state)
+{
+    (void)state;
+    put_track(CHECK("'by':'wise','approvals':3"));
+    submit();
+    set_status("bob", "retired");
+    tracks_pass(&fixture, 1);
+    tracks_expect(&fixture, "a", "submitted: check 1 active");
+    machine_ok(&fixture, "chair", "cluster.upgrade", "{'rules':5}");
+    tracks_pass(&fixture, 1);
+    tracks_expect(&fixture, "a", "submitted: check 1 active no_reviewers");
+}
+
 static void reviewers_who_leave_are_noticed(void **state)
 {
     (void)state;
@@ -391,6 +404,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(a_revoked_approval_stops_counting),
         MACHINE_TEST(under_version_4_it_still_counts, &fixture, 4),
+        MACHINE_TEST(the_upgrade_notices_reviewers_who_have_left, &fixture, 4),
         TEST(reviewers_who_leave_are_noticed),
         TEST(a_sweep_starts_again_after_another_change),
         TEST(a_kept_objection_is_asked_again),

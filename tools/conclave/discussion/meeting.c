@@ -467,7 +467,7 @@ static const struct args_option agenda_options[] = {
     {.name = "since",
      .argument = "TIME",
      .help = "Decisions from then on are topics (default: since the last meeting)"},
-    {.name = "set", .help = "Write the topics as the meeting's agenda (chairs)"},
+    {.name = "set", .help = "Write the topics as the meeting's agenda (chair, or power meetings)"},
     ARGS_END};
 
 static const struct args_option occurrences_options[] = {
@@ -490,7 +490,7 @@ static const struct args_option move_options[] = {
 
 static const struct command meeting_commands[] = {
     {.verb = "call",
-     .summary = "Call a meeting (chairs)",
+     .summary = "Call a meeting (chair, or power meetings)",
      .usage = "ID TITLE --at TIME [--for DURATION] [--repeat WORD] [--zone ZONE] [--place TEXT] "
               "[--group GROUP] [--agenda TOPIC]...",
      .details = TOPIC_DETAILS "A meeting that repeats keeps its local time, also when clocks "
@@ -502,7 +502,7 @@ static const struct command meeting_commands[] = {
      .words_max = 2,
      .run = run_call},
     {.verb = "update",
-     .summary = "Change a meeting (chairs)",
+     .summary = "Change a meeting (chair, or power meetings)",
      .usage = "ID [--title TEXT] [--at TIME] [--for DURATION] [--repeat WORD] [--zone ZONE] "
               "[--place TEXT] [--agenda TOPIC]... [--add TOPIC]...",
      .details = TOPIC_DETAILS "--at moves all repetitions, and `conclave meeting move` only "
@@ -522,7 +522,7 @@ static const struct command meeting_commands[] = {
      .words_max = 1,
      .run = meeting_occurrences_run},
     {.verb = "skip",
-     .summary = "Cancel one occurrence of a meeting (chairs)",
+     .summary = "Cancel one occurrence of a meeting (chair, or power meetings)",
      .usage = "ID DAY [--reason TEXT]",
      .details = DAY_DETAILS,
      .examples = "conclave meeting skip weekly 2027-03-29 --reason Easter\n",
@@ -531,7 +531,7 @@ static const struct command meeting_commands[] = {
      .words_max = 2,
      .run = meeting_skip_run},
     {.verb = "move",
-     .summary = "Move one occurrence of a meeting (chairs)",
+     .summary = "Move one occurrence of a meeting (chair, or power meetings)",
      .usage = "ID DAY --at TIME [--zone ZONE] [--reason TEXT]",
      .details = DAY_DETAILS,
      .examples = "conclave meeting move weekly monday --at 'tuesday 15:00'\n",
@@ -540,7 +540,7 @@ static const struct command meeting_commands[] = {
      .words_max = 2,
      .run = meeting_move_run},
     {.verb = "restore",
-     .summary = "Give a cancelled or moved occurrence its regular time again (chairs)",
+     .summary = "Give an occurrence its regular time again (chair, or power meetings)",
      .usage = "ID DAY",
      .details = DAY_DETAILS,
      .examples = "conclave meeting restore weekly 2027-03-29\n",
