@@ -45,7 +45,7 @@
     C(comment_hide, COMMENT_HIDE, "comment.hide", STATE_VERSION_4, CHAIRS, \
       .summary = "Hide the text of a comment", \
       .details = "Readers see who hid it, when and why, and the text on request. A hidden " \
-                 "question or concern is not open.", \
+                 "question or concern is not open, except a concern under a constitution.", \
       .example = "{'comment': 1, 'reason': 'Names a private person'}", \
       .done = "hid comment {comment}") \
     C(comment_reopen, COMMENT_REOPEN, "comment.reopen", STATE_VERSION_4, EDITORS, \

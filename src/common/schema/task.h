@@ -23,15 +23,16 @@
     C(task_add, TASK_ADD, "task.add", STATE_VERSION_4, MEMBERS, \
       .summary = "Add a task that carries out a decision, a proposal or what a meeting agreed on", \
       .details = "Chairs and the proposal's author add tasks for everybody who is active or an " \
-                 "applicant. Other " \
-                 "members add tasks for themselves.", \
+                 "applicant. Under a constitution, managers and the power `moderate` replace the " \
+                 "chairs. Other members add tasks for themselves.", \
       .example = "{'on': 'decision/lunch/pizza', 'title': 'Order it', 'owner': 'bob'}") \
     C(task_update, TASK_UPDATE, "task.update", STATE_VERSION_4, CONTRIBUTORS, \
       .summary = "Change a task", \
       .details = "At least one field besides `task` is needed. Possible for the task's owner, " \
                  "chairs and the proposal's author. The owner cannot give the task to another " \
                  "member. A task that is done or dropped can only be opened again, by the status " \
-                 "`open` or `doing`.", \
+                 "`open` or `doing`. Under a constitution, managers and the power `moderate` " \
+                 "replace the chairs.", \
       .example = "{'task': 1, 'status': 'done', 'note': 'It was warm'}")
 
 #define TASK_GET(F) F(task, NUMBER, REQUIRED, 1, UINT32_MAX, "The task's number")

@@ -27,7 +27,8 @@
     Q(todo, TODO_LIST, "todo", .path = "todo", .summary = "Show what waits for a member", \
       .details = \
           "The soonest deadline comes first. `vote` is an open poll without the member's " \
-          "ballot. `quorum` is for chairs: a poll in the last quarter of its time in which " \
+          "ballot. `quorum` is for chairs, or under a constitution for authors and managers: a " \
+          "poll in the last quarter of its time in which " \
           "too few have answered a question. If there are too many items, the list keeps the " \
           "votes first, and then the soonest items from each member. Without `limit`, or with " \
           "1000, all votes are listed in addition to that many other items.", \
