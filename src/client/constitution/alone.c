@@ -32,11 +32,11 @@ struct abilities {
 static void add_ability(struct abilities *abilities, enum ability_kind kind, const char *name,
                         const uint64_t *set)
 {
-    const struct assembly *assembly = &abilities->planning->assembly;
-    uint32_t count = assembly_count(assembly, set);
+    const struct census *census = &abilities->planning->census;
+    uint32_t count = census_count(census, set);
     if (count > 0) {
         abilities->items[abilities->count] = (struct ability){
-            .kind = kind, .name = name, .is_common = count == assembly->count && count > 1};
+            .kind = kind, .name = name, .is_common = count == census->count && count > 1};
         abilities->sets[abilities->count++] = set;
     }
 }
@@ -44,10 +44,10 @@ static void add_ability(struct abilities *abilities, enum ability_kind kind, con
 static void find_abilities(struct abilities *abilities)
 {
     const struct planning *planning = abilities->planning;
-    const struct assembly *assembly = &planning->assembly;
+    const struct census *census = &planning->census;
     const char *power;
     json_t *groups;
-    json_object_foreach(answer_at(assembly->file, "powers").json, power, groups)
+    json_object_foreach(answer_at(census->file, "powers").json, power, groups)
     {
         bool is_group = strncmp(power, "group:", strlen("group:")) == 0;
         add_ability(abilities, is_group ? ABILITY_GROUP : ABILITY_POWER,
@@ -57,9 +57,9 @@ static void find_abilities(struct abilities *abilities)
         const struct route *route = &planning->routes[i];
         add_ability(abilities, ABILITY_PASS, route->label, route->alone);
         if (route->is_easiest) {
-            add_ability(abilities, ABILITY_MANAGE, route->name,
-                        assembly_groups(assembly, answer_at(route->question.track, "managers"),
-                                        ASSEMBLY_ACTING));
+            add_ability(
+                abilities, ABILITY_MANAGE, route->name,
+                census_groups(census, answer_at(route->question.track, "managers"), CENSUS_ACTING));
         }
     }
 }
@@ -92,31 +92,30 @@ static const char *chosen_text(const struct abilities *abilities)
 static void say_chosen(const struct abilities *abilities, struct answer sentences,
                        const uint64_t *set)
 {
-    const struct assembly *assembly = &abilities->planning->assembly;
+    const struct census *census = &abilities->planning->census;
     const char *deeds = chosen_text(abilities);
     if (deeds[0] != '\0') {
-        words_add(sentences,
-                  words_count(sentences.scope, "plan.alone", assembly_count(assembly, set), "names",
-                              assembly_names(assembly, set), "deeds", deeds));
+        words_add(sentences, words_count(sentences.scope, "plan.alone", census_count(census, set),
+                                         "names", census_names(census, set), "deeds", deeds));
     }
 }
 
 static void say_by_class(struct abilities *abilities, struct answer sentences,
                          const uint32_t *classes, uint32_t class_count)
 {
-    const struct assembly *assembly = &abilities->planning->assembly;
+    const struct census *census = &abilities->planning->census;
     for (uint32_t number = 0; number < class_count; number++) {
-        uint64_t *set = assembly_nobody(assembly, sentences.scope);
+        uint64_t *set = census_nobody(census, sentences.scope);
         uint32_t example = 0;
-        for (uint32_t rank = 0; rank < assembly->count; rank++) {
+        for (uint32_t rank = 0; rank < census->count; rank++) {
             if (classes[rank] == number) {
-                assembly_put(set, rank);
+                census_put(set, rank);
                 example = rank;
             }
         }
         for (size_t i = 0; i < abilities->count; i++) {
             abilities->items[i].is_chosen = !abilities->items[i].is_common &&
-                                            assembly_has(abilities->sets[i], example);
+                                            census_has(abilities->sets[i], example);
         }
         say_chosen(abilities, sentences, set);
     }
@@ -124,8 +123,7 @@ static void say_by_class(struct abilities *abilities, struct answer sentences,
 
 static void say_by_set(struct abilities *abilities, struct answer sentences)
 {
-    size_t bytes = (abilities->planning->assembly.count / ASSEMBLY_WORD_BITS + 1) *
-                   sizeof(uint64_t);
+    size_t bytes = (abilities->planning->census.count / CENSUS_WORD_BITS + 1) * sizeof(uint64_t);
     for (size_t first = 0; first < abilities->count; first++) {
         bool is_new = !abilities->items[first].is_common;
         for (size_t i = 0; i < abilities->count && is_new; i++) {
@@ -142,13 +140,13 @@ static void say_by_set(struct abilities *abilities, struct answer sentences)
 struct answer alone_sentences(const struct planning *planning)
 {
     struct scope *scope = planning->scope;
-    const struct assembly *assembly = &planning->assembly;
+    const struct census *census = &planning->census;
     struct answer sentences = words_list(scope);
-    size_t most = answer_count(assembly->file, "powers") + 2 * planning->route_count + 1;
+    size_t most = answer_count(census->file, "powers") + 2 * planning->route_count + 1;
     struct abilities abilities = {.planning = planning,
                                   .items = scope_allocate(scope, most, sizeof *abilities.items),
                                   .sets = scope_allocate(scope, most, sizeof *abilities.sets)};
-    uint32_t *classes = scope_allocate(scope, assembly->count + 1u, sizeof *classes);
+    uint32_t *classes = scope_allocate(scope, census->count + 1u, sizeof *classes);
     if (abilities.items == NULL || abilities.sets == NULL || classes == NULL) {
         return sentences;
     }
@@ -161,7 +159,7 @@ struct answer alone_sentences(const struct planning *planning)
         words_add(sentences, words_say(scope, "plan.alone.all", "deeds", common));
     }
     uint32_t class_count =
-        assembly_partition(assembly, abilities.sets, abilities.count, CLASSES_MAX, classes);
+        census_partition(census, abilities.sets, abilities.count, CLASSES_MAX, classes);
     if (class_count > 0) {
         say_by_class(&abilities, sentences, classes, class_count);
     } else {

@@ -6,20 +6,54 @@
 
 /* --- Groups --- */
 
+static void add_names(json_t *set, struct answer names)
+{
+    answer_foreach (name, names, "") {
+        (void)json_object_set_new(set, answer_text(name, ""), json_true());
+    }
+}
+
+/* Returns the set of the groups that hold a power or have a part in a track. */
+static json_t *find_needed(const struct planning *planning)
+{
+    struct answer needed = answer_own(planning->scope, json_object());
+    const char *power;
+    json_t *groups;
+    json_object_foreach(answer_at(planning->census.file, "powers").json, power, groups)
+    {
+        add_names(needed.json, answer_borrow(needed.scope, groups));
+    }
+    for (size_t i = 0; i < planning->route_count; i++) {
+        struct coalition_question question = planning->routes[i].question;
+        struct answer gates = words_list(needed.scope);
+        words_add(gates, answer_text(question.policy, "veto.class"));
+        words_add(gates, answer_format(question.policy, "[expert:{experts.domain}]"));
+        add_names(needed.json, gates);
+        add_names(needed.json, answer_at(question.track, "from"));
+        add_names(needed.json, answer_at(question.track, "managers"));
+        answer_foreach (step, question.track, "steps") {
+            add_names(needed.json, coalition_step_groups(step));
+        }
+    }
+    return needed.json;
+}
+
 static void warn_of_groups(const struct planning *planning, struct answer list)
 {
-    const struct assembly *assembly = &planning->assembly;
+    const struct census *census = &planning->census;
     struct answer empty = words_list(list.scope);
+    struct answer unused = words_list(list.scope);
+    const json_t *needed = find_needed(planning);
     const char *name;
     json_t *json;
-    json_object_foreach(answer_at(assembly->file, "groups").json, name, json)
+    json_object_foreach(answer_at(census->file, "groups").json, name, json)
     {
         struct answer group = answer_borrow(list.scope, json);
-        struct answer old = answer_field(answer_at(assembly->before, "groups"), name);
-        uint32_t count = assembly_holder_count(assembly, name);
+        struct answer old = answer_field(answer_at(census->before, "groups"), name);
+        uint32_t count = census_holder_count(census, name);
         if (count == 0) {
-            words_add(empty, name);
-        } else if (!assembly_can_vote(assembly, name)) {
+            words_add(json_object_get(needed, name) != NULL ? empty : unused, name);
+        } else if (!census_can_vote(census, name)) {
             words_add(list, words_count(list.scope, "plan.warn.seats", count, "group", name,
                                         "seats", words_number(group, "seats")));
         }
@@ -28,10 +62,8 @@ static void warn_of_groups(const struct planning *planning, struct answer list)
             words_add(list, words_say(list.scope, "plan.warn.initial", "group", name));
         }
     }
-    if (answer_count(empty, "") > 0) {
-        words_add(list, words_count(list.scope, "plan.warn.empty", answer_count(empty, ""), "names",
-                                    words_and(empty)));
-    }
+    planning_say_names(list, "plan.warn.empty", empty);
+    planning_say_names(list, "plan.warn.unused", unused);
 }
 
 /* --- Tracks --- */
@@ -40,25 +72,25 @@ static void warn_of_groups(const struct planning *planning, struct answer list)
 static bool warn_of_review(const struct planning *planning, struct answer list,
                            const struct route *route, struct answer step)
 {
-    const struct assembly *assembly = &planning->assembly;
+    const struct census *census = &planning->census;
     struct scope scope = {.parent = list.scope};
     struct answer track = answer_borrow(&scope, route->question.track.json);
     step.scope = &scope;
-    uint64_t *reviewers = assembly_groups(assembly, coalition_step_groups(step), ASSEMBLY_VOTING);
-    uint32_t count = assembly_count(assembly, reviewers);
+    uint64_t *reviewers = census_groups(census, coalition_step_groups(step), CENSUS_VOTING);
+    uint32_t count = census_count(census, reviewers);
     uint64_t needed = answer_u64(step, "approvals");
-    uint64_t *authors = assembly_groups(assembly, coalition_authors(track), ASSEMBLY_ACTING);
-    uint64_t *others = assembly_groups(assembly, coalition_authors(track), ASSEMBLY_ACTING);
-    assembly_remove(assembly, others, reviewers);
-    assembly_remove(assembly, authors, others);
+    uint64_t *authors = census_groups(census, coalition_authors(track), CENSUS_ACTING);
+    uint64_t *others = census_groups(census, coalition_authors(track), CENSUS_ACTING);
+    census_remove(census, others, reviewers);
+    census_remove(census, authors, others);
     if (count < needed) {
         words_add(list,
                   words_count(list.scope, "plan.warn.review", needed, "track", route->name, "step",
                               answer_text(step, "name"), "reviewers", scope_number(&scope, count)));
-    } else if (count == needed && assembly_count(assembly, authors) > 0) {
+    } else if (count == needed && census_count(census, authors) > 0) {
         words_add(list,
                   words_say(list.scope, "plan.warn.own_review", "track", route->name, "step",
-                            answer_text(step, "name"), "names", assembly_names(assembly, authors)));
+                            answer_text(step, "name"), "names", census_names(census, authors)));
     }
     scope_clear(&scope);
     return count < needed;
@@ -81,11 +113,11 @@ static bool warn_of_reviews(const struct planning *planning, struct answer list,
 
 static const char *why_impossible(const struct planning *planning, const struct route *route)
 {
-    const struct assembly *assembly = &planning->assembly;
+    const struct census *census = &planning->census;
     struct answer policy = route->question.policy;
     const char *experts = answer_format(policy, "expert:{experts.domain}");
-    uint32_t expert_count =
-        assembly_can_vote(assembly, experts) ? assembly_holder_count(assembly, experts) : 0;
+    uint32_t expert_count = census_can_vote(census, experts) ? census_holder_count(census, experts)
+                                                             : 0;
     if (route->figures.voters < (answer_has(route->question.track, "recuse") ? 3u : 1u)) {
         return words_say(planning->scope,
                          route->figures.voters == 0 ? "plan.never.voters" : "plan.never.recusal");
@@ -107,7 +139,7 @@ static void warn_of_tracks(const struct planning *planning, struct answer list)
             words_add(list, words_say(list.scope, "plan.warn.never", "track", route->label, "why",
                                       why_impossible(planning, route)));
         }
-        if (route->is_easiest && coalition_falls_back(&planning->assembly, route->question.track)) {
+        if (route->is_easiest && coalition_falls_back(&planning->census, route->question.track)) {
             words_add(list, words_say(list.scope, "plan.warn.fallback", "track", route->name));
         }
     }
@@ -160,7 +192,7 @@ static bool removes_voters(struct answer track, struct answer voters)
 static bool removes_by_hand(const struct planning *planning, const char *group,
                             struct answer voters)
 {
-    struct answer powers = answer_at(planning->assembly.file, "powers");
+    struct answer powers = answer_at(planning->census.file, "powers");
     bool removes = answer_contains(powers, "membership", group);
     answer_foreach (name, voters, "") {
         const char *power = answer_format(name, "group:{}");
@@ -199,17 +231,17 @@ static void warn_of_purge(const struct planning *planning, struct answer list, c
 
 static void warn_of_powers(const struct planning *planning, struct answer list)
 {
-    const struct assembly *assembly = &planning->assembly;
+    const struct census *census = &planning->census;
     const uint64_t *rulers = powers_holders(planning, "rules");
-    if (assembly_count(assembly, rulers) > 0) {
-        words_add(list, words_say(list.scope, "plan.warn.rules", "names",
-                                  assembly_names(assembly, rulers)));
+    if (census_count(census, rulers) > 0) {
+        words_add(list,
+                  words_say(list.scope, "plan.warn.rules", "names", census_names(census, rulers)));
     }
-    if (assembly_count(assembly, powers_holders(planning, "nodes")) == 0) {
+    if (census_count(census, powers_holders(planning, "nodes")) == 0) {
         words_add(list, words_say(list.scope, "plan.warn.nodes"));
     }
-    if (assembly->before.json == NULL && assembly->count == 1 &&
-        assembly_count(assembly, powers_holders(planning, "membership")) == 0) {
+    if (census->before.json == NULL && census->count == 1 &&
+        census_count(census, powers_holders(planning, "membership")) == 0) {
         words_add(list, words_say(list.scope, "plan.warn.one_member"));
     }
 }
@@ -220,9 +252,9 @@ struct answer cautions_sentences(const struct planning *planning)
     const char *name;
     json_t *group;
     warn_of_powers(planning, list);
-    json_object_foreach(answer_at(planning->assembly.file, "groups").json, name, group)
+    json_object_foreach(answer_at(planning->census.file, "groups").json, name, group)
     {
-        if (assembly_holder_count(&planning->assembly, name) > 0) {
+        if (census_holder_count(&planning->census, name) > 0) {
             warn_of_purge(planning, list, name);
         }
     }

@@ -86,12 +86,12 @@ struct answer coalition_authors(struct answer track)
                     answer_has(track, "admits") ? "applicants" : "members");
 }
 
-bool coalition_falls_back(const struct assembly *assembly, struct answer track)
+bool coalition_falls_back(const struct census *census, struct answer track)
 {
     bool can_vote = !answer_contains(track, "may", "rules");
     answer_foreach (group, coalition_step_groups(coalition_vote_step(track)), "") {
         can_vote = can_vote || answer_is(group, "", "members") ||
-                   assembly_can_vote(assembly, answer_text(group, ""));
+                   census_can_vote(census, answer_text(group, ""));
     }
     return !can_vote;
 }
@@ -99,64 +99,61 @@ bool coalition_falls_back(const struct assembly *assembly, struct answer track)
 /* --- The sets --- */
 
 /* Removes the managers whom a fixed effect names, or whose group it names. */
-static void remove_named(const struct assembly *assembly, uint64_t *managers, struct answer body)
+static void remove_named(const struct census *census, uint64_t *managers, struct answer body)
 {
-    uint64_t *named = assembly_nobody(assembly, body.scope);
-    assembly_remove(assembly, managers, assembly_holders(assembly, answer_text(body, "group")));
-    for (uint32_t rank = 0; rank < assembly->count; rank++) {
-        const char *id = assembly->members[rank].id;
-        if (assembly_has(managers, rank) &&
+    uint64_t *named = census_nobody(census, body.scope);
+    census_remove(census, managers, census_holders(census, answer_text(body, "group")));
+    for (uint32_t rank = 0; rank < census->count; rank++) {
+        const char *id = census->members[rank].id;
+        if (census_has(managers, rank) &&
             (answer_is(body, "id", id) || answer_contains(body, "members", id))) {
-            assembly_put(named, rank);
+            census_put(named, rank);
         }
     }
-    assembly_remove(assembly, managers, named);
+    census_remove(census, managers, named);
 }
 
-static uint64_t *find_managers(const struct assembly *assembly, struct answer track,
-                               const char *group)
+static uint64_t *find_managers(const struct census *census, struct answer track, const char *group)
 {
-    uint64_t *managers = assembly_groups(assembly, answer_at(track, "managers"), ASSEMBLY_ACTING);
-    assembly_remove(assembly, managers, group == NULL ? NULL : assembly_holders(assembly, group));
+    uint64_t *managers = census_groups(census, answer_at(track, "managers"), CENSUS_ACTING);
+    census_remove(census, managers, group == NULL ? NULL : census_holders(census, group));
     answer_foreach (effect, track, "effects") {
         json_t *body = json_object_iter_value(json_object_iter(effect.json));
         if (answer_count(track, "managers") > 0) {
-            remove_named(assembly, managers, answer_borrow(track.scope, body));
+            remove_named(census, managers, answer_borrow(track.scope, body));
         }
     }
     return managers;
 }
 
-static void find_sets(const struct assembly *assembly, const struct counting *counting,
+static void find_sets(const struct census *census, const struct counting *counting,
                       const char *group, const uint64_t *sets[COVER_SETS])
 {
     struct answer track = counting->track;
     struct scope *scope = track.scope;
-    bool falls_back = coalition_falls_back(assembly, track);
-    const uint64_t *all = assembly_group(assembly, scope, "members", ASSEMBLY_ACTING);
+    bool falls_back = coalition_falls_back(census, track);
+    const uint64_t *all = census_group(census, scope, "members", CENSUS_ACTING);
     sets[SET_ALL] = all;
-    sets[SET_MANAGERS] = find_managers(assembly, track, group);
-    sets[SET_AUTHORS] =
-        falls_back ? all : assembly_groups(assembly, coalition_authors(track), ASSEMBLY_ACTING);
+    sets[SET_MANAGERS] = find_managers(census, track, group);
+    sets[SET_AUTHORS] = falls_back ? all
+                                   : census_groups(census, coalition_authors(track), CENSUS_ACTING);
     for (size_t i = 0; i < counting->step_count; i++) {
         struct answer step = answer_item(answer_at(track, "steps"), i);
         bool is_vote = answer_is(step, "kind", "vote");
         if (is_vote || answer_is(step, "kind", "review")) {
             sets[is_vote ? SET_VOTERS : SET_REVIEWS + i] =
-                falls_back
-                    ? all
-                    : assembly_groups(assembly, coalition_step_groups(step), ASSEMBLY_VOTING);
+                falls_back ? all
+                           : census_groups(census, coalition_step_groups(step), CENSUS_VOTING);
         }
     }
-    uint64_t *veto = assembly_group(assembly, scope, answer_text(counting->policy, "veto.class"),
-                                    ASSEMBLY_VOTING);
-    uint64_t *outsiders = assembly_group(assembly, scope, "members", ASSEMBLY_ACTING);
-    assembly_remove(assembly, outsiders, sets[SET_VOTERS]);
-    assembly_remove(assembly, veto, outsiders);
+    uint64_t *veto =
+        census_group(census, scope, answer_text(counting->policy, "veto.class"), CENSUS_VOTING);
+    uint64_t *outsiders = census_group(census, scope, "members", CENSUS_ACTING);
+    census_remove(census, outsiders, sets[SET_VOTERS]);
+    census_remove(census, veto, outsiders);
     sets[SET_VETO] = veto;
-    sets[SET_EXPERTS] = assembly_group(assembly, scope,
-                                       answer_format(counting->policy, "[expert:{experts.domain}]"),
-                                       ASSEMBLY_VOTING);
+    sets[SET_EXPERTS] = census_group(
+        census, scope, answer_format(counting->policy, "[expert:{experts.domain}]"), CENSUS_VOTING);
 }
 
 /* --- The vote --- */
@@ -304,7 +301,7 @@ static void mark_alone(const struct counting *counting, const struct cover_deman
             /* If the absent member has an equal, either of them can be the one who stays. */
             bool has_equal = k + 1 < kind->count && kind->sums[k + 2] - kind->sums[k + 1] ==
                                                         kind->sums[k + 1] - kind->sums[k];
-            assembly_put(k != kind->absent || has_equal ? counting->alone : NULL, kind->ranks[k]);
+            census_put(k != kind->absent || has_equal ? counting->alone : NULL, kind->ranks[k]);
         }
     }
 }
@@ -429,10 +426,10 @@ static void count_for_recused(struct counting *counting)
     }
 }
 
-struct coalition coalition_count(const struct assembly *assembly,
+struct coalition coalition_count(const struct census *census,
                                  const struct coalition_question *question, uint64_t *alone)
 {
-    struct scope scope = {.parent = assembly->scope};
+    struct scope scope = {.parent = census->scope};
     struct counting counting = {
         .track = answer_borrow(&scope, question->track.json),
         .policy = answer_borrow(&scope, question->policy.json),
@@ -440,9 +437,9 @@ struct coalition coalition_count(const struct assembly *assembly,
         .result = {.pass = COVER_NONE, .unopposed = COVER_NONE, .block = COVER_NONE},
         .alone = alone};
     const uint64_t *sets[COVER_SETS] = {NULL};
-    find_sets(assembly, &counting, question->group, sets);
-    counting.result.voters = assembly_count(assembly, sets[SET_VOTERS]);
-    if (cover_init(&counting.cover, &scope, assembly, sets, question->budget)) {
+    find_sets(census, &counting, question->group, sets);
+    counting.result.voters = census_count(census, sets[SET_VOTERS]);
+    if (cover_init(&counting.cover, &scope, census, sets, question->budget)) {
         if (answer_has(counting.track, "recuse")) {
             count_for_recused(&counting);
         } else {

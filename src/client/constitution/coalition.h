@@ -41,7 +41,7 @@ struct coalition {
 };
 
 /* Also adds the members who can pass a proposal alone to the set `alone`, unless that is NULL. */
-struct coalition coalition_count(const struct assembly *assembly,
+struct coalition coalition_count(const struct census *census,
                                  const struct coalition_question *question, uint64_t *alone);
 
 /* --- Reading a track --- */
@@ -57,6 +57,6 @@ struct answer coalition_authors(struct answer track);
 
 /* Returns whether this is the amending track and its voters cannot vote. All members then take
  * their place. */
-bool coalition_falls_back(const struct assembly *assembly, struct answer track);
+bool coalition_falls_back(const struct census *census, struct answer track);
 
 #endif

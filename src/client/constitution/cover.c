@@ -8,14 +8,14 @@
 static bool fill_kinds(struct cover *cover, struct scope *scope, const uint32_t *numbers,
                        const uint64_t *const sets[COVER_SETS])
 {
-    const struct assembly *assembly = cover->assembly;
-    size_t size = (size_t)assembly->count + cover->kind_count;
+    const struct census *census = cover->census;
+    size_t size = (size_t)census->count + cover->kind_count;
     uint32_t *ranks = scope_allocate(scope, size, sizeof *ranks);
     uint64_t *sums = scope_allocate(scope, size, sizeof *sums);
     if (ranks == NULL || sums == NULL) {
         return false;
     }
-    for (uint32_t rank = 0; rank < assembly->count; rank++) {
+    for (uint32_t rank = 0; rank < census->count; rank++) {
         cover->kinds[numbers[rank]].count++;
     }
     size_t used = 0;
@@ -25,27 +25,27 @@ static bool fill_kinds(struct cover *cover, struct scope *scope, const uint32_t 
             (struct cover_kind){.ranks = ranks + used, .sums = sums + used, .absent = COVER_NONE};
         used += count + 1;
     }
-    for (uint32_t rank = 0; rank < assembly->count; rank++) {
+    for (uint32_t rank = 0; rank < census->count; rank++) {
         struct cover_kind *kind = &cover->kinds[numbers[rank]];
         for (uint32_t set = 0; kind->count == 0 && set < COVER_SETS; set++) {
-            kind->sets |= (uint32_t)assembly_has(sets[set], rank) << set;
+            kind->sets |= (uint32_t)census_has(sets[set], rank) << set;
         }
-        kind->sums[kind->count + 1] = kind->sums[kind->count] + assembly->members[rank].weight;
+        kind->sums[kind->count + 1] = kind->sums[kind->count] + census->members[rank].weight;
         kind->ranks[kind->count++] = rank;
     }
     return true;
 }
 
-bool cover_init(struct cover *cover, struct scope *scope, const struct assembly *assembly,
+bool cover_init(struct cover *cover, struct scope *scope, const struct census *census,
                 const uint64_t *const sets[COVER_SETS], uint64_t budget)
 {
-    uint32_t *numbers = scope_allocate(scope, assembly->count + 1u, sizeof *numbers);
+    uint32_t *numbers = scope_allocate(scope, census->count + 1u, sizeof *numbers);
     uint32_t count =
-        numbers == NULL ? 0 : assembly_partition(assembly, sets, COVER_SETS, UINT32_MAX, numbers);
+        numbers == NULL ? 0 : census_partition(census, sets, COVER_SETS, UINT32_MAX, numbers);
     if (count == 0) {
         return false;
     }
-    *cover = (struct cover){.assembly = assembly,
+    *cover = (struct cover){.census = census,
                             .kinds = scope_allocate(scope, count, sizeof *cover->kinds),
                             .kind_count = count,
                             .budget = budget,
@@ -146,7 +146,7 @@ static bool is_enough(const struct cover *cover, const struct cover_demand *dema
 static bool fill_set(struct cover *cover, const struct cover_demand *demand, uint32_t set)
 {
     uint32_t low = 0;
-    for (uint32_t high = cover->assembly->count; low < high;) {
+    for (uint32_t high = cover->census->count; low < high;) {
         uint32_t middle = low + (high - low) / 2;
         if (is_enough(cover, demand, set, middle)) {
             high = middle;
@@ -168,7 +168,8 @@ static bool fill_set(struct cover *cover, const struct cover_demand *demand, uin
 }
 
 /* Extends the members taken so far until they meet the demands of `sets`, a bitmap, and then of
- * the weighted set. Returns their number, or COVER_NONE. It is the least for at most one set. */
+ * the weighted set. Returns their number, or COVER_NONE. It is the least if no member who is left
+ * is in two of `sets`. */
 static uint32_t complete(struct cover *cover, const struct cover_demand *demand, uint32_t sets)
 {
     memcpy(cover->trial, cover->taken, cover->kind_count * sizeof *cover->trial);
@@ -189,76 +190,110 @@ static uint32_t complete(struct cover *cover, const struct cover_demand *demand,
 
 /* --- The search --- */
 
-/* The sets whose demand is not met yet, without the weighted one. */
+/* What the members taken so far still lack, apart from the weighted set. */
 struct shortage {
-    uint32_t sets;    /* a bitmap */
-    uint32_t set;     /* the one that lacks the fewest heads */
-    uint32_t lacking; /* these heads */
+    uint32_t sets; /* a bitmap */
+    uint32_t heads[COVER_SETS];
 };
 
 static struct shortage find_shortage(const struct cover *cover, const struct cover_demand *demand)
 {
-    struct shortage shortage = {.lacking = COVER_NONE};
+    struct shortage shortage = {.sets = 0};
     for (uint32_t set = COVER_WEIGHTED + 1; set < COVER_SETS; set++) {
         uint32_t heads = demand->heads[set] == 0 ? 0 : heads_in(cover, cover->taken, set);
         if (heads < demand->heads[set]) {
             shortage.sets |= 1u << set;
-            if (demand->heads[set] - heads < shortage.lacking) {
-                shortage = (struct shortage){shortage.sets, set, demand->heads[set] - heads};
-            }
+            shortage.heads[set] = demand->heads[set] - heads;
         }
     }
     return shortage;
 }
 
-/* Returns the kind in the shortest set whose members help the most sets. */
-static uint32_t choose_kind(const struct cover *cover, struct shortage shortage)
+/* Returns how many of the short sets one more member of a kind would help. */
+static uint32_t helped_by(const struct cover *cover, uint32_t i, const struct shortage *shortage)
+{
+    return cover->taken[i] == cover->limits[i]
+               ? 0
+               : (uint32_t)__builtin_popcount(cover->kinds[i].sets & shortage->sets);
+}
+
+/* Returns the kind that helps the most sets, or COVER_NONE if none helps two. */
+static uint32_t choose_kind(const struct cover *cover, const struct shortage *shortage)
 {
     uint32_t best = COVER_NONE;
-    int most = 0;
-    for (uint32_t i = 0; i < cover->kind_count; i++) {
-        const struct cover_kind *kind = &cover->kinds[i];
-        int helped = __builtin_popcount(kind->sets & (shortage.sets | 1u << COVER_WEIGHTED));
-        if (cover_is_in(kind, shortage.set) && cover->taken[i] < cover->limits[i] &&
-            helped > most) {
+    for (uint32_t i = 0, most = 1; i < cover->kind_count; i++) {
+        if (helped_by(cover, i, shortage) > most) {
             best = i;
-            most = helped;
+            most = helped_by(cover, i, shortage);
         }
     }
     return best;
 }
 
+/* Returns a lower bound, by filling all open places as if any member could fill any of them. */
+static uint32_t bound_by_places(const struct cover *cover, const struct shortage *shortage)
+{
+    uint32_t helpers[COVER_SETS] = {0}; /* by the number of sets that they help */
+    uint32_t size = 0;
+    uint32_t places = 0;
+    for (uint32_t i = 0; i < cover->kind_count; i++) {
+        helpers[helped_by(cover, i, shortage)] += cover->limits[i] - cover->taken[i];
+        size += cover->taken[i];
+    }
+    for (uint32_t set = 0; set < COVER_SETS; set++) {
+        places += shortage->heads[set];
+    }
+    for (uint32_t helped = COVER_SETS - 1; helped > 0 && places > 0; helped--) {
+        uint32_t needed = (places + helped - 1) / helped;
+        size += needed < helpers[helped] ? needed : helpers[helped];
+        places = needed <= helpers[helped] ? 0 : places - helpers[helped] * helped;
+    }
+    return size;
+}
+
+/* Returns a lower bound for the choices that include the members taken, or `best` if that is not
+ * more. */
+static uint32_t find_bound(struct cover *cover, const struct cover_demand *demand,
+                           const struct shortage *shortage, uint32_t best)
+{
+    uint32_t bound = bound_by_places(cover, shortage);
+    for (uint32_t sets = shortage->sets; sets != 0 && bound < best; sets &= sets - 1) {
+        uint32_t least = complete(cover, demand, sets & ~(sets - 1));
+        bound = least > bound ? least : bound;
+    }
+    return bound < best ? bound : best;
+}
+
 /* Lowers `best` to the fewest members who include those taken. Each level of the recursion settles
- * a kind or a set, and costs budget. */
+ * a kind, and costs budget. */
 static void search(struct cover *cover, const struct cover_demand *demand, uint32_t *best)
 {
     struct shortage shortage = find_shortage(cover, demand);
     uint32_t greedy = complete(cover, demand, shortage.sets);
+    uint32_t i = choose_kind(cover, &shortage);
     *best = greedy < *best ? greedy : *best;
-    uint32_t bound = shortage.sets == 0 ? greedy : 0;
-    for (uint32_t sets = shortage.sets; sets != 0 && bound < *best; sets &= sets - 1) {
-        uint32_t least = complete(cover, demand, sets & ~(sets - 1));
-        bound = least > bound ? least : bound;
-    }
-    if (greedy == COVER_NONE || bound >= *best) {
+    if (greedy == COVER_NONE || i == COVER_NONE) {
         return;
     }
-    uint32_t i = choose_kind(cover, shortage);
-    ASSERT(i != COVER_NONE);
+    uint32_t bound = find_bound(cover, demand, &shortage, *best);
     uint32_t taken = cover->taken[i];
     uint32_t limit = cover->limits[i];
-    uint32_t spare = heads_in(cover, cover->limits, shortage.set) - demand->heads[shortage.set];
-    uint32_t most = limit - taken < shortage.lacking ? limit : taken + shortage.lacking;
-    /* The first branch takes at least `most` of this kind, and the others exactly `count`. */
-    for (uint32_t count = most + 1; count-- > taken && bound < *best;) {
-        if ((count < most && limit - count > spare) || !cover_spend(cover)) {
-            break;
+    uint32_t most = taken; /* more of this kind would help none of the short sets */
+    for (uint32_t set = 0; set < COVER_SETS; set++) {
+        if (cover_is_in(&cover->kinds[i], set) && taken + shortage.heads[set] > most) {
+            most = taken + shortage.heads[set] < limit ? taken + shortage.heads[set] : limit;
         }
+    }
+    /* The first branch takes at least `most` of this kind, and the others exactly `count`. */
+    for (uint32_t count = most + 1; count-- > taken && bound < *best && cover_spend(cover);) {
         cover->taken[i] = count;
         cover->limits[i] = count == most ? limit : count;
         search(cover, demand, best);
+        /* What holds for all smaller counts together spares looking at each. */
+        cover->taken[i] = taken;
+        cover->limits[i] = count > taken ? count - 1 : taken;
+        bound = find_bound(cover, demand, &shortage, *best);
     }
-    cover->taken[i] = taken;
     cover->limits[i] = limit;
 }
 

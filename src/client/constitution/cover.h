@@ -3,13 +3,13 @@
  *
  * This is weighted set multicover, which is NP-hard. But members who are in the same sets differ
  * only in weight, and a constitution has few such kinds. The search is a branch and bound over how
- * many members each kind gives, the heaviest first. Its bound drops all sets but the first and one
- * other, because a greedy choice is optimal for these two. If the budget runs out, the result is
- * still a valid choice, but a smaller one may exist. */
+ * many members each kind gives, the heaviest first. It branches only on kinds that are in several
+ * sets besides the first, because a greedy choice is optimal for the others. If the budget runs
+ * out, the result is still a valid choice, but a smaller one may exist. */
 #ifndef CONSTITUTION_COVER_H
 #define CONSTITUTION_COVER_H
 
-#include "client/constitution/assembly.h"
+#include "client/constitution/census.h"
 
 #define COVER_SETS     24u
 #define COVER_WEIGHTED 0u         /* the set whose weight counts */
@@ -26,7 +26,7 @@ struct cover_kind {
 };
 
 struct cover {
-    const struct assembly *assembly;
+    const struct census *census;
     struct cover_kind *kinds;
     uint32_t kind_count;
     uint64_t budget;                  /* how many more times the search may look at a kind */
@@ -40,7 +40,7 @@ struct cover_demand {
 };
 
 /* Sorts the members into kinds. An unused set is NULL. Returns false if memory runs out. */
-bool cover_init(struct cover *cover, struct scope *scope, const struct assembly *assembly,
+bool cover_init(struct cover *cover, struct scope *scope, const struct census *census,
                 const uint64_t *const sets[COVER_SETS], uint64_t budget) MUST_USE;
 
 static inline bool cover_is_in(const struct cover_kind *kind, uint32_t set)

@@ -1,5 +1,5 @@
 /* Compares two files. Voters rely on the result, so it covers every key, also one that this release
- * does not know, and cuts nothing. See planner.h. */
+ * does not know, and cuts nothing but the offsets of time zones. See planner.h. */
 #include <string.h>
 
 #include "client/constitution/planner.h"
@@ -57,6 +57,9 @@ static const char *value_text(const char *key, struct answer value)
     struct builder text = builder_begin(value.scope);
     const char *name;
     json_t *inner;
+    if (json_is_array(value.json) && strcmp(key, "changes") == 0) { /* of a time zone */
+        return words_count(value.scope, "plan.offsets", answer_count(value, ""));
+    }
     if (json_is_array(value.json)) {
         answer_foreach (item, value, "") {
             builder_add_item(&text, ", ", value_text(key, item));

@@ -19,52 +19,61 @@ const char *planner_amending_track(struct answer file)
     return "";
 }
 
-static bool read_members(struct assembly *assembly, struct source *source)
+void planning_say_names(struct answer list, const char *id, struct answer names)
+{
+    if (answer_count(names, "") > 0) {
+        words_add(list,
+                  words_count(list.scope, id, answer_count(names, ""), "names", words_and(names)));
+    }
+}
+
+static bool read_members(struct census *census, struct source *source)
 {
     struct pager members = pager_open(source, "id", "member.list");
     pager_foreach (member, &members) {
-        assembly_add(assembly, member);
+        census_add(census, member);
     }
-    return members.code == CONCLAVE_OK && assembly_finish(assembly);
+    return members.code == CONCLAVE_OK && census_finish(census);
 }
 
-static const char *summary_text(const struct assembly *assembly, size_t change_count)
+static const char *summary_text(const struct census *census, size_t change_count)
 {
-    struct scope *scope = assembly->scope;
-    const char *what = assembly->before.json == NULL ? words_say(scope, "plan.summary.first")
+    struct scope *scope = census->scope;
+    const char *what = census->before.json == NULL ? words_say(scope, "plan.summary.first")
                        : change_count == 0
                            ? words_say(scope, "plan.summary.same")
                            : words_count(scope, "plan.summary.changes", change_count);
-    return words_count(scope, "plan.summary", assembly->count, "what", what);
+    return words_count(scope, "plan.summary", census->count, "what", what);
 }
 
 static json_t *make(struct planning *planning, struct source *source)
 {
-    const struct assembly *assembly = &planning->assembly;
-    if (!read_members(&planning->assembly, source) || !planning_find_routes(planning)) {
+    const struct census *census = &planning->census;
+    if (!read_members(&planning->census, source) || !planning_find_routes(planning)) {
         return NULL;
     }
     struct answer consequences = transition_sentences(planning, source);
     if (consequences.json == NULL) {
         return NULL;
     }
-    struct answer changes = planner_differences(assembly->before, assembly->file);
+    struct answer changes = planner_differences(census->before, census->file);
     return json_pack("{s:s, s:s, s:O, s:O, s:O, s:O, s:O, s:O, s:O}", "summary",
-                     summary_text(assembly, answer_count(changes, "")), "members",
-                     scope_number(planning->scope, assembly->count), "changes", changes.json,
+                     summary_text(census, answer_count(changes, "")), "members",
+                     scope_number(planning->scope, census->count), "changes", changes.json,
                      "consequences", consequences.json, "alone", alone_sentences(planning).json,
                      "tracks", routes_rows(planning).json, "powers", powers_rows(planning).json,
                      "detours", powers_detours(planning).json, "warnings",
                      cautions_sentences(planning).json);
 }
 
-struct answer planner_make(struct source *source, struct answer before, struct answer after)
+struct answer planner_make(struct source *source, struct answer before, struct answer after,
+                           const char *proposal)
 {
     ASSERT(source != NULL && after.json != NULL);
     struct scope scope = {.parent = source->scope};
-    struct planning planning = {.scope = &scope};
-    assembly_begin(&planning.assembly, answer_borrow(&scope, before.json),
-                   answer_borrow(&scope, after.json));
+    struct planning planning = {.scope = &scope, .proposal = proposal};
+    census_begin(&planning.census, answer_borrow(&scope, before.json),
+                 answer_borrow(&scope, after.json));
     json_t *plan = make(&planning, source);
     scope_clear(&scope);
     struct answer result = answer_borrow(source->scope, NULL);
@@ -139,7 +148,7 @@ struct answer planner_lines(struct source *source, struct answer body)
         words_add_all(lines, planner_differences(answer_at(old, "file"), file));
         return old.json == NULL ? old : lines;
     }
-    struct answer plan = planner_make(source, answer_at(in_force, "file"), file);
+    struct answer plan = planner_make(source, answer_at(in_force, "file"), file, "");
     words_add_all(lines, answer_at(plan, "changes"));
     add_lines(lines, answer_at(plan, "consequences"), plain_line);
     words_add(lines, answer_text(plan, "summary"));

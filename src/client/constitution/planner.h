@@ -13,7 +13,7 @@
 struct answer planner_differences(struct answer before, struct answer after) MUST_USE;
 
 /* Returns the whole plan. Reads all members. The answer is missing after a failed query, or if
- * memory runs out. It has:
+ * memory runs out. `proposal` is the amendment that is to carry the file, or "". The plan has:
  *
  *     summary    a sentence
  *     members    the number of active members
@@ -26,8 +26,8 @@ struct answer planner_differences(struct answer before, struct answer after) MUS
  *     warnings   sentences
  *
  * coalition.h defines `pass`, `unopposed` and `block`. They are null if no members can do it. */
-struct answer planner_make(struct source *source, struct answer before, struct answer after)
-    MUST_USE;
+struct answer planner_make(struct source *source, struct answer before, struct answer after,
+                           const char *proposal) MUST_USE;
 
 /* Returns the plan for the voters of an amendment as a list of sentences: every change, and then
  * the analysis, shortened. `body` is that of the effect constitution.apply. The answer is missing

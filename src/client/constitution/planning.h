@@ -29,7 +29,8 @@ struct route {
 
 struct planning {
     struct scope *scope;
-    struct assembly assembly;
+    struct census census;
+    const char *proposal; /* as in planner_make */
     struct route *routes;
     size_t route_count;
 };
@@ -42,6 +43,9 @@ enum routes_change {
 
 /* The powers that name no group. The list ends with NULL. */
 extern const char *const powers_general[];
+
+/* Adds the message `id` about a list of names, unless that is empty. */
+void planning_say_names(struct answer list, const char *id, struct answer names);
 
 /* --- routes.c --- */
 

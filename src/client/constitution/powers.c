@@ -21,18 +21,18 @@ static const struct way no_way = {
 
 uint64_t *powers_holders(const struct planning *planning, const char *power)
 {
-    const struct assembly *assembly = &planning->assembly;
-    return assembly_groups(assembly, answer_field(answer_at(assembly->file, "powers"), power),
-                           ASSEMBLY_ACTING);
+    const struct census *census = &planning->census;
+    return census_groups(census, answer_field(answer_at(census->file, "powers"), power),
+                         CENSUS_ACTING);
 }
 
 static struct way by_hand(const struct planning *planning, const char *power)
 {
-    const struct assembly *assembly = &planning->assembly;
+    const struct census *census = &planning->census;
     struct way way = no_way;
-    answer_foreach (group, answer_field(answer_at(assembly->file, "powers"), power), "") {
+    answer_foreach (group, answer_field(answer_at(census->file, "powers"), power), "") {
         if (answer_is(group, "", "members") ||
-            assembly_holder_count(assembly, answer_text(group, "")) > 0) {
+            census_holder_count(census, answer_text(group, "")) > 0) {
             way.power = power;
             way.figures.pass = 1;
         }
@@ -57,7 +57,7 @@ static struct way on_route_about(const struct planning *planning, const struct r
     struct way way = on_route(route);
     struct coalition_question question = route->question;
     if (answer_count(question.track, "managers") == 0 || !answer_has(question.track, "may") ||
-        assembly_holder_count(&planning->assembly, group) == 0) {
+        census_holder_count(&planning->census, group) == 0) {
         return way;
     }
     if (++*recounts > RECOUNTS_MAX) {
@@ -66,7 +66,7 @@ static struct way on_route_about(const struct planning *planning, const struct r
     }
     question.group = group;
     question.budget /= 8;
-    way.figures = coalition_count(&planning->assembly, &question, NULL);
+    way.figures = coalition_count(&planning->census, &question, NULL);
     return way;
 }
 
@@ -107,10 +107,16 @@ static const char *way_text(const struct planning *planning, struct way way)
     if (way.route != NULL) {
         return words_say(planning->scope, "plan.way.track", "track", way.route->label);
     }
-    return way.power == NULL ? words_say(planning->scope, "plan.way.none")
-                             : words_say(planning->scope, "plan.way.hand", "names",
-                                         assembly_names(&planning->assembly,
-                                                        powers_holders(planning, way.power)));
+    if (way.power != NULL &&
+        answer_contains(answer_field(answer_at(planning->census.file, "powers"), way.power), "",
+                        "members")) {
+        return words_say(planning->scope, "plan.way.hand", "names",
+                         words_say(planning->scope, "plan.all"));
+    }
+    return way.power == NULL
+               ? words_say(planning->scope, "plan.way.none")
+               : words_say(planning->scope, "plan.way.hand", "names",
+                           census_names(&planning->census, powers_holders(planning, way.power)));
 }
 
 /* Adds a power to the row that has the same way and figures, or to a new one. */
@@ -134,7 +140,7 @@ static void add_power(const struct planning *planning, struct answer rows, const
 struct answer powers_rows(const struct planning *planning)
 {
     struct answer rows = words_list(planning->scope);
-    struct answer file = planning->assembly.file;
+    struct answer file = planning->census.file;
     unsigned recounts = 0;
     const char *name;
     json_t *value;
@@ -181,8 +187,7 @@ static void offer_change(struct detours *detours, struct detour *best, const cha
                          enum routes_change change)
 {
     const struct planning *planning = detours->planning;
-    json_int_t number =
-        json_integer_value(json_object_get(planning->assembly.group_numbers, group));
+    json_int_t number = json_integer_value(json_object_get(planning->census.group_numbers, group));
     struct detour *known = &detours->known[number][change == ROUTES_ADD];
     if (known->deed == NULL) {
         known->way = way_to_change(planning, group, change, &detours->recounts);
@@ -220,9 +225,8 @@ static const char *detour_text(const struct planning *planning, struct detour de
     return way->route != NULL
                ? words_count(planning->scope, "plan.detour.track", way->figures.pass, "deed",
                              detour.deed, "track", way->route->label)
-               : words_say(
-                     planning->scope, "plan.detour.hand", "deed", detour.deed, "names",
-                     assembly_names(&planning->assembly, powers_holders(planning, way->power)));
+               : words_say(planning->scope, "plan.detour.hand", "deed", detour.deed, "names",
+                           census_names(&planning->census, powers_holders(planning, way->power)));
 }
 
 struct answer powers_detours(const struct planning *planning)

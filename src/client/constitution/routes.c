@@ -6,7 +6,7 @@
 
 /* The budget of all searches together, and the least of one (struct cover). With these a plan takes
  * a few seconds at the limits of a file. */
-#define BUDGET       200000u
+#define BUDGET       400000u
 #define BUDGET_LEAST 200u
 
 const char *routes_policy_for(struct answer vote, const char *category)
@@ -46,7 +46,7 @@ static struct route *route_of(struct planning *planning, size_t first, const cha
             return &planning->routes[i];
         }
     }
-    struct answer file = planning->assembly.file;
+    struct answer file = planning->census.file;
     struct route *route = &planning->routes[planning->route_count++];
     *route = (struct route){
         .name = name,
@@ -84,8 +84,8 @@ static void count_routes(struct planning *planning)
     for (size_t i = 0; i < planning->route_count; i++) {
         struct route *route = &planning->routes[i];
         route->question.budget = BUDGET_LEAST + BUDGET / planning->route_count;
-        route->alone = assembly_nobody(&planning->assembly, planning->scope);
-        route->figures = coalition_count(&planning->assembly, &route->question, route->alone);
+        route->alone = census_nobody(&planning->census, planning->scope);
+        route->figures = coalition_count(&planning->census, &route->question, route->alone);
         if (easiest == NULL || easiest->name != route->name) {
             easiest = route;
         } else if (route->figures.pass < easiest->figures.pass) {
@@ -98,7 +98,7 @@ static void count_routes(struct planning *planning)
 
 bool planning_find_routes(struct planning *planning)
 {
-    json_t *tracks = answer_at(planning->assembly.file, "tracks").json;
+    json_t *tracks = answer_at(planning->census.file, "tracks").json;
     size_t most = 1;
     const char *name;
     json_t *track;

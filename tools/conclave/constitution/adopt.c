@@ -67,8 +67,9 @@ static int prepare(struct cli *cli, struct adoption *adoption, bool signs)
     if (!has_file && before.json == NULL) {
         return cli_usage(cli, "name a file, because the cluster has no constitution");
     }
-    adoption->plan =
-        planner_make(cli_source(cli), before, has_file ? adoption->draft.file : before);
+    const char *revised = args_text(&cli->args, "revise");
+    adoption->plan = planner_make(cli_source(cli), before, has_file ? adoption->draft.file : before,
+                                  revised == NULL ? "" : revised);
     return adoption->plan.json != NULL ? 0 : cli->scope.failed ? cli_no_memory(cli) : cli->status;
 }
 

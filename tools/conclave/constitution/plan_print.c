@@ -7,7 +7,8 @@
 
 static void print_heading(const struct output *output, const char *heading)
 {
-    output_print(output, OUTPUT_BOLD, "\n%s\n", heading);
+    output_print(output, OUTPUT_PLAIN, "\n");
+    output_styled_words(output, OUTPUT_BOLD, 0, heading);
 }
 
 static void print_omitted(const struct output *output, size_t count, size_t most)
@@ -57,10 +58,10 @@ void plan_print(const struct output *output, struct answer plan, bool is_whole)
         {"BLOCK", OUTPUT_RIGHT, "{words.block}"},
         {"BLOCKED BY", OUTPUT_WRAP, "{words.blocked_by}"},
         {NULL}};
-    static const struct listing_column powers[] = {{"POWER", OUTPUT_WRAP, "{words.powers}"},
-                                                   {"USE", OUTPUT_RIGHT, "{words.pass}"},
+    static const struct listing_column powers[] = {{"USE", OUTPUT_RIGHT, "{words.pass}"},
                                                    {"BLOCK", OUTPUT_RIGHT, "{words.block}"},
                                                    {"EASIEST WAY", OUTPUT_WRAP, "{words.way}"},
+                                                   {"POWERS", OUTPUT_WRAP, "{words.powers}"},
                                                    {NULL}};
     size_t most = is_whole ? SIZE_MAX : SHORT_ROWS;
     output_styled_words(output, OUTPUT_BOLD, 0, answer_text(plan, "summary"));

@@ -196,12 +196,14 @@ static void refuse_key(struct reading *reading, const struct form *table, struct
         }
     }
     const char *near = nearest_word(value.key, keys, count);
-    problems_add(
-        reading->problems, value.node->key_line, "\"%.100s\" is not a key here: %s", value.key,
-        near != NULL ? scope_format(reading->scope, "did you mean %s?", near)
-        : strchr(value.key, ':') != NULL
-            ? "put a space after the colon"
-            : scope_format(reading->scope, "check its indentation, or use one of %s", all.text));
+    const char *advice =
+        strchr(value.key, ':') != NULL ? "put a space after the colon"
+        : near != NULL                 ? scope_format(reading->scope, "did you mean %s?", near)
+        : value.node->kind == TREE_EMPTY
+            ? "if it is part of a text with a comma, put quotes around the text"
+            : scope_format(reading->scope, "check its indentation, or use one of %s", all.text);
+    problems_add(reading->problems, value.node->key_line, "\"%.100s\" is not a key here: %s",
+                 value.key, advice);
 }
 
 /* Reports only the first use of each unsupported key. */

@@ -1,8 +1,11 @@
 /* Turns the node's refusal of a file into a message with a line, and with a suggestion if a name
  * is misspelt. See rules_file.h. */
+#include <stdlib.h>
 #include <string.h>
 
 #include "arguments/nearest.h"
+#include "arguments/until.h"
+#include "client/words/time.h"
 #include "constitution/rules_file.h"
 #include "frame/session.h"
 
@@ -98,6 +101,10 @@ static void offer_names(struct cli *cli, struct suggestion *suggestion, struct a
         offer_powers(suggestion, file);
     } else if (is_track && answer_is(place, "2", "repeal")) {
         offer_keys(suggestion, answer_at(file, "tracks"), "");
+    } else if (is_track && answer_is(place, "4", "policies") && depth == 6 &&
+               answer_field(answer_at(file, "policies"), suggestion->typed).json != NULL) {
+        suggestion->typed = last;
+        offer_categories(suggestion, file);
     } else if (is_track && (answer_is(place, "4", "policy") || answer_is(place, "4", "policies"))) {
         offer_keys(suggestion, answer_at(file, "policies"), "");
     } else if (answer_is(place, "0", "default_category")) {
@@ -112,6 +119,28 @@ static void offer_names(struct cli *cli, struct suggestion *suggestion, struct a
     }
 }
 
+/* Returns the message of a refusal. Rewords those that are meant for programs: they count in
+ * milliseconds, or do not say what to do. */
+static const char *message_of(struct answer refusal, const char *key, const char *typed)
+{
+    static const char outside[] = " is outside ";
+    struct scope *scope = refusal.scope;
+    const char *message = answer_text(refusal, "message");
+    const char *range = strstr(message, outside);
+    uint64_t typed_ms;
+    if (range != NULL && strstr(range, "..") != NULL && until_parse_duration(typed, &typed_ms)) {
+        return scope_format(scope, "%s: \"%s\" does not fit: write a duration from %s to %s", key,
+                            typed,
+                            words_length_short(scope, strtoull(range + strlen(outside), NULL, 10)),
+                            words_length_short(scope, strtoull(strstr(range, "..") + 2, NULL, 10)));
+    }
+    return scope_join(scope, ": ", message,
+                      answer_is(refusal, "reason", "field_missing") ? "add it"
+                      : answer_is(refusal, "code", "unknown_member")
+                          ? "admit the member first, or correct the id"
+                          : "");
+}
+
 static int refuse(struct cli *cli, const struct rules_file *draft, struct answer refusal)
 {
     struct scope *scope = &cli->scope;
@@ -119,7 +148,8 @@ static int refuse(struct cli *cli, const struct rules_file *draft, struct answer
     const struct tree_node *node = rules_file_find(draft, place);
     struct suggestion suggestion = {.scope = scope,
                                     .typed = scope_copy(scope, tree_text(&draft->tree, node))};
-    const char *message = answer_text(refusal, "message");
+    const char *message =
+        message_of(refusal, scope_copy(scope, tree_key(&draft->tree, node)), suggestion.typed);
     bool has_place = answer_count(place, "") > 0;
     if (has_place) {
         offer_names(cli, &suggestion, draft->file, place);

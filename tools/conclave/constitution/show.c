@@ -102,7 +102,7 @@ int show_run_list(struct cli *cli)
 {
     static const struct listing_column columns[] = {
         {"VERSION", OUTPUT_RIGHT, "{version}"},  {"ADOPTED", OUTPUT_LEFT, "{time:time}"},
-        {"BY", OUTPUT_WRAP, .text = adopted_by}, {"SHA-256", OUTPUT_SPARE, .text = hash_cell},
+        {"BY", OUTPUT_LEFT, .text = adopted_by}, {"SHA-256", OUTPUT_SPARE, .text = hash_cell},
         {"TITLE", OUTPUT_SHRINK, "{title}"},     {NULL},
     };
     static const struct listing listing = {.method = "constitution.list",

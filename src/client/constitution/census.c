@@ -1,0 +1,257 @@
+/* See census.h. */
+#include "client/constitution/census.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "client/words/words.h"
+
+#define NAMES_SHOWN 6u
+
+static size_t words_of(const struct census *census)
+{
+    return census->count / CENSUS_WORD_BITS + 1u;
+}
+
+/* Returns the number of a group from 1, or 0 if the file lacks it. */
+static uint32_t group_number(const struct census *census, const char *name)
+{
+    return (uint32_t)json_integer_value(json_object_get(census->group_numbers, name));
+}
+
+static bool is_new_group(const struct census *census, const char *name)
+{
+    return answer_field(answer_at(census->before, "groups"), name).json == NULL;
+}
+
+/* --- Building --- */
+
+static void add_initial(struct census *census, struct answer group, uint32_t number)
+{
+    answer_foreach (holder, group, "initial") {
+        const char *id = answer_text(holder, json_is_object(holder.json) ? "id" : "");
+        if (json_object_get(census->initial, id) == NULL) {
+            (void)json_object_set_new(census->initial, id, json_array());
+        }
+        if (json_array_append_new(json_object_get(census->initial, id), json_integer(number))) {
+            scope_fail(census->scope);
+        }
+    }
+}
+
+void census_begin(struct census *census, struct answer before, struct answer file)
+{
+    struct scope *scope = file.scope;
+    *census = (struct census){
+        .scope = scope,
+        .before = before,
+        .file = file,
+        .group_numbers = scope_json(scope, json_object()),
+        .initial = scope_json(scope, json_object()),
+        .labels = scope_json(scope, json_object()),
+        .records = scope_buffer(scope, (size_t)LIMIT_MEMBERS * sizeof(struct census_member))};
+    uint32_t number = 0;
+    const char *name;
+    json_t *group;
+    json_object_foreach(answer_at(file, "groups").json, name, group)
+    {
+        if (++number > LIMIT_CONSTITUTION_ITEMS) {
+            break; /* the node refuses such a file */
+        }
+        if (json_object_set_new(census->group_numbers, name, json_integer(number)) != 0) {
+            scope_fail(scope);
+        }
+        if (is_new_group(census, name)) {
+            add_initial(census, answer_borrow(scope, group), number);
+        }
+    }
+}
+
+/* A label makes its member a holder, unless an amendment creates the group. */
+static void add_labels(struct census *census, struct answer labels, struct census_member *member)
+{
+    answer_foreach (item, labels, "") {
+        const char *label = answer_text(item, "");
+        uint32_t number = group_number(census, label);
+        json_t *count = json_object_get(census->labels, label);
+        if (json_integer_set(count, json_integer_value(count) + 1) != 0) {
+            (void)json_object_set_new(census->labels, label, json_integer(1));
+        }
+        if (number > 0 && (census->before.json == NULL || !is_new_group(census, label))) {
+            census_put(member->groups, number - 1);
+        }
+    }
+}
+
+void census_add(struct census *census, struct answer member)
+{
+    if (!answer_is(member, "status", "active") || census->records == NULL) {
+        return;
+    }
+    struct census_member record = {
+        .id = scope_copy(census->scope, slice_of_text(answer_text(member, "id"))),
+        .weight = answer_u64(member, "weight"),
+        .is_chair = answer_contains(member, "roles", "chair")};
+    size_t i;
+    json_t *number;
+    add_labels(census, answer_at(member, "classes"), &record);
+    add_labels(census, answer_at(member, "roles"), &record);
+    json_array_foreach(json_object_get(census->initial, record.id), i, number)
+    {
+        census_put(record.groups, (uint32_t)json_integer_value(number) - 1);
+    }
+    buffer_append(census->records, &record, sizeof record);
+}
+
+static int compare_members(const void *left, const void *right)
+{
+    const struct census_member *a = left;
+    const struct census_member *b = right;
+    return a->weight != b->weight ? (a->weight < b->weight) - (a->weight > b->weight)
+                                  : strcmp(a->id, b->id);
+}
+
+bool census_finish(struct census *census)
+{
+    if (census->records == NULL || census->records->status != CONCLAVE_OK) {
+        scope_fail(census->scope);
+        return false;
+    }
+    struct census_member *members = (struct census_member *)(void *)census->records->data;
+    census->members = members;
+    census->count = (uint32_t)(census->records->size / sizeof *members);
+    if (census->count > 0) {
+        qsort(members, census->count, sizeof *members, compare_members);
+    }
+    for (size_t i = 0; i < json_object_size(census->group_numbers); i++) {
+        census->holders[i] = census_nobody(census, census->scope);
+    }
+    for (uint32_t rank = 0; rank < census->count; rank++) {
+        for (uint32_t word = 0; word < LIMIT_CONSTITUTION_ITEMS / CENSUS_WORD_BITS; word++) {
+            for (uint64_t bits = members[rank].groups[word]; bits != 0; bits &= bits - 1) {
+                uint32_t group = word * CENSUS_WORD_BITS + (uint32_t)__builtin_ctzll(bits);
+                census_put(census->holders[group], rank);
+                census->holder_counts[group]++;
+            }
+        }
+    }
+    return !census->scope->failed;
+}
+
+/* --- Groups --- */
+
+const uint64_t *census_holders(const struct census *census, const char *group)
+{
+    uint32_t number = group_number(census, group);
+    return number == 0 ? NULL : census->holders[number - 1];
+}
+
+uint32_t census_holder_count(const struct census *census, const char *group)
+{
+    uint32_t number = group_number(census, group);
+    return number == 0 ? 0 : census->holder_counts[number - 1];
+}
+
+bool census_can_vote(const struct census *census, const char *group)
+{
+    uint64_t seats = answer_u64(answer_field(answer_at(census->file, "groups"), group), "seats");
+    return 2u * (uint64_t)census_holder_count(census, group) > seats;
+}
+
+/* --- Sets --- */
+
+uint64_t *census_nobody(const struct census *census, struct scope *scope)
+{
+    return scope_allocate(scope, words_of(census), sizeof(uint64_t));
+}
+
+static void add_group(const struct census *census, uint64_t *set, const char *name,
+                      enum census_use use)
+{
+    const uint64_t *holders = census_holders(census, name);
+    size_t last = words_of(census) - 1;
+    if (set != NULL && strcmp(name, "members") == 0) {
+        memset(set, 0xff, last * sizeof *set);
+        set[last] = (UINT64_C(1) << census->count % CENSUS_WORD_BITS) - 1;
+    } else if (set != NULL && holders != NULL &&
+               (use == CENSUS_ACTING || census_can_vote(census, name))) {
+        for (size_t i = 0; i <= last; i++) {
+            set[i] |= holders[i];
+        }
+    }
+}
+
+uint64_t *census_group(const struct census *census, struct scope *scope, const char *name,
+                       enum census_use use)
+{
+    uint64_t *set = census_nobody(census, scope);
+    add_group(census, set, name, use);
+    return set;
+}
+
+uint64_t *census_groups(const struct census *census, struct answer names, enum census_use use)
+{
+    uint64_t *set = census_group(census, names.scope, answer_text(names, ""), use);
+    answer_foreach (name, names, "") {
+        add_group(census, set, answer_text(name, ""), use);
+    }
+    return set;
+}
+
+uint32_t census_count(const struct census *census, const uint64_t *set)
+{
+    uint32_t count = 0;
+    for (size_t i = 0; set != NULL && i < words_of(census); i++) {
+        count += (uint32_t)__builtin_popcountll(set[i]);
+    }
+    return count;
+}
+
+void census_remove(const struct census *census, uint64_t *set, const uint64_t *others)
+{
+    for (size_t i = 0; set != NULL && others != NULL && i < words_of(census); i++) {
+        set[i] &= ~others[i];
+    }
+}
+
+const char *census_names(const struct census *census, const uint64_t *set)
+{
+    struct answer names = words_list(census->scope);
+    uint32_t count = census_count(census, set);
+    uint32_t shown = count > NAMES_SHOWN ? NAMES_SHOWN / 2 : count;
+    for (uint32_t rank = 0, found = 0; found < shown; rank++) {
+        if (census_has(set, rank)) {
+            words_add(names, census->members[rank].id);
+            found++;
+        }
+    }
+    if (shown < count) {
+        words_add(names, words_count(census->scope, "plan.others", count - shown));
+    }
+    return words_and(names);
+}
+
+uint32_t census_partition(const struct census *census, const uint64_t *const *sets,
+                          size_t set_count, uint32_t most, uint32_t *numbers)
+{
+    struct scope scope = {.parent = census->scope};
+    uint32_t count = 1;
+    memset(numbers, 0, census->count * sizeof *numbers);
+    for (size_t i = 0; i < set_count && count > 0; i++) {
+        uint32_t size = census_count(census, sets[i]);
+        if (size == 0 || size == census->count) {
+            continue;
+        }
+        /* For each old number and side of the set: the new number, plus 1. */
+        uint32_t *next = scope_allocate(&scope, 2u * (size_t)count, sizeof *next);
+        count = 0;
+        for (uint32_t rank = 0; rank < census->count && next != NULL; rank++) {
+            uint32_t *slot = &next[2u * numbers[rank] + census_has(sets[i], rank)];
+            *slot = *slot == 0 ? ++count : *slot;
+            numbers[rank] = *slot - 1;
+        }
+        count = count > most ? 0 : count;
+        scope_clear(&scope);
+    }
+    return count;
+}

@@ -1,0 +1,334 @@
+/* Tests the plan of a constitution against a source with generated members. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "client/constitution/planner.h"
+#include "client/words/words.h"
+#include "common/codec/writer.h"
+#include "common/json/convert.h"
+
+#define DAY      "86400000"
+#define MAJORITY "'majority':{'method':'yesno','pass':[1,2,'>']}"
+#define VOTE(by_, ms_) \
+    "{'name':'vote','kind':'vote','by':['" by_ "'],'policy':'majority','open_for':" ms_ "}"
+#define AMEND "'amend':{'may':['rules'],'steps':[" VOTE("members", DAY "0") "]}"
+
+/* Its members are m0, m1 and so on. Member n has the classes g(n % 256) and g(n / 256 % 256). */
+struct node {
+    struct source source;
+    struct scope scope;
+    struct buffer packed;
+    unsigned member_count;
+    bool has_weights;      /* member n has the weight n + 1 */
+    const char *proposals; /* the answer of proposal.list */
+    const char *in_force;  /* the answer of constitution.get */
+    const char *fails;     /* a method, or "" */
+};
+
+static struct node node;
+
+/* Parses JSON with ' for ". */
+static json_t *parse(const char *text)
+{
+    struct builder copy = builder_begin(&node.scope);
+    builder_add(&copy, text);
+    for (char *quote = copy.memory; (quote = strchr(quote, '\'')) != NULL;) {
+        *quote = '"';
+    }
+    json_t *json = json_loads(copy.text, 0, NULL);
+    assert_non_null(json);
+    return scope_json(&node.scope, json);
+}
+
+static struct answer file_of(const char *text)
+{
+    const char *what;
+    struct buffer *packed = scope_buffer(&node.scope, 1u << 20);
+    assert_true(convert_to_msgpack(packed, parse(text), &what));
+    return answer_own(&node.scope, convert_packed_to_json(buffer_slice(packed)));
+}
+
+static void write_numbered(char letter, unsigned number)
+{
+    char text[16];
+    (void)snprintf(text, sizeof text, "%c%u", letter, number);
+    codec_write_text(&node.packed, text);
+}
+
+static void write_members(struct slice packed)
+{
+    struct answer params = answer_own(&node.scope, convert_packed_to_json(packed));
+    const char *after = answer_text(params, "after");
+    unsigned first = after[0] == '\0' ? 0 : (unsigned)strtoul(after + 1, NULL, 10) + 1;
+    unsigned end = first + 1000 < node.member_count ? first + 1000 : node.member_count;
+    codec_write_map(&node.packed, 2);
+    codec_write_text(&node.packed, "more");
+    codec_write_bool(&node.packed, end < node.member_count);
+    codec_write_text(&node.packed, "items");
+    codec_write_array(&node.packed, end - first);
+    for (unsigned n = first; n < end; n++) {
+        codec_write_map(&node.packed, 4);
+        codec_write_text(&node.packed, "id");
+        write_numbered('m', n);
+        codec_write_text(&node.packed, "status");
+        codec_write_text(&node.packed, "active");
+        codec_write_text(&node.packed, "weight");
+        codec_write_u64(&node.packed, node.has_weights ? n + 1 : 1);
+        codec_write_text(&node.packed, "classes");
+        codec_write_array(&node.packed, 2);
+        write_numbered('g', n % 256);
+        write_numbered('g', n / 256 % 256);
+    }
+}
+
+static enum conclave_code send_query(void *context, const char *method, struct slice params,
+                                     struct slice *answer)
+{
+    (void)context;
+    const char *what;
+    buffer_clear(&node.packed);
+    if (strcmp(method, "member.list") == 0) {
+        write_members(params);
+    } else {
+        assert_true(convert_to_msgpack(&node.packed,
+                                       parse(strcmp(method, "proposal.list") == 0 ? node.proposals
+                                             : strcmp(method, "constitution.get") == 0
+                                                 ? node.in_force
+                                                 : "{'items':[],'reads':'members'}"),
+                                       &what));
+    }
+    *answer = buffer_slice(&node.packed);
+    return strcmp(method, node.fails) == 0 ? CONCLAVE_UNREACHABLE : CONCLAVE_OK;
+}
+
+static void ignore_failure(void *context, enum conclave_code code, const char *problem)
+{
+    (void)context;
+    (void)problem;
+    assert_int_equal(code, CONCLAVE_UNREACHABLE);
+}
+
+static int open_node(void **state)
+{
+    (void)state;
+    node = (struct node){
+        .source = {.send = send_query, .report = ignore_failure, .scope = &node.scope},
+        .member_count = 9,
+        .proposals = "{'items':[]}",
+        .fails = ""};
+    buffer_init(&node.packed, 1u << 20);
+    return 0;
+}
+
+static int close_node(void **state)
+{
+    (void)state;
+    scope_clear(&node.scope);
+    buffer_close(&node.packed);
+    return 0;
+}
+
+static struct answer first_plan(const char *file)
+{
+    return planner_make(&node.source, answer_borrow(&node.scope, NULL), file_of(file), "");
+}
+
+static bool says(struct answer answer, const char *path, const char *part)
+{
+    return strstr(words_list_join(answer_at(answer, path), "\n"), part) != NULL;
+}
+
+#define assert_says(answer_, path_, part_)                                                   \
+    do {                                                                                     \
+        if (!says(answer_, path_, part_)) {                                                  \
+            fail_msg("not found in:\n%s", words_list_join(answer_at(answer_, path_), "\n")); \
+        }                                                                                    \
+    } while (0)
+
+/* A council of three expels members, and all members recall it in 10 days. */
+#define COUNCIL(enact_)                                                                           \
+    "{'groups':{'council':{'seats':3,'initial':['m1','m2',{'id':'m3'}]}},'policies':{" MAJORITY   \
+    "},'tracks':{" AMEND ",'recall':{'may':['group:council'],'steps':[" VOTE(                     \
+        "members", DAY "0") "]},'expel':{'effects':[{'member.revoke':{'id':'$member'}}],'steps':" \
+                            "[" VOTE("council", DAY) enact_ "]}}}"
+
+static void a_council_that_expels_faster_than_a_recall_is_a_warning(void **state)
+{
+    (void)state;
+    struct answer plan = first_plan(COUNCIL(""));
+    assert_says(plan, "warnings",
+                "council can remove those who could recall it in 1 day (track expel), and a recall "
+                "takes 10 days (track recall)");
+    assert_says(plan, "detours",
+                "2 members can remove members on the track expel. That takes fewer members than "
+                "passing amend and recall.");
+    plan = first_plan(COUNCIL(",{'name':'wait','kind':'enact','after':" DAY "0}"));
+    assert_false(says(plan, "warnings", "recall"));
+    assert_says(plan, "detours", "on the track expel");
+}
+
+static void a_group_with_half_of_its_seats_empty_passes_nothing(void **state)
+{
+    (void)state;
+    struct answer plan = first_plan(
+        "{'groups':{'board':{'seats':2,'initial':['m1']}},'policies':{" MAJORITY "},'tracks':{"
+        "'amend':{'may':['rules'],'from':['board'],'steps':[" VOTE(
+            "board", DAY) "]},"
+                          "'order':{'categories':['order'],'steps':[" VOTE("board", DAY) "]}}}");
+    assert_string_equal(answer_text(plan, "tracks.0.pass"), "5");
+    assert_false(answer_has(plan, "tracks.1.pass"));
+    assert_says(plan, "warnings", "board has 1 holder for 2 seats");
+    assert_says(plan, "warnings", "No proposal can pass on the track order: nobody can vote.");
+    assert_says(plan, "warnings", "so all members decide amendments");
+}
+
+static void a_manager_cannot_block_a_change_of_the_own_group(void **state)
+{
+    (void)state;
+    struct answer plan = first_plan(
+        "{'groups':{'lead':{'initial':['m1']}},'powers':{'rules':['lead']},'policies':{" MAJORITY
+        "},'tracks':{" AMEND ",'offices':{'may':['group:lead'],'managers':['lead'],'steps':[" VOTE(
+            "members", DAY) "]}}}");
+    assert_string_equal(answer_text(plan, "tracks.1.block"), "1");
+    assert_string_equal(
+        answer_format(plan, "{powers.2.powers:list} {powers.2.pass} {powers.2.block}"),
+        "group:lead 5 5");
+    assert_says(plan, "detours", "m1 can replace the whole file alone, by hand");
+    assert_says(plan, "warnings", "The rules do not bind m1");
+}
+
+static void the_heaviest_member_can_pass_alone(void **state)
+{
+    (void)state;
+    node.member_count = 2;
+    node.has_weights = true;
+    assert_says(first_plan("{'policies':{" MAJORITY "},'tracks':{" AMEND "}}"), "alone",
+                "m1 can: pass any proposal on amend.");
+}
+
+#define TRACK(name_, ms_) \
+    "'" name_ "':{'categories':['" name_ "'],'steps':[" VOTE("members", ms_) "]}"
+#define PROPOSAL(id_, track_, stage_) \
+    "{'id':'" id_ "','track':'" track_ "','stage':'" stage_ "','step':{'managers':[]}}"
+
+static void an_amendment_says_what_happens_to_proposals_and_labels(void **state)
+{
+    (void)state;
+    node.proposals = "{'items':[" PROPOSAL("A", "same", "submitted") "," PROPOSAL(
+        "B", "slow",
+        "submitted") "," PROPOSAL("C", "slow",
+                                  "voting") "," PROPOSAL("D", "gone",
+                                                         "revision") "," PROPOSAL("E", "gone",
+                                                                                  "accepted") "]}";
+    struct answer plan = planner_make(
+        &node.source,
+        file_of("{'groups':{'g2':{}},'policies':{" MAJORITY "},'tracks':{" AMEND
+                "," TRACK("same", DAY) "," TRACK("slow", DAY) "," TRACK("gone", DAY) "}}"),
+        file_of("{'reads':'public','groups':{'g1':{'initial':['m5']},'g2':{'initial':['m6']}},'"
+                "policies':{" MAJORITY "},'tracks':{" AMEND
+                "," TRACK("same", DAY) "," TRACK("slow", DAY "0") "}}"),
+        "");
+    assert_string_equal(
+        words_list_join(answer_at(plan, "consequences"), "\n"),
+        "Anybody will be able to read the cluster, without being a member.\n"
+        "The vote on C goes on under the old rules.\n"
+        "The proposal B starts again, or returns to its author if it no longer fits.\n"
+        "The proposal D is withdrawn, because the file lacks its track.\n"
+        "The group g1 starts with m5.\n"
+        "The old label g1 does not count: the new group has only the members in `initial`.");
+    assert_says(plan, "warnings", "The group g2 exists, so its new `initial` changes nothing.");
+}
+
+static void no_difference_is_hidden(void **state)
+{
+    (void)state;
+    struct answer changes = planner_differences(
+        file_of("{'text':'a\\nb b\\nc','tracks':{'t':{'steps':[{'name':'x'}]}}}"),
+        file_of("{'text':'a\\nc\\nc','odd':{'k':[true]},'tracks':{'t':{'steps':[{'name':'x','new':'"
+                "\\n- Fine.'}]}}}"));
+    assert_int_equal(answer_count(changes, ""), 4);
+    assert_says(changes, "", "The text loses the line “b b”.\nThe text gains the line c.");
+    assert_says(changes, "", "The file: odd is set to {k: [true]}.");
+    assert_says(changes, "", "The track t, step x: new is set to “");
+    assert_false(says(changes, "", "\n- Fine"));
+    assert_says(planner_differences(file_of("{'text':'a\\nb'}"), file_of("{'text':'b\\na'}")), "",
+                "rearranged");
+}
+
+static void voters_get_the_changes_and_the_figures(void **state)
+{
+    (void)state;
+    node.in_force = "{'version':1,'sha256':'aa','file':{'title':'A'}}";
+    struct answer lines = planner_lines(
+        &node.source, file_of("{'replaces':'aa','file':{'title':'B','policies':{" MAJORITY
+                              "},'tracks':{" AMEND "}}}"));
+    assert_string_equal(answer_text(lines, "0"), "The file: title was A, and becomes B.");
+    assert_says(lines, "",
+                "The track amend: voters 9, fewest who can pass 5, fewest who can block 5.");
+    assert_says(lines, "", "Warning: Nobody holds the power `nodes`");
+}
+
+static void a_failed_query_gives_no_plan(void **state)
+{
+    (void)state;
+    static const char *const methods[] = {"member.list", "cluster.get", "proposal.list",
+                                          "policy.list", "track.list"};
+    for (size_t i = 0; i < sizeof methods / sizeof methods[0]; i++) {
+        node.fails = methods[i];
+        assert_null(first_plan(COUNCIL("")).json);
+        assert_false(node.scope.failed);
+    }
+}
+
+static void the_plan_of_a_large_assembly_is_exact_and_short(void **state)
+{
+    (void)state;
+    struct builder groups = builder_begin(&node.scope);
+    struct builder powers = builder_begin(&node.scope);
+    for (unsigned i = 0; i < 256; i++) {
+        builder_add_item(&groups, ",", scope_format(&node.scope, "'g%u':{}", i));
+        builder_add_item(&powers, ",", scope_format(&node.scope, "'group:g%u':['g%u']", i, i % 8));
+    }
+    node.member_count = 100000;
+    node.has_weights = true;
+    struct answer plan = first_plan(scope_format(
+        &node.scope,
+        "{'groups':{%s},'powers':{%s},'policies':{" MAJORITY "},'tracks':{" AMEND
+        ",'t':{'categories':['t'],'steps':["
+        "{'name':'a','kind':'review','by':['g1'],'approvals':3,'objections':6},"
+        "{'name':'b','kind':'review','by':['g2','g3'],'approvals':2,'objections':8}," VOTE(
+            "members", DAY) "]}}}",
+        groups.text, powers.text));
+    /* The weights 1 to 70,710 add up to 2,499,987,405, just below half of 5,000,050,000. */
+    assert_string_equal(answer_format(plan, "{tracks.0.pass} {tracks.0.block}"), "29290 29290");
+    assert_string_equal(
+        answer_format(plan, "{tracks.1.pass} {tracks.1.unopposed} {tracks.1.block}"), "29290 4 7");
+    assert_true(answer_has(plan, "tracks.1.exact"));
+    assert_int_equal(answer_count(plan, "alone"), 8);
+    assert_int_equal(answer_count(plan, "powers"), 9);
+}
+
+#define TEST(name_) cmocka_unit_test_setup_teardown(name_, open_node, close_node)
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST(a_council_that_expels_faster_than_a_recall_is_a_warning),
+        TEST(a_group_with_half_of_its_seats_empty_passes_nothing),
+        TEST(a_manager_cannot_block_a_change_of_the_own_group),
+        TEST(the_heaviest_member_can_pass_alone),
+        TEST(an_amendment_says_what_happens_to_proposals_and_labels),
+        TEST(no_difference_is_hidden),
+        TEST(voters_get_the_changes_and_the_figures),
+        TEST(a_failed_query_gives_no_plan),
+        TEST(the_plan_of_a_large_assembly_is_exact_and_short),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
