@@ -108,7 +108,7 @@ static void from_opening_to_decision(void **state)
                   "'closed_early': null, 'delegation': null, 'superseded_by': null, 'replaced_by': "
                   "null, 'upheld_by': "
                   "[], 'roll_changes': "
-                  "[], 'tally': {"
+                  "[], 'roll_groups': [], 'tally': {"
                   "'question': 'q', 'title': 'Question', 'proposal': null, 'proposal_revision': 0, "
                   "'policy': 'simple-majority', 'policy_version': 1, 'method': 'yesno', "
                   "'ballots': 2, 'answers': 2, 'yes': [1, 3], 'no': [1, 1], 'abstain': [0, 0], "
