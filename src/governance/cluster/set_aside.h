@@ -14,8 +14,8 @@
 #include "common/auth/set_aside.h"
 #include "governance/state/context.h"
 
-/* Checks that an active chair has signed the command for this cluster. Returns BAD_SIGNATURE if
- * not, or a failure of the store. */
+/* Checks that an active chair, or under a constitution a holder of `nodes`, has signed the command
+ * for this cluster. Returns BAD_SIGNATURE if not, or a failure of the store. */
 enum conclave_code set_aside_check_chair(struct kv_transaction *transaction,
                                          const struct warrant *warrant) MUST_USE;
 

@@ -215,15 +215,21 @@ static enum conclave_code require_groups(struct machine_context *context, const 
     return code;
 }
 
-static enum conclave_code require_powers(struct machine_context *context, const struct plan *plan,
-                                         bool *registers)
+/* Completes the plan, and checks the powers that it needs. A missing `membership` comes before a
+ * mistake in the labels, because the sender learns more from it. */
+static enum conclave_code plan_change(struct machine_context *context, struct plan *plan,
+                                      bool *registers)
 {
     const struct member_change *change = plan->change;
-    enum conclave_code code = CONCLAVE_OK;
-    *registers = false;
-    if (change->before == NULL || change->sets_status || change->sets_other_fields ||
-        !changes_labels(plan) || (plan->drops_labels && !plan->is_own)) {
-        code = require_membership(context, change, registers);
+    bool sets_fields = change->before == NULL || change->sets_status || change->sets_other_fields;
+    enum conclave_code code = sets_fields ? require_membership(context, change, registers)
+                                          : CONCLAVE_OK;
+    if (code == CONCLAVE_OK) {
+        code = plan_labels(context, plan);
+    }
+    bool drops_for_other = plan->drops_labels && !plan->is_own;
+    if (code == CONCLAVE_OK && (drops_for_other || (!sets_fields && !changes_labels(plan)))) {
+        code = power_require(context, change->command, POWER_MEMBERSHIP, slice_of("", 0));
     }
     if (code == CONCLAVE_OK && !plan->is_own) {
         code = require_groups(context, plan, &plan->leaves);
@@ -292,10 +298,7 @@ enum conclave_code member_change_apply(struct machine_context *context,
                         .is_own = command->enactment == NULL && before != NULL &&
                                   before->number == command->author};
     bool registers = false;
-    enum conclave_code code = plan_labels(context, &plan);
-    if (code == CONCLAVE_OK) {
-        code = require_powers(context, &plan, &registers);
-    }
+    enum conclave_code code = plan_change(context, &plan, &registers);
     if (code == CONCLAVE_OK) {
         code = check_status(context, change);
     }

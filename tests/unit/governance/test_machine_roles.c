@@ -11,7 +11,7 @@
 #include <sodium.h>
 
 #include "common/schema/schema.h"
-#include "unit/support/machine_fixture.h"
+#include "support/constitution.h"
 
 /* The authors. In the poll "p", whose electorate is the class "v", they are a voter, an expert
  * without a vote, and three voters who are no longer active. AUTHOR has submitted the proposal
@@ -263,7 +263,47 @@ static const struct {
 
 #define COMMANDS (sizeof commands / sizeof commands[0])
 
+/* Commands that need a constitution, in the world of adopt. */
+static const struct {
+    const char *kind;
+    const char *expected;
+    const char *body;
+} bound_commands[] = {
+    {"group.add", "ukaaccccYaakaa", "{'group': 'architects', 'members': ['victim']}"},
+    {"group.elect", "ukaacccccaakaa", "{'group': 'architects', 'members': ['victim']}"},
+    {"group.remove", "ukaaccccYaakaa", "{'group': 'architects', 'members': ['bob']}"},
+    {"notice.acknowledge", "ukaaYYYYYaakaa", "{'through': 1}"},
+    {"proposal.reject", "ukaaccccYaakaa", "{'id': 'stuck', 'reason': 'so'}"},
+    {"proposal.repeat", "ukaacccYYaakaa", "{'id': 'stuck'}"},
+};
+
+#define BOUND_COMMANDS (sizeof bound_commands / sizeof bound_commands[0])
+
 static struct machine_fixture fixture;
+
+static bool needs_constitution(const char *kind)
+{
+    for (size_t i = 0; i < BOUND_COMMANDS; i++) {
+        if (strcmp(bound_commands[i].kind, kind) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Makes the chairs a group that appoints architects and manages proposals. AUTHOR submits the
+ * proposal "stuck", whose voters are an empty group. */
+static void adopt(void)
+{
+    constitution_put(
+        &fixture, "chair",
+        constitution_file(
+            "{'groups': {'chair': {}, 'empty': {}, 'architects': {'initial': "
+            "['bob']}}, 'powers': {'group:architects': ['chair']}, 'tracks': "
+            "{'motion': {'managers': ['chair'], 'steps': [{'name': 'vote', 'kind': "
+            "'vote', 'by': ['empty'], 'policy': 'majority', 'open_for': 86400000}]}}}"));
+    machine_ok(&fixture, "author", "proposal.submit", "{'id': 'stuck', 'title': 'P', 'body': ''}");
+}
 
 static const char *code_of(char letter)
 {
@@ -381,6 +421,9 @@ static unsigned try_all(const char *kind, const char *expected, const char *body
     assert_int_equal(strlen(expected), ACTORS);
     for (size_t actor = 0; actor < ACTORS; actor++) {
         open_world(rules);
+        if (needs_constitution(kind)) {
+            adopt();
+        }
         json_t *reply = attempt(kind, body, (enum actor)actor);
         const char *code = json_string_value(json_object_get(reply, "code"));
         if (strcmp(code, code_of(expected[actor])) != 0) {
@@ -441,7 +484,7 @@ static void later_commands_by_everybody(void **state)
                            : roles == ROLES_CONTRIBUTORS ? "proposal.submit"
                            : roles == ROLES_MEMBERS      ? "proposal.submit"
                                                          : NULL;
-        if (expected_of(kind) != NULL) {
+        if (expected_of(kind) != NULL || needs_constitution(kind)) {
             found++;
         } else if (strcmp(kind, "cluster.set-aside") == 0) { /* accepted only after a halt */
             (void)try_all(kind, "ukaaccccvaakaa", schema[i].example, schema[i].since);
@@ -451,7 +494,16 @@ static void later_commands_by_everybody(void **state)
             (void)try_all(kind, expected_of(like), schema[i].example, schema[i].since);
         }
     }
-    assert_int_equal(found, COMMANDS);
+    assert_int_equal(found, COMMANDS + BOUND_COMMANDS);
+}
+
+static void commands_of_constitutions_by_everybody(void **state)
+{
+    (void)state;
+    for (size_t i = 0; i < BOUND_COMMANDS; i++) {
+        (void)try_all(bound_commands[i].kind, bound_commands[i].expected, bound_commands[i].body,
+                      5);
+    }
 }
 
 int main(void)
@@ -459,6 +511,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_command_by_everybody),
         cmocka_unit_test(later_commands_by_everybody),
+        cmocka_unit_test(commands_of_constitutions_by_everybody),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
