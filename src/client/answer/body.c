@@ -106,7 +106,7 @@ void body_fields(struct body *body, const json_t *object)
     }
 }
 
-enum conclave_code body_finish(struct body *body, struct buffer *packed)
+enum conclave_code body_finish(const struct body *body, struct buffer *packed)
 {
     ASSERT(body != NULL && packed != NULL);
     if (body->problem != NULL) {
@@ -120,4 +120,15 @@ enum conclave_code body_finish(struct body *body, struct buffer *packed)
         codec_write_raw(packed, buffer_slice(&body->pairs));
     }
     return packed->status;
+}
+
+json_t *body_to_json(const struct body *body)
+{
+    struct buffer packed;
+    buffer_init(&packed, LIMIT_FRAME_BYTES);
+    json_t *json = body_finish(body, &packed) == CONCLAVE_OK
+                       ? convert_packed_to_json(buffer_slice(&packed))
+                       : NULL;
+    buffer_close(&packed);
+    return json;
 }

@@ -41,6 +41,10 @@ void body_key(struct body *body, const char *key);
 
 /* Writes the complete map to `packed`. Returns the first error that occurred while fields were
  * added, or OK. */
-enum conclave_code body_finish(struct body *body, struct buffer *packed) MUST_USE;
+enum conclave_code body_finish(const struct body *body, struct buffer *packed) MUST_USE;
+
+/* Returns the fields so far in the form of an answer, as a new reference, or NULL after an error.
+ */
+json_t *body_to_json(const struct body *body) MUST_USE;
 
 #endif

@@ -107,7 +107,7 @@ static void add_halt(struct answer list, const struct cluster_view *view)
         add(list, "critical", NULL,
             "The nodes cannot apply an entry, and nobody can vote until its faulty part is set "
             "aside. Nothing that was confirmed is lost.",
-            command, "as a chair");
+            command, "as a chair, or with the power nodes");
     }
 }
 
@@ -133,7 +133,7 @@ static void add_time(struct answer list, const struct cluster_view *view)
             scope_format(list.scope,
                          "Log time, by which polls close, is %s ahead of the nodes' clocks.",
                          phrase_duration(list.scope, ahead_ms)),
-            "conclave cluster time", "as a chair");
+            "conclave cluster time", "as a chair, or with the power nodes");
     }
 }
 

@@ -20,6 +20,11 @@ const char *words_power(struct scope *scope, const char *power)
                         words_say(scope, "power.command", "kind", words_label(power)));
 }
 
+const char *words_named_power(struct scope *scope, const char *power)
+{
+    return words_note(scope, words_power(scope, power), words_label(power));
+}
+
 static const char *either(struct scope *scope, const char *first, const char *second)
 {
     return first[0] == '\0' ? second

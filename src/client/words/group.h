@@ -8,6 +8,9 @@
  * of command, as in `may` of a track: "run member.revoke". */
 const char *words_power(struct scope *scope, const char *power);
 
+/* Like words_power, followed by the name of the power: "open straw polls (polls)". */
+const char *words_named_power(struct scope *scope, const char *power);
+
 /* Names the members of an array of groups, as in `from`, `by` and `managers`: "holders of leader or
  * reviewer", "all members", "the author". Returns "nobody" if it is empty or missing. */
 const char *words_holders(struct answer groups);

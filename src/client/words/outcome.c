@@ -56,3 +56,47 @@ const char *words_closed_early(struct answer object)
                      words_label(answer_text(object, "closed_early.by")), "duration",
                      phrase_duration(object.scope, answer_u64(object, "closed_early.before_end")));
 }
+
+const char *words_poll_kind(struct answer poll)
+{
+    return answer_has(poll, "straw") ? words_say(poll.scope, "outcome.straw")
+           : answer_u64(poll, "call") > 1
+               ? words_say(poll.scope, "outcome.call", "call", words_number(poll, "call"))
+               : "";
+}
+
+static const char *size_of(struct answer roll)
+{
+    uint64_t heads = answer_u64(roll, "heads");
+    return words_count(roll.scope,
+                       heads == answer_u64(roll, "weight") ? "outcome.heads" : "outcome.weighted",
+                       heads, "weight", words_number(roll, "weight"));
+}
+
+struct answer words_voters(struct answer decision)
+{
+    struct scope *scope = decision.scope;
+    struct answer lines = words_list(scope);
+    words_add(lines, size_of(answer_at(decision, "tally.roll")));
+    answer_foreach (group, decision, "roll_groups") {
+        words_add(lines, words_say(scope, "outcome.in_group", "size", size_of(group), "group",
+                                   words_label(answer_text(group, "group"))));
+    }
+    if (!answer_is(decision, "recused", "")) {
+        words_add(lines, words_say(scope, "outcome.recused", "member",
+                                   words_label(answer_text(decision, "recused"))));
+    }
+    return lines;
+}
+
+const char *words_force(struct answer decision)
+{
+    if (answer_at(decision, "in_force").json == NULL || answer_has(decision, "straw") ||
+        !answer_is(decision, "outcome", "passed")) {
+        return "";
+    }
+    return words_say(decision.scope, answer_has(decision, "in_force") ? "outcome.in_force"
+                                     : answer_is(decision, "superseded_by", "")
+                                         ? "outcome.not_enacted"
+                                         : "outcome.superseded");
+}

@@ -57,6 +57,26 @@ const char *words_step_name(struct answer step)
     return with_spaces(step.scope, answer_text(step, "name"));
 }
 
+bool words_step_is_bound(struct answer step)
+{
+    return answer_has(step, "managers");
+}
+
+bool words_author_repeats(struct answer step)
+{
+    return answer_is(step, "stuck", "absent") || answer_is(step, "stuck", "no_poll") ||
+           (answer_is(step, "stuck", "no_quorum") && answer_u64(step, "repeats") > 0);
+}
+
+/* Names who can move a stuck proposal on. */
+static const char *helper(struct answer step)
+{
+    bool has_managers = answer_count(step, "managers") > 0 && !words_author_repeats(step);
+    return words_say(step.scope, !words_step_is_bound(step) ? "step.by_chair"
+                                 : has_managers             ? "step.by_manager"
+                                                            : "step.by_author");
+}
+
 const char *words_stuck(struct answer step)
 {
     const char *stuck = answer_text(step, "stuck");
@@ -81,6 +101,12 @@ static const char *active_step(struct answer step, uint64_t now_ms)
     if (!answer_is(step, "poll", "")) {
         words_add(parts, words_say(scope, "step.poll", "poll", answer_text(step, "poll")));
     }
+    if (answer_u64(step, "call") > 1) {
+        words_add(parts, words_say(scope, "step.call", "call", words_number(step, "call")));
+    }
+    if (answer_has(step, "waits")) {
+        words_add(parts, words_say(scope, "step.queued"));
+    }
     if (due_ms > 0 && now_ms > 0) {
         bool is_late = answer_has(step, "late") || due_ms < now_ms;
         words_add(parts, words_say(scope, is_late ? "time.was_due" : "time.due", "time",
@@ -89,7 +115,8 @@ static const char *active_step(struct answer step, uint64_t now_ms)
     const char *text = words_list_join(parts, words_comma());
     return answer_is(step, "stuck", "")
                ? text
-               : words_say(scope, "step.needs_chair", "text", text, "reason", words_stuck(step));
+               : words_say(scope, "step.needs_help", "text", text, "helper", helper(step), "reason",
+                           words_stuck(step));
 }
 
 const char *words_step(struct answer step, uint64_t now_ms)
@@ -122,7 +149,10 @@ static const char *waits_in_step(struct answer step, const char *author)
 {
     struct scope *scope = step.scope;
     if (answer_is(step, "kind", "vote")) {
-        return words_say(scope, "waits.votes");
+        return words_say(scope, answer_has(step, "waits") ? "waits.queue" : "waits.votes");
+    }
+    if (answer_is(step, "kind", "enact")) {
+        return words_say(scope, "waits.enactment");
     }
     if (answer_is(step, "kind", "discussion")) {
         return answer_u64(step, "concerns") > 0 ? unless_zero(step, "concerns", "waits.concerns")
@@ -130,6 +160,12 @@ static const char *waits_in_step(struct answer step, const char *author)
     }
     return answer_u64(step, "tasks") > 0 ? unless_zero(step, "tasks", "waits.tasks")
                                          : words_say(scope, "waits.plan", "author", author);
+}
+
+bool words_is_undecided(struct answer proposal)
+{
+    return answer_is(proposal, "stage", "submitted") || answer_is(proposal, "stage", "voting") ||
+           answer_is(proposal, "stage", "revision");
 }
 
 const char *words_waits_for(struct answer proposal)
@@ -147,7 +183,8 @@ const char *words_waits_for(struct answer proposal)
         return "";
     }
     if (!answer_is(step, "stuck", "")) {
-        return words_sentence(scope, words_say(scope, "waits.chair", "reason", words_stuck(step)));
+        return words_sentence(scope, words_say(scope, "waits.help", "helper", helper(step),
+                                               "reason", words_stuck(step)));
     }
     if (!is_active) {
         return words_sentence(scope, words_say(scope, is_voting ? "waits.votes" : "waits.poll"));

@@ -14,8 +14,17 @@ const char *words_step_name(struct answer step);
  * Leaves out the days if `now_ms` is 0. Returns "" if the step is missing. */
 const char *words_step(struct answer step, uint64_t now_ms);
 
-/* Says why the proposal waits for a chair: "its poll had no quorum". */
+/* Returns whether the step is on a track of a constitution. */
+bool words_step_is_bound(struct answer step);
+
+/* Returns whether the author can repeat a stuck step of a constitution. */
+bool words_author_repeats(struct answer step);
+
+/* Says why the proposal is stuck: "its poll had no quorum". */
 const char *words_stuck(struct answer step);
+
+/* Returns whether a proposal can still be enacted. */
+bool words_is_undecided(struct answer proposal);
 
 /* Returns a sentence that names what a proposal waits for: "1 more approval by a chair." Returns ""
  * if the proposal has ended. */

@@ -88,6 +88,11 @@ void cli_help_overview(const struct output *output)
         }
         print_entry(output, (*group)->name, 15, (*group)->summary);
     }
+    print_title(output, "who may do what");
+    fill(output, 0,
+         "Without a constitution, chairs may do everything. A constitution has no chairs: it gives "
+         "powers to groups, and names the managers of proposals (`conclave group list`, `conclave "
+         "track show`). The rest needs a vote.");
     print_title(output, "options of every command");
     print_options(output, cli_global_options);
     print_title(output, "examples");

@@ -11,6 +11,7 @@
 #include "cluster/cluster_upgrade.h"
 #include "frame/commands.h"
 #include "client/answer/format.h"
+#include "client/words/group.h"
 #include "frame/session.h"
 
 static int run_show(struct cli *cli)
@@ -25,6 +26,7 @@ static int run_show(struct cli *cli)
     output_field(output, "id", answer_text(cluster, "cluster"));
     output_field(output, "created", answer_format(cluster, "{created:time}"));
     output_field(output, "first chair", answer_text(cluster, "chair"));
+    output_field(output, "constitution", words_constitution(answer_at(cluster, "constitution")));
     output_field(output, "nodes", answer_format(cluster, "{nodes:count}"));
     output_field(output, "reads",
                  answer_is(cluster, "reads", "members") ? "members only" : "public");
@@ -185,7 +187,7 @@ static const struct command cluster_commands[] = {
      .examples = "conclave cluster status\nconclave cluster status --json\n",
      .run = cluster_run_status},
     {.verb = "add",
-     .summary = "Add a node, with a ticket for its first start (chairs only)",
+     .summary = "Add a node, with a ticket for its first start (chair, or power nodes)",
      .usage = "ID --peer ADDRESS --client ADDRESS [--standby] [--out FILE]",
      .details = "The new node joins as a standby and copies the log. It becomes a voter when it "
                 "has caught up, unless --standby is given. The command writes a ticket file. Copy "
@@ -198,7 +200,7 @@ static const struct command cluster_commands[] = {
      .words_max = 1,
      .run = cluster_run_add},
     {.verb = "replace",
-     .summary = "Add a node that replaces an existing one (chairs only)",
+     .summary = "Add a node that replaces an existing one (chair, or power nodes)",
      .usage = "OLD_ID ID --peer ADDRESS --client ADDRESS [--out FILE]",
      .details = "For a node whose machine or disk is lost. The new node joins with a ticket, as "
                 "with `cluster add`. When it has caught up and votes, the old node is removed. "
@@ -209,14 +211,14 @@ static const struct command cluster_commands[] = {
      .words_max = 2,
      .run = cluster_run_replace},
     {.verb = "promote",
-     .summary = "Make a standby a voter when it has caught up (chairs only)",
+     .summary = "Make a standby a voter when it has caught up (chair, or power nodes)",
      .usage = "ID",
      .examples = "conclave cluster promote 4\n",
      .words_min = 1,
      .words_max = 1,
      .run = cluster_run_promote},
     {.verb = "demote",
-     .summary = "Make a voter a standby, which keeps the log (chairs only)",
+     .summary = "Make a voter a standby, which keeps the log (chair, or power nodes)",
      .usage = "ID [--force] [--spare]",
      .details = "Refused if the remaining voters that are up would not be a majority, unless "
                 "--force is given. A demoted node does not replace failed voters automatically "
@@ -228,7 +230,7 @@ static const struct command cluster_commands[] = {
      .words_max = 1,
      .run = cluster_run_demote},
     {.verb = "remove",
-     .summary = "Remove a node permanently (chairs only)",
+     .summary = "Remove a node permanently (chair, or power nodes)",
      .usage = "ID [--force]",
      .details = "If the node leads, it transfers leadership first. Refused if the remaining voters "
                 "that are up would not be a majority, unless --force is given.",
@@ -238,14 +240,14 @@ static const struct command cluster_commands[] = {
      .words_max = 1,
      .run = cluster_run_remove},
     {.verb = "transfer",
-     .summary = "Transfer leadership to a voter (chairs only)",
+     .summary = "Transfer leadership to a voter (chair, or power nodes)",
      .usage = "ID",
      .examples = "conclave cluster transfer 2\n",
      .words_min = 1,
      .words_max = 1,
      .run = cluster_run_transfer},
     {.verb = "address",
-     .summary = "Change a node's addresses after it has moved (chairs only)",
+     .summary = "Change a node's addresses after it has moved (chair, or power nodes)",
      .usage = "ID --peer ADDRESS --client ADDRESS [--force]",
      .details = "The node keeps its data, its id and its role. First start it with listen_peer and "
                 "listen_client set to its new addresses. Then run this command, and the other "
@@ -269,7 +271,7 @@ static const struct command cluster_commands[] = {
      .words_max = 1,
      .run = cluster_run_ticket},
     {.verb = "upgrade",
-     .summary = "Upgrade the state machine, when all nodes run the new release (chairs only)",
+     .summary = "Upgrade the state machine after an update (chair, or power nodes)",
      .usage = "[--to VERSION]",
      .details =
          "After an update of conclaved, the cluster keeps its state machine version until a chair "
@@ -303,7 +305,7 @@ static const struct command cluster_commands[] = {
      .options = cluster_time_options,
      .run = cluster_run_time},
     {.verb = "archive",
-     .summary = "Allow the nodes to archive old log entries (chairs only)",
+     .summary = "Allow the nodes to archive old log entries (chair, or power nodes)",
      .usage = "--before INDEX",
      .details = "The permission is recorded in the log. `conclaved archive`, run on a stopped "
                 "node, then moves the data of these entries to an archive file, which the node "
@@ -313,7 +315,7 @@ static const struct command cluster_commands[] = {
      .options = archive_options,
      .run = run_archive},
     {.verb = "set",
-     .summary = "Change who may read, who checks ballots, and automatic replacement (chairs only)",
+     .summary = "Change reads, ballot checks and automatic replacement (chair, or power nodes)",
      .usage = "[--reads WHO] [--auto-replace TIME] [--ballot-checks WHO]",
      .details = "Commands need a signature in any case. If only members may read, the command line "
                 "proves your identity with your key. With --auto-replace, a standby that has "

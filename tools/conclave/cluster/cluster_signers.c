@@ -49,7 +49,8 @@ static void print_signers(const struct output *output, struct answer signers)
     if (present < needed) {
         output_print(output, OUTPUT_BAD,
                      "Too few signers are left: checkpoints do not become final, and no receipts "
-                     "are issued. A chair must make the current voters the signers:\n"
+                     "are issued. A chair, or a holder of the power nodes, must make the current "
+                     "voters the signers:\n"
                      "  conclave cluster signers --renew\n");
     } else if (!answer_has(signers, "same")) {
         output_print(output, OUTPUT_PLAIN, "The signers are endorsing the next set:\n");

@@ -19,7 +19,9 @@
 #define AHEAD_LEAST_MS 1000u
 
 const struct args_option cluster_time_options[] = {
-    {.name = "yes", .letter = 'y', .help = "Set log time back without asking (chairs only)"},
+    {.name = "yes",
+     .letter = 'y',
+     .help = "Set log time back without asking (chair, or power nodes)"},
     ARGS_END};
 
 struct times {
@@ -81,7 +83,8 @@ static bool is_confirmed(const struct cli *cli)
     }
     if (isatty(STDIN_FILENO) != 1 || !cli->output.terminal || cli->output.json) {
         output_print(&cli->output, OUTPUT_DIM,
-                     "A chair can set it back with: conclave cluster time --yes\n");
+                     "A chair, or a holder of the power nodes, can set it back with: conclave "
+                     "cluster time --yes\n");
         return false;
     }
     output_print(&cli->output, OUTPUT_PLAIN,

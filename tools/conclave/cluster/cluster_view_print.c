@@ -121,7 +121,8 @@ void cluster_view_print(const struct output *output, struct scope *scope,
         print_next(output, view);
     } else if (halt.json != NULL) {
         output_print(output, OUTPUT_PLAIN,
-                     "\nnobody can vote until a chair sets the faulty part aside: conclave cluster "
+                     "\nnobody can vote until a chair, or a holder of the power nodes, sets the "
+                     "faulty part aside: conclave cluster "
                      "set-aside %" PRIu64 " --part ",
                      answer_u64(halt, "entry"));
         output_safe(output, OUTPUT_PLAIN, answer_text(halt, "part"));
@@ -140,7 +141,8 @@ void cluster_view_print_time(const struct output *output, struct scope *scope,
     uint64_t ahead_ms = cluster_view_log_ahead(view);
     if (ahead_ms > 0) {
         output_print(output, OUTPUT_NOTICE,
-                     "log time, by which polls close, is %s ahead of the nodes' clocks: a chair "
+                     "log time, by which polls close, is %s ahead of the nodes' clocks: a chair, "
+                     "or a holder of the power nodes, "
                      "can set it back with conclave cluster time\n",
                      phrase_duration(scope, ahead_ms));
     }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "client/library/connection.h"
+#include "client/words/group.h"
 #include "common/base/state_version.h"
 #include "cluster/cluster_upgrade.h"
 #include "frame/commands.h"
@@ -13,9 +14,15 @@
 #include "client/view/cluster_json.h"
 #include "voting/todo.h"
 
-static void print_json(const struct output *output, const struct cluster_view *view)
+static void print_json(const struct output *output, const struct cluster_view *view,
+                       struct answer cluster)
 {
     json_t *whole = cluster_json(view);
+    if (cluster.json != NULL) {
+        json_t *constitution = answer_at(cluster, "constitution").json;
+        (void)json_object_set(whole, "constitution",
+                              constitution == NULL ? json_null() : constitution);
+    }
     own_clock_add(whole, client_time_offset(&view->time, &clock_system));
     output_json(output, "status", whole);
 }
@@ -43,6 +50,16 @@ static void print_ballot_checks(const struct output *output, const struct cluste
     }
 }
 
+/* Prints nothing if the leader has not answered, or lets only members read. */
+static void print_constitution(const struct output *output, struct answer cluster)
+{
+    if (cluster.json != NULL) {
+        output_print(output, OUTPUT_PLAIN, "\nconstitution: ");
+        output_words(output, strlen("constitution: "),
+                     words_constitution(answer_at(cluster, "constitution")));
+    }
+}
+
 static int run_status(struct cli *cli)
 {
     struct cluster_view view = {.leader = SIZE_MAX,
@@ -57,10 +74,12 @@ static int run_status(struct cli *cli)
         if (!view.named) {
             cluster_view_judge(&view);
         }
+        struct answer cluster = cluster_view_ask_leader(&view, &cli->scope, "cluster.get");
         if (cli->output.json) {
-            print_json(&cli->output, &view);
+            print_json(&cli->output, &view, cluster);
         } else {
             cluster_view_print(&cli->output, &cli->scope, &view);
+            print_constitution(&cli->output, cluster);
             cluster_rules_print(&cli->output, &view);
             print_ballot_checks(&cli->output, &view);
             cluster_view_print_time(&cli->output, &cli->scope, &view);

@@ -78,8 +78,8 @@ const struct form *form_find(const struct form *table, const char *key)
 
 static struct form form_of_field(const struct schema_field *field)
 {
-    if (strcmp(field->name, "for_ms") == 0) {
-        return (struct form)RENAMED("for", DURATION, "for_ms");
+    if (strcmp(field->name, "for_ms") == 0 || strcmp(field->name, "open_for_ms") == 0) {
+        return (struct form)RENAMED("for", DURATION, field->name);
     }
     if (field->type == SCHEMA_LABELS || strcmp(field->name, "members") == 0 ||
         strcmp(field->name, "agenda") == 0) {

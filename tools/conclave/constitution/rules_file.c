@@ -127,12 +127,17 @@ static void pack_zone(struct reading *reading, struct value value)
 
 static void pack_bytes(struct reading *reading, struct value value)
 {
+    uint8_t key[AUTH_PUBLIC_KEY_BYTES];
+    if (auth_public_key_parse(text_of(reading, value.node), key) == CONCLAVE_OK) {
+        codec_write_bytes(reading->packed, slice_of(key, sizeof key));
+        return;
+    }
     size_t size = value.node->text_size / 2u;
     uint8_t *bytes = scope_allocate(reading->scope, size + 1, 1);
     if (expect(reading, value,
                bytes != NULL && size > 0 &&
                    convert_hex_parse(text_of(reading, value.node), bytes, size),
-               "hexadecimal digits")) {
+               "a public key (ed25519:...), or hexadecimal digits")) {
         codec_write_bytes(reading->packed, slice_of(bytes, size));
     }
 }

@@ -58,8 +58,23 @@ static const char *hint_for_old_key(const struct cli *cli, struct scope *scope)
         path);
 }
 
+/* Returns the hint for a missing right. A constitution has reasons of its own, and no chairs. */
+static const char *hint_for_right(struct answer reply)
+{
+    static const char *const of_chairs[] = {"", "author_not_chair", "category_by_other",
+                                            "key_of_other", "restore_not_chair"};
+    for (size_t i = 0; i < sizeof of_chairs / sizeof of_chairs[0]; i++) {
+        if (answer_is(reply, "reason", of_chairs[i])) {
+            return "sign with a chair's key: --key FILE";
+        }
+    }
+    return "`conclave group list` shows who holds each power, and `conclave track list` the ways "
+           "to a vote";
+}
+
 /* Returns the default hint for an error code, used if the command gives no hint. */
-static const char *hint_for(const struct cli *cli, struct scope *scope, enum conclave_code code)
+static const char *hint_for(const struct cli *cli, struct scope *scope, enum conclave_code code,
+                            const json_t *reply)
 {
     switch (code) {
     case CONCLAVE_UNREACHABLE:
@@ -85,19 +100,20 @@ static const char *hint_for(const struct cli *cli, struct scope *scope, enum con
     case CONCLAVE_UNKNOWN_MEMBER:
         return "`conclave member list` shows all members";
     case CONCLAVE_EMPTY_ROLL:
-        return "`conclave member list` shows the active members and their classes";
+        return "`conclave member list` shows the active members and their groups";
     case CONCLAVE_UNKNOWN_NODE:
         return "`conclave cluster status` shows all nodes";
     case CONCLAVE_LAST_VOTER:
         return "first add a voter (`conclave cluster add`), or replace the node (`conclave cluster "
                "replace`)";
     case CONCLAVE_HALTED:
-        return "`conclave status` shows how a chair can end the halt. With --stale you can read "
+        return "`conclave status` shows how to end the halt. With --stale you can read "
                "the state before it";
     case CONCLAVE_DISK_FULL:
         return "`conclave status` shows which node's disk is full: free some space there";
     case CONCLAVE_UNKNOWN_AUTHOR:
-        return "a chair must admit you first with `conclave member admit`; `conclave key show` "
+        return "a chair, or a holder of the power register or membership, must admit you first "
+               "with `conclave member admit`; `conclave key show` "
                "shows your id, whose letter case must be that in `conclave member list`";
     case CONCLAVE_BAD_SIGNATURE:
         return "the signature does not match the member's key: check --key and CONCLAVE_KEY";
@@ -106,10 +122,11 @@ static const char *hint_for(const struct cli *cli, struct scope *scope, enum con
     case CONCLAVE_PROOF_NEEDED:
         return "name your key file with --key FILE or CONCLAVE_KEY";
     case CONCLAVE_FORK:
-        return "keep your receipts, and tell the chairs. `conclave audit` shows which of your "
+        return "keep your receipts, and tell the other members. `conclave audit` shows which of "
+               "your "
                "ballots are affected; \"Forks\" in docs/reference/RECORD.md says how to go on";
     case CONCLAVE_NOT_CHAIR:
-        return "sign with a chair's key: --key FILE";
+        return hint_for_right(answer_borrow(scope, reply));
     case CONCLAVE_NOT_ON_ROLL:
         return "`conclave poll roll POLL` shows who may vote";
     case CONCLAVE_RATIONALE_MISSING:
@@ -144,6 +161,9 @@ static void report_json(struct cli *cli, struct scope *scope, enum conclave_code
     }
     if (cli->problems != NULL) {
         (void)json_object_set(object, "problems", cli->problems);
+    }
+    if (cli->effects != NULL) {
+        (void)json_object_set(object, "effects", cli->effects);
     }
     if (reply != NULL) {
         (void)json_object_set_new(object, "reply", json_deep_copy(reply));
@@ -187,7 +207,7 @@ static int report(struct cli *cli, enum conclave_code code, const char *message,
         message =
             scope_format(&scope, "%s:%u: %s", scope_safe(&scope, cli->source->path), line, message);
     }
-    hint = hint == NULL ? hint_for(cli, &scope, code) : hint;
+    hint = hint == NULL ? hint_for(cli, &scope, code, reply) : hint;
     cli->status = conclave_code_exit_status(code);
     (void)fflush(cli->output.file);
     if (cli->output.json) {

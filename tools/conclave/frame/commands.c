@@ -20,7 +20,7 @@ static const struct {
     {"overview",
      {&cli_group_report, &cli_group_insight, &cli_group_notify, &cli_group_calendar,
       &cli_group_mcp}},
-    {"people", {&cli_group_member, &cli_group_key}},
+    {"people", {&cli_group_member, &cli_group_group, &cli_group_notice, &cli_group_key}},
     {"cluster",
      {&cli_group_status, &cli_group_top, &cli_group_watch, &cli_group_cluster, &cli_group_init,
       &cli_group_certs, &cli_group_backup, &cli_group_restore}},

@@ -32,11 +32,21 @@ static bool is_word(const struct schema_field *fields, const struct schema_field
 
 /* --- Help --- */
 
-static const char *who_may(role_set roles)
+static const char *who_may(const struct role_rule *rule)
 {
-    return roles == ROLES_CHAIRS    ? " (chairs only)"
-           : roles == ROLES_EDITORS ? " (its author or a chair)"
-                                    : "";
+    /* Who takes the place of the chairs under a constitution, by the beginning of the kind. */
+    static const char *const bound[][2] = {
+        {"cluster.", "power nodes"},    {"comment.", "power moderate"},
+        {"meeting.", "power meetings"}, {"member.revoke", "by a vote"},
+        {"poll.", "power polls"},       {"proposal.", "manager"}};
+    for (size_t i = 0; rule->allowed == ROLES_CHAIRS && i < sizeof bound / sizeof bound[0]; i++) {
+        if (strncmp(rule->name, bound[i][0], strlen(bound[i][0])) == 0) {
+            return scope_format(&table_scope, " (chair, or %s)", bound[i][1]);
+        }
+    }
+    return rule->allowed == ROLES_CHAIRS    ? " (chair)"
+           : rule->allowed == ROLES_EDITORS ? " (its author or a chair)"
+                                            : "";
 }
 
 static const char *option_name(const struct schema_field *field)
@@ -301,8 +311,8 @@ size_t plain_commands(const char *group, struct command *commands, size_t most)
         if (verb != NULL && schema->done != NULL) {
             ASSERT(count < most);
             commands[count++] = make(group, verb, schema->fields(), schema->example,
-                                     schema->summary, who_may(schema->rule.allowed),
-                                     schema->details, run_command);
+                                     schema->summary, who_may(&schema->rule), schema->details,
+                                     run_command);
         }
     }
     const struct schema_query *queries = schema_queries(&total);

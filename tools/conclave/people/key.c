@@ -157,7 +157,7 @@ static int run_new(struct cli *cli)
     if (!cli->output.json && !cli->output.quiet) {
         output_print(&cli->output, OUTPUT_DIM,
                      "\n"
-                     "To admit you, a chair runs:\n"
+                     "To admit you, a chair (or whoever the constitution names) runs:\n"
                      "  conclave member admit %s --public-key %s\n",
                      id, key_public_text(&cli->scope, cli->key.public_key));
     }
@@ -381,7 +381,8 @@ static const struct command key_commands[] = {
      .usage = "NAME|KEY [--member ID] [--reason TEXT]",
      .details =
          "The key signs nothing more, and cannot be added again. What it signed before stays "
-         "valid. A chair can remove a key of another member with --member. The last key of a "
+         "valid. Without a constitution, a chair can remove a key of another member with --member. "
+         "The last key of a "
          "member cannot be removed: `conclave member revoke` ends a membership.",
      .examples = "conclave key remove phone --reason lost\n"
                  "conclave key remove laptop --member bob\n",

@@ -2,6 +2,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "client/words/group.h"
 #include "common/base/state_version.h"
 #include "frame/commands.h"
 #include "frame/listing.h"
@@ -72,6 +73,51 @@ static int write_labels(struct cli *cli, const struct label_option *option, bool
     return status;
 }
 
+/* Writes the groups of --group, --add-group or --remove-group as the fields for classes and roles,
+ * whose names begin with `prefix`. `member` may be missing. Returns 0, or the exit status. */
+static int write_groups(struct cli *cli, const char *name, const char *prefix, struct answer member,
+                        struct change *change)
+{
+    struct scope *scope = &cli->scope;
+    const struct label_option option = {name, NULL, member_words_group};
+    struct answer groups = words_list(scope);
+    struct answer classes = words_list(scope);
+    struct answer roles = words_list(scope);
+    int status = 0;
+    for (size_t i = 0; i < args_count(&cli->args, name) && status == 0; i++) {
+        status = add_labels(cli, &option, args_nth(&cli->args, name, i), groups.json, change);
+    }
+    answer_foreach (group, groups, "") {
+        const char *label = answer_text(group, "");
+        words_add(member_words_is_role(member, label) ? roles : classes, label);
+    }
+    bool replaces = prefix[0] == '\0' && args_given(&cli->args, name);
+    params_write(
+        PARAMS(param_if(replaces || answer_count(classes, "") > 0,
+                        param_json(scope_format(scope, "%sclasses", prefix), classes.json)),
+               param_if(replaces || answer_count(roles, "") > 0,
+                        param_json(scope_format(scope, "%sroles", prefix), roles.json))),
+        change->body);
+    return status;
+}
+
+/* Refuses options for groups together with the older ones, which fill the same fields. */
+static int check_one_form(struct cli *cli)
+{
+    static const char *const older[] = {"class",     "role",     "no-classes",   "no-roles",
+                                        "add-class", "add-role", "remove-class", "remove-role"};
+    bool has_groups = args_given(&cli->args, "group") || args_given(&cli->args, "add-group") ||
+                      args_given(&cli->args, "remove-group");
+    for (size_t i = 0; has_groups && i < sizeof older / sizeof older[0]; i++) {
+        if (args_given(&cli->args, older[i])) {
+            return cli_usage(
+                cli, "classes and roles are groups: use the options for groups without --%s",
+                older[i]);
+        }
+    }
+    return 0;
+}
+
 /* Starts a change with the options that admit and update share. Returns 0 or the exit status. */
 static int begin_change(struct cli *cli, struct change *change)
 {
@@ -83,7 +129,8 @@ static int begin_change(struct cli *cli, struct change *change)
         return cli_no_memory(cli);
     }
     int status = session_number(cli, "weight", 1, LIMIT_WEIGHT, 0, &weight);
-    if (status != 0) {
+    if (status != 0 || (status = check_one_form(cli)) != 0 ||
+        (status = write_groups(cli, "group", "", answer_borrow(&cli->scope, NULL), change)) != 0) {
         return status;
     }
     params_write(PARAMS(param_text("name", args_text(&cli->args, "name")),
@@ -99,7 +146,9 @@ static int begin_change(struct cli *cli, struct change *change)
 static struct answer submit(struct cli *cli, const char *kind, const struct change *change)
 {
     struct answer reply = cli_submit(cli, kind, PARAMS(param_body(change->body)));
-    if (reply.json != NULL && json_array_size(change->warnings) > 0) {
+    /* The warnings are about roles without powers, but a constitution can give powers to any. */
+    if (reply.json != NULL && json_array_size(change->warnings) > 0 &&
+        !answer_has(cli_ask(cli, "cluster.get", .is_quiet = true), "constitution")) {
         warnings_give(cli, json_incref(change->warnings), reply.json);
     }
     return reply;
@@ -197,16 +246,17 @@ static struct answer ask_member(struct cli *cli)
                : cli_ask(cli, "member.get", PARAMS(param_text("id", args_word(&cli->args, 0))));
 }
 
-/* Writes the roles to remove, in their stored spelling. Asks the cluster for the member's roles. */
+/* Writes the roles and groups to remove, as they are stored. Asks the cluster for the member. */
 static int write_removed_roles(struct cli *cli, struct change *change)
 {
-    if (!args_given(&cli->args, "remove-role")) {
+    if (!args_given(&cli->args, "remove-role") && !args_given(&cli->args, "remove-group")) {
         return 0;
     }
     struct answer member = ask_member(cli);
     const struct label_option option = {"remove-role", "remove_roles", NULL,
                                         answer_at(member, "roles")};
-    return member.json == NULL ? cli->status : write_labels(cli, &option, false, change);
+    int status = member.json == NULL ? cli->status : write_labels(cli, &option, false, change);
+    return status != 0 ? status : write_groups(cli, "remove-group", "remove_", member, change);
 }
 
 /* Writes the classes and roles to add and to remove. Returns an error before state machine version
@@ -214,8 +264,8 @@ static int write_removed_roles(struct cli *cli, struct change *change)
  * change. */
 static int write_changes(struct cli *cli, struct change *change)
 {
-    int status = 0;
     uint32_t before = change->body->count;
+    int status = write_groups(cli, "add-group", "add_", answer_borrow(&cli->scope, NULL), change);
     for (size_t i = 0; i < sizeof changes / sizeof changes[0] && status == 0; i++) {
         status = write_labels(cli, &changes[i], false, change);
     }
@@ -239,14 +289,15 @@ static int run_update(struct cli *cli)
     }
     body_text(change.body, "status", args_text(&cli->args, "status"));
     if (change.body->count == 0) {
-        return cli_usage(cli, "nothing to change: give --name, --model, --weight, --class, "
-                              "--add-class, --role, --add-role or --status");
+        return cli_usage(cli, "nothing to change: give --name, --model, --weight, --group, "
+                              "--add-group, --remove-group or --status");
     }
     status = member_id_resolve_to_sign(cli, &id);
     if (status != 0) {
         return status;
     }
     body_text(change.body, "id", id);
+    body_text(change.body, "reason", args_text(&cli->args, "reason"));
     return cli_done(cli, submit(cli, "member.update", &change),
                     scope_format(&cli->scope, "updated %s", id));
 }
@@ -296,6 +347,21 @@ static void print_other_keys(const struct output *output, struct answer member)
     }
 }
 
+/* Under a constitution, classes and roles that are not groups mean nothing, and are left out. */
+static void print_groups(const struct output *output, struct answer member)
+{
+    if (!answer_has(member, "powers")) {
+        output_field(output, "classes", answer_format(member, "{classes:list}"));
+        output_field(output, "roles", answer_format(member, "{roles:list}"));
+        return;
+    }
+    output_field(output, "groups", answer_format(member, "{groups:list|none}"));
+    answer_foreach (power, member, "powers") {
+        output_field(output, power_index == 0 ? "can alone" : "",
+                     words_named_power(power.scope, answer_text(power, "")));
+    }
+}
+
 static int run_show(struct cli *cli)
 {
     static const char *const fields[] = {"id",    "number", "name",  "kind",
@@ -310,8 +376,7 @@ static int run_show(struct cli *cli)
     for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++) {
         output_field(output, fields[i], answer_text(member, fields[i]));
     }
-    output_field(output, "classes", answer_format(member, "{classes:list}"));
-    output_field(output, "roles", answer_format(member, "{roles:list}"));
+    print_groups(output, member);
     output_field(output, "public key", key);
     output_field(output, "admitted", answer_format(member, "{time:time|-} (log {index})"));
     print_other_keys(output, member);
@@ -326,13 +391,18 @@ static int run_show(struct cli *cli)
         {.name = "weight",                                                                     \
          .argument = "N",                                                                      \
          .help = "The weight of the member's vote (default 1)"},                               \
+        {.name = "group",                                                                      \
+         .argument = "GROUP",                                                                  \
+         .help = "A group, such as general, chair or expert:DOMAIN; repeat the option or use " \
+                 "commas for several",                                                         \
+         .repeatable = true},                                                                  \
         {.name = "class",                                                                      \
          .argument = "CLASS",                                                                  \
-         .help = "A class, such as general; repeat the option or use commas for several",      \
+         .help = "Like --group, for the groups in `classes`",                                  \
          .repeatable = true},                                                                  \
     {                                                                                          \
         .name = "role", .argument = "ROLE",                                                    \
-        .help = "A role: chair or expert:DOMAIN; repeat the option or use commas for several", \
+        .help = "Like --group, for the groups in `roles`: chair and expert:DOMAIN",            \
         .repeatable = true                                                                     \
     }
 
@@ -356,6 +426,15 @@ static const struct args_option update_options[] = {
     {.name = "status",
      .argument = "STATUS",
      .help = "active, applicant, suspended, retired or historic"},
+    {.name = "reason", .argument = "TEXT", .help = "The reason, for the notice of a constitution"},
+    {.name = "add-group",
+     .argument = "GROUP",
+     .help = "Add the member to a group",
+     .repeatable = true},
+    {.name = "remove-group",
+     .argument = "GROUP",
+     .help = "Remove the member from a group",
+     .repeatable = true},
     {.name = "no-classes", .help = "Remove all classes"},
     {.name = "no-roles", .help = "Remove all roles"},
     {.name = "add-class",
@@ -381,7 +460,7 @@ static const struct args_option list_options[] = {LISTING_PAGE_OPTIONS, ARGS_END
 
 static const struct command member_commands[] = {
     {.verb = "admit",
-     .summary = "Admit a member (chairs only)",
+     .summary = "Admit a member (chair, or power membership or register)",
      .usage = "(ID --public-key KEY [OPTIONS] | --file LIST [--make-keys DIR] [--check])",
      .details = "LIST is a CSV, YAML or JSON file (- for standard input) with the fields id, key, "
                 "name, kind, model, classes, roles, weight and status. Only id and key are "
@@ -390,39 +469,43 @@ static const struct command member_commands[] = {
                 "key file relative to the list. The command first checks the whole list. If there "
                 "are errors, it reports all of them and admits nobody. Existing members are "
                 "skipped, so you can repeat an interrupted command.\n\n"
-                "An applicant may submit proposals and comment, but not vote. A vote on the track "
-                "`membership` admits them.",
+                "An applicant may submit proposals and comment, but not vote. A vote admits them: "
+                "on the track "
+                "`membership`, or on the track that a constitution has for applicants.",
      .examples = "conclave member admit bob --public-key ed25519:...\n"
                  "conclave member admit bob --public-key ed25519:... --status applicant\n"
-                 "conclave member admit gpt-5 --public-key gpt-5.key --class general --weight 2\n"
+                 "conclave member admit gpt-5 --public-key gpt-5.key --group general --weight 2\n"
                  "conclave member admit dora --public-key dora.key --kind person "
-                 "--role expert:technical\n"
+                 "--group expert:technical\n"
                  "conclave member admit --file people.csv --make-keys keys\n",
      .options = admit_options,
      .words_min = 0,
      .words_max = 1,
      .run = run_admit},
     {.verb = "update",
-     .summary = "Change a member's name, model, weight, classes, roles or status (chairs only)",
+     .summary = "Change a member's name, weight, groups or status (chair, or power membership)",
      .usage = "ID [OPTIONS]",
-     .details = "--add-class, --remove-class, --add-role and --remove-role change single classes "
-                "and roles. Every other option replaces the old value. Polls that are already open "
-                "do not change.",
+     .details = "--add-group and --remove-group change single groups. Classes and roles are the "
+                "older names of groups, and have options of their own. Every other option replaces "
+                "the old value. Polls that are already open do not change. Under a constitution, a "
+                "change of the group G needs the power group:G.",
      .examples = "conclave member update bob --status suspended\n"
-                 "conclave member update bob --add-role chair --remove-class trial\n"
-                 "conclave member update bob --role chair --weight 3\n"
+                 "conclave member update bob --add-group chair --remove-group trial\n"
+                 "conclave member update bob --group general --weight 3\n"
                  "conclave member update bob --no-classes\n",
      .options = update_options,
      .words_min = 1,
      .words_max = 1,
      .run = run_update},
     {.verb = "clean-up",
-     .summary = "Remove what a member has added to everybody's lists (chairs only)",
+     .summary = "Remove what a member has added to everybody's lists (chair, or manager)",
      .usage = "ID --since TIME (--reason TEXT | --check)",
      .details = "Withdraws the undecided proposals that the member has submitted since TIME, and "
                 "cancels the polls that their tracks opened. Drops the unfinished tasks that the "
                 "member has added since then, and hides their comments. Nothing is erased from the "
-                "log. Suspend the member first. If the command is interrupted, run it again.",
+                "log. Suspend the member first. If the command is interrupted, run it again. Under "
+                "a constitution, the command rejects the proposals that you manage, and needs the "
+                "power moderate for the rest.",
      .examples = "conclave member clean-up bob --since 2h --check\n"
                  "conclave member clean-up bob --since 2h --reason 'A script ran wild'\n",
      .options = member_clean_up_options,

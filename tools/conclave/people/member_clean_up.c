@@ -40,8 +40,9 @@ struct clean_up {
     struct cli *cli;
     const char *member, *reason;
     uint64_t since_ms;
-    struct answer found; /* maps each step's name to the ids (or numbers, as texts) to act on */
-    enum step step;      /* the step whose commands are being sent */
+    struct answer found;  /* maps each step's name to the ids (or numbers, as texts) to act on */
+    struct answer signer; /* under a constitution, the member who cleans up; otherwise missing */
+    enum step step;       /* the step whose commands are being sent */
 };
 
 static json_t *found_for(const struct clean_up *work, enum step step)
@@ -71,6 +72,18 @@ static struct answer ask_brief(struct clean_up *work, struct scope *scope, const
                    .scope = scope);
 }
 
+/* Returns whether the signer is among the managers of a proposal's track. */
+static bool manages(const struct clean_up *work, struct answer proposal)
+{
+    answer_foreach (group, proposal, "step.managers") {
+        if (answer_is(group, "", "members") ||
+            answer_contains(work->signer, "groups", answer_text(group, ""))) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Adds a proposal and its poll if the member submitted it, even if it has another author now. Skips
  * it if a chair has opened its poll. Returns 0 or the exit status. */
 static int add_if_submitted(struct clean_up *work, struct answer listed)
@@ -79,6 +92,9 @@ static int add_if_submitted(struct clean_up *work, struct answer listed)
     struct answer proposal = ask_brief(work, listed.scope, "proposal.get", id);
     if (!is_by_member(work, answer_at(proposal, "history.0"))) {
         return proposal.json == NULL ? work->cli->status : 0;
+    }
+    if (work->signer.json != NULL) { /* a rejection also cancels the poll */
+        return manages(work, proposal) ? add_found(work, PROPOSALS, id) : 0;
     }
     int status = 0;
     if (answer_is(listed, "stage", "voting")) {
@@ -166,12 +182,25 @@ static int find_comments(struct clean_up *work)
     return status;
 }
 
+static int find_signer(struct clean_up *work)
+{
+    int status = session_load_key(work->cli);
+    if (status != 0) {
+        return status;
+    }
+    work->signer = ask_brief(work, &work->cli->scope, "member.get", work->cli->author);
+    return work->signer.json == NULL ? work->cli->status : 0;
+}
+
 static int find(struct clean_up *work)
 {
-    if (ask_brief(work, &work->cli->scope, "member.get", work->member).json == NULL) {
-        return work->cli->status;
+    struct answer member = ask_brief(work, &work->cli->scope, "member.get", work->member);
+    int status = member.json == NULL            ? work->cli->status
+                 : answer_has(member, "powers") ? find_signer(work)
+                                                : 0;
+    if (status == 0) {
+        status = find_in_list(work, "proposal.list", "underway", "id", check_proposal);
     }
-    int status = find_in_list(work, "proposal.list", "underway", "id", check_proposal);
     if (status == 0) {
         status = find_in_list(work, "task.list", "unfinished", "place", check_task);
     }
@@ -206,18 +235,24 @@ static int report_changed(void *context, size_t i)
                      "%s: %s has changed meanwhile", steps[work->step].name, name_item(work, i));
 }
 
+/* Under a constitution, nobody withdraws the proposal of another member, but managers reject it. */
+static bool rejects(const struct clean_up *work, enum step step)
+{
+    return step == PROPOSALS && work->signer.json != NULL;
+}
+
 static int remove_found(struct clean_up *work)
 {
     int status = 0;
     for (work->step = POLLS; status == 0 && work->step < STEPS; work->step++) {
-        const struct submit_many commands = {.kind = steps[work->step].kind,
-                                             .count = json_array_size(found_for(work, work->step)),
-                                             .context = work,
-                                             .write = write_command,
-                                             .repeated = work->step == POLLS ? CONCLAVE_POLL_CLOSED
-                                                                             : CONCLAVE_WRONG_STAGE,
-                                             .name = name_item,
-                                             .on_repeated = report_changed};
+        const struct submit_many commands = {
+            .kind = rejects(work, work->step) ? "proposal.reject" : steps[work->step].kind,
+            .count = json_array_size(found_for(work, work->step)),
+            .context = work,
+            .write = write_command,
+            .repeated = work->step == POLLS ? CONCLAVE_POLL_CLOSED : CONCLAVE_WRONG_STAGE,
+            .name = name_item,
+            .on_repeated = report_changed};
         size_t accepted;
         status = commands.count == 0 ? 0 : submit_many(work->cli, &commands, &accepted);
     }
@@ -233,7 +268,8 @@ static void report(const struct clean_up *work, bool checks)
     }
     for (enum step step = POLLS; step < STEPS && (checks || !output->quiet); step++) {
         output_print(output, OUTPUT_PLAIN, "%s %s%s: %zu\n", steps[step].name,
-                     checks ? "that would be " : "", steps[step].done,
+                     checks ? "that would be " : "",
+                     rejects(work, step) ? "rejected" : steps[step].done,
                      json_array_size(found_for(work, step)));
     }
 }

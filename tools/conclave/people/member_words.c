@@ -124,3 +124,15 @@ struct member_word member_words_class(struct scope *scope, struct slice text)
 {
     return parse_label(scope, "class", text);
 }
+
+bool member_words_is_role(struct answer member, const char *group)
+{
+    return !answer_contains(member, "classes", group) &&
+           (answer_contains(member, "roles", group) || strcmp(group, roles[0]) == 0 ||
+            strncmp(group, EXPERT, strlen(EXPERT)) == 0);
+}
+
+struct member_word member_words_group(struct scope *scope, struct slice text)
+{
+    return parse_label(scope, "group", text);
+}

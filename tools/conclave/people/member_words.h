@@ -25,6 +25,13 @@ struct member_word member_words_role(struct scope *scope, struct slice text);
 /* Parses a class. Any valid label is accepted without a remark. */
 struct member_word member_words_class(struct scope *scope, struct slice text);
 
+/* Parses a group, likewise. */
+struct member_word member_words_group(struct scope *scope, struct slice text);
+
+/* Returns whether a member has, or would have, a group in `roles` instead of `classes`. `member` is
+ * the answer of member.get, and may be missing. */
+bool member_words_is_role(struct answer member, const char *group);
+
 /* Parses a role to remove. Any valid label is accepted without a remark. If `stored`, the array of
  * the member's roles, has the role exactly as typed, keeps that spelling, because earlier releases
  * stored roles such as "CHAIR". Otherwise normalises it as member_words_role does. */

@@ -119,7 +119,7 @@ static const struct args_option list_options[] = {LISTING_PAGE_OPTIONS, ARGS_END
 
 static const struct command policy_commands[] = {
     {.verb = "put",
-     .summary = "Create a policy, or its next version (chairs only)",
+     .summary = "Create a policy, or its next version (chair, without a constitution)",
      .usage = "ID FILE",
      .details =
          "FILE (- for standard input) has the fields of a policy (docs/reference/PROTOCOL.md) in "

@@ -9,6 +9,9 @@
 #include "frame/listing.h"
 #include "frame/session.h"
 #include "discussion/discussion.h"
+#include "proposals/consent.h"
+#include "proposals/effect_options.h"
+#include "proposals/effect_preview.h"
 #include "proposals/proposal_diff.h"
 #include "proposals/proposal_list.h"
 #include "proposals/proposal_review.h"
@@ -49,7 +52,7 @@ static int read_body(struct cli *cli, struct buffer *text, bool *given)
 static bool wants_editor(const struct cli *cli)
 {
     static const char *const names[] = {"title", "category", "body", "file", "replaces"};
-    bool given = false;
+    bool given = effect_options_given(cli) != NULL;
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         given = given || args_given(&cli->args, names[i]);
     }
@@ -90,6 +93,48 @@ static int edit_body(struct cli *cli, struct buffer *text)
                : 0;
 }
 
+/* Shows the effects that the command will give the proposal. Returns 0 if it may be signed. */
+static int confirm(struct cli *cli, const char *id, const struct body *body, bool is_new)
+{
+    int status = session_load_key(cli);
+    if (status != 0) {
+        return status;
+    }
+    struct source *source = cli_source(cli);
+    struct answer file = effect_preview_file(source);
+    if (file.json == NULL) {
+        return source->code == CONCLAVE_OK ? 0 : cli->status;
+    }
+    struct answer present =
+        is_new ? answer_borrow(&cli->scope, NULL)
+               : cli_ask(cli, "proposal.get",
+                         PARAMS(param_text("id", id), param_flag("brief", true)), .is_fresh = true);
+    if (!is_new && present.json == NULL) {
+        return cli->status;
+    }
+    struct answer command = answer_own(&cli->scope, body_to_json(body));
+    return consent_ask(cli, effect_preview(file, command, present, cli->author),
+                       is_new ? "Submit it?" : "Revise it?", "--yes");
+}
+
+/* Writes the fields of a submission or revision, except its id. `text` is NULL if none is given.
+ * Returns 0 or the exit status. */
+static int write_fields(struct cli *cli, const char *text, const struct proposal_replaces *replaces,
+                        struct body *body)
+{
+    body_text(body, "title", args_text(&cli->args, "title"));
+    body_text(body, "category", args_text(&cli->args, "category"));
+    body_text(body, "track", args_text(&cli->args, "track"));
+    body_text(body, "body", text);
+    proposal_replaces_write(replaces, body);
+    int status = effect_options_write(cli, body);
+    return status != 0 || body->count > 0
+               ? status
+               : cli_usage(
+                     cli,
+                     "nothing to revise: give --title, --category, --body, --file or --replaces");
+}
+
 static int submit(struct cli *cli, bool is_new)
 {
     const char *id = args_word(&cli->args, 0);
@@ -117,17 +162,12 @@ static int submit(struct cli *cli, bool is_new)
     if (cli->scope.failed) {
         return cli_no_memory(cli);
     }
-    body_text(body, "title", title);
-    body_text(body, "category", args_text(&cli->args, "category"));
-    body_text(body, "track", args_text(&cli->args, "track"));
-    body_text(body, "body", has_text ? copy : NULL);
-    proposal_replaces_write(&replaces, body);
-    if (body->count == 0) {
-        return cli_usage(
-            cli, "nothing to revise: give --title, --category, --body, --file or --replaces");
-    }
-    struct answer reply = cli_submit(cli, is_new ? "proposal.submit" : "proposal.revise",
-                                     PARAMS(param_text("id", id), param_body(body)));
+    status = write_fields(cli, has_text ? copy : NULL, &replaces, body);
+    cli->status = status == 0 ? confirm(cli, id, body, is_new) : status;
+    struct answer reply = cli->status != 0
+                              ? answer_borrow(&cli->scope, NULL)
+                              : cli_submit(cli, is_new ? "proposal.submit" : "proposal.revise",
+                                           PARAMS(param_text("id", id), param_body(body)));
     if (reply.json == NULL && is_edited) {
         editor_keep(&cli->output, "proposals", buffer_slice(text));
     }
@@ -218,6 +258,18 @@ static void print_history(const struct output *output, struct answer proposal)
     output_table_finish(&table, output, "no history");
 }
 
+/* Returns the command that moves a stuck proposal on. */
+static const char *way_out(struct answer proposal)
+{
+    struct answer step = answer_at(proposal, "step");
+    return answer_format(proposal,
+                         !words_step_is_bound(step)
+                             ? "conclave proposal move {id} --to {step.name} --why TEXT"
+                         : words_author_repeats(step) || answer_count(step, "managers") > 0
+                             ? "conclave proposal repeat {id}"
+                             : "conclave proposal revise {id}");
+}
+
 /* Prints the proposal's track and step. Prints nothing if the track has no steps. */
 static void print_step(struct cli *cli, struct answer proposal)
 {
@@ -227,10 +279,9 @@ static void print_step(struct cli *cli, struct answer proposal)
     output_field(&cli->output, "track",
                  answer_format(proposal, "{track}, step {step.number} of {step.of}"));
     output_field(&cli->output, "step", step_cell(proposal, cli));
+    output_field(&cli->output, "because", answer_text(proposal, "step.why"));
     if (!answer_is(proposal, "step.stuck", "")) {
-        output_field(
-            &cli->output, "",
-            answer_format(proposal, "conclave proposal move {id} --to {step.name} --why TEXT"));
+        output_field(&cli->output, "", way_out(proposal));
     }
 }
 
@@ -260,8 +311,20 @@ static int run_show(struct cli *cli)
     print_step(cli, answer);
     output_field(output, "revision", answer_text(answer, "revision"));
     output_field(output, "poll", answer_text(answer, "poll"));
+    output_field(output, "constitution", answer_format(answer, "[version {constitution}]"));
     output_field(output, "sha256", answer_text(answer, "sha256"));
     discussion_print(cli, "proposal", answer_text(answer, "id"));
+    bool is_undecided = words_is_undecided(answer);
+    consent_print_effects(output,
+                          is_undecided ? "\nIf it is enacted, it"
+                          : answer_is(answer, "stage", "accepted")
+                              ? "\nIts effects, which have run:"
+                              : "\nIts effects, which have not run:",
+                          answer_at(answer, "effects"));
+    status = is_undecided ? consent_print_plan(cli, answer_at(answer, "effects")) : 0;
+    if (status != 0) {
+        return status;
+    }
     output_print(output, OUTPUT_PLAIN, "\n");
     output_block(output, 2, answer_text(answer, "body"));
     output_print(output, OUTPUT_PLAIN, "\n");
@@ -295,10 +358,17 @@ static const struct args_option submit_options[] = {
      .help = "With --from: show what would be submitted, without submitting anything"},
     {.name = "track",
      .argument = "ID",
-     .help = "The track (default: the one for the category, or direct)"},
+     .help = "The track (default: the one for the category or the effects, or direct)"},
     PROPOSAL_OPTIONS,
+    EFFECT_OPTIONS,
+    CONSENT_OPTION,
     ARGS_END};
-static const struct args_option revise_options[] = {PROPOSAL_OPTIONS, ARGS_END};
+static const struct args_option revise_options[] = {
+    PROPOSAL_OPTIONS,
+    EFFECT_OPTIONS,
+    {.name = "no-effects", .help = "Remove the effects that you have written"},
+    CONSENT_OPTION,
+    ARGS_END};
 
 static const struct args_option list_options[] = {
     {.name = "stage",
@@ -316,28 +386,38 @@ static const struct command proposal_commands[] = {
     {.verb = "submit",
      .summary = "Submit a proposal",
      .usage = "(ID --title TEXT (--body TEXT | --file FILE) [--category TEXT] "
-              "[--replaces ID]... | "
+              "[--replaces ID]... [EFFECTS] | "
               "--from PATH [--metadata FILE] [--check]) [--track ID]",
-     .details = "With --from, a Markdown file's id, title and category come from the first of "
-                "these sources that has them: the metadata (--metadata, or proposals.json in the "
-                "folder), the front matter, lines such as **Title**: ... below the heading, and "
-                "the heading and file name. The text is the whole file. A line such as replaces: "
-                "P-010 in the front matter has the effect of --replaces. The command first checks "
-                "all files. If there are errors, it reports all of them and submits nothing. "
-                "Existing proposals are skipped, so you can repeat an interrupted command.",
+     .details =
+         "With --from, a Markdown file's id, title and category come from the first of "
+         "these sources that has them: the metadata (--metadata, or proposals.json in the "
+         "folder), the front matter, lines such as **Title**: ... below the heading, and "
+         "the heading and file name. The text is the whole file. A line such as replaces: "
+         "P-010 in the front matter has the effect of --replaces. The command first checks "
+         "all files. If there are errors, it reports all of them and submits nothing. "
+         "Existing proposals are skipped, so you can repeat an interrupted command.\n\n"
+         "Under a constitution, a proposal can have effects: commands that the cluster runs when "
+         "it enacts the proposal. Its track fixes them, or you write them with --remove, --add and "
+         "--effects, which then choose the track. The command shows the effects and asks before it "
+         "signs. Without a terminal it only shows them, unless you give --yes.",
      .examples =
          "conclave proposal submit P-001 --title 'Use BLAKE3' --file p-001.md\n"
          "conclave proposal submit P-002 --title 'Meet weekly' --body 'On Mondays.'\n"
          "conclave proposal submit P-014 --title 'Repeal P-010' --body '...' --replaces P-010\n"
+         "conclave proposal submit R-1 --title 'Recall ada' --body '...' --remove leader=ada\n"
+         "conclave proposal submit R-2 --title 'Lost key' --body '...' --track leave --member bob\n"
          "conclave proposal submit --from proposals\n",
      .options = submit_options,
      .words_min = 0,
      .words_max = 1,
      .run = run_submit},
     {.verb = "revise",
-     .summary = "Revise a proposal that is not being voted on (its author or a chair)",
-     .usage = "ID [--title TEXT] [--category TEXT] [--body TEXT | --file FILE] [--replaces ID]...",
-     .details = "Without options, your editor opens with the present text.",
+     .summary = "Revise your proposal, unless it is being voted on",
+     .usage = "ID [--title TEXT] [--category TEXT] [--body TEXT | --file FILE] [--replaces ID]... "
+              "[EFFECTS]",
+     .details = "Without options, your editor opens with the present text. Its reviews and its "
+                "discussion begin again. New effects replace all that you have written. Without a "
+                "constitution, a chair can revise any proposal.",
      .examples = "conclave proposal revise P-001 --file p-001.md\n",
      .options = revise_options,
      .words_min = 1,

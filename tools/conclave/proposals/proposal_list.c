@@ -15,6 +15,9 @@
 #include "frame/submit_many.h"
 #include "frame/warnings.h"
 #include "common/json/convert.h"
+#include "proposals/consent.h"
+#include "proposals/effect_options.h"
+#include "proposals/effect_preview.h"
 
 struct submission {
     struct drafts drafts;
@@ -200,6 +203,31 @@ static int report(struct submission *submission, bool checks)
     return 0;
 }
 
+/* Shows the effects that the drafts get from their tracks. Returns 0 if they may be signed. */
+static int confirm(struct submission *submission)
+{
+    struct cli *cli = submission->drafts.cli;
+    struct source *source = cli_source(cli);
+    struct answer file = effect_preview_file(source);
+    if (file.json == NULL) {
+        return source->code == CONCLAVE_OK ? 0 : cli->status;
+    }
+    int status = session_load_key(cli);
+    for (size_t i = 0; status == 0 && i < submission->missing_count; i++) {
+        const struct draft *draft = submission->missing[i];
+        struct scope round = {.parent = &cli->scope};
+        struct answer command =
+            answer_own(&round, json_pack("{s:s, s:s*}", "category", draft->about.category, "track",
+                                         args_text(&cli->args, "track")));
+        status = consent_ask(cli,
+                             effect_preview(answer_keep(&round, file), command,
+                                            answer_borrow(&round, NULL), cli->author),
+                             scope_format(&round, "Submit %s?", draft->about.id), "--yes");
+        scope_clear(&round);
+    }
+    return status;
+}
+
 static int submit(struct submission *submission)
 {
     struct cli *cli = submission->drafts.cli;
@@ -210,7 +238,8 @@ static int submit(struct submission *submission)
                                          .name = name_draft,
                                          .on_repeated = compare_late_proposal};
     size_t accepted = 0;
-    int status = commands.count == 0 ? 0 : submit_many(cli, &commands, &accepted);
+    int status = commands.count == 0 ? 0 : confirm(submission);
+    status = commands.count == 0 || status != 0 ? status : submit_many(cli, &commands, &accepted);
     if (status != 0 && accepted > 0 && !cli->output.json) {
         (void)fprintf(cli->output.error,
                       "hint: %zu of %zu were submitted; the same command submits the others\n",
@@ -269,6 +298,9 @@ int proposal_list_submit(struct cli *cli)
             return cli_usage(cli, "--%s is for a single proposal: write it in the files",
                              single[i]);
         }
+    }
+    if (effect_options_given(cli) != NULL) {
+        return cli_usage(cli, "--%s is for a single proposal", effect_options_given(cli));
     }
     if (args_word(&cli->args, 0) != NULL) {
         return cli_usage(cli, "--from submits all proposals in the folder or list: remove %s",

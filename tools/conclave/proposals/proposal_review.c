@@ -1,7 +1,11 @@
 /* See proposal_review.h. */
 #include "proposals/proposal_review.h"
 
+#include <inttypes.h>
+
+#include "client/words/step.h"
 #include "frame/session.h"
+#include "proposals/consent.h"
 
 const struct args_option proposal_review_options[] = {
     {.name = "approve", .help = "Approve it"},
@@ -10,6 +14,7 @@ const struct args_option proposal_review_options[] = {
     {.name = "revision",
      .argument = "N",
      .help = "The revision that you have read; refused if there is a newer one"},
+    CONSENT_OPTION,
     ARGS_END};
 
 /* Returns the line that reports a review. `result` is that of the command's reply. */
@@ -32,6 +37,34 @@ static const char *review_line(const char *id, bool approves, struct answer resu
                         advances ? next : "");
 }
 
+/* Shows the effects of the proposal. Under a constitution, sets `revision` to the one that was
+ * shown, so that the review cannot count for a later one. Returns 0 if it may be signed. */
+static int confirm(struct cli *cli, const char *id, bool approves, uint64_t *revision)
+{
+    int status = session_load_key(cli);
+    if (status != 0) {
+        return status;
+    }
+    struct answer proposal = cli_ask(cli, "proposal.get", PARAMS(param_text("id", id)),
+                                     .is_fresh = true, .may_be_missing = true);
+    if (proposal.json == NULL) {
+        return cli->cluster.code == CONCLAVE_NOT_FOUND ? 0 : cli->status;
+    }
+    uint64_t newest = answer_u64(proposal, "revision");
+    if (!words_step_is_bound(answer_at(proposal, "step")) ||
+        (*revision > 0 && *revision < newest)) {
+        return 0; /* the cluster refuses the review of an earlier revision */
+    }
+    if (*revision > newest) {
+        return cli_usage(cli, "--revision %" PRIu64 ": the newest revision is %" PRIu64, *revision,
+                         newest);
+    }
+    *revision = newest;
+    return consent_ask(cli, answer_at(proposal, "effects"),
+                       approves ? "Approve it?" : "Object to it?",
+                       scope_format(&cli->scope, "--revision %" PRIu64 " --yes", newest));
+}
+
 int proposal_review(struct cli *cli)
 {
     const char *id = args_word(&cli->args, 0);
@@ -44,6 +77,7 @@ int proposal_review(struct cli *cli)
         return cli_usage(cli, "an objection needs --reason TEXT: say what should change");
     }
     int status = session_number(cli, "revision", 1, LIMIT_REVISIONS, 0, &revision);
+    status = status == 0 ? confirm(cli, id, approves, &revision) : status;
     if (status != 0) {
         return status;
     }

@@ -285,7 +285,8 @@ static const struct command task_commands[] = {
      .summary = "Add a task that carries out a decision, a proposal or what a meeting agreed on",
      .usage = "SUBJECT [TITLE] [--owner ID] [--due TIME] [--note TEXT]",
      .details = SUBJECT_HELP
-     " Chairs and the proposal's author add tasks for active members "
+     " Chairs (under a constitution: managers, and holders of the power moderate) and the "
+     "proposal's author add tasks for active members "
      "and applicants. Other members add tasks for themselves. Without TITLE, asks for it.",
      .examples = "conclave task add minutes-0004/P-001 'Publish the rules' --owner bob --due "
                  "2030-12-31\n"
@@ -295,7 +296,7 @@ static const struct command task_commands[] = {
      .words_max = 2,
      .run = run_add},
     {.verb = "update",
-     .summary = "Change a task (its owner, a chair or the proposal's author)",
+     .summary = "Change a task (its owner, or who can give tasks)",
      .usage = "N [--status STATUS] [--note TEXT] [--title TEXT] [--owner ID] [--due TIME]",
      .details = "The owner cannot give the task to another member. A task that is done or dropped "
                 "can only be opened again, with --status open or doing.",

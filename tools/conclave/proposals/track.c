@@ -3,6 +3,7 @@
 
 #include "client/words/step.h"
 #include "client/words/time.h"
+#include "client/words/track.h"
 #include "frame/commands.h"
 #include "frame/listing.h"
 #include "files/map_file.h"
@@ -97,7 +98,7 @@ static int run_list(struct cli *cli)
 static const char *time_cell(struct answer step, void *context)
 {
     (void)context;
-    static const char *const names[] = {"within", "at_most", "open_for"};
+    static const char *const names[] = {"within", "at_most", "open_for", "after"};
     uint64_t time_ms = 0;
     for (size_t i = 0; i < sizeof names / sizeof names[0] && time_ms == 0; i++) {
         time_ms = answer_u64(step, names[i]);
@@ -142,11 +143,19 @@ static int run_show(struct cli *cli)
     output_field(output, "title", answer_text(track, "title"));
     output_field(output, "for", answer_text(track, "for"));
     output_field(output, "categories", answer_format(track, "{categories:list}"));
+    bool is_bound = words_track_is_bound(track);
     output_field(output, "admits",
-                 answer_has(track, "admits") ? "applicants, if their proposal passes the vote"
-                                             : "");
+                 answer_has(track, "admits") && !is_bound
+                     ? "applicants, if their proposal passes the vote"
+                     : "");
     output_field(output, "changed", version_origin(version));
     output_print(output, OUTPUT_PLAIN, "\n");
+    if (is_bound) {
+        answer_foreach (sentence, words_track(track), "") {
+            output_words(output, 0, answer_text(sentence, ""));
+        }
+        output_print(output, OUTPUT_PLAIN, "\n");
+    }
     print_steps(output, track);
     return 0;
 }
@@ -161,7 +170,7 @@ static const struct args_option list_options[] = {LISTING_PAGE_OPTIONS, ARGS_END
 
 static const struct command track_commands[] = {
     {.verb = "put",
-     .summary = "Create a track, or its next version (chairs only)",
+     .summary = "Create a track, or its next version (chair, without a constitution)",
      .usage = "ID FILE",
      .details =
          "FILE (- for standard input) has the track in YAML or JSON (docs/guides/TRACKS.md), or "

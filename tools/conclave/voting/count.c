@@ -6,6 +6,7 @@
 
 #include "client/words/count.h"
 #include "client/words/delegation.h"
+#include "client/words/effect.h"
 #include "client/words/formula.h"
 #include "client/words/outcome.h"
 #include "client/words/result.h"
@@ -168,6 +169,10 @@ void count_print(const struct output *output, struct answer tally, bool final)
     print_row(output, "proposal",
               answer_format(tally, "[{proposal}, revision {proposal_revision|0}]"));
     print_row(output, "replaces", answer_format(tally, "{replaces:list}"));
+    answer_foreach (effect, tally, "effects") {
+        count_name(output, effect_index == 0 ? "effects" : "");
+        output_words(output, COUNT_TEXT, words_effect(effect));
+    }
     /* The policy's id comes first, except in a recount, which has none. */
     count_name(output, "rule");
     output_words(output, COUNT_TEXT,

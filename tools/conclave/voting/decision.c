@@ -71,6 +71,13 @@ static void print_roll_changes(const struct output *output, struct answer decisi
     }
 }
 
+static void print_voters(const struct output *output, struct answer decision)
+{
+    answer_foreach (line, words_voters(decision), "") {
+        output_field(output, line_index == 0 ? "could vote" : "", answer_text(line, ""));
+    }
+}
+
 static void print_decision(struct cli *cli, struct answer decision)
 {
     const struct output *output = &cli->output;
@@ -80,8 +87,12 @@ static void print_decision(struct cli *cli, struct answer decision)
     output_print(output, OUTPUT_DIM, "%-14s", "outcome");
     output_safe(output, count_outcome_style(outcome), words_outcome(decision.scope, outcome));
     output_print(output, OUTPUT_PLAIN, "\n");
+    output_field(output, "kind", words_poll_kind(decision));
     output_field(output, "arithmetic", answer_text(decision, "text"));
     output_field(output, "decided", answer_format(decision, "{time:time} (log {index})"));
+    output_field(output, "constitution", answer_format(decision, "[version {constitution}]"));
+    output_field(output, "in force", words_force(decision));
+    print_voters(output, decision);
     output_field(output, "poll", early);
     output_field(output, "reason", answer_text(decision, "reason"));
     /* `replaced_by` is set only if the later decision is about another proposal. */

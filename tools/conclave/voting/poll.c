@@ -8,6 +8,7 @@
 #include "frame/session.h"
 #include "arguments/until.h"
 #include "discussion/discussion.h"
+#include "proposals/consent.h"
 #include "proposals/standing.h"
 #include "voting/closing.h"
 #include "voting/count.h"
@@ -103,6 +104,7 @@ static void print_poll(struct cli *cli, struct answer poll)
     const struct output *output = &cli->output;
     output_field(output, "poll", answer_text(poll, "id"));
     output_field(output, "title", answer_text(poll, "title"));
+    output_field(output, "kind", words_poll_kind(poll));
     output_print(output, OUTPUT_DIM, "%-14s", "state");
     output_safe(output, style_of_state(poll), answer_text(poll, "state"));
     output_print(output, OUTPUT_PLAIN, "\n");
@@ -124,6 +126,8 @@ static void print_poll(struct cli *cli, struct answer poll)
     output_field(
         output, "ballots",
         answer_format(poll, "{ballots} of {roll.heads} on the roll (weight {roll.weight})"));
+    output_field(output, "recused", answer_text(poll, "recused"));
+    output_field(output, "constitution", answer_format(poll, "[version {constitution}]"));
     output_field(output, "imported", answer_text(poll, "imported.source"));
     output_field(output, "  sha256", answer_text(poll, "imported.sha256"));
 }
@@ -142,6 +146,10 @@ static int run_show(struct cli *cli)
         output_print(&cli->output, OUTPUT_PLAIN, "\n");
         count_print(&cli->output, question, final);
         count_wording(&cli->output, question);
+        int status = final ? 0 : consent_print_plan(cli, answer_at(question, "effects"));
+        if (status != 0) {
+            return status;
+        }
     }
     count_delegation(&cli->output, poll, final);
     return 0;
@@ -239,10 +247,12 @@ static const struct args_option open_options[] = {
      .argument = "TIME",
      .help = "The last moment to vote: " UNTIL_EXAMPLES
              "; the end of a day in your time zone (2026-08-01, friday); or '2 days'"},
-    {.name = "class",
-     .argument = "CLASS",
-     .help = "Let only members with one of these classes vote (default: all active members)",
+    {.name = "group",
+     .argument = "GROUP",
+     .help = "Let only holders of one of these groups vote (default: all active members). Without "
+             "a constitution, the group must be a class",
      .repeatable = true},
+    {.name = "class", .argument = "CLASS", .help = "The same as --group", .repeatable = true},
     {.name = "category",
      .argument = "NAME",
      .help = "The poll's category, for which members can have a delegate"},
@@ -271,7 +281,7 @@ static const struct args_option list_options[] = {
 
 static const struct command poll_commands[] = {
     {.verb = "open",
-     .summary = "Open a poll (chairs only)",
+     .summary = "Open a poll (chair, or power polls)",
      .usage = "ID --title TEXT (--option ID[=TITLE]... | --question SPEC | --proposal ID)... "
               "(--for DURATION | --until TIME)",
      .details =
@@ -280,6 +290,8 @@ static const struct command poll_commands[] = {
          "the voters), or one of your own. --option, --winners, --none and --order belong "
          "to the --question before them. Without --question, the poll's title is the "
          "question.\n\n"
+         "Under a constitution this is a straw poll: it names no proposal and is never in "
+         "force.\n\n"
          "The voters, their weights and the policies are fixed when the poll opens. Days "
          "and times of day in --until are in your time zone (TZ), except in the form '2026-12-31 "
          "17:00', which is UTC unless it has an offset. The output shows the closing time in both.",
@@ -296,7 +308,7 @@ static const struct command poll_commands[] = {
      .words_max = 1,
      .run = poll_open_run},
     {.verb = "close",
-     .summary = "Close a poll now and decide it (chairs only)",
+     .summary = "Close a poll now and decide it (chair, or power polls)",
      .details = "If the poll's time is not over, the command asks for confirmation on a terminal. "
                 "The decisions record who closed the poll early.",
      .examples = "conclave poll close lunch\nconclave poll close lunch --yes\n",

@@ -13,19 +13,25 @@
 #include "voting/option_titles.h"
 #include "voting/poll_questions.h"
 
-static json_t *read_classes(struct cli *cli)
+static void add_groups(struct cli *cli, const char *option, json_t *groups)
 {
-    size_t count = args_count(&cli->args, "class");
-    json_t *classes = count == 0 ? NULL : json_array();
-    for (size_t i = 0; i < count; i++) {
-        for (const char *text = args_nth(&cli->args, "class", i); *text != '\0';) {
+    for (size_t i = 0; i < args_count(&cli->args, option); i++) {
+        for (const char *text = args_nth(&cli->args, option, i); *text != '\0';) {
             size_t size = strcspn(text, ",");
             if (size > 0) {
-                (void)json_array_append_new(classes, json_stringn(text, size));
+                (void)json_array_append_new(groups, json_stringn(text, size));
             }
             text += size + (text[size] == ',');
         }
     }
+}
+
+static json_t *read_classes(struct cli *cli)
+{
+    bool is_given = args_given(&cli->args, "group") || args_given(&cli->args, "class");
+    json_t *classes = is_given ? json_array() : NULL;
+    add_groups(cli, "group", classes);
+    add_groups(cli, "class", classes);
     return classes;
 }
 

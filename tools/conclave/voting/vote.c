@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include "client/answer/phrase.h"
+#include "client/words/words.h"
 #include "common/base/clock.h"
 #include "frame/commands.h"
 #include "files/map_file.h"
@@ -10,6 +11,7 @@
 #include "frame/session.h"
 #include "frame/warnings.h"
 #include "proof/receipts.h"
+#include "proposals/consent.h"
 #include "voting/ballot_draft.h"
 #include "voting/ballot_keep.h"
 #include "voting/reasons.h"
@@ -101,6 +103,29 @@ static int add_shown(struct cli *cli, struct answer poll)
     return 0;
 }
 
+/* Returns the effects of all questions of a poll. */
+static struct answer effects_of(struct answer poll)
+{
+    struct answer effects = words_list(poll.scope);
+    answer_foreach (question, poll, "questions") {
+        if (answer_count(question, "effects") > 0) {
+            words_add_all(effects, answer_at(question, "effects"));
+        }
+    }
+    return effects;
+}
+
+/* Shows the effects of a ballot that was given on the command line or in a file. Returns 0 if it
+ * may be signed. */
+static int confirm(struct cli *cli, struct vote_words *words)
+{
+    int status = vote_words_need_poll(words);
+    bool is_open = answer_is(words->poll, "state", "open"); /* otherwise the cluster refuses it */
+    return status != 0 || !is_open
+               ? status
+               : consent_ask(cli, effects_of(words->poll), "Send this ballot?", "--yes");
+}
+
 /* Asks for the ballot at the terminal. Returns 0 if the draft is to be sent, -1 if not, or the exit
  * status. Sets `signal_number` to the signal that ended the questions, or 0. */
 static int ask(struct cli *cli, struct vote_words *words, int *signal_number)
@@ -130,6 +155,8 @@ static int ask(struct cli *cli, struct vote_words *words, int *signal_number)
     status = check_revote(cli, poll, voter);
     status = status == 0 ? vote_by_check(words) : status;
     status = status == 0 ? add_shown(cli, poll) : status;
+    status = status == 0 ? consent_print(cli, "If this poll passes, its proposal", effects_of(poll))
+                         : status;
     if (status != 0) {
         return status;
     }
@@ -297,10 +324,12 @@ static int cast(struct cli *cli, struct vote_words *words, bool asked)
     const struct draft *draft = words->draft;
     struct answer reply = answer_borrow(&cli->scope, NULL);
     bool keep = asked || is_worth_keeping(cli);
+    int status = asked ? 0 : confirm(cli, words);
     if (keep) {
         ballot_keep_begin(draft);
     }
-    int status = submit(cli, words, asked && !args_given(&cli->args, "yes"), &reply);
+    status = status == 0 ? submit(cli, words, asked && !args_given(&cli->args, "yes"), &reply)
+                         : status;
     warnings_give(cli, words->warnings, reply.json);
     words->warnings = NULL;
     if (keep) {
@@ -348,7 +377,7 @@ static const struct args_option vote_options[] = {
      .repeatable = true},
     {.name = "veto",
      .argument = "QUESTION[=OPTION,...]",
-     .help = "Veto this question, or options of it (only members of the policy's veto class)",
+     .help = "Veto this question, or options of it (only members of the policy's veto group)",
      .repeatable = true},
     {.name = "review",
      .argument = "QUESTION=approve|object",
@@ -372,7 +401,7 @@ static const struct args_option vote_options[] = {
              "the ballot"},
     {.name = "no-receipt",
      .help = "Do not keep a receipt of this ballot (CONCLAVE_RECEIPTS=off: never keep any)"},
-    {.name = "yes", .letter = 'y', .help = "Do not ask for confirmation"},
+    {.name = "yes", .letter = 'y', .help = "Do not ask for confirmation, and agree to the effects"},
     ARGS_END};
 
 static const struct command vote_commands[] = {
@@ -388,6 +417,8 @@ static const struct command vote_commands[] = {
          "paste a rationale there, or write it in your editor (VISUAL, EDITOR). If the ballot is "
          "not cast, your texts are saved to a file for --file. Questions without an answer are "
          "left out. Voting again replaces your whole ballot, if the policies allow it.\n\n"
+         "If the poll is about a proposal with effects, the command shows them and asks before it "
+         "signs. Without a terminal it only shows them, unless you give --yes.\n\n"
          "--why QUESTION=@FILE reads the rationale from a file. If there is no such file, a text "
          "such as '@bob is right' is used as it is, with a warning. It is refused if it looks like "
          "a file name (why.txt, notes/why) or resembles the name of an existing file. To use such "

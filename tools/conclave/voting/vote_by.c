@@ -44,9 +44,10 @@ static int find_model(struct cli *cli, const char **model)
         return status;
     }
     if (!answer_has(member, "model")) {
-        const char *hint = scope_format(
-            &cli->scope, "a chair adds it with `conclave member update %s --model NAME`",
-            cli->author);
+        const char *hint = scope_format(&cli->scope,
+                                        "a chair, or a holder of the power membership, adds it "
+                                        "with `conclave member update %s --model NAME`",
+                                        cli->author);
         return cli_error(cli, CONCLAVE_WRONG_MODEL, hint, "the record of %s names no model",
                          cli->author);
     }

@@ -33,6 +33,18 @@ static enum conclave_code ask_poll(struct vote_words *words, bool stale)
     return source.code;
 }
 
+int vote_words_need_poll(struct vote_words *words)
+{
+    ASSERT(words != NULL);
+    enum conclave_code code = words->poll.json == NULL ? ask_poll(words, false) : CONCLAVE_OK;
+    bool is_refused = conclave_code_exit_status(code) ==
+                      conclave_code_exit_status(CONCLAVE_PROOF_NEEDED);
+    return code == CONCLAVE_OK || code == CONCLAVE_UNKNOWN_POLL || code == CONCLAVE_NOT_FOUND ||
+                   is_refused
+               ? 0
+               : cli_query_failure(words->cli, code);
+}
+
 /* Reads the poll from any node, waits only briefly, and prints nothing if that fails. */
 static int try_poll(struct vote_words *words)
 {

@@ -2,7 +2,7 @@
  *
  * The meaning of an answer depends on its question: "3" is a score, or an option. So the poll is
  * read first. If an answer can only be yes, no, abstain or a number, a poll that cannot be read at
- * once does not stop the vote, because the cluster checks the ballot anyway. */
+ * once is no error yet, because the cluster checks the ballot anyway. */
 #ifndef VOTING_VOTE_WORDS_H
 #define VOTING_VOTE_WORDS_H
 
@@ -20,5 +20,9 @@ int vote_words_read(struct vote_words *words) MUST_USE;
 
 /* Reads words->poll unless it is known. Returns 0, or the exit status. */
 int vote_words_load_poll(struct vote_words *words) MUST_USE;
+
+/* Likewise, before a ballot is signed. Leaves the poll missing, and returns 0, if it does not exist
+ * or the voter may not read it. */
+int vote_words_need_poll(struct vote_words *words) MUST_USE;
 
 #endif

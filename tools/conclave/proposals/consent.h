@@ -1,0 +1,31 @@
+/* Shows effects in words, and makes sure that nobody signs for them unseen.
+ *
+ * A submission, review or ballot with effects is signed only after they were printed, and the user
+ * has agreed: by an answer on a terminal, or with --yes. Otherwise the command prints them and
+ * signs nothing. Commands without effects never ask, so nothing changes for a cluster without a
+ * constitution. */
+#ifndef CONCLAVE_CONSENT_H
+#define CONCLAVE_CONSENT_H
+
+#include "frame/cli.h"
+
+#define CONSENT_OPTION                                                                   \
+    {                                                                                    \
+        .name = "yes", .letter = 'y', .help = "Agree to the effects without being asked" \
+    }
+
+/* Prints an array of effects below a heading. Prints nothing if it is empty. */
+void consent_print_effects(const struct output *output, const char *heading, struct answer effects);
+
+/* Prints the plan if the effects amend the constitution in force. Returns 0 or the exit status. */
+int consent_print_plan(struct cli *cli, struct answer effects) MUST_USE;
+
+/* Prints both. Returns 0 or the exit status. */
+int consent_print(struct cli *cli, const char *heading, struct answer effects) MUST_USE;
+
+/* Prints the effects and asks `question`, such as "Submit it?". `flags` are the options that sign
+ * without asking, such as "--yes". Returns 0 if the command may be signed, or the exit status. */
+int consent_ask(struct cli *cli, struct answer effects, const char *question, const char *flags)
+    MUST_USE;
+
+#endif

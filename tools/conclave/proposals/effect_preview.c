@@ -1,0 +1,116 @@
+/* See effect_preview.h. */
+#include "proposals/effect_preview.h"
+
+#include <string.h>
+
+#include "client/words/words.h"
+
+struct answer effect_preview_file(struct source *source)
+{
+    struct answer constitution =
+        source_ask(source, "constitution.get", .is_fresh = true, .is_quiet = true);
+    enum conclave_code code = source->code;
+    bool is_refused = code == CONCLAVE_NOT_FOUND || code == CONCLAVE_UNKNOWN_METHOD ||
+                      conclave_code_exit_status(code) ==
+                          conclave_code_exit_status(CONCLAVE_PROOF_NEEDED);
+    if (is_refused) {
+        source->code = CONCLAVE_OK;
+    } else if (code != CONCLAVE_OK) {
+        bool is_own = code == CONCLAVE_INTERNAL || code == CONCLAVE_NO_MEMORY;
+        source->report(source->context, code, is_own ? conclave_code_text(code) : NULL);
+    }
+    return answer_at(constitution, "file");
+}
+
+/* Returns a field of the command, or else that of the present revision. */
+static const char *given(struct answer command, struct answer present, const char *field)
+{
+    return answer_text(answer_at(command, field).json != NULL ? command : present, field);
+}
+
+static struct answer track_of_category(struct answer file, const char *category)
+{
+    const char *id;
+    json_t *track;
+    json_object_foreach(answer_at(file, "tracks").json, id, track)
+    {
+        if (answer_contains(answer_borrow(file.scope, track), "categories", category)) {
+            return answer_borrow(file.scope, track);
+        }
+    }
+    return answer_borrow(file.scope, NULL);
+}
+
+/* Chooses the track as the cluster does, except that it does not search for a track whose `may`
+ * allows the written effects. Such a track adds no effects. */
+static struct answer find_track(struct answer file, struct answer command, struct answer present)
+{
+    const char *category = given(command, present, "category");
+    const char *named = given(command, present, "track");
+    if (category[0] != '\0') {
+        return track_of_category(file, category);
+    }
+    if (named[0] != '\0') {
+        return answer_field(answer_at(file, "tracks"), named);
+    }
+    return answer_count(command, "effects") > 0
+               ? answer_borrow(file.scope, NULL)
+               : track_of_category(file, answer_text(file, "default_category"));
+}
+
+/* Replaces $author and $member in a value. Returns false if memory runs out. */
+static bool fill_in(json_t *value, const char *author, const char *member)
+{
+    const char *text = json_string_value(value);
+    if (text != NULL) {
+        const char *id = strcmp(text, "$author") == 0   ? author
+                         : strcmp(text, "$member") == 0 ? member
+                                                        : "";
+        return id[0] == '\0' || json_string_set(value, id) == 0;
+    }
+    bool good = true;
+    const char *key;
+    json_t *part;
+    json_object_foreach(value, key, part)
+    {
+        good = good && fill_in(part, author, member);
+    }
+    for (size_t i = 0; i < json_array_size(value); i++) {
+        good = good && fill_in(json_array_get(value, i), author, member);
+    }
+    return good;
+}
+
+static struct answer fixed_effects(struct answer track, const char *author, const char *member)
+{
+    struct scope *scope = track.scope;
+    struct answer effects = words_list(scope);
+    if (answer_has(track, "admits")) {
+        words_add_all(effects, answer_own(scope, json_pack("[{s:{s:s, s:s}}]", "member.update",
+                                                           "id", author, "status", "active")));
+    }
+    if (answer_count(track, "effects") > 0) {
+        words_add_all(effects, answer_own(scope, json_deep_copy(answer_at(track, "effects").json)));
+    }
+    if (!fill_in(effects.json, author, member)) {
+        scope_fail(scope);
+    }
+    return effects;
+}
+
+struct answer effect_preview(struct answer file, struct answer command, struct answer present,
+                             const char *author)
+{
+    struct answer fixed = fixed_effects(find_track(file, command, present), author,
+                                        given(command, present, "member"));
+    if (answer_count(fixed, "") > 0) {
+        return fixed;
+    }
+    if (answer_has(command, "effects")) {
+        return answer_at(command, "effects");
+    }
+    /* A revision keeps written effects, but not those that its former track had fixed. */
+    struct answer former = answer_field(answer_at(file, "tracks"), answer_text(present, "track"));
+    bool were_fixed = answer_has(former, "admits") || answer_count(former, "effects") > 0;
+    return were_fixed ? fixed : answer_at(present, "effects");
+}
