@@ -9,6 +9,7 @@ void mcp_result_close(struct mcp_result *result)
     json_decref(result->content);
     json_decref(result->requests);
     json_decref(result->state);
+    json_decref(result->details);
     *result = (struct mcp_result){.outcome = MCP_DONE};
 }
 
@@ -155,11 +156,24 @@ void mcp_answer_problem(struct mcp_server *server, const struct mcp_request *req
     }
 }
 
+static void answer_details(struct mcp_server *server, const struct mcp_request *request,
+                           const struct mcp_result *result)
+{
+    char *details = json_dumps(result->details, JSON_COMPACT);
+    mcp_answer(server, request,
+               json_pack("{s:[{s:s, s:o}, {s:s, s:s}], s:b}", "content", "type", "text", "text",
+                         mcp_text(result->problem), "type", "text", "text", details, "isError", 1),
+               false);
+    free(details);
+}
+
 static void answer_result(struct mcp_server *server, const struct mcp_request *request,
                           struct mcp_result *result, uint32_t round)
 {
     if (result->outcome == MCP_NEEDS_INPUT) {
         need_input(server, request, result, round);
+    } else if (result->outcome == MCP_FAILED && result->details != NULL) {
+        answer_details(server, request, result);
     } else if (result->outcome == MCP_FAILED) {
         mcp_answer_problem(server, request, result->problem);
     } else if (result->outcome == MCP_INVALID) {

@@ -80,7 +80,8 @@ struct mcp_result {
     /* MCP_NEEDS_INPUT: requests to the client, {key: {method, params}}. The client's capabilities
      * must include their methods. */
     json_t *requests;
-    json_t *state; /* MCP_NEEDS_INPUT: data for the next call (mcp_call.state), or NULL */
+    json_t *state;   /* MCP_NEEDS_INPUT: data for the next call (mcp_call.state), or NULL */
+    json_t *details; /* MCP_FAILED of a tool: an object that follows `problem`, or NULL */
     char problem[MCP_PROBLEM_BYTES];
 };
 

@@ -44,7 +44,8 @@ static const char *advice_on(enum conclave_code code)
     case CONCLAVE_RATIONALE_MISSING:
         return ". Add your reason to this answer as `why`";
     case CONCLAVE_UNKNOWN_TRACK:
-        return ". There are always direct and charter; proposal_get shows the track of a proposal";
+        return ". constitution_get lists the tracks. Without a constitution there are always "
+               "direct and charter";
     case CONCLAVE_DUPLICATE_ID:
         return ". Choose another id";
     case CONCLAVE_UNREACHABLE:

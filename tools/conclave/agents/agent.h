@@ -6,6 +6,7 @@
  *
  *   reading.c                    tools that query the cluster
  *   voting.c, contributing.c     tools that sign and send commands
+ *   governing.c                  tools that sign commands under a constitution
  *   prompts.c                    the prompts
  *
  * A call of a tool passes through these functions:
@@ -17,7 +18,8 @@
  *   - Only this process reads the member's secret key. No argument, result or message contains it.
  *   - Texts of members are untrusted, because they could contain instructions to the agent. Results
  *     have them only in objects {quote, by} (quote.h).
- *   - An agent can vote only on texts that it was shown (shown.h).
+ *   - An agent can vote only on texts that it was shown (shown.h), and signs for effects only after
+ *     it was shown them (agent_effects.h).
  *   - A repeated call takes effect only once (outbox.h).
  *   - If memory runs out, nothing is signed, and the result is an error (agent_finish). */
 #ifndef AGENTS_AGENT_H
@@ -79,6 +81,8 @@ extern const struct agent_tool agent_voting[];
 extern const size_t agent_voting_count;
 extern const struct agent_tool agent_contributing[];
 extern const size_t agent_contributing_count;
+extern const struct agent_tool agent_governing[];
+extern const size_t agent_governing_count;
 extern const struct mcp_prompt agent_prompts[];
 extern const size_t agent_prompts_count;
 

@@ -5,6 +5,7 @@
 
 #include "agents/quote.h"
 #include "agents/shown.h"
+#include "client/words/effect.h"
 #include "client/words/rule.h"
 #include "common/base/sha256.h"
 #include "common/codec/text.h"
@@ -50,6 +51,17 @@ static void add_superseded(struct builder *message, struct answer question)
     }
 }
 
+/* Adds the effects, and the lines of the question's field `plan`. None of them is ever cut. */
+static void add_effects(struct builder *message, struct answer question)
+{
+    answer_foreach (effect, question, "effects") {
+        builder_format(message, "\nIf it is enacted, it %s", words_effect(effect));
+    }
+    answer_foreach (line, question, "plan") {
+        builder_format(message, "\n  %s", scope_safe(message->scope, answer_text(line, "")));
+    }
+}
+
 /* Adds the options with their titles, so that a person understands the ids in the answer. */
 static void add_options(struct builder *message, struct answer question)
 {
@@ -70,6 +82,7 @@ static void add_answer(struct builder *message, struct answer poll, struct answe
                     answer_format(question, "\nProposal {proposal}, by {about.titled_by}: "));
         confirm_quote(message, answer_text(question, "about.title"), TITLE_COLUMNS);
     }
+    add_effects(message, question);
     add_options(message, question);
     if (answer->choice[0] != '\0') {
         bool is_veto = answer->veto && answer->vetoes == NULL;

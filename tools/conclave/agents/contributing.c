@@ -4,10 +4,12 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "agents/agent_effects.h"
 #include "agents/quote.h"
 #include "agents/reading.h"
 #include "discussion/mention_warnings.h"
 #include "common/json/convert.h"
+#include "proposals/effect_preview.h"
 
 /* --- Common parts --- */
 
@@ -93,8 +95,10 @@ static void run_command(struct agent *agent, const struct agent_tool *tool,
     struct answer arguments = answer_borrow(agent_scope(agent), call->arguments);
     sent.kind = tool->source;
     sent.expected = arguments;
-    if (outbox_begin(agent, &sent, topic, about == NULL ? NULL : answer_format(arguments, about),
-                     PARAMS(agent_fields(agent, tool, call->arguments),
+    struct body *effects = body_new(arguments.scope);
+    if (effects != NULL && agent_effects_write(agent, arguments, effects, result) &&
+        outbox_begin(agent, &sent, topic, about == NULL ? NULL : answer_format(arguments, about),
+                     PARAMS(agent_fields(agent, tool, call->arguments), param_body(effects),
                             param_json("replaces", answer_at(arguments, "replaces").json)),
                      result)) {
         contributing_send(agent, &sent, result);
@@ -141,9 +145,24 @@ static void run_comment_state(struct agent *agent, const struct agent_tool *tool
 
 /* --- Proposals --- */
 
-static void add_replaces(json_t *properties, json_t *required)
+static void add_seen(json_t *properties)
+{
+    add_argument(properties, "seen",
+                 "{\"type\": \"string\", \"description\": \"Only with effects: `seen` from the "
+                 "answer that showed them\"}");
+}
+
+static void add_contents(json_t *properties, json_t *required)
 {
     (void)required;
+    add_argument(
+        properties, "effects",
+        "{\"type\": \"array\", \"items\": {\"type\": \"object\"}, \"description\": \"Commands that "
+        "run if it is enacted, as a track's `may` allows: {'group.remove': {group, members}}, "
+        "likewise group.add; {'member.update': {id, status, weight}}\"}");
+    add_argument(properties, "constitution",
+                 "{\"type\": \"string\", \"description\": \"To amend it: the whole new file\"}");
+    add_seen(properties);
     add_argument(
         properties, "replaces",
         "{\"type\": \"array\", \"items\": {\"type\": \"string\"}, \"description\": \"Ids of "
@@ -152,7 +171,7 @@ static void add_replaces(json_t *properties, json_t *required)
 
 static void add_revision(json_t *properties, json_t *required)
 {
-    add_replaces(properties, required);
+    add_contents(properties, required);
     add_argument(properties, "revision",
                  "{\"type\": \"integer\", \"minimum\": 1, \"description\": \"The revision that you "
                  "have read and now replace, from proposal_get\"}");
@@ -176,10 +195,29 @@ static bool revision_stands(struct agent *agent, const struct outbox_call *call,
            has_number(answer_item(history, count - 1), "index", answer_u64(reply, "index"));
 }
 
+/* Checks that the agent has seen the effects that the proposal will have. `present` is the proposal
+ * that is revised, or is missing. */
+static bool check_effects(struct agent *agent, const struct outbox_call *call,
+                          struct answer present, struct mcp_result *result)
+{
+    struct answer file = effect_preview_file(agent_source(agent, result));
+    const char *author = agent->cli->author;
+    return result->outcome == MCP_DONE &&
+           (file.json == NULL ||
+            agent_effects_check_seen(agent, effect_preview(file, call->body, present, author),
+                                     author, answer_text(call->expected, "seen"), result));
+}
+
+static bool check_submission(struct agent *agent, const struct outbox_call *call,
+                             struct mcp_result *result)
+{
+    return check_effects(agent, call, answer_borrow(agent_scope(agent), NULL), result);
+}
+
 static void run_submit(struct agent *agent, const struct agent_tool *tool,
                        const struct mcp_call *call, struct mcp_result *result)
 {
-    const struct outbox_call sent = {.stands = proposal_stands};
+    const struct outbox_call sent = {.stands = proposal_stands, .check = check_submission};
     run_command(agent, tool, call, "proposal", NULL, sent, result);
     reading_add_step(agent, convert_text(call->arguments, "id"), result->value);
 }
@@ -210,7 +248,7 @@ static bool check_revision(struct agent *agent, const struct outbox_call *call,
                    ". Read it with proposal_get, and keep what others have changed",
                    id, newest, read);
     }
-    return result->outcome == MCP_DONE;
+    return result->outcome == MCP_DONE && check_effects(agent, call, proposal, result);
 }
 
 static void run_revise(struct agent *agent, const struct agent_tool *tool,
@@ -229,6 +267,7 @@ static void add_step(json_t *properties, json_t *required)
         properties, "step",
         "{\"type\": \"string\", \"description\": \"The step that you review. Needed only to "
         "review the same revision again in a later step\"}");
+    add_seen(properties);
     (void)json_array_append_new(required, json_string("revision"));
 }
 
@@ -300,12 +339,13 @@ const struct agent_tool agent_contributing[] = {
     {.name = "proposal_submit",
      .title = "Submit a proposal",
      .description = "Submits a new proposal, with an id that you choose, such as P-012. Everybody "
-                    "can read it. Its `track` has the steps to a decision: `charter` has reviews, "
-                    "a discussion and a vote, and `direct` waits until a chair opens a poll. "
-                    "proposal_get shows the track of other proposals.",
+                    "can read it. Its `track` has the steps to a decision. Under a constitution "
+                    "(constitution_get), its category or effects choose the track. Otherwise "
+                    "`charter` has reviews, "
+                    "a discussion and a vote, and `direct` waits until a chair opens a poll.",
      .source = "proposal.submit",
-     .fields = "id title category body track",
-     .add_arguments = add_replaces,
+     .fields = "id title category body track member",
+     .add_arguments = add_contents,
      .signs = true,
      .run = run_submit},
     {.name = "proposal_revise",
@@ -313,7 +353,7 @@ const struct agent_tool agent_contributing[] = {
      .description = "Replaces the title, the category or the whole text of your proposal. Earlier "
                     "revisions stay readable.",
      .source = "proposal.revise",
-     .fields = "id title category body",
+     .fields = "id title category body member",
      .add_arguments = add_revision,
      .signs = true,
      .replaces = true,

@@ -16,7 +16,7 @@
 #include "frame/session.h"
 #include "client/mcp/serve.h"
 
-#define TOOLS_MAX 32u
+#define TOOLS_MAX 40u
 
 /* Instructions for the model, which the client gets when it connects. */
 static const char instructions[] =
@@ -195,6 +195,7 @@ static int run_mcp(struct cli *cli)
     size_t count = add_tools(&agent, agent_reading, agent_reading_count, tools, 0);
     count = add_tools(&agent, agent_voting, agent_voting_count, tools, count);
     count = add_tools(&agent, agent_contributing, agent_contributing_count, tools, count);
+    count = add_tools(&agent, agent_governing, agent_governing_count, tools, count);
     const struct mcp_service service = {.name = "conclave",
                                         .title = "Conclave",
                                         .version = CONCLAVE_VERSION,

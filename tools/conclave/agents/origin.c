@@ -41,7 +41,8 @@ bool origin_set(struct agent *agent, struct answer poll, struct draft *draft,
             result,
             "nothing was cast: the policy of %s requires that a ballot of a model says which "
             "model it is, and your record names none. Tell the person who runs this server: "
-            "a chair adds it by `conclave member update %s --model NAME`",
+            "a chair, or a holder of the power membership, adds it by `conclave member update %s "
+            "--model NAME`",
             required, id);
     }
     return result->outcome == MCP_DONE;

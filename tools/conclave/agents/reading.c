@@ -40,6 +40,25 @@ static void add_proposal_arguments(json_t *properties, json_t *required)
                  "The rest of a long text: `next.from` of the previous answer");
 }
 
+static void add_constitution_arguments(json_t *properties, json_t *required)
+{
+    (void)required;
+    add_argument(properties, "track", "string", "Show the steps and voting rules of this track");
+    add_argument(properties, "file", "boolean", "Show the whole file");
+}
+
+static void add_group_arguments(json_t *properties, json_t *required)
+{
+    (void)required;
+    add_argument(properties, "group", "string", "List the holders of this group");
+}
+
+static void add_notice_arguments(json_t *properties, json_t *required)
+{
+    (void)required;
+    add_argument(properties, "all", "boolean", "Also those that you have acknowledged");
+}
+
 static void add_report_arguments(json_t *properties, json_t *required)
 {
     (void)required;
@@ -140,6 +159,25 @@ const struct agent_tool agent_reading[] = {
      .fields = "id revision",
      .add_arguments = add_proposal_arguments,
      .run = reading_proposal_get},
+    {.name = "constitution_get",
+     .title = "Read the constitution",
+     .description = "Shows the tracks for proposals, who has which power, and your own groups.",
+     .add_arguments = add_constitution_arguments,
+     .run = reading_constitution_get},
+    {.name = "group_list",
+     .title = "List groups",
+     .description = "Lists the groups of members, or the holders of one.",
+     .source = "group.list",
+     .fields = "after limit",
+     .add_arguments = add_group_arguments,
+     .run = reading_group_list},
+    {.name = "notice_list",
+     .title = "Read notices",
+     .description = "Shows your unread notices: who changed rules, members or groups, and why.",
+     .source = "notice.list",
+     .fields = "after limit",
+     .add_arguments = add_notice_arguments,
+     .run = reading_notice_list},
     {.name = "comment_list",
      .title = "Read a discussion",
      .description = "Shows the comments on a proposal, poll, decision or meeting, oldest first. "

@@ -45,6 +45,9 @@ const char *reading_writer(struct answer proposal, const char *field);
 void reading_add_title(struct agent *agent, json_t *shown, struct answer item, const char *subject,
                        uint64_t index);
 
+/* Adds `kind` to a result about a straw poll or a further call, or about its decision. */
+void reading_add_kind(json_t *shown, struct answer poll);
+
 /* Adds the track and the current step of a proposal to the result `shown`. Does nothing if the
  * query for them fails, or if `shown` is NULL. */
 void reading_add_step(struct agent *agent, const char *proposal, json_t *shown);
@@ -83,6 +86,9 @@ void reading_run_list(struct agent *agent, const struct agent_tool *tool,
     T(decision_get)      \
     T(proposal_list)     \
     T(proposal_get)      \
+    T(constitution_get)  \
+    T(group_list)        \
+    T(notice_list)       \
     T(comment_list)      \
     T(task_list)         \
     T(task_get)          \

@@ -1,6 +1,7 @@
 /* The tools that read ballots and decisions. See reading.h. */
 #include <string.h>
 
+#include "agents/agent_effects.h"
 #include "agents/quote.h"
 #include "agents/reading.h"
 #include "agents/shown.h"
@@ -125,6 +126,7 @@ static json_t *show_decision(struct agent *agent, struct answer decision, uint64
     quote_words(shown, decision, "id outcome replaced_by");
     reading_copy_decision(agent, shown, decision, "superseded_by");
     add_title(agent, shown, decision, index);
+    reading_add_kind(shown, decision);
     quote_words(shown, tally, "proposal");
     quote_words(shown, answer_at(tally, "result"), "winners");
     (void)json_object_set_new(shown, "because", json_string(answer_text(decision, "text")));
@@ -156,6 +158,16 @@ void reading_decision_get(struct agent *agent, const struct agent_tool *tool,
     struct answer tally = answer_at(decision, "tally");
     result->value = show_decision(agent, decision, answer_u64(decision, "applied"));
     quote_words(result->value, tally, "replaces");
+    quote_words(result->value, decision, "in_force");
+    if (answer_has(decision, "constitution")) {
+        quote_numbers(result->value, decision, "constitution");
+    }
+    (void)json_object_set_new(result->value, "could_vote",
+                              json_string(words_list_join(words_voters(decision), "; ")));
+    if (!agent_effects_show(agent, result->value, answer_at(tally, "effects"), QUOTE_SOMEBODY,
+                            false, result)) {
+        return;
+    }
     reading_copy_decision(agent, result->value, tally, "supersedes");
     if (answer_u64(decision, "delegation.carried.0") > 0) {
         (void)json_object_set_new(result->value, "delegated_votes",

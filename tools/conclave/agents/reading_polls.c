@@ -1,6 +1,7 @@
 /* The tools that read polls. See reading.h. */
 #include <string.h>
 
+#include "agents/agent_effects.h"
 #include "agents/quote.h"
 #include "agents/reading.h"
 #include "agents/shown.h"
@@ -12,6 +13,14 @@
 static bool is_open(struct answer poll)
 {
     return answer_is(poll, "state", "open");
+}
+
+void reading_add_kind(json_t *shown, struct answer poll)
+{
+    const char *kind = words_poll_kind(poll);
+    if (kind[0] != '\0') {
+        (void)json_object_set_new(shown, "kind", json_string(kind));
+    }
 }
 
 /* --- Lists --- */
@@ -29,6 +38,7 @@ static json_t *show_poll(struct agent *agent, struct answer poll, uint64_t index
         quote_texts(shown, poll, "title", answer_text(poll, "author"));
     }
     quote_times(shown, poll, answer_has(poll, "closed_at") ? "closed_at" : "closes_at");
+    reading_add_kind(shown, poll);
     quote_numbers(shown, poll, "voted");
     (void)json_object_set_new(shown, "of", quote_integer(poll, "roll.heads"));
     return shown;
@@ -46,10 +56,11 @@ void reading_poll_list(struct agent *agent, const struct agent_tool *tool,
 /* The part of a poll that poll_get shows. */
 struct view {
     struct agent *agent;
-    struct answer poll;  /* the result of shown_read */
-    unsigned part;       /* the part's number (shown.h) */
-    bool counts;         /* show the votes so far */
-    struct answer voter; /* the result of reading_voter */
+    struct answer poll;        /* the result of shown_read */
+    unsigned part;             /* the part's number (shown.h) */
+    bool counts;               /* show the votes so far */
+    struct answer voter;       /* the result of reading_voter */
+    struct mcp_result *result; /* receives errors */
 };
 
 /* Adds `you_may`, the agent's rights in a question: to answer, to veto, or to review as an expert.
@@ -200,6 +211,11 @@ static void add_question(const struct view *view, json_t *shown, struct answer q
         add_rights(shown, answer_at(question, "rule"), view->voter);
         add_proposal(view, shown, question);
         quote_words(shown, question, "replaces");
+        if (!agent_effects_show(view->agent, shown, answer_at(question, "effects"),
+                                answer_text(question, "about.author"), is_open(view->poll),
+                                view->result)) {
+            return;
+        }
         reading_copy_decision(view->agent, shown, question, "supersedes");
         if (view->counts) {
             add_count(shown, question, is_open(view->poll));
@@ -290,7 +306,7 @@ static json_t *show_part(struct agent *agent, struct answer poll, unsigned part,
         return NULL;
     }
     bool hides = reading_is_undecided(poll, voter) && !wants_count;
-    const struct view view = {agent, poll, part, !hides, voter};
+    const struct view view = {agent, poll, part, !hides, voter, result};
     json_t *shown = show_poll(agent, poll, answer_u64(poll, "applied"));
     if (is_open(poll) && answer_has(poll, "delegation")) {
         (void)json_object_set_new(shown, "counts_delegations", json_true());
@@ -299,6 +315,10 @@ static json_t *show_part(struct agent *agent, struct answer poll, unsigned part,
         (void)json_object_set_new(shown, "you_may_vote", json_false());
     }
     (void)json_object_set_new(shown, "questions", show_questions(&view));
+    if (result->outcome != MCP_DONE) {
+        json_decref(shown);
+        return NULL;
+    }
     if (part == 1) {
         add_discussion(agent, poll, shown, answer_format(poll, "poll/{id}"));
     }

@@ -1,9 +1,11 @@
 /* The tools that read proposals, discussions and tasks. See reading.h. */
 #include <string.h>
 
+#include "agents/agent_effects.h"
 #include "agents/quote.h"
 #include "agents/reading.h"
 #include "agents/shown.h"
+#include "client/words/step.h"
 #include "common/json/convert.h"
 
 #define REVIEWS_MAX 100u
@@ -15,7 +17,7 @@
  * counts that are 0, because each kind of step uses only some of them. */
 static json_t *show_step(struct answer step)
 {
-    static const char *const numbers[] = {"needed", "approvals", "allowed", "objections"};
+    static const char *const numbers[] = {"needed", "approvals", "allowed", "objections", "call"};
     if (!answer_has(step, "")) {
         return NULL;
     }
@@ -24,6 +26,13 @@ static json_t *show_step(struct answer step)
     if (!answer_is(step, "state", "active")) {
         quote_words(shown, step, "state");
     }
+    if (answer_has(step, "waits")) {
+        quote_words(shown, step, "waits");
+    }
+    if (words_step_is_bound(step) && words_author_repeats(step)) {
+        (void)json_object_set_new(shown, "author_can_repeat", json_true());
+    }
+    quote_texts(shown, step, "why", QUOTE_SOMEBODY);
     quote_times(shown, step, "due report_due");
     for (size_t i = 0; i < sizeof numbers / sizeof numbers[0]; i++) {
         if (answer_u64(step, numbers[i]) > 0) {
@@ -132,7 +141,11 @@ void reading_proposal_get(struct agent *agent, const struct agent_tool *tool,
     quote_numbers(shown, proposal, "revision");
     quote_words(shown, proposal, "track replaces");
     add_text(shown, proposal, convert_u64(call->arguments, "from"));
-    if (reading_add_discussion(agent, shown, answer_format(proposal, "proposal/{id}"),
+    agent_effects_add_seen(shown, answer_at(proposal, "effects"));
+    if (agent_effects_show(agent, shown, answer_at(proposal, "effects"),
+                           reading_writer(proposal, "sha256"), words_is_undecided(proposal),
+                           result) &&
+        reading_add_discussion(agent, shown, answer_format(proposal, "proposal/{id}"),
                                answer_u64(proposal, "applied"), result) &&
         (!convert_bool(call->arguments, "reviews") ||
          add_reviews(agent, shown, proposal, result))) {

@@ -98,7 +98,8 @@ static bool has_tool(const struct agent *agent, const char *name)
         size_t count;
     } tables[] = {{agent_reading, agent_reading_count},
                   {agent_voting, agent_voting_count},
-                  {agent_contributing, agent_contributing_count}};
+                  {agent_contributing, agent_contributing_count},
+                  {agent_governing, agent_governing_count}};
     for (size_t i = 0; i < sizeof tables / sizeof tables[0]; i++) {
         for (size_t j = 0; j < tables[i].count; j++) {
             const struct agent_tool *tool = &tables[i].tools[j];

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "agents/contributing.h"
+#include "agents/agent_effects.h"
 #include "common/json/convert.h"
 
 /* Returns the member's last review of the proposal that a command names. It may be missing. */
@@ -58,21 +59,24 @@ static uint64_t review_changed(struct agent *agent, const struct outbox_call *ca
     return answer_u64(find_review(agent, call, result), "time");
 }
 
-/* If the agent names a step, checks that the proposal is in this step. */
-static bool check_step(struct agent *agent, const struct outbox_call *call,
-                       struct mcp_result *result)
+/* Checks that the proposal is in the step that the agent names, if any, and that the agent has seen
+ * its effects. */
+static bool check_review(struct agent *agent, const struct outbox_call *call,
+                         struct mcp_result *result)
 {
     const char *step = call->context;
-    if (step[0] == '\0') {
-        return true;
-    }
     struct answer proposal = contributing_proposal(agent, call, result);
-    if (result->outcome == MCP_DONE && !answer_is(proposal, "step.name", step)) {
+    if (result->outcome == MCP_DONE && step[0] != '\0' && !answer_is(proposal, "step.name", step)) {
         agent_fail(result, "nothing was sent: %s is not in the step %.64s%s",
                    answer_text(call->body, "id"), step,
                    answer_format(proposal, "[, but in {step.name}]"));
     }
-    return result->outcome == MCP_DONE;
+    /* The cluster refuses the review of any other revision than the newest. */
+    bool is_newest = answer_u64(proposal, "revision") <= answer_u64(call->body, "revision");
+    return result->outcome == MCP_DONE &&
+           (!is_newest || agent_effects_check_seen(agent, answer_at(proposal, "effects"),
+                                                   answer_text(proposal, "author"),
+                                                   answer_text(call->expected, "seen"), result));
 }
 
 void reviewing_run(struct agent *agent, const struct agent_tool *tool, const struct mcp_call *call,
@@ -88,7 +92,8 @@ void reviewing_run(struct agent *agent, const struct agent_tool *tool, const str
                                .context = convert_text(call->arguments, "step"),
                                .stands = review_stands,
                                .changed = review_changed,
-                               .check = check_step};
+                               .check = check_review,
+                               .expected = answer_borrow(agent_scope(agent), call->arguments)};
     if (outbox_begin(agent, &sent, "review", id, PARAMS(agent_fields(agent, tool, call->arguments)),
                      result)) {
         contributing_send(agent, &sent, result);

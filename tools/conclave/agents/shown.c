@@ -205,6 +205,9 @@ static json_t *meaning_of(struct answer question)
             (void)json_object_set(meaning, fields[i], value);
         }
     }
+    if (answer_count(question, "effects") > 0) {
+        (void)json_object_set(meaning, "effects", answer_at(question, "effects").json);
+    }
     return meaning;
 }
 

@@ -29,8 +29,9 @@ struct answer shown_proposal(struct agent *agent, struct answer question, uint64
                              struct mcp_result *result) MUST_USE;
 
 /* Returns `seen`, the hash of the last part. It covers the poll's id and title, the questions with
- * their titles, rules and options, the texts of the proposals, and the decisions and proposals that
- * they replace. It does not cover the votes, so it stays the same while members vote. */
+ * their titles, rules and options, the texts and effects of the proposals, and the decisions and
+ * proposals that they replace. It does not cover the votes, so it stays the same while members
+ * vote. */
 const char *shown_name(struct answer poll);
 
 /* Computes the SHA-256 of all that `seen` covers, as JSON. */

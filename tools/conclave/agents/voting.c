@@ -13,6 +13,7 @@
 #include "agents/ballot_arguments.h"
 #include "agents/confirm.h"
 #include "agents/contributing.h"
+#include "agents/agent_effects.h"
 #include "agents/origin.h"
 #include "agents/outbox.h"
 #include "agents/quote.h"
@@ -297,6 +298,18 @@ static uint64_t ballot_changed(struct agent *agent, const struct outbox_call *ca
     return answer_u64(ask_ballot(agent, answer_text(call->body, "poll"), result), "time");
 }
 
+/* Adds `plan` to each question that amends the constitution, for the person who confirms. */
+static bool add_plans(struct agent *agent, struct answer poll, struct mcp_result *result)
+{
+    answer_foreach (question, poll, "questions") {
+        struct answer plan = agent_effects_plan(agent, answer_at(question, "effects"), result);
+        if (plan.json != NULL && json_object_set(question.json, "plan", plan.json) != 0) {
+            agent_fail(result, "out of memory");
+        }
+    }
+    return result->outcome == MCP_DONE;
+}
+
 /* Checks, confirms, signs and sends the ballot (steps 3 to 5 above). Returns the cluster's reply if
  * the ballot was accepted. */
 static struct answer cast(struct agent *agent, const struct mcp_call *call, struct answer poll,
@@ -309,6 +322,7 @@ static struct answer cast(struct agent *agent, const struct mcp_call *call, stru
         fail_uncast(result);
     } else if (check_poll(poll, answer_text(arguments, "seen"), draft, result) &&
                check_earlier(poll, ballot, answer_at(arguments, "answers"), result) &&
+               (!confirm_needed(agent, call) || add_plans(agent, poll, result)) &&
                confirm_ballot(agent, call, poll, ballot, draft, result)) {
         sent->check = check_unchanged;
         sent->expected = ballot;

@@ -1,0 +1,142 @@
+/* The tools that act under a constitution, and their table. See agent.h.
+ *
+ * They are refused without a constitution, because there the same commands are those of a chair,
+ * whose key an agent may use only to take part. The cluster refuses each of them if it is repeated,
+ * or it changes nothing, so none needs `stands` (outbox.h). */
+#include <string.h>
+
+#include "agents/contributing.h"
+#include "client/words/words.h"
+#include "frame/member_id.h"
+
+static bool check_bound(struct agent *agent, const struct outbox_call *call,
+                        struct mcp_result *result)
+{
+    (void)call;
+    struct answer cluster = agent_ask_fresh(agent, result, "cluster.get");
+    if (result->outcome == MCP_DONE && !answer_has(cluster, "constitution")) {
+        agent_fail(result, "nothing was sent: this cluster has no constitution, so a chair does "
+                           "this on the command line");
+    }
+    return result->outcome == MCP_DONE;
+}
+
+static void send_command(struct agent *agent, const char *kind, const struct param *fields,
+                         struct mcp_result *result)
+{
+    struct outbox_call sent = {.kind = kind, .check = check_bound};
+    if (outbox_begin(agent, &sent, kind, NULL, fields, result)) {
+        contributing_send(agent, &sent, result);
+    }
+}
+
+static void add_action(json_t *properties, json_t *required, json_t *actions)
+{
+    (void)json_object_set_new(properties, "action",
+                              json_pack("{s:s, s:o}", "type", "string", "enum", actions));
+    (void)json_array_append_new(required, json_string("action"));
+}
+
+/* --- Notices --- */
+
+static void run_acknowledge(struct agent *agent, const struct agent_tool *tool,
+                            const struct mcp_call *call, struct mcp_result *result)
+{
+    send_command(agent, tool->source, PARAMS(agent_fields(agent, tool, call->arguments)), result);
+}
+
+/* --- Groups --- */
+
+static void add_group_arguments(json_t *properties, json_t *required)
+{
+    add_action(properties, required, json_pack("[s, s]", "add", "remove"));
+    (void)json_object_set_new(
+        properties, "members",
+        json_pack("{s:s, s:{s:s}}", "type", "array", "items", "type", "string"));
+    (void)json_array_append_new(required, json_string("members"));
+}
+
+static void run_group(struct agent *agent, const struct agent_tool *tool,
+                      const struct mcp_call *call, struct mcp_result *result)
+{
+    struct answer arguments = answer_borrow(agent_scope(agent), call->arguments);
+    struct answer members = words_list(arguments.scope);
+    answer_foreach (member, arguments, "members") {
+        const char *id = answer_text(member, "");
+        if (member_id_resolve(agent->cli, &id) != 0) {
+            agent_read_error(agent, result);
+            return;
+        }
+        words_add(members, id);
+    }
+    send_command(
+        agent, answer_format(arguments, "group.{action}"),
+        PARAMS(agent_fields(agent, tool, call->arguments), param_json("members", members.json)),
+        result);
+}
+
+/* --- Proposals --- */
+
+static void add_manage_arguments(json_t *properties, json_t *required)
+{
+    add_action(properties, required,
+               json_pack("[s, s, s, s, s]", "withdraw", "repeat", "reject", "move", "transfer"));
+    (void)json_object_set_new(properties, "to",
+                              json_pack("{s:s, s:s}", "type", "string", "description",
+                                        "The next step, or the new author"));
+}
+
+static void run_manage(struct agent *agent, const struct agent_tool *tool,
+                       const struct mcp_call *call, struct mcp_result *result)
+{
+    (void)tool;
+    struct answer arguments = answer_borrow(agent_scope(agent), call->arguments);
+    const char *reason = json_string_value(answer_at(arguments, "reason").json);
+    const char *to = json_string_value(answer_at(arguments, "to").json);
+    bool moves = answer_is(arguments, "action", "move");
+    bool transfers = answer_is(arguments, "action", "transfer");
+    if ((moves || transfers) != (to != NULL)) {
+        agent_fail(result, "nothing was sent: `move` and `transfer` need `to`, and only they");
+    } else if (reason == NULL && (moves || answer_is(arguments, "action", "reject"))) {
+        agent_fail(result, "nothing was sent: this action needs a `reason`");
+    } else if (transfers && member_id_resolve(agent->cli, &to) != 0) {
+        agent_read_error(agent, result);
+    } else {
+        send_command(agent, answer_format(arguments, "proposal.{action}"),
+                     PARAMS(param_text("id", answer_text(arguments, "id")), param_text("to", to),
+                            param_if(!transfers, param_text(moves ? "why" : "reason", reason))),
+                     result);
+    }
+}
+
+const struct agent_tool agent_governing[] = {
+    {.name = "notice_acknowledge",
+     .title = "Mark notices as read",
+     .description = "Takes notices that you have read off your to-do list.",
+     .source = "notice.acknowledge",
+     .fields = "through",
+     .signs = true,
+     .run = run_acknowledge},
+    {.name = "group_change",
+     .title = "Change a group",
+     .description = "Adds or removes holders, if you have the power over the group. Remove "
+                    "yourself to resign. Otherwise submit a proposal with `effects`.",
+     .source = "group.add",
+     .fields = "group reason",
+     .add_arguments = add_group_arguments,
+     .signs = true,
+     .replaces = true,
+     .run = run_group},
+    {.name = "proposal_manage",
+     .title = "Manage a proposal",
+     .description = "Under a constitution, the author can withdraw a proposal or repeat a vote "
+                    "that too few took part in. A manager of its track can repeat a stuck step, "
+                    "reject it, end a work step (move), or replace an author who left (transfer).",
+     .source = "proposal.repeat",
+     .fields = "id reason",
+     .add_arguments = add_manage_arguments,
+     .signs = true,
+     .replaces = true,
+     .run = run_manage},
+};
+const size_t agent_governing_count = sizeof agent_governing / sizeof agent_governing[0];

@@ -1,0 +1,216 @@
+/* The tools that read the constitution, its groups and its notices. See reading.h. */
+#include <string.h>
+
+#include "agents/agent_effects.h"
+#include "agents/quote.h"
+#include "agents/reading.h"
+#include "client/words/effect.h"
+#include "client/words/group.h"
+#include "client/words/notice.h"
+#include "client/words/rule.h"
+#include "client/words/step.h"
+#include "client/words/track.h"
+#include "common/json/convert.h"
+#include "constitution/show.h"
+
+/* --- The constitution --- */
+
+/* Adds the rule of a policy of the file to `policies`. */
+static void add_policy(struct agent *agent, json_t *policies, struct answer id, uint64_t index,
+                       struct mcp_result *result)
+{
+    const char *name = quote_word(id, "");
+    if (name[0] == '\0' || json_object_get(policies, name) != NULL || result->outcome != MCP_DONE) {
+        return;
+    }
+    struct answer policy = agent_ask(agent, result, "policy.get", PARAMS(param_text("id", name)),
+                                     .since_index = index);
+    const char *rule = words_list_join(words_policy(answer_at(policy, "policy"), WORDS_IDS), " ");
+    (void)json_object_set_new(policies, name, json_string(rule));
+}
+
+/* Describes a track with its steps and policies. */
+static void show_track(struct agent *agent, const char *id, struct mcp_result *result)
+{
+    struct answer version = agent_ask(agent, result, "track.get", PARAMS(param_text("id", id)));
+    struct answer track = answer_at(version, "track");
+    struct scope *scope = version.scope;
+    struct answer texts = words_list(scope);
+    struct answer steps = words_list(scope);
+    json_t *policies = scope_json(scope, json_object());
+    uint64_t index = answer_u64(version, "applied");
+    bool is_bound = words_track_is_bound(track);
+    answer_foreach (step, track, "steps") {
+        const char *category;
+        json_t *policy;
+        words_add(steps, scope_format(scope, "%s: %s", quote_word(step, "name"),
+                                      words_track_step(step, is_bound)));
+        add_policy(agent, policies, answer_at(step, "policy"), index, result);
+        json_object_foreach(answer_at(step, "policies").json, category, policy)
+        {
+            add_policy(agent, policies, answer_borrow(scope, policy), index, result);
+        }
+    }
+    if (result->outcome != MCP_DONE) {
+        return;
+    }
+    const char *rules = is_bound ? words_list_join(words_track_for_agent(track, texts), " ") : NULL;
+    result->value = json_pack("{s:s, s:s*, s:O, s:O}", "track", quote_word(version, "id"), "rules",
+                              rules, "steps", steps.json, "policies", policies);
+    quote_texts(result->value, track, "title for", QUOTE_SOMEBODY);
+    agent_effects_add_texts(result->value, texts, QUOTE_SOMEBODY);
+}
+
+/* Returns what each track is for: its categories, and the effects that it allows or fixes. */
+static json_t *show_tracks(struct answer file, struct answer texts)
+{
+    json_t *tracks = json_object();
+    const char *id;
+    json_t *value;
+    json_object_foreach(answer_at(file, "tracks").json, id, value)
+    {
+        struct answer track = answer_borrow(file.scope, value);
+        struct answer effects = words_list(file.scope);
+        json_t *shown = json_object();
+        quote_words(shown, track, "from categories may admits");
+        answer_foreach (effect, track, "effects") {
+            words_add(effects, words_effect_for_agent(effect, texts));
+        }
+        if (answer_count(effects, "") > 0) {
+            (void)json_object_set(shown, "effects", effects.json);
+        }
+        (void)json_object_set_new(tracks, words_label(id), shown);
+    }
+    return tracks;
+}
+
+static json_t *show_powers(struct answer file)
+{
+    json_t *powers = json_object();
+    const char *power;
+    json_t *groups;
+    json_object_foreach(answer_at(file, "powers").json, power, groups)
+    {
+        (void)json_object_set_new(powers, words_label(power),
+                                  json_string(words_holders(answer_borrow(file.scope, groups))));
+    }
+    return powers;
+}
+
+static void show_overview(struct agent *agent, struct answer constitution, json_t *shown)
+{
+    struct answer file = answer_at(constitution, "file");
+    struct answer texts = words_list(file.scope);
+    struct answer member = agent_ask(agent, NULL, "member.get",
+                                     PARAMS(param_text("id", reading_member(agent))),
+                                     .since_index = answer_u64(constitution, "applied"));
+    json_t *you = json_object();
+    quote_texts(shown, file, "title text", QUOTE_SOMEBODY);
+    quote_words(shown, file, "default_category");
+    (void)json_object_set_new(shown, "tracks", show_tracks(file, texts));
+    (void)json_object_set_new(shown, "powers_by_hand", show_powers(file));
+    agent_effects_add_texts(shown, texts, QUOTE_SOMEBODY);
+    quote_words(you, member, "groups powers");
+    (void)json_object_set_new(shown, "you", you);
+}
+
+void reading_constitution_get(struct agent *agent, const struct agent_tool *tool,
+                              const struct mcp_call *call, struct mcp_result *result)
+{
+    (void)tool;
+    const char *track = convert_text(call->arguments, "track");
+    if (track[0] != '\0') {
+        show_track(agent, track, result);
+        return;
+    }
+    struct answer constitution =
+        agent_ask(agent, result, "constitution.get", .may_be_missing = true);
+    if (constitution.json == NULL) {
+        if (result->outcome == MCP_DONE) {
+            result->value = json_pack("{s:s}", "constitution", words_constitution(constitution));
+        }
+        return;
+    }
+    result->value = json_object();
+    quote_numbers(result->value, constitution, "version");
+    if (!convert_bool(call->arguments, "file")) {
+        show_overview(agent, constitution, result->value);
+        return;
+    }
+    const char *text = show_text(constitution);
+    if (text == NULL) {
+        scope_fail(constitution.scope);
+    } else {
+        (void)json_object_set_new(result->value, "file",
+                                  quote_text(constitution.scope, text, QUOTE_SOMEBODY));
+    }
+}
+
+/* --- Groups --- */
+
+static json_t *show_group(struct agent *agent, struct answer group, uint64_t index)
+{
+    (void)agent;
+    (void)index;
+    json_t *shown = json_object();
+    quote_words(shown, group, "id powers");
+    quote_texts(shown, group, "title", QUOTE_SOMEBODY);
+    (void)json_object_set_new(shown, "holders", json_string(words_group(group)));
+    return shown;
+}
+
+static json_t *show_holder(struct agent *agent, struct answer holder, uint64_t index)
+{
+    (void)agent;
+    (void)index;
+    json_t *shown = json_object();
+    quote_words(shown, holder,
+                answer_has(holder, "active") ? "id successor" : "id active successor");
+    quote_times(shown, holder, "until");
+    return shown;
+}
+
+void reading_group_list(struct agent *agent, const struct agent_tool *tool,
+                        const struct mcp_call *call, struct mcp_result *result)
+{
+    static const struct reading_list groups = {"group.list", "id", show_group, false};
+    static const struct reading_list holders = {"group.holders", "id", show_holder, false};
+    static const struct agent_tool of_holders = {.source = "group.holders", .fields = "group"};
+    bool is_one = json_object_get(call->arguments, "group") != NULL;
+    reading_run_list(agent, is_one ? &of_holders : tool, call, is_one ? &holders : &groups, result);
+}
+
+/* --- Notices --- */
+
+static json_t *show_notice(struct agent *agent, struct answer notice, uint64_t index)
+{
+    (void)agent;
+    (void)index;
+    struct answer texts = words_list(notice.scope);
+    json_t *shown = json_object();
+    quote_numbers(shown, notice, "number");
+    quote_times(shown, notice, "time");
+    (void)json_object_set_new(shown, "what", json_string(words_notice_for_agent(notice, texts)));
+    agent_effects_add_texts(shown, texts, answer_text(notice, "by"));
+    return shown;
+}
+
+void reading_notice_list(struct agent *agent, const struct agent_tool *tool,
+                         const struct mcp_call *call, struct mcp_result *result)
+{
+    static const struct reading_list list = {"notice.list", "id", show_notice, false};
+    static const struct agent_tool of_unread = {.source = "notice.list", .fields = "unread"};
+    if (convert_bool(call->arguments, "all")) {
+        reading_run_list(agent, tool, call, &list, result);
+        return;
+    }
+    const char *member = agent_member(agent, result);
+    if (member != NULL) {
+        json_t *arguments = scope_json(agent_scope(agent), json_deep_copy(call->arguments));
+        struct mcp_call unread = {.arguments = arguments};
+        if (json_object_set_new(arguments, "unread", json_string(member)) != 0) {
+            scope_fail(agent_scope(agent));
+        }
+        reading_run_list(agent, &of_unread, &unread, &list, result);
+    }
+}
