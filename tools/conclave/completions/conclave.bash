@@ -24,9 +24,9 @@ _conclave() {
     esac
     options=' --endpoint --key --passphrase-fd --ca --cert --cert-key --timeout --json --stale --no-color --quiet --help --version'
     case $path in
-    '') words="todo poll vote delegate tally decision ballot proposal track task policy constitution import comment meeting report insight notify calendar mcp member key status top watch cluster init certs backup restore receipt verify audit witness request log export help version completion" ;;
+    '') words="todo poll vote delegate tally decision ballot proposal track task policy constitution import comment meeting report insight notify calendar mcp member group notice key status top watch cluster init certs backup restore receipt verify audit witness request log export help version completion" ;;
     poll) words="open close cancel waiting list show roll" ;;
-    poll/open) options+=" --title --question --proposal --option --winners --none --order --policy --for --until --class --category --delegation --delegation-steps --file" ;;
+    poll/open) options+=" --title --question --proposal --option --winners --none --order --policy --for --until --group --class --category --delegation --delegation-steps --file" ;;
     poll/close) options+=" --yes" ;;
     poll/cancel) options+=" --reason" ;;
     poll/waiting) options+=" --after --limit" ;;
@@ -40,9 +40,9 @@ _conclave() {
     ballot) words="list show" ;;
     ballot/list) options+=" --limit --after" ;;
     proposal) words="submit revise diff review transfer withdraw move reject repeat reviews steps list show" ;;
-    proposal/submit) options+=" --from --metadata --check --track --replaces --title --category --body --file" ;;
-    proposal/revise) options+=" --replaces --title --category --body --file" ;;
-    proposal/review) options+=" --approve --object --reason --revision" ;;
+    proposal/submit) options+=" --from --metadata --check --track --replaces --title --category --body --file --remove --add --effects --member --yes" ;;
+    proposal/revise) options+=" --replaces --title --category --body --file --remove --add --effects --member --no-effects --yes" ;;
+    proposal/review) options+=" --approve --object --reason --revision --yes" ;;
     proposal/transfer) options+=" --to" ;;
     proposal/withdraw) options+=" --reason" ;;
     proposal/move) options+=" --to --why" ;;
@@ -95,12 +95,20 @@ _conclave() {
     calendar) options+=" --mine --all --out --remind" ;;
     mcp) options+=" --read-only --polls --confirm --rate --model-version" ;;
     member) words="admit update clean-up rotate-key revoke list show" ;;
-    member/admit) options+=" --public-key --kind --status --file --make-keys --check --name --model --weight --class --role" ;;
-    member/update) options+=" --status --no-classes --no-roles --add-class --remove-class --add-role --remove-role --name --model --weight --class --role" ;;
+    member/admit) options+=" --public-key --kind --status --file --make-keys --check --name --model --weight --group --class --role" ;;
+    member/update) options+=" --status --reason --add-group --remove-group --no-classes --no-roles --add-class --remove-class --add-role --remove-role --name --model --weight --group --class --role" ;;
     member/clean-up) options+=" --since --reason --check" ;;
     member/rotate-key) options+=" --new-key" ;;
     member/revoke) options+=" --reason" ;;
     member/list) options+=" --limit --after" ;;
+    group) words="add remove resign list show holders" ;;
+    group/add) options+=" --reason" ;;
+    group/remove) options+=" --all --reason" ;;
+    group/resign) options+=" --reason" ;;
+    group/list) options+=" --limit --after" ;;
+    group/holders) options+=" --limit --after" ;;
+    notice) words="list acknowledge" ;;
+    notice/list) options+=" --unread --recent --limit --after" ;;
     key) words="new show passphrase list request add remove" ;;
     key/new) options+=" --passphrase" ;;
     key/show) options+=" --public" ;;
