@@ -9,7 +9,7 @@
 #include "agents/reading.h"
 #include "discussion/mention_warnings.h"
 #include "common/json/convert.h"
-#include "proposals/effect_preview.h"
+#include "client/constitution/effect_preview.h"
 
 /* --- Common parts --- */
 

@@ -11,7 +11,7 @@
 #include "discussion/discussion.h"
 #include "proposals/consent.h"
 #include "proposals/effect_options.h"
-#include "proposals/effect_preview.h"
+#include "client/constitution/effect_preview.h"
 #include "proposals/proposal_diff.h"
 #include "proposals/proposal_list.h"
 #include "proposals/proposal_review.h"

@@ -17,7 +17,7 @@
 #include "common/json/convert.h"
 #include "proposals/consent.h"
 #include "proposals/effect_options.h"
-#include "proposals/effect_preview.h"
+#include "client/constitution/effect_preview.h"
 
 struct submission {
     struct drafts drafts;

@@ -2,8 +2,8 @@
  *
  * Authors can write effects, but they can also get them from a track, which the category may
  * choose. So the preview needs the constitution in force. */
-#ifndef CONCLAVE_EFFECT_PREVIEW_H
-#define CONCLAVE_EFFECT_PREVIEW_H
+#ifndef CONSTITUTION_EFFECT_PREVIEW_H
+#define CONSTITUTION_EFFECT_PREVIEW_H
 
 #include "client/answer/source.h"
 

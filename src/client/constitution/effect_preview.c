@@ -1,5 +1,5 @@
 /* See effect_preview.h. */
-#include "proposals/effect_preview.h"
+#include "client/constitution/effect_preview.h"
 
 #include <string.h>
 
