@@ -4,7 +4,7 @@
 
 #include "governance/state/context.h"
 
-/* Stores the effects of a revision, if it has any. */
+/* Stores the effects of the newest revision, also if they are empty. */
 enum conclave_code effects_save(struct machine_context *context, struct slice proposal,
                                 uint32_t revision, struct slice packed) MUST_USE;
 

@@ -122,7 +122,7 @@ static enum conclave_code write_revision(struct machine_context *context,
     if (code == CONCLAVE_OK) {
         code = replaces_save(context, proposal->id, proposal->revision, replaces);
     }
-    return code == CONCLAVE_OK && effects.size > 0
+    return code == CONCLAVE_OK && has_constitution(context)
                ? effects_save(context, proposal->id, proposal->revision, effects)
                : code;
 }

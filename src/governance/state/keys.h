@@ -100,7 +100,7 @@
  *   IN_FORCE        ~index u64, ~poll u32,      empty; newest decision first     in_force.c
  *                   question u8
  *   REPLACES        revision u32, id            proposals that it replaces       replaces.c
- *   EFFECTS         id, 0, revision u32         the packed effects of a revision effect_store.c
+ *   EFFECTS         id, 0, ~revision u32        the effects from that revision   effect_store.c
  *   EFFECT_COMMAND  index u64, position u32     an effect whose text is shown    effect_run.c
  *   ROLL_GROUPS     roll u32                    its voters by group              roll_groups.c
  *   POLL_POOL       pool u8                     open polls in it u32             poll_pool.c

@@ -77,7 +77,7 @@ static void submit_and_revise(void **state)
         "'sha256': '" SHA_TWO
         "', 'index': 4, 'time': 1000000, 'revised': 1000007, 'poll': null, 'replaces': [], "
         "'standing': null, "
-        "'track': 'direct', 'step': null, "
+        "'track': 'direct', 'step': null, 'effects': [], 'member': null, 'constitution': null, "
         "'body': 'two', 'history': ["
         "{'revision': 1, 'title': 'Title', 'category': 'Process', 'sha256': '" SHA_ONE
         "', 'author': 'ann', 'index': 4, 'time': 1000000}, "
