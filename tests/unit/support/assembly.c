@@ -10,17 +10,22 @@
 
 struct machine_fixture assembly;
 
-int assembly_open(void **state)
+void assembly_open_in(const char *directory)
 {
     static const char *const members[] = {"ada", "bob", "cy", "dee"};
-    (void)state;
-    machine_open_rules(&assembly, NULL, 5);
+    machine_open_rules(&assembly, directory, 5);
     for (size_t i = 0; i < sizeof members / sizeof members[0]; i++) {
         machine_ok(&assembly, "chair", "member.admit", "{'id':'%s','key':'%s'}", members[i],
                    machine_key(members[i]));
     }
     machine_ok(&assembly, "chair", "member.admit", "{'id':'new','key':'%s','status':'applicant'}",
                machine_key("new"));
+}
+
+int assembly_open(void **state)
+{
+    (void)state;
+    assembly_open_in(NULL);
     return 0;
 }
 

@@ -23,7 +23,10 @@
 
 extern struct machine_fixture assembly;
 
-/* For cmocka: a test with a new cluster that has no constitution yet. */
+/* Opens the cluster, which has no constitution yet. `directory` is as in machine_open. */
+void assembly_open_in(const char *directory);
+
+/* For cmocka: a test with a new cluster. */
 int assembly_open(void **state);
 int assembly_close(void **state);
 #define ASSEMBLY_TEST(name_) cmocka_unit_test_setup_teardown(name_, assembly_open, assembly_close)
