@@ -32,10 +32,49 @@ struct census_label *census_find(struct census *census, struct slice name)
     return bsearch(&wanted, census->labels, census->count, sizeof wanted, compare_labels);
 }
 
+/* Finds labels faster than census_find, because 100,000 members can have a million labels in their
+ * class sets. Names with the same hash fall back to the binary search. */
+#define INDEX_SLOTS   4096u
+#define INDEX_SEVERAL UINT16_MAX
+struct index {
+    uint16_t slots[INDEX_SLOTS]; /* 0: no label; otherwise 1 + its place, or INDEX_SEVERAL */
+};
+
+static uint16_t *index_slot(struct index *index, struct slice name)
+{
+    uint32_t hash = 0;
+    for (size_t i = 0; i < name.size; i++) {
+        hash = hash * 31 + name.data[i];
+    }
+    return &index->slots[hash % INDEX_SLOTS];
+}
+
+static void index_build(struct index *index, const struct census *census)
+{
+    *index = (struct index){0};
+    for (uint32_t i = 0; i < census->count; i++) {
+        uint16_t *slot = index_slot(index, census->labels[i].name);
+        *slot = *slot == 0 ? (uint16_t)(i + 1) : INDEX_SEVERAL;
+    }
+}
+
+static const struct census_label *index_find(struct index *index, struct census *census,
+                                             struct slice name)
+{
+    uint16_t slot = *index_slot(index, name);
+    if (slot == INDEX_SEVERAL) {
+        return census_find(census, name);
+    }
+    return slot > 0 && slice_equal(census->labels[slot - 1].name, name) ? &census->labels[slot - 1]
+                                                                        : NULL;
+}
+
 /* Fills `sets`, which has an item for each class set, and sets `any` if a set has a wanted label.
  */
 static enum conclave_code match_sets(struct census *census, struct matches *sets, bool *any)
 {
+    struct index index;
+    index_build(&index, census);
     *any = false;
     for (uint32_t set = 1; census->count > 0 && set <= census->head->class_sets; set++) {
         struct labels labels;
@@ -44,7 +83,7 @@ static enum conclave_code match_sets(struct census *census, struct matches *sets
             return code;
         }
         for (uint32_t i = 0; i < labels.count; i++) {
-            const struct census_label *label = census_find(census, labels.items[i]);
+            const struct census_label *label = index_find(&index, census, labels.items[i]);
             if (label != NULL) {
                 sets[set].places[sets[set].count++] = (uint8_t)(label - census->labels);
                 *any = true;
