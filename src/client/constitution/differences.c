@@ -115,8 +115,8 @@ static void compare_steps(struct answer list, const char *place, struct answer b
         const char *inner = words_say(scope, "plan.place.step", "place", place, "name", name);
         struct answer old = step_named(before, name);
         if (old.json == NULL) {
-            words_add(list, words_say(scope, "plan.added", "place", inner, "what",
-                                      words_track_step(step, true)));
+            words_add(list,
+                      words_say(scope, "plan.added", "place", inner, "what", value_text("", step)));
         } else {
             compare_map(list, inner, old, step);
         }
@@ -220,9 +220,16 @@ static const char *describe_plainly(struct answer item)
     return value_text("", item);
 }
 
+/* The sentences about a policy or a track leave out details, so the notation follows them. */
+static const char *with_notation(struct answer sentences, struct answer item)
+{
+    words_add(sentences, words_say(item.scope, "plan.written", "value", value_text("", item)));
+    return words_list_join(sentences, " ");
+}
+
 static const char *describe_policy(struct answer policy)
 {
-    return words_list_join(words_policy(policy, WORDS_IDS_AND_TITLES), " ");
+    return with_notation(words_policy(policy, WORDS_IDS_AND_TITLES), policy);
 }
 
 static const char *describe_track(struct answer track)
@@ -232,7 +239,7 @@ static const char *describe_track(struct answer track)
         words_add(sentences, words_say(track.scope, "plan.step", "name", answer_text(step, "name"),
                                        "what", words_track_step(step, true)));
     }
-    return words_list_join(sentences, " ");
+    return with_notation(sentences, track);
 }
 
 static const struct section {

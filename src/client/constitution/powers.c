@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "client/constitution/planning.h"
+#include "client/words/time.h"
 
 /* How often a track is counted again, because some of its managers hold the group concerned. */
 #define RECOUNTS_MAX 256u
@@ -229,6 +230,22 @@ static const char *detour_text(const struct planning *planning, struct detour de
                            census_names(&planning->census, powers_holders(planning, way->power)));
 }
 
+/* Says that further calls get round the absent, unless an amendment does not need them anyway. */
+static const char *calls_text(const struct planning *planning)
+{
+    uint64_t call_ms = answer_u64(planning->census.file, "second_call");
+    for (size_t i = 0; i < planning->route_count; i++) {
+        const struct route *route = &planning->routes[i];
+        if (answer_contains(route->question.track, "may", "rules") &&
+            route->figures.unopposed > 1) {
+            return words_say(
+                planning->scope, "plan.detour.calls", "time",
+                words_length(planning->scope, call_ms > 0 ? call_ms : LIMIT_SECOND_CALL_LEAST_MS));
+        }
+    }
+    return "";
+}
+
 struct answer powers_detours(const struct planning *planning)
 {
     struct scope *scope = planning->scope;
@@ -259,5 +276,6 @@ struct answer powers_detours(const struct planning *planning)
     if (answer_count(sentences, "") == 0) {
         words_add(sentences, words_say(scope, "plan.detour.none"));
     }
+    words_add(sentences, calls_text(planning));
     return sentences;
 }

@@ -37,10 +37,13 @@ static bool problem_begins(const yaml_parser_t *parser, const char *start)
 /* Returns a hint for a syntax error, or "". */
 static const char *explain_syntax(const yaml_parser_t *parser, struct slice text, size_t line)
 {
-    if (problem_begins(parser, "mapping values")) {
+    const char *hint = explain_line(text, line);
+    if (problem_begins(parser, "mapping values") && strstr(hint, "no-break") == NULL) {
         return "; put quotes around a value that contains a colon, or correct the indentation";
     }
-    const char *hint = explain_line(text, line);
+    if (text.size >= 3 && memcmp(text.data, "```", 3) == 0) {
+        return "; remove the lines with ``` around the file";
+    }
     if (hint[0] != '\0') {
         return hint;
     }
