@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "client/constitution/planning.h"
+#include "client/words/words.h"
 #include "client/words/group.h"
 
 #define CLASSES_MAX 20u

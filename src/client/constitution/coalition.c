@@ -98,31 +98,29 @@ bool coalition_falls_back(const struct census *census, struct answer track)
 
 /* --- The sets --- */
 
-/* Removes the managers whom a fixed effect names, or whose group it names. */
-static void remove_named(const struct census *census, uint64_t *managers, struct answer body)
+/* Returns the managers of a track, without those whom its fixed effects name, by id or by group,
+ * and without the holders of `group`. */
+static uint64_t *find_managers(const struct census *census, struct answer track, const char *group)
 {
-    uint64_t *named = census_nobody(census, body.scope);
-    census_remove(census, managers, census_holders(census, answer_text(body, "group")));
-    for (uint32_t rank = 0; rank < census->count; rank++) {
-        const char *id = census->members[rank].id;
-        if (census_has(managers, rank) &&
-            (answer_is(body, "id", id) || answer_contains(body, "members", id))) {
+    uint64_t *managers = census_groups(census, answer_at(track, "managers"), CENSUS_ACTING);
+    uint64_t *named = census_nobody(census, track.scope);
+    json_t *ids = scope_json(track.scope, json_object());
+    census_remove(census, managers, group == NULL ? NULL : census_holders(census, group));
+    answer_foreach (effect, track, "effects") {
+        struct answer body =
+            answer_borrow(track.scope, json_object_iter_value(json_object_iter(effect.json)));
+        census_remove(census, managers, census_holders(census, answer_text(body, "group")));
+        (void)json_object_set_new(ids, answer_text(body, "id"), json_true());
+        answer_foreach (member, body, "members") {
+            (void)json_object_set_new(ids, answer_text(member, ""), json_true());
+        }
+    }
+    for (uint32_t rank = 0; rank < census->count && json_object_size(ids) > 0; rank++) {
+        if (census_has(managers, rank) && json_object_get(ids, census->members[rank].id) != NULL) {
             census_put(named, rank);
         }
     }
     census_remove(census, managers, named);
-}
-
-static uint64_t *find_managers(const struct census *census, struct answer track, const char *group)
-{
-    uint64_t *managers = census_groups(census, answer_at(track, "managers"), CENSUS_ACTING);
-    census_remove(census, managers, group == NULL ? NULL : census_holders(census, group));
-    answer_foreach (effect, track, "effects") {
-        json_t *body = json_object_iter_value(json_object_iter(effect.json));
-        if (answer_count(track, "managers") > 0) {
-            remove_named(census, managers, answer_borrow(track.scope, body));
-        }
-    }
     return managers;
 }
 

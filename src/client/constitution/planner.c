@@ -3,6 +3,7 @@
 
 #include "client/answer/pager.h"
 #include "client/constitution/planning.h"
+#include "client/words/words.h"
 
 #define SHORT_LINES 12u /* of each part of the analysis, for voters */
 

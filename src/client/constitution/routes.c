@@ -3,6 +3,7 @@
 #include <strings.h>
 
 #include "client/constitution/planning.h"
+#include "client/words/words.h"
 
 /* The budget of all searches together, and the least of one (struct cover). With these a plan takes
  * a few seconds at the limits of a file. */
@@ -172,7 +173,7 @@ unsigned routes_changes(struct answer track, const char *group)
 
 /* --- Rows --- */
 
-static void write_figure(struct answer row, const char *key, uint32_t figure, bool is_exact)
+static void put_figure(struct answer row, const char *key, uint32_t figure, bool is_exact)
 {
     struct scope *scope = row.scope;
     (void)json_object_set_new(row.json, key,
@@ -187,8 +188,8 @@ static void write_figure(struct answer row, const char *key, uint32_t figure, bo
 
 void routes_write_figures(struct answer row, const struct coalition *figures)
 {
-    write_figure(row, "pass", figures->pass, figures->is_exact);
-    write_figure(row, "block", figures->block, figures->is_exact);
+    put_figure(row, "pass", figures->pass, figures->is_exact);
+    put_figure(row, "block", figures->block, figures->is_exact);
     (void)json_object_set_new(row.json, "exact", json_boolean(figures->is_exact));
 }
 
@@ -221,8 +222,8 @@ struct answer routes_rows(const struct planning *planning)
             scope, json_pack("{s:s, s:O, s:s, s:{s:s, s:s}}", "track", route->name, "categories",
                              route->categories.json, "policy", route->policy_name, "words", "track",
                              route->label, "blocked_by", ways_text(scope, figures->ways)));
-        write_figure(row, "voters", figures->voters, true);
-        write_figure(row, "unopposed", figures->unopposed, figures->is_exact);
+        put_figure(row, "voters", figures->voters, true);
+        put_figure(row, "unopposed", figures->unopposed, figures->is_exact);
         routes_write_figures(row, figures);
         (void)json_array_append(rows.json, row.json);
     }

@@ -204,6 +204,16 @@ static void a_manager_cannot_block_a_change_of_the_own_group(void **state)
     assert_says(plan, "warnings", "The rules do not bind m1");
 }
 
+static void a_manager_cannot_block_a_fixed_effect_on_the_own_person(void **state)
+{
+    (void)state;
+    struct answer plan = first_plan(
+        "{'groups':{'lead':{'initial':['m1']}},'policies':{" MAJORITY "},'tracks':{" AMEND
+        ",'oust':{'effects':[{'member.revoke':{'id':'m1'}}],'managers':['lead'],'steps':[" VOTE(
+            "members", DAY) "]}}}");
+    assert_string_equal(answer_text(plan, "tracks.1.block"), "5");
+}
+
 static void the_heaviest_member_can_pass_alone(void **state)
 {
     (void)state;
@@ -323,6 +333,7 @@ int main(void)
         TEST(a_council_that_expels_faster_than_a_recall_is_a_warning),
         TEST(a_group_with_half_of_its_seats_empty_passes_nothing),
         TEST(a_manager_cannot_block_a_change_of_the_own_group),
+        TEST(a_manager_cannot_block_a_fixed_effect_on_the_own_person),
         TEST(the_heaviest_member_can_pass_alone),
         TEST(an_amendment_says_what_happens_to_proposals_and_labels),
         TEST(no_difference_is_hidden),
