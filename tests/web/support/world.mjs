@@ -97,6 +97,7 @@ export async function fill(directory, port) {
   await as('ada', 'proposal.review', { id: 'H-001', verdict: 'approve', reason: 'We can do this.' });
   await as('gwen', 'proposal.review', { id: 'H-001', verdict: 'object', reason: 'If "somebody" does it, nobody does.' });
   await as('dan', 'proposal.revise', { id: 'H-001', body: threads });
+  await as('ada', 'proposal.review', { id: 'H-001', verdict: 'approve' }); // a revision returns to the first review
   await as('gwen', 'proposal.review', { id: 'H-001', verdict: 'approve' });
   await as('iris', 'proposal.review', { id: 'H-001', verdict: 'approve' });
   const { comment } = await as('zoe', 'comment.add', { on: 'proposal/H-001', kind: 'concern', body: 'With 20 authors, a thread soon gets too long to read.' });

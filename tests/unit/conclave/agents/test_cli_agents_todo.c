@@ -67,6 +67,7 @@ static void expect_call(const json_t *call)
     const struct agent_tool *tool = find_tool(agent_reading, agent_reading_count, name);
     tool = tool == NULL ? find_tool(agent_voting, agent_voting_count, name) : tool;
     tool = tool == NULL ? find_tool(agent_contributing, agent_contributing_count, name) : tool;
+    tool = tool == NULL ? find_tool(agent_governing, agent_governing_count, name) : tool;
     assert_non_null(tool);
     json_t *schema = arguments_schema(tool);
     const char *argument;
