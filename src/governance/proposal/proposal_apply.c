@@ -270,6 +270,9 @@ static enum conclave_code revise(struct machine_context *context, const struct c
     if (code == CONCLAVE_OK && replaces.count > 0) {
         code = workflow_check_replacing(context, proposal);
     }
+    if (code == CONCLAVE_OK && has_constitution(context)) {
+        code = workflow_check_in_time(context, proposal->number);
+    }
     bool categorized = body->category.data != NULL &&
                        !slice_equal(body->category, proposal->category);
     if (code == CONCLAVE_OK && has_constitution(context)) {

@@ -147,10 +147,9 @@ static enum conclave_code check_rejection(const struct workflow *workflow,
     bool is_over = under_vote && (run->kind == STEP_VOTE ? now_ms > run->due_ms
                                                          : run->kind == STEP_ENACT &&
                                                                now_ms >= run->due_ms && !is_void);
-    return code == CONCLAVE_OK && is_over
-               ? refuse(context, REFUSAL_REJECT_TOO_LATE, .proposal = run->id, .step = run->name,
-                        .time = run->due_ms)
-               : code;
+    return code == CONCLAVE_OK && is_over ? refuse(context, REFUSAL_STEP_OVER, .proposal = run->id,
+                                                   .step = run->name, .time = run->due_ms)
+                                          : code;
 }
 
 static enum conclave_code reject(struct workflow *workflow, const struct command *command,

@@ -38,6 +38,10 @@ enum conclave_code workflow_revised_placed(struct machine_context *context,
                                            const struct placement *placement, bool recategorized)
     MUST_USE;
 
+/* Refuses a command under a constitution if the deadline has ended the proposal's step. */
+enum conclave_code workflow_check_in_time(struct machine_context *context, uint32_t proposal)
+    MUST_USE;
+
 /* Refuses a new category if the proposal has left the first step of its track, because the category
  * can change the policy of the vote. `proposal` must be in the store. */
 enum conclave_code workflow_check_category(struct machine_context *context,

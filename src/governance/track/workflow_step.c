@@ -8,6 +8,7 @@
 #include "governance/state/timer.h"
 #include "governance/track/review.h"
 #include "governance/track/step_counts.h"
+#include "governance/track/workflow.h"
 #include "common/schema/track.h"
 
 enum conclave_code workflow_open(struct workflow *workflow, struct machine_context *context,
@@ -27,6 +28,26 @@ enum conclave_code workflow_open(struct workflow *workflow, struct machine_conte
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
+/* Refuses a command if the deadline has ended the present step, and only its timer has not run yet.
+ * So a late timer extends no deadline of a constitution. */
+static enum conclave_code check_in_time(struct workflow *workflow)
+{
+    const struct workflow_run *run = &workflow->run;
+    enum step_late late = workflow->version.track.steps[run->step].late;
+    bool ends = run->kind != STEP_VOTE && run->kind != STEP_ENACT &&
+                (late == LATE_RETURN || late == LATE_NEXT || late == LATE_REJECT);
+    bool is_over = ends && run->constitution != 0 && run->state == RUN_ACTIVE && run->late == 0 &&
+                   workflow->context->head.time_ms > run->due_ms;
+    return is_over ? refuse(workflow->context, REFUSAL_STEP_OVER, .proposal = run->id,
+                            .step = run->name, .time = run->due_ms)
+                   : CONCLAVE_OK;
+}
+
+enum conclave_code workflow_check_in_time(struct machine_context *context, uint32_t proposal)
+{
+    return workflow_with_run(context, proposal, check_in_time);
+}
+
 enum conclave_code workflow_open_named(struct workflow *workflow, struct machine_context *context,
                                        struct slice id, struct proposal *proposal)
 {
@@ -39,6 +60,9 @@ enum conclave_code workflow_open_named(struct workflow *workflow, struct machine
                    : code;
     }
     code = workflow_open(workflow, context, proposal->number);
+    if (code == CONCLAVE_OK) {
+        return check_in_time(workflow);
+    }
     return code == CONCLAVE_NOT_FOUND
                ? refuse(context, REFUSAL_PROPOSAL_WITHOUT_STEPS, .proposal = id)
                : code;

@@ -36,7 +36,8 @@ enum conclave_code workflow_open(struct workflow *workflow, struct machine_conte
                                  uint32_t proposal) MUST_USE;
 void workflow_close(struct workflow *workflow);
 
-/* Like workflow_open, for the proposal that a command names. Refuses a proposal without steps. */
+/* Like workflow_open, for the proposal that a command names. Refuses a proposal without steps, and
+ * as workflow_check_in_time does. */
 enum conclave_code workflow_open_named(struct workflow *workflow, struct machine_context *context,
                                        struct slice id, struct proposal *proposal) MUST_USE;
 

@@ -203,6 +203,21 @@ static void a_late_step_can_reject(void **state)
     tracks_expect(&assembly, "b", "rejected: work 3 rejected");
 }
 
+static void a_late_timer_extends_no_deadline(void **state)
+{
+    (void)state;
+    adopt(ASSEMBLY_REVIEW("check") ",'late':'reject'}," CONSTITUTION_VOTE);
+    assembly_submit("cy", "a", "");
+    assembly_submit("cy", "b", "");
+    assembly.time_ms += DAY;
+    assembly_review("bob", "b", "approve");
+    assembly.time_ms += 1;
+    assembly_refused("step_over", "bob", "proposal.review", "{'id':'a','verdict':'approve'}");
+    assembly_refused("step_over", "cy", "proposal.revise", "{'id':'a','body':'x'}");
+    assembly_pass(0);
+    tracks_expect(&assembly, "a", "rejected: check 1 rejected");
+}
+
 /* --- Managers --- */
 
 static void a_manager_rejects_until_the_proposal_is_enacted(void **state)
@@ -246,10 +261,10 @@ static void a_late_timer_gives_a_manager_no_more_time(void **state)
     assembly_submit("cy", "a", "");
     assembly_vote("a", ASSEMBLY_ALL, "yes");
     assembly.time_ms += DAY + 1;
-    assembly_refused("reject_too_late", "ada", "proposal.reject", REJECT);
+    assembly_refused("step_over", "ada", "proposal.reject", REJECT);
     assembly_pass(0);
     assembly.time_ms += DAY;
-    assembly_refused("reject_too_late", "ada", "proposal.reject", REJECT);
+    assembly_refused("step_over", "ada", "proposal.reject", REJECT);
     assembly_pass(0);
     assembly_refused("reject_decided", "ada", "proposal.reject", REJECT);
 }
@@ -426,6 +441,7 @@ int main(void)
         ASSEMBLY_TEST(the_wait_starts_again_if_its_timer_is_an_hour_late),
         ASSEMBLY_TEST(the_wait_starts_again_after_a_restore),
         ASSEMBLY_TEST(a_late_step_can_reject),
+        ASSEMBLY_TEST(a_late_timer_extends_no_deadline),
         ASSEMBLY_TEST(a_manager_rejects_until_the_proposal_is_enacted),
         ASSEMBLY_TEST(a_late_timer_gives_a_manager_no_more_time),
         ASSEMBLY_TEST(nobody_manages_what_concerns_them),

@@ -660,7 +660,7 @@ static const struct {
      "{'proposal':'P-7','state':'closed'}"},
     {REFUSAL_REJECT_EARLIER_POLL, "poll_open", "reject_earlier_poll",
      "{'poll':'tea','proposal':'P-7'}"},
-    {REFUSAL_REJECT_TOO_LATE, "wrong_stage", "reject_too_late",
+    {REFUSAL_STEP_OVER, "wrong_stage", "step_over",
      "{'proposal':'P-7','time':1790000000000,'step':'vote'}"},
     {REFUSAL_REPEAT_NOT_STUCK, "wrong_stage", "repeat_not_stuck", "{'proposal':'P-7'}"},
     {REFUSAL_REPEATS_USED, "limit_reached", "repeats_used", "{'proposal':'P-7','limit':64}"},
