@@ -15,6 +15,9 @@ static enum conclave_code settle_proposal(struct audit *audit, const struct audi
     if (matter->passed && proposal->admits) {
         audit_people_vote_in(audit->people.all[proposal->author]);
         proposal->admits = false;
+        if (audit->constitution.file != NULL) {
+            audit_touch(audit, audit->people.all[proposal->author]);
+        }
     }
     return audit_workflow_run_vote(audit, proposal, matter, outcome);
 }
@@ -22,6 +25,10 @@ static enum conclave_code settle_proposal(struct audit *audit, const struct audi
 enum conclave_code audit_settle(struct audit *audit, const struct audit_poll *poll)
 {
     enum conclave_code code = audit_links_settle(&audit->links, poll);
+    if (code == CONCLAVE_OK && poll->constitution > 0) {
+        audit_votes_settle(audit, poll);
+        return CONCLAVE_OK;
+    }
     for (unsigned q = 0; code == CONCLAVE_OK && q < poll->question_count; q++) {
         const struct audit_question *question = &poll->questions[q];
         const struct audit_matter *matter =
@@ -48,6 +55,9 @@ static enum conclave_code check_member(struct audit *audit, const msgpack_object
     struct slice id = value_bytes(value_get(item, "id"));
     const msgpack_object *status = value_get(item, "status");
     const struct audit_person *person = audit_people_find(&audit->people, id);
+    if (person != NULL && audit->constitution.file != NULL) {
+        return audit_compare_member(audit, person, item);
+    }
     if (person != NULL && person->active == value_is(status, "active") &&
         person->applies == value_is(status, "applicant")) {
         return CONCLAVE_OK;

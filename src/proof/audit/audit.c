@@ -31,6 +31,7 @@ enum conclave_code audit_open_with(const struct audit_options *options, struct a
     made->people.heap = options->heap;
     made->links.heap = options->heap;
     made->tracks.heap = options->heap;
+    made->constitution.groups.heap = options->heap;
     buffer_init(&made->batch, 2 * LIMIT_BATCH_BYTES);
     buffer_init(&made->note, CHECKPOINT_NOTE_BYTES_MAX);
     audit_polls_open(&made->polls, made->replay.kv, &made->people);
@@ -59,6 +60,7 @@ void audit_close(struct audit *audit)
     }
     audit_replay_close(&audit->replay);
     audit_replayed_close(&audit->replayed);
+    audit_constitution_close(&audit->constitution);
     audit_rights_close(&audit->rights);
     audit_links_close(&audit->links);
     audit_polls_close(&audit->polls);
@@ -80,6 +82,7 @@ void audit_totals(const struct audit *audit, struct audit_summary *summary)
 {
     *summary = audit->summary;
     memcpy(summary->cluster_id, audit->cluster_id, sizeof summary->cluster_id);
+    summary->has_constitution = audit->replay.events.bound;
     summary->leaves = audit->replay.tree.size;
     summary->expected = audit->replay.expect.count;
     summary->time_ms = audit->replay.time_ms;
@@ -108,6 +111,25 @@ enum conclave_code audit_fault_at(struct audit *audit, uint64_t index, const cha
 
 /* --- Chairs --- */
 
+enum conclave_code audit_may_sign(struct audit *audit, const struct audit_person *person,
+                                  bool restores, bool *may)
+{
+    bool held = true;
+    if (!audit->proof_only && audit->constitution.file != NULL) {
+        *may = restores ? audit_may_restore(audit, person)
+                        : audit_has_power(&audit->constitution, person, "nodes", slice_of("", 0),
+                                          audit->times.now_ms);
+        return CONCLAVE_OK;
+    }
+    if (!audit->proof_only || !audit->replay.events.bound) {
+        *may = audit_labels_have(&person->roles, "", slice_of_text("chair"));
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = restores ? audit_replayed_nodes_held(audit, &held) : CONCLAVE_OK;
+    *may = audit->replayed.has_nodes || !held;
+    return code;
+}
+
 enum conclave_code audit_chair(struct audit *audit, struct slice id,
                                const uint8_t key[AUTH_PUBLIC_KEY_BYTES])
 {
@@ -120,8 +142,10 @@ enum conclave_code audit_chair(struct audit *audit, struct slice id,
     if (!person->active) {
         return CONCLAVE_NOT_ACTIVE;
     }
-    if (!audit_labels_have(&person->roles, "", slice_of_text("chair"))) {
-        return CONCLAVE_NOT_CHAIR;
+    bool may;
+    code = audit_may_sign(audit, person, true, &may);
+    if (code != CONCLAVE_OK || !may) {
+        return code == CONCLAVE_OK ? CONCLAVE_NOT_CHAIR : code;
     }
     return audit_people_has_key(person, key) ? CONCLAVE_OK : CONCLAVE_KEY_REVOKED;
 }
@@ -218,6 +242,10 @@ static enum conclave_code process_restore(struct audit_case *command, struct sli
     if (audit_is_failure(code)) {
         return code;
     }
+    if (code == CONCLAVE_NOT_CHAIR && audit->constitution.file != NULL) {
+        return audit_break(audit, AUDIT_INVARIANT_CAUSE,
+                           "the cluster was restored by a member without the power `nodes`");
+    }
     if (code != CONCLAVE_OK) {
         return audit_fault_of(command,
                               "the cluster was restored by somebody who was no chair, or with "
@@ -237,7 +265,8 @@ static enum conclave_code process_restore(struct audit_case *command, struct sli
     }
     memcpy(audit->cluster_id, genesis.cluster_id, sizeof audit->cluster_id);
     audit->founded_index = command->index;
-    return audit_record_restored(audit, command->index, bytes);
+    code = audit_constitution_restored(audit, audit_people_find(&audit->people, genesis.chair));
+    return code == CONCLAVE_OK ? audit_record_restored(audit, command->index, bytes) : code;
 }
 
 static enum conclave_code process_envelope(struct audit_case *command)
@@ -368,7 +397,11 @@ static enum conclave_code process_commands(struct audit *audit, const struct aud
         }
         audit->summary.commands++;
         audit->summary.refused += command.code != CONCLAVE_OK;
+        audit_part_begin(audit, PART_COMMAND, i);
         enum conclave_code code = process_command(&command, entry->commands[i].bytes);
+        if (code == CONCLAVE_OK && !audit->proof_only && audit->constitution.file != NULL) {
+            code = audit_part_end(audit);
+        }
         if (code != CONCLAVE_OK) {
             return code;
         }
@@ -393,7 +426,7 @@ static enum conclave_code check_content(struct audit *audit, const struct audit_
                : CONCLAVE_OK;
 }
 
-enum conclave_code audit_entry(struct audit *audit, const struct audit_entry *entry)
+enum conclave_code audit_entry_replay(struct audit *audit, const struct audit_entry *entry)
 {
     ASSERT(audit != NULL && entry != NULL && !audit->fault.found);
     unsigned long long expected = audit->summary.last_index + 1;
@@ -413,15 +446,16 @@ enum conclave_code audit_entry(struct audit *audit, const struct audit_entry *en
     if (!audit->has_cluster && entry->command_count > 0) {
         code = audit_record_nodes(audit, entry->index, entry->commands[0].bytes);
     }
-    if (code == CONCLAVE_OK) {
-        code = replay_batch(audit, entry);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
+    audit->replay.follows_timers = audit->links.rules >= AUDIT_RULES_CORRECTED &&
+                                   !audit->proof_only;
+    return code == CONCLAVE_OK ? replay_batch(audit, entry) : code;
+}
+
+enum conclave_code audit_entry_check(struct audit *audit, const struct audit_entry *entry)
+{
     audit->summary.entry_ms = audit->replay.entry_ms;
     audit->replayed.within_entry = true;
-    code = audit->proof_only ? CONCLAVE_OK : audit_opinion_begin(audit, entry);
+    enum conclave_code code = audit->proof_only ? CONCLAVE_OK : audit_opinion_begin(audit, entry);
     for (uint32_t i = 0; code == CONCLAVE_OK && i < entry->internal_count; i++) {
         if (!parts_is_aside(&audit->replay.parts, (struct part){PART_INTERNAL, i})) {
             code = audit_record_link(audit, entry->internal_commands[i], false);
@@ -440,6 +474,12 @@ enum conclave_code audit_entry(struct audit *audit, const struct audit_entry *en
         code = audit_check_tree(audit, entry->index);
     }
     return code;
+}
+
+enum conclave_code audit_entry(struct audit *audit, const struct audit_entry *entry)
+{
+    enum conclave_code code = audit_entry_replay(audit, entry);
+    return code == CONCLAVE_OK && entry->batch ? audit_entry_check(audit, entry) : code;
 }
 
 /* --- Reading the result --- */
@@ -462,4 +502,14 @@ const struct audit_matter *audit_matter(const struct audit *audit, struct slice 
 {
     ASSERT(audit != NULL);
     return audit_links_find(&audit->links, poll, question);
+}
+
+const struct audit_poll *audit_first_poll(const struct audit *audit)
+{
+    return audit->polls.first;
+}
+
+const struct audit_file *audit_first_file(const struct audit *audit)
+{
+    return audit->constitution.first;
 }

@@ -11,6 +11,7 @@
  *   - It checks that the author of each accepted command was allowed to send it, and that the
  *     command was possible at that place in the log (rights.h).
  *   - It checks that proposals took the steps of their tracks in order (workflow.h).
+ *   - Under a constitution, it checks that everybody kept to it (invariant.h, constitution/).
  *
  * If a log fails the audit, but passes one with `proof_only`, then it is what the members signed
  * and the nodes decided, and either the state machine or the auditor has a bug.
@@ -24,11 +25,13 @@
 
 #include "proof/audit/count.h"
 #include "proof/audit/expect.h"
+#include "proof/audit/invariant.h"
 #include "proof/audit/links.h"
 #include "proof/audit/receipt.h"
 #include "common/auth/genesis.h"
 
 struct audit;
+struct audit_file;
 
 #define AUDIT_FAULT_BYTES 320u
 
@@ -37,7 +40,8 @@ struct audit_fault {
     bool found;
     uint64_t index; /* index of the log entry with the error; 0: none */
     bool has_position;
-    uint32_t position; /* position of the faulty command in that entry */
+    uint32_t position;              /* position of the faulty command in that entry */
+    enum audit_invariant invariant; /* the rule of the constitution that the log breaks, if any */
     char text[AUDIT_FAULT_BYTES];
 };
 
@@ -79,6 +83,8 @@ struct audit_summary {
     uint64_t recovered_index, recovered_node, decided_index, signed_leaves;
     uint64_t entries, commands, refused, signatures, ballots, internal_commands;
     uint64_t polls, questions, decisions;
+    bool has_constitution;
+    uint64_t enacted, effects, notices; /* under a constitution; 0 with `proof_only` */
     uint64_t last_index;
     uint64_t leaves; /* size of the Merkle tree computed from the log */
     /* Leaves covered by the checkpoint that came with the log; 0: no checkpoint. */
@@ -166,7 +172,8 @@ enum conclave_code audit_decision(struct audit *audit, const struct audit_publis
 enum conclave_code audit_covered(struct audit *audit, struct slice note,
                                  const struct merkle_proof *proof) MUST_USE;
 
-/* Checks that the member may sign as a chair at the end of the log, with this key. Errors:
+/* Checks that the member may sign a restore at the end of the log, with this key: as a chair, or
+ * under a constitution with the power `nodes`, unless nobody has it. Errors:
  * UNKNOWN_AUTHOR, NOT_CHAIR, NOT_ACTIVE, KEY_REVOKED (the member has a different key). */
 enum conclave_code audit_chair(struct audit *audit, struct slice id,
                                const uint8_t key[AUTH_PUBLIC_KEY_BYTES]) MUST_USE;
@@ -183,6 +190,11 @@ enum conclave_code audit_query(const struct audit *audit, const char *method, st
 
 /* Returns the auditor's own record of a poll (poll.h), or NULL. With `proof_only` there is none. */
 const struct audit_poll *audit_poll(const struct audit *audit, struct slice id);
+
+/* Return the first of all polls, and the first version of the constitution (constitution/file.h);
+ * or NULL. Each leads to the later ones. With `proof_only` there are none. */
+const struct audit_poll *audit_first_poll(const struct audit *audit);
+const struct audit_file *audit_first_file(const struct audit *audit);
 
 /* Returns the auditor's record of a question with its links to others (links.h), or NULL. */
 const struct audit_matter *audit_matter(const struct audit *audit, struct slice poll,

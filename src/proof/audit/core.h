@@ -3,6 +3,8 @@
 #define AUDIT_CORE_H
 
 #include "proof/audit/audit.h"
+#include "proof/audit/constitution/constitution.h"
+#include "proof/audit/kinds.h"
 #include "proof/audit/rights.h"
 #include "proof/audit/people.h"
 #include "proof/audit/poll.h"
@@ -19,6 +21,7 @@ struct audit_replayed {
     bool within_entry;          /* true while the commands of the last replayed entry are checked */
     struct buffer new_keys;     /* the keys that the entry's accepted commands have named so far */
     char chair_role[1][LIMIT_LABEL_BYTES + 1];
+    bool has_nodes; /* `member` has the power `nodes` */
 };
 
 struct audit {
@@ -37,6 +40,7 @@ struct audit {
     struct audit_tracks tracks;
     struct audit_links links;
     struct audit_rights rights;
+    struct audit_constitution constitution;
     struct audit_times times;
     struct audit_replay replay;
     struct audit_signers founders; /* signer set at the start of the current cluster */
@@ -66,7 +70,18 @@ struct audit_case {
     struct audit_person *author;
     struct audit_key *signer; /* the key that signed; set only for member.rotate-key */
     struct codec_error error;
+    /* If the command is an effect: its proposal, whose author is `author`, and that track of the
+     * file which must allow it. Otherwise NULL. */
+    const struct audit_authorship *enacted;
+    const msgpack_object *track;
 };
+
+/* The two halves of audit_entry: replaying an entry, and checking it. */
+enum conclave_code audit_entry_replay(struct audit *audit, const struct audit_entry *entry)
+    MUST_USE;
+enum conclave_code audit_entry_check(struct audit *audit, const struct audit_entry *entry) MUST_USE;
+
+struct audit_action audit_case_action(struct audit_case *command);
 
 /* Record the audit's first error, at a command or at a log entry. Both return NOT_PROVEN. */
 enum conclave_code audit_fault_of(const struct audit_case *command, const char *text);
@@ -94,6 +109,9 @@ void audit_replayed_close(struct audit_replayed *replayed);
 /* Records the few effects of a command that the proof needs: new keys, signer sets, the number of
  * ballots, and changes of log time. Used if the auditor keeps no records of its own. */
 enum conclave_code audit_replayed_apply(const struct audit_case *command) MUST_USE;
+
+/* Sets `held` to whether an active member has the power `nodes` in the replayed state. */
+enum conclave_code audit_replayed_nodes_held(const struct audit *audit, bool *held) MUST_USE;
 
 /* Counts the decisions in the replayed state. */
 enum conclave_code audit_replayed_count(const struct audit *audit, uint64_t *decided) MUST_USE;
@@ -128,8 +146,26 @@ enum conclave_code audit_record_link(struct audit *audit, struct slice link, boo
 enum conclave_code audit_record_requested(struct audit *audit, uint64_t index, uint32_t position)
     MUST_USE;
 
-/* Sets the hash of a new poll's questions. `body` is the body of its poll.open. */
-enum conclave_code audit_record_asked(struct audit *audit, const msgpack_object *body) MUST_USE;
+/* Open a poll: from the body of its poll.open, or from the answer to poll.get if the cluster has
+ * opened it. `electorate` is NULL without a constitution. The first function fails as
+ * audit_polls_begin does, and the second records the fault. */
+enum conclave_code audit_record_poll(struct audit *audit, const msgpack_object *body,
+                                     const struct audit_electorate *electorate,
+                                     struct codec_error *error) MUST_USE;
+enum conclave_code audit_record_shown(struct audit *audit, const msgpack_object *poll,
+                                      const struct audit_electorate *electorate) MUST_USE;
+
+/* Updates the auditor's records after an accepted command whose sender has been checked. Errors:
+ * BAD_REQUEST or NOT_FOUND with the reason in command->error; NOT_PROVEN; failures. */
+enum conclave_code audit_record_command(struct audit_case *command) MUST_USE;
+
+/* Applies an accepted member.admit, member.update or member.revoke to the register of members. */
+enum conclave_code audit_record_member(struct audit_case *command) MUST_USE;
+
+/* Sets `may` to whether the active member may sign for the nodes: as a chair, or with the power
+ * `nodes`. With `restores`, everybody may if nobody has that power. */
+enum conclave_code audit_may_sign(struct audit *audit, const struct audit_person *person,
+                                  bool restores, bool *may) MUST_USE;
 
 /* Query one object of the replayed state by its id. audit_ask_after continues the object's list
  * after item `after`. The caller closes `tree` and `answer`, also after an error. */
@@ -151,6 +187,18 @@ enum conclave_code audit_check_workflow(struct audit *audit) MUST_USE;
  * proposal.transfer (reviews.c). Ignores other commands. Fails as audit_rights_apply does. */
 enum conclave_code audit_reviews_apply(struct audit_case *command) MUST_USE;
 
+/* Count the reviews of the run's round again: always, or only if a member has been revoked since.
+ */
+enum conclave_code audit_reviews_count(const struct audit *audit, struct audit_workflow_run *run)
+    MUST_USE;
+enum conclave_code audit_reviews_refresh(const struct audit *audit, struct audit_workflow_run *run)
+    MUST_USE;
+
+/* Sets `approve` to whether everybody who may review the proposal now has approved it. */
+enum conclave_code audit_reviews_all_approve(const struct audit *audit,
+                                             const struct audit_authorship *proposal, bool *approve)
+    MUST_USE;
+
 /* Check the steps of proposals that an entry ended or began (workflow_run.c). A step can end by a
  * vote about the proposal, by a deadline, for which the leader proposes an internal command, or by
  * an accepted command of the kind `kind`. audit_workflow_run_finish fails if a step of the entry
@@ -163,6 +211,16 @@ enum conclave_code audit_workflow_run_timers(struct audit *audit, struct slice i
 enum conclave_code audit_workflow_run_command(struct audit *audit, struct slice kind,
                                               uint32_t position) MUST_USE;
 enum conclave_code audit_workflow_run_finish(struct audit *audit) MUST_USE;
+
+/* From state machine version 5 on, other timers run between those of steps. So the auditor does not
+ * predict which have run. The first function checks what they have done instead, and the second
+ * that the replayed state has a timer for each deadline after the entry. */
+enum conclave_code audit_workflow_run_follow_timers(struct audit *audit) MUST_USE;
+enum conclave_code audit_workflow_run_check_timers(struct audit *audit) MUST_USE;
+
+/* Checks that a revision under state machine version 5 takes its proposal back far enough. */
+enum conclave_code audit_workflow_run_revise(struct audit *audit, struct audit_authorship *proposal,
+                                             uint32_t position) MUST_USE;
 
 /* Check the members whom votes admit (admitted.c). audit_settle updates the auditor's records after
  * a poll has ended. audit_check_people compares the statuses of all members with the replayed state

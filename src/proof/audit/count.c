@@ -103,6 +103,13 @@ bool audit_count_passes(const struct audit_rule *rule, uint64_t have, uint64_t o
     return rule->at_least ? side >= 0 : side > 0;
 }
 
+/* Returns how much of the roll's `total` counts, if `present` of it has answered. */
+static uint64_t counted_of(const struct audit_roll *roll, uint64_t total, uint64_t present)
+{
+    return present +
+           (roll->halvings < AUDIT_HALVINGS_ALL ? (total - present) >> roll->halvings : 0);
+}
+
 bool audit_count_quorate(const struct audit_roll *roll, const struct audit_rule *rule,
                          struct audit_figures *figures)
 {
@@ -114,7 +121,8 @@ bool audit_count_quorate(const struct audit_roll *roll, const struct audit_rule 
         figures->quorum[0] += carried->yes[by] + carried->no[by] + carried->abstain[by] +
                               carried->scored[by];
     }
-    figures->quorum[1] = by == 1 ? figures->roll_weight : figures->roll_heads;
+    figures->quorum[1] =
+        counted_of(roll, by == 1 ? figures->roll_weight : figures->roll_heads, figures->quorum[0]);
     return rule->quorum == AUDIT_QUORUM_NONE || reaches(figures->quorum, rule->quorum_share);
 }
 
@@ -137,7 +145,8 @@ bool audit_count_reviewed(const struct audit_rule *rule, const struct audit_figu
 
 /* --- Questions without options --- */
 
-static bool supported(const struct audit_rule *rule, struct audit_figures *figures)
+static bool supported(const struct audit_roll *roll, const struct audit_rule *rule,
+                      struct audit_figures *figures)
 {
     const struct audit_votes *carried = &figures->carried;
     uint64_t yes = figures->yes[1] + carried->yes[1];
@@ -146,11 +155,12 @@ static bool supported(const struct audit_rule *rule, struct audit_figures *figur
         figures->support[0] = figures->score_sum + carried->score_sum;
         figures->support[1] = rule->max * (figures->scored[1] + carried->scored[1]);
     } else {
+        uint64_t cast = yes + no + figures->abstain[1] + carried->abstain[1];
         figures->support[0] = yes;
         figures->support[1] = rule->base == AUDIT_BASE_DECISIVE ? yes + no
                               : rule->base == AUDIT_BASE_CAST
-                                  ? yes + no + figures->abstain[1] + carried->abstain[1]
-                                  : figures->roll_weight;
+                                  ? cast
+                                  : counted_of(roll, figures->roll_weight, cast);
     }
     return audit_count_passes(rule, figures->support[0], figures->support[1], no);
 }
@@ -160,7 +170,7 @@ static const char *decide(const struct audit_roll *roll, const struct audit_rule
 {
     bool quorate = audit_count_quorate(roll, rule, figures);
     const char *vetoed = audit_count_vetoed(rule, figures);
-    bool passes = supported(rule, figures);
+    bool passes = supported(roll, rule, figures);
     if (!quorate) {
         return NO_QUORUM;
     }

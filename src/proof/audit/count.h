@@ -59,11 +59,16 @@ struct audit_voter {
     const struct audit_voter *delegate;
 };
 
+#define AUDIT_HALVINGS_ALL 64u /* so many leave nobody */
+
 struct audit_roll {
     struct audit_voter *voters; /* sorted by member number */
     size_t count;
     bool carried_in_quorum; /* votes carried by delegates count for the quorum */
-    struct paged *heap;     /* allocator of the voters and their ballots; NULL: ordinary memory */
+    /* How often the absent heads and weight are halved for the quorum and the base, in a further
+     * call of an amendment. */
+    uint32_t halvings;
+    struct paged *heap; /* allocator of the voters and their ballots; NULL: ordinary memory */
 };
 
 /* Returns the voter with the index `place` on the roll. Loops over the roll use this function,

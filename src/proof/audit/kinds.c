@@ -19,8 +19,12 @@ static const struct {
     {"comment.reopen", AUDIT_SENDERS_CONTRIBUTORS},
     {"comment.resolve", AUDIT_SENDERS_CONTRIBUTORS},
     {"comment.unhide", AUDIT_SENDERS_CHAIRS},
+    {"constitution.apply", AUDIT_SENDERS_CHAIRS},
     {"delegation.end", AUDIT_SENDERS_MEMBERS},
     {"delegation.set", AUDIT_SENDERS_MEMBERS},
+    {"group.add", AUDIT_SENDERS_MEMBERS},
+    {"group.elect", AUDIT_SENDERS_MEMBERS},
+    {"group.remove", AUDIT_SENDERS_KEY_HOLDERS},
     {"meeting.call", AUDIT_SENDERS_CHAIRS},
     {"meeting.cancel", AUDIT_SENDERS_CHAIRS},
     {"meeting.set-occurrence", AUDIT_SENDERS_CHAIRS},
@@ -35,11 +39,14 @@ static const struct {
     {"node.lead", AUDIT_SENDERS_CHAIRS},
     {"node.remove", AUDIT_SENDERS_CHAIRS},
     {"node.update", AUDIT_SENDERS_CHAIRS},
+    {"notice.acknowledge", AUDIT_SENDERS_MEMBERS},
     {"policy.put", AUDIT_SENDERS_CHAIRS},
     {"poll.cancel", AUDIT_SENDERS_CHAIRS},
     {"poll.close", AUDIT_SENDERS_CHAIRS},
     {"poll.open", AUDIT_SENDERS_CHAIRS},
     {"proposal.move", AUDIT_SENDERS_CHAIRS},
+    {"proposal.reject", AUDIT_SENDERS_CONTRIBUTORS},
+    {"proposal.repeat", AUDIT_SENDERS_CONTRIBUTORS},
     {"proposal.review", AUDIT_SENDERS_MEMBERS},
     {"proposal.revise", AUDIT_SENDERS_CONTRIBUTORS},
     {"proposal.submit", AUDIT_SENDERS_CONTRIBUTORS},
@@ -58,4 +65,16 @@ enum audit_senders audit_senders_of(struct slice kind)
         }
     }
     return AUDIT_SENDERS_UNKNOWN;
+}
+
+bool audit_kind_begins(struct slice kind, const char *area)
+{
+    size_t size = strlen(area);
+    return kind.size > size && memcmp(kind.data, area, size) == 0;
+}
+
+bool audit_changes_member(struct slice kind)
+{
+    return slice_is_text(kind, "member.admit") || slice_is_text(kind, "member.update") ||
+           slice_is_text(kind, "member.revoke");
 }

@@ -17,4 +17,10 @@ enum audit_senders {
 
 enum audit_senders audit_senders_of(struct slice kind);
 
+/* Returns true for member.admit, member.update and member.revoke. */
+bool audit_changes_member(struct slice kind);
+
+/* Returns true if the kind begins with `area`, such as "poll.". */
+bool audit_kind_begins(struct slice kind, const char *area);
+
 #endif

@@ -285,7 +285,11 @@ enum conclave_code audit_links_settle(struct audit_links *links, const struct au
         struct audit_matter *matter = joined ? audit_index_find(&links->by_id, slice_of_text(id))
                                              : NULL;
         ASSERT(matter != NULL); /* it was added when the poll opened */
-        if (poll->state == AUDIT_POLL_CLOSED) {
+        /* A straw poll is never in force, and a vote under a constitution only when enacted. */
+        bool passed = strcmp(question->outcome, "passed") == 0;
+        if (poll->straw || (poll->constitution > 0 && passed)) {
+            matter->passed = passed;
+        } else if (poll->state == AUDIT_POLL_CLOSED) {
             code = settle_question(links, matter, question);
             continue;
         }
@@ -294,4 +298,10 @@ enum conclave_code audit_links_settle(struct audit_links *links, const struct au
         }
     }
     return code;
+}
+
+enum conclave_code audit_links_enact(struct audit_links *links, struct audit_matter *matter)
+{
+    ASSERT(links != NULL && matter != NULL && matter->passed);
+    return settle_matter(links, matter, "passed");
 }

@@ -15,6 +15,10 @@
 #include "proof/audit/poll.h"
 #include "common/codec/envelope.h"
 
+/* The first state machine version with constitutions, and with the corrections for every cluster.
+ */
+#define AUDIT_RULES_CORRECTED 5u
+
 #define AUDIT_LINK_ID_BYTES (2u * LIMIT_ID_BYTES + 2u) /* "poll/question", with its NUL */
 #define AUDIT_UPHELD_MAX    100u /* most items in `upheld_by`; later ones are dropped */
 
@@ -83,6 +87,10 @@ enum conclave_code audit_links_begin(struct audit_links *links, const msgpack_ob
 
 /* Updates the links after a poll was closed or cancelled. Errors: NO_MEMORY. */
 enum conclave_code audit_links_settle(struct audit_links *links, const struct audit_poll *poll)
+    MUST_USE;
+
+/* Puts a question in force that has passed under a constitution. Errors: NO_MEMORY. */
+enum conclave_code audit_links_enact(struct audit_links *links, struct audit_matter *matter)
     MUST_USE;
 
 /* Adds a vote that upheld the decision, up to AUDIT_UPHELD_MAX. Errors: NO_MEMORY. */

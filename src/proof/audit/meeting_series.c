@@ -60,11 +60,6 @@ int64_t audit_day_parse(struct slice text)
     return again.month == date.month && again.day == date.day ? day_of(date) : -1;
 }
 
-int64_t audit_day_of_month(int64_t day)
-{
-    return date_of(day).day;
-}
-
 /* --- Zones --- */
 
 static int64_t offset_at(const struct audit_zone *zone, int64_t time_ms)
@@ -94,17 +89,33 @@ int64_t audit_zone_utc(const struct audit_zone *zone, int64_t local_ms)
 
 /* --- Occurrences --- */
 
+static int64_t months_between(const struct audit_series *series)
+{
+    return series->repeat == AUDIT_MEETING_YEARLY      ? 12
+           : series->repeat == AUDIT_MEETING_QUARTERLY ? 3
+                                                       : 1;
+}
+
+bool audit_series_can_repeat(const struct audit_series *series)
+{
+    struct date date = date_of(series->local_ms / AUDIT_DAY_MS);
+    return series->repeat < AUDIT_MEETING_MONTHLY || date.day <= 28 ||
+           (series->repeat == AUDIT_MEETING_YEARLY && date.month != 2);
+}
+
 /* Returns the regular day of the occurrence `number`, counted from 0. */
 static int64_t day_numbered(const struct audit_series *series, int64_t number)
 {
     int64_t first = series->local_ms / AUDIT_DAY_MS;
     struct date date = date_of(first);
-    date.year += (date.month - 1 + number) / 12;
-    date.month = (date.month - 1 + number) % 12 + 1;
+    int64_t months = date.month - 1 + number * months_between(series);
+    date.year += months / 12;
+    date.month = months % 12 + 1;
     return series->repeat == AUDIT_MEETING_WEEKLY ? first + 7 * number : day_of(date);
 }
 
-/* Returns the number of the occurrence in the week or month of `day`; 0 before the first. */
+/* Returns the number of the occurrence in the week, month, quarter or year of `day`; 0 before the
+ * first. */
 static int64_t number_near(const struct audit_series *series, int64_t day)
 {
     int64_t first = series->local_ms / AUDIT_DAY_MS;
@@ -115,7 +126,7 @@ static int64_t number_near(const struct audit_series *series, int64_t day)
     struct date to = date_of(day);
     return series->repeat == AUDIT_MEETING_WEEKLY
                ? (day - first) / 7
-               : (to.year - from.year) * 12 + to.month - from.month;
+               : ((to.year - from.year) * 12 + to.month - from.month) / months_between(series);
 }
 
 bool audit_series_has_day(const struct audit_series *series, int64_t day)

@@ -18,7 +18,9 @@
 enum audit_meeting_repeat {
     AUDIT_MEETING_ONCE,
     AUDIT_MEETING_WEEKLY,
-    AUDIT_MEETING_MONTHLY
+    AUDIT_MEETING_MONTHLY,
+    AUDIT_MEETING_QUARTERLY,
+    AUDIT_MEETING_YEARLY
 };
 
 /* A time zone, as a list of offsets from UTC. All zeros mean no zone, which counts as UTC. */
@@ -48,7 +50,10 @@ int64_t audit_zone_utc(const struct audit_zone *zone, int64_t local_ms);
 
 /* Returns the day of a date such as "2027-01-14", or -1. */
 int64_t audit_day_parse(struct slice text);
-int64_t audit_day_of_month(int64_t day);
+
+/* Returns whether each month or year in which the meeting takes place has the day of its first
+ * occurrence. */
+bool audit_series_can_repeat(const struct audit_series *series);
 
 /* Returns whether the meeting repeats, and has an occurrence with this regular day. */
 bool audit_series_has_day(const struct audit_series *series, int64_t day);

@@ -11,7 +11,8 @@
  *   ROLL        roll, chunk             voters among 256 members            roll.c
  *   BALLOT      poll, member            answers and marks                   ballot.c
  *   COUNT       poll, question          figures, and the written count      poll.c
- *   REVIEW      proposal, round, member verdict                             reviews.c
+ *   REVIEW      round, member           verdict                             reviews.c
+ *   REVIEWER    proposal, member        empty; has reviewed in any round    reviews.c
  *   PUBLISHED   SHA-256 of the id       empty; only without second opinion  published.c
  *
  * The functions must be called outside of a transaction. All can return the errors of the store. */
@@ -30,6 +31,7 @@ enum audit_space {
     AUDIT_SPACE_BALLOT,
     AUDIT_SPACE_COUNT,
     AUDIT_SPACE_REVIEW,
+    AUDIT_SPACE_REVIEWER,
     AUDIT_SPACE_PUBLISHED
 };
 

@@ -7,28 +7,36 @@
 
 /* --- Commands --- */
 
-enum conclave_code audit_record_asked(struct audit *audit, const msgpack_object *body)
+struct audit_action audit_case_action(struct audit_case *command)
 {
-    struct audit_poll *poll = audit_polls_find(&audit->polls, value_bytes(value_get(body, "id")));
-    ASSERT(poll != NULL);
-    return audit_rights_hash_asked(
-        &audit->rights, slice_of(audit->cluster_id, sizeof audit->cluster_id), body, poll->asked);
+    return (struct audit_action){.rights = &command->audit->rights,
+                                 .author = command->author,
+                                 .time_ms = command->audit->times.now_ms,
+                                 .kind = command->envelope->kind,
+                                 .body = command->envelope->body,
+                                 .error = &command->error,
+                                 .origin = command->enacted == NULL ? AUDIT_BY_HAND
+                                                                    : AUDIT_BY_EFFECT};
 }
 
-static enum conclave_code open_poll(struct audit_case *command, struct audit_moment moment)
+enum conclave_code audit_record_poll(struct audit *audit, const msgpack_object *body,
+                                     const struct audit_electorate *electorate,
+                                     struct codec_error *error)
 {
-    struct audit *audit = command->audit;
-    const msgpack_object *body = command->envelope->body;
+    struct audit_moment moment = {audit->summary.last_index, audit->times.now_ms,
+                                  audit->links.rules};
     enum conclave_code code =
-        audit_polls_begin(&audit->polls, &audit->policies, moment, body, &command->error);
-    if (code == CONCLAVE_OK) {
-        code = audit_record_asked(audit, body);
-    }
+        electorate == NULL
+            ? audit_polls_begin(&audit->polls, &audit->policies, moment, body, error)
+            : audit_polls_begin_bound(&audit->polls, electorate, moment, body, error);
     if (code != CONCLAVE_OK) {
         return code;
     }
-    codec_error_set(&command->error, "a question supersedes a decision that is not there");
-    return audit_links_begin(&audit->links, body);
+    struct audit_poll *poll = audit_polls_find(&audit->polls, value_bytes(value_get(body, "id")));
+    code = audit_rights_hash_asked(
+        &audit->rights, slice_of(audit->cluster_id, sizeof audit->cluster_id), body, poll->asked);
+    codec_error_set(error, "a question supersedes a decision that is not there");
+    return code == CONCLAVE_OK ? audit_links_begin(&audit->links, body) : code;
 }
 
 static enum conclave_code close_poll(struct audit_case *command, struct audit_moment moment,
@@ -46,30 +54,36 @@ static enum conclave_code close_poll(struct audit_case *command, struct audit_mo
                : code;
 }
 
-static enum conclave_code revoke(struct audit *audit, const msgpack_object *body)
+enum conclave_code audit_record_member(struct audit_case *command)
 {
-    const struct audit_person *person =
-        audit_people_find(&audit->people, value_bytes(value_get(body, "id")));
+    struct audit *audit = command->audit;
+    const struct envelope *envelope = command->envelope;
+    struct audit_person *person =
+        audit_people_find(&audit->people, value_bytes(value_get(envelope->body, "id")));
+    if (slice_is_text(envelope->kind, "member.admit")) {
+        return audit_people_admit(&audit->people, envelope->body, &person);
+    }
+    if (slice_is_text(envelope->kind, "member.update")) {
+        return audit_people_update(&audit->people, envelope->body);
+    }
     if (person != NULL) {
         audit_delegations_revoke(&audit->polls.delegations, person->number);
     }
-    return audit_people_revoke(&audit->people, body);
+    return audit_people_revoke(&audit->people, envelope->body);
 }
 
-/* Updates the auditor's records after an accepted command. */
-static enum conclave_code record_effect(struct audit_case *command)
+enum conclave_code audit_record_command(struct audit_case *command)
 {
     struct audit *audit = command->audit;
     const struct envelope *envelope = command->envelope;
     struct audit_moment moment = {command->index, audit->times.now_ms, audit->links.rules};
-    struct audit_person *person;
     if (slice_is_text(envelope->kind, "ballot.cast")) {
         audit->summary.ballots++;
         return audit_polls_cast(&audit->polls, command->author, moment, envelope->body,
                                 &command->error);
     }
     if (slice_is_text(envelope->kind, "poll.open")) {
-        return open_poll(command, moment);
+        return audit_record_poll(audit, envelope->body, NULL, &command->error);
     }
     bool cancel = slice_is_text(envelope->kind, "poll.cancel");
     if (cancel || slice_is_text(envelope->kind, "poll.close")) {
@@ -80,11 +94,14 @@ static enum conclave_code record_effect(struct audit_case *command)
     if (slice_is_text(envelope->kind, "policy.put")) {
         return audit_policies_put(&audit->policies, envelope->body);
     }
-    if (slice_is_text(envelope->kind, "member.admit")) {
-        return audit_people_admit(&audit->people, envelope->body, &person);
+    if (slice_is_text(envelope->kind, "constitution.apply")) {
+        return audit_constitution_apply(command);
     }
-    if (slice_is_text(envelope->kind, "member.update")) {
-        return audit_people_update(&audit->people, envelope->body);
+    if (audit_kind_begins(envelope->kind, "group.")) {
+        return CONCLAVE_BAD_REQUEST; /* there is no constitution */
+    }
+    if (audit_changes_member(envelope->kind)) {
+        return audit_record_member(command);
     }
     if (slice_is_text(envelope->kind, "member.rotate-key")) {
         return audit_people_rotate(&audit->people, command->author, command->signer,
@@ -95,9 +112,6 @@ static enum conclave_code record_effect(struct audit_case *command)
     }
     if (slice_is_text(envelope->kind, "member.remove-key")) {
         return audit_people_remove_key(&audit->people, command->author, envelope->body);
-    }
-    if (slice_is_text(envelope->kind, "member.revoke")) {
-        return revoke(audit, envelope->body);
     }
     if (slice_is_text(envelope->kind, "delegation.set")) {
         return audit_delegations_set(&audit->polls.delegations, &audit->people,
@@ -126,6 +140,9 @@ static enum conclave_code handle_accepted(struct audit_case *command)
     if (objection != NULL) {
         return audit_fault_of(command, objection);
     }
+    if (command->audit->constitution.file != NULL) {
+        return audit_bound_command(command);
+    }
     enum conclave_code code = audit_rights_apply(&command->audit->rights, command->author,
                                                  command->audit->times.now_ms, command->envelope,
                                                  &command->error);
@@ -137,7 +154,13 @@ static enum conclave_code handle_accepted(struct audit_case *command)
         code = audit_reviews_apply(command);
     }
     if (code == CONCLAVE_OK) {
-        code = record_effect(command);
+        code = audit_record_command(command);
+    }
+    if (code == CONCLAVE_OK && command->audit->links.rules >= AUDIT_RULES_CORRECTED &&
+        slice_is_text(command->envelope->kind, "proposal.revise")) {
+        struct slice id = value_bytes(value_get(command->envelope->body, "id"));
+        code = audit_workflow_run_revise(
+            command->audit, audit_authorship_find(&command->audit->rights, id), command->position);
     }
     if (code == CONCLAVE_OK) {
         code =
@@ -192,13 +215,30 @@ static enum conclave_code close_due(struct audit *audit, struct audit_moment mom
     return code != CONCLAVE_OK || poll->state == AUDIT_POLL_OPEN ? code : audit_settle(audit, poll);
 }
 
+static bool sets_deadline_aside(const struct parts *parts)
+{
+    for (uint32_t i = 0; i < parts->aside_count; i++) {
+        if (parts->aside[i].kind == PART_TIMER || parts->aside[i].kind == PART_CLOSING) {
+            return true;
+        }
+    }
+    return false;
+}
+
 enum conclave_code audit_opinion_begin(struct audit *audit, const struct audit_entry *entry)
 {
     enum conclave_code code = CONCLAVE_OK;
     audit_times_enter(&audit->times, entry->time_ms);
     struct audit_moment moment = {entry->index, audit->times.now_ms, audit->links.rules};
     for (uint32_t i = 0; code == CONCLAVE_OK && i < entry->close_count; i++) {
+        audit_part_begin(audit, PART_CLOSING, i);
         code = close_due(audit, moment, i, entry->closes[i]);
+        code = code == CONCLAVE_OK ? audit_part_end(audit) : code;
+    }
+    audit->times.timers_lost |= sets_deadline_aside(&audit->replay.parts);
+    if (code == CONCLAVE_OK && audit->replay.follows_timers) {
+        return audit->constitution.file != NULL ? audit_parts_of_timers(audit)
+                                                : audit_workflow_run_follow_timers(audit);
     }
     uint32_t timers = 0;
     for (uint32_t i = 0; code == CONCLAVE_OK && i < entry->internal_count; i++) {
@@ -214,6 +254,12 @@ enum conclave_code audit_opinion_end(struct audit *audit, const struct audit_ent
     enum conclave_code code = audit_record_requested(audit, entry->index, entry->command_count);
     if (code == CONCLAVE_OK) {
         code = audit_workflow_run_finish(audit);
+    }
+    if (code == CONCLAVE_OK && audit->replay.events.bound) {
+        code = audit_compare_touched(audit);
+    }
+    if (code == CONCLAVE_OK && audit->replay.follows_timers) {
+        code = audit_workflow_run_check_timers(audit);
     }
     if (code == CONCLAVE_OK && audit->times.next_ms != audit->replay.time_ms) {
         return audit_fault_at(audit, entry->index,

@@ -13,6 +13,7 @@ static void person_free(struct paged *heap, struct audit_person *person)
     paged_free(heap, person->keys);
     paged_free(heap, person->classes.items);
     paged_free(heap, person->roles.items);
+    paged_free(heap, person->groups.items);
     paged_free(heap, person->model);
     paged_free(heap, person);
 }
@@ -30,6 +31,16 @@ void audit_people_close(struct audit_people *people)
 struct audit_person *audit_people_find(const struct audit_people *people, struct slice id)
 {
     return audit_index_find(&people->by_id, id);
+}
+
+const char *audit_people_status(const struct audit_person *person)
+{
+    return person->revoked     ? "revoked"
+           : person->active    ? "active"
+           : person->applies   ? "applicant"
+           : person->suspended ? "suspended"
+           : person->historic  ? "historic"
+                               : "retired";
 }
 
 static enum conclave_code set_labels(struct paged *heap, struct audit_labels *labels,
@@ -133,6 +144,7 @@ static enum conclave_code change(struct paged *heap, struct audit_person *person
     if (status != NULL) {
         person->active = value_is(status, "active");
         person->applies = value_is(status, "applicant");
+        person->suspended = value_is(status, "suspended");
         person->historic = value_is(status, "historic");
     }
     enum conclave_code code = set_model(heap, person, value_get(body, "model"));
@@ -323,7 +335,9 @@ enum conclave_code audit_people_revoke(struct audit_people *people, const msgpac
     for (uint32_t i = 0; i < person->key_count; i++) {
         person->keys[i].ended = true;
     }
+    people->revocations += !person->revoked;
     person->revoked = true;
+    person->suspended = false;
     person->active = false;
     person->applies = false;
     return CONCLAVE_OK;

@@ -28,11 +28,18 @@ struct audit_person {
     bool revoked;
     uint64_t weight;
     bool active;
-    bool applies;  /* the member is an applicant */
+    bool applies; /* the member is an applicant */
+    bool suspended;
     bool historic; /* author of imported ballots, who can vote only in imported polls */
     bool is_model;
     char *model; /* owned; the name of the model, or NULL */
     struct audit_labels classes, roles;
+
+    /* Only under a constitution, where classes and roles no longer count: */
+    struct audit_labels groups;
+    const struct audit_authorship *application; /* the latest proposal as an applicant, or NULL */
+    bool touched;                               /* in the list audit_constitution.first_touched */
+    struct audit_person *next_touched;
 };
 
 struct audit_people {
@@ -40,11 +47,15 @@ struct audit_people {
     struct audit_person **all; /* indexed by number */
     size_t count, capacity;
     struct audit_index by_id;
+    uint32_t revocations; /* number of revoked members */
 };
 
 void audit_people_close(struct audit_people *people);
 
 struct audit_person *audit_people_find(const struct audit_people *people, struct slice id);
+
+/* Returns the status as member.get has it. */
+const char *audit_people_status(const struct audit_person *person);
 
 /* Admits a member, from the body of member.admit or the chair in genesis. Errors: BAD_REQUEST if
  * the id is invalid or in use, or the key is invalid; NO_MEMORY. */

@@ -13,6 +13,7 @@ static void poll_free(struct paged *heap, struct audit_poll *poll)
         paged_free(heap, poll->questions[q].options);
     }
     paged_free(heap, poll->questions);
+    paged_free(heap, poll->groups.items);
     paged_free(heap, poll);
 }
 
@@ -157,10 +158,29 @@ static enum conclave_code read_poll(struct paged *heap, struct audit_poll *poll,
     return read_questions(heap, poll, policies, value_get(body, "questions"), error);
 }
 
-enum conclave_code audit_polls_begin(struct audit_polls *polls,
-                                     const struct audit_policies *policies,
-                                     struct audit_moment moment, const msgpack_object *body,
-                                     struct codec_error *error)
+static enum conclave_code take_electorate(struct paged *heap, struct audit_poll *poll,
+                                          const struct audit_electorate *electorate)
+{
+    const struct audit_labels *voting = &electorate->voting;
+    poll->constitution = electorate->constitution;
+    poll->straw = electorate->opener != NULL;
+    poll->opener = electorate->opener;
+    poll->call = electorate->call;
+    poll->questions[0].rule.early &= poll->call < 2; /* a further call never closes early */
+    poll->groups.items = paged_allocate(heap, voting->count + 1u, sizeof voting->items[0]);
+    if (poll->groups.items == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    poll->groups.count = voting->count;
+    memcpy(poll->groups.items, voting->items, voting->count * sizeof voting->items[0]);
+    return CONCLAVE_OK;
+}
+
+/* `electorate` is NULL without a constitution. */
+static enum conclave_code begin(struct audit_polls *polls, const struct audit_policies *policies,
+                                const struct audit_electorate *electorate,
+                                struct audit_moment moment, const msgpack_object *body,
+                                struct codec_error *error)
 {
     struct slice id = value_bytes(value_get(body, "id"));
     if (audit_polls_find(polls, id) != NULL) {
@@ -173,7 +193,10 @@ enum conclave_code audit_polls_begin(struct audit_polls *polls,
     }
     poll->number = (uint32_t)polls->count;
     enum conclave_code code = read_poll(polls->heap, poll, policies, moment, body, error);
-    if (code == CONCLAVE_OK) {
+    if (code == CONCLAVE_OK && electorate != NULL) {
+        code = take_electorate(polls->heap, poll, electorate);
+        code = code == CONCLAVE_OK ? audit_roll_freeze_groups(polls, poll, electorate) : code;
+    } else if (code == CONCLAVE_OK) {
         code = audit_roll_freeze(polls, poll, body, moment.rules);
     }
     if (code == CONCLAVE_OK) {
@@ -189,7 +212,39 @@ enum conclave_code audit_polls_begin(struct audit_polls *polls,
     return CONCLAVE_OK;
 }
 
+enum conclave_code audit_polls_begin(struct audit_polls *polls,
+                                     const struct audit_policies *policies,
+                                     struct audit_moment moment, const msgpack_object *body,
+                                     struct codec_error *error)
+{
+    return begin(polls, policies, NULL, moment, body, error);
+}
+
+enum conclave_code audit_polls_begin_bound(struct audit_polls *polls,
+                                           const struct audit_electorate *electorate,
+                                           struct audit_moment moment, const msgpack_object *body,
+                                           struct codec_error *error)
+{
+    return begin(polls, electorate->policies, electorate, moment, body, error);
+}
+
 /* --- Closing --- */
+
+/* Finds out whether the absent members have decided the one question of a vote. */
+static enum audit_absence find_absence(const struct audit_poll *poll,
+                                       const struct audit_sheet *sheet)
+{
+    struct audit_roll present = sheet->roll;
+    struct audit_figures figures;
+    if (poll->state == AUDIT_POLL_CANCELLED || strcmp(poll->questions[0].outcome, "passed") == 0) {
+        return AUDIT_ABSENCE_NONE;
+    }
+    present.halvings = AUDIT_HALVINGS_ALL;
+    audit_count(&present, &poll->questions[0].rule, 0, &figures);
+    return figures.answers == 0                     ? AUDIT_ABSENCE_TOTAL
+           : strcmp(figures.outcome, "passed") == 0 ? AUDIT_ABSENCE_DECISIVE
+                                                    : AUDIT_ABSENCE_NONE;
+}
 
 /* Counts a question, and stores the count until its published decision is compared. */
 static enum conclave_code decide(const struct audit_polls *polls, const struct audit_poll *poll,
@@ -243,6 +298,9 @@ static enum conclave_code end(struct audit_polls *polls, struct audit_poll *poll
         code = audit_sheet_load(&sheet, polls, poll, q);
         code = code == CONCLAVE_OK ? decide(polls, poll, &sheet, q) : code;
     }
+    if (code == CONCLAVE_OK && poll->constitution > 0 && !poll->straw) {
+        poll->absence = find_absence(poll, &sheet);
+    }
     audit_sheet_close(&sheet);
     return code;
 }
@@ -264,6 +322,14 @@ enum conclave_code audit_polls_end(struct audit_polls *polls, struct audit_momen
         return CONCLAVE_BAD_REQUEST;
     }
     return end(polls, poll, moment, cancel ? AUDIT_POLL_CANCELLED : AUDIT_POLL_CLOSED);
+}
+
+enum conclave_code audit_polls_cancel(struct audit_polls *polls, struct audit_poll *poll,
+                                      struct audit_moment moment, const struct audit_person *by)
+{
+    ASSERT(poll->state == AUDIT_POLL_OPEN);
+    memcpy(poll->ended_by, by->id, sizeof poll->ended_by);
+    return end(polls, poll, moment, AUDIT_POLL_CANCELLED);
 }
 
 /* Finds out whether the outcome is settled. If log time was set back, the poll is not due until log

@@ -9,6 +9,7 @@
 #define AUDIT_POLL_H
 
 #include "proof/audit/carry.h"
+#include "proof/audit/constitution/groups.h"
 #include "proof/audit/contest.h"
 #include "proof/audit/people.h"
 #include "common/base/buffer.h"
@@ -40,6 +41,13 @@ enum audit_poll_state {
     AUDIT_POLL_CANCELLED
 };
 
+/* Whether a vote under a constitution has failed only because members did not vote. */
+enum audit_absence {
+    AUDIT_ABSENCE_NONE,
+    AUDIT_ABSENCE_DECISIVE, /* it would have passed among those who voted */
+    AUDIT_ABSENCE_TOTAL     /* nobody voted */
+};
+
 struct audit_poll {
     char id[LIMIT_ID_BYTES + 1];
     uint32_t number; /* in the order of opening, from 0 */
@@ -63,6 +71,27 @@ struct audit_poll {
     uint64_t cast_count;       /* number of ballots, including those that a revote replaced */
     uint8_t asked[32];         /* hash of the questions; set by audit_record_asked */
     struct audit_poll *next;   /* in the order of opening */
+
+    /* Only for a poll that opened under a constitution: */
+    uint32_t constitution; /* the version in force then; 0: there was none */
+    bool straw;
+    const struct audit_person *opener; /* of a straw poll */
+    struct audit_labels groups;        /* those that vote; none: all members */
+    uint64_t roll_heads, roll_weight;  /* of the electors */
+    uint32_t call;                     /* from 2 on, a further call of an amendment */
+    enum audit_absence absence;        /* set when a vote closes */
+};
+
+/* Who votes in a poll that opens under a constitution. */
+struct audit_electorate {
+    uint32_t constitution;
+    const struct audit_policies *policies;
+    const struct audit_groups *groups;
+    uint64_t now_ms;
+    struct audit_labels voting;         /* the groups that vote; none: all active members */
+    const struct audit_person *opener;  /* NULL: it is the vote of a track */
+    const struct audit_person *recused; /* or NULL */
+    uint32_t call;
 };
 
 struct audit_polls {
@@ -95,6 +124,12 @@ enum conclave_code audit_polls_begin(struct audit_polls *polls,
                                      struct audit_moment moment, const msgpack_object *body,
                                      struct codec_error *error) MUST_USE;
 
+/* Likewise under a constitution. The electorate takes the place of the body's `classes`. */
+enum conclave_code audit_polls_begin_bound(struct audit_polls *polls,
+                                           const struct audit_electorate *electorate,
+                                           struct audit_moment moment, const msgpack_object *body,
+                                           struct codec_error *error) MUST_USE;
+
 /* Applies a ballot.cast. */
 enum conclave_code audit_polls_cast(struct audit_polls *polls, const struct audit_person *author,
                                     struct audit_moment moment, const msgpack_object *body,
@@ -105,6 +140,11 @@ enum conclave_code audit_polls_cast(struct audit_polls *polls, const struct audi
 enum conclave_code audit_polls_end(struct audit_polls *polls, struct audit_moment moment,
                                    const msgpack_object *body, bool cancel, struct slice author,
                                    struct codec_error *error) MUST_USE;
+
+/* Cancels the open poll of a proposal that a manager rejects. */
+enum conclave_code audit_polls_cancel(struct audit_polls *polls, struct audit_poll *poll,
+                                      struct audit_moment moment, const struct audit_person *by)
+    MUST_USE;
 
 /* Reads the count of a question of a poll that is no longer open: its figures, and the map of
  * audit_figures_write, which is written to the empty buffer `written`. */

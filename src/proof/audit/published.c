@@ -59,13 +59,17 @@ static enum conclave_code compare_state(struct audit *audit,
     struct audit_mismatch mismatch = {.path = ""};
     struct buffer answer;
     struct codec_tree tree = {0};
-    if (poll->questions[question].contest.options == 0 && poll->delegation_steps == 0) {
+    if (poll->questions[question].contest.options == 0 && poll->delegation_steps == 0 &&
+        poll->constitution == 0) {
         return CONCLAVE_OK;
     }
     buffer_init(&answer, LIMIT_ANSWER_BYTES);
     enum conclave_code code = ask_decision(audit, published, &answer, &tree);
     if (code == CONCLAVE_OK) {
         code = audit_figures_compare(counted, &tree.root, &mismatch);
+    }
+    if (code == CONCLAVE_OK && poll->constitution > 0) {
+        code = audit_compare_decision(audit, poll, question, &tree.root);
     }
     codec_tree_close(&tree);
     buffer_close(&answer);
@@ -205,6 +209,9 @@ enum conclave_code audit_finish(struct audit *audit)
     if (!audit->proof_only) {
         code = audit_check_people(audit);
         code = code == CONCLAVE_OK ? audit_check_workflow(audit) : code;
+    }
+    if (code == CONCLAVE_OK && audit->constitution.file != NULL) {
+        code = audit_compare_proposals(audit);
     }
     return code == CONCLAVE_OK ? audit_check_tree_end(audit) : code;
 }

@@ -60,6 +60,12 @@ enum conclave_code audit_replaced_apply(struct audit_links *links, const struct 
     return CONCLAVE_OK;
 }
 
+uint32_t audit_replaced_count(const struct audit_links *links, const char *id)
+{
+    const struct audit_proposal *proposal = audit_index_find(&links->proposals, slice_of_text(id));
+    return proposal == NULL ? 0 : proposal->replaces_count;
+}
+
 /* Returns true if the decision has a winner other than `old` that has not been replaced. */
 static bool has_other_winner(struct audit_links *links, const struct audit_matter *decision,
                              const struct audit_proposal *old)

@@ -25,6 +25,9 @@ void audit_replaced_close(struct audit_links *links);
 enum conclave_code audit_replaced_apply(struct audit_links *links, const struct envelope *envelope)
     MUST_USE;
 
+/* Returns how many proposals the newest revision of this one replaces. */
+uint32_t audit_replaced_count(const struct audit_links *links, const char *id);
+
 /* Updates the proposals after a question was decided. Errors: NO_MEMORY. */
 enum conclave_code audit_replaced_settle(struct audit_links *links, struct audit_matter *matter,
                                          const char *outcome) MUST_USE;

@@ -40,6 +40,7 @@ void audit_replay_close(struct audit_replay *replay)
     buffer_close(&replay->leaf);
     memory_free(replay->opened.polls);
     memory_free(replay->workflows.steps);
+    audit_events_close(&replay->events);
     tree_append_close(&replay->append);
 }
 
@@ -159,9 +160,10 @@ static void copy_text(char *text, size_t size, const msgpack_object *value)
     text[from.size] = '\0';
 }
 
-static enum conclave_code note_ended_step(struct audit_workflows *workflows, uint32_t position,
+static enum conclave_code note_ended_step(struct audit_replay *replay, uint32_t position,
                                           const msgpack_object *event)
 {
+    struct audit_workflows *workflows = &replay->workflows;
     if (workflows->count == workflows->capacity) {
         size_t capacity = workflows->capacity == 0 ? 16 : 2 * workflows->capacity;
         struct audit_ended_step *steps =
@@ -174,36 +176,41 @@ static enum conclave_code note_ended_step(struct audit_workflows *workflows, uin
     }
     struct audit_ended_step *step = &workflows->steps[workflows->count++];
     step->position = position;
+    step->by_timer = replay->parts.current.kind == PART_TIMER;
+    step->late = value_get(event, "late") != NULL;
     copy_text(step->proposal, sizeof step->proposal, value_get(event, "proposal"));
     copy_text(step->end, sizeof step->end, value_get(event, "end"));
     copy_text(step->step, sizeof step->step, value_get(event, "step"));
     return CONCLAVE_OK;
 }
 
-/* Returns true if the packed event begins with `start`, the packed key "type" and its value. This
- * tells the event's type without decoding it. */
-static bool begins_with(struct slice event, const char *start)
-{
-    size_t size = strlen(start);
-    return event.size > size && memcmp(event.data + 1, start, size) == 0;
-}
-
-/* Records which polls were opened, and which steps of proposals ended or began. Does not decode
- * other events. */
+/* Records which polls were opened, and which steps of proposals ended or began; or under a
+ * constitution, the events of events.h. Does not decode other events. */
 static void on_event(void *context, struct slice event)
 {
     struct replaying *replaying = context;
     struct codec_tree tree;
-    bool opened = begins_with(event, "\xa4type\xabpoll.opened");
-    if (!opened && !begins_with(event, "\xa4type\xadproposal.step")) {
+    struct audit_events *events = &replaying->replay->events;
+    if (audit_event_is(event, "ballot.in")) { /* by far the most frequent one */
         return;
     }
-    enum conclave_code code = codec_parse(&tree, event);
+    struct part part = replaying->replay->parts.current;
+    if (part.kind ==
+        PART_ENTRY) { /* a restore cannot be set aside, so it runs outside of any part */
+        part = (struct part){PART_COMMAND, replaying->decided};
+    }
+    enum conclave_code code = audit_events_add(events, part, event);
+    bool opened = audit_event_is(event, "poll.opened");
+    replaying->failure = code == CONCLAVE_OK ? replaying->failure : code;
+    bool late = replaying->replay->follows_timers && audit_event_is(event, "proposal.late");
+    if (events->bound || (!opened && !late && !audit_event_is(event, "proposal.step"))) {
+        return;
+    }
+    code = codec_parse(&tree, event);
     if (code == CONCLAVE_OK) {
-        code = opened
-                   ? note_opened(&replaying->replay->opened, replaying->decided,
-                                 value_bytes(value_get(&tree.root, "poll")))
-                   : note_ended_step(&replaying->replay->workflows, replaying->decided, &tree.root);
+        code = opened ? note_opened(&replaying->replay->opened, replaying->decided,
+                                    value_bytes(value_get(&tree.root, "poll")))
+                      : note_ended_step(replaying->replay, replaying->decided, &tree.root);
         codec_tree_close(&tree);
     }
     replaying->failure = code == CONCLAVE_OK ? replaying->failure : code;
@@ -250,6 +257,8 @@ static enum conclave_code apply(struct audit_replay *replay, struct kv_transacti
     replay->opened.taken = 0;
     replay->workflows.count = 0;
     replay->workflows.taken = 0;
+    replay->events.count = 0;
+    replay->events.taken = 0;
     enum conclave_code code = kv_digest_open(&digest, transaction, replay->digest);
     if (code != CONCLAVE_OK) {
         return code;
@@ -266,6 +275,11 @@ static enum conclave_code apply(struct audit_replay *replay, struct kv_transacti
         code = machine_codes(transaction, index, replay->codes, LIMIT_BATCH_COMMANDS,
                              &replay->command_count);
         code = code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code; /* the batch has no commands */
+    }
+    if (code == CONCLAVE_OK && (replay->follows_timers || replay->events.bound)) {
+        code = machine_next_due(transaction, &replay->next_due_ms);
+        replay->next_due_ms = code == CONCLAVE_OK ? replay->next_due_ms : UINT64_MAX;
+        code = code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
     return code == CONCLAVE_OK ? machine_time(transaction, &replay->time_ms) : code;
 }

@@ -8,6 +8,7 @@
 
 #include <conclave/limits.h>
 
+#include "proof/audit/events.h"
 #include "proof/audit/expect.h"
 #include "common/auth/auth.h"
 #include "common/codec/part.h"
@@ -37,6 +38,8 @@ struct audit_ended_step {
     char proposal[LIMIT_ID_BYTES + 1];
     char end[16];                  /* why a step ended; "": no step ended */
     char step[LIMIT_ID_BYTES + 1]; /* the step that began; "": no step began */
+    bool by_timer;
+    bool late; /* the event is proposal.late instead; only with `follows_timers` */
 };
 
 /* The changes of steps by the last entry, in order. */
@@ -66,14 +69,18 @@ struct audit_replay {
     /* One for each command of the entry; not owned. If NULL, the state machine checks all
      * signatures itself. */
     struct audit_key_check *key_checks;
+    bool follows_timers; /* record the steps that are late, and `next_due_ms` */
     /* Results of the last entry. */
     uint32_t command_count;
     enum conclave_code codes[LIMIT_BATCH_COMMANDS];
     uint64_t entry_ms;  /* log time of the entry */
     uint64_t time_ms;   /* log time after the entry; earlier than `entry_ms` if it was set back */
     struct parts parts; /* the parts of the entry that a chair has validly set aside */
-    struct audit_opened opened;
-    struct audit_workflows workflows;
+    struct audit_opened opened;       /* only without a constitution */
+    struct audit_workflows workflows; /* likewise */
+    struct audit_events events;       /* only under a constitution */
+    /* The first log time at which a timer or a poll is due; or UINT64_MAX. */
+    uint64_t next_due_ms;
 
     struct audit_expect expect;
     struct merkle_tree tree;

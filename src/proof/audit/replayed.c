@@ -59,6 +59,7 @@ static enum conclave_code read_member(struct audit *audit, const msgpack_object 
     for (uint32_t i = 0; i < value_count(roles); i++) {
         chair = chair || value_is(value_item(roles, i), replayed->chair_role[0]);
     }
+    replayed->has_nodes = value_lists_text(value_get(answer, "powers"), "nodes");
     replayed->member = (struct audit_person){
         .keys = (struct audit_key *)replayed->keys.data,
         .key_count = (uint32_t)(replayed->keys.size / sizeof(struct audit_key)),
@@ -86,6 +87,31 @@ enum conclave_code audit_member(struct audit *audit, struct slice id, struct aud
     bool found = code == CONCLAVE_OK && audit->replayed.member.key_count > 0;
     *person = found ? &audit->replayed.member : NULL;
     return audit_is_failure(code) ? code : CONCLAVE_OK;
+}
+
+static enum conclave_code ask_all(const struct audit *audit, const char *method,
+                                  struct buffer *answer, struct codec_tree *tree)
+{
+    uint8_t no_params = 0x80; /* an empty map */
+    enum conclave_code code = audit_query(audit, method, slice_of(&no_params, 1), answer);
+    return code == CONCLAVE_OK ? codec_parse(tree, buffer_slice(answer)) : code;
+}
+
+enum conclave_code audit_replayed_nodes_held(const struct audit *audit, bool *held)
+{
+    struct buffer answer;
+    struct codec_tree tree = {0};
+    buffer_init(&answer, LIMIT_ANSWER_BYTES);
+    enum conclave_code code = ask_all(audit, "group.list", &answer, &tree);
+    const msgpack_object *items = value_get(&tree.root, "items");
+    *held = false;
+    for (uint32_t i = 0; i < value_count(items); i++) {
+        *held = *held || (value_u64(value_get(value_item(items, i), "holders"), 0) > 0 &&
+                          value_lists_text(value_get(value_item(items, i), "powers"), "nodes"));
+    }
+    codec_tree_close(&tree);
+    buffer_close(&answer);
+    return code;
 }
 
 /* --- Commands --- */

@@ -130,9 +130,9 @@ static void write_body(struct buffer *body, const msgpack_object *poll)
     codec_write_string(body, value_bytes(value_get(question, "policy")));
 }
 
-static enum conclave_code begin(struct audit *audit, uint64_t index, const msgpack_object *poll)
+enum conclave_code audit_record_shown(struct audit *audit, const msgpack_object *poll,
+                                      const struct audit_electorate *electorate)
 {
-    struct audit_moment moment = {index, audit->times.now_ms, audit->links.rules};
     struct codec_tree tree = {0};
     struct codec_error error = {.text = ""};
     struct buffer body;
@@ -143,20 +143,14 @@ static enum conclave_code begin(struct audit *audit, uint64_t index, const msgpa
         code = codec_parse(&tree, buffer_slice(&body));
     }
     if (code == CONCLAVE_OK) {
-        code = audit_polls_begin(&audit->polls, &audit->policies, moment, &tree.root, &error);
-    }
-    if (code == CONCLAVE_OK) {
-        code = audit_record_asked(audit, &tree.root);
-    }
-    if (code == CONCLAVE_OK) {
-        code = audit_links_begin(&audit->links, &tree.root);
+        code = audit_record_poll(audit, &tree.root, electorate, &error);
     }
     codec_tree_close(&tree);
     buffer_close(&body);
     return code == CONCLAVE_OK || audit_is_failure(code)
                ? code
-               : audit_fault_at(audit, index, "a poll that the cluster opened is wrong: %s",
-                                error.text);
+               : audit_fault_at(audit, audit->summary.last_index,
+                                "a poll that the cluster opened is wrong: %s", error.text);
 }
 
 static enum conclave_code record_request(struct audit *audit, uint64_t index, struct slice id)
@@ -170,7 +164,7 @@ static enum conclave_code record_request(struct audit *audit, uint64_t index, st
     }
     if (code == CONCLAVE_OK && value_bytes(value_get(&tree.root, "author")).size == 0) {
         code = check_asked(audit, index, &tree.root);
-        code = code == CONCLAVE_OK ? begin(audit, index, &tree.root) : code;
+        code = code == CONCLAVE_OK ? audit_record_shown(audit, &tree.root, NULL) : code;
     }
     codec_tree_close(&tree);
     buffer_close(&answer);

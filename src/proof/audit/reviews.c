@@ -1,5 +1,5 @@
 /* Checks who reviews a proposal, and counts the approvals and objections of its present step
- * (docs/guides/TRACKS.md, "Reviews"). workflow_run.c compares the counts with the ends of steps. */
+ * (docs/guides/TRACKS.md, "Reviews"). run.c compares the counts with what the step needs. */
 #include "proof/audit/core.h"
 #include "proof/audit/notes.h"
 
@@ -9,50 +9,180 @@ enum verdict {
     VERDICT_OBJECT
 };
 
+/* --- Counting --- */
+
+static enum conclave_code read_verdict(const struct audit *audit,
+                                       const struct audit_workflow_run *run, uint32_t member,
+                                       uint8_t *verdict)
+{
+    struct buffer note;
+    buffer_init(&note, sizeof *verdict);
+    enum conclave_code code = audit_note_read(
+        audit->replay.kv, audit_note_key(AUDIT_SPACE_REVIEW, run->reviews.round, member), &note);
+    *verdict = code == CONCLAVE_OK ? note.data[0] : (uint8_t)VERDICT_NONE;
+    buffer_close(&note);
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+/* Adds `by`, which is 1 or -1, to the count of this verdict. */
+static void count(struct audit_workflow_run *run, uint8_t verdict, int by)
+{
+    run->reviews.approvals += verdict == VERDICT_APPROVE ? (uint32_t)by : 0;
+    run->reviews.objections += verdict == VERDICT_OBJECT && !run->step.sponsors ? (uint32_t)by : 0;
+}
+
+struct counting {
+    const struct audit *audit;
+    struct audit_workflow_run *run;
+};
+
+static void count_note(void *context, uint32_t member, struct slice note)
+{
+    const struct counting *counting = context;
+    if (counting->audit->links.rules < AUDIT_RULES_CORRECTED ||
+        !counting->audit->people.all[member]->revoked) {
+        count(counting->run, note.data[0], 1);
+    }
+}
+
+enum conclave_code audit_reviews_count(const struct audit *audit, struct audit_workflow_run *run)
+{
+    struct counting counting = {audit, run};
+    run->reviews.approvals = 0;
+    run->reviews.objections = 0;
+    run->reviews.revocations =
+        audit->links.rules < AUDIT_RULES_CORRECTED ? 0 : audit->people.revocations;
+    return audit_notes_each(audit->replay.kv, AUDIT_SPACE_REVIEW, run->reviews.round, count_note,
+                            &counting);
+}
+
+enum conclave_code audit_reviews_refresh(const struct audit *audit, struct audit_workflow_run *run)
+{
+    return audit->links.rules < AUDIT_RULES_CORRECTED ||
+                   run->reviews.revocations == audit->people.revocations
+               ? CONCLAVE_OK
+               : audit_reviews_count(audit, run);
+}
+
 /* Replaces the member's review in the present round, and updates the counts. */
 static enum conclave_code set_review(struct audit *audit, struct audit_authorship *proposal,
                                      uint32_t member, uint8_t verdict)
 {
-    struct audit_reviews *reviews = &proposal->run.reviews;
-    const uint32_t round[] = {proposal->number, reviews->round};
-    const struct audit_note_key key =
-        audit_note_key_of(AUDIT_SPACE_REVIEW, slice_of(round, sizeof round), member);
-    struct buffer note;
-    buffer_init(&note, sizeof verdict);
-    enum conclave_code code = audit_note_read(audit->replay.kv, key, &note);
-    uint8_t before = code == CONCLAVE_OK ? note.data[0] : (uint8_t)VERDICT_NONE;
-    buffer_close(&note);
-    if (code != CONCLAVE_OK && code != CONCLAVE_NOT_FOUND) {
+    struct audit_workflow_run *run = &proposal->run;
+    uint8_t before = VERDICT_NONE;
+    enum conclave_code code = audit_reviews_refresh(audit, run);
+    code = code == CONCLAVE_OK ? read_verdict(audit, run, member, &before) : code;
+    if (code != CONCLAVE_OK || (before == VERDICT_NONE && verdict == VERDICT_NONE)) {
         return code;
     }
-    if (before == VERDICT_NONE && verdict == VERDICT_NONE) {
-        return CONCLAVE_OK;
-    }
-    reviews->approvals -= before == VERDICT_APPROVE;
-    reviews->objections -= before == VERDICT_OBJECT;
-    reviews->approvals += verdict == VERDICT_APPROVE;
-    reviews->objections += verdict == VERDICT_OBJECT;
-    reviews->last_objects = verdict == VERDICT_OBJECT;
-    audit->rights.relieved = proposal;
-    return audit_note_write(audit->replay.kv, key, slice_of(&verdict, sizeof verdict));
+    count(run, before, -1);
+    count(run, verdict, 1);
+    run->reviews.last_objects = verdict == VERDICT_OBJECT;
+    /* An ignored objection changes nothing, so the cluster does not count again. */
+    audit->rights.relieved = run->step.sponsors && verdict == VERDICT_OBJECT ? NULL : proposal;
+    return audit_note_write(audit->replay.kv,
+                            audit_note_key(AUDIT_SPACE_REVIEW, run->reviews.round, member),
+                            slice_of(&verdict, sizeof verdict));
 }
 
-/* Returns why the command's author may not review the proposal now, or NULL if they may. */
-static const char *object_to_review(const struct audit_workflow_run *run,
-                                    const struct audit_person *author, const msgpack_object *body)
+/* --- Reviewers --- */
+
+/* Returns true if the person holds one of the step's groups that can review now. */
+static bool holds_group(const struct audit *audit, const struct audit_step *step,
+                        const struct audit_person *person)
 {
+    const struct audit_groups *groups = &audit->constitution.groups;
+    const msgpack_object *by = audit_file_by(step);
+    for (uint32_t i = 0; i < value_names(by); i++) {
+        if (audit_groups_include(groups, value_name(by, i), person, audit->times.now_ms) &&
+            audit_groups_can_vote(groups, value_name(by, i), audit->times.now_ms)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_taken_over(const struct audit *audit, const struct audit_authorship *proposal)
+{
+    return audit_place_is_taken_over(&audit->constitution, audit_steps_track(proposal),
+                                     audit->times.now_ms);
+}
+
+/* Returns true if the present step asks the person for a review. `all`: all active members take the
+ * place of its groups. */
+static bool is_asked(const struct audit *audit, const struct audit_authorship *proposal,
+                     const struct audit_person *person, bool all)
+{
+    const struct audit_workflow_run *run = &proposal->run;
     struct slice by = slice_of_text(run->step.by);
+    if (run->file != NULL) {
+        return (all ? person->active : holds_group(audit, &run->step, person)) &&
+               person != audit_steps_recused(audit, proposal);
+    }
+    /* A track from before the constitution still asks a class or role, which may now be a group. */
+    if (audit_groups_find(&audit->constitution.groups, by) != NULL) {
+        return audit_labels_have(&person->groups, "", by);
+    }
+    return audit_labels_have(&person->groups, "", by) ||
+           audit_labels_have(&person->classes, "", by) || audit_labels_have(&person->roles, "", by);
+}
+
+enum conclave_code audit_reviews_all_approve(const struct audit *audit,
+                                             const struct audit_authorship *proposal, bool *approve)
+{
+    bool all = is_taken_over(audit, proposal);
+    uint8_t verdict = VERDICT_APPROVE;
+    enum conclave_code code = CONCLAVE_OK;
+    for (size_t i = 0; code == CONCLAVE_OK && verdict == VERDICT_APPROVE && i < audit->people.count;
+         i++) {
+        const struct audit_person *person = audit->people.all[i];
+        paged_enforce_limit(audit->people.heap);
+        if (is_asked(audit, proposal, person, all) && !audit_was_author(proposal, person)) {
+            code = read_verdict(audit, &proposal->run, person->number, &verdict);
+        }
+    }
+    *approve = verdict == VERDICT_APPROVE;
+    return code;
+}
+
+/* --- Commands --- */
+
+/* Returns why the command's author may not review the proposal now, or NULL if they may. */
+static const char *object_to_review(const struct audit_case *command,
+                                    const struct audit_authorship *proposal)
+{
+    const struct audit_workflow_run *run = &proposal->run;
+    const msgpack_object *body = command->envelope->body;
     if (run->state != AUDIT_RUN_ACTIVE || run->step.kind != AUDIT_STEP_REVIEW) {
         return "the proposal was not in review";
     }
-    if (!audit_labels_have(&author->classes, "", by) &&
-        !audit_labels_have(&author->roles, "", by)) {
+    if (!is_asked(command->audit, proposal, command->author,
+                  is_taken_over(command->audit, proposal))) {
         return "the present step does not ask this member for one";
     }
     return value_is(value_get(body, "verdict"), "object") &&
                    value_bytes(value_get(body, "reason")).size == 0
                ? "it objects without a reason"
                : NULL;
+}
+
+/* Handles the review of a proposal's new author. State machine version 4 stops counting it, and
+ * later versions refuse the transfer. */
+static enum conclave_code transfer(struct audit_case *command, struct audit_authorship *proposal)
+{
+    struct audit *audit = command->audit;
+    if (audit->links.rules < AUDIT_RULES_CORRECTED) {
+        return set_review(audit, proposal, proposal->author, VERDICT_NONE);
+    }
+    enum conclave_code code = audit_note_read(
+        audit->replay.kv, audit_note_key(AUDIT_SPACE_REVIEWER, proposal->number, proposal->author),
+        NULL);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    codec_error_set(&command->error, "proposal \"%s\" was transferred to one of its reviewers",
+                    proposal->id);
+    return CONCLAVE_BAD_REQUEST;
 }
 
 enum conclave_code audit_reviews_apply(struct audit_case *command)
@@ -66,16 +196,23 @@ enum conclave_code audit_reviews_apply(struct audit_case *command)
     struct audit_authorship *proposal =
         audit_authorship_find(&audit->rights, value_bytes(value_get(body, "id")));
     ASSERT(proposal != NULL); /* audit_rights_apply has found it */
-    if (transfers) {          /* the review of the new author no longer counts */
-        return set_review(audit, proposal, proposal->author, VERDICT_NONE);
+    if (transfers) {
+        return transfer(command, proposal);
     }
-    const char *objection = object_to_review(&proposal->run, command->author, body);
+    const char *objection = object_to_review(command, proposal);
     if (objection != NULL) {
         codec_error_set(&command->error, "a review of \"%s\" by \"%s\" was accepted, but %s",
                         proposal->id, command->author->id, objection);
         return CONCLAVE_BAD_REQUEST;
     }
+    uint32_t member = command->author->number;
     bool approves = value_is(value_get(body, "verdict"), "approve");
-    return set_review(audit, proposal, command->author->number,
-                      approves ? VERDICT_APPROVE : VERDICT_OBJECT);
+    enum conclave_code code =
+        set_review(audit, proposal, member, approves ? VERDICT_APPROVE : VERDICT_OBJECT);
+    /* A transfer under version 4 removes a review, so only later reviews prevent one. */
+    return code != CONCLAVE_OK || audit->links.rules < AUDIT_RULES_CORRECTED
+               ? code
+               : audit_note_write(audit->replay.kv,
+                                  audit_note_key(AUDIT_SPACE_REVIEWER, proposal->number, member),
+                                  slice_of("", 0));
 }

@@ -4,6 +4,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 
+#include "proof/audit/constitution/constitution.h"
 #include "proof/audit/kinds.h"
 #include "proof/audit/notes.h"
 #include "common/base/mutant.h"
@@ -22,6 +23,7 @@ void audit_rights_close(struct audit_rights *rights)
         struct audit_authorship *next = rights->first_proposal->next;
         paged_free(rights->heap, rights->first_proposal->former);
         paged_free(rights->heap, rights->first_proposal->title);
+        paged_free(rights->heap, rights->first_proposal->effects);
         paged_free(rights->heap, rights->first_proposal);
         rights->first_proposal = next;
     }
@@ -31,6 +33,7 @@ void audit_rights_close(struct audit_rights *rights)
         paged_free(rights->heap, rights->first_meeting);
         rights->first_meeting = next;
     }
+    audit_deadlines_close(&rights->deadlines, rights->heap);
     paged_free(rights->heap, rights->comments);
     paged_free(rights->heap, rights->tasks);
     *rights = (struct audit_rights){0};
@@ -62,7 +65,15 @@ static bool is_chair(const struct audit_person *person)
 
 bool audit_action_by_chair(const struct audit_action *action)
 {
-    return is_chair(action->author);
+    return action->rights->constitution == NULL && is_chair(action->author);
+}
+
+bool audit_action_by_manager(const struct audit_action *action,
+                             const struct audit_authorship *proposal)
+{
+    const struct audit_constitution *constitution = action->rights->constitution;
+    return constitution != NULL && action->origin == AUDIT_BY_HAND &&
+           audit_manages(constitution, action->author, proposal, action->time_ms);
 }
 
 bool audit_contributes(const struct audit_person *person)
@@ -72,18 +83,43 @@ bool audit_contributes(const struct audit_person *person)
 
 /* --- Roles --- */
 
-static bool begins(struct slice kind, const char *area)
-{
-    size_t size = strlen(area);
-    return kind.size > size && memcmp(kind.data, area, size) == 0;
-}
-
 /* Returns true if the command removes a key of another member than its author. */
 static bool removes_foreign_key(const struct audit_action *action)
 {
     const msgpack_object *id = value_get(action->body, "id");
     return audit_action_is(action, "member.remove-key") && id != NULL &&
            !slice_is_text(value_bytes(id), action->author->id);
+}
+
+/* Returns who may send the command. Under a constitution, powers.c checks those of chairs. */
+static enum audit_senders senders_of(const struct audit_action *action)
+{
+    enum audit_senders senders = removes_foreign_key(action) ? AUDIT_SENDERS_CHAIRS
+                                                             : audit_senders_of(action->kind);
+    if (action->rights->constitution == NULL || senders != AUDIT_SENDERS_CHAIRS) {
+        return senders;
+    }
+    return audit_action_is(action, "member.revoke") ? AUDIT_SENDERS_KEY_HOLDERS
+                                                    : AUDIT_SENDERS_CONTRIBUTORS;
+}
+
+enum conclave_code audit_action_apply(const struct audit_action *action)
+{
+    if (audit_kind_begins(action->kind, "comment.")) {
+        return audit_comment_apply(action);
+    }
+    if (audit_kind_begins(action->kind, "task.")) {
+        return audit_task_apply(action);
+    }
+    if (audit_kind_begins(action->kind, "meeting.")) {
+        return audit_meeting_apply(action);
+    }
+    if (audit_action_is(action, "delegation.set")) {
+        return audit_delegation_apply(action);
+    }
+    return audit_kind_begins(action->kind, "proposal.") || audit_action_is(action, "poll.open")
+               ? audit_proposal_apply(action)
+               : CONCLAVE_OK;
 }
 
 enum conclave_code audit_rights_apply(struct audit_rights *rights,
@@ -97,8 +133,7 @@ enum conclave_code audit_rights_apply(struct audit_rights *rights,
                                         .kind = envelope->kind,
                                         .body = envelope->body,
                                         .error = error};
-    enum audit_senders senders = removes_foreign_key(&action) ? AUDIT_SENDERS_CHAIRS
-                                                              : audit_senders_of(action.kind);
+    enum audit_senders senders = senders_of(&action);
     if (senders == AUDIT_SENDERS_UNKNOWN) {
         return audit_action_wrong(&action, "the auditor does not know this kind of command");
     }
@@ -117,21 +152,7 @@ enum conclave_code audit_rights_apply(struct audit_rights *rights,
     if (senders == AUDIT_SENDERS_CHAIRS && !is_chair(author)) {
         return audit_action_wrong(&action, "the author was no chair");
     }
-    if (begins(action.kind, "comment.")) {
-        return audit_comment_apply(&action);
-    }
-    if (begins(action.kind, "task.")) {
-        return audit_task_apply(&action);
-    }
-    if (begins(action.kind, "meeting.")) {
-        return audit_meeting_apply(&action);
-    }
-    if (audit_action_is(&action, "delegation.set")) {
-        return audit_delegation_apply(&action);
-    }
-    return begins(action.kind, "proposal.") || audit_action_is(&action, "poll.open")
-               ? audit_proposal_apply(&action)
-               : CONCLAVE_OK;
+    return audit_action_apply(&action);
 }
 
 /* Returns true if `code` says that the author was not allowed to send the command, and the auditor
@@ -140,7 +161,10 @@ static bool blames_author(struct slice kind, enum conclave_code code)
 {
     static const char *const kinds[] = {"proposal.submit",   "proposal.revise", "proposal.withdraw",
                                         "proposal.transfer", "task.add",        "task.update"};
-    bool known = begins(kind, "comment.");
+    bool known = audit_kind_begins(kind, "comment.");
+    if (audit_kind_begins(kind, "group.")) {
+        return false; /* without a constitution, nobody may send these */
+    }
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
         known = known || slice_is_text(kind, kinds[i]);
     }
@@ -166,7 +190,7 @@ enum conclave_code audit_rights_refuse(struct audit_rights *rights,
 {
     ASSERT(rights != NULL && author != NULL && envelope != NULL && error != NULL);
     bool again;
-    if (!blames_author(envelope->kind, code)) {
+    if (rights->constitution != NULL || !blames_author(envelope->kind, code)) {
         return CONCLAVE_OK;
     }
     /* A repeated command gets its first reply again, even if its author has gained rights since. So

@@ -8,13 +8,15 @@
 #ifndef AUDIT_RIGHTS_H
 #define AUDIT_RIGHTS_H
 
+#include "proof/audit/deadlines.h"
 #include "proof/audit/meeting_series.h"
 #include "proof/audit/links.h"
 #include "proof/audit/tracks.h"
 
 /* The reviews that count in a proposal's present step (reviews.c). */
 struct audit_reviews {
-    uint32_t round; /* increases whenever the count of reviews restarts */
+    uint32_t round;       /* a new number whenever the count of reviews restarts */
+    uint32_t revocations; /* audit_people.revocations when they were counted */
     uint32_t approvals, objections;
     bool last_objects; /* the latest review is an objection */
 };
@@ -27,7 +29,29 @@ enum audit_workflow_run_state {
     AUDIT_RUN_OVER /* done or withdrawn */
 };
 
-/* The progress of a proposal along its track (workflow_run.c). */
+/* Where a command, a vote or an enactment sends a proposal under a constitution. */
+enum audit_turn {
+    AUDIT_TURN_NONE,
+    AUDIT_TURN_START,      /* to the first step of a track */
+    AUDIT_TURN_GO_BACK,    /* to the first step that a revision must pass again */
+    AUDIT_TURN_VOTE_AGAIN, /* by its author */
+    AUDIT_TURN_REPEAT,     /* by a manager */
+    AUDIT_TURN_PASS,       /* on from the vote, or from `enact` */
+    AUDIT_TURN_GO_ON,
+    AUDIT_TURN_RETURN,
+    AUDIT_TURN_REJECT,
+    AUDIT_TURN_WITHDRAW
+};
+
+/* What a vote step lacks while no poll is open. */
+enum audit_lack {
+    AUDIT_LACK_POLL, /* none has opened yet */
+    AUDIT_LACK_QUORUM,
+    AUDIT_LACK_VOTERS, /* an amendment has earned a further call */
+    AUDIT_LACK_RESULT  /* anything else */
+};
+
+/* The progress of a proposal along its track (run.h). */
 struct audit_workflow_run {
     enum audit_workflow_run_state state;
     char track[LIMIT_ID_BYTES + 1];
@@ -38,10 +62,22 @@ struct audit_workflow_run {
     struct audit_reviews reviews;
     bool late; /* the step's deadline has passed and was handled */
     uint64_t since_ms;
-    uint64_t report_ms; /* when the next report on the work is due; 0: never */
-    uint64_t timer_ms;  /* the next deadline of the step; UINT64_MAX: none */
-    bool listed;        /* the run is in the list audit_rights.first_listed */
-    struct audit_authorship *next_listed;
+    uint64_t report_ms;          /* when the next report on the work is due; 0: never */
+    struct audit_deadline timer; /* the next deadline of the step; its owner is the proposal */
+    /* The furthest step before a revision, and its round if it keeps reviews, or 0. */
+    uint32_t reached, kept_round;
+
+    /* Only under a constitution: */
+    const struct audit_file *file; /* the version under which it began its track, or NULL */
+    bool followed;                 /* constitution/steps.c has checked a change of its step */
+    enum audit_turn turn;
+    bool stuck;
+    struct audit_poll *poll;     /* the open poll of its vote, or NULL */
+    struct audit_matter *passed; /* the question that its newest revision passed, or NULL */
+    enum audit_lack lack;
+    uint32_t repeats; /* by its author, after votes without a quorum */
+    uint32_t call;    /* from 1 */
+    bool everybody;   /* all members vote, because nobody voted in a further call */
 };
 
 /* A proposal, with its author, its reviews and its workflow run. */
@@ -50,12 +86,18 @@ struct audit_authorship {
     uint32_t author;  /* the author's member number */
     uint32_t *former; /* owned; member numbers of its former authors */
     uint32_t former_count;
-    char *title;        /* owned; the title of the newest revision */
-    uint8_t sha256[32]; /* hash of the newest revision's body */
+    char *title; /* owned; the title of the newest revision */
+    uint32_t revision;
+    uint8_t text_sha256[32];         /* hash of the newest revision's body */
+    uint8_t sha256[32];              /* hash of that revision, with its effects */
+    msgpack_object *effects;         /* owned; those of the newest revision, or NULL */
+    char member[LIMIT_ID_BYTES + 1]; /* for whom `$member` stands, or "" */
+    bool recategorized;              /* the newest revision has another category */
     uint8_t category[LIMIT_NAME_BYTES];
     size_t category_size;
     bool withdrawn;
-    bool admits; /* an application for membership that has not passed a vote yet */
+    bool rejected; /* under a constitution, also without a vote */
+    bool admits;   /* an application for membership that has not passed a vote yet */
     struct audit_authorship *next_application;
     uint64_t moves; /* how often chairs have moved the proposal to another step */
     struct audit_workflow_run run;
@@ -63,6 +105,8 @@ struct audit_authorship {
     struct audit_work work;                 /* tasks on the proposal itself */
     const struct audit_matter *accepted_by; /* the decision that accepted it, or NULL */
     uint32_t number;                        /* number in the order of submission */
+    bool touched; /* in the list audit_constitution.first_touched_proposal */
+    struct audit_authorship *next_touched;
     struct audit_authorship *next;
 };
 
@@ -79,18 +123,28 @@ struct audit_comment {
     uint8_t state;
     uint8_t texts; /* number of versions of the comment's text */
     bool hidden;
+    bool stays_open; /* it was hidden under a constitution, which resolves no concern */
 };
 
 struct audit_task {
     struct audit_authorship *proposal;   /* the proposal whose author manages the task, or NULL */
     const struct audit_matter *decision; /* only if the task is on a decision */
-    struct audit_work *work;             /* counts of all tasks on the same subject, or NULL */
+    struct audit_work *work;             /* counts of the subject; NULL: no step counts it */
     uint32_t owner;
     bool finished; /* done or dropped */
 };
 
+/* What has caused an action. What a later one has set, an earlier one cannot change. */
+enum audit_origin {
+    AUDIT_BY_HAND,
+    AUDIT_BY_EFFECT,
+    AUDIT_BY_FILE
+};
+
 struct audit_meeting {
     char id[LIMIT_ID_BYTES + 1];
+    char group[LIMIT_ID_BYTES + 1]; /* the group that meets, or "" */
+    enum audit_origin origin;       /* of its times */
     struct audit_series series;
     bool cancelled;
     struct audit_meeting *next;
@@ -101,18 +155,21 @@ struct audit_rights {
     const struct audit_people *people;
     const struct audit_polls *polls;
     const struct audit_links *links;
+    const struct audit_constitution *constitution; /* NULL: there is none */
     struct paged *heap; /* allocator of the records below, shared with the members */
     struct audit_index proposals;
     struct audit_authorship *first_proposal;
     struct audit_authorship *first_application;
     uint32_t proposal_count;
-    /* List of the proposals whose step may have a deadline. */
-    struct audit_authorship *first_listed;
+    uint32_t rounds; /* of reviews, of all proposals */
+    struct audit_deadlines deadlines;
     /* The proposal whose step the last command may have ended, by resolving a concern, finishing a
      * task or changing the reviews; or NULL. */
     struct audit_authorship *relieved;
     /* The decision on which the last command finished a task, or NULL. */
     const struct audit_matter *carried_out;
+    /* The proposal as whose manager the author of the last command acted, or NULL. */
+    const struct audit_authorship *managed;
     struct audit_comment *comments;
     size_t comment_count, comment_capacity;
     struct audit_task *tasks;
@@ -134,8 +191,8 @@ enum conclave_code audit_rights_apply(struct audit_rights *rights,
     MUST_USE;
 
 /* Checks a refused command. If `code` says that the author was not allowed to send it, the
- * auditor's records must agree. Fails as audit_rights_apply does. After an error, the caller may
- * only close `rights`. */
+ * auditor's records must agree; under a constitution this is not checked. Fails as
+ * audit_rights_apply does. After an error, the caller may only close `rights`. */
 enum conclave_code audit_rights_refuse(struct audit_rights *rights,
                                        const struct audit_person *author, uint64_t time_ms,
                                        const struct envelope *envelope, enum conclave_code code,
@@ -151,6 +208,7 @@ struct audit_action {
     struct slice kind;
     const msgpack_object *body;
     struct codec_error *error;
+    enum audit_origin origin;
 };
 
 /* What a comment or a task is about. */
@@ -167,7 +225,17 @@ enum conclave_code audit_action_wrong(const struct audit_action *action, const c
     __attribute__((format(printf, 2, 3)));
 
 bool audit_action_is(const struct audit_action *action, const char *kind);
+
+/* Returns true if the author is a chair, in a cluster without a constitution. */
 bool audit_action_by_chair(const struct audit_action *action);
+
+/* Returns true if the author manages the proposal under a constitution. `proposal` may be NULL. */
+bool audit_action_by_manager(const struct audit_action *action,
+                             const struct audit_authorship *proposal);
+
+/* Checks and records a command about comments, tasks, meetings, delegations or proposals, whose
+ * sender has been checked. Fails as audit_rights_apply does. */
+enum conclave_code audit_action_apply(const struct audit_action *action) MUST_USE;
 
 /* Returns true if the person may own tasks, submit proposals and comment. */
 bool audit_contributes(const struct audit_person *person);
@@ -185,6 +253,11 @@ enum conclave_code audit_rights_hash_asked(const struct audit_rights *rights, st
                                            const msgpack_object *body, uint8_t sha256[32]) MUST_USE;
 
 struct audit_authorship *audit_authorship_find(const struct audit_rights *rights, struct slice id);
+bool audit_was_author(const struct audit_authorship *proposal, const struct audit_person *person);
+
+/* Returns true if the proposal is neither accepted, rejected nor withdrawn. */
+bool audit_is_undecided(const struct audit_rights *rights, const struct audit_authorship *proposal);
+
 struct audit_meeting *audit_meeting_find(const struct audit_rights *rights, struct slice id);
 struct audit_subject audit_subject_find(const struct audit_rights *rights, struct slice reference);
 
@@ -196,5 +269,11 @@ enum conclave_code audit_proposal_apply(const struct audit_action *action) MUST_
 enum conclave_code audit_comment_apply(const struct audit_action *action) MUST_USE;
 enum conclave_code audit_task_apply(const struct audit_action *action) MUST_USE;
 enum conclave_code audit_meeting_apply(const struct audit_action *action) MUST_USE;
+
+/* Calls the meetings of a constitution, and cancels those that only the `earlier` one has. Each is
+ * the map `meetings` of a file, or NULL. */
+enum conclave_code audit_meetings_adopt(const struct audit_action *adoption,
+                                        const msgpack_object *earlier,
+                                        const msgpack_object *meetings) MUST_USE;
 
 #endif

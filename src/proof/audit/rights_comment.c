@@ -28,7 +28,8 @@ static enum conclave_code append(struct audit_rights *rights, const struct audit
  * open concerns. */
 static void count_concern(const struct audit_comment *comment, int by)
 {
-    if (comment->concerned != NULL && comment->state == AUDIT_COMMENT_OPEN && !comment->hidden) {
+    if (comment->concerned != NULL && comment->state == AUDIT_COMMENT_OPEN &&
+        (!comment->hidden || comment->stays_open)) {
         comment->concerned->concerns += (uint64_t)by;
     }
 }
@@ -103,9 +104,13 @@ static enum conclave_code hide(const struct audit_action *action, struct audit_c
                                bool hidden)
 {
     if (comment->hidden == hidden) {
-        return audit_action_wrong(action, "the comment was %s", hidden ? "hidden" : "not hidden");
+        return action->origin == AUDIT_BY_EFFECT
+                   ? CONCLAVE_OK
+                   : audit_action_wrong(action, "the comment was %s",
+                                        hidden ? "hidden" : "not hidden");
     }
     comment->hidden = hidden;
+    comment->stays_open = action->rights->constitution != NULL;
     return CONCLAVE_OK;
 }
 
@@ -113,7 +118,11 @@ static enum conclave_code hide(const struct audit_action *action, struct audit_c
 static enum conclave_code settle(const struct audit_action *action, struct audit_comment *comment,
                                  enum audit_comment_state state)
 {
-    if (comment->author != action->author->number && !audit_action_by_chair(action)) {
+    bool own = comment->author == action->author->number;
+    if (!own && state == AUDIT_COMMENT_RESOLVED &&
+        audit_action_by_manager(action, comment->concerned)) {
+        action->rights->managed = comment->concerned;
+    } else if (!own && !audit_action_by_chair(action)) {
         return audit_action_wrong(action, "the comment was somebody else's");
     }
     if (comment->state == AUDIT_COMMENT_PLAIN) {

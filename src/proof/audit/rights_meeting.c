@@ -141,9 +141,11 @@ static enum conclave_code apply_times(const struct audit_action *action,
     int64_t at_ms = time_in(action, "at");
     int64_t local_ms = time_in(action, "local");
     if (repeat != NULL) {
-        series->repeat = value_is(repeat, "weekly")    ? AUDIT_MEETING_WEEKLY
-                         : value_is(repeat, "monthly") ? AUDIT_MEETING_MONTHLY
-                                                       : AUDIT_MEETING_ONCE;
+        series->repeat = value_is(repeat, "weekly")      ? AUDIT_MEETING_WEEKLY
+                         : value_is(repeat, "monthly")   ? AUDIT_MEETING_MONTHLY
+                         : value_is(repeat, "quarterly") ? AUDIT_MEETING_QUARTERLY
+                         : value_is(repeat, "yearly")    ? AUDIT_MEETING_YEARLY
+                                                         : AUDIT_MEETING_ONCE;
     }
     series->for_ms = value_u64(value_get(action->body, "for_ms"), series->for_ms);
     if (zone != NULL && !parse_zone(zone, &series->zone)) {
@@ -158,7 +160,7 @@ static enum conclave_code apply_times(const struct audit_action *action,
         if (code != CONCLAVE_OK) {
             return code;
         }
-    } else if (!can_begin(action, at_ms)) {
+    } else if (action->origin != AUDIT_BY_FILE && !can_begin(action, at_ms)) {
         return audit_action_wrong(action, "it would have begun in the past, or too far ahead");
     } else {
         series->at_ms = at_ms;
@@ -168,45 +170,64 @@ static enum conclave_code apply_times(const struct audit_action *action,
         audit_zone_utc(&series->zone, series->local_ms) != series->at_ms) {
         return audit_action_wrong(action, "its local time did not mean its beginning");
     }
-    int64_t day = series->local_ms / AUDIT_DAY_MS;
-    if (series->repeat == AUDIT_MEETING_MONTHLY && audit_day_of_month(day) > 28) {
+    if (!audit_series_can_repeat(series)) {
         return audit_action_wrong(action, "some months do not have its day");
     }
     return carry_exceptions(action, &was, old_day, series);
 }
 
-static enum conclave_code call(const struct audit_action *action)
+static enum conclave_code add(struct audit_rights *rights, const struct audit_meeting *draft)
 {
-    struct audit_rights *rights = action->rights;
-    struct slice id = value_bytes(value_get(action->body, "id"));
-    struct audit_meeting draft = {.series = {.for_ms = UINT64_MAX, .repeat = AUDIT_MEETING_ONCE}};
-    if (audit_meeting_find(rights, id) != NULL) {
-        return audit_action_wrong(action, "there was such a meeting already");
-    }
-    if (id.size == 0 || id.size > LIMIT_ID_BYTES) {
-        return audit_action_wrong(action, "the meeting has no valid id");
-    }
-    memcpy(draft.id, id.data, id.size);
-    enum conclave_code code = apply_times(action, &draft.series);
-    if (code == CONCLAVE_OK) {
-        code = check_agenda(action);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
     struct audit_meeting *meeting = paged_allocate(rights->heap, 1, sizeof *meeting);
     if (meeting == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
-    *meeting = draft;
-    if (audit_index_put(&rights->meetings, rights->heap, meeting, slice_of_text(meeting->id)) !=
-        CONCLAVE_OK) {
-        paged_free(rights->heap, meeting);
-        return CONCLAVE_NO_MEMORY;
-    }
+    *meeting = *draft;
     meeting->next = rights->first_meeting;
     rights->first_meeting = meeting;
+    return audit_index_put(&rights->meetings, rights->heap, meeting, slice_of_text(meeting->id));
+}
+
+/* The file replaces any meeting with the same id, and an effect one that was called by hand. */
+static enum conclave_code call(const struct audit_action *action, struct slice id)
+{
+    struct audit_meeting *was = audit_meeting_find(action->rights, id);
+    struct audit_meeting draft = {.series = {.for_ms = UINT64_MAX, .repeat = AUDIT_MEETING_ONCE},
+                                  .origin = action->origin};
+    if (was != NULL && action->origin != AUDIT_BY_FILE && was->origin >= action->origin) {
+        return audit_action_wrong(action, "there was such a meeting already");
+    }
+    if (!value_copy_id(draft.id, id)) {
+        return audit_action_wrong(action, "the meeting has no valid id");
+    }
+    (void)value_copy_id(draft.group, value_bytes(value_get(action->body, "group"))); /* or "" */
+    enum conclave_code code = apply_times(action, &draft.series);
+    if (code == CONCLAVE_OK) {
+        code = check_agenda(action);
+    }
+    if (code != CONCLAVE_OK || was == NULL) {
+        return code == CONCLAVE_OK ? add(action->rights, &draft) : code;
+    }
+    draft.next = was->next;
+    *was = draft;
     return CONCLAVE_OK;
+}
+
+enum conclave_code audit_meetings_adopt(const struct audit_action *adoption,
+                                        const msgpack_object *earlier,
+                                        const msgpack_object *meetings)
+{
+    struct audit_action action = *adoption;
+    enum conclave_code code = CONCLAVE_OK;
+    action.origin = AUDIT_BY_FILE;
+    for (uint32_t i = 0; i < value_pairs(earlier); i++) {
+        audit_meeting_find(action.rights, value_key(earlier, i))->cancelled = true;
+    }
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_pairs(meetings); i++) {
+        action.body = value_at(meetings, i);
+        code = call(&action, value_key(meetings, i));
+    }
+    return code;
 }
 
 /* --- Single occurrences --- */
@@ -279,7 +300,7 @@ enum conclave_code audit_meeting_apply(const struct audit_action *action)
         return audit_action_wrong(action, "its state machine version had no zones or exceptions");
     }
     if (audit_action_is(action, "meeting.call")) {
-        return call(action);
+        return call(action, value_bytes(value_get(action->body, "id")));
     }
     struct audit_meeting *meeting =
         audit_meeting_find(action->rights, value_bytes(value_get(action->body, "id")));
@@ -287,16 +308,25 @@ enum conclave_code audit_meeting_apply(const struct audit_action *action)
         return audit_action_wrong(action, "there was no such meeting");
     }
     const struct audit_series *series = &meeting->series;
+    bool cancels = audit_action_is(action, "meeting.cancel");
     if (meeting->cancelled ||
         (series->repeat == AUDIT_MEETING_ONCE &&
          audit_series_ended(series, series->at_ms, time_of(action->time_ms)))) {
-        return audit_action_wrong(action, "the meeting was over or cancelled");
+        return cancels && action->origin == AUDIT_BY_EFFECT
+                   ? CONCLAVE_OK
+                   : audit_action_wrong(action, "the meeting was over or cancelled");
     }
-    if (audit_action_is(action, "meeting.cancel")) {
+    bool only_agenda = audit_action_is(action, "meeting.update") &&
+                       value_pairs(action->body) == 2 && value_get(action->body, "agenda") != NULL;
+    if (!only_agenda && meeting->origin > action->origin) {
+        return audit_action_wrong(action, "the constitution or a vote had set the meeting");
+    }
+    if (cancels) {
         meeting->cancelled = true;
         return CONCLAVE_OK;
     }
     struct audit_meeting changed = *meeting;
+    changed.origin = only_agenda ? meeting->origin : action->origin;
     enum conclave_code code = audit_action_is(action, "meeting.set-occurrence")
                                   ? set_occurrence(action, &changed.series)
                                   : apply_times(action, &changed.series);

@@ -8,6 +8,22 @@ struct audit_authorship *audit_authorship_find(const struct audit_rights *rights
     return audit_index_find(&rights->proposals, id);
 }
 
+bool audit_was_author(const struct audit_authorship *proposal, const struct audit_person *person)
+{
+    bool was = proposal->author == person->number;
+    for (uint32_t i = 0; i < proposal->former_count; i++) {
+        was = was || proposal->former[i] == person->number;
+    }
+    return was;
+}
+
+bool audit_is_undecided(const struct audit_rights *rights, const struct audit_authorship *proposal)
+{
+    const struct audit_matter *latest =
+        audit_links_latest(rights->links, slice_of_text(proposal->id));
+    return !proposal->withdrawn && !proposal->rejected && (latest == NULL || !latest->in_force);
+}
+
 /* --- Subjects --- */
 
 /* Removes `prefix` from the front of the text. Returns false if the text does not begin with it. */
@@ -66,12 +82,18 @@ static enum conclave_code note_text(const struct audit_action *action,
     if (value_bytes(category).size > sizeof proposal->category) {
         return audit_action_wrong(action, "the category is too long");
     }
+    proposal->revision++;
+    proposal->recategorized =
+        category != NULL &&
+        !audit_same_category(value_bytes(category),
+                             slice_of(proposal->category, proposal->category_size));
     if (category != NULL) {
         proposal->category_size = value_bytes(category).size;
         memcpy(proposal->category, value_bytes(category).data, proposal->category_size);
     }
     if (text != NULL) {
-        auth_sha256(value_bytes(text), proposal->sha256);
+        auth_sha256(value_bytes(text), proposal->text_sha256);
+        memcpy(proposal->sha256, proposal->text_sha256, sizeof proposal->sha256);
     }
     if (title == NULL) {
         return CONCLAVE_OK;
@@ -111,7 +133,10 @@ static enum conclave_code submit(const struct audit_action *action)
     }
     proposal->next = rights->first_proposal;
     rights->first_proposal = proposal;
-    return note_text(action, proposal);
+    proposal->run.timer = (struct audit_deadline){.order = proposal->number, .owner = proposal};
+    enum conclave_code code =
+        audit_deadlines_reserve(&rights->deadlines, rights->heap, rights->proposal_count);
+    return code == CONCLAVE_OK ? note_text(action, proposal) : code;
 }
 
 enum conclave_code audit_rights_mark_application(struct audit_rights *rights,
@@ -129,6 +154,10 @@ enum conclave_code audit_rights_mark_application(struct audit_rights *rights,
     ASSERT(proposal != NULL && !proposal->admits); /* audit_rights_apply has added it */
     if (!author->applies) {
         return audit_action_wrong(&action, "its track is for applicants");
+    }
+    if (rights->links->rules >= AUDIT_RULES_CORRECTED &&
+        value_count(value_get(envelope->body, "replaces")) > 0) {
+        return audit_action_wrong(&action, "an application replaces nothing");
     }
     const struct audit_authorship *other = rights->first_application;
     for (; other != NULL; other = other->next_application) {
@@ -185,17 +214,6 @@ static enum conclave_code open_poll(const struct audit_action *action)
     return code;
 }
 
-static enum conclave_code review(const struct audit_action *action,
-                                 const struct audit_authorship *proposal)
-{
-    bool own = proposal->author == action->author->number;
-    for (uint32_t i = 0; i < proposal->former_count; i++) {
-        own = own || proposal->former[i] == action->author->number;
-    }
-    return own ? audit_action_wrong(action, "the proposal is or was the author's own")
-               : CONCLAVE_OK;
-}
-
 /* Transfers the proposal to the member in the field `to`. */
 static enum conclave_code transfer(const struct audit_action *action,
                                    struct audit_authorship *proposal)
@@ -236,7 +254,13 @@ enum conclave_code audit_proposal_apply(const struct audit_action *action)
         return audit_action_wrong(action, "there was no such proposal");
     }
     if (audit_action_is(action, "proposal.review")) {
-        return review(action, proposal);
+        return audit_was_author(proposal, action->author)
+                   ? audit_action_wrong(action, "the proposal is or was the author's own")
+                   : CONCLAVE_OK;
+    }
+    if (action->rights->constitution == NULL && (audit_action_is(action, "proposal.reject") ||
+                                                 audit_action_is(action, "proposal.repeat"))) {
+        return audit_action_wrong(action, "there was no constitution");
     }
     proposal->moves += audit_action_is(action, "proposal.move");
     bool withdraws = audit_action_is(action, "proposal.withdraw");
@@ -244,16 +268,21 @@ enum conclave_code audit_proposal_apply(const struct audit_action *action)
     if (!withdraws && !transfers && !audit_action_is(action, "proposal.revise")) {
         return CONCLAVE_OK;
     }
-    if (proposal->author != action->author->number && !audit_action_by_chair(action)) {
+    const struct audit_person *author = action->rights->people->all[proposal->author];
+    bool has_left = !audit_contributes(author) && !author->suspended;
+    if (transfers && has_left && audit_action_by_manager(action, proposal)) {
+        action->rights->managed = proposal;
+    } else if (author != action->author && !audit_action_by_chair(action)) {
         return audit_action_wrong(action, "proposal \"%s\" was somebody else's", proposal->id);
     }
     /* The proposal's stage must be `submitted` or `revision`. */
     const struct audit_matter *latest = audit_links_latest(action->rights->links, id);
-    if (proposal->withdrawn || (latest != NULL && (!latest->decided || latest->in_force))) {
+    bool under_vote = (latest != NULL && !latest->decided) || proposal->run.passed != NULL;
+    if (under_vote || !audit_is_undecided(action->rights, proposal)) {
         return audit_action_wrong(action, "proposal \"%s\" was %s", proposal->id,
                                   proposal->withdrawn ? "withdrawn"
-                                  : latest->decided   ? "decided"
-                                                      : "under vote");
+                                  : under_vote        ? "under vote"
+                                                      : "decided");
     }
     proposal->withdrawn = withdraws;
     return transfers   ? transfer(action, proposal)

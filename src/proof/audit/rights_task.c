@@ -1,12 +1,31 @@
 /* Checks commands about tasks. */
-#include "proof/audit/rights.h"
+#include "proof/audit/constitution/constitution.h"
 
-/* Returns true if the author of the command manages the tasks of the proposal: a chair, or the
- * proposal's author unless they are an applicant. */
-static bool manages(const struct audit_action *action, const struct audit_authorship *proposal)
+/* The ways in which the author of a command can manage the tasks of a proposal. */
+struct standing {
+    bool is_author; /* and no applicant */
+    bool manages;   /* as a manager, or as a chair without a constitution */
+    bool moderates; /* by the power `moderate`, or as an effect */
+};
+
+static struct standing standing_of(const struct audit_action *action,
+                                   const struct audit_authorship *proposal)
 {
-    return audit_action_by_chair(action) || (proposal != NULL && action->author->active &&
-                                             proposal->author == action->author->number);
+    const struct audit_constitution *constitution = action->rights->constitution;
+    const struct audit_person *author = action->author;
+    if (action->origin == AUDIT_BY_EFFECT || !author->active) {
+        return (struct standing){.moderates = action->origin == AUDIT_BY_EFFECT};
+    }
+    return (struct standing){
+        .is_author = proposal != NULL && proposal->author == author->number,
+        .manages = audit_action_by_chair(action) || audit_action_by_manager(action, proposal),
+        .moderates = constitution != NULL && audit_has_power(constitution, author, "moderate",
+                                                             slice_of("", 0), action->time_ms)};
+}
+
+static bool has_any(struct standing standing)
+{
+    return standing.is_author || standing.manages || standing.moderates;
 }
 
 /* Returns the proposal whose author manages the tasks of the subject, or NULL. For a decision on
@@ -62,13 +81,14 @@ static enum conclave_code add(const struct audit_action *action)
         return audit_action_wrong(action, "there was no such decision or proposal");
     }
     struct audit_authorship *proposal = managed_proposal(rights, &subject);
+    const struct standing standing = standing_of(action, proposal);
     if (subject.decision != NULL && !subject.decision->passed) {
         return audit_action_wrong(action, "the decision had not passed");
     }
     if (owner == NULL || !audit_contributes(owner)) {
         return audit_action_wrong(action, "its owner was not an active member");
     }
-    if (owner != action->author && !manages(action, proposal)) {
+    if (owner != action->author && !has_any(standing)) {
         return audit_action_wrong(action, "the author could not give tasks to others");
     }
     if (is_past(action)) {
@@ -77,6 +97,12 @@ static enum conclave_code add(const struct audit_action *action)
     struct audit_work *work = subject.decision != NULL               ? &subject.decision->work
                               : subject.identity == subject.proposal ? &subject.proposal->work
                                                                      : NULL;
+    if (rights->links->rules >= AUDIT_RULES_CORRECTED && !standing.is_author && !standing.manages) {
+        work = NULL;
+    }
+    if (standing.manages && !standing.is_author) {
+        rights->managed = proposal;
+    }
     const struct audit_task task = {
         .proposal = proposal, .decision = subject.decision, .work = work, .owner = owner->number};
     if (work != NULL) {
@@ -93,7 +119,7 @@ static void finish(struct audit_rights *rights, const struct audit_task *task)
         /* Adding UINT64_MAX subtracts 1. */
         task->work->unfinished += task->finished ? UINT64_MAX : 1;
     }
-    if (task->finished) {
+    if (task->finished && task->work != NULL) {
         rights->relieved = task->proposal;
         rights->carried_out = task->decision;
     }
@@ -107,21 +133,28 @@ static enum conclave_code update(const struct audit_action *action, struct audit
     const struct audit_person *to =
         owner == NULL ? NULL : audit_people_find(action->rights->people, value_bytes(owner));
     bool moves = owner != NULL && (to == NULL || to->number != task->owner);
-    if (task->owner != action->author->number && !manages(action, task->proposal)) {
+    const struct standing standing = standing_of(action, task->proposal);
+    if (task->owner != action->author->number && !has_any(standing)) {
         return audit_action_wrong(action, "the task was somebody else's");
     }
     if (task->finished && !opens) {
-        return audit_action_wrong(action, "the task was finished");
+        return action->origin == AUDIT_BY_EFFECT
+                   ? CONCLAVE_OK
+                   : audit_action_wrong(action, "the task was finished");
     }
     /* The named owner must be active or an applicant, even if the task already belongs to them. */
     if (owner != NULL && (to == NULL || !audit_contributes(to))) {
         return audit_action_wrong(action, "its new owner was not an active member");
     }
-    if (moves && !manages(action, task->proposal)) {
+    if (moves && !has_any(standing)) {
         return audit_action_wrong(action, "the author could not give tasks to others");
     }
     if (is_past(action)) {
         return audit_action_wrong(action, "its deadline had passed");
+    }
+    if (standing.manages && !standing.is_author && !standing.moderates &&
+        (moves || task->owner != action->author->number)) {
+        action->rights->managed = task->proposal;
     }
     task->owner = moves ? to->number : task->owner;
     if (status != NULL && task->finished == opens) {

@@ -1,6 +1,8 @@
 /* See roll.h. */
 #include "proof/audit/roll.h"
 
+#include <stdio.h>
+
 #include "proof/audit/notes.h"
 #include "common/base/sha256.h"
 
@@ -80,6 +82,19 @@ static bool continues(const struct run *run, const struct run *place)
            place->expert == run->expert;
 }
 
+/* Adds a voter to the current run, or appends that run and begins the next. */
+static void add_voter(struct audit_poll *poll, struct buffer *runs, struct run *run,
+                      const struct run *place)
+{
+    poll->voter_count++;
+    if (continues(run, place)) {
+        run->count++;
+    } else {
+        buffer_append(runs, run, run->count == 0 ? 0 : sizeof *run);
+        *run = *place;
+    }
+}
+
 /* Appends the runs of the roll, and counts its voters. */
 static void list_voters(const struct audit_people *people, struct audit_poll *poll,
                         const msgpack_object *classes, bool any_status, struct buffer *runs)
@@ -89,15 +104,8 @@ static void list_voters(const struct audit_people *people, struct audit_poll *po
         paged_enforce_limit(people->heap);
         struct run place = place_of(poll, people->all[i], classes);
         bool active = people->all[i]->active || (any_status && place.elector);
-        if (!active || (!place.elector && place.expert == 0)) {
-            continue;
-        }
-        poll->voter_count++;
-        if (continues(&run, &place)) {
-            run.count++;
-        } else {
-            buffer_append(runs, &run, run.count == 0 ? 0 : sizeof run);
-            run = place;
+        if (active && (place.elector || place.expert != 0)) {
+            add_voter(poll, runs, &run, &place);
         }
     }
     buffer_append(runs, &run, run.count == 0 ? 0 : sizeof run);
@@ -159,6 +167,91 @@ enum conclave_code audit_roll_freeze(const struct audit_polls *polls, struct aud
     buffer_close(&runs);
     return code;
 }
+
+/* --- Freezing under a constitution --- */
+
+/* The groups with a veto, and the experts, of each question. A name is "" if the question has no
+ * such group, or the group cannot vote. */
+struct gates {
+    char veto[LIMIT_QUESTIONS][LIMIT_LABEL_BYTES + 1];
+    char experts[LIMIT_QUESTIONS][sizeof "expert:" + LIMIT_LABEL_BYTES];
+};
+
+static void find_gates(const struct audit_poll *poll, const struct audit_electorate *electorate,
+                       struct gates *gates)
+{
+    for (unsigned q = 0; q < poll->question_count; q++) {
+        const struct audit_rule *rule = &poll->questions[q].rule;
+        memcpy(gates->veto[q], rule->veto_class, sizeof gates->veto[q]);
+        (void)snprintf(gates->experts[q], sizeof gates->experts[q], "expert:%s", rule->domain);
+        if (!rule->veto || !audit_groups_can_vote(electorate->groups, slice_of_text(gates->veto[q]),
+                                                  electorate->now_ms)) {
+            gates->veto[q][0] = '\0';
+        }
+        if (!rule->experts ||
+            !audit_groups_can_vote(electorate->groups, slice_of_text(gates->experts[q]),
+                                   electorate->now_ms)) {
+            gates->experts[q][0] = '\0';
+        }
+    }
+}
+
+static bool holds(const struct audit_electorate *electorate, const char *group,
+                  const struct audit_person *person)
+{
+    return group[0] != '\0' && audit_groups_include(electorate->groups, slice_of_text(group),
+                                                    person, electorate->now_ms);
+}
+
+static struct run place_in_groups(const struct audit_poll *poll,
+                                  const struct audit_electorate *electorate,
+                                  const struct gates *gates, const struct audit_person *person)
+{
+    struct run place = {.member = person->number,
+                        .count = 1,
+                        .weight = person->weight,
+                        .elector = electorate->voting.count == 0};
+    for (uint32_t i = 0; !place.elector && i < electorate->voting.count; i++) {
+        place.elector = holds(electorate, electorate->voting.items[i], person);
+    }
+    for (unsigned q = 0; q < poll->question_count; q++) {
+        place.vetoer |= (uint64_t)(place.elector && holds(electorate, gates->veto[q], person)) << q;
+        place.expert |= (uint64_t)holds(electorate, gates->experts[q], person) << q;
+    }
+    return place;
+}
+
+enum conclave_code audit_roll_freeze_groups(const struct audit_polls *polls,
+                                            struct audit_poll *poll,
+                                            const struct audit_electorate *electorate)
+{
+    const struct audit_people *people = polls->people;
+    struct gates gates;
+    struct run run = {.count = 0};
+    struct buffer runs;
+    find_gates(poll, electorate, &gates);
+    buffer_init(&runs, (people->count + 1) * sizeof run);
+    for (size_t i = 0; i < people->count; i++) {
+        const struct audit_person *person = people->all[i];
+        paged_enforce_limit(people->heap);
+        const struct run place = place_in_groups(poll, electorate, &gates, person);
+        if (person->active && person != electorate->recused &&
+            (place.elector || place.expert != 0)) {
+            poll->roll_heads += place.elector;
+            poll->roll_weight += place.elector ? place.weight : 0;
+            add_voter(poll, &runs, &run, &place);
+        }
+    }
+    buffer_append(&runs, &run, run.count == 0 ? 0 : sizeof run);
+    enum conclave_code code = runs.status;
+    if (code == CONCLAVE_OK) {
+        code = share_or_write(polls->store, poll, buffer_slice(&runs));
+    }
+    buffer_close(&runs);
+    return code;
+}
+
+/* --- Voters --- */
 
 static bool find_voter(struct slice runs, uint32_t member, struct audit_voter *voter)
 {
@@ -343,6 +436,7 @@ enum conclave_code audit_sheet_load(struct audit_sheet *sheet, const struct audi
     audit_sheet_close(sheet);
     choose_questions(&loading, question, polls->sheet_bytes);
     sheet->roll.carried_in_quorum = poll->carried_in_quorum;
+    sheet->roll.halvings = poll->call > 1 ? poll->call - 1 : 0;
     enum conclave_code code = allocate_sheet(&loading, polls);
     if (code == CONCLAVE_OK) {
         code = audit_notes_each(polls->store, AUDIT_SPACE_ROLL, poll->roll, load_chunk, &loading);

@@ -11,6 +11,11 @@
 enum conclave_code audit_roll_freeze(const struct audit_polls *polls, struct audit_poll *poll,
                                      const msgpack_object *body, uint64_t rules) MUST_USE;
 
+/* Likewise under a constitution. Also sets the size of the roll. */
+enum conclave_code audit_roll_freeze_groups(const struct audit_polls *polls,
+                                            struct audit_poll *poll,
+                                            const struct audit_electorate *electorate) MUST_USE;
+
 /* Reads a member's entry on the roll, without the ballot. Returns NOT_FOUND if the member is not on
  * the roll. */
 enum conclave_code audit_roll_voter(const struct audit_polls *polls, const struct audit_poll *poll,

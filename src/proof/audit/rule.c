@@ -205,6 +205,46 @@ enum conclave_code audit_policies_put(struct audit_policies *policies, const msg
     return CONCLAVE_OK;
 }
 
+enum conclave_code audit_policies_read(struct audit_policies *policies, struct paged *heap,
+                                       const msgpack_object *map)
+{
+    uint32_t count = value_pairs(map);
+    *policies =
+        (struct audit_policies){.heap = heap,
+                                .all = paged_allocate(heap, count + 1u, sizeof *policies->all),
+                                .capacity = count + 1u};
+    if (policies->all == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        struct audit_policy *policy = &policies->all[policies->count++];
+        if (!value_copy_id(policy->id, value_key(map, i)) ||
+            !read_rule(&policy->rule, value_at(map, i))) {
+            return CONCLAVE_BAD_REQUEST;
+        }
+    }
+    return CONCLAVE_OK;
+}
+
+static bool same_share(struct audit_share one, struct audit_share other)
+{
+    return one.numerator * other.denominator == other.numerator * one.denominator;
+}
+
+bool audit_rule_equal(const struct audit_rule *one, const struct audit_rule *other)
+{
+#define SAME(field_) (one->field_ == other->field_)
+    return SAME(method) && SAME(min) && SAME(max) && SAME(base) && SAME(at_least) &&
+           same_share(one->pass, other->pass) && SAME(quorum) &&
+           same_share(one->quorum_share, other->quorum_share) && SAME(veto) &&
+           strcmp(one->veto_class, other->veto_class) == 0 && SAME(veto_explicit) &&
+           SAME(veto_of_roll) && SAME(veto_score) && same_share(one->reject, other->reject) &&
+           same_share(one->revise, other->revise) && SAME(experts) &&
+           strcmp(one->domain, other->domain) == 0 && SAME(approvals) && SAME(objections) &&
+           SAME(final) && SAME(early) && SAME(min_open_ms);
+#undef SAME
+}
+
 /* Keeps any policy that a chair has already stored under the id of a new preset. */
 enum conclave_code audit_policies_upgrade(struct audit_policies *policies, uint64_t rules)
 {

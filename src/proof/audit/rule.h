@@ -77,6 +77,14 @@ enum conclave_code audit_policies_open(struct audit_policies *policies, struct p
     MUST_USE;
 void audit_policies_close(struct audit_policies *policies);
 
+/* Starts with the map `policies` of a constitution, without presets. The caller closes the
+ * policies, also after an error. Errors: BAD_REQUEST, NO_MEMORY. */
+enum conclave_code audit_policies_read(struct audit_policies *policies, struct paged *heap,
+                                       const msgpack_object *map) MUST_USE;
+
+/* Returns true if two rules decide every vote alike. */
+bool audit_rule_equal(const struct audit_rule *one, const struct audit_rule *other);
+
 /* Adds the presets that this state machine version has and earlier ones do not. Errors: NO_MEMORY.
  */
 enum conclave_code audit_policies_upgrade(struct audit_policies *policies, uint64_t rules) MUST_USE;

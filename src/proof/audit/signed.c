@@ -18,8 +18,8 @@ enum conclave_code audit_expect_note(struct audit *audit, struct slice note)
 }
 
 /* Trusts the key with which a chair signed a change of the signer set (`link`), by adding it to
- * `signers`. With `now`, the author must be an active chair and the key must be in force. Otherwise
- * any present or former key of the author is accepted. */
+ * `signers`. With `now`, the author must be allowed to sign it and the key must be in force.
+ * Otherwise any present or former key of the author is accepted. */
 static enum conclave_code trust_chair(struct audit *audit, struct audit_signers *signers,
                                       const struct signers_link *link, bool now)
 {
@@ -30,12 +30,13 @@ static enum conclave_code trust_chair(struct audit *audit, struct audit_signers 
     }
     const struct audit_key *key =
         audit_people_signer(chair, link->envelope, link->signature.data, !now);
-    bool is_chair = chair->active && audit_labels_have(&chair->roles, "", slice_of_text("chair"));
-    if (key != NULL && (is_chair || !now)) {
+    bool may = false;
+    code = now && chair->active ? audit_may_sign(audit, chair, false, &may) : CONCLAVE_OK;
+    if (key != NULL && (may || !now)) {
         memcpy(signers->chairs[1].key, key->bytes, AUTH_PUBLIC_KEY_BYTES);
         signers->chair_count = 2;
     }
-    return CONCLAVE_OK;
+    return code;
 }
 
 enum conclave_code audit_expect_link(struct audit *audit, struct slice bytes)

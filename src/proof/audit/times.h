@@ -15,6 +15,7 @@ struct audit_times {
     uint64_t latest_ms; /* latest timestamp of an entry so far */
     uint64_t next_ms;   /* log time at `latest_ms`, after any cluster.time in the current entry */
     bool was_set;       /* a chair has set log time back, so `epoch` is valid */
+    bool timers_lost;   /* a timer or a closing was set aside, so a deadline may never come */
     uint8_t epoch[AUDIT_EPOCH_BYTES];
     /* A command that expires by this time needs a nonce that ends with `epoch`, to prove that it
      * was signed after log time was set back. */

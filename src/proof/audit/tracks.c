@@ -164,19 +164,21 @@ static void read_times(const msgpack_object *item, struct audit_step *step)
     const msgpack_object *kind = value_get(item, "kind");
     const msgpack_object *late = value_get(item, "late");
     bool discusses = value_is(kind, "discussion");
-    step->kind = discusses                ? AUDIT_STEP_DISCUSSION
-                 : value_is(kind, "vote") ? AUDIT_STEP_VOTE
-                 : value_is(kind, "work") ? AUDIT_STEP_WORK
-                                          : AUDIT_STEP_REVIEW;
-    step->at_least_ms = value_u64(value_get(item, "at_least"), 0);
+    step->kind = discusses                 ? AUDIT_STEP_DISCUSSION
+                 : value_is(kind, "vote")  ? AUDIT_STEP_VOTE
+                 : value_is(kind, "work")  ? AUDIT_STEP_WORK
+                 : value_is(kind, "enact") ? AUDIT_STEP_ENACT
+                                           : AUDIT_STEP_REVIEW;
+    step->at_least_ms = value_u64(value_get(item, discusses ? "at_least" : "after"), 0);
     step->within_ms = value_u64(value_get(item, discusses ? "at_most" : "within"), 0);
     step->report_ms = value_u64(value_get(item, "report_every"), 0);
     step->late = value_is(late, "next")     ? AUDIT_LATE_GOES_ON
                  : value_is(late, "return") ? AUDIT_LATE_RETURNS
+                 : value_is(late, "reject") ? AUDIT_LATE_REJECTS
                                             : AUDIT_LATE_STAYS;
 }
 
-static enum conclave_code read_steps(const msgpack_object *items, struct audit_track_steps *steps)
+enum conclave_code audit_steps_read(const msgpack_object *items, struct audit_track_steps *steps)
 {
     if (value_count(items) > LIMIT_STEPS) {
         return CONCLAVE_BAD_REQUEST;
@@ -187,6 +189,8 @@ static enum conclave_code read_steps(const msgpack_object *items, struct audit_t
         step->approvals = value_u64(value_get(item, "approvals"), 0);
         step->objections = value_u64(value_get(item, "objections"), 0);
         step->keeps_reviews = value_true(value_get(item, "keep_reviews"));
+        step->sponsors = value_is(value_get(item, "objections"), "ignore");
+        step->map = item;
         read_times(item, step);
         if (!copy(step->name, sizeof step->name, value_get(item, "name")) ||
             !copy(step->by, sizeof step->by, value_get(item, "by"))) {
@@ -217,16 +221,36 @@ enum conclave_code audit_tracks_steps(const struct audit_tracks *tracks, struct 
         const msgpack_object *body = value_item(&tree.root, BODY_PLACE);
         const msgpack_object *map = value_get(body, "track");
         steps->admits = value_true(value_get(map, "admits"));
-        code = read_steps(value_get(map, "steps"), steps);
+        code = audit_steps_read(value_get(map, "steps"), steps);
         codec_tree_close(&tree);
+    }
+    for (uint32_t i = 0; i < steps->count; i++) {
+        steps->all[i].map = NULL;
     }
     return code;
 }
 
+uint32_t audit_steps_find(const struct audit_track_steps *steps, enum audit_step_kind kind)
+{
+    uint32_t place = 0;
+    while (place < steps->count && steps->all[place].kind != kind) {
+        place++;
+    }
+    return place;
+}
+
+uint32_t audit_steps_named(const struct audit_track_steps *steps, const char *name)
+{
+    uint32_t place = 0;
+    while (place < steps->count && strcmp(steps->all[place].name, name) != 0) {
+        place++;
+    }
+    return place;
+}
+
 /* --- Votes --- */
 
-/* Compares two categories, ignoring the case of ASCII letters. */
-static bool same_category(struct slice one, struct slice other)
+bool audit_same_category(struct slice one, struct slice other)
 {
     bool same = one.size == other.size;
     for (size_t i = 0; same && i < one.size; i++) {
@@ -235,14 +259,13 @@ static bool same_category(struct slice one, struct slice other)
     return same;
 }
 
-/* Returns the policy that a vote has for proposals of this category. */
-static struct slice policy_of(const msgpack_object *step, struct slice category)
+struct slice audit_policy_of(const msgpack_object *step, struct slice category)
 {
     const msgpack_object *policies = value_get(step, "policies");
     bool listed = policies != NULL && policies->type == MSGPACK_OBJECT_MAP;
     for (uint32_t i = 0; listed && i < policies->via.map.size; i++) {
         const msgpack_object_kv *pair = &policies->via.map.ptr[i];
-        if (same_category(value_bytes(&pair->key), category)) {
+        if (audit_same_category(value_bytes(&pair->key), category)) {
             return value_bytes(&pair->val);
         }
     }
@@ -258,9 +281,7 @@ static bool same_labels(const msgpack_object *one, const msgpack_object *other)
     return same;
 }
 
-/* Returns true if the poll and the step have the same settings for delegation, or neither allows
- * delegation. */
-static bool same_delegation(const msgpack_object *step, const msgpack_object *poll)
+bool audit_same_delegation(const msgpack_object *step, const msgpack_object *poll)
 {
     uint64_t steps = step == NULL ? 0 : value_u64(value_get(step, "steps"), 1);
     return steps == value_u64(value_get(poll, "steps"), 0) &&
@@ -274,9 +295,9 @@ static bool has_vote(const msgpack_object *track, const struct audit_asked *poll
         const msgpack_object *step = value_item(steps, i);
         if (value_is(value_get(step, "kind"), "vote") &&
             value_u64(value_get(step, "open_for"), 0) == poll->open_for_ms &&
-            slice_equal(policy_of(step, poll->category), poll->policy) &&
+            slice_equal(audit_policy_of(step, poll->category), poll->policy) &&
             same_labels(value_get(step, "classes"), poll->classes) &&
-            same_delegation(value_get(step, "delegation"), poll->delegation)) {
+            audit_same_delegation(value_get(step, "delegation"), poll->delegation)) {
             return true;
         }
     }
@@ -288,12 +309,12 @@ static bool preset_has_vote(const struct preset *preset, const struct audit_aske
     const char *policy = PRESET_POLICY;
     for (size_t i = 0; i < sizeof preset->policies / sizeof preset->policies[0]; i++) {
         const char *category = preset->policies[i].category;
-        if (category != NULL && same_category(slice_of_text(category), poll->category)) {
+        if (category != NULL && audit_same_category(slice_of_text(category), poll->category)) {
             policy = preset->policies[i].policy;
         }
     }
     return slice_is_text(poll->policy, policy) && poll->open_for_ms == PRESET_OPEN_MS &&
-           value_count(poll->classes) == 0 && same_delegation(NULL, poll->delegation);
+           value_count(poll->classes) == 0 && audit_same_delegation(NULL, poll->delegation);
 }
 
 enum conclave_code audit_tracks_ask(const struct audit_tracks *tracks,

@@ -28,20 +28,22 @@ enum audit_step_kind {
     AUDIT_STEP_REVIEW,
     AUDIT_STEP_DISCUSSION,
     AUDIT_STEP_VOTE,
-    AUDIT_STEP_WORK
+    AUDIT_STEP_WORK,
+    AUDIT_STEP_ENACT /* only under a constitution */
 };
 
 /* What happens to a proposal whose step is late. */
 enum audit_late {
     AUDIT_LATE_STAYS, /* it stays in the step (`remind` and `escalate`) */
     AUDIT_LATE_RETURNS,
-    AUDIT_LATE_GOES_ON /* the next step begins (`next`) */
+    AUDIT_LATE_GOES_ON, /* the next step begins (`next`) */
+    AUDIT_LATE_REJECTS
 };
 
 struct audit_step {
     char name[LIMIT_ID_BYTES + 1];
     enum audit_step_kind kind;
-    uint64_t at_least_ms; /* minimum duration of a discussion; 0 for other steps */
+    uint64_t at_least_ms; /* minimum duration of a discussion, or the wait of `enact`; else 0 */
     uint64_t within_ms;   /* time limit: `within`, or `at_most` of a discussion; 0 for a vote */
     uint64_t report_ms;   /* time between reports on the work; 0: none */
     enum audit_late late;
@@ -49,10 +51,12 @@ struct audit_step {
     uint64_t approvals;             /* approvals that a review step needs */
     uint64_t objections;            /* objections that a review step allows */
     bool keeps_reviews;
+    bool sponsors;             /* the review ignores objections */
+    const msgpack_object *map; /* the step in a file (constitution/file.h); otherwise NULL */
 };
 
 struct audit_track_steps {
-    struct audit_step all[LIMIT_STEPS];
+    struct audit_step all[LIMIT_STEPS + 1]; /* one more for an implied `enact` */
     uint32_t count;
     bool admits; /* a proposal that passes the vote makes its author an active member */
 };
@@ -61,6 +65,24 @@ struct audit_track_steps {
  * BAD_REQUEST, NO_MEMORY. */
 enum conclave_code audit_tracks_steps(const struct audit_tracks *tracks, struct slice id,
                                       uint64_t version, struct audit_track_steps *steps) MUST_USE;
+
+/* Appends the array `steps` of a track. Each step points to its map. Errors: BAD_REQUEST. */
+enum conclave_code audit_steps_read(const msgpack_object *items, struct audit_track_steps *steps)
+    MUST_USE;
+
+/* Return the index of the first step of this kind or with this name, or `count`. */
+uint32_t audit_steps_find(const struct audit_track_steps *steps, enum audit_step_kind kind);
+uint32_t audit_steps_named(const struct audit_track_steps *steps, const char *name);
+
+/* Compares two categories, ignoring the case of ASCII letters. */
+bool audit_same_category(struct slice one, struct slice other);
+
+/* Returns true if a vote step and a poll have the same settings for delegation, or neither allows
+ * it. Each argument is the value of `delegation`, or NULL. */
+bool audit_same_delegation(const msgpack_object *step, const msgpack_object *poll);
+
+/* Returns the policy that the map of a vote step has for proposals of this category. */
+struct slice audit_policy_of(const msgpack_object *step, struct slice category);
 
 /* A poll that the cluster itself opened, for the vote step of a track. */
 struct audit_asked {

@@ -65,6 +65,32 @@ static inline struct slice value_bytes(const msgpack_object *value)
     return slice_of("", 0);
 }
 
+/* Return the number of pairs in a map, and the key and the value of pair `at`. */
+static inline uint32_t value_pairs(const msgpack_object *map)
+{
+    return map != NULL && map->type == MSGPACK_OBJECT_MAP ? map->via.map.size : 0;
+}
+
+static inline struct slice value_key(const msgpack_object *map, uint32_t at)
+{
+    return value_bytes(at < value_pairs(map) ? &map->via.map.ptr[at].key : NULL);
+}
+
+static inline const msgpack_object *value_at(const msgpack_object *map, uint32_t at)
+{
+    return at < value_pairs(map) ? &map->via.map.ptr[at].val : NULL;
+}
+
+/* Like value_get, for a key that is a slice. */
+static inline const msgpack_object *value_find(const msgpack_object *map, struct slice key)
+{
+    uint32_t at = 0;
+    while (at < value_pairs(map) && !slice_equal(value_key(map, at), key)) {
+        at++;
+    }
+    return value_at(map, at);
+}
+
 /* Copies an id. Returns false if it is empty, too long, or has a NUL byte. */
 static inline bool value_copy_id(char id[LIMIT_ID_BYTES + 1], struct slice text)
 {
@@ -79,6 +105,32 @@ static inline bool value_copy_id(char id[LIMIT_ID_BYTES + 1], struct slice text)
 static inline bool value_is(const msgpack_object *value, const char *text)
 {
     return value != NULL && slice_is_text(value_bytes(value), text);
+}
+
+/* Read a list of names, for which a single text can stand. */
+static inline uint32_t value_names(const msgpack_object *list)
+{
+    return list != NULL && list->type == MSGPACK_OBJECT_STR ? 1 : value_count(list);
+}
+
+static inline struct slice value_name(const msgpack_object *list, uint32_t at)
+{
+    return value_bytes(list->type == MSGPACK_OBJECT_STR ? list : value_item(list, at));
+}
+
+static inline bool value_lists(const msgpack_object *list, struct slice name)
+{
+    for (uint32_t i = 0; i < value_names(list); i++) {
+        if (slice_equal(value_name(list, i), name)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static inline bool value_lists_text(const msgpack_object *list, const char *name)
+{
+    return value_lists(list, slice_of_text(name));
 }
 
 #endif

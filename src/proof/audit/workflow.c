@@ -25,6 +25,23 @@ static uint32_t place_accepted(const struct audit_workflow *workflow)
     return workflow->place;
 }
 
+/* Returns true if a proposal that goes on at the step `next` can come to `place`. It skips the
+ * reviews that a revision has kept. */
+static bool comes_to(const struct audit_workflow *workflow, uint32_t next, uint32_t place)
+{
+    while (workflow->corrected && next < place && workflow->track->all[next].keeps_reviews) {
+        next++;
+    }
+    return next == place;
+}
+
+/* Likewise, but a revision can also take it back after its track has ended. */
+static bool goes_on(const struct audit_workflow *workflow, uint32_t next, uint32_t place)
+{
+    return comes_to(workflow, next, place) || (workflow->corrected && place <= workflow->place &&
+                                               comes_to(workflow, next, workflow->track->count));
+}
+
 /* Returns true if the step with the index `place` can follow the last step. */
 static bool follows(const struct audit_workflow *workflow, uint32_t place)
 {
@@ -32,15 +49,15 @@ static bool follows(const struct audit_workflow *workflow, uint32_t place)
         return place == 0;
     }
     if (ended(workflow, "done") || ended(workflow, "late")) {
-        return place == workflow->place + 1;
+        return goes_on(workflow, workflow->place + 1, place);
     }
     if (ended(workflow, "decided")) {
-        return place == place_accepted(workflow);
+        return goes_on(workflow, place_accepted(workflow), place);
     }
     /* Imported minutes can correct a rejection. The proposal then repeats a step after its
      * revision, or continues as accepted. */
     if (ended(workflow, "rejected")) {
-        return place <= workflow->place || place == place_accepted(workflow);
+        return place <= workflow->place || comes_to(workflow, place_accepted(workflow), place);
     }
     if (ended(workflow, "revised")) {
         return place <= workflow->place;
@@ -125,7 +142,9 @@ static enum conclave_code check_proposal(struct audit *audit,
                                          const struct audit_authorship *proposal)
 {
     struct audit_track_steps track;
-    struct audit_workflow workflow = {.track = &track, .was_set_back = audit->times.was_set};
+    struct audit_workflow workflow = {.track = &track,
+                                      .was_set_back = audit->times.was_set,
+                                      .corrected = audit->links.rules >= AUDIT_RULES_CORRECTED};
     struct slice id = slice_of_text(proposal->id);
     enum conclave_code code = find_track(audit, id, &track);
     bool more = code == CONCLAVE_OK && track.count > 0;
@@ -162,7 +181,7 @@ enum conclave_code audit_check_workflow(struct audit *audit)
     enum conclave_code code = CONCLAVE_OK;
     const struct audit_authorship *proposal = audit->rights.first_proposal;
     while (code == CONCLAVE_OK && proposal != NULL) {
-        code = check_proposal(audit, proposal);
+        code = proposal->run.followed ? CONCLAVE_OK : check_proposal(audit, proposal);
         proposal = proposal->next;
     }
     return code;

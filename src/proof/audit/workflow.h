@@ -10,6 +10,7 @@
 struct audit_workflow {
     const struct audit_track_steps *track;
     bool was_set_back; /* log time was set back, so the times of steps may overlap */
+    bool corrected;    /* revisions follow the rules of state machine version 5 */
     uint32_t place;    /* index of the latest step in the track */
     uint64_t steps, moves;
     uint64_t until_ms; /* when the latest step ended; 0: it is still running */

@@ -5,50 +5,15 @@
  * the reason in its own records of comments, tasks, polls and deadlines. If a step ended too early,
  * too late or for a false reason, this is a fault of the log entry. workflow.c checks the order of
  * the steps at the end of the log. */
-#include <stdlib.h>
+#include <stdio.h>
 
 #include "proof/audit/core.h"
-#include "common/base/memory.h"
+#include "proof/audit/run.h"
 
 /* The type of the internal command that runs timers, [TIMERS, most], and the limit for `most`
  * (docs/reference/PROTOCOL.md, "Batches"). */
 #define TIMERS      5u
 #define TIMERS_MOST 1000u
-
-/* --- Deadlines --- */
-
-static uint64_t sooner(uint64_t one_ms, uint64_t other_ms)
-{
-    return one_ms < other_ms ? one_ms : other_ms;
-}
-
-/* Sets the next deadline of the proposal's step. A vote has no deadline of its own, because its
- * poll has one. */
-static void set_timer(struct audit_rights *rights, struct audit_authorship *proposal,
-                      uint64_t now_ms)
-{
-    struct audit_workflow_run *run = &proposal->run;
-    const struct audit_step *step = &run->step;
-    uint64_t least_ms = run->since_ms + step->at_least_ms;
-    run->timer_ms = UINT64_MAX;
-    if (run->state != AUDIT_RUN_ACTIVE || step->kind == AUDIT_STEP_VOTE) {
-        return;
-    }
-    if (step->kind == AUDIT_STEP_DISCUSSION && now_ms <= least_ms) {
-        run->timer_ms = least_ms;
-    }
-    if (!run->late) {
-        run->timer_ms = sooner(run->timer_ms, run->since_ms + step->within_ms);
-    }
-    if (run->report_ms != 0) {
-        run->timer_ms = sooner(run->timer_ms, run->report_ms);
-    }
-    if (!run->listed && run->timer_ms != UINT64_MAX) {
-        run->listed = true;
-        run->next_listed = rights->first_listed;
-        rights->first_listed = proposal;
-    }
-}
 
 /* --- The steps that the state machine reports --- */
 
@@ -94,29 +59,21 @@ static enum conclave_code begin_step(struct audit *audit, struct audit_authorshi
     if (code != CONCLAVE_OK) {
         return code;
     }
-    uint32_t place = 0;
-    while (place < track.count && strcmp(report->step, track.all[place].name) != 0) {
-        place++;
-    }
+    uint32_t place = audit_steps_named(&track, report->step);
     if (place == track.count) {
         return fault(audit, proposal, "was followed by one that its track does not have");
     }
     bool revised = report->end[0] == '\0' || strcmp(report->end, "revised") == 0;
-    if (!revised || place != run->place || !track.all[place].keeps_reviews) {
-        run->reviews = (struct audit_reviews){.round = run->reviews.round + 1};
+    if (audit->links.rules >= AUDIT_RULES_CORRECTED) {
+        return audit_run_begin(audit, proposal, &track, place);
     }
-    run->place = place;
-    run->vote = UINT32_MAX;
-    for (uint32_t i = 0; i < track.count; i++) {
-        run->vote = track.all[i].kind == AUDIT_STEP_VOTE ? i : run->vote;
-    }
-    run->state = AUDIT_RUN_ACTIVE;
-    run->step = track.all[run->place];
-    run->late = false;
-    run->since_ms = audit->times.now_ms;
-    run->report_ms = run->step.report_ms == 0 ? 0 : run->since_ms + run->step.report_ms;
-    set_timer(&audit->rights, proposal, run->since_ms);
-    return CONCLAVE_OK;
+    /* Version 4 keeps reviews only if a revision restarts their own step. */
+    const struct audit_reviews kept = run->reviews;
+    bool keeps = revised && place == run->place && run->state != AUDIT_RUN_NONE &&
+                 track.all[place].keeps_reviews;
+    code = audit_run_begin(audit, proposal, &track, place);
+    run->reviews = keeps ? kept : run->reviews;
+    return code;
 }
 
 /* Consumes the next reported step change, which is about this proposal, and updates the workflow
@@ -125,46 +82,21 @@ static enum conclave_code follow(struct audit *audit, struct audit_authorship *p
 {
     struct audit_workflows *workflows = &audit->replay.workflows;
     const struct audit_ended_step *report = &workflows->steps[workflows->taken++];
+    if (strcmp(report->end, "moved") == 0) { /* after a chair's move, every review begins anew */
+        proposal->run.reached = 0;
+        proposal->run.kept_round = 0;
+    }
     if (report->step[0] != '\0') {
         return begin_step(audit, proposal, report);
     }
-    proposal->run.state = strcmp(report->end, "returned") == 0   ? AUDIT_RUN_RETURNED
-                          : strcmp(report->end, "rejected") == 0 ? AUDIT_RUN_REJECTED
-                                                                 : AUDIT_RUN_OVER;
-    proposal->run.timer_ms = UINT64_MAX;
+    audit_run_stop(audit, proposal,
+                   strcmp(report->end, "returned") == 0   ? AUDIT_RUN_RETURNED
+                   : strcmp(report->end, "rejected") == 0 ? AUDIT_RUN_REJECTED
+                                                          : AUDIT_RUN_OVER);
     return CONCLAVE_OK;
 }
 
 /* --- Conditions --- */
-
-/* Returns why the present step cannot end as "done" yet, or NULL if it can. */
-static const char *find_obstacle(const struct audit_authorship *proposal, uint64_t now_ms)
-{
-    const struct audit_workflow_run *run = &proposal->run;
-    const struct audit_matter *decision = proposal->accepted_by;
-    uint64_t tasks = proposal->work.tasks + (decision == NULL ? 0 : decision->work.tasks);
-    uint64_t unfinished = proposal->work.unfinished +
-                          (decision == NULL ? 0 : decision->work.unfinished);
-    switch (run->step.kind) {
-    case AUDIT_STEP_DISCUSSION:
-        return now_ms < run->since_ms + run->step.at_least_ms
-                   ? "ended before its least time was over"
-               : proposal->concerns > 0 ? "ended while a concern was open"
-                                        : NULL;
-    case AUDIT_STEP_WORK:
-        return tasks == 0       ? "ended without a task"
-               : unfinished > 0 ? "ended while a task was unfinished"
-                                : NULL;
-    case AUDIT_STEP_VOTE:
-        return "ended without a poll that passed";
-    case AUDIT_STEP_REVIEW:
-        return run->reviews.approvals < run->step.approvals ? "ended without its approvals"
-               : run->reviews.objections > run->step.objections
-                   ? "ended despite too many objections"
-                   : NULL;
-    }
-    UNREACHABLE("kind of step");
-}
 
 /* Reports a fault, because nothing in the log explains the next step change that the state machine
  * reported. */
@@ -178,8 +110,11 @@ static enum conclave_code refute(struct audit *audit)
                               "proposal \"%s\" began a step before it was submitted",
                               workflows->steps[workflows->taken].proposal);
     }
-    const char *obstacle = find_obstacle(proposal, audit->times.now_ms);
-    return fault(audit, proposal, obstacle == NULL ? "ended without a reason" : obstacle);
+    const char *obstacle;
+    enum conclave_code code = audit_run_find_obstacle(audit, proposal, &obstacle);
+    return code != CONCLAVE_OK
+               ? code
+               : fault(audit, proposal, obstacle == NULL ? "ended without a reason" : obstacle);
 }
 
 /* Consumes the next reported step change, which must say that the proposal's step ended as
@@ -214,6 +149,18 @@ static void note_acceptance(struct audit_authorship *proposal, const struct audi
     }
 }
 
+/* Expects the end of a step after a poll. That may have opened before a constitution came, whose
+ * checks then follow the step. */
+static enum conclave_code expect_after_vote(struct audit *audit, struct audit_authorship *proposal,
+                                            const char *end, enum audit_turn turn)
+{
+    if (audit->constitution.file == NULL) {
+        return expect(audit, proposal, end);
+    }
+    audit_steps_turn(audit, proposal, turn);
+    return CONCLAVE_OK;
+}
+
 enum conclave_code audit_workflow_run_vote(struct audit *audit, struct audit_authorship *proposal,
                                            const struct audit_matter *matter, const char *outcome)
 {
@@ -228,7 +175,8 @@ enum conclave_code audit_workflow_run_vote(struct audit *audit, struct audit_aut
         bool past_vote = run->vote == UINT32_MAX || run->place > run->vote;
         return run->state == AUDIT_RUN_OVER || (active && past_vote)
                    ? CONCLAVE_OK
-                   : expect(audit, proposal, votes ? "done" : "decided");
+                   : expect_after_vote(audit, proposal, votes ? "done" : "decided",
+                                       AUDIT_TURN_PASS);
     }
     /* The vote did not pass. If it left no decision in force, the proposal returns for a
      * revision. */
@@ -237,7 +185,8 @@ enum conclave_code audit_workflow_run_vote(struct audit *audit, struct audit_aut
         (matter->in_force && proposal->accepted_by != NULL)) {
         return CONCLAVE_OK;
     }
-    return expect(audit, proposal, matter->in_force ? "rejected" : "returned");
+    return matter->in_force ? expect_after_vote(audit, proposal, "rejected", AUDIT_TURN_REJECT)
+                            : expect_after_vote(audit, proposal, "returned", AUDIT_TURN_RETURN);
 }
 
 /* --- Timers --- */
@@ -249,89 +198,64 @@ static bool can_be_revised(const struct audit *audit, const struct audit_authors
     return latest == NULL || (latest->decided && !latest->in_force);
 }
 
+/* Handles a step whose time is over. */
+static enum conclave_code run_late(struct audit *audit, struct audit_authorship *proposal)
+{
+    struct audit_workflow_run *run = &proposal->run;
+    run->late = true;
+    if (run->step.late == AUDIT_LATE_GOES_ON) {
+        return expect(audit, proposal, "late");
+    }
+    if (run->step.late == AUDIT_LATE_RETURNS && can_be_revised(audit, proposal)) {
+        return expect(audit, proposal, "returned");
+    }
+    audit_run_set_timer(audit, proposal);
+    return CONCLAVE_OK;
+}
+
+static bool is_overdue(const struct audit *audit, const struct audit_workflow_run *run)
+{
+    return run->state == AUDIT_RUN_ACTIVE && !run->late &&
+           audit->times.now_ms > run->since_ms + run->step.within_ms;
+}
+
 /* Handles a deadline that has passed. */
 static enum conclave_code run_timer(struct audit *audit, struct audit_authorship *proposal)
 {
     struct audit_workflow_run *run = &proposal->run;
     const struct audit_step *step = &run->step;
     uint64_t now_ms = audit->times.now_ms;
-    if (step->kind == AUDIT_STEP_DISCUSSION && find_obstacle(proposal, now_ms) == NULL) {
-        return expect(audit, proposal, "done");
+    const char *obstacle;
+    enum conclave_code code = audit_run_find_obstacle(audit, proposal, &obstacle);
+    if (code != CONCLAVE_OK || (step->kind == AUDIT_STEP_DISCUSSION && obstacle == NULL)) {
+        return code == CONCLAVE_OK ? expect(audit, proposal, "done") : code;
     }
     if (run->report_ms != 0 && now_ms > run->report_ms) {
         uint64_t missed = (now_ms - run->report_ms) / step->report_ms;
         run->report_ms += (missed + 1) * step->report_ms;
     }
-    if (!run->late && now_ms > run->since_ms + step->within_ms) {
-        run->late = true;
-        if (step->late == AUDIT_LATE_GOES_ON) {
-            return expect(audit, proposal, "late");
-        }
-        if (step->late == AUDIT_LATE_RETURNS && can_be_revised(audit, proposal)) {
-            return expect(audit, proposal, "returned");
-        }
+    if (is_overdue(audit, run)) {
+        return run_late(audit, proposal);
     }
-    set_timer(&audit->rights, proposal, now_ms);
+    audit_run_set_timer(audit, proposal);
     return CONCLAVE_OK;
-}
-
-/* Orders proposals by deadline, and then by submission. */
-static int compare_timers(const void *left, const void *right)
-{
-    const struct audit_authorship *one = *(struct audit_authorship *const *)left;
-    const struct audit_authorship *other = *(struct audit_authorship *const *)right;
-    return one->run.timer_ms != other->run.timer_ms
-               ? (one->run.timer_ms < other->run.timer_ms ? -1 : 1)
-               : (one->number < other->number ? -1 : one->number > other->number);
-}
-
-/* Returns the number of proposals with a deadline before `now_ms`, and writes them to `due` unless
- * it is NULL. Removes proposals without a deadline from the list. */
-static size_t find_due(struct audit_rights *rights, uint64_t now_ms, struct audit_authorship **due)
-{
-    struct audit_authorship **link = &rights->first_listed;
-    size_t count = 0;
-    while (*link != NULL) {
-        struct audit_authorship *proposal = *link;
-        struct audit_workflow_run *run = &proposal->run;
-        if (run->timer_ms == UINT64_MAX) {
-            run->listed = false;
-            *link = run->next_listed;
-            continue;
-        }
-        if (run->timer_ms < now_ms) {
-            if (due != NULL) {
-                due[count] = proposal;
-            }
-            count++;
-        }
-        link = &run->next_listed;
-    }
-    return count;
 }
 
 /* Handles at most `most` deadlines, the earliest first. */
 static enum conclave_code run_timers(struct audit *audit, uint64_t most, uint32_t *timers)
 {
-    size_t count = find_due(&audit->rights, audit->times.now_ms, NULL);
+    struct audit_deadlines *deadlines = &audit->rights.deadlines;
     enum conclave_code code = CONCLAVE_OK;
-    if (count == 0) {
-        return CONCLAVE_OK;
-    }
-    struct audit_authorship **due = memory_allocate(count * sizeof *due);
-    if (due == NULL) {
-        return CONCLAVE_NO_MEMORY;
-    }
-    (void)find_due(&audit->rights, audit->times.now_ms, due);
-    qsort(due, count, sizeof *due, compare_timers);
-    for (size_t i = 0; code == CONCLAVE_OK && i < count && i < most; i++) {
-        if (parts_is_aside(&audit->replay.parts, (struct part){PART_TIMER, (*timers)++})) {
-            due[i]->run.timer_ms = UINT64_MAX;
-        } else {
-            code = run_timer(audit, due[i]);
+    for (uint64_t i = 0; code == CONCLAVE_OK && i < most; i++) {
+        struct audit_deadline *due = audit_deadlines_before(deadlines, audit->times.now_ms);
+        if (due == NULL) {
+            break;
+        }
+        audit_deadlines_set(deadlines, due, AUDIT_NEVER);
+        if (!parts_is_aside(&audit->replay.parts, (struct part){PART_TIMER, (*timers)++})) {
+            code = run_timer(audit, due->owner);
         }
     }
-    memory_free(due);
     return code;
 }
 
@@ -352,41 +276,93 @@ enum conclave_code audit_workflow_run_timers(struct audit *audit, struct slice i
     return code;
 }
 
-/* --- Commands --- */
-
-static bool begins(struct slice kind, const char *area)
+/* Checks the next reported change, which a timer has made. */
+static enum conclave_code follow_timer(struct audit *audit)
 {
-    return kind.size > strlen(area) && memcmp(kind.data, area, strlen(area)) == 0;
+    struct audit_workflows *workflows = &audit->replay.workflows;
+    const struct audit_ended_step *report = &workflows->steps[workflows->taken];
+    struct audit_authorship *proposal =
+        audit_authorship_find(&audit->rights, slice_of_text(report->proposal));
+    if (proposal == NULL || proposal->run.state != AUDIT_RUN_ACTIVE) {
+        return refute(audit);
+    }
+    if (report->late) {
+        workflows->taken++;
+        return is_overdue(audit, &proposal->run)
+                   ? run_late(audit, proposal)
+                   : fault(audit, proposal, "was late before its deadline");
+    }
+    const char *obstacle;
+    enum conclave_code code = audit_run_find_obstacle(audit, proposal, &obstacle);
+    bool ends = obstacle == NULL && strcmp(report->end, "done") == 0 &&
+                proposal->run.step.kind != AUDIT_STEP_WORK;
+    return code != CONCLAVE_OK ? code : ends ? follow(audit, proposal) : refute(audit);
 }
 
-/* Returns true if commands of this kind can end the present step as "done". */
-static bool can_finish(const struct audit_workflow_run *run, struct slice kind)
+enum conclave_code audit_workflow_run_follow_timers(struct audit *audit)
 {
-    switch (run->step.kind) {
-    case AUDIT_STEP_REVIEW:
-        return slice_is_text(kind, "proposal.review") || slice_is_text(kind, "proposal.transfer");
-    case AUDIT_STEP_DISCUSSION:
-        return begins(kind, "comment.");
-    case AUDIT_STEP_WORK:
-        return begins(kind, "task.");
-    case AUDIT_STEP_VOTE:
-        return false;
+    const struct audit_workflows *workflows = &audit->replay.workflows;
+    enum conclave_code code = CONCLAVE_OK;
+    while (code == CONCLAVE_OK && workflows->taken < workflows->count &&
+           workflows->steps[workflows->taken].by_timer) {
+        code = follow_timer(audit);
     }
-    UNREACHABLE("kind of step");
+    return code;
+}
+
+enum conclave_code audit_workflow_run_check_timers(struct audit *audit)
+{
+    const struct audit_authorship *proposal = audit_run_find_forgotten(audit);
+    if (proposal == NULL) {
+        return CONCLAVE_OK;
+    }
+    return audit->constitution.file == NULL
+               ? fault(audit, proposal, "has no timer for its deadline")
+               : audit_break(audit, AUDIT_INVARIANT_PROGRESS,
+                             "step \"%s\" of proposal \"%s\" has no timer for its deadline",
+                             proposal->run.step.name, proposal->id);
+}
+
+/* --- Commands --- */
+
+enum conclave_code audit_workflow_run_revise(struct audit *audit, struct audit_authorship *proposal,
+                                             uint32_t position)
+{
+    const struct audit_workflows *workflows = &audit->replay.workflows;
+    struct audit_workflow_run *run = &proposal->run;
+    struct audit_track_steps track;
+    bool goes_back = false;
+    if (run->state == AUDIT_RUN_NONE) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code =
+        audit_tracks_steps(&audit->tracks, slice_of_text(run->track), run->version, &track);
+    code = code == CONCLAVE_OK ? audit_run_revise(audit, proposal, &track, &goes_back) : code;
+    if (code != CONCLAVE_OK || !goes_back) {
+        return code;
+    }
+    const char *first = track.all[audit_run_first_to_repeat(run, &track)].name;
+    bool went_back = workflows->taken < workflows->count &&
+                     workflows->steps[workflows->taken].position <= position &&
+                     strcmp(workflows->steps[workflows->taken].proposal, proposal->id) == 0 &&
+                     strcmp(workflows->steps[workflows->taken].step, first) == 0;
+    return went_back ? follow(audit, proposal)
+                     : audit_fault_at(audit, audit->summary.last_index,
+                                      "the revision of proposal \"%s\" did not take it back to the "
+                                      "step \"%s\"",
+                                      proposal->id, first);
 }
 
 /* Returns true if the review that was just counted sends the proposal back to its author. */
 static bool is_objected(const struct audit *audit, const struct audit_authorship *proposal)
 {
-    const struct audit_workflow_run *run = &proposal->run;
-    return run->state == AUDIT_RUN_ACTIVE && run->reviews.last_objects &&
-           run->reviews.objections > run->step.objections && can_be_revised(audit, proposal);
+    return audit_run_is_objected(&proposal->run) && can_be_revised(audit, proposal);
 }
 
 /* Returns why a command of this kind cannot have ended the present step as `end`, or NULL if it
- * can. An empty `end` means that no step ended, and one began. */
+ * can. An empty `end` means that no step ended, and one began. `obstacle` is that of the step. */
 static const char *object_to(const struct audit *audit, const struct audit_authorship *proposal,
-                             const char *end, struct slice kind)
+                             const char *end, struct slice kind, const char *obstacle)
 {
     static const struct {
         const char *end, *kind;
@@ -410,8 +386,8 @@ static const char *object_to(const struct audit *audit, const struct audit_autho
     if (strcmp(end, "done") != 0 || run->state != AUDIT_RUN_ACTIVE) {
         return "ended without a reason";
     }
-    const char *obstacle = find_obstacle(proposal, audit->times.now_ms);
-    return obstacle != NULL || can_finish(run, kind) ? obstacle : "ended without a reason";
+    return obstacle != NULL || audit_run_can_finish(run, kind) ? obstacle
+                                                               : "ended without a reason";
 }
 
 /* Reports a fault if a command of this kind had to end the proposal's step, but did not. The steps
@@ -431,9 +407,11 @@ static enum conclave_code check_stays(struct audit *audit, struct audit_authorsh
     if (slice_is_text(kind, "proposal.review") && is_objected(audit, proposal)) {
         return fault(audit, proposal, "should have ended here as \"returned\"");
     }
-    return can_finish(&proposal->run, kind) && find_obstacle(proposal, audit->times.now_ms) == NULL
+    const char *obstacle;
+    enum conclave_code code = audit_run_find_obstacle(audit, proposal, &obstacle);
+    return code == CONCLAVE_OK && obstacle == NULL && audit_run_can_finish(&proposal->run, kind)
                ? fault(audit, proposal, "should have ended here as \"done\"")
-               : CONCLAVE_OK;
+               : code;
 }
 
 enum conclave_code audit_workflow_run_command(struct audit *audit, struct slice kind,
@@ -451,11 +429,12 @@ enum conclave_code audit_workflow_run_command(struct audit *audit, struct slice 
         struct audit_authorship *proposal =
             audit_authorship_find(&audit->rights, slice_of_text(next->proposal));
         ASSERT(proposal != NULL); /* its submission was accepted */
-        const char *objection = object_to(audit, proposal, next->end, kind);
-        if (objection != NULL) {
-            return fault(audit, proposal, objection);
+        const char *obstacle;
+        enum conclave_code code = audit_run_find_obstacle(audit, proposal, &obstacle);
+        if (code == CONCLAVE_OK) {
+            const char *objection = object_to(audit, proposal, next->end, kind, obstacle);
+            code = objection == NULL ? follow(audit, proposal) : fault(audit, proposal, objection);
         }
-        enum conclave_code code = follow(audit, proposal);
         if (code != CONCLAVE_OK) {
             return code;
         }

@@ -1,5 +1,7 @@
 /* See machine_audit.h. */
 #include "unit/support/machine_audit.h"
+#include "proof/audit/core.h"
+#include "support/actors.h"
 #include "support/shorthands.h"
 
 #include <setjmp.h>
@@ -35,7 +37,8 @@ static void expect_no_fault(const struct machine_fixture *fixture, enum conclave
 
 /* --- Batches --- */
 
-void machine_audit_batch(struct machine_fixture *fixture)
+enum conclave_code machine_audit_tampered(struct machine_fixture *fixture, struct audit *auditor,
+                                          void (*tamper)(struct audit_events *events))
 {
     struct batch batch;
     struct slice closes[LIMIT_OPEN_POLLS];
@@ -67,8 +70,55 @@ void machine_audit_batch(struct machine_fixture *fixture)
                                                                 BATCH_WITH_INTERNAL_COMMANDS,
                                       .internal_commands = internal_commands,
                                       .internal_count = batch.internal_count};
-    expect_no_fault(fixture, audit_entry(fixture->auditor, &entry));
+    enum conclave_code code = tamper == NULL ? audit_entry(auditor, &entry)
+                                             : audit_entry_replay(auditor, &entry);
+    if (code == CONCLAVE_OK && tamper != NULL) {
+        tamper(&auditor->replay.events);
+        code = audit_entry_check(auditor, &entry);
+    }
     batch_close(&batch);
+    return code;
+}
+
+void machine_audit_batch(struct machine_fixture *fixture)
+{
+    expect_no_fault(fixture, machine_audit_tampered(fixture, fixture->auditor, NULL));
+}
+
+void machine_audit_add_restore(struct machine_fixture *fixture, const struct audit *auditor,
+                               const char *id)
+{
+    struct audit_summary summary;
+    struct actor actor;
+    struct buffer command;
+    unsigned signer = 0;
+    while (strcmp(fixture->signers[signer].author, id) != 0) {
+        assert_true(++signer < fixture->signer_count);
+    }
+    actor_init(&actor, id);
+    actor.nonces = fixture->index;
+    memcpy(actor.key.secret_key, fixture->signers[signer].secret_key, sizeof actor.key.secret_key);
+    memcpy(actor.key.public_key, actor.key.secret_key + 32, sizeof actor.key.public_key);
+    audit_summary(auditor, &summary);
+    struct genesis_former former = {
+        .count = summary.former_count + 1, .index = fixture->index, .leaves = summary.leaves};
+    memcpy(former.clusters, summary.former, sizeof former.clusters);
+    memcpy(former.clusters[summary.former_count], summary.cluster_id, sizeof summary.cluster_id);
+    memcpy(former.root, summary.root.bytes, sizeof former.root);
+    memcpy(former.digest, summary.digest, sizeof former.digest);
+    buffer_init(&command, LIMIT_FRAME_BYTES);
+    actor_restore(&actor, &command, 3, fixture->time_ms, &former);
+    machine_add_bytes(fixture, buffer_slice(&command));
+    buffer_close(&command);
+}
+
+void machine_audit_restore(struct machine_fixture *fixture, const char *id)
+{
+    struct audit_summary summary;
+    machine_audit_add_restore(fixture, fixture->auditor, id);
+    machine_apply_batch(fixture, NULL);
+    audit_totals(fixture->auditor, &summary);
+    memcpy(fixture->cluster, summary.cluster_id, sizeof fixture->cluster);
 }
 
 /* --- Decisions --- */

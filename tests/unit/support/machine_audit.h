@@ -4,6 +4,7 @@
 #define TESTS_UNIT_SUPPORT_MACHINE_AUDIT_H
 
 #include "proof/audit/audit.h"
+#include "proof/audit/events.h"
 #include "unit/support/machine_fixture.h"
 
 /* Open a fixture with an auditor, which machine_close frees. The auditor verifies signatures, so
@@ -15,6 +16,18 @@ void machine_audit_open(struct machine_fixture *fixture, const char *directory, 
 /* Gives the last batch to the auditor, with the result codes of the state machine. Called by
  * machine_apply_batch. */
 void machine_audit_batch(struct machine_fixture *fixture);
+
+/* Gives the last batch to an auditor that the fixture does not have, and returns its verdict.
+ * `tamper` may change the events of the replayed state machine before they are checked, or be
+ * NULL. */
+enum conclave_code machine_audit_tampered(struct machine_fixture *fixture, struct audit *auditor,
+                                          void (*tamper)(struct audit_events *events));
+
+/* The first function adds to the next batch a restore of the log so far, signed by this member. The
+ * second also applies the batch, in which the restore may be refused. */
+void machine_audit_add_restore(struct machine_fixture *fixture, const struct audit *auditor,
+                               const char *id);
+void machine_audit_restore(struct machine_fixture *fixture, const char *id);
 
 /* Gives a decision to the auditor, with all figures that the auditor compares. */
 void machine_audit_decision(struct machine_fixture *fixture, const json_t *decision);

@@ -53,6 +53,7 @@ static int report_audit_fault(struct verify *verify)
 {
     const struct audit_fault *fault = audit_fault(verify->audit);
     const char *where = "";
+    verify->fault->invariant = fault->invariant;
     if (fault->index > 0 && fault->has_position) {
         where = scope_format(&verify->cli->scope, "log %" PRIu64 ", command %" PRIu32 ": ",
                              fault->index, fault->position);

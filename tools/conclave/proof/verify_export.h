@@ -19,6 +19,7 @@ struct verify_fault {
     bool of_form;            /* the fault is a malformed line, not a finding of the auditor */
     uint64_t index;          /* the faulty log entry, or else the last entry that was read */
     const char *text;        /* belongs to cli->scope */
+    enum audit_invariant invariant;
 };
 
 struct verify_wish {

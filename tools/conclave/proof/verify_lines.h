@@ -89,6 +89,11 @@ extern const char *const verify_unsigned_of_backups[];
 /* Prints the result if the proof holds. Returns 0, VERIFY_IN_PART or VERIFY_DISPUTED. */
 int verify_print(const struct verify *verify) MUST_USE;
 
+/* The part of the result that is about the constitution. The JSON is a new value, and null for a
+ * cluster without a constitution. */
+void verify_print_constitution(const struct verify *verify, const struct audit_summary *summary);
+json_t *verify_constitution_json(const struct verify *verify, const struct audit_summary *summary);
+
 /* Records a value that is shown but cannot be proven, although nothing contradicts it. */
 void verify_doubt(struct verify *verify, const char *format, ...)
     __attribute__((format(printf, 2, 3)));

@@ -64,7 +64,7 @@ static void print_counts(const struct verify *verify, const struct audit_summary
     const struct output *output = &verify->cli->output;
     output_print(output, OUTPUT_PLAIN,
                  "  " PLURAL_FORMAT ", " PLURAL_FORMAT " (%" PRIu64
-                 " refused), each decided as the rules say\n",
+                 " refused), each with the same result when replayed\n",
                  PLURAL(summary->entries, "entry", "entries"),
                  PLURAL(summary->commands, "command", "commands"), summary->refused);
     output_print(output, OUTPUT_PLAIN, "  " PLURAL_FORMAT " checked\n",
@@ -177,12 +177,15 @@ static void print_json(const struct verify *verify, const struct audit_summary *
     }
     (void)json_object_set_new(object, "whole", json_boolean(is_whole(verify, summary)));
     (void)json_object_set_new(object, "reach", json_string(reach));
+    (void)json_object_set_new(object, "constitution", verify_constitution_json(verify, summary));
     if (verify->dispute != NULL) {
+        const char *rule = audit_invariant_name(verify->dispute->invariant);
         const char *safe = scope_safe(&verify->cli->scope, verify->dispute->text);
         (void)json_object_set_new(object, "disputed",
-                                  json_pack("{s:o, s:s?}", "index",
+                                  json_pack("{s:o, s:s?, s:s*}", "index",
                                             json_sprintf("%" PRIu64, verify->dispute->index),
-                                            "message", safe));
+                                            "message", safe, "rule",
+                                            rule[0] == '\0' ? NULL : rule));
     }
     (void)json_object_set(object, "not_proven", verify->doubts);
     (void)json_object_set_new(
@@ -212,6 +215,7 @@ int verify_print(const struct verify *verify)
         output_print(output, whole ? OUTPUT_PLAIN : OUTPUT_NOTICE, "  %s\n", reach);
         print_counts(verify, &summary);
         print_tree(verify, &summary);
+        verify_print_constitution(verify, &summary);
         print_not_proven(verify);
     }
     return whole ? 0 : verify->dispute != NULL ? VERIFY_DISPUTED : VERIFY_IN_PART;

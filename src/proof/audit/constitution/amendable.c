@@ -1,0 +1,180 @@
+/* Checks the three rules that keep a constitution open to amendment
+ * (docs/guides/CONSTITUTION.md). */
+#include "proof/audit/constitution/file.h"
+
+/* Returns true if everybody in the groups `part` belongs to the groups `whole`, whoever holds
+ * them. */
+static bool is_within(const msgpack_object *part, const msgpack_object *whole)
+{
+    for (uint32_t i = 0; i < value_names(part); i++) {
+        struct slice name = value_name(part, i);
+        bool of_members = value_lists_text(whole, AUDIT_MEMBERS) &&
+                          !slice_is_text(name, AUDIT_APPLICANTS);
+        if (!of_members && !value_lists(whole, name)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* --- Rule 1: nobody can hold up an amendment --- */
+
+static const char *object_to_amending(const msgpack_object *track,
+                                      const struct audit_track_steps *steps,
+                                      const msgpack_object *voters)
+{
+    if (value_names(value_get(track, "managers")) > 0) {
+        return "the amending track has managers";
+    }
+    if (!is_within(voters, audit_file_from(track))) {
+        return "not all voters of the amending track may submit";
+    }
+    for (uint32_t i = 0; steps->all[i].kind != AUDIT_STEP_ENACT; i++) {
+        const struct audit_step *step = &steps->all[i];
+        if (step->kind == AUDIT_STEP_REVIEW &&
+            (!step->sponsors || !is_within(audit_file_by(step), voters))) {
+            return "a review of the amending track does more than collect sponsors among its "
+                   "voters";
+        }
+        if (step->kind == AUDIT_STEP_DISCUSSION &&
+            (step->within_ms == 0 || step->late != AUDIT_LATE_GOES_ON)) {
+            return "a discussion of the amending track may never end";
+        }
+        if (step->kind == AUDIT_STEP_WORK) {
+            return "the amending track waits for work";
+        }
+    }
+    return NULL;
+}
+
+/* --- Rule 2: nobody chooses the voters who could not change the rules anyway --- */
+
+/* Returns what follows the colon in the name of a power, or an empty slice. */
+static struct slice group_of(struct slice power)
+{
+    const uint8_t *colon = memchr(power.data, ':', power.size);
+    return colon == NULL ? slice_of("", 0)
+                         : slice_of(colon + 1, power.size - (size_t)(colon + 1 - power.data));
+}
+
+static const char *object_to_packing(const struct audit_file *file, const msgpack_object *voters,
+                                     struct slice *name)
+{
+    const msgpack_object *powers = value_get(file->map, "powers");
+    for (uint32_t i = 0; i < value_pairs(powers); i++) {
+        *name = value_key(powers, i);
+        bool appoints = name->size > 6 && memcmp(name->data, "group:", 6) == 0 &&
+                        value_lists(voters, group_of(*name));
+        if ((appoints || slice_is_text(*name, "membership")) &&
+            !is_within(value_at(powers, i), value_get(powers, "rules"))) {
+            return "a group without `rules` can choose the voters of the amending track";
+        }
+    }
+    return NULL;
+}
+
+/* --- Rule 3: every name exists, every policy can pass, every track has a vote --- */
+
+static bool has_group(const struct audit_file *file, struct slice name)
+{
+    return value_find(value_get(file->map, "groups"), name) != NULL ||
+           slice_is_text(name, AUDIT_MEMBERS) || slice_is_text(name, AUDIT_APPLICANTS);
+}
+
+static bool has_groups(const struct audit_file *file, const msgpack_object *list, bool or_author)
+{
+    for (uint32_t i = 0; i < value_names(list); i++) {
+        struct slice name = value_name(list, i);
+        if (!has_group(file, name) && !(or_author && slice_is_text(name, "author"))) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static bool has_policies(const struct audit_file *file, const struct audit_step *vote)
+{
+    const msgpack_object *policies = value_get(vote->map, "policies");
+    bool found =
+        audit_policies_find(&file->policies, value_bytes(value_get(vote->map, "policy"))) != NULL;
+    for (uint32_t i = 0; found && i < value_pairs(policies); i++) {
+        found = audit_policies_find(&file->policies, value_bytes(value_at(policies, i))) != NULL;
+    }
+    return found;
+}
+
+static const char *object_to_track(const struct audit_file *file, const msgpack_object *track,
+                                   struct audit_track_steps *steps)
+{
+    const msgpack_object *repeal = value_get(track, "repeal");
+    if (!audit_file_steps(track, steps)) {
+        return "the steps of a track are malformed";
+    }
+    uint32_t vote = audit_steps_find(steps, AUDIT_STEP_VOTE);
+    if (vote == steps->count || audit_steps_find(steps, AUDIT_STEP_ENACT) < vote) {
+        return "a track enacts proposals without a vote";
+    }
+    bool exist = has_groups(file, audit_file_from(track), false) &&
+                 has_groups(file, value_get(track, "managers"), true) &&
+                 has_policies(file, &steps->all[vote]);
+    for (uint32_t i = 0; i < steps->count; i++) {
+        exist = exist && has_groups(file, audit_file_by(&steps->all[i]), false);
+    }
+    for (uint32_t i = 0; i < value_names(repeal); i++) {
+        exist = exist && audit_file_track(file, value_name(repeal, i)) != NULL;
+    }
+    return exist ? NULL : "a track names a group, policy or track that does not exist";
+}
+
+static const char *object_to_names(const struct audit_file *file, struct slice *name)
+{
+    const msgpack_object *powers = value_get(file->map, "powers");
+    for (uint32_t i = 0; i < value_pairs(powers); i++) {
+        *name = value_key(powers, i);
+        if (!has_groups(file, value_at(powers, i), false) ||
+            (group_of(*name).size > 0 && !has_group(file, group_of(*name)))) {
+            return "a power names a group that does not exist";
+        }
+    }
+    for (size_t i = 0; i < file->policies.count; i++) {
+        const struct audit_rule *rule = &file->policies.all[i].rule;
+        *name = slice_of_text(file->policies.all[i].id);
+        if (rule->veto && !has_group(file, slice_of_text(rule->veto_class))) {
+            return "a policy names a group that does not exist";
+        }
+        if (rule->pass.numerator + (rule->at_least ? 0 : 1) > rule->pass.denominator ||
+            rule->quorum_share.numerator > rule->quorum_share.denominator) {
+            return "a policy can never pass";
+        }
+    }
+    *name = value_bytes(value_get(file->map, "default_category"));
+    return name->size > 0 && audit_file_track_of(file, *name).size == 0
+               ? "no track has the default category"
+               : NULL;
+}
+
+const char *audit_file_object(const struct audit_file *file, struct slice *name)
+{
+    const msgpack_object *tracks = value_get(file->map, "tracks");
+    const msgpack_object *voters = NULL; /* of the amending track */
+    const char *objection = object_to_names(file, name);
+    for (uint32_t i = 0; objection == NULL && i < value_pairs(tracks); i++) {
+        const msgpack_object *track = value_at(tracks, i);
+        struct audit_track_steps steps;
+        *name = value_key(tracks, i);
+        objection = object_to_track(file, track, &steps);
+        if (objection != NULL || !audit_file_amends(track)) {
+            continue;
+        }
+        if (voters != NULL) {
+            return "it has two amending tracks";
+        }
+        voters = audit_file_by(&steps.all[audit_steps_find(&steps, AUDIT_STEP_VOTE)]);
+        objection = object_to_amending(track, &steps, voters);
+    }
+    if (objection == NULL && voters == NULL) {
+        *name = slice_of_text("tracks");
+        return "it has no amending track";
+    }
+    return objection != NULL ? objection : object_to_packing(file, voters, name);
+}

@@ -1,0 +1,165 @@
+/* Checks and records the accepted commands and the effects of a cluster with a constitution. See
+ * constitution.h. */
+#include "proof/audit/core.h"
+#include "proof/audit/replaced.h"
+#include "proof/audit/roll.h"
+
+static bool is(const struct audit_case *command, const char *kind)
+{
+    return slice_is_text(command->envelope->kind, kind);
+}
+
+static struct slice field(const struct audit_case *command, const char *name)
+{
+    return value_bytes(value_get(command->envelope->body, name));
+}
+
+/* Turns an objection in command->error into the audit's fault. */
+static enum conclave_code conclude(struct audit_case *command, enum conclave_code code,
+                                   enum audit_invariant invariant)
+{
+    if (code == CONCLAVE_OK || audit_is_failure(code) || command->audit->fault.found) {
+        return code;
+    }
+    return audit_break(command->audit,
+                       command->enacted != NULL ? AUDIT_INVARIANT_EFFECTS : invariant, "%s",
+                       command->error.text);
+}
+
+/* --- Ballots --- */
+
+static enum conclave_code cast(struct audit_case *command)
+{
+    struct audit *audit = command->audit;
+    struct audit_voter voter;
+    enum conclave_code code = audit_record_command(command);
+    if (code != CONCLAVE_BAD_REQUEST) {
+        return code;
+    }
+    const struct audit_poll *poll = audit_polls_find(&audit->polls, field(command, "poll"));
+    return poll != NULL && audit_roll_voter(&audit->polls, poll, command->author->number, &voter) ==
+                               CONCLAVE_NOT_FOUND
+               ? conclude(command, code, AUDIT_INVARIANT_ROLL)
+               : audit_fault_of(command, command->error.text);
+}
+
+/* --- Proposals --- */
+
+static enum conclave_code check_transfer(const struct audit_case *command,
+                                         const struct audit_authorship *proposal)
+{
+    struct audit *audit = command->audit;
+    const msgpack_object *track = audit_steps_track(proposal);
+    const struct audit_person *to = audit->people.all[proposal->author];
+    uint64_t now_ms = audit->times.now_ms;
+    bool may = track == NULL || (!audit_file_fixes_effects(track) &&
+                                 (audit_groups_include_any(&audit->constitution.groups,
+                                                           audit_file_from(track), to, now_ms) ||
+                                  audit_place_is_taken_over(&audit->constitution, track, now_ms)));
+    return may ? CONCLAVE_OK
+               : audit_break(audit, AUDIT_INVARIANT_STEPS,
+                             "proposal \"%s\" was transferred to \"%s\", who could not submit it",
+                             proposal->id, to->id);
+}
+
+static enum conclave_code apply_to_proposal(struct audit_case *command)
+{
+    struct audit *audit = command->audit;
+    struct audit_authorship *proposal = audit_authorship_find(&audit->rights, field(command, "id"));
+    ASSERT(proposal != NULL); /* audit_rights_apply has found or added it */
+    if (is(command, "proposal.submit") || is(command, "proposal.revise")) {
+        enum conclave_code code = audit_replaced_apply(&audit->links, command->envelope);
+        return code == CONCLAVE_OK ? audit_place_revision(command, proposal) : code;
+    }
+    if (is(command, "proposal.withdraw")) {
+        if (proposal->run.state != AUDIT_RUN_NONE) {
+            audit_steps_turn(audit, proposal, AUDIT_TURN_WITHDRAW);
+        }
+        return CONCLAVE_OK;
+    }
+    if (!is(command, "proposal.review") && !is(command, "proposal.transfer")) {
+        return audit_managers_apply(command, proposal);
+    }
+    enum conclave_code code =
+        conclude(command, audit_reviews_apply(command), AUDIT_INVARIANT_STEPS);
+    return code == CONCLAVE_OK && is(command, "proposal.transfer")
+               ? check_transfer(command, proposal)
+               : code;
+}
+
+/* --- All commands --- */
+
+/* Returns true for an effect that ends a straw poll or a key which has ended already. */
+static bool has_reached_aim(const struct audit_case *command)
+{
+    const struct audit *audit = command->audit;
+    if (command->enacted != NULL && (is(command, "poll.close") || is(command, "poll.cancel"))) {
+        const struct audit_poll *poll = audit_polls_find(&audit->polls, field(command, "id"));
+        return poll != NULL &&
+               (poll->state != AUDIT_POLL_OPEN || audit->times.now_ms > poll->closes_ms);
+    }
+    if (command->enacted != NULL && is(command, "member.remove-key")) {
+        const struct audit_person *owner =
+            field(command, "id").size == 0
+                ? command->author
+                : audit_people_find(&audit->people, field(command, "id"));
+        return owner != NULL && field(command, "key").size == AUDIT_KEY_BYTES &&
+               !audit_people_has_key(owner, field(command, "key").data);
+    }
+    return false;
+}
+
+static enum conclave_code record(struct audit_case *command)
+{
+    struct slice kind = command->envelope->kind;
+    codec_error_set(&command->error, "an accepted %.*s does not fit what was before it",
+                    SHOWN(kind));
+    if (audit_kind_begins(kind, "proposal.")) {
+        return apply_to_proposal(command);
+    }
+    if (audit_kind_begins(kind, "group.") || audit_changes_member(kind)) {
+        return audit_holders_apply(command);
+    }
+    if (is(command, "poll.open")) {
+        return audit_votes_open_straw(command);
+    }
+    return has_reached_aim(command) ? CONCLAVE_OK : audit_record_command(command);
+}
+
+/* Checks what follows from the command: the end of a step, and the notice of a manager's act. */
+static enum conclave_code follow_up(struct audit_case *command)
+{
+    struct audit *audit = command->audit;
+    const struct audit_authorship *managed = audit->rights.managed;
+    enum conclave_code code =
+        audit_steps_relieve(audit, audit->rights.relieved, command->envelope->kind);
+    if (code != CONCLAVE_OK || managed == NULL) {
+        return code;
+    }
+    return audit_expect_notice(audit, (struct audit_notice){.kind = "manager",
+                                                            .by = command->author->id,
+                                                            .proposal = managed->id,
+                                                            .command = command->envelope->kind});
+}
+
+enum conclave_code audit_bound_command(struct audit_case *command)
+{
+    struct audit *audit = command->audit;
+    if (command->enacted == NULL && is(command, "ballot.cast")) {
+        return cast(command);
+    }
+    const struct audit_action action = audit_case_action(command);
+    audit->rights.relieved = NULL;
+    audit->rights.managed = NULL;
+    enum conclave_code code = audit_powers_check(command);
+    /* A straw poll names no proposal, which audit_votes_open_straw checks. */
+    if (code == CONCLAVE_OK && !is(command, "poll.open")) {
+        code = command->enacted != NULL
+                   ? audit_action_apply(&action)
+                   : audit_rights_apply(&audit->rights, command->author, audit->times.now_ms,
+                                        command->envelope, &command->error);
+    }
+    code = code == CONCLAVE_OK ? record(command) : code;
+    code = code == CONCLAVE_OK ? follow_up(command) : code;
+    return conclude(command, code, AUDIT_INVARIANT_CAUSE);
+}

@@ -1,0 +1,299 @@
+/* The parts of a log entry with their events, and adopting a file. See constitution.h. */
+#include <stdarg.h>
+#include <stdio.h>
+
+#include "proof/audit/core.h"
+#include "proof/audit/replaced.h"
+
+void audit_constitution_close(struct audit_constitution *constitution)
+{
+    audit_groups_close(&constitution->groups);
+    audit_notices_close(&constitution->notices);
+    while (constitution->first != NULL) {
+        struct audit_file *file = constitution->first;
+        constitution->first = file->later;
+        audit_file_free(constitution->groups.heap, file);
+    }
+}
+
+enum conclave_code audit_break(struct audit *audit, enum audit_invariant invariant,
+                               const char *format, ...)
+{
+    const struct audit_constitution *constitution = &audit->constitution;
+    char text[AUDIT_FAULT_BYTES - sizeof " (rule least_time)"];
+    va_list arguments;
+    va_start(arguments, format);
+    (void)vsnprintf(text, sizeof text, format, arguments);
+    va_end(arguments);
+    enum conclave_code code = audit_fault_at(audit, audit->summary.last_index, "%s (rule %s)", text,
+                                             audit_invariant_name(invariant));
+    audit->fault.invariant = invariant;
+    audit->fault.has_position = constitution->part.kind == PART_COMMAND;
+    audit->fault.position = constitution->part.number;
+    return code;
+}
+
+enum conclave_code audit_expect_notice(struct audit *audit, struct audit_notice notice)
+{
+    return audit_notices_expect(&audit->constitution.notices, notice);
+}
+
+/* --- Events --- */
+
+static const struct audit_event *event_at(const struct audit *audit, size_t at)
+{
+    const struct audit_events *events = &audit->replay.events;
+    return at < events->count && part_equal(events->all[at].part, audit->constitution.part)
+               ? &events->all[at]
+               : NULL;
+}
+
+const struct audit_event *audit_part_find(const struct audit *audit, enum audit_event_type type,
+                                          const char *subject)
+{
+    const struct audit_event *event;
+    for (size_t at = audit->replay.events.taken; (event = event_at(audit, at)) != NULL; at++) {
+        if (event->type == type && (subject == NULL || strcmp(event->subject, subject) == 0)) {
+            break;
+        }
+    }
+    return event;
+}
+
+static enum conclave_code follow_member(struct audit *audit, const struct audit_event *event,
+                                        bool by_term)
+{
+    struct audit_person *person = audit_people_find(&audit->people, slice_of_text(event->member));
+    if (person == NULL) {
+        return audit_break(audit, AUDIT_INVARIANT_CAUSE, "member \"%s\" was admitted by nobody",
+                           event->member);
+    }
+    audit_touch(audit, person);
+    return event->type == AUDIT_EVENT_GROUP && by_term ? audit_terms_follow(audit, event)
+                                                       : CONCLAVE_OK;
+}
+
+static enum conclave_code follow_adoption(struct audit *audit, const struct audit_event *event)
+{
+    struct audit_constitution *constitution = &audit->constitution;
+    if (constitution->adoptions == 0 || event->number != constitution->file->version) {
+        return audit_break(audit, AUDIT_INVARIANT_CAUSE,
+                           "version %llu of the constitution was adopted by no command and no vote",
+                           (unsigned long long)event->number);
+    }
+    constitution->adoptions--;
+    return memcmp(event->sha256, constitution->file->sha256, sizeof event->sha256) == 0
+               ? CONCLAVE_OK
+               : audit_break(audit, AUDIT_INVARIANT_AMENDABLE,
+                             "the file in force does not have the hash of the one that was sent");
+}
+
+static enum conclave_code follow_closing(struct audit *audit, const struct audit_event *event)
+{
+    const struct audit_poll *poll = audit_polls_find(&audit->polls, slice_of_text(event->subject));
+    return poll != NULL && poll->state != AUDIT_POLL_OPEN
+               ? CONCLAVE_OK
+               : audit_break(audit, AUDIT_INVARIANT_LEAST_TIME,
+                             "poll \"%s\" was closed before its time", event->subject);
+}
+
+static enum conclave_code follow_replacing(struct audit *audit, const struct audit_event *event)
+{
+    const struct audit_proposal *old =
+        audit_index_find(&audit->links.proposals, slice_of_text(event->subject));
+    return old != NULL && old->replaced_by != NULL && strcmp(old->replaced_by->id, event->name) == 0
+               ? CONCLAVE_OK
+               : audit_break(audit, AUDIT_INVARIANT_CAUSE,
+                             "proposal \"%s\" was replaced without an enactment of \"%s\"",
+                             event->subject, event->name);
+}
+
+/* Checks one event. `by_term`: only the ends of terms can change groups in this part. */
+static enum conclave_code follow(struct audit *audit, const struct audit_event *event, bool by_term)
+{
+    if (audit->constitution.powerless && event->type != AUDIT_EVENT_NOTICE &&
+        event->type != AUDIT_EVENT_CLOSED) {
+        return audit_break(audit, AUDIT_INVARIANT_NO_FORCE,
+                           "a straw poll or a restore changed \"%s\"",
+                           event->subject[0] != '\0' ? event->subject : event->member);
+    }
+    switch (event->type) {
+    case AUDIT_EVENT_ADOPTED:
+        return follow_adoption(audit, event);
+    case AUDIT_EVENT_GROUP:
+    case AUDIT_EVENT_MEMBER:
+        return follow_member(audit, event, by_term);
+    case AUDIT_EVENT_OPENED:
+        return audit_votes_opened(audit, event);
+    case AUDIT_EVENT_CLOSED:
+        return follow_closing(audit, event);
+    case AUDIT_EVENT_STAGE:
+    case AUDIT_EVENT_STEP:
+    case AUDIT_EVENT_LATE:
+    case AUDIT_EVENT_STUCK:
+        return audit_steps_follow(audit, event);
+    case AUDIT_EVENT_REPLACED:
+        return follow_replacing(audit, event);
+    case AUDIT_EVENT_ENACTED: /* before all others */
+    case AUDIT_EVENT_NOTICE:  /* after all others */
+        return CONCLAVE_OK;
+    }
+    UNREACHABLE("type of event");
+}
+
+/* Compares the notices among the events from `first` on with those that the part needs. */
+static enum conclave_code check_notices(struct audit *audit, size_t first)
+{
+    struct audit_notices *notices = &audit->constitution.notices;
+    for (size_t at = first; at < audit->replay.events.taken; at++) {
+        const struct audit_event *event = event_at(audit, at);
+        if (event->type == AUDIT_EVENT_NOTICE &&
+            (event->number != ++audit->summary.notices || !audit_notices_match(notices, event))) {
+            return audit_break(audit, AUDIT_INVARIANT_NOTICES,
+                               "notice %llu, of the kind `%s`, tells of nothing that was done here",
+                               (unsigned long long)event->number, event->word);
+        }
+    }
+    const struct audit_notice *missing = audit_notices_finish(notices);
+    return missing == NULL ? CONCLAVE_OK
+                           : audit_break(audit, AUDIT_INVARIANT_NOTICES,
+                                         "a notice of the kind `%s` is missing", missing->kind);
+}
+
+/* --- Parts --- */
+
+void audit_part_begin(struct audit *audit, enum part_kind kind, uint32_t number)
+{
+    audit->constitution.part = (struct part){kind, number};
+    audit->constitution.powerless = false;
+}
+
+/* Runs the enactments of the part. Their effects send events before the enactment does. */
+static enum conclave_code enact_all(struct audit *audit, bool *enacted)
+{
+    const struct audit_event *event;
+    enum conclave_code code = CONCLAVE_OK;
+    for (size_t at = audit->replay.events.taken;
+         code == CONCLAVE_OK && (event = event_at(audit, at)) != NULL; at++) {
+        if (event->type == AUDIT_EVENT_ENACTED) {
+            *enacted = true;
+            code = audit_enact(audit, event);
+        }
+    }
+    return code;
+}
+
+enum conclave_code audit_part_end(struct audit *audit)
+{
+    struct audit_constitution *constitution = &audit->constitution;
+    struct audit_events *events = &audit->replay.events;
+    const size_t first = events->taken;
+    const struct audit_event *event;
+    bool enacted = false;
+    if (constitution->file == NULL) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = enact_all(audit, &enacted);
+    /* The event of a closing comes after those of its consequences, which it explains. */
+    if (code == CONCLAVE_OK && (event = audit_part_find(audit, AUDIT_EVENT_CLOSED, NULL)) != NULL) {
+        code = follow_closing(audit, event);
+    }
+    while (code == CONCLAVE_OK && (event = event_at(audit, events->taken)) != NULL) {
+        events->taken++;
+        code = follow(audit, event, constitution->part.kind == PART_TIMER && !enacted);
+    }
+    if (code == CONCLAVE_OK && constitution->adoptions > 0) {
+        return audit_break(audit, AUDIT_INVARIANT_EFFECTS,
+                           "version %u of the constitution did not come into force",
+                           constitution->file->version);
+    }
+    code = code == CONCLAVE_OK ? audit_steps_finish(audit) : code;
+    return code == CONCLAVE_OK ? check_notices(audit, first) : code;
+}
+
+enum conclave_code audit_parts_of_timers(struct audit *audit)
+{
+    const struct audit_events *events = &audit->replay.events;
+    enum conclave_code code = CONCLAVE_OK;
+    while (code == CONCLAVE_OK && events->taken < events->count &&
+           events->all[events->taken].part.kind != PART_COMMAND) {
+        struct part part = events->all[events->taken].part;
+        audit_part_begin(audit, part.kind, part.number);
+        code = audit_part_end(audit);
+    }
+    return code;
+}
+
+/* --- Adopting a file --- */
+
+static enum conclave_code check_file(struct audit *audit, const struct audit_file *file,
+                                     struct slice replaces)
+{
+    const struct audit_file *earlier = file->earlier;
+    struct slice name;
+    if (!slice_equal(replaces, earlier == NULL
+                                   ? slice_of("", 0)
+                                   : slice_of(earlier->sha256, sizeof earlier->sha256))) {
+        return audit_break(
+            audit, AUDIT_INVARIANT_AMENDABLE,
+            "version %u of the constitution does not name the hash of the one before",
+            file->version);
+    }
+    const char *objection = audit_file_object(file, &name);
+    return objection == NULL ? CONCLAVE_OK
+                             : audit_break(audit, AUDIT_INVARIANT_AMENDABLE,
+                                           "version %u of the constitution, at \"%.*s\": %s",
+                                           file->version, SHOWN(name), objection);
+}
+
+static void put_in_force(const struct audit_case *command, struct audit_file *file)
+{
+    struct audit_constitution *constitution = &command->audit->constitution;
+    file->earlier = constitution->file;
+    file->version = file->earlier == NULL ? 1 : file->earlier->version + 1;
+    file->index = command->index;
+    if (command->enacted != NULL) {
+        memcpy(file->proposal, command->enacted->id, sizeof file->proposal);
+    } else {
+        memcpy(file->by, command->author->id, sizeof file->by);
+    }
+    *(file->earlier == NULL ? &constitution->first : &file->earlier->later) = file;
+    constitution->file = file;
+    constitution->adoptions++;
+    command->audit->rights.constitution = constitution;
+}
+
+enum conclave_code audit_constitution_apply(struct audit_case *command)
+{
+    struct audit *audit = command->audit;
+    const msgpack_object *body = command->envelope->body;
+    const struct audit_action action = audit_case_action(command);
+    struct audit_file *file;
+    enum conclave_code code = audit_file_read(audit->people.heap, value_get(body, "file"), &file);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    put_in_force(command, file);
+    code = check_file(audit, file, value_bytes(value_get(body, "replaces")));
+    if (code == CONCLAVE_OK) {
+        code = audit_holders_adopt(audit, file->earlier);
+    }
+    if (code == CONCLAVE_OK) {
+        code = audit_meetings_adopt(
+            &action, file->earlier == NULL ? NULL : value_get(file->earlier->map, "meetings"),
+            value_get(file->map, "meetings"));
+    }
+    const struct audit_notice notice = {
+        .kind = "constitution", .by = file->by, .proposal = file->proposal};
+    return code == CONCLAVE_OK ? audit_expect_notice(audit, notice) : code;
+}
+
+enum conclave_code audit_constitution_restored(struct audit *audit, const struct audit_person *by)
+{
+    if (audit->constitution.file == NULL) {
+        return CONCLAVE_OK;
+    }
+    audit->constitution.powerless = true;
+    audit->constitution.restored_ms = audit->times.now_ms;
+    return audit_expect_notice(audit, (struct audit_notice){.kind = "restore", .by = by->id});
+}

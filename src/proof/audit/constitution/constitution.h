@@ -1,0 +1,241 @@
+/* Checks that a cluster keeps to its constitution (docs/guides/CONSTITUTION.md; the rules are in
+ * ../invariant.h). It shares no code with src/governance.
+ *
+ * The auditor changes its own files, groups and members only for a cause that it has checked: a
+ * command by somebody with the power, an effect of a proposal that has passed all its steps, or the
+ * end of a term. It runs the effects itself. For each part of a log entry it then takes the events
+ * of the replayed state machine (../events.h), and requires a cause for each. After the entry it
+ * compares the members and proposals that were touched with the replayed state, and requires a
+ * timer for its earliest deadline.
+ *
+ * constitution.c  the parts of an entry and their events, and adopting a file
+ * commands.c      accepted commands and effects
+ * powers.c        who may do what by hand, and what a track lets its effects do
+ * holders.c       commands that change members and groups
+ * terms.c         elections, and the ends of terms
+ * placement.c     the track and the effects of a revision
+ * steps.c         how proposals move along their tracks
+ * managers.c      commands by which managers and authors move them
+ * votes.c         polls, their rolls and their results
+ * enact.c         enacting a proposal
+ * compare.c       the comparison with the replayed state
+ *
+ * Functions that return a code return NOT_PROVEN after they have recorded a fault. They can also
+ * return NO_MEMORY and the errors of the store. */
+#ifndef AUDIT_CONSTITUTION_H
+#define AUDIT_CONSTITUTION_H
+
+#include "proof/audit/constitution/file.h"
+#include "proof/audit/constitution/groups.h"
+#include "proof/audit/constitution/notices.h"
+#include "proof/audit/invariant.h"
+#include "proof/audit/rights.h"
+
+struct audit;
+struct audit_case;
+
+struct audit_constitution {
+    struct audit_file *first, *file; /* the first version, and that in force; NULL: there is none */
+    struct audit_groups groups;
+    uint64_t restored_ms;   /* log time of the latest restore, or 0 */
+    uint64_t enacted_index; /* the latest entry with an enactment, or 0 */
+
+    /* About the current part of the entry. */
+    struct part part;
+    bool powerless; /* it closes a straw poll or restores the cluster, so it may change nothing */
+    uint32_t adoptions; /* files that it has adopted, and that no event has reported yet */
+    struct audit_notices notices;
+    size_t turns; /* number of proposals that have a turn (../rights.h) */
+
+    /* The members and proposals to compare after the current entry. */
+    struct audit_person *first_touched;
+    struct audit_authorship *first_touched_proposal;
+};
+
+/* --- constitution.c --- */
+
+void audit_constitution_close(struct audit_constitution *constitution);
+
+/* Records as the audit's fault that the current part breaks a rule. Returns NOT_PROVEN. */
+enum conclave_code audit_break(struct audit *audit, enum audit_invariant invariant,
+                               const char *format, ...) __attribute__((format(printf, 3, 4)));
+
+/* Begin and end a part of the entry: a closing or a command. The end checks its events, and does
+ * nothing without a constitution. */
+void audit_part_begin(struct audit *audit, enum part_kind kind, uint32_t number);
+enum conclave_code audit_part_end(struct audit *audit) MUST_USE;
+
+/* Checks the events of the entry's timers and internal commands. */
+enum conclave_code audit_parts_of_timers(struct audit *audit) MUST_USE;
+
+/* Returns the first event of the current part that has this type and has not been handled, or NULL.
+ * `subject` is NULL for any. */
+const struct audit_event *audit_part_find(const struct audit *audit, enum audit_event_type type,
+                                          const char *subject);
+
+enum conclave_code audit_expect_notice(struct audit *audit, struct audit_notice notice) MUST_USE;
+
+/* Checks an accepted constitution.apply, and makes its file the one in force. */
+enum conclave_code audit_constitution_apply(struct audit_case *command) MUST_USE;
+
+/* Records that the current part restores the cluster. Does nothing without a constitution. */
+enum conclave_code audit_constitution_restored(struct audit *audit, const struct audit_person *by)
+    MUST_USE;
+
+/* --- commands.c --- */
+
+/* Checks and records an accepted command, or an effect. */
+enum conclave_code audit_bound_command(struct audit_case *command) MUST_USE;
+
+/* --- powers.c --- */
+
+/* Returns true if the person may use a power by hand. `group` is empty or that of the power. */
+bool audit_has_power(const struct audit_constitution *constitution,
+                     const struct audit_person *person, const char *power, struct slice group,
+                     uint64_t now_ms);
+
+/* Returns true if the person has the power `nodes`, or nobody has it. */
+bool audit_may_restore(const struct audit *audit, const struct audit_person *person);
+
+/* Checks that the author of an accepted command had the powers that it needs, or that the track of
+ * an effect allows them. Expects the notice of an act by hand. */
+enum conclave_code audit_powers_check(struct audit_case *command) MUST_USE;
+
+/* --- holders.c --- */
+
+/* Makes the groups of the file in force those of the auditor. `earlier` is the file before it. */
+enum conclave_code audit_holders_adopt(struct audit *audit, const struct audit_file *earlier)
+    MUST_USE;
+
+/* Applies an accepted member.admit, member.update, member.revoke or group.*. */
+enum conclave_code audit_holders_apply(struct audit_case *command) MUST_USE;
+
+/* Returns true if the body of member.admit or member.update has classes or roles. */
+bool audit_holders_names_groups(const msgpack_object *body);
+
+/* Returns true if member.admit or member.update, with this body, puts the person into the group or
+ * takes the person out. Sets `joins` to which. `person` is NULL for a new member. */
+bool audit_holders_change(const msgpack_object *body, const struct audit_group *group,
+                          const struct audit_person *person, bool *joins);
+
+/* Adds a member to a group, within its seats. */
+enum conclave_code audit_holder_join(struct audit *audit, struct audit_group *group,
+                                     struct audit_person *person) MUST_USE;
+
+/* Adds a member as group.add does: in a group with terms, for the rest of a running one. */
+enum conclave_code audit_holder_add(struct audit *audit, struct audit_group *group,
+                                    struct audit_person *person) MUST_USE;
+
+/* --- terms.c --- */
+
+enum conclave_code audit_terms_elect(struct audit *audit, struct audit_group *group,
+                                     const msgpack_object *members) MUST_USE;
+
+/* Checks the event of a timer that a term has ended or begun. */
+enum conclave_code audit_terms_follow(struct audit *audit, const struct audit_event *event)
+    MUST_USE;
+
+/* --- placement.c --- */
+
+/* Checks the track and the effects of an accepted proposal.submit or proposal.revise. */
+enum conclave_code audit_place_revision(struct audit_case *command,
+                                        struct audit_authorship *proposal) MUST_USE;
+
+/* Checks that the newest revision may be on this track of the file in force. */
+enum conclave_code audit_place_check(struct audit *audit, const struct audit_authorship *proposal,
+                                     const char *id) MUST_USE;
+
+/* Checks that the track of the file in force allows the effects of the newest revision. */
+enum conclave_code audit_place_check_effects(struct audit *audit,
+                                             const struct audit_authorship *proposal,
+                                             const msgpack_object *track) MUST_USE;
+
+/* Checks that a proposal on this track may replace those that the newest revision names. */
+enum conclave_code audit_place_check_replaces(struct audit *audit,
+                                              const struct audit_authorship *proposal,
+                                              const char *id) MUST_USE;
+
+/* Returns true if an amendment has changed the steps or the policy of the proposal's track. */
+bool audit_place_is_outdated(const struct audit_constitution *constitution,
+                             const struct audit_authorship *proposal);
+
+/* Returns true if the track is the amending one, and all members take the place of its voters. */
+bool audit_place_is_taken_over(const struct audit_constitution *constitution,
+                               const msgpack_object *track, uint64_t now_ms);
+
+/* --- steps.c --- */
+
+/* Returns the proposal's track in the file under which it began, or NULL if it began before one. */
+const msgpack_object *audit_steps_track(const struct audit_authorship *proposal);
+
+/* Records that the current part has a cause to move the proposal, and must do so. */
+void audit_steps_turn(struct audit *audit, struct audit_authorship *proposal, enum audit_turn turn);
+
+/* Returns the member who neither reviews the proposal nor votes on it, or NULL. */
+const struct audit_person *audit_steps_recused(const struct audit *audit,
+                                               const struct audit_authorship *proposal);
+
+/* Gives a new revision its turn. `starts`: it must begin at the first step of its track. */
+enum conclave_code audit_steps_revised(struct audit *audit, struct audit_authorship *proposal,
+                                       bool starts) MUST_USE;
+
+/* Checks that the step ends if a command of this kind has met its conditions. `proposal` may be
+ * NULL. */
+enum conclave_code audit_steps_relieve(struct audit *audit, struct audit_authorship *proposal,
+                                       struct slice kind) MUST_USE;
+
+/* Checks an event about a proposal's step or stage. */
+enum conclave_code audit_steps_follow(struct audit *audit, const struct audit_event *event)
+    MUST_USE;
+
+/* Checks that the current part has moved each proposal that it had to. */
+enum conclave_code audit_steps_finish(struct audit *audit) MUST_USE;
+
+/* --- managers.c --- */
+
+bool audit_manages(const struct audit_constitution *constitution, const struct audit_person *person,
+                   const struct audit_authorship *proposal, uint64_t now_ms);
+
+/* Checks an accepted proposal.move, proposal.reject or proposal.repeat. */
+enum conclave_code audit_managers_apply(struct audit_case *command,
+                                        struct audit_authorship *proposal) MUST_USE;
+
+/* --- votes.c --- */
+
+/* Opens the straw poll of an accepted poll.open. */
+enum conclave_code audit_votes_open_straw(struct audit_case *command) MUST_USE;
+
+/* Checks the event that a poll has opened, and opens it if it is the vote of a track. */
+enum conclave_code audit_votes_opened(struct audit *audit, const struct audit_event *event)
+    MUST_USE;
+
+/* Handles the end of a poll that opened under a constitution. */
+void audit_votes_settle(struct audit *audit, const struct audit_poll *poll);
+
+/* --- enact.c --- */
+
+/* Checks that the proposal of a proposal.enacted may be enacted now, and runs its effects. */
+enum conclave_code audit_enact(struct audit *audit, const struct audit_event *event) MUST_USE;
+
+/* Returns true if the wait of the proposal's step `enact` must start again. */
+bool audit_enact_is_void(const struct audit *audit, const struct audit_workflow_run *run);
+
+/* --- compare.c --- */
+
+/* Have a member or a proposal compared after the current entry. */
+void audit_touch(struct audit *audit, struct audit_person *person);
+void audit_touch_proposal(struct audit *audit, struct audit_authorship *proposal);
+
+/* Compares an item of member.list with the auditor's record of the person. */
+enum conclave_code audit_compare_member(struct audit *audit, const struct audit_person *person,
+                                        const msgpack_object *member) MUST_USE;
+
+/* Compares the answer to decision.get with the auditor's record of a question. */
+enum conclave_code audit_compare_decision(struct audit *audit, const struct audit_poll *poll,
+                                          unsigned question, const msgpack_object *shown) MUST_USE;
+
+/* Compare after an entry, and at the end of the log. */
+enum conclave_code audit_compare_touched(struct audit *audit) MUST_USE;
+enum conclave_code audit_compare_proposals(struct audit *audit) MUST_USE;
+
+#endif

@@ -1,0 +1,85 @@
+/* Checks that a proposal may be enacted, and runs its effects. See constitution.h. */
+#include "proof/audit/core.h"
+
+/* If the timer of a wait is later than this, the cluster was down, and nobody could object. */
+#define LATE_MS UINT64_C(3600000)
+
+bool audit_enact_is_void(const struct audit *audit, const struct audit_workflow_run *run)
+{
+    return run->step.at_least_ms > 0 &&
+           (run->since_ms < audit->constitution.restored_ms ||
+            audit->times.now_ms > run->since_ms + run->step.at_least_ms + LATE_MS);
+}
+
+static enum conclave_code run_effect(struct audit *audit, const struct audit_authorship *proposal,
+                                     const msgpack_object *track, const msgpack_object *effect)
+{
+    struct audit_person *author = audit->people.all[proposal->author];
+    const struct envelope envelope = {.author = slice_of_text(author->id),
+                                      .kind = value_key(effect, 0),
+                                      .body = value_at(effect, 0)};
+    struct audit_case command = {.audit = audit,
+                                 .index = audit->summary.last_index,
+                                 .envelope = &envelope,
+                                 .author = author,
+                                 .enacted = proposal,
+                                 .track = track};
+    const struct audit_notice notice = {
+        .kind = "effect", .by = author->id, .proposal = proposal->id, .command = envelope.kind};
+    audit->summary.effects++;
+    enum conclave_code code = audit_bound_command(&command);
+    return code != CONCLAVE_OK || slice_is_text(envelope.kind, "constitution.apply")
+               ? code
+               : audit_expect_notice(audit, notice);
+}
+
+static enum conclave_code check(struct audit *audit, const struct audit_authorship *proposal,
+                                const struct audit_event *event)
+{
+    const struct audit_workflow_run *run = &proposal->run;
+    if (proposal->accepted_by != NULL) {
+        return audit_break(audit, AUDIT_INVARIANT_EFFECTS, "proposal \"%s\" was enacted twice",
+                           proposal->id);
+    }
+    if (run->state != AUDIT_RUN_ACTIVE || run->step.kind != AUDIT_STEP_ENACT ||
+        run->passed == NULL || event->number != proposal->revision) {
+        return audit_break(audit, AUDIT_INVARIANT_STEPS,
+                           "revision %llu of proposal \"%s\" was enacted without having passed its "
+                           "steps",
+                           (unsigned long long)event->number, proposal->id);
+    }
+    if (audit->times.now_ms < run->since_ms + run->step.at_least_ms ||
+        audit_enact_is_void(audit, run)) {
+        return audit_break(audit, AUDIT_INVARIANT_LEAST_TIME,
+                           "proposal \"%s\" was enacted without a whole wait", proposal->id);
+    }
+    return CONCLAVE_OK;
+}
+
+enum conclave_code audit_enact(struct audit *audit, const struct audit_event *event)
+{
+    struct audit_authorship *proposal =
+        audit_authorship_find(&audit->rights, slice_of_text(event->subject));
+    if (proposal == NULL) {
+        return audit_break(audit, AUDIT_INVARIANT_STEPS,
+                           "proposal \"%s\" was enacted before it was submitted", event->subject);
+    }
+    /* The track in force now must allow the effects, also after one of them has amended it. */
+    const msgpack_object *track =
+        audit_file_track(audit->constitution.file, slice_of_text(proposal->run.track));
+    enum conclave_code code = check(audit, proposal, event);
+    if (code == CONCLAVE_OK && proposal->effects != NULL) {
+        code = audit_place_check_effects(audit, proposal, track);
+    }
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(proposal->effects); i++) {
+        code = run_effect(audit, proposal, track, value_item(proposal->effects, i));
+    }
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    audit->summary.enacted++;
+    audit->constitution.enacted_index = audit->summary.last_index;
+    proposal->accepted_by = proposal->run.passed;
+    audit_steps_turn(audit, proposal, AUDIT_TURN_PASS);
+    return audit_links_enact(&audit->links, proposal->run.passed);
+}

@@ -1,0 +1,124 @@
+/* See file.h. */
+#include "proof/audit/constitution/file.h"
+
+#include <stdio.h>
+
+#include "proof/audit/constitution/copy.h"
+#include "common/auth/auth.h"
+
+#define SECOND_CALL_MS (90 * UINT64_C(86400000))
+
+static const msgpack_object MEMBERS = {.type = MSGPACK_OBJECT_STR,
+                                       .via.str = {sizeof AUDIT_MEMBERS - 1, AUDIT_MEMBERS}};
+static const msgpack_object APPLICANTS = {
+    .type = MSGPACK_OBJECT_STR, .via.str = {sizeof AUDIT_APPLICANTS - 1, AUDIT_APPLICANTS}};
+
+void audit_file_free(struct paged *heap, struct audit_file *file)
+{
+    audit_policies_close(&file->policies);
+    paged_free(heap, file->map);
+    paged_free(heap, file);
+}
+
+enum conclave_code audit_file_read(struct paged *heap, const msgpack_object *map,
+                                   struct audit_file **file)
+{
+    if (value_pairs(map) == 0) {
+        return CONCLAVE_BAD_REQUEST;
+    }
+    struct audit_file *made = paged_allocate(heap, 1, sizeof *made);
+    if (made == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    struct buffer packed;
+    buffer_init(&packed, 2 * LIMIT_COMMAND_BYTES);
+    audit_pack(&packed, map, NULL);
+    enum conclave_code code = packed.status;
+    if (code == CONCLAVE_OK) {
+        auth_sha256(buffer_slice(&packed), made->sha256);
+        code = audit_keep(heap, buffer_slice(&packed), &made->map);
+    }
+    buffer_close(&packed);
+    if (code == CONCLAVE_OK) {
+        code = audit_policies_read(&made->policies, heap, value_get(map, "policies"));
+    }
+    if (code != CONCLAVE_OK) {
+        audit_file_free(heap, made);
+        return code;
+    }
+    *file = made;
+    return CONCLAVE_OK;
+}
+
+const msgpack_object *audit_file_track(const struct audit_file *file, struct slice id)
+{
+    return value_find(value_get(file->map, "tracks"), id);
+}
+
+struct slice audit_file_track_of(const struct audit_file *file, struct slice category)
+{
+    const msgpack_object *tracks = value_get(file->map, "tracks");
+    for (uint32_t i = 0; i < value_pairs(tracks); i++) {
+        const msgpack_object *categories = value_get(value_at(tracks, i), "categories");
+        for (uint32_t j = 0; j < value_names(categories); j++) {
+            if (audit_same_category(value_name(categories, j), category)) {
+                return value_key(tracks, i);
+            }
+        }
+    }
+    return slice_of("", 0);
+}
+
+const msgpack_object *audit_file_power(const struct audit_file *file, const char *power,
+                                       struct slice group)
+{
+    char name[sizeof "membership:" + LIMIT_LABEL_BYTES + 1];
+    (void)snprintf(name, sizeof name, "%s%s%.*s", power, group.size > 0 ? ":" : "", (int)group.size,
+                   (const char *)group.data);
+    return value_get(value_get(file->map, "powers"), name);
+}
+
+uint64_t audit_file_second_call_ms(const struct audit_file *file)
+{
+    return value_u64(value_get(file->map, "second_call"), SECOND_CALL_MS);
+}
+
+/* --- Tracks --- */
+
+bool audit_file_steps(const msgpack_object *track, struct audit_track_steps *steps)
+{
+    *steps = (struct audit_track_steps){.count = 0};
+    if (audit_steps_read(value_get(track, "steps"), steps) != CONCLAVE_OK) {
+        return false;
+    }
+    uint32_t vote = audit_steps_find(steps, AUDIT_STEP_VOTE);
+    if (vote < steps->count && audit_steps_find(steps, AUDIT_STEP_ENACT) == steps->count) {
+        memmove(&steps->all[vote + 2], &steps->all[vote + 1],
+                (steps->count++ - vote - 1) * sizeof steps->all[0]);
+        steps->all[vote + 1] = (struct audit_step){.name = "enact", .kind = AUDIT_STEP_ENACT};
+    }
+    return true;
+}
+
+const msgpack_object *audit_file_from(const msgpack_object *track)
+{
+    const msgpack_object *from = value_get(track, "from");
+    return from != NULL ? from : value_true(value_get(track, "admits")) ? &APPLICANTS : &MEMBERS;
+}
+
+const msgpack_object *audit_file_by(const struct audit_step *step)
+{
+    const msgpack_object *by = value_get(step->map, "by");
+    by = by == NULL ? value_get(step->map, "classes") : by;
+    return value_names(by) == 0 || value_lists_text(by, AUDIT_MEMBERS) ? &MEMBERS : by;
+}
+
+bool audit_file_amends(const msgpack_object *track)
+{
+    return value_lists_text(value_get(track, "may"), "rules");
+}
+
+bool audit_file_fixes_effects(const msgpack_object *track)
+{
+    return value_true(value_get(track, "admits")) || value_count(value_get(track, "effects")) > 0;
+}

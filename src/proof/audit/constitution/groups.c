@@ -1,0 +1,260 @@
+/* See groups.h. */
+#include "proof/audit/constitution/groups.h"
+
+#include <stdlib.h>
+
+#include "proof/audit/constitution/file.h"
+
+void audit_groups_close(struct audit_groups *groups)
+{
+    audit_index_close(&groups->by_name, groups->heap);
+    audit_deadlines_close(&groups->changes, groups->heap);
+    while (groups->first != NULL) {
+        struct audit_group *group = groups->first;
+        groups->first = group->next;
+        paged_free(groups->heap, group->seats);
+        paged_free(groups->heap, group);
+    }
+}
+
+enum conclave_code audit_groups_add(struct audit_groups *groups, struct slice name,
+                                    struct audit_group **group)
+{
+    if (name.size == 0 || name.size > LIMIT_LABEL_BYTES ||
+        audit_index_find(&groups->by_name, name) != NULL) {
+        return CONCLAVE_BAD_REQUEST;
+    }
+    struct audit_group *made = paged_allocate(groups->heap, 1, sizeof *made);
+    if (made == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    *made = (struct audit_group){.in_force = true, .change.owner = made, .next = groups->first};
+    memcpy(made->name, name.data, name.size);
+    groups->first = made;
+    *group = made;
+    enum conclave_code code =
+        audit_deadlines_reserve(&groups->changes, groups->heap, ++groups->count);
+    return code == CONCLAVE_OK ? audit_index_put(&groups->by_name, groups->heap, made,
+                                                 slice_of(made->name, name.size))
+                               : code;
+}
+
+struct audit_group *audit_groups_find(const struct audit_groups *groups, struct slice name)
+{
+    struct audit_group *group = audit_index_find(&groups->by_name, name);
+    return group != NULL && group->in_force ? group : NULL;
+}
+
+/* --- Members --- */
+
+bool audit_groups_take(const struct audit_person *person)
+{
+    return person->active || person->suspended;
+}
+
+bool audit_group_has(const struct audit_group *group, const struct audit_person *person)
+{
+    return audit_labels_have(&person->groups, "", slice_of_text(group->name));
+}
+
+static void remove_label(struct audit_labels *labels, uint32_t at)
+{
+    memmove(labels->items[at], labels->items[--labels->count], sizeof labels->items[0]);
+}
+
+enum conclave_code audit_group_join(struct audit_groups *groups, struct audit_group *group,
+                                    struct audit_person *person)
+{
+    struct audit_labels *labels = &person->groups;
+    ASSERT(audit_groups_take(person) && !audit_group_has(group, person));
+    for (uint32_t i = labels->count; i > 0; i--) { /* so that removed groups do not pile up */
+        if (audit_groups_find(groups, slice_of_text(labels->items[i - 1])) == NULL) {
+            remove_label(labels, i - 1);
+        }
+    }
+    void *items =
+        paged_resize(groups->heap, labels->items, (labels->count + 1u) * sizeof labels->items[0]);
+    if (items == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    labels->items = items;
+    memcpy(labels->items[labels->count++], group->name, sizeof labels->items[0]);
+    group->taken++;
+    group->active += person->active;
+    return CONCLAVE_OK;
+}
+
+void audit_group_leave(struct audit_group *group, struct audit_person *person)
+{
+    for (uint32_t i = 0; i < person->groups.count; i++) {
+        if (strcmp(person->groups.items[i], group->name) == 0) {
+            remove_label(&person->groups, i);
+            group->taken--;
+            group->active -= person->active;
+            return;
+        }
+    }
+}
+
+/* --- Holders --- */
+
+/* Returns true if the time of the seat's holder is over, whether or not a timer has noticed it. */
+static bool has_lapsed(const struct audit_group *group, const struct audit_seat *seat,
+                       uint64_t now_ms)
+{
+    if (seat == NULL || seat->holder == NULL) {
+        return false;
+    }
+    if (seat->successor == seat->holder) { /* the next term is the holder's, too */
+        return group->term_ms > 0 && now_ms > seat->until_ms + group->term_ms + group->holdover_ms;
+    }
+    return now_ms > audit_seat_due_ms(group, seat);
+}
+
+static bool is_overdue(const struct audit_group *group, uint64_t now_ms)
+{
+    return group->change.place != 0 && now_ms > group->change.time_ms;
+}
+
+bool audit_groups_include(const struct audit_groups *groups, struct slice name,
+                          const struct audit_person *person, uint64_t now_ms)
+{
+    if (slice_is_text(name, AUDIT_APPLICANTS)) {
+        return person->applies;
+    }
+    if (!person->active || slice_is_text(name, AUDIT_MEMBERS)) {
+        return person->active;
+    }
+    const struct audit_group *group =
+        audit_labels_have(&person->groups, "", name) ? audit_groups_find(groups, name) : NULL;
+    return group != NULL && !(is_overdue(group, now_ms) &&
+                              has_lapsed(group, audit_seat_held(group, person), now_ms));
+}
+
+bool audit_groups_include_any(const struct audit_groups *groups, const msgpack_object *list,
+                              const struct audit_person *person, uint64_t now_ms)
+{
+    for (uint32_t i = 0; i < value_names(list); i++) {
+        if (audit_groups_include(groups, value_name(list, i), person, now_ms)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool audit_groups_can_vote(const struct audit_groups *groups, struct slice name, uint64_t now_ms)
+{
+    const struct audit_group *group = audit_groups_find(groups, name);
+    if (group == NULL) {
+        return slice_is_text(name, AUDIT_MEMBERS);
+    }
+    uint64_t holders = group->active;
+    for (size_t i = 0; is_overdue(group, now_ms) && i < group->seat_count; i++) {
+        holders -= has_lapsed(group, &group->seats[i], now_ms) && group->seats[i].holder->active;
+    }
+    return 2 * holders > group->seat_limit;
+}
+
+bool audit_groups_can_any_vote(const struct audit_groups *groups, const msgpack_object *list,
+                               uint64_t now_ms)
+{
+    for (uint32_t i = 0; i < value_names(list); i++) {
+        if (audit_groups_can_vote(groups, value_name(list, i), now_ms)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* --- Seats --- */
+
+struct audit_seat *audit_seat_held(const struct audit_group *group,
+                                   const struct audit_person *person)
+{
+    for (size_t i = 0; i < group->seat_count; i++) {
+        if (group->seats[i].holder == person) {
+            return &group->seats[i];
+        }
+    }
+    return NULL;
+}
+
+struct audit_seat *audit_seat_promised(const struct audit_group *group,
+                                       const struct audit_person *person)
+{
+    for (size_t i = 0; i < group->seat_count; i++) {
+        if (group->seats[i].successor == person) {
+            return &group->seats[i];
+        }
+    }
+    return NULL;
+}
+
+uint64_t audit_seat_due_ms(const struct audit_group *group, const struct audit_seat *seat)
+{
+    return seat->successor != NULL ? seat->until_ms
+           : seat->holder != NULL  ? seat->until_ms + group->holdover_ms
+                                   : AUDIT_NEVER;
+}
+
+enum conclave_code audit_seat_add(struct audit_groups *groups, struct audit_group *group,
+                                  struct audit_person *holder, uint64_t now_ms)
+{
+    if (group->seat_count == group->seat_capacity) {
+        size_t capacity = 2 * group->seat_capacity + 1;
+        struct audit_seat *seats =
+            paged_resize(groups->heap, group->seats, capacity * sizeof *seats);
+        if (seats == NULL) {
+            return CONCLAVE_NO_MEMORY;
+        }
+        group->seats = seats;
+        group->seat_capacity = capacity;
+    }
+    group->seats[group->seat_count++] = (struct audit_seat){
+        .holder = holder, .until_ms = now_ms + group->term_ms, .length_ms = group->term_ms};
+    return CONCLAVE_OK;
+}
+
+static int compare_numbers(uint64_t one, uint64_t other)
+{
+    return one < other ? -1 : one > other;
+}
+
+static int compare_people(const struct audit_person *one, const struct audit_person *other)
+{
+    return compare_numbers(one == NULL ? 0 : one->number + 1u,
+                           other == NULL ? 0 : other->number + 1u);
+}
+
+/* Orders seats by their end, and then by the admission of their holders. The first of several seats
+ * that fit is the one that is filled. */
+static int compare_seats(const void *left, const void *right)
+{
+    const struct audit_seat *one = left;
+    const struct audit_seat *other = right;
+    int order = compare_numbers(one->until_ms, other->until_ms);
+    order = order != 0 ? order : compare_people(one->holder, other->holder);
+    order = order != 0 ? order : compare_people(one->successor, other->successor);
+    return order != 0 ? order : compare_numbers(one->length_ms, other->length_ms);
+}
+
+void audit_seats_settle(struct audit_groups *groups, struct audit_group *group)
+{
+    uint64_t wanted = group->term_ms > 0 ? group->seat_limit : 0;
+    uint64_t first_ms = AUDIT_NEVER;
+    size_t count = group->seat_count;
+    size_t kept = 0;
+    if (count > 0) {
+        qsort(group->seats, count, sizeof group->seats[0], compare_seats);
+    }
+    for (size_t i = 0; i < count; i++) {
+        uint64_t due_ms = audit_seat_due_ms(group, &group->seats[i]);
+        if (due_ms == AUDIT_NEVER && group->seat_count > wanted) {
+            group->seat_count--;
+        } else {
+            group->seats[kept++] = group->seats[i];
+            first_ms = due_ms < first_ms ? due_ms : first_ms;
+        }
+    }
+    audit_deadlines_set(&groups->changes, &group->change, first_ms);
+}

@@ -1,0 +1,92 @@
+/* The auditor's own groups: their holders, seats and terms (docs/guides/CONSTITUTION.md, "Groups").
+ * The groups of a member are in `audit_person.groups`, apart from classes and roles. A suspended
+ * member stays in them, but does not count. */
+#ifndef AUDIT_GROUPS_H
+#define AUDIT_GROUPS_H
+
+#include "proof/audit/deadlines.h"
+#include "proof/audit/people.h"
+
+/* A seat with a term, which keeps running while the seat is vacant. */
+struct audit_seat {
+    struct audit_person *holder;    /* NULL: vacant */
+    struct audit_person *successor; /* elected for the next term, or NULL */
+    uint64_t until_ms;              /* the last moment of the term */
+    uint64_t length_ms;             /* of the term, when it began */
+    bool announced;                 /* a notice has told that its holder made way for `successor` */
+};
+
+struct audit_group {
+    char name[LIMIT_ID_BYTES + 1];
+    bool in_force;
+    bool in_roles;       /* member.update names it in `roles`, not in `classes` */
+    uint64_t seat_limit; /* 0: none */
+    uint64_t term_ms, holdover_ms;
+    uint64_t taken, active;   /* number of its members, and of the active ones */
+    struct audit_seat *seats; /* owned; only seats with a term */
+    size_t seat_count, seat_capacity;
+    struct audit_deadline change; /* when the first seat must change hands; its owner is this */
+    struct audit_group *next;
+};
+
+/* A struct of zeros with a heap has no groups. */
+struct audit_groups {
+    struct paged *heap;
+    struct audit_index by_name; /* with the removed groups */
+    struct audit_group *first;
+    size_t count;
+    struct audit_deadlines changes;
+};
+
+void audit_groups_close(struct audit_groups *groups);
+
+/* Adds a group without members. Errors: BAD_REQUEST if the name was ever used; NO_MEMORY. */
+enum conclave_code audit_groups_add(struct audit_groups *groups, struct slice name,
+                                    struct audit_group **group) MUST_USE;
+
+/* Returns the group in force with this name, or NULL. */
+struct audit_group *audit_groups_find(const struct audit_groups *groups, struct slice name);
+
+/* Returns true if the person can be in groups: is active or suspended. */
+bool audit_groups_take(const struct audit_person *person);
+
+bool audit_group_has(const struct audit_group *group, const struct audit_person *person);
+
+/* Add a member to the group, and take one out. They leave the seats as they are. */
+enum conclave_code audit_group_join(struct audit_groups *groups, struct audit_group *group,
+                                    struct audit_person *person) MUST_USE;
+void audit_group_leave(struct audit_group *group, struct audit_person *person);
+
+/* Return true if the person is a holder at this time: of one group, or of one in a list. The names
+ * can also be `members` and `applicants`. */
+bool audit_groups_include(const struct audit_groups *groups, struct slice name,
+                          const struct audit_person *person, uint64_t now_ms);
+bool audit_groups_include_any(const struct audit_groups *groups, const msgpack_object *list,
+                              const struct audit_person *person, uint64_t now_ms);
+
+/* Returns true if `name` is `members`, or a group with holders in more than half of its seats. */
+bool audit_groups_can_vote(const struct audit_groups *groups, struct slice name, uint64_t now_ms);
+bool audit_groups_can_any_vote(const struct audit_groups *groups, const msgpack_object *list,
+                               uint64_t now_ms);
+
+/* --- Seats --- */
+
+/* Return the seat that the person holds, or is elected to; or NULL. With a person of NULL, the
+ * first function returns a vacant seat. */
+struct audit_seat *audit_seat_held(const struct audit_group *group,
+                                   const struct audit_person *person);
+struct audit_seat *audit_seat_promised(const struct audit_group *group,
+                                       const struct audit_person *person);
+
+/* Returns the time after which the seat must change hands, or AUDIT_NEVER. */
+uint64_t audit_seat_due_ms(const struct audit_group *group, const struct audit_seat *seat);
+
+/* Appends a seat whose term begins now. `holder` may be NULL. Errors: NO_MEMORY. */
+enum conclave_code audit_seat_add(struct audit_groups *groups, struct audit_group *group,
+                                  struct audit_person *holder, uint64_t now_ms) MUST_USE;
+
+/* Ends a change of the seats: drops the unused seats that the group no longer has, and sets the
+ * deadline of the next change. */
+void audit_seats_settle(struct audit_groups *groups, struct audit_group *group);
+
+#endif

@@ -1,0 +1,348 @@
+/* Applies the files and commands that change members and groups. See constitution.h. */
+#include "proof/audit/core.h"
+
+#define EXPERT "expert:"
+
+/* --- Joining and leaving --- */
+
+enum conclave_code audit_holder_join(struct audit *audit, struct audit_group *group,
+                                     struct audit_person *person)
+{
+    if (!audit_groups_take(person)) {
+        return audit_break(audit, AUDIT_INVARIANT_CAUSE,
+                           "\"%s\" joined the group \"%s\" without being a member", person->id,
+                           group->name);
+    }
+    if (group->seat_limit > 0 && group->taken >= group->seat_limit) {
+        return audit_break(audit, AUDIT_INVARIANT_SEATS,
+                           "\"%s\" joined the group \"%s\", which had no vacant seat", person->id,
+                           group->name);
+    }
+    audit_touch(audit, person);
+    return audit_group_join(&audit->constitution.groups, group, person);
+}
+
+enum conclave_code audit_holder_add(struct audit *audit, struct audit_group *group,
+                                    struct audit_person *person)
+{
+    struct audit_seat *longest = NULL;
+    if (audit_group_has(group, person)) {
+        return CONCLAVE_OK;
+    }
+    for (size_t i = 0; group->term_ms > 0 && i < group->seat_count; i++) {
+        struct audit_seat *seat = &group->seats[i];
+        if (seat->holder == NULL && seat->until_ms >= audit->times.now_ms &&
+            (longest == NULL || seat->until_ms > longest->until_ms)) {
+            longest = seat;
+        }
+    }
+    if (longest != NULL) {
+        longest->holder = person;
+    } else if (group->term_ms > 0) {
+        return audit_break(audit, AUDIT_INVARIANT_SEATS,
+                           "\"%s\" was added to the group \"%s\", which had no vacant seat with a "
+                           "running term",
+                           person->id, group->name);
+    }
+    return audit_holder_join(audit, group, person);
+}
+
+/* Takes the group, its seat and the next term from a member. */
+static void remove_holder(struct audit *audit, struct audit_group *group,
+                          struct audit_person *person)
+{
+    struct audit_seat *held = audit_seat_held(group, person);
+    struct audit_seat *promised = audit_seat_promised(group, person);
+    if (held != NULL) {
+        held->holder = NULL;
+    }
+    if (promised != NULL) {
+        promised->successor = NULL;
+    }
+    audit_group_leave(group, person);
+    audit_touch(audit, person);
+}
+
+static enum conclave_code find_person(struct audit *audit, struct slice id,
+                                      struct audit_person **person)
+{
+    *person = audit_people_find(&audit->people, id);
+    return *person != NULL ? CONCLAVE_OK
+                           : audit_break(audit, AUDIT_INVARIANT_CAUSE,
+                                         "\"%.*s\" was changed without being a member", SHOWN(id));
+}
+
+/* --- Files --- */
+
+/* Gives a group of the first file the members who have its name as a class or role. */
+static enum conclave_code take_labels(struct audit *audit, struct audit_person *person,
+                                      const struct audit_labels *labels)
+{
+    enum conclave_code code = CONCLAVE_OK;
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < labels->count; i++) {
+        struct audit_group *group =
+            audit_groups_find(&audit->constitution.groups, slice_of_text(labels->items[i]));
+        if (group != NULL && !audit_group_has(group, person)) {
+            group->in_roles = labels == &person->roles;
+            code = audit_holder_join(audit, group, person);
+        }
+    }
+    return code;
+}
+
+static enum conclave_code take_all_labels(struct audit *audit)
+{
+    enum conclave_code code = CONCLAVE_OK;
+    for (size_t i = 0; code == CONCLAVE_OK && i < audit->people.count; i++) {
+        struct audit_person *person = audit->people.all[i];
+        paged_enforce_limit(audit->people.heap);
+        if (audit_groups_take(person)) {
+            code = take_labels(audit, person, &person->classes);
+            code = code == CONCLAVE_OK ? take_labels(audit, person, &person->roles) : code;
+        }
+    }
+    return code;
+}
+
+static enum conclave_code define(struct audit *audit, struct slice name, const msgpack_object *map,
+                                 bool is_new)
+{
+    struct audit_groups *groups = &audit->constitution.groups;
+    struct audit_group *group = audit_groups_find(groups, name);
+    enum conclave_code code = is_new ? audit_groups_add(groups, name, &group) : CONCLAVE_OK;
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_BAD_REQUEST
+                   ? audit_break(audit, AUDIT_INVARIANT_CAUSE,
+                                 "the name of the removed group \"%.*s\" was used again",
+                                 SHOWN(name))
+                   : code;
+    }
+    if (is_new) {
+        group->in_roles = strncmp(group->name, EXPERT, strlen(EXPERT)) == 0;
+    }
+    group->seat_limit = value_u64(value_get(map, "seats"), 0);
+    group->term_ms = value_u64(value_get(map, "term"), 0);
+    group->holdover_ms = value_u64(value_get(map, "holdover"), 0);
+    return CONCLAVE_OK;
+}
+
+/* Begins a term for the holders who have none, and in the seats that are new. */
+static enum conclave_code begin_terms(struct audit *audit, struct audit_group *group,
+                                      bool had_terms)
+{
+    struct audit_groups *groups = &audit->constitution.groups;
+    enum conclave_code code = CONCLAVE_OK;
+    for (size_t i = 0;
+         code == CONCLAVE_OK && !had_terms && group->taken > 0 && i < audit->people.count; i++) {
+        struct audit_person *person = audit->people.all[i];
+        paged_enforce_limit(audit->people.heap);
+        if (audit_group_has(group, person) && audit_seat_held(group, person) == NULL) {
+            code = audit_seat_add(groups, group, person, audit->times.now_ms);
+        }
+    }
+    while (code == CONCLAVE_OK && group->seat_count < group->seat_limit) {
+        code = audit_seat_add(groups, group, NULL, audit->times.now_ms);
+    }
+    return code;
+}
+
+static enum conclave_code seat_initial(struct audit *audit, struct audit_group *group,
+                                       const msgpack_object *initial)
+{
+    enum conclave_code code = CONCLAVE_OK;
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(initial); i++) {
+        const msgpack_object *item = value_item(initial, i);
+        struct audit_person *person;
+        code = find_person(audit, value_bytes(value_pairs(item) > 0 ? value_get(item, "id") : item),
+                           &person);
+        code = code == CONCLAVE_OK ? audit_holder_add(audit, group, person) : code;
+        struct audit_seat *seat = code == CONCLAVE_OK ? audit_seat_held(group, person) : NULL;
+        if (seat != NULL) {
+            seat->until_ms = value_u64(value_get(item, "until"), seat->until_ms);
+        }
+    }
+    return code;
+}
+
+enum conclave_code audit_holders_adopt(struct audit *audit, const struct audit_file *earlier)
+{
+    struct audit_groups *groups = &audit->constitution.groups;
+    const msgpack_object *before = earlier == NULL ? NULL : value_get(earlier->map, "groups");
+    const msgpack_object *after = value_get(audit->constitution.file->map, "groups");
+    enum conclave_code code = CONCLAVE_OK;
+    for (uint32_t i = 0; i < value_pairs(before); i++) {
+        struct audit_group *group = audit_groups_find(groups, value_key(before, i));
+        group->in_force = value_find(after, value_key(before, i)) != NULL;
+        group->seat_count = group->in_force ? group->seat_count : 0;
+        audit_seats_settle(groups, group);
+    }
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_pairs(after); i++) {
+        struct slice name = value_key(after, i);
+        code = define(audit, name, value_at(after, i), value_find(before, name) == NULL);
+    }
+    if (code == CONCLAVE_OK && earlier == NULL) {
+        code = take_all_labels(audit);
+    }
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_pairs(after); i++) {
+        struct audit_group *group = audit_groups_find(groups, value_key(after, i));
+        const msgpack_object *was = value_find(before, value_key(after, i));
+        if (group->term_ms > 0) {
+            code = begin_terms(audit, group, value_get(was, "term") != NULL);
+        }
+        if (code == CONCLAVE_OK && was == NULL) {
+            code = seat_initial(audit, group, value_get(value_at(after, i), "initial"));
+        }
+        audit_seats_settle(groups, group);
+    }
+    return code;
+}
+
+/* --- group.* --- */
+
+static void remove_all(struct audit *audit, struct audit_group *group)
+{
+    for (size_t i = 0; group->taken > 0 && i < audit->people.count; i++) {
+        paged_enforce_limit(audit->people.heap);
+        if (audit_group_has(group, audit->people.all[i])) {
+            remove_holder(audit, group, audit->people.all[i]);
+        }
+    }
+}
+
+static enum conclave_code apply_to_group(struct audit *audit, const struct envelope *envelope)
+{
+    struct slice name = value_bytes(value_get(envelope->body, "group"));
+    const msgpack_object *members = value_get(envelope->body, "members");
+    struct audit_group *group = audit_groups_find(&audit->constitution.groups, name);
+    bool removes = slice_is_text(envelope->kind, "group.remove");
+    enum conclave_code code = CONCLAVE_OK;
+    if (group == NULL) {
+        return audit_break(audit, AUDIT_INVARIANT_CAUSE, "there was no group \"%.*s\"",
+                           SHOWN(name));
+    }
+    bool elects = slice_is_text(envelope->kind, "group.elect") && group->term_ms > 0;
+    if (removes && value_true(value_get(envelope->body, "all"))) {
+        remove_all(audit, group);
+    }
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(members); i++) {
+        struct audit_person *person;
+        code = find_person(audit, value_name(members, i), &person);
+        if (code == CONCLAVE_OK && removes) {
+            remove_holder(audit, group, person);
+        } else if (code == CONCLAVE_OK && !elects) {
+            code = audit_holder_add(audit, group, person);
+        }
+    }
+    if (code == CONCLAVE_OK && elects) {
+        code = audit_terms_elect(audit, group, members);
+    }
+    audit_seats_settle(&audit->constitution.groups, group);
+    return code;
+}
+
+/* --- member.* --- */
+
+static const char *const LABEL_FIELDS[2][3] = {{"classes", "add_classes", "remove_classes"},
+                                               {"roles", "add_roles", "remove_roles"}};
+
+bool audit_holders_names_groups(const msgpack_object *body)
+{
+    bool names = false;
+    for (size_t i = 0; i < 6; i++) {
+        names = names || value_get(body, LABEL_FIELDS[i / 3][i % 3]) != NULL;
+    }
+    return names;
+}
+
+bool audit_holders_change(const msgpack_object *body, const struct audit_group *group,
+                          const struct audit_person *person, bool *joins)
+{
+    bool had = person != NULL && audit_group_has(group, person);
+    bool added = false;
+    bool is_named = false; /* among the labels to remove */
+    for (size_t list = 0; list < 2; list++) {
+        added = added || value_lists_text(value_get(body, LABEL_FIELDS[list][0]), group->name) ||
+                value_lists_text(value_get(body, LABEL_FIELDS[list][1]), group->name);
+        is_named = is_named ||
+                   value_lists_text(value_get(body, LABEL_FIELDS[list][2]), group->name);
+    }
+    bool removed = is_named || value_get(body, LABEL_FIELDS[group->in_roles][0]) != NULL;
+    *joins = added;
+    /* A removal also cancels the next term of a member who is only elected. */
+    return added ? !had : had ? removed : is_named;
+}
+
+/* Follows a change of the member's status, and of the groups that the body names. */
+static enum conclave_code update_groups(struct audit *audit, struct audit_person *person,
+                                        bool was_active, bool was_taken,
+                                        const struct envelope *envelope)
+{
+    const msgpack_object *body = envelope->body;
+    struct audit_groups *groups = &audit->constitution.groups;
+    const msgpack_object *names = value_get(audit->constitution.file->map, "groups");
+    bool leaves = was_taken && !audit_groups_take(person);
+    enum conclave_code code = CONCLAVE_OK;
+    for (uint32_t i = 0; i < person->groups.count; i++) {
+        struct audit_group *group =
+            audit_groups_find(groups, slice_of_text(person->groups.items[i]));
+        if (group != NULL) {
+            group->active = group->active - was_active + person->active;
+        }
+    }
+    for (uint32_t i = 0; code == CONCLAVE_OK && (leaves || audit_holders_names_groups(body)) &&
+                         i < value_pairs(names);
+         i++) {
+        struct audit_group *group = audit_groups_find(groups, value_key(names, i));
+        bool joins = false;
+        if (!leaves && !audit_holders_change(body, group, person, &joins)) {
+            continue;
+        }
+        if (joins) {
+            code = audit_holder_add(audit, group, person);
+        } else if (leaves || !slice_is_text(envelope->kind, "member.admit")) {
+            remove_holder(audit, group, person);
+        }
+        audit_seats_settle(groups, group);
+    }
+    return code;
+}
+
+/* Applies an effect that admits a member whom somebody has registered in the meantime. */
+static enum conclave_code admit_again(struct audit *audit, struct audit_person *person,
+                                      const msgpack_object *body)
+{
+    struct slice key = value_bytes(value_get(body, "key"));
+    if (key.size != AUDIT_KEY_BYTES || !audit_people_has_key(person, key.data)) {
+        return CONCLAVE_BAD_REQUEST;
+    }
+    if (value_get(body, "status") == NULL) {
+        audit_people_vote_in(person);
+    }
+    return audit_people_update(&audit->people, body);
+}
+
+enum conclave_code audit_holders_apply(struct audit_case *command)
+{
+    struct audit *audit = command->audit;
+    const struct envelope *envelope = command->envelope;
+    if (audit_kind_begins(envelope->kind, "group.")) {
+        return apply_to_group(audit, envelope);
+    }
+    struct slice id = value_bytes(value_get(envelope->body, "id"));
+    struct audit_person *person = audit_people_find(&audit->people, id);
+    bool was_active = person != NULL && person->active;
+    bool was_taken = person != NULL && audit_groups_take(person);
+    bool admits = slice_is_text(envelope->kind, "member.admit");
+    bool by_effect = person != NULL && command->enacted != NULL;
+    if (by_effect && person->revoked) {
+        return CONCLAVE_OK; /* the aim is reached */
+    }
+    enum conclave_code code = by_effect && admits ? admit_again(audit, person, envelope->body)
+                                                  : audit_record_member(command);
+    code = code == CONCLAVE_OK ? find_person(audit, id, &person) : code;
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    audit_touch(audit, person);
+    return update_groups(audit, person, was_active, was_taken, envelope);
+}

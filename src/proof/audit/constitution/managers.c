@@ -1,0 +1,131 @@
+/* Who manages a proposal, and the commands by which managers and authors move one. See
+ * constitution.h. */
+#include "proof/audit/core.h"
+
+/* --- Managers --- */
+
+static bool is_named(const struct audit_constitution *constitution, const msgpack_object *track,
+                     const struct audit_person *person, const struct audit_authorship *proposal,
+                     uint64_t now_ms)
+{
+    const msgpack_object *managers = value_get(track, "managers");
+    return (proposal->author == person->number && value_lists_text(managers, "author")) ||
+           audit_groups_include_any(&constitution->groups, managers, person, now_ms);
+}
+
+/* Returns true if an effect names the person, or a group that the person holds. Free text, such as
+ * a reason, names nobody. */
+static bool is_concerned(const struct audit_groups *groups, const msgpack_object *effect,
+                         const struct audit_person *person, uint64_t now_ms)
+{
+    static const char *const fields[] = {"group", "classes",   "add_classes", "remove_classes",
+                                         "roles", "add_roles", "remove_roles"};
+    const msgpack_object *body = value_at(effect, 0);
+    bool named = value_lists_text(value_get(body, "members"), person->id) ||
+                 value_is(value_get(body, "owner"), person->id) ||
+                 (audit_kind_begins(value_key(effect, 0), "member.") &&
+                  value_is(value_get(body, "id"), person->id));
+    for (uint32_t i = 0; !named && i < person->groups.count; i++) {
+        struct slice group = slice_of_text(person->groups.items[i]);
+        for (size_t j = 0; j < sizeof fields / sizeof fields[0]; j++) {
+            named = named || (value_lists(value_get(body, fields[j]), group) &&
+                              audit_groups_include(groups, group, person, now_ms));
+        }
+    }
+    return named;
+}
+
+bool audit_manages(const struct audit_constitution *constitution, const struct audit_person *person,
+                   const struct audit_authorship *proposal, uint64_t now_ms)
+{
+    if (proposal == NULL) {
+        return false;
+    }
+    /* Both the proposal's version of the track and that in force must name the manager. */
+    const msgpack_object *own = audit_steps_track(proposal);
+    const msgpack_object *current =
+        audit_file_track(constitution->file, slice_of_text(proposal->run.track));
+    bool manages = (own != NULL || current != NULL) &&
+                   (own == NULL || is_named(constitution, own, person, proposal, now_ms)) &&
+                   (current == NULL || is_named(constitution, current, person, proposal, now_ms));
+    for (uint32_t i = 0; manages && i < value_count(proposal->effects); i++) {
+        manages =
+            !is_concerned(&constitution->groups, value_item(proposal->effects, i), person, now_ms);
+    }
+    return manages;
+}
+
+/* --- Commands --- */
+
+static enum conclave_code wrong(const struct audit_case *command,
+                                const struct audit_authorship *proposal,
+                                enum audit_invariant invariant, const char *reason)
+{
+    return audit_break(command->audit, invariant, "a %.*s of \"%s\" by \"%s\" was accepted, but %s",
+                       SHOWN(command->envelope->kind), proposal->id, command->author->id, reason);
+}
+
+static enum conclave_code reject(struct audit_case *command, struct audit_authorship *proposal)
+{
+    struct audit *audit = command->audit;
+    struct audit_workflow_run *run = &proposal->run;
+    struct audit_poll *poll = run->poll;
+    bool is_due = run->state == AUDIT_RUN_ACTIVE && run->step.kind == AUDIT_STEP_ENACT &&
+                  audit->times.now_ms >= run->since_ms + run->step.at_least_ms &&
+                  !audit_enact_is_void(audit, run);
+    if (!audit_is_undecided(&audit->rights, proposal) || is_due ||
+        (poll != NULL && audit->times.now_ms > poll->closes_ms)) {
+        return wrong(command, proposal, AUDIT_INVARIANT_CAUSE, "it came too late");
+    }
+    audit_steps_turn(audit, proposal, AUDIT_TURN_REJECT);
+    if (poll == NULL) {
+        return CONCLAVE_OK;
+    }
+    const struct audit_moment moment = {command->index, audit->times.now_ms, audit->links.rules};
+    enum conclave_code code = audit_polls_cancel(&audit->polls, poll, moment, command->author);
+    return code == CONCLAVE_OK ? audit_settle(audit, poll) : code;
+}
+
+/* Returns true if the step waits for somebody to repeat it. The auditor knows that of a vote. For
+ * other steps it believes the event, because repeating one cannot shorten it. */
+static bool is_stuck(const struct audit_workflow_run *run)
+{
+    return run->state == AUDIT_RUN_ACTIVE && run->stuck && run->poll == NULL &&
+           run->step.kind != AUDIT_STEP_ENACT;
+}
+
+static bool author_repeats(const struct audit_workflow_run *run)
+{
+    return run->file != NULL && run->step.kind == AUDIT_STEP_VOTE &&
+           (run->lack == AUDIT_LACK_POLL || run->lack == AUDIT_LACK_VOTERS ||
+            (run->lack == AUDIT_LACK_QUORUM && run->repeats < LIMIT_VOTE_REPEATS));
+}
+
+enum conclave_code audit_managers_apply(struct audit_case *command,
+                                        struct audit_authorship *proposal)
+{
+    struct audit *audit = command->audit;
+    const struct audit_workflow_run *run = &proposal->run;
+    const struct envelope *envelope = command->envelope;
+    bool repeats = slice_is_text(envelope->kind, "proposal.repeat");
+    if (repeats && proposal->author == command->author->number && is_stuck(run) &&
+        author_repeats(run)) {
+        audit_steps_turn(audit, proposal, AUDIT_TURN_VOTE_AGAIN);
+        return CONCLAVE_OK;
+    }
+    if (!audit_manages(&audit->constitution, command->author, proposal, audit->times.now_ms)) {
+        return wrong(command, proposal, AUDIT_INVARIANT_CAUSE, "this member did not manage it");
+    }
+    audit->rights.managed = proposal;
+    if (slice_is_text(envelope->kind, "proposal.reject")) {
+        return reject(command, proposal);
+    }
+    repeats = repeats || value_is(value_get(envelope->body, "to"), run->step.name);
+    if (repeats ? !is_stuck(run)
+                : run->state != AUDIT_RUN_ACTIVE || run->step.kind != AUDIT_STEP_WORK) {
+        return wrong(command, proposal, AUDIT_INVARIANT_STEPS,
+                     "a manager can only repeat a stuck step, or end a work step");
+    }
+    audit_steps_turn(audit, proposal, repeats ? AUDIT_TURN_REPEAT : AUDIT_TURN_GO_ON);
+    return CONCLAVE_OK;
+}

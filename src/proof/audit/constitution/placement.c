@@ -1,0 +1,296 @@
+/* Checks the track and the effects of a revision (docs/guides/CONSTITUTION.md, "Tracks"). See
+ * constitution.h. */
+#include "proof/audit/constitution/copy.h"
+#include "proof/audit/core.h"
+#include "proof/audit/replaced.h"
+#include "common/codec/writer.h"
+
+static struct slice category_of(const struct audit_authorship *proposal)
+{
+    return slice_of(proposal->category, proposal->category_size);
+}
+
+static bool has_categories(const msgpack_object *track)
+{
+    return value_names(value_get(track, "categories")) > 0;
+}
+
+/* --- Amendments --- */
+
+static bool same_names(const msgpack_object *one, const msgpack_object *other)
+{
+    bool same = value_names(one) == value_names(other);
+    for (uint32_t i = 0; same && i < value_names(one); i++) {
+        same = value_lists(other, value_name(one, i));
+    }
+    return same;
+}
+
+static bool same_step(const struct audit_step *one, const struct audit_step *other)
+{
+    return one->kind == other->kind && one->at_least_ms == other->at_least_ms &&
+           one->within_ms == other->within_ms && one->late == other->late &&
+           one->approvals == other->approvals && one->objections == other->objections &&
+           one->keeps_reviews == other->keeps_reviews && one->sponsors == other->sponsors &&
+           strcmp(one->name, other->name) == 0 &&
+           value_u64(value_get(one->map, "open_for"), 0) ==
+               value_u64(value_get(other->map, "open_for"), 0) &&
+           same_names(audit_file_by(one), audit_file_by(other));
+}
+
+static const struct audit_rule *rule_of(const struct audit_file *file,
+                                        const struct audit_step *vote,
+                                        const struct audit_authorship *proposal)
+{
+    /* audit_file_object has found all policies. */
+    return &audit_policies_find(&file->policies, audit_policy_of(vote->map, category_of(proposal)))
+                ->rule;
+}
+
+bool audit_place_is_outdated(const struct audit_constitution *constitution,
+                             const struct audit_authorship *proposal)
+{
+    const struct audit_workflow_run *run = &proposal->run;
+    struct audit_track_steps before;
+    struct audit_track_steps after;
+    if (run->file == constitution->file) {
+        return false;
+    }
+    bool same =
+        run->file != NULL && audit_file_steps(audit_steps_track(proposal), &before) &&
+        audit_file_steps(audit_file_track(constitution->file, slice_of_text(run->track)), &after) &&
+        before.count == after.count;
+    for (uint32_t i = 0; same && i < before.count; i++) {
+        same = same_step(&before.all[i], &after.all[i]) &&
+               (before.all[i].kind != AUDIT_STEP_VOTE ||
+                audit_rule_equal(rule_of(run->file, &before.all[i], proposal),
+                                 rule_of(constitution->file, &after.all[i], proposal)));
+    }
+    return !same;
+}
+
+bool audit_place_is_taken_over(const struct audit_constitution *constitution,
+                               const msgpack_object *track, uint64_t now_ms)
+{
+    struct audit_track_steps steps;
+    return audit_file_amends(track) && audit_file_steps(track, &steps) &&
+           !audit_groups_can_any_vote(
+               &constitution->groups,
+               audit_file_by(&steps.all[audit_steps_find(&steps, AUDIT_STEP_VOTE)]), now_ms);
+}
+
+/* --- Effects --- */
+
+static void pack_fixed(struct buffer *packed, const msgpack_object *track,
+                       const struct audit_variables *variables)
+{
+    const msgpack_object *effects = value_get(track, "effects");
+    bool admits = value_true(value_get(track, "admits"));
+    codec_write_array(packed, value_count(effects) + admits);
+    if (admits) {
+        codec_write_map(packed, 1);
+        codec_write_text(packed, "member.update");
+        codec_write_map(packed, 2);
+        codec_write_text(packed, "id");
+        codec_write_string(packed, variables->author);
+        codec_write_text(packed, "status");
+        codec_write_text(packed, "active");
+    }
+    for (uint32_t i = 0; i < value_count(effects); i++) {
+        audit_pack(packed, value_item(effects, i), variables);
+    }
+}
+
+/* Appends the effects that the proposal has on this track: the fixed ones, or else `written`. */
+static void pack_effects(struct audit *audit, const struct audit_authorship *proposal,
+                         const msgpack_object *track, const msgpack_object *written,
+                         struct buffer *packed)
+{
+    const struct audit_variables variables = {
+        slice_of_text(audit->people.all[proposal->author]->id), slice_of_text(proposal->member)};
+    if (audit_file_fixes_effects(track)) {
+        pack_fixed(packed, track, &variables);
+    } else if (value_count(written) > 0) {
+        audit_pack(packed, written, NULL);
+    }
+}
+
+/* Computes the hash of a revision from that of its text. */
+static void hash_revision(const uint8_t text_sha256[32], struct slice effects, uint8_t sha256[32])
+{
+    static const char prefix[] = "\xff"
+                                 "conclave effects";
+    crypto_hash_sha256_state state;
+    if (effects.size == 0) {
+        memcpy(sha256, text_sha256, 32);
+        return;
+    }
+    (void)crypto_hash_sha256_init(&state);
+    (void)crypto_hash_sha256_update(&state, (const uint8_t *)prefix, strlen(prefix));
+    (void)crypto_hash_sha256_update(&state, text_sha256, 32);
+    (void)crypto_hash_sha256_update(&state, effects.data, effects.size);
+    (void)crypto_hash_sha256_final(&state, sha256);
+}
+
+/* Records the effects and the hash of a new revision. */
+static enum conclave_code take_effects(struct audit *audit, struct audit_authorship *proposal,
+                                       const msgpack_object *track, const msgpack_object *written)
+{
+    struct buffer packed;
+    msgpack_object *kept = NULL;
+    buffer_init(&packed, 2 * LIMIT_COMMAND_BYTES);
+    pack_effects(audit, proposal, track, written, &packed);
+    enum conclave_code code = packed.status;
+    if (code == CONCLAVE_OK && packed.size > 0) {
+        code = audit_keep(audit->people.heap, buffer_slice(&packed), &kept);
+    }
+    hash_revision(proposal->text_sha256, buffer_slice(&packed), proposal->sha256);
+    buffer_close(&packed);
+    paged_free(audit->people.heap, proposal->effects); /* `written` may be these */
+    proposal->effects = kept;
+    return code;
+}
+
+enum conclave_code audit_place_check_effects(struct audit *audit,
+                                             const struct audit_authorship *proposal,
+                                             const msgpack_object *track)
+{
+    struct buffer packed;
+    uint8_t sha256[32];
+    buffer_init(&packed, 2 * LIMIT_COMMAND_BYTES);
+    pack_effects(audit, proposal, track, value_get(track, "may") == NULL ? NULL : proposal->effects,
+                 &packed);
+    hash_revision(proposal->text_sha256, buffer_slice(&packed), sha256);
+    enum conclave_code code = packed.status;
+    buffer_close(&packed);
+    return code != CONCLAVE_OK || memcmp(sha256, proposal->sha256, sizeof sha256) == 0
+               ? code
+               : audit_break(audit, AUDIT_INVARIANT_EFFECTS,
+                             "proposal \"%s\" has other effects than its track allows",
+                             proposal->id);
+}
+
+/* --- Tracks --- */
+
+/* Returns true if a proposal with this category, on the track `id`, may replace `old`. */
+static bool may_replace(const struct audit_file *file, const struct audit_authorship *old,
+                        struct slice category, struct slice id)
+{
+    struct slice owner = old->category_size > 0  ? audit_file_track_of(file, category_of(old))
+                         : old->run.file != NULL ? slice_of_text(old->run.track)
+                                                 : slice_of("", 0);
+    const msgpack_object *track = audit_file_track(file, owner);
+    if (track == NULL || (old->category_size == 0 && has_categories(track))) {
+        return audit_file_amends(audit_file_track(file, id));
+    }
+    if (value_names(value_get(track, "repeal")) > 0) {
+        return value_lists(value_get(track, "repeal"), id);
+    }
+    return slice_equal(owner, id) && audit_same_category(category_of(old), category);
+}
+
+enum conclave_code audit_place_check_replaces(struct audit *audit,
+                                              const struct audit_authorship *proposal,
+                                              const char *id)
+{
+    const struct audit_proposal *links =
+        audit_index_find(&audit->links.proposals, slice_of_text(proposal->id));
+    for (uint32_t i = 0; links != NULL && i < links->replaces_count; i++) {
+        const struct audit_authorship *old =
+            audit_authorship_find(&audit->rights, slice_of_text(links->replaces[i]));
+        if (old == NULL ||
+            !may_replace(audit->constitution.file, old, category_of(proposal), slice_of_text(id))) {
+            return audit_break(audit, AUDIT_INVARIANT_STEPS,
+                               "proposal \"%s\" cannot replace \"%s\" on the track \"%s\"",
+                               proposal->id, links->replaces[i], id);
+        }
+    }
+    return CONCLAVE_OK;
+}
+
+/* Returns why the proposal cannot be on this track, or NULL. */
+static const char *object_to_track(const struct audit *audit,
+                                   const struct audit_authorship *proposal, const char *id,
+                                   const msgpack_object *track)
+{
+    const struct audit_constitution *constitution = &audit->constitution;
+    const struct audit_person *author = audit->people.all[proposal->author];
+    bool replaces = audit_replaced_count(&audit->links, proposal->id) > 0;
+    uint64_t now_ms = audit->times.now_ms;
+    if (proposal->category_size > 0
+            ? !slice_is_text(audit_file_track_of(constitution->file, category_of(proposal)), id)
+            : has_categories(track)) {
+        return "its category chooses another";
+    }
+    if (!audit_groups_include_any(&constitution->groups, audit_file_from(track), author, now_ms) &&
+        !(author->active && audit_place_is_taken_over(constitution, track, now_ms))) {
+        return "its author may not submit there";
+    }
+    if (replaces && (author->applies || audit_file_fixes_effects(track))) {
+        return "an application or a proposal with fixed effects replaces nothing";
+    }
+    return !has_categories(track) && proposal->effects == NULL && !replaces
+               ? "it has neither effects nor a repeal"
+               : NULL;
+}
+
+enum conclave_code audit_place_check(struct audit *audit, const struct audit_authorship *proposal,
+                                     const char *id)
+{
+    const msgpack_object *track = audit_file_track(audit->constitution.file, slice_of_text(id));
+    const char *objection = track == NULL ? "the constitution has no such track"
+                                          : object_to_track(audit, proposal, id, track);
+    if (objection != NULL) {
+        return audit_break(audit, AUDIT_INVARIANT_STEPS,
+                           "proposal \"%s\" was put on the track \"%s\", but %s", proposal->id, id,
+                           objection);
+    }
+    enum conclave_code code = audit_place_check_effects(audit, proposal, track);
+    return code == CONCLAVE_OK ? audit_place_check_replaces(audit, proposal, id) : code;
+}
+
+/* --- Revisions --- */
+
+/* Gives the proposal the default category, if it has none and its track needs one. */
+static void take_default_category(const struct audit_file *file, const msgpack_object *track,
+                                  struct audit_authorship *proposal)
+{
+    struct slice category = value_bytes(value_get(file->map, "default_category"));
+    if (proposal->category_size == 0 && has_categories(track) &&
+        category.size <= sizeof proposal->category) {
+        memcpy(proposal->category, category.data, category.size);
+        proposal->category_size = category.size;
+    }
+}
+
+enum conclave_code audit_place_revision(struct audit_case *command,
+                                        struct audit_authorship *proposal)
+{
+    struct audit *audit = command->audit;
+    const struct audit_file *file = audit->constitution.file;
+    const msgpack_object *body = command->envelope->body;
+    const msgpack_object *member = value_get(body, "member");
+    const msgpack_object *written = value_get(body, "effects");
+    /* Written effects can fit several tracks, so the event says which one the cluster chose. */
+    const struct audit_event *event = audit_part_find(audit, AUDIT_EVENT_STEP, proposal->id);
+    const char *id = event != NULL ? event->track : proposal->run.track;
+    const msgpack_object *track = audit_file_track(file, slice_of_text(id));
+    bool starts = proposal->recategorized || strcmp(id, proposal->run.track) != 0 ||
+                  audit_place_is_outdated(&audit->constitution, proposal) ||
+                  (member != NULL && !value_is(member, proposal->member) &&
+                   value_true(value_get(track, "recuse")));
+    if (written == NULL && !audit_file_fixes_effects(audit_steps_track(proposal))) {
+        written = proposal->effects;
+    }
+    if (member != NULL && !value_copy_id(proposal->member, value_bytes(member))) {
+        proposal->member[0] = '\0';
+    }
+    take_default_category(file, track, proposal);
+    enum conclave_code code = take_effects(audit, proposal, track, written);
+    code = code == CONCLAVE_OK ? audit_place_check(audit, proposal, id) : code;
+    code = code == CONCLAVE_OK ? audit_steps_revised(audit, proposal, starts) : code;
+    const struct audit_notice notice = {
+        .kind = "amendment", .by = command->author->id, .proposal = proposal->id};
+    return code == CONCLAVE_OK && audit_file_amends(track) ? audit_expect_notice(audit, notice)
+                                                           : code;
+}

@@ -1,0 +1,374 @@
+/* Checks how proposals move along their tracks under a constitution. Each event about a step needs
+ * a cause: a turn that a command or a vote has given the proposal in the same part of the entry, a
+ * condition or a deadline of the step, or an amendment. See constitution.h. */
+#include "proof/audit/core.h"
+#include "proof/audit/replaced.h"
+#include "proof/audit/run.h"
+
+/* One event about a proposal. */
+struct change {
+    struct audit *audit;
+    struct audit_authorship *proposal;
+    struct audit_workflow_run *run;
+    const struct audit_event *event;
+    enum audit_turn turn;
+    struct audit_track_steps track;
+};
+
+const msgpack_object *audit_steps_track(const struct audit_authorship *proposal)
+{
+    const struct audit_workflow_run *run = &proposal->run;
+    return run->file == NULL ? NULL : audit_file_track(run->file, slice_of_text(run->track));
+}
+
+const struct audit_person *audit_steps_recused(const struct audit *audit,
+                                               const struct audit_authorship *proposal)
+{
+    return value_true(value_get(audit_steps_track(proposal), "recuse"))
+               ? audit_people_find(&audit->people, slice_of_text(proposal->member))
+               : NULL;
+}
+
+void audit_steps_turn(struct audit *audit, struct audit_authorship *proposal, enum audit_turn turn)
+{
+    audit->constitution.turns += proposal->run.turn == AUDIT_TURN_NONE;
+    proposal->run.turn = turn;
+    audit_touch_proposal(audit, proposal);
+}
+
+static enum conclave_code read_track(const struct audit *audit,
+                                     const struct audit_authorship *proposal,
+                                     struct audit_track_steps *track)
+{
+    const struct audit_workflow_run *run = &proposal->run;
+    if (run->file == NULL) {
+        return audit_tracks_steps(&audit->tracks, slice_of_text(run->track), run->version, track);
+    }
+    return audit_file_steps(audit_steps_track(proposal), track) ? CONCLAVE_OK
+                                                                : CONCLAVE_BAD_REQUEST;
+}
+
+static enum conclave_code wrong(struct audit *audit, const struct audit_authorship *proposal,
+                                enum audit_invariant invariant, const char *text)
+{
+    return audit_break(audit, invariant, "step \"%s\" of proposal \"%s\" %s",
+                       proposal->run.step.name, proposal->id, text);
+}
+
+static enum conclave_code unfounded(const struct change *change, const char *text)
+{
+    return wrong(change->audit, change->proposal, AUDIT_INVARIANT_STEPS, text);
+}
+
+/* --- Revisions --- */
+
+/* Forgets the votes on earlier revisions. */
+static void forget_votes(struct audit_workflow_run *run)
+{
+    run->passed = NULL;
+    run->repeats = 0;
+    run->call = 1;
+    run->everybody = false;
+}
+
+enum conclave_code audit_steps_revised(struct audit *audit, struct audit_authorship *proposal,
+                                       bool starts)
+{
+    struct audit_track_steps track;
+    forget_votes(&proposal->run);
+    audit_touch_proposal(audit, proposal);
+    if (starts) {
+        audit_steps_turn(audit, proposal, AUDIT_TURN_START);
+        return CONCLAVE_OK;
+    }
+    bool goes_back = false;
+    enum conclave_code code = read_track(audit, proposal, &track);
+    code = code == CONCLAVE_OK ? audit_run_revise(audit, proposal, &track, &goes_back) : code;
+    /* The cluster may also go back if the auditor sees no need, because that shortens nothing. */
+    if (goes_back || audit_part_find(audit, AUDIT_EVENT_STEP, proposal->id) != NULL) {
+        audit_steps_turn(audit, proposal, AUDIT_TURN_GO_BACK);
+    }
+    return code;
+}
+
+/* --- Beginning a step --- */
+
+/* Begins the step with this index, or ends the track if there is none. The event must agree. */
+static enum conclave_code go_to(struct change *change, uint32_t place)
+{
+    struct audit_workflow_run *run = change->run;
+    place = audit_run_skip_kept(run, &change->track, place);
+    const char *name = place < change->track.count ? change->track.all[place].name : "";
+    if (strcmp(name, change->event->name) != 0) {
+        return audit_break(change->audit, AUDIT_INVARIANT_STEPS,
+                           "proposal \"%s\" went to the step \"%s\"; its track leads to \"%s\"",
+                           change->proposal->id, change->event->name, name);
+    }
+    if (place >= change->track.count) {
+        audit_run_stop(change->audit, change->proposal, AUDIT_RUN_OVER);
+        return CONCLAVE_OK;
+    }
+    run->stuck = false;
+    run->lack = AUDIT_LACK_POLL;
+    return audit_run_begin(change->audit, change->proposal, &change->track, place);
+}
+
+static enum conclave_code stop(struct change *change, enum audit_workflow_run_state state)
+{
+    if (change->event->name[0] != '\0') {
+        return unfounded(change, "ended the track, and was followed by another one");
+    }
+    change->run->passed = NULL;
+    change->proposal->withdrawn = state == AUDIT_RUN_OVER;
+    change->proposal->rejected = state == AUDIT_RUN_REJECTED;
+    audit_run_stop(change->audit, change->proposal, state);
+    return CONCLAVE_OK;
+}
+
+/* Starts the proposal at the first step of a track of the file in force. */
+static enum conclave_code start(struct change *change)
+{
+    struct audit_workflow_run *run = change->run;
+    enum conclave_code code =
+        audit_place_check(change->audit, change->proposal, change->event->track);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    run->file = change->audit->constitution.file;
+    memcpy(run->track, change->event->track, sizeof run->track);
+    run->reached = 0;
+    run->kept_round = 0;
+    change->proposal->admits = false; /* from now on only an effect admits its author */
+    struct audit_person *author = change->audit->people.all[change->proposal->author];
+    author->application = author->applies ? change->proposal : author->application;
+    forget_votes(run);
+    code = read_track(change->audit, change->proposal, &change->track);
+    return code == CONCLAVE_OK ? go_to(change, 0) : code;
+}
+
+/* --- Ending a step --- */
+
+static bool ends_as(const struct change *change, const char *end)
+{
+    return strcmp(change->event->word, end) == 0;
+}
+
+/* Returns true if an amendment can still restart, return or withdraw the proposal. */
+static bool is_exposed(const struct change *change)
+{
+    const struct audit_matter *latest =
+        audit_links_latest(&change->audit->links, slice_of_text(change->proposal->id));
+    return change->run->file != change->audit->constitution.file &&
+           audit_is_undecided(&change->audit->rights, change->proposal) &&
+           change->run->passed == NULL && (latest == NULL || latest->decided);
+}
+
+/* Follows a turn that a command, a vote or an enactment has given the proposal. */
+static enum conclave_code take_turn(struct change *change)
+{
+    struct audit_workflow_run *run = change->run;
+    uint32_t vote = audit_steps_find(&change->track, AUDIT_STEP_VOTE);
+    switch (change->turn) {
+    case AUDIT_TURN_START:
+        return start(change);
+    case AUDIT_TURN_GO_BACK:
+        return go_to(change, audit_run_first_to_repeat(run, &change->track));
+    case AUDIT_TURN_VOTE_AGAIN:
+        run->repeats += run->lack == AUDIT_LACK_QUORUM;
+        if (run->lack == AUDIT_LACK_VOTERS) {
+            const struct audit_notice notice = {.kind = "call", .proposal = change->proposal->id};
+            enum conclave_code code = audit_expect_notice(change->audit, notice);
+            run->call++;
+            return code == CONCLAVE_OK ? go_to(change, run->place) : code;
+        }
+        return go_to(change, run->place);
+    case AUDIT_TURN_REPEAT:
+        run->kept_round = run->place == run->reached ? 0 : run->kept_round;
+        return go_to(change, run->place);
+    case AUDIT_TURN_PASS:
+        /* A poll from before the constitution counts as the vote at whatever step it ends. */
+        return go_to(change, run->file != NULL            ? run->place + 1
+                             : vote < change->track.count ? vote + 1
+                                                          : run->place);
+    case AUDIT_TURN_GO_ON:
+        return go_to(change, run->place + 1);
+    case AUDIT_TURN_RETURN:
+        return ends_as(change, "returned") ? stop(change, AUDIT_RUN_RETURNED)
+                                           : unfounded(change, "should have ended as \"returned\"");
+    case AUDIT_TURN_REJECT:
+        return ends_as(change, "rejected") ? stop(change, AUDIT_RUN_REJECTED)
+                                           : unfounded(change, "should have ended as \"rejected\"");
+    case AUDIT_TURN_WITHDRAW:
+        return ends_as(change, "withdrawn")
+                   ? stop(change, AUDIT_RUN_OVER)
+                   : unfounded(change, "should have ended as \"withdrawn\"");
+    case AUDIT_TURN_NONE:
+        break;
+    }
+    UNREACHABLE("turn");
+}
+
+/* Returns true if the effects or a repeal are checked now, so that a failure returns the proposal.
+ * The auditor does not repeat that check: a return changes nothing but the proposal. */
+static bool can_fail_check(const struct change *change)
+{
+    const struct audit_workflow_run *run = change->run;
+    bool is_checked = run->step.kind == AUDIT_STEP_VOTE
+                          ? run->poll == NULL && run->lack == AUDIT_LACK_POLL
+                          : run->step.kind == AUDIT_STEP_ENACT &&
+                                change->audit->times.now_ms >=
+                                    run->since_ms + run->step.at_least_ms;
+    return is_checked && (change->proposal->effects != NULL ||
+                          audit_replaced_count(&change->audit->links, change->proposal->id) > 0);
+}
+
+static enum conclave_code finish(struct change *change)
+{
+    const struct audit_workflow_run *run = change->run;
+    const char *obstacle;
+    enum conclave_code code = audit_run_find_obstacle(change->audit, change->proposal, &obstacle);
+    if (code != CONCLAVE_OK || obstacle == NULL) {
+        return code == CONCLAVE_OK ? go_to(change, run->place + 1) : code;
+    }
+    bool is_early = change->audit->times.now_ms < run->since_ms + run->step.at_least_ms;
+    return wrong(change->audit, change->proposal,
+                 is_early ? AUDIT_INVARIANT_LEAST_TIME : AUDIT_INVARIANT_STEPS, obstacle);
+}
+
+/* Follows a step that has ended by its own conditions or deadline. */
+static enum conclave_code end_by_itself(struct change *change)
+{
+    const struct audit_workflow_run *run = change->run;
+    bool undecided = audit_is_undecided(&change->audit->rights, change->proposal);
+    if (run->state != AUDIT_RUN_ACTIVE) {
+        return unfounded(change, "had ended already");
+    }
+    if (ends_as(change, "done")) {
+        return finish(change);
+    }
+    if (ends_as(change, "late") && run->late && run->step.late == AUDIT_LATE_GOES_ON) {
+        return go_to(change, run->place + 1);
+    }
+    if (ends_as(change, "rejected") && undecided && run->late &&
+        run->step.late == AUDIT_LATE_REJECTS) {
+        return stop(change, AUDIT_RUN_REJECTED);
+    }
+    if (ends_as(change, "returned") && undecided &&
+        ((run->late && run->step.late == AUDIT_LATE_RETURNS) || audit_run_is_objected(run) ||
+         can_fail_check(change))) {
+        return stop(change, AUDIT_RUN_RETURNED);
+    }
+    if (ends_as(change, "restarted") && run->step.kind == AUDIT_STEP_ENACT &&
+        audit_enact_is_void(change->audit, run)) {
+        return go_to(change, run->place);
+    }
+    return unfounded(change, "ended without a reason");
+}
+
+static enum conclave_code follow_step(struct change *change)
+{
+    const struct audit_constitution *constitution = &change->audit->constitution;
+    bool is_revised = change->turn == AUDIT_TURN_START || change->turn == AUDIT_TURN_GO_BACK;
+    bool is_exposed_now = is_exposed(change) && change->turn != AUDIT_TURN_WITHDRAW &&
+                          change->turn != AUDIT_TURN_REJECT;
+    if ((is_revised || is_exposed_now) && ends_as(change, "restarted")) {
+        return start(change);
+    }
+    if (is_exposed_now && !is_revised && ends_as(change, "returned")) {
+        return stop(change, AUDIT_RUN_RETURNED);
+    }
+    if (is_exposed_now && ends_as(change, "withdrawn") &&
+        audit_file_track(constitution->file, slice_of_text(change->run->track)) == NULL) {
+        return stop(change, AUDIT_RUN_OVER);
+    }
+    if (is_exposed_now && !is_revised && change->event->name[0] != '\0' &&
+        audit_place_is_outdated(constitution, change->proposal)) {
+        return unfounded(change, "went on, although an amendment had changed its track or policy");
+    }
+    return change->turn != AUDIT_TURN_NONE ? take_turn(change) : end_by_itself(change);
+}
+
+static enum conclave_code follow_late(struct change *change)
+{
+    struct audit_workflow_run *run = change->run;
+    if (run->state != AUDIT_RUN_ACTIVE || run->late ||
+        change->audit->times.now_ms <= run->since_ms + run->step.within_ms) {
+        return wrong(change->audit, change->proposal, AUDIT_INVARIANT_LEAST_TIME,
+                     "was late before its deadline");
+    }
+    run->late = true;
+    audit_run_set_timer(change->audit, change->proposal);
+    if (run->step.late == AUDIT_LATE_GOES_ON) {
+        audit_steps_turn(change->audit, change->proposal, AUDIT_TURN_GO_ON);
+    }
+    return CONCLAVE_OK;
+}
+
+enum conclave_code audit_steps_follow(struct audit *audit, const struct audit_event *event)
+{
+    struct audit_authorship *proposal =
+        audit_authorship_find(&audit->rights, slice_of_text(event->subject));
+    if (proposal == NULL) {
+        return audit_break(audit, AUDIT_INVARIANT_STEPS,
+                           "proposal \"%s\" changed before it was submitted", event->subject);
+    }
+    struct audit_workflow_run *run = &proposal->run;
+    struct change change = {
+        .audit = audit, .proposal = proposal, .run = run, .event = event, .turn = run->turn};
+    audit_touch_proposal(audit, proposal);
+    run->stuck = run->stuck || event->type == AUDIT_EVENT_STUCK;
+    /* No constitution has the track `direct`, whose proposals have no steps. */
+    if (event->type == AUDIT_EVENT_STAGE && run->state == AUDIT_RUN_NONE &&
+        ends_as(&change, "withdrawn") && is_exposed(&change)) {
+        return stop(&change, AUDIT_RUN_OVER);
+    }
+    if (event->type != AUDIT_EVENT_STEP) {
+        return event->type == AUDIT_EVENT_LATE ? follow_late(&change) : CONCLAVE_OK;
+    }
+    audit->constitution.turns -= run->turn != AUDIT_TURN_NONE;
+    run->turn = AUDIT_TURN_NONE;
+    run->followed = true;
+    enum conclave_code code = read_track(audit, proposal, &change.track);
+    return code == CONCLAVE_OK ? follow_step(&change) : code;
+}
+
+/* --- Steps that had to end --- */
+
+enum conclave_code audit_steps_relieve(struct audit *audit, struct audit_authorship *proposal,
+                                       struct slice kind)
+{
+    const char *obstacle = "";
+    if (proposal == NULL || proposal->run.state != AUDIT_RUN_ACTIVE ||
+        !audit_run_can_finish(&proposal->run, kind) ||
+        audit_part_find(audit, AUDIT_EVENT_STEP, proposal->id) != NULL) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = audit_run_find_obstacle(audit, proposal, &obstacle);
+    if (code == CONCLAVE_OK && slice_is_text(kind, "proposal.review") &&
+        audit_is_undecided(&audit->rights, proposal) && proposal->run.poll == NULL &&
+        proposal->run.file != NULL && audit_run_is_objected(&proposal->run)) {
+        return wrong(audit, proposal, AUDIT_INVARIANT_STEPS, "went on despite too many objections");
+    }
+    return code != CONCLAVE_OK || obstacle != NULL
+               ? code
+               : wrong(audit, proposal, AUDIT_INVARIANT_PROGRESS, "should have ended here");
+}
+
+enum conclave_code audit_steps_finish(struct audit *audit)
+{
+    const struct audit_authorship *proposal = audit->constitution.first_touched_proposal;
+    for (; audit->constitution.turns > 0 && proposal != NULL; proposal = proposal->next_touched) {
+        enum audit_turn turn = proposal->run.turn;
+        if (turn == AUDIT_TURN_START || turn == AUDIT_TURN_GO_BACK) {
+            return audit_break(
+                audit, AUDIT_INVARIANT_STEPS,
+                "revision %u of proposal \"%s\" did not go back to the steps that it "
+                "must pass",
+                proposal->revision, proposal->id);
+        }
+        if (turn != AUDIT_TURN_NONE) {
+            return wrong(audit, proposal, AUDIT_INVARIANT_PROGRESS, "should have ended here");
+        }
+    }
+    return CONCLAVE_OK;
+}

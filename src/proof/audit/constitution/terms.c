@@ -1,0 +1,157 @@
+/* Elections, and the ends of terms (docs/guides/CONSTITUTION.md, "Groups"). See constitution.h. */
+#include "proof/audit/core.h"
+
+/* Each seat that changes hands or is renewed has one notice. */
+static enum conclave_code expect_notice(struct audit *audit)
+{
+    return audit_expect_notice(audit, (struct audit_notice){.kind = "term"});
+}
+
+static void end_term(struct audit *audit, struct audit_group *group, struct audit_seat *seat)
+{
+    audit_touch(audit, seat->holder);
+    audit_group_leave(group, seat->holder);
+    seat->holder = NULL;
+}
+
+/* Gives the member a whole term in a seat that is vacant or their own. */
+static enum conclave_code begin_term(struct audit *audit, struct audit_group *group,
+                                     struct audit_seat *seat, struct audit_person *person,
+                                     uint64_t from_ms)
+{
+    struct audit_seat *former = audit_seat_held(group, person);
+    if (former != NULL) {
+        former->holder = NULL;
+    }
+    /* If an amendment has abolished the terms, the member stays without a seat that ends. */
+    *seat = (struct audit_seat){.holder = group->term_ms > 0 ? person : NULL,
+                                .until_ms = from_ms + group->term_ms,
+                                .length_ms = group->term_ms};
+    return audit_group_has(group, person) ? CONCLAVE_OK : audit_holder_join(audit, group, person);
+}
+
+/* --- Elections --- */
+
+static bool in_last_quarter(const struct audit_seat *seat, uint64_t now_ms)
+{
+    return seat->until_ms <= now_ms + seat->length_ms / 4;
+}
+
+/* Returns the seat that an election gives to the member: their own, or a vacant one, or one in the
+ * last quarter of its term; of several the one that ends first. Returns NULL if there is none. */
+static struct audit_seat *choose_seat(const struct audit_group *group,
+                                      const struct audit_person *person, uint64_t now_ms)
+{
+    struct audit_seat *own = audit_seat_held(group, person);
+    struct audit_seat *best = NULL;
+    if (own != NULL && (own->successor == NULL || !in_last_quarter(own, now_ms))) {
+        return in_last_quarter(own, now_ms) ? own : NULL;
+    }
+    for (size_t i = 0; i < group->seat_count; i++) {
+        struct audit_seat *seat = &group->seats[i];
+        bool vacant = seat->holder == NULL;
+        if (seat->successor == NULL && (vacant || in_last_quarter(seat, now_ms)) &&
+            (best == NULL ||
+             (vacant == (best->holder == NULL) ? seat->until_ms < best->until_ms : vacant))) {
+            best = seat;
+        }
+    }
+    return best;
+}
+
+static enum conclave_code elect(struct audit *audit, struct audit_group *group,
+                                struct audit_person *person)
+{
+    uint64_t now_ms = audit->times.now_ms;
+    if (audit_seat_promised(group, person) != NULL) {
+        return CONCLAVE_OK;
+    }
+    struct audit_seat *seat = choose_seat(group, person, now_ms);
+    if (seat == NULL || !audit_groups_take(person)) {
+        return audit_break(audit, AUDIT_INVARIANT_SEATS,
+                           "\"%s\" was elected to the group \"%s\", in which no seat was open to "
+                           "this member",
+                           person->id, group->name);
+    }
+    if (seat->holder != NULL && seat->until_ms >= now_ms) {
+        seat->successor = person;
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = seat->holder == NULL ? CONCLAVE_OK : expect_notice(audit);
+    if (seat->holder != NULL && seat->holder != person) {
+        end_term(audit, group, seat);
+    }
+    return code == CONCLAVE_OK ? begin_term(audit, group, seat, person, now_ms) : code;
+}
+
+enum conclave_code audit_terms_elect(struct audit *audit, struct audit_group *group,
+                                     const msgpack_object *members)
+{
+    bool was_holder[LIMIT_NAMED_MEMBERS];
+    enum conclave_code code = value_count(members) <= LIMIT_NAMED_MEMBERS ? CONCLAVE_OK
+                                                                          : CONCLAVE_BAD_REQUEST;
+    /* Holders come first, so that newcomers do not take their seats. */
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(members); i++) {
+        struct audit_person *person = audit_people_find(&audit->people, value_name(members, i));
+        was_holder[i] = audit_group_has(group, person);
+        code = was_holder[i] ? elect(audit, group, person) : CONCLAVE_OK;
+    }
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(members); i++) {
+        if (!was_holder[i]) {
+            code = elect(audit, group, audit_people_find(&audit->people, value_name(members, i)));
+        }
+    }
+    return code;
+}
+
+/* --- Timers --- */
+
+static bool is_due(const struct audit *audit, const struct audit_group *group,
+                   const struct audit_seat *seat)
+{
+    return seat != NULL && audit_seat_due_ms(group, seat) < audit->times.now_ms;
+}
+
+/* Checks that a seat changes hands as the event says. Sets `caused` to whether its time has come.
+ */
+static enum conclave_code hand_over(struct audit *audit, struct audit_group *group,
+                                    const struct audit_event *event, bool *caused)
+{
+    struct audit_person *person = audit_people_find(&audit->people, slice_of_text(event->member));
+    struct audit_seat *held = audit_seat_held(group, person);
+    struct audit_seat *promised = audit_seat_promised(group, person);
+    bool ends = strcmp(event->word, "ended") == 0;
+    if (ends && is_due(audit, group, held) && held != promised) {
+        end_term(audit, group, held);
+        held->announced = held->successor != NULL;
+        return expect_notice(audit);
+    }
+    *caused = (ends || strcmp(event->word, "seated") == 0) && is_due(audit, group, promised) &&
+              (promised->holder == NULL || promised->holder == person);
+    if (!*caused) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = ends || promised->announced ? CONCLAVE_OK : expect_notice(audit);
+    promised->successor = NULL;
+    promised->announced = false;
+    /* A successor loses the term if there is no room: in the group, or among the member's. */
+    return code != CONCLAVE_OK || ends
+               ? code
+               : begin_term(audit, group, promised, person, promised->until_ms);
+}
+
+enum conclave_code audit_terms_follow(struct audit *audit, const struct audit_event *event)
+{
+    struct audit_groups *groups = &audit->constitution.groups;
+    struct audit_group *group = audit_groups_find(groups, slice_of_text(event->subject));
+    bool caused = group != NULL;
+    enum conclave_code code = caused ? hand_over(audit, group, event, &caused) : CONCLAVE_OK;
+    if (!caused) {
+        return audit_break(audit, AUDIT_INVARIANT_CAUSE,
+                           "a timer changed the seat of \"%s\" in the group \"%s\" (%s) before its "
+                           "term was over",
+                           event->member, event->subject, event->word);
+    }
+    audit_seats_settle(groups, group);
+    return code;
+}

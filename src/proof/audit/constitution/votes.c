@@ -1,0 +1,242 @@
+/* Polls under a constitution: their rolls, and what their results do. See constitution.h. */
+#include "proof/audit/core.h"
+
+/* --- Rolls --- */
+
+/* Chooses those of the groups that can vote. Returns false if none can. */
+static bool choose_voters(struct audit_electorate *electorate, const msgpack_object *groups)
+{
+    struct audit_labels *voting = &electorate->voting;
+    if (value_names(groups) == 0 || value_lists_text(groups, AUDIT_MEMBERS)) {
+        return true;
+    }
+    for (uint32_t i = 0; i < value_names(groups) && voting->count < LIMIT_CLASSES; i++) {
+        struct slice name = value_name(groups, i);
+        if (audit_groups_can_vote(electorate->groups, name, electorate->now_ms)) {
+            memset(voting->items[voting->count], 0, sizeof voting->items[0]);
+            memcpy(voting->items[voting->count++], name.data, name.size);
+        }
+    }
+    return voting->count > 0;
+}
+
+static struct audit_electorate electorate_of(const struct audit *audit,
+                                             char (*names)[LIMIT_LABEL_BYTES + 1])
+{
+    return (struct audit_electorate){.constitution = audit->constitution.file->version,
+                                     .policies = &audit->constitution.file->policies,
+                                     .groups = &audit->constitution.groups,
+                                     .now_ms = audit->times.now_ms,
+                                     .voting.items = names};
+}
+
+/* Compares the size of a roll with that in `shown`, the answer to poll.get. A wrong roll of the
+ * right size is found when one of the members concerned votes. */
+static enum conclave_code compare_roll(struct audit *audit, const struct audit_poll *poll,
+                                       const msgpack_object *shown)
+{
+    unsigned long long heads = value_u64(value_get(value_get(shown, "roll"), "heads"), 0);
+    unsigned long long weight = value_u64(value_get(value_get(shown, "roll"), "weight"), 0);
+    if (heads != poll->roll_heads || weight != poll->roll_weight) {
+        return audit_break(audit, AUDIT_INVARIANT_ROLL,
+                           "the roll of poll \"%s\" has %llu voters of weight %llu; its groups had "
+                           "%llu of weight %llu",
+                           poll->id, heads, weight, (unsigned long long)poll->roll_heads,
+                           (unsigned long long)poll->roll_weight);
+    }
+    return value_true(value_get(shown, "straw")) == poll->straw
+               ? CONCLAVE_OK
+               : audit_break(audit, AUDIT_INVARIANT_NO_FORCE, "poll \"%s\" is %s as a straw poll",
+                             poll->id, poll->straw ? "not shown" : "shown");
+}
+
+/* --- Straw polls --- */
+
+static bool would_bind(const msgpack_object *body)
+{
+    const msgpack_object *questions = value_get(body, "questions");
+    bool binds = value_get(body, "imported") != NULL;
+    for (uint32_t i = 0; i < value_count(questions); i++) {
+        const msgpack_object *question = value_item(questions, i);
+        const msgpack_object *options = value_get(question, "options");
+        binds = binds || value_bytes(value_get(question, "proposal")).size > 0 ||
+                value_bytes(value_get(question, "supersedes")).size > 0;
+        for (uint32_t j = 0; j < value_count(options); j++) {
+            binds = binds || value_bytes(value_get(value_item(options, j), "proposal")).size > 0;
+        }
+    }
+    return binds;
+}
+
+enum conclave_code audit_votes_open_straw(struct audit_case *command)
+{
+    struct audit *audit = command->audit;
+    const msgpack_object *body = command->envelope->body;
+    struct slice id = value_bytes(value_get(body, "id"));
+    char names[LIMIT_CLASSES][LIMIT_LABEL_BYTES + 1];
+    struct audit_electorate electorate = electorate_of(audit, names);
+    electorate.opener = command->author;
+    if (would_bind(body)) {
+        return audit_break(audit, AUDIT_INVARIANT_NO_FORCE,
+                           "straw poll \"%.*s\" is about a proposal or a decision, or is imported",
+                           SHOWN(id));
+    }
+    if (!choose_voters(&electorate, value_get(body, "classes"))) {
+        return audit_break(audit, AUDIT_INVARIANT_ROLL, "no group of poll \"%.*s\" could vote",
+                           SHOWN(id));
+    }
+    return audit_record_poll(audit, body, &electorate, &command->error);
+}
+
+/* --- The votes of tracks --- */
+
+/* Returns what is wrong with the poll that the cluster opened for this vote, or NULL. */
+static const char *object_to_poll(const struct audit *audit,
+                                  const struct audit_authorship *proposal,
+                                  const msgpack_object *shown)
+{
+    const struct audit_workflow_run *run = &proposal->run;
+    const msgpack_object *questions = value_get(shown, "questions");
+    const msgpack_object *delegation = value_get(shown, "delegation");
+    struct slice category = slice_of(proposal->category, proposal->category_size);
+    uint64_t open_for_ms = run->call > 1 ? audit_file_second_call_ms(audit->constitution.file)
+                                         : value_u64(value_get(run->step.map, "open_for"), 0);
+    /* An amendment must be possible, even if its roll is too large for delegations. */
+    bool too_large = audit_file_amends(audit_steps_track(proposal)) &&
+                     value_u64(value_get(value_get(shown, "roll"), "heads"), 0) > LIMIT_READ_ROLL;
+    if (run->file == NULL || run->state != AUDIT_RUN_ACTIVE || run->step.kind != AUDIT_STEP_VOTE ||
+        run->poll != NULL || run->lack != AUDIT_LACK_POLL || value_count(questions) != 1) {
+        return "the proposal had not come to its vote";
+    }
+    if (audit_place_is_outdated(&audit->constitution, proposal)) {
+        return "an amendment had changed the proposal's track or policy";
+    }
+    if (!slice_equal(value_bytes(value_get(value_item(questions, 0), "policy")),
+                     audit_policy_of(run->step.map, category))) {
+        return "it does not have the policy of the proposal's category";
+    }
+    if (value_u64(value_get(shown, "closes_at"), 0) != audit->times.now_ms + open_for_ms) {
+        return "it is not open for as long as the track says";
+    }
+    if (!slice_equal(value_bytes(value_get(shown, "category")),
+                     envelope_label_valid(category) ? category : slice_of("", 0)) ||
+        !(audit_same_delegation(value_get(run->step.map, "delegation"), delegation) ||
+          (too_large && audit_same_delegation(NULL, delegation)))) {
+        return "it counts other delegations than the track says";
+    }
+    return NULL;
+}
+
+static enum conclave_code open_vote(struct audit *audit, struct audit_authorship *proposal,
+                                    struct slice id, const msgpack_object *shown)
+{
+    struct audit_workflow_run *run = &proposal->run;
+    char names[LIMIT_CLASSES][LIMIT_LABEL_BYTES + 1];
+    struct audit_electorate electorate = electorate_of(audit, names);
+    electorate.call = run->call;
+    electorate.recused = audit_steps_recused(audit, proposal);
+    if (!run->everybody && !choose_voters(&electorate, audit_file_by(&run->step)) &&
+        !audit_file_amends(audit_steps_track(proposal))) {
+        return audit_break(audit, AUDIT_INVARIANT_ROLL, "no group of poll \"%.*s\" could vote",
+                           SHOWN(id));
+    }
+    enum conclave_code code = audit_place_check_replaces(audit, proposal, run->track);
+    code = code == CONCLAVE_OK ? audit_record_shown(audit, shown, &electorate) : code;
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    run->poll = audit_polls_find(&audit->polls, id);
+    run->stuck = false;
+    audit_touch_proposal(audit, proposal);
+    return electorate.recused == NULL || run->poll->roll_heads >= 2
+               ? CONCLAVE_OK
+               : audit_break(audit, AUDIT_INVARIANT_ROLL,
+                             "fewer than two voters remain in poll \"%.*s\"", SHOWN(id));
+}
+
+/* Opens the auditor's record of a poll that no command has opened. */
+static enum conclave_code follow_vote(struct audit *audit, struct slice id,
+                                      const msgpack_object *shown)
+{
+    struct audit_events *events = &audit->replay.events;
+    struct audit_authorship *proposal = audit_authorship_find(
+        &audit->rights,
+        value_bytes(value_get(value_item(value_get(shown, "questions"), 0), "proposal")));
+    enum conclave_code code = CONCLAVE_OK;
+    /* The event that the vote has begun comes after those of its poll and of the new stage. */
+    const struct audit_event *begun =
+        proposal == NULL ? NULL : audit_part_find(audit, AUDIT_EVENT_STEP, proposal->id);
+    while (code == CONCLAVE_OK && begun != NULL && &events->all[events->taken] <= begun &&
+           strcmp(events->all[events->taken].subject, proposal->id) == 0) {
+        code = audit_steps_follow(audit, &events->all[events->taken++]);
+    }
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    const char *objection = proposal == NULL ? "it is about no proposal"
+                                             : object_to_poll(audit, proposal, shown);
+    return objection == NULL
+               ? open_vote(audit, proposal, id, shown)
+               : audit_break(audit, AUDIT_INVARIANT_STEPS,
+                             "the cluster opened poll \"%.*s\", but %s", SHOWN(id), objection);
+}
+
+enum conclave_code audit_votes_opened(struct audit *audit, const struct audit_event *event)
+{
+    struct slice id = slice_of_text(event->subject);
+    struct buffer answer;
+    struct codec_tree tree = {0};
+    buffer_init(&answer, LIMIT_ANSWER_BYTES);
+    enum conclave_code code = audit_ask(audit, "poll.get", id, &answer, &tree);
+    if (!audit_is_failure(code) && audit_polls_find(&audit->polls, id) == NULL) {
+        code = follow_vote(audit, id, &tree.root);
+    }
+    if (code == CONCLAVE_OK) {
+        code = compare_roll(audit, audit_polls_find(&audit->polls, id), &tree.root);
+    }
+    codec_tree_close(&tree);
+    buffer_close(&answer);
+    return code;
+}
+
+/* --- Results --- */
+
+/* Handles the result of a vote that did not pass. */
+static void settle_failed(struct audit *audit, struct audit_authorship *proposal,
+                          const struct audit_poll *poll, struct audit_matter *matter)
+{
+    struct audit_workflow_run *run = &proposal->run;
+    const char *outcome = poll->questions[0].outcome;
+    if (audit_file_amends(audit_steps_track(proposal)) && poll->absence != AUDIT_ABSENCE_NONE) {
+        run->lack = AUDIT_LACK_VOTERS;
+        run->everybody = run->everybody || (run->call > 1 && poll->absence == AUDIT_ABSENCE_TOTAL);
+        matter->in_force = false;
+    } else if (!audit_links_decides(outcome)) {
+        run->lack = strcmp(outcome, "no_quorum") == 0 ? AUDIT_LACK_QUORUM : AUDIT_LACK_RESULT;
+    } else {
+        run->lack = AUDIT_LACK_RESULT;
+        audit_steps_turn(audit, proposal, matter->in_force ? AUDIT_TURN_REJECT : AUDIT_TURN_RETURN);
+    }
+}
+
+void audit_votes_settle(struct audit *audit, const struct audit_poll *poll)
+{
+    struct audit_constitution *constitution = &audit->constitution;
+    if (poll->straw) {
+        /* An effect can close a straw poll in a timer, in which other effects have their force. */
+        constitution->powerless = constitution->part.kind != PART_TIMER;
+        return;
+    }
+    struct audit_matter *matter = audit_links_find(&audit->links, slice_of_text(poll->id),
+                                                   slice_of_text(poll->questions[0].id));
+    struct audit_authorship *proposal =
+        audit_authorship_find(&audit->rights, slice_of_text(matter->proposal));
+    proposal->run.poll = NULL;
+    audit_touch_proposal(audit, proposal);
+    if (matter->passed) {
+        proposal->run.passed = matter;
+        audit_steps_turn(audit, proposal, AUDIT_TURN_PASS);
+    } else {
+        settle_failed(audit, proposal, poll, matter);
+    }
+}

@@ -1,0 +1,216 @@
+/* See run.h. */
+#include "proof/audit/run.h"
+
+#include "proof/audit/core.h"
+#include "proof/audit/kinds.h"
+
+/* --- Deadlines --- */
+
+static uint64_t sooner(uint64_t one_ms, uint64_t other_ms)
+{
+    return one_ms < other_ms ? one_ms : other_ms;
+}
+
+/* Returns when the step is late, or when the wait of `enact` is over. */
+static uint64_t end_of(const struct audit_workflow_run *run)
+{
+    return run->step.kind == AUDIT_STEP_ENACT ? run->since_ms + run->step.at_least_ms
+           : run->late                        ? AUDIT_NEVER
+                                              : run->since_ms + run->step.within_ms;
+}
+
+void audit_run_set_timer(struct audit *audit, struct audit_authorship *proposal)
+{
+    struct audit_workflow_run *run = &proposal->run;
+    uint64_t least_ms = run->since_ms + run->step.at_least_ms;
+    uint64_t timer_ms = end_of(run);
+    if (run->step.kind == AUDIT_STEP_DISCUSSION && audit->times.now_ms <= least_ms) {
+        timer_ms = sooner(timer_ms, least_ms);
+    }
+    if (run->report_ms != 0) {
+        timer_ms = sooner(timer_ms, run->report_ms);
+    }
+    bool timed = run->state == AUDIT_RUN_ACTIVE && run->step.kind != AUDIT_STEP_VOTE;
+    audit_deadlines_set(&audit->rights.deadlines, &run->timer, timed ? timer_ms : AUDIT_NEVER);
+}
+
+struct audit_authorship *audit_run_find_forgotten(struct audit *audit)
+{
+    struct audit_deadlines *deadlines = &audit->rights.deadlines;
+    struct audit_deadline *first;
+    /* A timer is due one millisecond after its deadline. */
+    while ((first = audit_deadlines_before(deadlines, audit->replay.next_due_ms - 1)) != NULL) {
+        struct audit_authorship *proposal = first->owner;
+        const struct audit_workflow_run *run = &proposal->run;
+        /* No event tells of a timer that finds an open concern, and reports are not followed. */
+        bool had_to_end = run->step.kind == AUDIT_STEP_DISCUSSION && proposal->concerns == 0 &&
+                          !audit->times.was_set;
+        if (audit->times.timers_lost) {
+            audit_deadlines_set(deadlines, first, AUDIT_NEVER);
+        } else if (!had_to_end && first->time_ms < end_of(run)) {
+            audit_deadlines_set(deadlines, first, end_of(run));
+        } else {
+            return proposal;
+        }
+    }
+    return NULL;
+}
+
+/* --- Beginning and stopping --- */
+
+enum conclave_code audit_run_begin(struct audit *audit, struct audit_authorship *proposal,
+                                   const struct audit_track_steps *track, uint32_t place)
+{
+    struct audit_workflow_run *run = &proposal->run;
+    uint32_t vote = audit_steps_find(track, AUDIT_STEP_VOTE);
+    bool resumes = place == run->reached && run->kept_round != 0;
+    run->place = place;
+    run->vote = vote < track->count ? vote : UINT32_MAX;
+    run->state = AUDIT_RUN_ACTIVE;
+    run->step = track->all[place];
+    run->late = false;
+    run->since_ms = audit->times.now_ms;
+    run->report_ms = run->step.report_ms == 0 ? 0 : run->since_ms + run->step.report_ms;
+    run->reviews =
+        (struct audit_reviews){.round = resumes ? run->kept_round : ++audit->rights.rounds,
+                               .revocations = audit->people.revocations};
+    audit_run_set_timer(audit, proposal);
+    return resumes ? audit_reviews_count(audit, run) : CONCLAVE_OK;
+}
+
+void audit_run_stop(struct audit *audit, struct audit_authorship *proposal,
+                    enum audit_workflow_run_state state)
+{
+    proposal->run.state = state;
+    audit_run_set_timer(audit, proposal);
+}
+
+/* --- Conditions --- */
+
+static enum conclave_code find_review_obstacle(struct audit *audit,
+                                               struct audit_authorship *proposal,
+                                               const char **obstacle)
+{
+    struct audit_workflow_run *run = &proposal->run;
+    enum conclave_code code = audit_reviews_refresh(audit, run);
+    bool approved = run->reviews.approvals >= run->step.approvals;
+    if (code == CONCLAVE_OK && !approved && audit_file_amends(audit_steps_track(proposal))) {
+        code = audit_reviews_all_approve(audit, proposal, &approved);
+    }
+    *obstacle = !approved ? "ended without its approvals"
+                : run->reviews.objections > run->step.objections
+                    ? "ended despite too many objections"
+                    : NULL;
+    return code;
+}
+
+enum conclave_code audit_run_find_obstacle(struct audit *audit, struct audit_authorship *proposal,
+                                           const char **obstacle)
+{
+    const struct audit_workflow_run *run = &proposal->run;
+    const struct audit_matter *decision = proposal->accepted_by;
+    uint64_t tasks = proposal->work.tasks + (decision == NULL ? 0 : decision->work.tasks);
+    uint64_t unfinished = proposal->work.unfinished +
+                          (decision == NULL ? 0 : decision->work.unfinished);
+    switch (run->step.kind) {
+    case AUDIT_STEP_DISCUSSION:
+        *obstacle = audit->times.now_ms < run->since_ms + run->step.at_least_ms
+                        ? "ended before its least time was over"
+                    : proposal->concerns > 0 ? "ended while a concern was open"
+                                             : NULL;
+        return CONCLAVE_OK;
+    case AUDIT_STEP_WORK:
+        *obstacle = tasks == 0       ? "ended without a task"
+                    : unfinished > 0 ? "ended while a task was unfinished"
+                                     : NULL;
+        return CONCLAVE_OK;
+    case AUDIT_STEP_VOTE:
+        *obstacle = "ended without a poll that passed";
+        return CONCLAVE_OK;
+    case AUDIT_STEP_ENACT:
+        *obstacle = "ended without an enactment";
+        return CONCLAVE_OK;
+    case AUDIT_STEP_REVIEW:
+        return find_review_obstacle(audit, proposal, obstacle);
+    }
+    UNREACHABLE("kind of step");
+}
+
+bool audit_run_can_finish(const struct audit_workflow_run *run, struct slice kind)
+{
+    switch (run->step.kind) {
+    case AUDIT_STEP_REVIEW:
+        return slice_is_text(kind, "proposal.review") || slice_is_text(kind, "proposal.transfer");
+    case AUDIT_STEP_DISCUSSION:
+        return audit_kind_begins(kind, "comment.");
+    case AUDIT_STEP_WORK:
+        return audit_kind_begins(kind, "task.");
+    case AUDIT_STEP_VOTE:
+    case AUDIT_STEP_ENACT:
+        return false;
+    }
+    UNREACHABLE("kind of step");
+}
+
+bool audit_run_is_objected(const struct audit_workflow_run *run)
+{
+    return run->state == AUDIT_RUN_ACTIVE && run->reviews.last_objects &&
+           run->reviews.objections > run->step.objections;
+}
+
+/* --- Revisions --- */
+
+static bool is_kept(const struct audit_workflow_run *run, const struct audit_track_steps *track,
+                    uint32_t place)
+{
+    return place < run->reached && track->all[place].keeps_reviews;
+}
+
+/* Returns true if a revision must pass this step again. */
+static bool is_repeated(const struct audit_workflow_run *run, const struct audit_track_steps *track,
+                        uint32_t place)
+{
+    enum audit_step_kind kind = track->all[place].kind;
+    return kind == AUDIT_STEP_DISCUSSION || (kind == AUDIT_STEP_VOTE && run->file != NULL) ||
+           (kind == AUDIT_STEP_REVIEW && !is_kept(run, track, place));
+}
+
+uint32_t audit_run_first_to_repeat(const struct audit_workflow_run *run,
+                                   const struct audit_track_steps *track)
+{
+    uint32_t place = 0;
+    while (place < run->place && !is_repeated(run, track, place)) {
+        place++;
+    }
+    return place;
+}
+
+uint32_t audit_run_skip_kept(const struct audit_workflow_run *run,
+                             const struct audit_track_steps *track, uint32_t place)
+{
+    while (is_kept(run, track, place)) {
+        place++;
+    }
+    return place;
+}
+
+enum conclave_code audit_run_revise(struct audit *audit, struct audit_authorship *proposal,
+                                    const struct audit_track_steps *track, bool *goes_back)
+{
+    struct audit_workflow_run *run = &proposal->run;
+    if (run->state == AUDIT_RUN_OVER) {
+        run->reached = track->count;
+    } else if (run->place >= run->reached) {
+        run->reached = run->place;
+        run->kept_round = run->step.keeps_reviews ? run->reviews.round : 0;
+    }
+    enum conclave_code code = audit_reviews_refresh(audit, run);
+    uint32_t first = audit_run_first_to_repeat(run, track);
+    /* A review that has nothing to lose goes on, so that an author cannot put off its deadline. */
+    bool goes_on =
+        run->state == AUDIT_RUN_ACTIVE && run->step.kind == AUDIT_STEP_REVIEW &&
+        first == run->place &&
+        (run->step.keeps_reviews || run->reviews.approvals + run->reviews.objections == 0);
+    *goes_back = run->state == AUDIT_RUN_RETURNED || (is_repeated(run, track, first) && !goes_on);
+    return code;
+}
