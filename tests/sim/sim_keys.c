@@ -7,6 +7,7 @@
 #include "common/codec/writer.h"
 #include "sim/sim_delegation.h"
 #include "sim/sim_op.h"
+#include "sim/sim_tracks.h"
 #include "sim/sim_unpack.h"
 
 #define KEYS_FROM     4u /* the first state machine version with several keys */
@@ -149,6 +150,7 @@ const char *sim_keys_revoke(struct sim *sim, const msgpack_object *body)
         member->keys[i].in_force = false;
     }
     sim_delegation_end_all(sim->model, number);
+    sim_tracks_reviewers_changed(sim);
     sim_count(sim, SIM_member_revoked);
     return "ok";
 }

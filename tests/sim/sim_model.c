@@ -168,6 +168,16 @@ static const char *admit(struct sim_model *model, const msgpack_object *body)
     return "ok";
 }
 
+/* Returns true if the status, the weight or a label differs. */
+static bool differs(const struct sim_member *a, const struct sim_member *b)
+{
+    return a->active != b->active || a->applies != b->applies || a->historic != b->historic ||
+           a->weight != b->weight || a->class_count != b->class_count ||
+           a->role_count != b->role_count ||
+           memcmp(a->classes, b->classes, a->class_count * sizeof a->classes[0]) != 0 ||
+           memcmp(a->roles, b->roles, a->role_count * sizeof a->roles[0]) != 0;
+}
+
 static const char *update_member(struct sim *sim, const msgpack_object *body)
 {
     struct sim_member *member = member_of(sim->model, unpack_bytes(unpack_get(body, "id")));
@@ -177,7 +187,11 @@ static const char *update_member(struct sim *sim, const msgpack_object *body)
     if (member->revoked) {
         return "?";
     }
+    const struct sim_member before = *member;
     update(member, body);
+    if (differs(&before, member)) {
+        sim_tracks_reviewers_changed(sim);
+    }
     sim_count(sim, SIM_member_changed);
     return "ok";
 }

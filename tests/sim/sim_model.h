@@ -242,6 +242,14 @@ struct sim_run {
     uint64_t approved, objected; /* bit m stands for the review of member m */
 };
 
+/* The reviews of a proposal that outlast its present step. */
+struct sim_past {
+    uint64_t reviewers; /* bit m is set if member m has a review in an earlier round */
+    unsigned reached;   /* the furthest step in which it was revised since a chair moved it */
+    bool is_kept;       /* that step is an unfinished review which goes on with these reviews: */
+    uint64_t approved, objected;
+};
+
 struct sim_proposal {
     char id[SIM_NAME], category[SIM_NAME];
     unsigned author;
@@ -254,6 +262,7 @@ struct sim_proposal {
     unsigned upheld;                             /* number of failed attempts to replace it */
     bool admits; /* is an application, and has not passed a vote yet */
     struct sim_run run;
+    struct sim_past past;
 };
 
 /* The decision about a command at a position in the log. */

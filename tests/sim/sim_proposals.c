@@ -90,6 +90,10 @@ static const char *submit(struct sim *sim, unsigned author, const msgpack_object
     sim_model_name(track, unpack_get(body, "track"));
     proposal.run.track = sim_tracks_find(sim, track, proposal.category);
     proposal.admits = proposal.run.track != NULL && proposal.run.track->admits;
+    if (proposal.admits && proposal.replaces != NULL && model->rules >= SIM_CORRECTED_FROM) {
+        sim_count(sim, SIM_replacing_refused);
+        return "?";
+    }
     const char *code = proposal.admits ? apply_for_membership(model, author) : "ok";
     if (strcmp(code, "ok") != 0) {
         sim_count(sim, SIM_application_refused);
@@ -106,6 +110,10 @@ static const char *transfer(struct sim *sim, struct sim_proposal *proposal,
 {
     unsigned to = sim_model_member(sim->model, unpack_get(body, "to"));
     if (proposal->admits || to == SIM_NOBODY || !sim->model->members[to].active) {
+        return "?";
+    }
+    if (sim->model->rules >= SIM_CORRECTED_FROM && sim_tracks_has_reviewed(proposal, to)) {
+        sim_count(sim, SIM_transfer_to_reviewer);
         return "?";
     }
     if (to != proposal->author) {
@@ -260,8 +268,11 @@ static void admit(struct sim *sim, struct sim_proposal *proposal)
 {
     struct sim_member *author = &sim->model->members[proposal->author];
     SOMETIMES(sim, author->applies, applicant_admitted);
-    author->active = author->active || author->applies;
-    author->applies = false;
+    if (author->applies) {
+        author->active = true;
+        author->applies = false;
+        sim_tracks_reviewers_changed(sim);
+    }
     proposal->admits = false;
 }
 

@@ -9,6 +9,7 @@
 #include "sim/sim_model.h"
 #include "sim/sim_options.h"
 #include "sim/sim_subjects.h"
+#include "sim/sim_tracks.h"
 #include "sim/sim_unpack.h"
 
 #define FIRST 2u /* the version of a cluster whose genesis does not name one */
@@ -178,6 +179,7 @@ const char *sim_rules_decide(struct sim *sim, const msgpack_object *kind,
         sim_options_begin(sim->model);
     }
     sim->model->rules = rules;
+    sim_tracks_reviewers_changed(sim);
     sim_count(sim, SIM_went_over);
     SOMETIMES(sim, rules == LATEST, went_over_to_latest);
     return "ok";

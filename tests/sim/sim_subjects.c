@@ -150,15 +150,14 @@ bool sim_subject_is_about(const struct sim_subject *subject, const struct sim_pr
     return strcmp(on, subject->on) == 0;
 }
 
-uint64_t sim_subjects_count(const struct sim *sim, const struct sim_proposal *proposal,
-                            enum sim_number number)
+uint64_t sim_subjects_concerns(const struct sim *sim, const struct sim_proposal *proposal)
 {
     uint64_t sum = 0;
     for (unsigned i = 0; i < sim->subjects->count; i++) {
         const struct sim_subject *subject = &sim->subjects->all[i];
-        bool counts = number == SIM_TASKS_UNFINISHED || strncmp(subject->on, "proposal/", 9) == 0;
+        bool counts = strncmp(subject->on, "proposal/", 9) == 0;
         if (counts && subject->moment_count > 0 && sim_subject_is_about(subject, proposal)) {
-            sum += subject->moments[subject->moment_count - 1].numbers[number];
+            sum += subject->moments[subject->moment_count - 1].numbers[SIM_CONCERNS_OPEN];
         }
     }
     return sum;

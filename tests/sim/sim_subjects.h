@@ -52,6 +52,7 @@ struct sim_task {
     struct sim_subject *subject;
     unsigned owner;
     bool finished; /* done or dropped */
+    bool planned;  /* work steps count it */
 };
 
 enum sim_repeat {
@@ -133,9 +134,8 @@ const struct sim_subject_moment *sim_subject_moment(const struct sim_subject *su
 /* Returns true if the subject is the proposal, or the decision that accepted it. */
 bool sim_subject_is_about(const struct sim_subject *subject, const struct sim_proposal *proposal);
 
-/* Returns the present number on the proposal. Tasks also count on the decision that accepted it. */
-uint64_t sim_subjects_count(const struct sim *sim, const struct sim_proposal *proposal,
-                            enum sim_number number);
+/* Returns the number of open concerns on the proposal. */
+uint64_t sim_subjects_concerns(const struct sim *sim, const struct sim_proposal *proposal);
 
 bool sim_subjects_is_chair(const struct sim *sim, unsigned member);
 
@@ -149,6 +149,8 @@ const char *sim_discussion_decide(struct sim *sim, unsigned author, const msgpac
 const char *sim_task_command(struct sim *sim, struct buffer *body, unsigned member);
 const char *sim_task_decide(struct sim *sim, unsigned author, const msgpack_object *kind,
                             const msgpack_object *body);
+/* Returns true if a task that work steps count is unfinished, on the proposal or its decision. */
+bool sim_task_waits(const struct sim *sim, const struct sim_proposal *proposal);
 void sim_task_compare(struct sim *sim, unsigned node, const struct sim_subject *subject);
 
 const char *sim_meeting_command(struct sim *sim, struct buffer *body);

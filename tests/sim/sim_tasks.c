@@ -169,8 +169,10 @@ static const char *add(struct sim *sim, unsigned author, const msgpack_object *b
     if (strcmp(code, "ok") == 0) {
         subjects->tasks = sim_reserve(subjects->tasks, &subjects->task_capacity,
                                       sizeof *subjects->tasks, subjects->task_count);
+        bool planned = sim->model->rules < SIM_CORRECTED_FROM || manages(sim, author, subject);
         subjects->tasks[subjects->task_count++] =
-            (struct sim_task){.subject = subject, .owner = owner};
+            (struct sim_task){.subject = subject, .owner = owner, .planned = planned};
+        SOMETIMES(sim, !planned, task_unplanned);
         sim_subject_numbers(sim, subject)[SIM_TASKS_UNFINISHED]++;
         sim_count(sim, SIM_task_added);
     }
@@ -206,7 +208,8 @@ static const char *update(struct sim *sim, unsigned author, const msgpack_object
         task->finished = status == NULL ? task->finished : !opens;
         numbers[SIM_TASKS_UNFINISHED] += !task->finished;
         SOMETIMES(sim, task->finished, task_finished);
-        for (unsigned i = 0; task->finished && i < sim->model->proposal_count; i++) {
+        for (unsigned i = 0; task->finished && task->planned && i < sim->model->proposal_count;
+             i++) {
             if (sim_subject_is_about(task->subject, &sim->model->proposals[i])) {
                 sim_tracks_task_finished(sim, &sim->model->proposals[i]);
             }
@@ -225,6 +228,17 @@ const char *sim_task_decide(struct sim *sim, unsigned author, const msgpack_obje
     return number == 0 || number > sim->subjects->task_count
                ? "not_found"
                : update(sim, author, body, &sim->subjects->tasks[number - 1]);
+}
+
+bool sim_task_waits(const struct sim *sim, const struct sim_proposal *proposal)
+{
+    for (size_t i = 0; i < sim->subjects->task_count; i++) {
+        const struct sim_task *task = &sim->subjects->tasks[i];
+        if (task->planned && !task->finished && sim_subject_is_about(task->subject, proposal)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* --- Comparing --- */

@@ -173,6 +173,51 @@ static const struct sim_poll *open_vote(struct sim *sim, struct sim_proposal *pr
     return poll;
 }
 
+/* Drops the reviews of revoked members. */
+static void drop_revoked(const struct sim *sim, struct sim_run *run)
+{
+    const struct sim_model *model = sim->model;
+    for (unsigned m = 0; model->rules >= SIM_CORRECTED_FROM && m < model->member_count; m++) {
+        uint64_t bit = (uint64_t)model->members[m].revoked << m;
+        run->approved &= ~bit;
+        run->objected &= ~bit;
+    }
+}
+
+static bool is_objected(const struct sim_proposal *proposal)
+{
+    return (uint64_t)__builtin_popcountll(proposal->run.objected) > step_of(proposal)->objections;
+}
+
+static bool is_approved(const struct sim_proposal *proposal)
+{
+    return is_in(proposal, SIM_REVIEW) && !is_objected(proposal) &&
+           (uint64_t)__builtin_popcountll(proposal->run.approved) >= step_of(proposal)->approvals;
+}
+
+/* Puts away the reviews of the round that ends. */
+static void end_round(struct sim_proposal *proposal)
+{
+    const struct sim_run *run = &proposal->run;
+    struct sim_past *past = &proposal->past;
+    if (past->is_kept && run->step == past->reached) {
+        past->approved = run->approved;
+        past->objected = run->objected;
+    } else {
+        past->reviewers |= run->approved | run->objected;
+    }
+}
+
+/* Makes the next round of an unfinished review begin without reviews. */
+static void end_kept_round(struct sim_proposal *proposal)
+{
+    struct sim_past *past = &proposal->past;
+    if (past->is_kept && proposal->run.step != past->reached) {
+        past->reviewers |= past->approved | past->objected;
+    }
+    past->is_kept = false;
+}
+
 /* Begins a step. `poll` is the poll that the cluster has opened for it, or NULL. */
 static void begin(struct sim *sim, struct sim_proposal *proposal, unsigned to,
                   const struct sim_poll *poll)
@@ -182,6 +227,7 @@ static void begin(struct sim *sim, struct sim_proposal *proposal, unsigned to,
     struct sim_run *run = &proposal->run;
     uint64_t now_ms = sim->model->time_ms;
     remove_timer(sim, run);
+    end_round(proposal);
     *run = (struct sim_run){.track = track,
                             .step = to,
                             .state = SIM_ACTIVE,
@@ -196,12 +242,31 @@ static void begin(struct sim *sim, struct sim_proposal *proposal, unsigned to,
     } else {
         run->timer_ms = step->kind == SIM_DISCUSSION ? now_ms + step->at_least_ms : run->due_ms;
     }
+    if (proposal->past.is_kept && to == proposal->past.reached) {
+        run->approved = proposal->past.approved;
+        run->objected = proposal->past.objected;
+        drop_revoked(sim, run);
+        sim_count(sim, SIM_review_resumed);
+    }
+    if (sim->model->rules >= SIM_CORRECTED_FROM && is_approved(proposal)) {
+        run->timer_ms = now_ms;
+    }
     proposal->stage = proposal->stage == SIM_REVISION ? SIM_SUBMITTED : proposal->stage;
+}
+
+/* Returns true if the step is a finished review that revisions do not repeat. */
+static bool is_skipped(const struct sim_proposal *proposal, unsigned step)
+{
+    return step < proposal->past.reached && proposal->run.track->steps[step].keep_reviews;
 }
 
 static void enter(struct sim *sim, struct sim_proposal *proposal, unsigned to)
 {
     const struct sim_track *track = proposal->run.track;
+    while (is_skipped(proposal, to)) {
+        to++;
+        sim_count(sim, SIM_review_skipped);
+    }
     if (to == track->step_count) {
         stop(sim, proposal, SIM_DONE);
         return;
@@ -242,11 +307,14 @@ const char *sim_tracks_decide_move(struct sim *sim, struct sim_proposal *proposa
     if (to == track->step_count && !unpack_is(name, "done")) {
         return "?";
     }
-    if (to < track->step_count && track->steps[to].kind == SIM_VOTE) {
-        const struct sim_poll *poll = open_vote(sim, proposal, &track->steps[to]);
-        if (poll == NULL) {
-            return "?";
-        }
+    bool votes = to < track->step_count && track->steps[to].kind == SIM_VOTE;
+    const struct sim_poll *poll = votes ? open_vote(sim, proposal, &track->steps[to]) : NULL;
+    if (votes && poll == NULL) {
+        return "?";
+    }
+    end_kept_round(proposal);
+    proposal->past.reached = 0;
+    if (votes) {
         begin(sim, proposal, to, poll);
     } else {
         enter(sim, proposal, to);
@@ -262,12 +330,12 @@ const char *sim_tracks_decide_move(struct sim *sim, struct sim_proposal *proposa
 static bool judge(struct sim *sim, struct sim_proposal *proposal)
 {
     struct sim_run *run = &proposal->run;
-    const struct sim_step *step = step_of(proposal);
-    if ((uint64_t)__builtin_popcountll(run->objected) > step->objections) {
+    drop_revoked(sim, run);
+    if (is_objected(proposal)) {
         return false;
     }
     run->stuck = strcmp(run->stuck, "objections") == 0 ? "" : run->stuck;
-    if ((uint64_t)__builtin_popcountll(run->approved) >= step->approvals) {
+    if (is_approved(proposal)) {
         go_on(sim, proposal);
         sim_count(sim, SIM_review_passed);
     }
@@ -293,6 +361,61 @@ const char *sim_tracks_decide_review(struct sim *sim, struct sim_proposal *propo
     return "ok";
 }
 
+bool sim_tracks_has_reviewed(const struct sim_proposal *proposal, unsigned member)
+{
+    const struct sim_past *past = &proposal->past;
+    uint64_t all = past->reviewers | proposal->run.approved | proposal->run.objected |
+                   (past->is_kept ? past->approved | past->objected : 0);
+    return (all >> member & 1) != 0;
+}
+
+/* Returns the place of the first proposal in review from `place` on, or the number of proposals. */
+static unsigned next_in_review(const struct sim_model *model, unsigned place)
+{
+    while (place < model->proposal_count && !is_in(&model->proposals[place], SIM_REVIEW)) {
+        place++;
+    }
+    return place;
+}
+
+/* Sets the timer of the sweep, or ends the sweep if no review is left. */
+static void plan_sweep(struct sim *sim)
+{
+    const struct sim_model *model = sim->model;
+    struct sim_sweep *sweep = &sim->tracks->sweep;
+    if (sweep->again && next_in_review(model, sweep->next) == model->proposal_count) {
+        *sweep = (struct sim_sweep){0};
+    }
+    if (next_in_review(model, sweep->next) == model->proposal_count) {
+        *sweep = (struct sim_sweep){0};
+    } else {
+        sweep->timer_ms = model->time_ms - 1;
+    }
+}
+
+void sim_tracks_reviewers_changed(struct sim *sim)
+{
+    struct sim_sweep *sweep = &sim->tracks->sweep;
+    if (sim->model->rules >= SIM_CORRECTED_FROM && sweep->timer_ms == 0) {
+        plan_sweep(sim);
+    } else {
+        sweep->again = sweep->next > 0;
+    }
+}
+
+static void run_sweep(struct sim *sim)
+{
+    struct sim_model *model = sim->model;
+    unsigned place = next_in_review(model, sim->tracks->sweep.next);
+    bool found = place < model->proposal_count;
+    sim->tracks->sweep.next = found ? place + 1 : place;
+    plan_sweep(sim);
+    if (found) {
+        (void)judge(sim, &model->proposals[place]);
+        sim_count(sim, SIM_review_recounted);
+    }
+}
+
 /* --- What happens to a proposal --- */
 
 void sim_tracks_submitted(struct sim *sim, struct sim_proposal *proposal)
@@ -302,25 +425,59 @@ void sim_tracks_submitted(struct sim *sim, struct sim_proposal *proposal)
     }
 }
 
+/* Notes how far a revised proposal has come. */
+static void note_reached(struct sim_proposal *proposal)
+{
+    const struct sim_run *run = &proposal->run;
+    struct sim_past *past = &proposal->past;
+    if (run->state == SIM_DONE || run->step >= past->reached) {
+        end_kept_round(proposal);
+        past->reached = run->state == SIM_DONE ? run->track->step_count : run->step;
+        past->is_kept = run->state != SIM_DONE && step_of(proposal)->keep_reviews;
+        past->approved = past->objected = 0;
+    }
+}
+
+/* Returns the step to which a revision takes the proposal, or SIM_STEPS if there is none. */
+static unsigned step_to_repeat(const struct sim *sim, const struct sim_proposal *proposal)
+{
+    const struct sim_run *run = &proposal->run;
+    const struct sim_step *steps = run->track->steps;
+    bool returned = run->state == SIM_RETURNED;
+    if (sim->model->rules < SIM_CORRECTED_FROM) {
+        bool discusses = steps[run->step].kind == SIM_VOTE && run->step > 0 &&
+                         steps[run->step - 1].kind == SIM_DISCUSSION;
+        return returned                      ? run->step - discusses
+               : is_in(proposal, SIM_REVIEW) ? run->step
+                                             : SIM_STEPS;
+    }
+    for (unsigned i = 0; i <= run->step; i++) {
+        if (steps[i].kind == SIM_DISCUSSION ||
+            (steps[i].kind == SIM_REVIEW && !is_skipped(proposal, i))) {
+            return i;
+        }
+    }
+    return returned ? run->step : SIM_STEPS;
+}
+
 void sim_tracks_revised(struct sim *sim, struct sim_proposal *proposal)
 {
-    const struct sim_run before = proposal->run;
-    if (before.track == NULL) {
+    const struct sim_run *run = &proposal->run;
+    if (run->track == NULL) {
         return;
     }
-    const struct sim_step *step = step_of(proposal);
-    if (before.state == SIM_RETURNED) {
-        bool discusses = step->kind == SIM_VOTE && before.step > 0 &&
-                         step[-1].kind == SIM_DISCUSSION;
-        enter(sim, proposal, before.step - (discusses ? 1 : 0));
-        if (step->keep_reviews) {
-            proposal->run.approved = before.approved;
-            proposal->run.objected = before.objected;
-        }
-        sim_count(sim, SIM_step_after_revision);
-    } else if (is_in(proposal, SIM_REVIEW) && !step->keep_reviews &&
-               (before.approved | before.objected) != 0) {
-        enter(sim, proposal, before.step);
+    note_reached(proposal);
+    unsigned to = step_to_repeat(sim, proposal);
+    bool goes_on = to == run->step && is_in(proposal, SIM_REVIEW) &&
+                   (step_of(proposal)->keep_reviews || (run->approved | run->objected) == 0);
+    if (to < SIM_STEPS && !goes_on) {
+        SOMETIMES(sim, run->state == SIM_RETURNED, step_after_revision);
+        SOMETIMES(sim, run->state == SIM_ACTIVE && to < run->step, revision_went_back);
+        enter(sim, proposal, to);
+    }
+    if (sim->model->rules < SIM_CORRECTED_FROM) {
+        end_kept_round(proposal);
+        proposal->past.reached = 0;
     }
 }
 
@@ -334,8 +491,10 @@ void sim_tracks_withdrawn(struct sim *sim, struct sim_proposal *proposal)
 void sim_tracks_transferred(struct sim *sim, struct sim_proposal *proposal)
 {
     struct sim_run *run = &proposal->run;
-    run->approved &= ~(UINT64_C(1) << proposal->author);
-    run->objected &= ~(UINT64_C(1) << proposal->author);
+    if (run->state == SIM_ACTIVE || run->state == SIM_RETURNED) {
+        run->approved &= ~(UINT64_C(1) << proposal->author);
+        run->objected &= ~(UINT64_C(1) << proposal->author);
+    }
     if (is_in(proposal, SIM_REVIEW)) {
         (void)judge(sim, proposal);
     }
@@ -346,7 +505,7 @@ static bool end_discussion(struct sim *sim, struct sim_proposal *proposal)
 {
     bool ends = is_in(proposal, SIM_DISCUSSION) &&
                 sim->model->time_ms >= proposal->run.since_ms + step_of(proposal)->at_least_ms &&
-                sim_subjects_count(sim, proposal, SIM_CONCERNS_OPEN) == 0;
+                sim_subjects_concerns(sim, proposal) == 0;
     if (ends) {
         go_on(sim, proposal);
         sim_count(sim, SIM_step_discussed);
@@ -361,7 +520,7 @@ void sim_tracks_concern_ended(struct sim *sim, struct sim_proposal *proposal)
 
 void sim_tracks_task_finished(struct sim *sim, struct sim_proposal *proposal)
 {
-    if (is_in(proposal, SIM_WORK) && sim_subjects_count(sim, proposal, SIM_TASKS_UNFINISHED) == 0) {
+    if (is_in(proposal, SIM_WORK) && !sim_task_waits(sim, proposal)) {
         go_on(sim, proposal);
         sim_count(sim, SIM_step_worked);
     }
@@ -422,7 +581,9 @@ static struct sim_proposal *next_due(const struct sim *sim)
 uint64_t sim_tracks_next(const struct sim *sim)
 {
     const struct sim_proposal *proposal = next_due(sim);
-    return proposal == NULL ? UINT64_MAX : proposal->run.timer_ms;
+    uint64_t step_ms = proposal == NULL ? UINT64_MAX : proposal->run.timer_ms;
+    uint64_t sweep_ms = sim->tracks->sweep.timer_ms;
+    return sweep_ms != 0 && sweep_ms < step_ms ? sweep_ms : step_ms;
 }
 
 uint64_t sim_tracks_next_vote(const struct sim *sim)
@@ -447,7 +608,14 @@ static void run_timer(struct sim *sim, struct sim_proposal *proposal)
     if (end_discussion(sim, proposal)) {
         return;
     }
-    if (sim->model->time_ms <= run->due_ms) { /* a concern keeps the discussion open */
+    if (sim->model->rules >= SIM_CORRECTED_FROM && is_approved(proposal)) {
+        drop_revoked(sim, run);
+        if (is_approved(proposal)) {
+            (void)judge(sim, proposal);
+            return;
+        }
+    }
+    if (sim->model->time_ms <= run->due_ms) { /* such as a discussion with an open concern */
         run->timer_ms = run->due_ms;
         return;
     }
@@ -467,7 +635,12 @@ static void run_timers(struct sim *sim, uint64_t most)
     uint64_t now_ms = sim->model->time_ms;
     uint64_t ran = 0;
     while (ran < most && sim_tracks_next(sim) < now_ms) {
-        run_timer(sim, next_due(sim));
+        struct sim_proposal *proposal = next_due(sim);
+        if (proposal != NULL && proposal->run.timer_ms == sim_tracks_next(sim)) {
+            run_timer(sim, proposal);
+        } else {
+            run_sweep(sim);
+        }
         ran++;
     }
     sim->report.counts[SIM_timer_ran] += ran;

@@ -18,9 +18,10 @@
 #include "sim/sim.h"
 #include "sim/sim_model.h"
 
-#define SIM_TRACKS_FROM 4u  /* the first state machine version with tracks */
-#define SIM_VERSIONS    16u /* limit for the versions of all tracks */
-#define SIM_STEPS       5u
+#define SIM_TRACKS_FROM    4u  /* the first state machine version with tracks */
+#define SIM_CORRECTED_FROM 5u  /* the first version in which a revision repeats earlier steps */
+#define SIM_VERSIONS       16u /* limit for the versions of all tracks */
+#define SIM_STEPS          5u
 
 /* The track with random steps, and the tracks for applications. The steps of the preset
  * SIM_MEMBERSHIP take longer than a run. SIM_JOIN has only a vote. */
@@ -67,6 +68,13 @@ struct sim_track {
     unsigned step_count;
 };
 
+/* After a member has changed, a timer counts the open reviews again, one proposal at a time. */
+struct sim_sweep {
+    uint64_t timer_ms; /* 0: there is no sweep */
+    unsigned next;     /* the proposals before this place are done */
+    bool again;        /* a member has changed since the first of them was counted */
+};
+
 struct sim_tracks {
     struct sim_track versions[SIM_VERSIONS]; /* of all tracks, oldest first */
     unsigned version_count;
@@ -74,6 +82,7 @@ struct sim_tracks {
     /* The earliest timer that was removed without running, since the last command that runs
      * timers; UINT64_MAX: none. */
     uint64_t overtaken_ms;
+    struct sim_sweep sweep;
 };
 
 void sim_tracks_open(struct sim *sim);
@@ -112,6 +121,12 @@ void sim_tracks_concern_ended(struct sim *sim, struct sim_proposal *proposal);
 void sim_tracks_task_finished(struct sim *sim, struct sim_proposal *proposal);
 /* `outcome` is "tied" if another option was chosen. The proposal has its new stage. */
 void sim_tracks_decided(struct sim *sim, struct sim_proposal *proposal, const char *outcome);
+
+/* Returns true if the member has reviewed the proposal, in any round. */
+bool sim_tracks_has_reviewed(const struct sim_proposal *proposal, unsigned member);
+
+/* Called when a member's status, weight or labels have changed, and after an upgrade. */
+void sim_tracks_reviewers_changed(struct sim *sim);
 
 /* Called for each internal command of a batch. */
 void sim_tracks_internal_command(struct sim *sim, struct slice bytes);
