@@ -93,6 +93,16 @@ terminal() { # COLUMNS COMMAND...: runs the command with its output on a termina
         /dev/null </dev/null
 }
 
+# Runs the command on a terminal, and answers its question once it has been asked.
+answering() { # ANSWER COMMAND...
+    export -f conclave as
+    : >.asked
+    # shellcheck disable=SC2094 # the answer waits for the output
+    { wait_for grep -qF '[y/N]' .asked && echo "$1" && wait_for test ! -e .asked; } |
+        { case_seed=${case_seed-} script -qefc "stty -opost -echo cols 100; $(printf '%q ' "${@:2}")" \
+            /dev/null >.asked; cat .asked && rm .asked; }
+}
+
 forms() { # COMMAND...: runs the command for a pipe, on a narrow terminal, and with --json
     "$@"
     echo "--- exit $?; on a terminal"
