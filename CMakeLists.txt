@@ -54,7 +54,7 @@ conclave_layer(proof/audit
             PkgConfig::SODIUM)
 conclave_layer(common/json DEPENDS conclave_schema conclave_codec conclave_base PkgConfig::JANSSON PkgConfig::YAJL PkgConfig::SODIUM)
 conclave_layer(client/answer DEPENDS conclave_json conclave_schema conclave_codec conclave_base PkgConfig::JANSSON)
-conclave_layer(client/words DEPENDS conclave_answer conclave_base PkgConfig::JANSSON PkgConfig::UTF8PROC)
+conclave_layer(client/words DEPENDS conclave_answer conclave_json conclave_base PkgConfig::JANSSON PkgConfig::UTF8PROC)
 add_custom_command(OUTPUT english.c
     COMMAND "${CMAKE_COMMAND}" "-DINPUT=${PROJECT_SOURCE_DIR}/src/client/words/en.json" -DOUTPUT=english.c -P "${PROJECT_SOURCE_DIR}/cmake/Catalogue.cmake"
     DEPENDS src/client/words/en.json cmake/Catalogue.cmake)

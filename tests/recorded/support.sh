@@ -93,14 +93,24 @@ terminal() { # COLUMNS COMMAND...: runs the command with its output on a termina
         /dev/null </dev/null
 }
 
-# Runs the command on a terminal, and answers its question once it has been asked.
-answering() { # ANSWER COMMAND...
+was_asked() { # COUNT
+    [ "$(grep -oF ']: ' .asked | wc -l)" -ge "$1" ]
+}
+
+# Runs the command on a terminal, and gives each answer once its question has been asked.
+answering() { # ANSWER,... COMMAND...
+    local answers i
+    IFS=, read -ra answers <<<"$1"
     export -f conclave as
     : >.asked
-    # shellcheck disable=SC2094 # the answer waits for the output
-    { wait_for grep -qF '[y/N]' .asked && echo "$1" && wait_for test ! -e .asked; } |
-        { case_seed=${case_seed-} script -qefc "stty -opost -echo cols 100; $(printf '%q ' "${@:2}")" \
-            /dev/null >.asked; cat .asked && rm .asked; }
+    {
+        for i in "${!answers[@]}"; do wait_for was_asked $((i + 1)) && echo "${answers[i]}"; done
+        wait_for test ! -e .asked
+    } | {
+        case_seed=${case_seed-} script -qefc "stty -opost -echo cols 100; $(printf '%q ' "${@:2}")" \
+            /dev/null >.asked
+        cat .asked && rm .asked
+    }
 }
 
 forms() { # COMMAND...: runs the command for a pipe, on a narrow terminal, and with --json

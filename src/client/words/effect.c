@@ -6,8 +6,11 @@
 #include "client/answer/phrase.h"
 #include "client/words/time.h"
 #include "common/base/decimal.h"
+#include "common/base/memory.h"
+#include "common/json/convert.h"
 
 #define HEADLINE_FIELDS 2u
+#define KEY_BYTES       32u
 #define APPLY           "constitution.apply"
 
 /* The first row of a command whose fields are all in the body applies. */
@@ -60,7 +63,7 @@ static const struct headline {
  * is a text of a member. */
 #define NAME_FIELDS                                                                       \
     " add_classes add_roles auto_replace_s ballot_checks before category classes client"  \
-    " comment day entry group id key kind members nodes number on order owner part peer"  \
+    " comment day entry group id kind members nodes number on order owner part peer"      \
     " policy proposal reads remove_classes remove_roles repeat replaces role roles rules" \
     " status supersedes task to token winners "
 #define TIME_FIELDS     " at closes_at due local time "
@@ -101,12 +104,27 @@ static const char *name_words(struct answer texts, const char *name)
     return is_label(name) ? name : words_member_text(texts, name);
 }
 
+/* Returns a key as `conclave key show` prints it, so that voters can compare the two. */
+static const char *key_words(struct answer texts, const char *hex)
+{
+    uint8_t key[KEY_BYTES];
+    if (!convert_hex_parse(hex, key, sizeof key)) {
+        return name_words(texts, hex);
+    }
+    const char *base64 =
+        scope_own(texts.scope, convert_base64(slice_of(key, sizeof key)), memory_free);
+    return base64 == NULL ? "" : scope_format(texts.scope, "ed25519:%s", base64);
+}
+
 static const char *scalar_words(struct answer texts, const char *key, struct answer value)
 {
     struct scope *scope = value.scope;
     const char *text = json_is_string(value.json) ? answer_text(value, "")
                                                   : answer_format(value, "{}");
     uint64_t number;
+    if (strcmp(key, "key") == 0) {
+        return key_words(texts, text);
+    }
     if (decimal_parse_u64(text, &number)) {
         if (is_listed(scope, TIME_FIELDS, key)) {
             return number == 0 ? words_say(scope, "effect.none") : scope_time(scope, number);

@@ -296,11 +296,12 @@ static const struct command cluster_commands[] = {
     {.verb = "time",
      .summary = "Compare log time with the nodes' clocks, and set it back if it is ahead",
      .usage = "[--yes]",
-     .details = "Polls close and commands expire by log time, which never decreases on its own. If "
-                "it once followed wrong clocks, it may be ahead. Commands are then refused as "
-                "expired until the real time has caught up. A chair can set log time back to the "
-                "time of the nodes' clocks. The deadlines of polls do not change. Commands that "
-                "were signed earlier must be signed again.",
+     .details =
+         "Polls close and commands expire by log time, which never decreases on its own. If "
+         "it once followed wrong clocks, it may be ahead. Commands are then refused as "
+         "expired until the real time has caught up. This command can set log time back to the "
+         "time of the nodes' clocks. The deadlines of polls do not change. Commands that "
+         "were signed earlier must be signed again.",
      .examples = "conclave cluster time\nconclave cluster time --yes\n",
      .options = cluster_time_options,
      .run = cluster_run_time},

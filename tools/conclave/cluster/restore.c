@@ -117,20 +117,23 @@ static int check_chair(struct cli *cli, struct audit *audit)
     case CONCLAVE_OK:
         return 0;
     case CONCLAVE_UNKNOWN_AUTHOR:
-        return cli_error(cli, code, "name a chair's key file with --key",
-                         "the key file %s belongs to \"%s\", who is not a member in this backup",
-                         cli->key_path, cli->author);
+        return cli_error(
+            cli, code,
+            "name the key file of a chair, or of a holder of the power nodes, with --key",
+            "the key file %s belongs to \"%s\", who is not a member in this backup", cli->key_path,
+            cli->author);
     case CONCLAVE_KEY_REVOKED:
         return cli_error(cli, code, "name the key file that was valid when the backup was made",
                          "in this backup, \"%s\" has another key than %s", cli->author,
                          cli->key_path);
     case CONCLAVE_NOT_ACTIVE:
     case CONCLAVE_NOT_CHAIR:
-        return cli_error(
-            cli, code,
-            "a chair must sign the restored cluster: name the chair's key file with --key FILE",
-            "\"%s\", the owner of the key %s, is not an active chair in this backup", cli->author,
-            cli->key_path);
+        return cli_error(cli, code,
+                         "a chair, or under a constitution a holder of the power nodes, must sign "
+                         "the restored cluster: name their key file with --key FILE",
+                         "\"%s\", the owner of the key %s, is not an active chair or holder of the "
+                         "power nodes in this backup",
+                         cli->author, cli->key_path);
     default:
         return cli_error(cli, code, NULL, "cannot read the chairs of the backup: %s",
                          conclave_code_text(code));

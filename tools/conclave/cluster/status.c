@@ -64,6 +64,7 @@ static int run_status(struct cli *cli)
 {
     struct cluster_view view = {.leader = SIZE_MAX,
                                 .deadline_ms = client_now_ms() + cli->timeout_ms};
+    cli->may_be_anonymous = true;
     int status = cluster_view_find(cli, &view);
     if (status == 0 && view.named) {
         /* Reuse the command's client if its endpoints are the nodes. This saves a TLS handshake. */

@@ -77,6 +77,9 @@ struct cli {
     /* Set if another program talks to this command on standard input and output (`conclave mcp`).
      * No passphrase is then read from these streams or from the terminal. */
     bool asks_nobody;
+    /* Set if the command works without a proof of identity. It then gives one only if that needs no
+     * passphrase and causes no error. */
+    bool may_be_anonymous;
     bool key_loaded;
     struct auth_key key;
     enum conclave_code expected; /* an error code that the command reports itself; OK: none */

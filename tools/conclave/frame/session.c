@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "common/base/decimal.h"
@@ -21,12 +22,24 @@
 #define REQUEST_WIDTH 120u /* narrower terminals do not show the ids of requests */
 #define U64_DIGITS    20u
 
+static bool is_key_ready(const struct cli *cli)
+{
+    struct stat status;
+    struct key_file file = {.locked = false};
+    /* A pipe can be read only once. */
+    bool is_ready = stat(cli->key_path, &status) == 0 && S_ISREG(status.st_mode) &&
+                    key_file_read(cli->key_path, &file) == CONCLAVE_OK && !file.locked;
+    key_file_wipe(&file);
+    return is_ready;
+}
+
 /* Identifies the user to a node with the key file, if there is one. Errors in the key file are
  * reported here, and cli_failure does not repeat them. */
 static bool identify(void *context, struct conclave_identity *identity)
 {
     struct cli *cli = context;
-    if (!cli->key_loaded && access(cli->key_path, F_OK) != 0) {
+    if (!cli->key_loaded &&
+        (cli->may_be_anonymous ? !is_key_ready(cli) : access(cli->key_path, F_OK) != 0)) {
         return false;
     }
     cli->identify_status = session_load_key(cli);
@@ -305,6 +318,8 @@ static int refuse(struct cli *cli, enum conclave_code code, int64_t offset_ms, c
         code == CONCLAVE_EXPIRED        ? own_clock_hint(&cli->scope, offset_ms)
         : code == CONCLAVE_UNKNOWN_KIND ? version_hint(cli, kind)
         : code == CONCLAVE_BAD_REQUEST  ? field_hint(cli, kind, reply)
+        : code == CONCLAVE_UNKNOWN_POLICY && strcmp(kind, "poll.open") == 0
+            ? "name one with --policy ID: `conclave policy list` shows all policies"
         : code == CONCLAVE_UNKNOWN_PROPOSAL && strcmp(kind, "task.add") == 0
             ? "`conclave proposal list --all` shows all proposals. Name a decision as "
               "POLL/QUESTION"

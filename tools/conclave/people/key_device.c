@@ -307,6 +307,8 @@ int key_device_remove(struct cli *cli)
 }
 
 const struct args_option key_device_remove_options[] = {
-    {.name = "member", .argument = "ID", .help = "Remove a key of this member, as a chair"},
+    {.name = "member",
+     .argument = "ID",
+     .help = "Remove a key of this member, as a chair without a constitution"},
     {.name = "reason", .argument = "TEXT", .help = "The reason, stored in the log"},
     ARGS_END};

@@ -11,6 +11,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "client/constitution/planner.h"
+#include "client/words/effect.h"
 #include "common/base/decimal.h"
 #include "files/saved_text.h"
 #include "frame/session.h"
@@ -23,8 +25,9 @@
 struct revision {
     uint64_t number;
     struct answer about; /* the revision's entry in the proposal's `history` */
-    const char *label;   /* for the header of the diff */
-    int text;            /* descriptor of the file with the revision's text; -1: none */
+    struct answer effects;
+    const char *label; /* for the header of the diff */
+    int text;          /* descriptor of the file with the revision's text; -1: none */
 };
 
 /* --- Running diff --- */
@@ -136,6 +139,7 @@ static int load(struct cli *cli, struct answer proposal, struct revision *revisi
     if (answer.json == NULL) {
         return cli->status;
     }
+    revision->effects = answer_at(answer, "effects");
     buffer_init(&text, DIFF_BYTES);
     errno = ENOMEM;
     revision->text =
@@ -194,21 +198,55 @@ static json_t *change_json(const char *name, const struct revision *from, const 
     return strcmp(old, new) == 0 ? json_null() : json_pack("[s, s]", old, new);
 }
 
+/* Returns {from, to, file}: the effects of both revisions in words, and the differences between the
+ * files of two amendments. It is missing if the effects are the same. */
+static struct answer compare_effects(const struct revision *from, const struct revision *to)
+{
+    struct scope *scope = to->effects.scope;
+    if (from->effects.json == to->effects.json ||
+        json_equal(from->effects.json, to->effects.json)) {
+        return answer_borrow(scope, NULL);
+    }
+    struct answer before = answer_at(words_amendment(from->effects), "file");
+    struct answer after = answer_at(words_amendment(to->effects), "file");
+    struct answer file = before.json == NULL || after.json == NULL
+                             ? words_list(scope)
+                             : planner_differences(before, after);
+    return answer_own(scope, json_pack("{s:O, s:O, s:O}", "from", words_effects(from->effects).json,
+                                       "to", words_effects(to->effects).json, "file", file.json));
+}
+
+static void print_effects(const struct output *output, struct answer effects)
+{
+    answer_foreach (line, effects, "from") {
+        print_value(output, OUTPUT_BAD, "-", "effect", answer_text(line, ""));
+    }
+    answer_foreach (line, effects, "to") {
+        print_value(output, OUTPUT_GOOD, "+", "effect", answer_text(line, ""));
+    }
+    answer_foreach (line, effects, "file") {
+        print_value(output, OUTPUT_NOTICE, " ", "constitution", answer_text(line, ""));
+    }
+}
+
 static void print(const struct cli *cli, const struct revision *from, const struct revision *to,
                   struct buffer *diff)
 {
     const struct output *output = &cli->output;
+    struct answer effects = compare_effects(from, to);
     if (output->json) {
         output_json(output, "proposal-diff",
-                    json_pack("{s:s, s:I, s:I, s:o, s:o, s:s%}", "id", args_word(&cli->args, 0),
-                              "from", (json_int_t)from->number, "to", (json_int_t)to->number,
-                              "title", change_json("title", from, to), "category",
-                              change_json("category", from, to), "text",
-                              diff->size == 0 ? "" : (const char *)diff->data, diff->size));
+                    json_pack("{s:s, s:I, s:I, s:o, s:o, s:O*, s:s%}", "id",
+                              args_word(&cli->args, 0), "from", (json_int_t)from->number, "to",
+                              (json_int_t)to->number, "title", change_json("title", from, to),
+                              "category", change_json("category", from, to), "effects",
+                              effects.json, "text", diff->size == 0 ? "" : (const char *)diff->data,
+                              diff->size));
         return;
     }
     print_field(output, "title", from, to);
     print_field(output, "category", from, to);
+    print_effects(output, effects);
     if (diff->size > 0) {
         (void)fwrite(diff->data, 1, diff->size, output->file);
     } else {

@@ -82,7 +82,9 @@ const char *standing_of_decision(struct answer decision)
     if (tie[0] != '\0') {
         builder_format(&text, " (%s)", tie);
     }
-    if (successor(decision)[0] != '\0') {
+    if (answer_has(decision, "straw")) {
+        builder_add(&text, ", straw poll");
+    } else if (successor(decision)[0] != '\0') {
         builder_format(&text, ", superseded by %s", successor(decision));
     } else if (upheld > 0) {
         add_upheld(&text, answer_text(answer_item(upheld_by, upheld - 1), ""), upheld);

@@ -5,6 +5,7 @@
 #include <yaml.h>
 
 #include "client/words/count.h"
+#include "client/words/effect.h"
 #include "client/words/formula.h"
 #include "client/words/outcome.h"
 #include "common/codec/utf8.h"
@@ -44,6 +45,13 @@ static const char *status_of(struct answer decision)
                                               {"no_quorum", "no quorum"}};
     if (!answer_is(decision, "superseded_by", "")) {
         return answer_format(decision, "superseded by {superseded_by}");
+    }
+    if (answer_has(decision, "straw")) {
+        return "straw poll";
+    }
+    if (json_is_false(answer_at(decision, "in_force").json) &&
+        answer_is(decision, "outcome", "passed")) {
+        return "passed, not enacted";
     }
     for (size_t i = 0; i < sizeof statuses / sizeof statuses[0]; i++) {
         if (answer_is(decision, "outcome", statuses[i][0])) {
@@ -189,6 +197,18 @@ static void add_outcome(cmark_node *document, struct answer decision)
     }
 }
 
+static void add_effects(cmark_node *document, struct answer decision)
+{
+    cmark_node *list = NULL;
+    answer_foreach (line, words_effects(answer_at(decision, "tally.effects")), "") {
+        if (list == NULL) {
+            block_heading(document, 3, "Effects");
+            list = block_list(document);
+        }
+        block_text(block_item(list), answer_text(line, ""));
+    }
+}
+
 /* --- Tasks, proof and reasons --- */
 
 static void add_tasks(cmark_node *document, struct answer decision)
@@ -331,6 +351,7 @@ enum conclave_code record_write(const struct record *record, struct buffer *mark
     add_context(document, record);
     record_add_options(document, tally);
     add_outcome(document, record->decision);
+    add_effects(document, record->decision);
     add_tasks(document, record->decision);
     add_confirmation(document, record->decision);
     add_reasons(document, record);

@@ -58,6 +58,9 @@ static void nothing_hides_in_a_body(void **state)
                   "sets the status of eve to active (voting weight: 1,000,000,000)");
     expect_effect("{'member.update': {'id': 'eve', 'roles': [], 'a b': {'c': [[1], false]}}}",
                   "changes the member eve (groups (all roles): none; “a b”: [c: [1] and no])");
+    expect_effect("{'member.remove-key': {'id': 'eve', 'key': '00000000000000000000000000000000"
+                  "00000000000000000000000000000000'}}",
+                  "removes the key ed25519:AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA of eve");
     expect_effect("{'later.command': {'id': 'x', 'debt': -5}}",
                   "runs the command later.command (id: x; debt: -5)");
     expect_effect("{'member.revoke': 'ada', 'node.remove': {'id': 2}}",

@@ -1,0 +1,69 @@
+/* Tests that an author sees the effects that the cluster will give a proposal. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include "client/words/effect.h"
+#include "proposals/effect_preview.h"
+#include "unit/support/machine_json.h"
+
+#define FILE_WITH_TRACKS                                                           \
+    "{'default_category': 'entry', 'tracks': {"                                    \
+    "'join': {'categories': ['entry'], 'admits': true, "                           \
+    "'effects': [{'group.add': {'group': 'new', 'members': ['$author']}}]}, "      \
+    "'plain': {'categories': ['routine']}, 'offices': {'may': ['group:leader']}, " \
+    "'leave': {'effects': [{'member.revoke': {'id': '$member'}}]}}}"
+#define RECALL "[{'group.remove': {'group': 'leader', 'all': true}}]"
+#define JOINS  "sets the status of amy to active; adds amy to the group new"
+
+/* `present` is the proposal that is revised, or NULL. */
+static void expect(const char *command, const char *present, const char *words)
+{
+    struct scope scope = {0};
+    struct answer effects = effect_preview(answer_own(&scope, machine_json(FILE_WITH_TRACKS)),
+                                           answer_own(&scope, machine_json("%s", command)),
+                                           present == NULL
+                                               ? answer_borrow(&scope, NULL)
+                                               : answer_own(&scope, machine_json("%s", present)),
+                                           "amy");
+    assert_string_equal(words_list_join(words_effects(effects), "; "), words);
+    scope_clear(&scope);
+}
+
+static void a_submission_gets_the_effects_of_its_track(void **state)
+{
+    (void)state;
+    expect("{'track': 'join'}", NULL, JOINS);
+    expect("{'category': 'entry'}", NULL, JOINS);
+    expect("{}", NULL, JOINS);
+    expect("{'category': 'routine'}", NULL, "");
+    expect("{'track': 'leave', 'member': 'bob'}", NULL,
+           "revokes all keys and the membership of bob, permanently");
+    expect("{'effects': " RECALL "}", NULL, "removes all holders from the group leader");
+}
+
+static void a_revision_keeps_what_it_does_not_replace(void **state)
+{
+    (void)state;
+    const char *recall = "{'track': 'offices', 'category': '', 'effects': " RECALL "}";
+    const char *leave = "{'track': 'leave', 'member': 'bob', "
+                        "'effects': [{'member.revoke': {'id': 'bob'}}]}";
+    expect("{'title': 'New'}", recall, "removes all holders from the group leader");
+    expect("{'effects': []}", recall, "");
+    expect("{'title': 'New'}", leave, "revokes all keys and the membership of bob, permanently");
+    expect("{'member': 'cy'}", leave, "revokes all keys and the membership of cy, permanently");
+    expect("{'category': 'routine'}", leave, "");
+    expect("{'category': 'entry'}", "{'track': 'plain', 'category': 'routine'}", JOINS);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_submission_gets_the_effects_of_its_track),
+        cmocka_unit_test(a_revision_keeps_what_it_does_not_replace),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
