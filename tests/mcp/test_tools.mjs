@@ -277,4 +277,35 @@ test('agents take part', { timeout: 600_000 }, async (t) => {
     const refused = await run(path.join(binaryDirectory, 'conclave'), ['mcp', '--passphrase-fd', '0'], { input: 'correct horse\n', environment: environmentOf(cluster, 'zoe') });
     assert.equal(refused.status, 2, refused.error);
   });
+
+  // The last test, because a cluster cannot give up its constitution.
+  await t.test('an agent and its person see an amendment before they sign', async (t) => {
+    const rules = (powers) => JSON.stringify({ title: 'Rules', powers, policies: { most: { method: 'yesno', pass: [1, 2, '>'] } },
+      tracks: { amend: { may: ['rules'], steps: [{ name: 'vote', kind: 'vote', policy: 'most', open_for: '7d' }] } } });
+    const adopted = await cluster.conclave(['constitution', 'apply', '-', '--yes'], { input: rules({}) });
+    assert.equal(adopted.status, 0, adopted.error);
+    const asked = [];
+    const person = ({ message }) => { asked.push(message); return { action: 'accept', content: { cast: true } }; };
+    const leo = await startAgentFor(t, cluster, 'leo', { person });
+    const amendment = { id: 'A-1', title: 'Only a typo', body: 'Nothing changes.', constitution: rules({ rules: ['members'] }) };
+    const preview = await leo.client.callTool({ name: 'proposal_submit', arguments: amendment });
+    const { seen, plan } = JSON.parse(preview.content[1].text);
+    assert.equal(preview.isError, true);
+    assert.match(plan.quote, /power rules .* all members/);
+    assert.match(await leo.refusal('proposal_get', { id: 'A-1' }), /not_found/);
+    assert.match(await leo.refusal('proposal_submit', { ...amendment, seen, constitution: rules({ nodes: ['members'] }) }), /nothing was sent yet/);
+    assert.equal((await leo.call('proposal_submit', { ...amendment, seen })).track, 'amend');
+    assert.equal((await leo.call('proposal_submit', { ...amendment, seen })).repeated, true);
+
+    const poll = await leo.call('poll_get', { id: 'A-1-vote' });
+    assert.match(poll.questions[0].effects[0], /^replaces the whole constitution with <text 1>/);
+    assert.match(poll.questions[0].plan.quote, /power rules .* all members/);
+    await leo.call('vote_cast', { poll: 'A-1-vote', seen: poll.seen, answers: [{ question: 'A-1', answer: 'no' }] });
+    assert.match(asked[0], /\nIf it is enacted, it replaces the whole constitution with “Rules”.*\n.*power rules .* all members/);
+
+    const notices = (await leo.call('todo')).items.find((item) => item.read?.tool === 'notice_list');
+    assert.match((await leo.call('notice_list')).items[1].what, /^leo proposed to amend the constitution: A-1/);
+    await leo.call(notices.settle.tool, notices.settle.arguments);
+    assert.deepEqual((await leo.call('notice_list')).items, []);
+  });
 });

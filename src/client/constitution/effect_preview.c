@@ -41,8 +41,7 @@ static struct answer track_of_category(struct answer file, const char *category)
     return answer_borrow(file.scope, NULL);
 }
 
-/* Chooses the track as the cluster does, except that it does not search for a track whose `may`
- * allows the written effects. Such a track adds no effects. */
+/* Chooses the track of a command without written effects, as the cluster does. */
 static struct answer find_track(struct answer file, struct answer command, struct answer present)
 {
     const char *category = given(command, present, "category");
@@ -53,9 +52,7 @@ static struct answer find_track(struct answer file, struct answer command, struc
     if (named[0] != '\0') {
         return answer_field(answer_at(file, "tracks"), named);
     }
-    return answer_count(command, "effects") > 0
-               ? answer_borrow(file.scope, NULL)
-               : track_of_category(file, answer_text(file, "default_category"));
+    return track_of_category(file, answer_text(file, "default_category"));
 }
 
 /* Replaces $author and $member in a value. Returns false if memory runs out. */
@@ -101,13 +98,13 @@ static struct answer fixed_effects(struct answer track, const char *author, cons
 struct answer effect_preview(struct answer file, struct answer command, struct answer present,
                              const char *author)
 {
+    if (answer_count(command, "effects") > 0) { /* a track with fixed effects would refuse them */
+        return answer_at(command, "effects");
+    }
     struct answer fixed = fixed_effects(find_track(file, command, present), author,
                                         given(command, present, "member"));
-    if (answer_count(fixed, "") > 0) {
+    if (answer_count(fixed, "") > 0 || answer_has(command, "effects")) {
         return fixed;
-    }
-    if (answer_has(command, "effects")) {
-        return answer_at(command, "effects");
     }
     /* A revision keeps written effects, but not those that its former track had fixed. */
     struct answer former = answer_field(answer_at(file, "tracks"), answer_text(present, "track"));

@@ -77,7 +77,7 @@ const char *words_group(struct answer group)
                         answer_u64(group, "seats") > 0;
     return words_commas(group.scope, size_words(group), unless_zero(group, "term", "holders.term"),
                         unless_zero(group, "holdover", "holders.holdover"),
-                        is_too_small ? words_say(group.scope, "holders.too_few") : "");
+                        is_too_small ? words_say(group.scope, "holders.cannot_vote") : "");
 }
 
 const char *words_constitution(struct answer constitution)

@@ -260,7 +260,10 @@ const char *words_track_step(struct answer step, bool is_bound)
                            ? words_say(scope, "track.late_manager")
                            : words_lookup(scope, "track.late.", answer_text(step, "late"), "");
     if (answer_is(step, "kind", "vote")) {
-        return words_sentences(scope, vote_step(step), is_bound ? voters(step) : "");
+        return words_sentences(scope, vote_step(step), is_bound ? voters(step) : "",
+                               is_bound && answer_has(step, "delegation")
+                                   ? words_say(scope, "track.cell_delegation")
+                                   : "");
     }
     if (answer_is(step, "kind", "enact")) {
         return words_sentence(scope, enact_step(step));

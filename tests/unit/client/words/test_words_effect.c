@@ -146,7 +146,7 @@ static void groups_and_tracks(void **state)
         "An enacted proposal revokes all keys and the membership of the member that it names, "
         "permanently.\n"
         "The member that a proposal names neither reviews nor votes.\n"
-        "Holders of leader or clerk manage its proposals, and can reject them.");
+        "Its proposals are managed, and can be rejected, by holders of leader or clerk.");
 }
 
 int main(void)

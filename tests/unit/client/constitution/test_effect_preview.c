@@ -6,8 +6,8 @@
 
 #include <cmocka.h>
 
+#include "client/constitution/effect_preview.h"
 #include "client/words/effect.h"
-#include "proposals/effect_preview.h"
 #include "unit/support/machine_json.h"
 
 #define FILE_WITH_TRACKS                                                           \
