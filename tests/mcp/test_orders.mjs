@@ -121,6 +121,9 @@ const reading = {
   request_status: () => [{ request: `ada:${'0'.repeat(32)}` }],
   receipt_verify: ({ closed, receipts }) => [{ poll: closed[0] }, ...receipts.map((receipt) => ({ receipt }))],
   todo: () => [{}],
+  constitution_get: () => [{}, { track: 'reviewed' }], // test_cli_agents_reading.c has the texts of a constitution
+  group_list: () => [{}, { group: 'chair' }],
+  notice_list: () => [{}],
 };
 
 // Calls `visit` for each string in a JSON value, with its key and the object that contains it.

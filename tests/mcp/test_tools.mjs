@@ -292,7 +292,7 @@ test('agents take part', { timeout: 600_000 }, async (t) => {
     const { seen, plan } = JSON.parse(preview.content[1].text);
     assert.equal(preview.isError, true);
     assert.match(plan.quote, /power rules .* all members/);
-    assert.match(await leo.refusal('proposal_get', { id: 'A-1' }), /not_found/);
+    assert.match(await leo.refusal('proposal_get', { id: 'A-1' }), /unknown_proposal/);
     assert.match(await leo.refusal('proposal_submit', { ...amendment, seen, constitution: rules({ nodes: ['members'] }) }), /nothing was sent yet/);
     assert.equal((await leo.call('proposal_submit', { ...amendment, seen })).track, 'amend');
     assert.equal((await leo.call('proposal_submit', { ...amendment, seen })).repeated, true);

@@ -2,6 +2,7 @@
 #include "client/constitution/effect_preview.h"
 
 #include <string.h>
+#include <strings.h>
 
 #include "client/words/words.h"
 
@@ -34,8 +35,10 @@ static struct answer track_of_category(struct answer file, const char *category)
     json_t *track;
     json_object_foreach(answer_at(file, "tracks").json, id, track)
     {
-        if (answer_contains(answer_borrow(file.scope, track), "categories", category)) {
-            return answer_borrow(file.scope, track);
+        answer_foreach (own, answer_borrow(file.scope, track), "categories") {
+            if (strcasecmp(answer_text(own, ""), category) == 0) {
+                return answer_borrow(file.scope, track);
+            }
         }
     }
     return answer_borrow(file.scope, NULL);

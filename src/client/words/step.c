@@ -203,7 +203,8 @@ static const char *length_at(struct answer step, const char *path)
 /* Returns a policy's id as a title: “Simple majority”. */
 static const char *policy_title(struct scope *scope, const char *id)
 {
-    return words_say(scope, "text.title", "title", words_capital(scope, with_spaces(scope, id)));
+    return words_say(scope, "text.title", "title",
+                     words_capital(scope, with_spaces(scope, words_label(id))));
 }
 
 static const char *vote_step(struct answer step)
@@ -216,7 +217,7 @@ static const char *vote_step(struct answer step)
     {
         const char *id = answer_text(answer_borrow(scope, policy), "");
         words_add(others, words_say(scope, "track.category", "policy", policy_title(scope, id),
-                                    "category", category));
+                                    "category", words_label(category)));
     }
     return words_note(scope,
                       words_say(scope, "track.vote", "length", length_at(step, "open_for"),

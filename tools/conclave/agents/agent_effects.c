@@ -120,7 +120,7 @@ void agent_effects_add_texts(json_t *shown, struct answer texts, const char *by)
     }
 }
 
-bool agent_effects_show(struct agent *agent, json_t *shown, struct answer effects, const char *by,
+bool agent_effects_show(struct agent *agent, json_t *shown, struct answer effects,
                         bool is_undecided, struct mcp_result *result)
 {
     struct answer lines = words_list(effects.scope);
@@ -130,13 +130,13 @@ bool agent_effects_show(struct agent *agent, json_t *shown, struct answer effect
     }
     if (answer_count(lines, "") > 0) {
         (void)json_object_set(shown, "effects", lines.json);
-        agent_effects_add_texts(shown, texts, by);
+        agent_effects_add_texts(shown, texts, QUOTE_SOMEBODY);
     }
     struct answer plan = is_undecided ? agent_effects_plan(agent, effects, result)
                                       : answer_borrow(effects.scope, NULL);
     if (plan.json != NULL) {
-        (void)json_object_set_new(shown, "plan",
-                                  quote_text(plan.scope, words_list_join(plan, "\n"), by));
+        (void)json_object_set_new(
+            shown, "plan", quote_text(plan.scope, words_list_join(plan, "\n"), QUOTE_SOMEBODY));
     }
     return result->outcome == MCP_DONE;
 }
@@ -155,14 +155,14 @@ void agent_effects_add_seen(json_t *shown, struct answer effects)
     }
 }
 
-bool agent_effects_check_seen(struct agent *agent, struct answer effects, const char *by,
-                              const char *seen, struct mcp_result *result)
+bool agent_effects_check_seen(struct agent *agent, struct answer effects, const char *seen,
+                              struct mcp_result *result)
 {
     if (answer_count(effects, "") == 0 || strcmp(seen_of(effects), seen) == 0) {
         return true;
     }
     json_t *shown = scope_json(effects.scope, json_object());
-    if (agent_effects_show(agent, shown, effects, by, true, result)) {
+    if (agent_effects_show(agent, shown, effects, true, result)) {
         agent_effects_add_seen(shown, effects);
         agent_fail(result, "nothing was sent yet: the proposal has these `effects` if it is "
                            "enacted. Read them, and to go on, repeat the call with `seen`");

@@ -19,10 +19,10 @@ bool agent_effects_write(struct agent *agent, struct answer arguments, struct bo
 struct answer agent_effects_plan(struct agent *agent, struct answer effects,
                                  struct mcp_result *result) MUST_USE;
 
-/* Adds `effects` in words to a result, with the `texts` that they refer to. `by` wrote them. If
+/* Adds `effects` in words to a result, with the `texts` that they refer to. If
  * they can still be enacted (`is_undecided`), adds the `plan` of an amendment. Adds nothing if
  * there are no effects. On failure returns false and sets `result`. */
-bool agent_effects_show(struct agent *agent, json_t *shown, struct answer effects, const char *by,
+bool agent_effects_show(struct agent *agent, json_t *shown, struct answer effects,
                         bool is_undecided, struct mcp_result *result) MUST_USE;
 
 /* Adds the list `texts` of words_effect_for_agent to a result as quotes, unless it is empty. */
@@ -33,7 +33,7 @@ void agent_effects_add_seen(json_t *shown, struct answer effects);
 
 /* Returns whether there are no effects, or `seen` is their hash. Otherwise sets `result` to an
  * error that shows them. */
-bool agent_effects_check_seen(struct agent *agent, struct answer effects, const char *by,
-                              const char *seen, struct mcp_result *result) MUST_USE;
+bool agent_effects_check_seen(struct agent *agent, struct answer effects, const char *seen,
+                              struct mcp_result *result) MUST_USE;
 
 #endif

@@ -147,19 +147,17 @@ static void run_comment_state(struct agent *agent, const struct agent_tool *tool
 
 static void add_seen(json_t *properties)
 {
-    add_argument(properties, "seen",
-                 "{\"type\": \"string\", \"description\": \"Only with effects: `seen` from the "
-                 "answer that showed them\"}");
+    add_argument(
+        properties, "seen",
+        "{\"type\": \"string\", \"description\": \"From the answer that showed the effects\"}");
 }
 
 static void add_contents(json_t *properties, json_t *required)
 {
     (void)required;
-    add_argument(
-        properties, "effects",
-        "{\"type\": \"array\", \"items\": {\"type\": \"object\"}, \"description\": \"Commands that "
-        "run if it is enacted, as a track's `may` allows: {'group.remove': {group, members}}, "
-        "likewise group.add; {'member.update': {id, status, weight}}\"}");
+    add_argument(properties, "effects",
+                 "{\"type\": \"array\", \"items\": {\"type\": \"object\"}, \"description\": "
+                 "\"Commands to enact, such as {'group.remove': {group, members}}\"}");
     add_argument(properties, "constitution",
                  "{\"type\": \"string\", \"description\": \"To amend it: the whole new file\"}");
     add_seen(properties);
@@ -205,7 +203,7 @@ static bool check_effects(struct agent *agent, const struct outbox_call *call,
     return result->outcome == MCP_DONE &&
            (file.json == NULL ||
             agent_effects_check_seen(agent, effect_preview(file, call->body, present, author),
-                                     author, answer_text(call->expected, "seen"), result));
+                                     answer_text(call->expected, "seen"), result));
 }
 
 static bool check_submission(struct agent *agent, const struct outbox_call *call,
@@ -338,11 +336,10 @@ const struct agent_tool agent_contributing[] = {
      .run = run_comment_state},
     {.name = "proposal_submit",
      .title = "Submit a proposal",
-     .description = "Submits a new proposal, with an id that you choose, such as P-012. Everybody "
-                    "can read it. Its `track` has the steps to a decision. Under a constitution "
-                    "(constitution_get), its category or effects choose the track. Otherwise "
-                    "`charter` has reviews, "
-                    "a discussion and a vote, and `direct` waits until a chair opens a poll.",
+     .description =
+         "Submits a public proposal, with an id that you choose, such as P-012. Its `track` has "
+         "the steps to a decision: see constitution_get. Without a constitution, `charter` has "
+         "reviews, a discussion and a vote, and `direct` waits for a chair.",
      .source = "proposal.submit",
      .fields = "id title category body track member",
      .add_arguments = add_contents,

@@ -119,8 +119,7 @@ const struct agent_tool agent_governing[] = {
      .run = run_acknowledge},
     {.name = "group_change",
      .title = "Change a group",
-     .description = "Adds or removes holders, if you have the power over the group. Remove "
-                    "yourself to resign. Otherwise submit a proposal with `effects`.",
+     .description = "Adds or removes holders, if you have that power. Remove yourself to resign.",
      .source = "group.add",
      .fields = "group reason",
      .add_arguments = add_group_arguments,
@@ -129,9 +128,8 @@ const struct agent_tool agent_governing[] = {
      .run = run_group},
     {.name = "proposal_manage",
      .title = "Manage a proposal",
-     .description = "Under a constitution, the author can withdraw a proposal or repeat a vote "
-                    "that too few took part in. A manager of its track can repeat a stuck step, "
-                    "reject it, end a work step (move), or replace an author who left (transfer).",
+     .description = "The author can withdraw a proposal or repeat its vote. A manager of its track "
+                    "can also reject it, end a work step (move), or replace an author who left.",
      .source = "proposal.repeat",
      .fields = "id reason",
      .add_arguments = add_manage_arguments,

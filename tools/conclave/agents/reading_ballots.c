@@ -164,8 +164,7 @@ void reading_decision_get(struct agent *agent, const struct agent_tool *tool,
     }
     (void)json_object_set_new(result->value, "could_vote",
                               json_string(words_list_join(words_voters(decision), "; ")));
-    if (!agent_effects_show(agent, result->value, answer_at(tally, "effects"), QUOTE_SOMEBODY,
-                            false, result)) {
+    if (!agent_effects_show(agent, result->value, answer_at(tally, "effects"), false, result)) {
         return;
     }
     reading_copy_decision(agent, result->value, tally, "supersedes");

@@ -212,8 +212,7 @@ static void add_question(const struct view *view, json_t *shown, struct answer q
         add_proposal(view, shown, question);
         quote_words(shown, question, "replaces");
         if (!agent_effects_show(view->agent, shown, answer_at(question, "effects"),
-                                answer_text(question, "about.author"), is_open(view->poll),
-                                view->result)) {
+                                is_open(view->poll), view->result)) {
             return;
         }
         reading_copy_decision(view->agent, shown, question, "supersedes");

@@ -143,8 +143,7 @@ void reading_proposal_get(struct agent *agent, const struct agent_tool *tool,
     add_text(shown, proposal, convert_u64(call->arguments, "from"));
     agent_effects_add_seen(shown, answer_at(proposal, "effects"));
     if (agent_effects_show(agent, shown, answer_at(proposal, "effects"),
-                           reading_writer(proposal, "sha256"), words_is_undecided(proposal),
-                           result) &&
+                           words_is_undecided(proposal), result) &&
         reading_add_discussion(agent, shown, answer_format(proposal, "proposal/{id}"),
                                answer_u64(proposal, "applied"), result) &&
         (!convert_bool(call->arguments, "reviews") ||

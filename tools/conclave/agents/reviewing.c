@@ -75,7 +75,6 @@ static bool check_review(struct agent *agent, const struct outbox_call *call,
     bool is_newest = answer_u64(proposal, "revision") <= answer_u64(call->body, "revision");
     return result->outcome == MCP_DONE &&
            (!is_newest || agent_effects_check_seen(agent, answer_at(proposal, "effects"),
-                                                   answer_text(proposal, "author"),
                                                    answer_text(call->expected, "seen"), result));
 }
 

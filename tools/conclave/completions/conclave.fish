@@ -414,7 +414,7 @@ complete -c conclave -n '__fish_seen_subcommand_from key; and __fish_seen_subcom
 complete -c conclave -n '__fish_seen_subcommand_from key' -a add -d 'Add the key of another device of yours'
 complete -c conclave -n '__fish_seen_subcommand_from key; and __fish_seen_subcommand_from add' -l yes -s y -d 'Do not ask for confirmation'
 complete -c conclave -n '__fish_seen_subcommand_from key' -a remove -d 'Remove a key of yours, for example of a lost device'
-complete -c conclave -n '__fish_seen_subcommand_from key; and __fish_seen_subcommand_from remove' -l member -x -d 'Remove a key of this member, as a chair'
+complete -c conclave -n '__fish_seen_subcommand_from key; and __fish_seen_subcommand_from remove' -l member -x -d 'Remove a key of this member, as a chair without a constitution'
 complete -c conclave -n '__fish_seen_subcommand_from key; and __fish_seen_subcommand_from remove' -l reason -x -d 'The reason, stored in the log'
 complete -c conclave -n __fish_use_subcommand -a status -d 'Show the cluster\'s health and its nodes'
 complete -c conclave -n __fish_use_subcommand -a top -d 'Show the cluster live on the whole screen'

@@ -105,3 +105,12 @@ int consent_ask(struct cli *cli, struct answer effects, const char *question, co
     }
     return output->terminal && isatty(STDIN_FILENO) == 1 ? ask(cli, question) : refuse(cli, flags);
 }
+
+int consent_unread(struct cli *cli, enum conclave_code code)
+{
+    int status = conclave_code_exit_status(code);
+    return code == CONCLAVE_OK || status == conclave_code_exit_status(CONCLAVE_NOT_FOUND) ||
+                   status == conclave_code_exit_status(CONCLAVE_PROOF_NEEDED)
+               ? 0
+               : cli_query_failure(cli, code);
+}

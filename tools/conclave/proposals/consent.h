@@ -28,4 +28,9 @@ int consent_print(struct cli *cli, const char *heading, struct answer effects) M
 int consent_ask(struct cli *cli, struct answer effects, const char *question, const char *flags)
     MUST_USE;
 
+/* Handles the code of a quiet query for the poll or proposal whose effects are to be shown. Returns
+ * 0 if it does not exist or the user may not read it, because the cluster then decides about the
+ * command. Reports any other failure, and returns the exit status. */
+int consent_unread(struct cli *cli, enum conclave_code code) MUST_USE;
+
 #endif

@@ -42,13 +42,14 @@ static const char *review_line(const char *id, bool approves, struct answer resu
 static int confirm(struct cli *cli, const char *id, bool approves, uint64_t *revision)
 {
     int status = session_load_key(cli);
+    status = status == 0 ? session_connect(cli) : status;
     if (status != 0) {
         return status;
     }
     struct answer proposal = cli_ask(cli, "proposal.get", PARAMS(param_text("id", id)),
-                                     .is_fresh = true, .may_be_missing = true);
+                                     .is_fresh = true, .is_quiet = true);
     if (proposal.json == NULL) {
-        return cli->cluster.code == CONCLAVE_NOT_FOUND ? 0 : cli->status;
+        return consent_unread(cli, cli->cluster.code);
     }
     uint64_t newest = answer_u64(proposal, "revision");
     if (!words_step_is_bound(answer_at(proposal, "step")) ||

@@ -7,6 +7,7 @@
 #include "arguments/nearest.h"
 #include "frame/session.h"
 #include "frame/warnings.h"
+#include "proposals/consent.h"
 #include "voting/only_question.h"
 #include "voting/reason_file.h"
 #include "voting/reasons.h"
@@ -36,13 +37,7 @@ static enum conclave_code ask_poll(struct vote_words *words, bool stale)
 int vote_words_need_poll(struct vote_words *words)
 {
     ASSERT(words != NULL);
-    enum conclave_code code = words->poll.json == NULL ? ask_poll(words, false) : CONCLAVE_OK;
-    bool is_refused = conclave_code_exit_status(code) ==
-                      conclave_code_exit_status(CONCLAVE_PROOF_NEEDED);
-    return code == CONCLAVE_OK || code == CONCLAVE_UNKNOWN_POLL || code == CONCLAVE_NOT_FOUND ||
-                   is_refused
-               ? 0
-               : cli_query_failure(words->cli, code);
+    return words->poll.json == NULL ? consent_unread(words->cli, ask_poll(words, false)) : 0;
 }
 
 /* Reads the poll from any node, waits only briefly, and prints nothing if that fails. */

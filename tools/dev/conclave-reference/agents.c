@@ -19,6 +19,7 @@ void agents_print(FILE *file, const char *table)
         print_tools(file, agent_reading, agent_reading_count);
         print_tools(file, agent_voting, agent_voting_count);
         print_tools(file, agent_contributing, agent_contributing_count);
+        print_tools(file, agent_governing, agent_governing_count);
         return;
     }
     (void)fprintf(file, "|prompt|purpose|arguments|\n|-|-|-|\n");

@@ -38,6 +38,7 @@ static void a_submission_gets_the_effects_of_its_track(void **state)
     (void)state;
     expect("{'track': 'join'}", NULL, JOINS);
     expect("{'category': 'entry'}", NULL, JOINS);
+    expect("{'category': 'ENTRY'}", NULL, JOINS);
     expect("{}", NULL, JOINS);
     expect("{'category': 'routine'}", NULL, "");
     expect("{'track': 'leave', 'member': 'bob'}", NULL,
