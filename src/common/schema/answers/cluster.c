@@ -26,6 +26,7 @@ const struct shape shapes_of_cluster[] = {
         F("constitution", NULLABLE(OBJECT(
             F("version", NUMBER, ""), F("sha256", BYTES(32), ""), F("title", TEXT, ""))),
           "The one in force. Nil: the chairs hold all powers"),
+        WORDS("cluster_words"),
         F("archive_before", NUMBER, "Entries before this index may be archived; 0: none"),
         F("nodes", LIST(TUPLE(ITEM("node", NUMBER), ITEM("peer", TEXT), ITEM("client", TEXT),
                               ITEM("key", NULLABLE(BYTES(32))))),

@@ -18,7 +18,8 @@ const struct shape shapes_of_groups[] = {
         F("term", NULLABLE(NUMBER), "In milliseconds"),
         F("holdover", NULLABLE(NUMBER), "In milliseconds"),
         F("can_vote", FLAG, "It has holders, in more than half of its seats"),
-        F("powers", LIST(TEXT), "")),
+        F("powers", LIST(TEXT), ""),
+        WORDS("group_words")),
     SHAPE("holder", "",
         F("id", ID, "The member"),
         F("name", TEXT, ""),
@@ -39,7 +40,8 @@ const struct shape shapes_of_groups[] = {
         F("version", NULLABLE(NUMBER), "Of the constitution, the revision or the call"),
         F("reason", TEXT, ""),
         F("index", NUMBER, ""),
-        F("time", TIME, "")),
+        F("time", TIME, ""),
+        WORDS("notice_words")),
 
     END_OF_SHAPES
 };

@@ -57,6 +57,7 @@ export interface Paths {
   'polls/{poll}/ballots/{member}/receipt': RecordReceiptAnswer;
   'reports': Report;
   'insights': Insight;
+  'plan': Plan;
   'calendar': Calendar;
   'health': Health;
 }
@@ -259,6 +260,8 @@ export type ClusterGetAnswer = {
     sha256: Hex;
     title: string;
   } | null;
+  /** With the parameter `words` */
+  words?: ClusterWords;
   /** Entries before this index may be archived; 0: none */
   archive_before: Integer;
   /** A key is nil until the log has it */
@@ -378,6 +381,8 @@ export type ConstitutionGetAnswer = {
   file: ConstitutionFile;
   /** Unchecked: it can differ from `file` */
   source: string | null;
+  /** With the parameter `words` */
+  words?: ConstitutionWords;
 };
 
 export type ConstitutionListAnswer = {
@@ -431,6 +436,8 @@ export type GroupGetAnswer = {
   /** It has holders, in more than half of its seats */
   can_vote: boolean;
   powers: Array<string>;
+  /** With the parameter `words` */
+  words?: GroupWords;
 };
 
 export type GroupHoldersAnswer = {
@@ -1388,6 +1395,11 @@ export type Insight = {
       guess_error: number;
     } | null;
   } | null;
+};
+
+export type Plan = {
+  /** Each change, then who could do what. Empty if it amends nothing */
+  lines: Array<string>;
 };
 
 /** Milliseconds since 1970, as decimal digits */
@@ -2629,6 +2641,10 @@ export type Ballot = {
   answers: Array<CastAnswer>;
 };
 
+export type ClusterWords = {
+  constitution: string;
+};
+
 export type Comment = {
   comment: Integer;
   on: string;
@@ -3080,6 +3096,30 @@ export type ConstitutionFile = {
   policies?: Record<string, PolicyMapQuoted>;
   tracks?: Record<string, FileTrack>;
   meetings?: Record<string, FileMeeting>;
+};
+
+export type PolicyWords = {
+  rule: Array<string>;
+};
+
+export type TrackWords = {
+  /** A sentence for each step */
+  steps: Array<string>;
+  /** Under a constitution: its authors, effects and managers */
+  use: Array<string>;
+};
+
+/** The parts of the file, by name. */
+export type ConstitutionWords = {
+  groups: Record<string, {
+    size: string;
+  }>;
+  powers: Record<string, {
+    allows: string;
+    holders: string;
+  }>;
+  policies: Record<string, PolicyWords>;
+  tracks: Record<string, TrackWords>;
 };
 
 export type Constitution = {
@@ -3840,6 +3880,11 @@ export type Event =
   | ProposalStuckEvent
   | TrackChangedEvent;
 
+export type GroupWords = {
+  size: string;
+  powers: Array<string>;
+};
+
 export type Holder = {
   /** The member */
   id: string;
@@ -3867,6 +3912,8 @@ export type Group = {
   /** It has holders, in more than half of its seats */
   can_vote: boolean;
   powers: Array<string>;
+  /** With the parameter `words` */
+  words?: GroupWords;
 };
 
 export type Zone = {
@@ -4148,6 +4195,11 @@ export type Act = {
   'task.add'?: TaskAddQuoted;
 };
 
+export type NoticeWords = {
+  kind: string;
+  text: string;
+};
+
 export type Notice = {
   /** The number, as a text */
   id: string;
@@ -4173,6 +4225,8 @@ export type Notice = {
   reason: string;
   index: Integer;
   time: Time;
+  /** With the parameter `words` */
+  words?: NoticeWords;
 };
 
 /** Answers have the defaults filled in. From version 4 on, settings that [can never work](SEMANTICS.md#what-can-never-work) are refused. */
@@ -4235,10 +4289,6 @@ export type PolicyMap = {
   early_close?: {
     min_open_ms: Integer;
   };
-};
-
-export type PolicyWords = {
-  rule: Array<string>;
 };
 
 export type Policy = {
@@ -4372,6 +4422,8 @@ export type TallyWords = {
   needed: string;
   vetoes: string;
   experts: string;
+  /** A line for each effect of its proposal */
+  effects: Array<string>;
 };
 
 /** The tally of one question. Only one with options has them and a result. */
@@ -4461,10 +4513,14 @@ export type Delegations = {
 };
 
 export type DecisionWords = {
+  /** Only for a straw poll, or a further call */
+  kind: string;
   closed_early: string;
   delegation: Array<string>;
   outcome: string;
   reason: string;
+  /** Who could vote; by group only for a single decision */
+  voters: Array<string>;
 };
 
 export type Decision = {
@@ -4516,6 +4572,8 @@ export type Decision = {
 };
 
 export type PollWords = {
+  /** Only for a straw poll, or a further call */
+  kind: string;
   closed_early: string;
   delegation: Array<string>;
 };
@@ -4699,6 +4757,8 @@ export type Step = {
 
 export type ProposalWords = {
   waits_for: string;
+  /** A line for each effect */
+  effects: Array<string>;
 };
 
 export type Revision = {
@@ -4998,11 +5058,6 @@ export type TrackMap = {
   max_open?: Integer;
 };
 
-export type TrackWords = {
-  /** A sentence for each step */
-  steps: Array<string>;
-};
-
 export type Track = {
   id: string;
   version: Integer;
@@ -5090,6 +5145,11 @@ export type Problem = {
   retry_after_ms?: number;
   /** The reply to a refused command */
   reply?: Reply;
+};
+
+export type Preview = {
+  /** A line for each effect */
+  effects: Array<string>;
 };
 
 /** The data of a message in the stream of events. */

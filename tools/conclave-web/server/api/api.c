@@ -5,6 +5,7 @@
 #include "common/base/memory.h"
 #include "server/api/commands.h"
 #include "server/api/openapi.h"
+#include "server/api/preview.h"
 #include "server/api/reads.h"
 #include "server/http/problem.h"
 #include "server/limits.h"
@@ -27,12 +28,15 @@ void api_handle(struct gateway *gateway, struct http_request *request)
 {
     const char *path = http_path(request) + strlen(API_PREFIX);
     path += path[0] == '/';
-    bool posts = strcmp(path, "commands") == 0;
-    if (!check_method(request, posts)) {
+    bool is_command = strcmp(path, "commands") == 0;
+    bool is_preview = strcmp(path, "preview") == 0;
+    if (!check_method(request, is_command || is_preview)) {
         return;
     }
-    if (posts) {
+    if (is_command) {
         commands_answer(gateway, request);
+    } else if (is_preview) {
+        preview_answer(gateway, request);
     } else if (strcmp(path, "openapi.json") == 0) {
         openapi_answer(request);
     } else if (strcmp(path, "events") != 0) {

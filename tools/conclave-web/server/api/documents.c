@@ -4,10 +4,13 @@
 #include <string.h>
 
 #include "client/calendar/calendar.h"
+#include "client/constitution/planner.h"
 #include "client/report/insight/insight.h"
 #include "client/report/period.h"
 #include "client/report/report.h"
 #include "client/report/timezone.h"
+#include "client/words/effect.h"
+#include "common/base/decimal.h"
 #include "server/api/health.h"
 
 /* Fails the job because of a wrong parameter. */
@@ -95,6 +98,28 @@ static void make_insight(struct api_job *job, struct conclave_client *client)
     job_answer_json(job, insight_make(source, poll, 0));
 }
 
+/* --- plan?proposal=P-7&revision=2 --- */
+
+static void make_plan(struct api_job *job, struct conclave_client *client)
+{
+    const char *id = (const char *)job->params.data;
+    struct source *source = job_source(job, client);
+    uint64_t revision;
+    if (id[0] == '\0' || !decimal_parse_u64(id + strlen(id) + 1, &revision)) {
+        fail(job, "name a proposal and perhaps a revision, such as plan?proposal=P-7&revision=2");
+        return;
+    }
+    struct answer proposal = source_ask(
+        source, "proposal.get", PARAMS(param_text("id", id), param_number("revision", revision)));
+    if (proposal.json == NULL) {
+        return;
+    }
+    struct answer amendment = words_amendment(answer_at(proposal, "effects"));
+    struct answer lines = amendment.json == NULL ? words_list(&job->scope)
+                                                 : planner_lines(source, amendment);
+    job_answer_json(job, answer_own(&job->scope, json_pack("{s:O}", "lines", lines.json)));
+}
+
 /* --- calendar?member=ada&format=json --- */
 
 static void make_calendar(struct api_job *job, struct conclave_client *client)
@@ -132,6 +157,7 @@ static const struct document documents[] = {
      false,
      make_report},
     {"insights", {"poll"}, {""}, UPSTREAM_REPORTS, false, make_insight},
+    {"plan", {"proposal", "revision"}, {"", "0"}, UPSTREAM_REPORTS, false, make_plan},
     {"calendar", {"member", "format"}, {"", "ics"}, UPSTREAM_REPORTS, false, make_calendar},
     {"health", {NULL}, {NULL}, UPSTREAM_WAITS, true, health_make},
 };

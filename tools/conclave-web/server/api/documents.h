@@ -1,4 +1,4 @@
-/* Answers that are made from many queries: reports, insights, calendars and the state of all
+/* Answers that are made from many queries: reports, insights, plans, calendars and the state of all
  * nodes. */
 #ifndef WEB_API_DOCUMENTS_H
 #define WEB_API_DOCUMENTS_H

@@ -40,6 +40,12 @@ const struct openapi_route openapi_own_routes[] = {
                 "expected turnout. Integers are numbers here.",
      .parameters = {{"poll", "The poll", true}},
      .shape = "insight"},
+    {.path = "plan",
+     .summary = "Show what an amendment of the constitution would change",
+     .details = "Show it to members before they review the proposal or vote on it.",
+     .parameters = {{"proposal", "The proposal", true},
+                    {"revision", "By default the newest", false}},
+     .shape = "plan"},
     {.path = "calendar",
      .summary = "Get meetings and deadlines",
      .details = "Calendar programs can subscribe to this address.",
@@ -208,6 +214,15 @@ static void add_own_routes(json_t *paths, json_t *named)
               as_json(json_pack("{s:s}", "type", "object")));
 }
 
+/* Takes ownership of `schema`. */
+static void set_request_body(json_t *operation, json_t *schema)
+{
+    (void)json_object_set_new(
+        operation, "requestBody",
+        json_pack("{s:b, s:o}", "required", 1, "content",
+                  with_type(json_object(), "application/octet-stream", schema)));
+}
+
 static void add_commands(json_t *paths, json_t *named)
 {
     json_t *operation =
@@ -218,10 +233,22 @@ static void add_commands(json_t *paths, json_t *named)
             NULL, as_json(shape_schema_named(named, "reply")));
     json_t *bytes = json_pack("{s:s, s:s, s:o}", "type", "string", "contentMediaType",
                               "application/msgpack", "contentSchema", shape_schema_command(named));
-    (void)json_object_set_new(
-        operation, "requestBody",
-        json_pack("{s:b, s:o}", "required", 1, "content",
-                  with_type(json_object(), "application/octet-stream", bytes)));
+    set_request_body(operation, bytes);
+}
+
+static void add_preview(json_t *paths, json_t *named)
+{
+    static const struct openapi_route route = {
+        .parameters = {{"author", "The member who will sign the command", true},
+                       {"kind", "proposal.submit (default) or proposal.revise", false}}};
+    json_t *operation = add(
+        paths, "post", "preview", "Describe the effects of a proposal before it is signed",
+        "The request's body is the body of the command, in MessagePack. The answer includes the "
+        "effects that the track fixes. Nothing is checked or changed.",
+        own_parameters_of(&route), as_json(shape_schema_named(named, "preview")));
+    json_t *bytes =
+        json_pack("{s:s, s:s}", "type", "string", "contentMediaType", "application/msgpack");
+    set_request_body(operation, bytes);
 }
 
 /* --- The document --- */
@@ -252,6 +279,7 @@ static json_t *make(const char *root)
     json_t *named = json_object();
     add_queries(paths, named);
     add_commands(paths, named);
+    add_preview(paths, named);
     add_own_routes(paths, named);
     return json_pack(
         "{s:s, s:{s:s, s:s, s:s}, s:[{s:s+}], s:[{}, {s:[]}], s:o, s:o, s:{s:o, "

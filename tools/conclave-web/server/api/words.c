@@ -6,7 +6,10 @@
 #include "client/words/catalogue.h"
 #include "client/words/count.h"
 #include "client/words/delegation.h"
+#include "client/words/effect.h"
 #include "client/words/figures.h"
+#include "client/words/group.h"
+#include "client/words/notice.h"
 #include "client/words/outcome.h"
 #include "client/words/result.h"
 #include "client/words/rule.h"
@@ -89,12 +92,14 @@ static void add_to_tally(struct words_question question)
     set_text(words, "needed", words_needed(policy));
     set_sentence(words, "vetoes", words_vetoes(tally));
     set_sentence(words, "experts", words_experts(tally));
+    set(words, "effects", words_effects(answer_at(tally, "effects")));
 }
 
 /* Adds the words that a poll and its decisions have in common, and returns them. */
 static struct answer add_ending(struct answer object, bool is_final)
 {
     struct answer words = begin_words(object);
+    set_sentence(words, "kind", words_poll_kind(object));
     set_sentence(words, "closed_early", words_closed_early(object));
     set_sentences(words, "delegation", words_delegation(answer_at(object, "delegation"), is_final),
                   "");
@@ -113,29 +118,117 @@ static void add_to_poll(struct answer poll)
 static void add_to_decision(struct answer decision)
 {
     struct words_question question = {answer_at(decision, "tally"), true, WORDS_TITLES};
-    set_outcome(add_ending(decision, true), question);
+    struct answer words = add_ending(decision, true);
+    set_outcome(words, question);
+    set(words, "voters", words_voters(decision));
     add_to_tally(question);
 }
 
-/* --- Other objects --- */
+/* --- Rules --- */
 
 static void add_to_policy(struct answer policy)
 {
     set(begin_words(policy), "rule", words_policy(answer_at(policy, "policy"), WORDS_TITLES));
 }
 
-static void add_to_track(struct answer track)
+static void set_track(struct answer words, struct answer track, bool is_bound)
 {
     struct answer steps = words_list(track.scope);
-    answer_foreach (step, track, "track.steps") {
-        words_add(steps, words_track_step(step, words_track_is_bound(answer_at(track, "track"))));
+    answer_foreach (step, track, "steps") {
+        words_add(steps, words_track_step(step, is_bound));
     }
-    set(begin_words(track), "steps", steps);
+    set(words, "steps", steps);
+    set(words, "use", is_bound ? words_track(track) : words_list(track.scope));
 }
+
+static void add_to_track(struct answer track)
+{
+    struct answer map = answer_at(track, "track");
+    set_track(begin_words(track), map, words_track_is_bound(map));
+}
+
+static void describe_group(struct answer words, const char *name, struct answer group)
+{
+    (void)name;
+    set_text(words, "size", words_capital(words.scope, words_group(group)));
+}
+
+static void describe_power(struct answer words, const char *name, struct answer holders)
+{
+    set_text(words, "allows", words_capital(words.scope, words_power(words.scope, name)));
+    set_text(words, "holders", words_holders(holders));
+}
+
+static void describe_policy(struct answer words, const char *name, struct answer policy)
+{
+    (void)name;
+    set(words, "rule", words_policy(policy, WORDS_TITLES));
+}
+
+static void describe_track(struct answer words, const char *name, struct answer track)
+{
+    (void)name;
+    set_track(words, track, true);
+}
+
+/* Sets the field `part` of `words` to an object that describes each entry in that part of a file.
+ */
+static void set_part(struct answer words, struct answer file, const char *part,
+                     void (*describe)(struct answer words, const char *name, struct answer entry))
+{
+    struct answer entries = answer_own(words.scope, json_object());
+    const char *name;
+    json_t *entry;
+    json_object_foreach(answer_at(file, part).json, name, entry)
+    {
+        struct answer described = answer_own(words.scope, json_object());
+        describe(described, name, answer_borrow(words.scope, entry));
+        set(entries, name, described);
+    }
+    set(words, part, entries);
+}
+
+static void add_to_constitution(struct answer constitution)
+{
+    struct answer file = answer_at(constitution, "file");
+    struct answer words = begin_words(constitution);
+    set_part(words, file, "groups", describe_group);
+    set_part(words, file, "powers", describe_power);
+    set_part(words, file, "policies", describe_policy);
+    set_part(words, file, "tracks", describe_track);
+}
+
+static void add_to_cluster(struct answer cluster)
+{
+    set_text(begin_words(cluster), "constitution",
+             words_constitution(answer_at(cluster, "constitution")));
+}
+
+/* --- Other objects --- */
 
 static void add_to_proposal(struct answer proposal)
 {
-    set_text(begin_words(proposal), "waits_for", words_waits_for(proposal));
+    struct answer words = begin_words(proposal);
+    set_text(words, "waits_for", words_waits_for(proposal));
+    set(words, "effects", words_effects(answer_at(proposal, "effects")));
+}
+
+static void add_to_group(struct answer group)
+{
+    struct answer words = begin_words(group);
+    struct answer powers = words_list(group.scope);
+    describe_group(words, answer_text(group, "id"), group);
+    answer_foreach (power, group, "powers") {
+        words_add(powers, words_power(group.scope, answer_text(power, "")));
+    }
+    set(words, "powers", powers);
+}
+
+static void add_to_notice(struct answer notice)
+{
+    struct answer words = begin_words(notice);
+    set_text(words, "kind", words_notice_kind(notice));
+    set_text(words, "text", words_notice(notice));
 }
 
 static void add_to_todo(struct answer item)
@@ -151,8 +244,8 @@ static void add_to_todo(struct answer item)
 static void add_to_hello(struct answer hello)
 {
     static const char *const prefixes[] = {
-        "time.",       "count.",    "text.",     "outcome.final.", "outcome.closed_by.",
-        "step.stuck.", "step.end.", "todo.text."};
+        "time.",       "count.",    "text.",      "outcome.final.", "outcome.closed_by.",
+        "step.stuck.", "step.end.", "todo.text.", "notices.kind."};
     struct answer words = begin_words(hello);
     struct answer messages = answer_own(hello.scope, json_object());
     for (size_t i = 0; i < sizeof prefixes / sizeof prefixes[0]; i++) {
@@ -178,6 +271,11 @@ static const struct worded_query {
     {"track.list", add_to_track},
     {"proposal.get", add_to_proposal},
     {"proposal.list", add_to_proposal},
+    {"constitution.get", add_to_constitution},
+    {"cluster.get", add_to_cluster},
+    {"group.get", add_to_group},
+    {"group.list", add_to_group},
+    {"notice.list", add_to_notice},
     {"tally", add_to_poll},
     {"todo", add_to_todo},
     {"hello", add_to_hello},

@@ -1,0 +1,109 @@
+/* See preview.h. */
+#include "server/api/preview.h"
+
+#include "client/constitution/effect_preview.h"
+#include "client/words/effect.h"
+#include "common/base/memory.h"
+#include "common/codec/envelope.h"
+#include "common/json/convert.h"
+#include "server/api/api.h"
+#include "server/api/job.h"
+#include "server/http/problem.h"
+
+struct preview {
+    struct api_job job; /* its params are the command's body */
+    struct http_request *request;
+    bool is_revision;
+    char author[];
+};
+
+static void describe(struct preview *preview, struct source *source)
+{
+    struct api_job *job = &preview->job;
+    struct answer body =
+        answer_own(&job->scope, convert_packed_to_json(buffer_slice(&job->params)));
+    if (!json_is_object(body.json)) {
+        job_refuse(job, CONCLAVE_BAD_REQUEST, "the body must be a map in MessagePack");
+        return;
+    }
+    struct answer present = answer_borrow(&job->scope, NULL);
+    if (preview->is_revision) {
+        present =
+            source_ask(source, "proposal.get", PARAMS(param_text("id", answer_text(body, "id"))));
+    }
+    if (job->code != CONCLAVE_OK) {
+        return;
+    }
+    struct answer file =
+        answer_at(source_ask(source, "constitution.get", .may_be_missing = true), "file");
+    if (job->code != CONCLAVE_OK) {
+        return;
+    }
+    struct answer lines = words_effects(effect_preview(file, body, present, preview->author));
+    json_t *answer = job->scope.failed ? NULL : json_pack("{s:O}", "effects", lines.json);
+    job_answer_json(job, answer_own(&job->scope, answer));
+}
+
+static void run(struct upstream_job *job, struct conclave_client *client)
+{
+    struct preview *preview = (struct preview *)job;
+    preview->job.code = CONCLAVE_OK;
+    describe(preview, job_source(&preview->job, client));
+    scope_clear(&preview->job.scope);
+}
+
+static void done(struct upstream_job *job)
+{
+    struct preview *preview = (struct preview *)job;
+    struct api_job *this = &preview->job;
+    if (this->code == CONCLAVE_OK) {
+        http_add_header(preview->request, "Cache-Control", "private, no-cache");
+        http_answer(preview->request, 200, this->type, buffer_slice(&this->answer));
+    } else {
+        job_answer_failure(preview->request, this->code, &this->failure);
+    }
+    job_close(this);
+    memory_free(preview);
+}
+
+static void start(struct gateway *gateway, struct http_request *request, const char *author,
+                  bool is_revision)
+{
+    struct slice body = http_body(request);
+    struct preview *preview = memory_allocate_zeroed(1, sizeof *preview + strlen(author) + 1);
+    struct buffer params;
+    buffer_init(&params, body.size);
+    buffer_append(&params, body.data, body.size);
+    if (preview == NULL || params.status != CONCLAVE_OK) {
+        problem_answer(request, CONCLAVE_NO_MEMORY, NULL);
+        buffer_close(&params);
+        memory_free(preview);
+        return;
+    }
+    job_open(&preview->job, gateway, &params);
+    preview->job.job = (struct upstream_job){.run = run, .done = done};
+    preview->request = request;
+    preview->is_revision = is_revision;
+    memcpy(preview->author, author, strlen(author) + 1);
+    if (!upstream_start(gateway->upstream, UPSTREAM_QUERIES, &preview->job.job)) {
+        job_refuse(&preview->job, CONCLAVE_BUSY, "the gateway has too many requests in progress");
+        done(&preview->job.job);
+    }
+}
+
+void preview_answer(struct gateway *gateway, struct http_request *request)
+{
+    const char *author = http_parameter(request, "author");
+    const char *kind = http_parameter(request, "kind");
+    bool is_revision = kind != NULL && strcmp(kind, "proposal.revise") == 0;
+    if (author == NULL || !envelope_id_valid(slice_of_text(author))) {
+        problem_answer(request, CONCLAVE_BAD_REQUEST, "the parameter \"author\" must be an id");
+    } else if (kind != NULL && !is_revision && strcmp(kind, "proposal.submit") != 0) {
+        problem_answer(request, CONCLAVE_BAD_REQUEST,
+                       "the kind is proposal.submit or proposal.revise");
+    } else if (http_body(request).size == 0) {
+        problem_answer(request, CONCLAVE_BAD_REQUEST, "the body of the command is missing");
+    } else if (access_check(gateway, request, access_readers())) {
+        start(gateway, request, author, is_revision);
+    }
+}
