@@ -108,7 +108,17 @@ export async function problemOf(response: Response) {
 }
 
 /** The routes that begin with these names have answers with the field `words`. */
-const WORDED = ['decisions', 'policies', 'polls', 'proposals', 'todo', 'tracks'];
+const WORDED = [
+  'constitution',
+  'decisions',
+  'groups',
+  'notices',
+  'policies',
+  'polls',
+  'proposals',
+  'todo',
+  'tracks',
+];
 
 /** Fills in the placeholders of a route, and appends the other parameters as a query string. */
 function addressOf(route: string, params: Params) {

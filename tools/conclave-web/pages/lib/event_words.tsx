@@ -39,6 +39,16 @@ const STAGES: Record<string, string> = {
   withdrawn: 'was withdrawn',
 };
 
+const GROUP_CHANGES: Record<string, string> = {
+  added: 'was added to',
+  elected: 'was elected for the next term in',
+  seated: 'began a term in',
+  removed: 'was removed from',
+  resigned: 'resigned from',
+  ended: 'ended a term in',
+  left: 'left',
+};
+
 const VERDICTS = { approve: 'approved', object: 'objected to' };
 
 const outcomesOf = (decisions: [question: string, outcome: string][]) =>
@@ -85,12 +95,31 @@ const SENTENCES: { [Type in keyof Events]?: (event: Events[Type]) => ComponentCh
   ),
   'proposal.stuck': (event) => (
     <>
-      The proposal {proposal(event.proposal)} needs a chair:{' '}
+      The proposal {proposal(event.proposal)} is stuck:{' '}
       {message(`step.stuck.${event.why}`) ?? event.why}
     </>
   ),
   'proposal.report_due': (event) => (
     <>A report about the proposal {proposal(event.proposal)} is due</>
+  ),
+  'proposal.enacted': (event) => <>The proposal {proposal(event.proposal)} was enacted</>,
+  'constitution.adopted': (event) => (
+    <>
+      <a href={`/constitution?version=${event.version}`}>Version {event.version}</a> of the
+      constitution is in force
+    </>
+  ),
+  'group.changed': (event) => (
+    <>
+      {member(event.member)} {GROUP_CHANGES[event.change] ?? event.change} the group{' '}
+      {link('groups', event.group, event.group)}
+    </>
+  ),
+  'notice.added': (event) => (
+    <>
+      All members got a <a href="/notices">notice</a>:{' '}
+      {message(`notices.kind.${event.kind}`) ?? event.kind}
+    </>
   ),
   'proposal.replaced': (event) => (
     <>

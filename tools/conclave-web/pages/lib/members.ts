@@ -4,6 +4,7 @@ import { useEffect, useState } from 'preact/hooks';
 import type * as Api from './answers.d.ts';
 import { get } from './api.ts';
 import { listen, type ClusterEvent } from './live.ts';
+import { changesMember } from './people.ts';
 import { errorOf } from './problem.ts';
 
 const PAGE = 1000;
@@ -56,10 +57,9 @@ function run(job: () => Promise<void>) {
 }
 
 function update(events: ClusterEvent[] | null) {
-  const ids = new Set(
-    events?.filter((event) => event.type.startsWith('member.')).map((event) => event.member),
-  );
-  if (events === null || ids.size > CHANGES_MOST) run(loadAll);
+  const ids = new Set(events?.filter(changesMember).map((event) => event.member));
+  const isAdopted = events?.some(({ type }) => type === 'constitution.adopted');
+  if (events === null || isAdopted || ids.size > CHANGES_MOST) run(loadAll);
   else if (ids.size > 0) {
     run(async () => {
       const news = await Promise.all([...ids].map((id) => get('members/{id}', { id })));

@@ -30,7 +30,7 @@ export const STATUSES: Record<string, { tone: Tone; means: string }> = {
     tone: 'accent',
     means: 'applies for membership: comments and submits proposals, but does not vote',
   },
-  suspended: { tone: 'warn', means: 'cannot vote in new polls, until a chair ends this' },
+  suspended: { tone: 'warn', means: 'cannot vote in new polls for the time being' },
   retired: { tone: '', means: 'has left, and may return' },
   historic: { tone: '', means: 'voted before this cluster existed' },
   revoked: { tone: 'bad', means: 'has no valid key, and can return only as a new member' },
@@ -40,11 +40,15 @@ export const STATUSES: Record<string, { tone: Tone; means: string }> = {
 export const labelWords = (label: string) =>
   label.startsWith('expert:') ? `${label.slice(7)} expert` : label;
 
-/** Returns a function that tests whether an event is about this member. */
+/** Returns whether an event changes the member whom it names. */
+export const changesMember = ({ type }: ClusterEvent) =>
+  type.startsWith('member.') || type === 'group.changed';
+
+/** Returns a function that tests whether an event may change this member. */
 export const aboutMember =
   (id: string): ((event: ClusterEvent) => boolean) =>
   (event) =>
-    event.type.startsWith('member.') && event.member === id;
+    event.type === 'constitution.adopted' || (changesMember(event) && event.member === id);
 
 /** Splits a typed list of labels: "general, expert:technical". */
 export const labelsOf = (text: string) => text.split(/[\s,]+/).filter(Boolean);

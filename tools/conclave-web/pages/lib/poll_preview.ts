@@ -7,12 +7,18 @@ import type * as Api from './answers.d.ts';
 const leastOf = ([numerator, denominator]: string[], of: number) =>
   Math.ceil((Number(numerator) * of) / Number(denominator));
 
-/** Returns the members on the roll: the active ones, or those with one of the classes. */
-export const rollOf = (members: Api.Member[], classes: string[]) =>
+/**
+ * Returns the members on the roll: the active ones, or those with one of the classes. The groups of
+ * a constitution can also be roles.
+ */
+export const rollOf = (members: Api.Member[], classes: string[], hasGroups = false) =>
   members.filter(
     (member) =>
       member.status === 'active' &&
-      (classes.length === 0 || member.classes.some((label) => classes.includes(label))),
+      (classes.length === 0 ||
+        [...member.classes, ...(hasGroups ? member.roles : [])].some((label) =>
+          classes.includes(label),
+        )),
   );
 
 /** `never` is true if the question can never pass. */
@@ -23,6 +29,7 @@ export function consequences(
   policy: Api.PolicyMap,
   roll: Api.Member[],
   members: Api.Member[],
+  hasGroups = false,
 ): Consequence[] {
   const found: Consequence[] = [];
   const { quorum, veto, experts } = policy;
@@ -50,7 +57,7 @@ export function consequences(
         never: false,
       });
   }
-  if (veto && !roll.some((member) => member.classes.includes(veto.class))) {
+  if (veto && veto.class !== 'members' && rollOf(roll, [veto.class], hasGroups).length === 0) {
     found.push({
       text: `Nobody can veto: no member on the roll has the class ${veto.class}.`,
       never: false,

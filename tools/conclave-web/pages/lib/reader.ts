@@ -1,4 +1,5 @@
-// The member whose key is in this browser, and what they may do.
+// The member whose key is in this browser, and what they may do. This decides only which buttons
+// the pages show: the cluster checks every command.
 import { useAnswer } from './answer.ts';
 import type * as Api from './answers.d.ts';
 import { useIdentity } from './keys.ts';
@@ -9,12 +10,16 @@ export type Reader = {
   /** The member's id, or '' if the browser has no key. */
   id: string;
   /** Undefined until the member is loaded. */
-  member: Api.Member | undefined;
-  /** Whether the member is a chair. Undefined until that is known. */
+  member: Api.MemberGetAnswer | undefined;
+  /** Whether the member is a chair, in a cluster without a constitution. Undefined until known. */
   chair: boolean | undefined;
+  /** Whether the member is under a constitution. */
+  bound: boolean;
   active: boolean;
   applicant: boolean;
   labels: string[];
+  /** The powers of a constitution that the member holds. */
+  powers: string[];
 };
 
 export function useReader(): Reader {
@@ -26,12 +31,48 @@ export function useReader(): Reader {
   );
   const active = value?.status === 'active';
   const known = who === null || problem || value;
+  const bound = value?.powers !== undefined;
   return {
     id: who?.member ?? '',
     member: value,
+    bound,
     active,
     applicant: value?.status === 'applicant',
     labels: value ? [...value.roles, ...value.classes] : [],
-    chair: known ? active && value.roles.includes('chair') : undefined,
+    powers: value?.powers ?? [],
+    chair: known ? active && !bound && value.roles.includes('chair') : undefined,
   };
 }
+
+/** Returns whether the reader holds a power, perhaps only over `group`. Chairs hold all powers. */
+export const may = ({ chair, powers }: Reader, power: string, group?: string | null) =>
+  chair === true ||
+  powers.includes(power) ||
+  (Boolean(group) && powers.includes(`${power}:${group}`));
+
+/** Returns the groups G of the powers `power:G` in a list. */
+export const groupsUnder = (powers: string[], power: string) =>
+  powers.filter((each) => each.startsWith(`${power}:`)).map((each) => each.slice(power.length + 1));
+
+/** Returns whether the reader holds a power, for all members or for any group. */
+export const maySome = (reader: Reader, power: string) =>
+  may(reader, power) || groupsUnder(reader.powers, power).length > 0;
+
+/** Returns whether a list such as `from` or `managers` of a track includes the reader. */
+export const isAmong = ({ member, active, applicant }: Reader, groups: string[] = []) =>
+  groups.some((group) =>
+    group === 'members'
+      ? active
+      : group === 'applicants'
+        ? applicant
+        : member?.groups?.includes(group),
+  );
+
+/** Returns whether the reader is a manager of a proposal on a track of a constitution. */
+export const isManager = (reader: Reader, { step, author }: Api.Proposal) =>
+  isAmong(reader, step?.managers) ||
+  (reader.active && author === reader.id && Boolean(step?.managers?.includes('author')));
+
+/** Returns the cluster's `constitution` and its `words`. It also works for visitors. */
+export const useConstitution = () =>
+  useAnswer('cluster', { words: true }, (event) => event.type === 'constitution.adopted');

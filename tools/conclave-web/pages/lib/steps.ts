@@ -9,6 +9,7 @@ export const PHASES: [string, string][] = [
   ['discussion', 'In discussion'],
   ['poll', 'Waiting for a poll'],
   ['vote', 'Under vote'],
+  ['enact', 'Waiting to be enacted'],
   ['work', 'Being carried out'],
   ['ended', 'Ended'],
 ];

@@ -40,5 +40,14 @@ export function baseOf(tally: Api.Tally) {
 }
 
 /** Returns true if a decision is in force. */
-export const isInForce = ({ outcome, superseded_by: later, replaced_by: replaced }: Api.Decision) =>
-  outcome === 'passed' && !later && !replaced;
+export const isInForce = (decision: Api.Decision) =>
+  decision.in_force ??
+  (decision.outcome === 'passed' && !decision.superseded_by && !decision.replaced_by);
+
+/** Returns true if a proposal has passed its vote, but was not enacted so far. */
+export const isUnenacted = (decision: Api.Decision) =>
+  decision.outcome === 'passed' &&
+  decision.in_force === false &&
+  !decision.straw &&
+  !decision.superseded_by &&
+  !decision.replaced_by;

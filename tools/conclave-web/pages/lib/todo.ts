@@ -19,9 +19,13 @@ export function todoPage({ kind, id, on }: Api.TodoItem) {
     case 'plan':
     case 'report':
     case 'stuck':
+    case 'repeat':
+    case 'discuss':
       return `/${pathOf('proposals', id)}`;
     case 'revise':
       return `/${pathOf('proposals', id, 'revise')}`;
+    case 'notices':
+      return '/notices';
     case 'apply':
       return '/submit';
     case 'applicant':

@@ -74,6 +74,8 @@ export function repetitionOf({ repeat, at, local = at, zone }: Api.Meeting) {
   const days =
     repeat === 'weekly'
       ? `on ${first.toLocaleDateString('en', { weekday: 'long', timeZone: 'UTC' })}s`
-      : `on day ${first.getUTCDate()}`;
+      : repeat === 'yearly'
+        ? `on ${first.toLocaleDateString('en', { month: 'long', day: 'numeric', timeZone: 'UTC' })}`
+        : `on day ${first.getUTCDate()}`;
   return `${repeat}, ${days} at ${first.toISOString().slice(11, 16)} in ${zone?.name ?? 'UTC'}`;
 }

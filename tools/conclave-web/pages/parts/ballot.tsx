@@ -19,6 +19,7 @@ import { own } from '../lib/own.ts';
 import { useProblem } from '../lib/problem.ts';
 import { prepare } from '../lib/sign.ts';
 import { Time } from '../lib/time.tsx';
+import { QuestionEffects } from './effects.tsx';
 import { Failure } from './parts.tsx';
 import { QuestionFields, VetoWarning } from './question.tsx';
 import { ReceiptOf } from './receipt.tsx';
@@ -102,6 +103,9 @@ function Check({
         answers={answers}
         isVeto={(question) => meansVeto(question, voter, entries[question.question])}
       />
+      {poll.questions.map((question) => (
+        <QuestionEffects question={question} showsPlan={false} />
+      ))}
       <p>
         You sign as <strong>{member}</strong>. Everybody who can read this poll sees your answers
         and reasons.

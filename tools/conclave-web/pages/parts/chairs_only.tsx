@@ -1,15 +1,27 @@
-// Hides the functions that only chairs may use from other readers, and tells them who the chairs
-// are.
+// Hides the functions that need a chair, or a power of the constitution, from other readers, and
+// tells them whom to ask.
 import type { ComponentChildren } from 'preact';
 import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { canSign, useIdentity } from '../lib/keys.ts';
 import { useMembers } from '../lib/members.ts';
-import { useReader } from '../lib/reader.ts';
+import { maySome, useConstitution, useReader } from '../lib/reader.ts';
 import { CannotSign } from './cannot_sign.tsx';
+import { Loaded } from './parts.tsx';
 
 const isChair = (member: Api.Member) =>
   member?.status === 'active' && member.roles.includes('chair');
+
+function WithoutPower() {
+  const who = useIdentity();
+  return (
+    <p class="note">
+      <strong>This needs a power that you do not hold.</strong> The{' '}
+      <a href="/constitution">constitution</a> says who does. Everything else needs a{' '}
+      <a href="/submit">proposal</a>. {!who && <a href="/keys">Sign in</a>}
+    </p>
+  );
+}
 
 function Others() {
   const who = useIdentity();
@@ -43,15 +55,30 @@ function Others() {
   );
 }
 
-/** Shows its children to chairs. */
-export function ChairsOnly({ children }: { children?: ComponentChildren }) {
-  const { chair: allowed } = useReader();
+function Refused() {
+  const cluster = useConstitution();
+  return (
+    <Loaded from={cluster}>
+      {({ constitution }) => (constitution ? <WithoutPower /> : <Others />)}
+    </Loaded>
+  );
+}
+
+/** Shows its children to chairs, or under a constitution to the holders of one of `powers`. */
+export function ChairsOnly({
+  powers = [],
+  children,
+}: {
+  powers?: string[];
+  children?: ComponentChildren;
+}) {
+  const reader = useReader();
   if (!canSign()) return <CannotSign />;
-  if (allowed === undefined)
+  if (reader.chair === undefined)
     return (
       <p class="quiet" role="status">
         Loading …
       </p>
     );
-  return allowed ? children : <Others />;
+  return reader.chair || powers.some((power) => maySome(reader, power)) ? children : <Refused />;
 }

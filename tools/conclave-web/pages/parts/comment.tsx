@@ -5,7 +5,7 @@ import { useLoaded } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { get, pathOf } from '../lib/api.ts';
 import { useProblem } from '../lib/problem.ts';
-import type { Reader } from '../lib/reader.ts';
+import { may, type Reader } from '../lib/reader.ts';
 import { submitOnce } from '../lib/submit_once.ts';
 import { Time } from '../lib/time.tsx';
 import { Compose } from './compose.tsx';
@@ -152,10 +152,12 @@ function Unreached({ comment }: { comment: Api.Comment }) {
 function Actions({
   comment,
   reader,
+  manages,
   open,
 }: {
   comment: Api.Comment;
   reader: Reader;
+  manages: boolean;
   open: (form: string) => void;
 }) {
   const { comment: number, author, kind, hidden } = comment;
@@ -163,6 +165,10 @@ function Actions({
     submitOnce(`comment.${what}`, { comment: Number(number) });
   const isIssue = kind === 'question' || kind === 'concern';
   const isMine = author === reader.id;
+  // Under a constitution, hiding a concern does not resolve it.
+  const isBoundConcern = reader.bound && kind === 'concern' && comment.open;
+  const resolves =
+    (isIssue && !hidden && (isMine || reader.chair)) || (isBoundConcern && (isMine || manages));
   if (reader.id === '') return null;
   return (
     <div class="row actions">
@@ -171,7 +177,7 @@ function Actions({
           Reply<span class="hidden"> to {author}</span>
         </button>
       )}
-      {isIssue && !hidden && (isMine || reader.chair) && (
+      {resolves && (
         <Action run={change(comment.open ? 'resolve' : 'reopen')}>
           {comment.open ? 'Resolve' : 'Reopen'}
         </Action>
@@ -181,7 +187,7 @@ function Actions({
           Edit
         </button>
       )}
-      {reader.chair &&
+      {may(reader, 'moderate') &&
         (hidden ? (
           <Action run={change('unhide')}>Show again</Action>
         ) : (
@@ -200,12 +206,14 @@ function Actions({
 export function CommentItem({
   comment,
   reader,
+  manages = false,
   fresh = false,
   to,
   sent,
 }: {
   comment: Api.Comment;
   reader: Reader;
+  manages?: boolean;
   fresh?: boolean;
   to?: Api.Comment | string | null;
   sent: (comment: string) => void;
@@ -257,7 +265,9 @@ export function CommentItem({
       )}
       {author === reader.id && !hidden && <Unreached comment={comment} />}
       {comment.edited !== '0' && !hidden && <Earlier comment={comment} />}
-      {form === '' && <Actions comment={comment} reader={reader} open={setForm} />}
+      {form === '' && (
+        <Actions comment={comment} reader={reader} manages={manages} open={setForm} />
+      )}
       {form === 'hide' && (
         <Ask
           label="Why do you hide it? Everybody can read this."

@@ -134,12 +134,12 @@ const MembersOnly = () => (
         Sign in or make a key
       </a>
     </p>
-    <p>If you are new, make a key: the page then gives you a link for a chair, who admits you.</p>
+    <p>If you are new, make a key: the page then gives you a link for whoever admits members.</p>
   </>
 );
 
 export function Frame({ path, children }: { path: string; children?: ComponentChildren }) {
-  const { id: member, member: me, chair } = useReader();
+  const { id: member, member: me, chair, bound, powers } = useReader();
   const isVisitor = useIdentity() === null;
   const [menu, setMenu] = useState(false);
   const known = useRef(member);
@@ -161,7 +161,11 @@ export function Frame({ path, children }: { path: string; children?: ComponentCh
   const count = <Count count={todo?.items.length ?? 0} more={todo?.more ?? false} />;
   const isClosed =
     isVisitor && start?.reads === 'members' && !OPEN_PLACES.some((place) => isWithin(place, path));
-  const places = chair ? [...PLACES, ['/chair', 'Chair']] : PLACES;
+  const places = [
+    ...PLACES,
+    ...(bound ? [['/constitution', 'Constitution']] : []),
+    ...(chair || powers.length > 0 ? [['/chair', chair ? 'Chair' : 'Powers']] : []),
+  ];
   return (
     <>
       <a class="skip" href="#main">
@@ -206,6 +210,7 @@ export function Frame({ path, children }: { path: string; children?: ComponentCh
       </main>
       <footer>
         <nav aria-label="More pages">
+          {!bound && <a href="/constitution">Constitution</a>}
           <a href="/history">History</a>
           <a href="/cluster">Cluster</a>
           <a href="/verify">Check a receipt</a>

@@ -39,17 +39,19 @@ export const IdInput = (props: InputProps) => (
 export const Choice = <Value extends string>({
   label,
   help,
+  wrong,
   value,
   change,
   options,
 }: {
   label: ComponentChildren;
   help?: ComponentChildren;
+  wrong?: string;
   value: Value;
   change: (value: Value) => void;
   options: [Value, string][];
 }) => (
-  <Field label={label} help={help}>
+  <Field label={label} help={help} wrong={wrong}>
     {(attributes) => (
       <select
         onChange={({ currentTarget }) => {

@@ -29,13 +29,15 @@ function useTodo({ id, poll }: Api.Proposal, member: string) {
  * Returns the address at which the reader settles an item, or null if this page does not show its
  * kind.
  */
-function addressOf(item: Api.TodoItem) {
+function addressOf(item: Api.TodoItem, { step }: Api.Proposal) {
   switch (item.kind) {
     case 'vote':
     case 'revise':
       return todoPage(item);
     case 'stuck':
-      return `/chair/${pathOf('proposals', item.id)}`;
+      return step?.managers ? '#manage' : `/chair/${pathOf('proposals', item.id)}`;
+    case 'repeat':
+      return '#manage';
     case 'question':
     case 'answered':
     case 'mention':
@@ -46,6 +48,7 @@ function addressOf(item: Api.TodoItem) {
     case 'reassign':
       return '#tasks';
     case 'report':
+    case 'discuss':
       return '#discussion';
     default:
       return null;
@@ -55,14 +58,14 @@ function addressOf(item: Api.TodoItem) {
 export function NextAction({ proposal, member }: { proposal: Api.Proposal; member: string }) {
   const items = useTodo(proposal, member);
   const review = items.some(({ kind }) => kind === 'review');
-  const others = items.filter((item) => addressOf(item) !== null);
+  const others = items.filter((item) => addressOf(item, proposal) !== null);
   if (!review && others.length === 0) return null;
   return (
     <section class="card next" aria-labelledby="next">
       <h2 id="next">Your turn</h2>
       {review && <ReviewForm proposal={proposal} />}
       {others.map((item) => {
-        const href = addressOf(item) ?? '';
+        const href = addressOf(item, proposal) ?? '';
         return (
           <p class="row spread" key={`${item.kind} ${item.id}`}>
             <span>

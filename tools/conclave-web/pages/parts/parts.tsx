@@ -43,7 +43,7 @@ export function Failure({ problem, retry }: { problem: Error; retry?: () => void
   if (code === 'not_active')
     return (
       <div class="note warn" role="alert">
-        <p>You are not an active member at the moment. Ask a chair.</p>
+        <p>You are not an active member at the moment.</p>
       </div>
     );
   return (

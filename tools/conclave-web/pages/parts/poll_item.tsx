@@ -49,6 +49,7 @@ export function PollItem({
       </p>
       <p class="row small">
         {own && <Own state={own} />}
+        {poll.straw && <Badge>Straw poll</Badge>}
         <Outcomes decisions={decisions} />
         <span class="quiet">
           {poll.closed_at === null ? (

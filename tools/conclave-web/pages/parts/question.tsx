@@ -8,6 +8,7 @@ import { hasVeto, leastBytes, mayReview, mayVeto, meansVeto, mostBytes } from '.
 import { wordIn } from '../lib/option_entries.ts';
 import { hasOptions } from '../lib/options.ts';
 import { Choices } from './choices.tsx';
+import { QuestionEffects } from './effects.tsx';
 import { Markdown } from './markdown.tsx';
 import { OptionFields, OptionReviews, OptionVetoes } from './option_fields.tsx';
 import { Loaded } from './parts.tsx';
@@ -41,6 +42,7 @@ export function AboutQuestion({ question }: { question: Api.Tally }) {
   const { proposal, options = [], supersedes, replaces } = question;
   return (
     <>
+      <QuestionEffects question={question} />
       {proposal && <ProposalOf id={proposal} revision={question.proposal_revision} />}
       {options.map(
         (option) =>

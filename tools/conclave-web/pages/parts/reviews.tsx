@@ -8,6 +8,7 @@ import { nameWords } from '../lib/steps.ts';
 import { submitOnce } from '../lib/submit_once.ts';
 import { Time } from '../lib/time.tsx';
 import { Member } from './comment.tsx';
+import { EffectsOf } from './effects.tsx';
 import { Markdown } from './markdown.tsx';
 import { Badge, Failure } from './parts.tsx';
 import { bytesOf, Writing } from './writing.tsx';
@@ -65,12 +66,16 @@ export function ReviewForm({
   );
   return (
     <form class="stack" onSubmit={send}>
+      <EffectsOf proposal={proposal} />
       <fieldset>
         <legend>Your review of revision {proposal.revision}</legend>
         <div class="row">
           {choice('approve', 'I approve')}
           {choice('object', 'I object')}
         </div>
+        {proposal.step?.sponsors && (
+          <p class="help">This step only collects sponsors: an objection does not stop it.</p>
+        )}
       </fieldset>
       <Writing
         label={draft.verdict === 'object' ? 'Your reason' : 'Your reason (optional)'}

@@ -5,7 +5,7 @@ import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { needMember } from '../lib/member_id.ts';
 import { useProblem } from '../lib/problem.ts';
-import type { Reader } from '../lib/reader.ts';
+import { may, type Reader } from '../lib/reader.ts';
 import { submitOnce } from '../lib/submit_once.ts';
 import { dateTime, Time, TimeIn } from '../lib/time.tsx';
 import { pageOf } from '../lib/todo.ts';
@@ -216,7 +216,7 @@ export const TaskList = ({
       <Item
         key={task.task}
         task={task}
-        mayChange={manages || reader.chair || task.owner === reader.id}
+        mayChange={manages || may(reader, 'moderate') || task.owner === reader.id}
         showSubject={showSubject}
       />
     ))}
@@ -295,7 +295,7 @@ export function Tasks({ on, reader, manages }: { on: string; reader: Reader; man
             <Add
               on={on}
               reader={reader}
-              manages={manages || reader.chair === true}
+              manages={manages || may(reader, 'moderate')}
               close={() => setAdding(false)}
             />
           ) : (

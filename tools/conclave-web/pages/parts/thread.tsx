@@ -64,8 +64,19 @@ function Open({ on }: { on: string }) {
   );
 }
 
-/** Shows the thread `on`: proposal/H-001, poll/lunch, decision/POLL/QUESTION or meeting/weekly. */
-export function Thread({ on, title = 'Discussion' }: { on: string; title?: string }) {
+/**
+ * Shows the thread `on`: proposal/H-001, poll/lunch, decision/POLL/QUESTION or meeting/weekly.
+ * `manages` is true if the reader is a manager of its proposal.
+ */
+export function Thread({
+  on,
+  title = 'Discussion',
+  manages = false,
+}: {
+  on: string;
+  title?: string;
+  manages?: boolean;
+}) {
   const reader = useReader();
   const wanted = useCommentInAddress();
   const thread = useThread(on, wanted, reader.id);
@@ -86,6 +97,7 @@ export function Thread({ on, title = 'Discussion' }: { on: string; title?: strin
       key={comment.comment}
       comment={comment}
       reader={reader}
+      manages={manages}
       fresh={isFresh(comment)}
       to={
         comment.reply_to && comment.reply_to !== above

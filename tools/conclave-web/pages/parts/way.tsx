@@ -59,7 +59,7 @@ function Step({
   );
 }
 
-/** Lists the past steps in order, with the reasons that chairs gave. */
+/** Lists the past steps in order, with the reasons that chairs or managers gave. */
 function History({ id }: { id: string }) {
   const answer = useAnswer(
     'proposals/{id}/steps',

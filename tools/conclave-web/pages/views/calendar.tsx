@@ -5,7 +5,7 @@ import { useAnswer, useLoaded } from '../lib/answer.ts';
 import { get, pathOf } from '../lib/api.ts';
 import { useIdentity } from '../lib/keys.ts';
 import { list } from '../lib/pages.ts';
-import { useReader } from '../lib/reader.ts';
+import { maySome, useReader } from '../lib/reader.ts';
 import { urlOf } from '../lib/root.ts';
 import { navigate } from '../lib/router.ts';
 import { saveAnswer } from '../lib/save.ts';
@@ -162,7 +162,8 @@ function Subscribe({ member }: { member: string | undefined }) {
 }
 
 export function Calendar({ search }: { search: URLSearchParams }) {
-  const { id, chair } = useReader();
+  const reader = useReader();
+  const { id } = reader;
   const own = id !== '' && search.get('show') !== 'all';
   const member = own ? id : undefined;
   // Wait for the identity. Otherwise the page would first load the calendar of all members.
@@ -179,7 +180,7 @@ export function Calendar({ search }: { search: URLSearchParams }) {
       <Heading
         title="Calendar"
         actions={
-          chair && (
+          maySome(reader, 'meetings') && (
             <a class="button" href="/chair/meeting">
               Call a meeting
             </a>

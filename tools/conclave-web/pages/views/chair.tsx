@@ -1,13 +1,16 @@
-// The start page of chairs: their to-do items, and links to all functions that only chairs have.
+// The start page of chairs, and of those who hold powers: their to-do items, and links to all
+// functions that only they have.
 import { useAnswer, useLoaded } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { useIdentity } from '../lib/keys.ts';
 import { list } from '../lib/pages.ts';
+import { groupsUnder, may, maySome, useReader } from '../lib/reader.ts';
 import { Time, TimeIn } from '../lib/time.tsx';
 import { todoPage } from '../lib/todo.ts';
 import { votedWords } from '../lib/words.ts';
 import { ChairsOnly } from '../parts/chairs_only.tsx';
+import { Governed } from '../parts/governed.tsx';
 import { Empty, Loaded, Section, Shortened } from '../parts/parts.tsx';
 
 const APPLICANTS_STEP = 20;
@@ -54,16 +57,18 @@ function Waiting() {
 }
 
 function OpenPolls() {
+  const { bound } = useReader();
   const polls = useAnswer(
     'polls',
     { state: 'open', limit: 1000 },
     (event) => event.type.startsWith('poll.') || event.type === 'ballot.in',
   );
   return (
-    <Section title="Open polls">
+    <Section title={bound ? 'Open straw polls' : 'Open polls'}>
       <Loaded from={polls}>
-        {({ items }) =>
-          items.length === 0 ? (
+        {({ items: all }) => {
+          const items = all.filter(({ straw }) => straw || !bound);
+          return items.length === 0 ? (
             <Empty>No poll is open.</Empty>
           ) : (
             <ul class="list">
@@ -85,14 +90,15 @@ function OpenPolls() {
                 </li>
               ))}
             </ul>
-          )
-        }
+          );
+        }}
       </Loaded>
     </Section>
   );
 }
 
 function Applicants() {
+  const { bound } = useReader();
   const listed = useLoaded(
     'applicants',
     () => list('members', { applicants: true }, 'id'),
@@ -119,33 +125,54 @@ function Applicants() {
           </Shortened>
         </>
       )}
-      <p>
-        To suspend somebody, or to change roles and classes, open the person in the{' '}
-        <a href="/members">list of members</a>.
-      </p>
+      {!bound && (
+        <p>
+          To suspend somebody, or to change roles and classes, open the person in the{' '}
+          <a href="/members">list of members</a>.
+        </p>
+      )}
     </Section>
   );
 }
 
+const OwnGroups = ({ groups }: { groups: string[] }) =>
+  groups.length > 0 && (
+    <Section title="Groups whose holders you add and remove">
+      <p class="row">
+        {groups.map((group) => (
+          <a href={`/${pathOf('groups', group)}`}>{group}</a>
+        ))}
+      </p>
+    </Section>
+  );
+
 export function Chair() {
+  const reader = useReader();
+  const { bound, powers } = reader;
   return (
     <>
-      <h1 tabindex={-1}>For chairs</h1>
-      <ChairsOnly>
+      <h1 tabindex={-1}>{bound ? 'Your powers' : 'For chairs'}</h1>
+      <ChairsOnly powers={powers}>
+        <Governed />
         <p class="row">
-          <a class="button main" href="/chair/open-poll">
-            Open a poll
-          </a>
-          <a class="button" href="/chair/meeting">
-            Call a meeting
-          </a>
+          {maySome(reader, 'polls') && (
+            <a class="button main" href="/chair/open-poll">
+              {bound ? 'Open a straw poll' : 'Open a poll'}
+            </a>
+          )}
+          {maySome(reader, 'meetings') && (
+            <a class="button" href="/chair/meeting">
+              Call a meeting
+            </a>
+          )}
           <a class="button" href="/policies">
             Rules and tracks
           </a>
         </p>
-        <Waiting />
-        <OpenPolls />
-        <Applicants />
+        {!bound && <Waiting />}
+        {maySome(reader, 'polls') && <OpenPolls />}
+        <OwnGroups groups={groupsUnder(powers, 'group')} />
+        {(may(reader, 'membership') || may(reader, 'register')) && <Applicants />}
       </ChairsOnly>
     </>
   );

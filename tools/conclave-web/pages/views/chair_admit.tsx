@@ -6,6 +6,7 @@ import { pathOf } from '../lib/api.ts';
 import { fromBase64, keyText } from '../lib/keys.ts';
 import { findMember } from '../lib/member_id.ts';
 import { labelsOf, wrongId } from '../lib/people.ts';
+import { may, useReader } from '../lib/reader.ts';
 import { fromHex } from '../lib/sign.ts';
 import { Act } from '../parts/act.tsx';
 import { ChairsOnly } from '../parts/chairs_only.tsx';
@@ -21,8 +22,10 @@ function Form({
   name: string;
   publicKey: Uint8Array;
 }) {
+  const reader = useReader();
+  const admits = may(reader, 'membership');
   const [name, setName] = useState(proposed);
-  const [status, setStatus] = useState<'active' | 'applicant'>('active');
+  const [status, setStatus] = useState<'active' | 'applicant'>(admits ? 'active' : 'applicant');
   const [kind, setKind] = useState<Api.Member['kind']>('person');
   const [classes, setClasses] = useState('');
   const votes = status === 'active';
@@ -49,15 +52,17 @@ function Form({
           has made the link gets the membership.
         </p>
         <Input label="Name" value={name} change={setName} maxlength={60} />
-        <Choice
-          label="As"
-          value={status}
-          change={setStatus}
-          options={[
-            ['active', 'a member, who votes'],
-            ['applicant', 'an applicant, about whom the members vote'],
-          ]}
-        />
+        {admits && (
+          <Choice
+            label="As"
+            value={status}
+            change={setStatus}
+            options={[
+              ['active', 'a member, who votes'],
+              ['applicant', 'an applicant, about whom the members vote'],
+            ]}
+          />
+        )}
         <Choice
           label="Kind"
           value={kind}
@@ -68,12 +73,14 @@ function Form({
             ['service', 'service'],
           ]}
         />
-        <IdInput
-          label="Classes"
-          help="Can stay empty. Rules and polls can be for some classes only."
-          value={classes}
-          change={setClasses}
-        />
+        {reader.chair && (
+          <IdInput
+            label="Classes"
+            help="Can stay empty. Rules and polls can be for some classes only."
+            value={classes}
+            change={setClasses}
+          />
+        )}
         <Act
           key={[name, status, kind, classes].join()}
           label={votes ? 'Admit as a member' : 'Register as an applicant'}
@@ -101,6 +108,7 @@ function Admit(props: { id: string; name: string; publicKey: Uint8Array }) {
     (event) =>
       event.type.startsWith('member.') && event.member?.toLowerCase() === props.id.toLowerCase(),
   );
+  const { bound } = useReader();
   const value = found?.member;
   if (value?.id === props.id && keyText(fromHex(value.key)) === keyText(props.publicKey)) {
     return (
@@ -110,9 +118,9 @@ function Admit(props: { id: string; name: string; publicKey: Uint8Array }) {
         </p>
         <p class="row">
           <a class="button" href={`/${pathOf('members', props.id)}`}>
-            Roles and classes
+            {bound ? 'See the member' : 'Roles and classes'}
           </a>
-          <a href="/chair">For chairs</a>
+          <a href="/chair">{bound ? 'Your powers' : 'For chairs'}</a>
         </p>
       </>
     );
@@ -140,7 +148,7 @@ export function AdmitMember({ search }: { search: URLSearchParams }) {
   return (
     <>
       <h1 tabindex={-1}>Admit a member</h1>
-      <ChairsOnly>
+      <ChairsOnly powers={['membership', 'register']}>
         {isWhole ? (
           <Admit
             id={id}

@@ -89,10 +89,12 @@ export function EndPoll({ id }: { id: string }) {
       <p>
         <a href={`/${pathOf('polls', id)}`}>See the poll</a>
       </p>
-      <ChairsOnly>
+      <ChairsOnly powers={['polls']}>
         <Loaded from={answer}>
           {(poll) =>
-            poll.state === 'open' ? (
+            poll.state === 'open' && poll.straw === false ? (
+              <p class="note">Nobody can end the vote of a track by hand.</p>
+            ) : poll.state === 'open' ? (
               <Ending poll={poll} />
             ) : (
               <p class="note good" role="status">

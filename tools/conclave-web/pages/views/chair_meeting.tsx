@@ -4,6 +4,7 @@ import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { get, orNull, pathOf } from '../lib/api.ts';
 import { idFrom } from '../lib/people.ts';
+import { groupsUnder, may, useReader } from '../lib/reader.ts';
 import { navigate } from '../lib/router.ts';
 import type { Command } from '../lib/sign.ts';
 import { timeZone, toLocalInput } from '../lib/time.tsx';
@@ -20,11 +21,15 @@ const MINUTE_MS = 60_000;
  * changed.
  */
 const ZONES_FROM = 5;
-type Repetition = 'never' | 'weekly' | 'monthly';
+type Repetition = NonNullable<Api.Meeting['repeat']> | 'never';
 const REPETITIONS: [Repetition, string][] = [
   ['never', 'never'],
   ['weekly', 'every week'],
   ['monthly', 'every month'],
+];
+const LONG_REPETITIONS: [Repetition, string][] = [
+  ['quarterly', 'every three months'],
+  ['yearly', 'every year'],
 ];
 
 const hasZones = (cluster?: Api.Paths['cluster']) => Number(cluster?.rules) >= ZONES_FROM;
@@ -69,23 +74,25 @@ const draftOf = ({
   agenda: agenda.join('\n'),
 });
 
+const topicsOf = (agenda: string) =>
+  agenda
+    .split('\n')
+    .map((topic) => topic.trim())
+    .filter(Boolean);
+
 /** Returns the fields of the command, or throws an Error that says what is missing. */
 function fieldsOf({ title, at, minutes, repeat, place, agenda }: Draft, sendsAt = true) {
   const begins = Date.parse(at);
   if (!title.trim()) throw new Error('Enter a title first.');
   if (sendsAt && !(begins > Date.now())) throw new Error('Choose a beginning that is not over.');
   if (!(Number(minutes) > 0)) throw new Error('Enter the length in minutes.');
-  const topics = agenda
-    .split('\n')
-    .map((topic) => topic.trim())
-    .filter(Boolean);
   return {
     title: title.trim(),
     at: begins,
     for_ms: Math.round(Number(minutes) * MINUTE_MS),
     repeat,
     place: place.trim(),
-    agenda: topics,
+    agenda: topicsOf(agenda),
   };
 }
 
@@ -119,6 +126,15 @@ async function freeId(title: string, at: number) {
   }
 }
 
+const AgendaInput = (field: { value: string; change: (value: string) => void }) => (
+  <Input
+    as="textarea"
+    label="Agenda"
+    help="One topic a line, such as “Holidays” or “proposal/H-003”"
+    {...field}
+  />
+);
+
 /** Shows the fields of a meeting. `zone` is the time zone in which it will repeat. */
 function Fields({
   draft,
@@ -151,7 +167,7 @@ function Fields({
       <Choice
         label="Repeat"
         help={cluster && draft.repeat !== 'never' && repeats}
-        options={REPETITIONS}
+        options={hasZones(cluster) ? [...REPETITIONS, ...LONG_REPETITIONS] : REPETITIONS}
         value={draft.repeat}
         change={(repeat) => change({ repeat })}
       />
@@ -161,12 +177,7 @@ function Fields({
         maxlength={200}
         {...field('place')}
       />
-      <Input
-        as="textarea"
-        label="Agenda"
-        help="One topic a line, such as “Holidays” or “proposal/H-003”"
-        {...field('agenda')}
-      />
+      <AgendaInput {...field('agenda')} />
     </>
   );
 }
@@ -176,7 +187,18 @@ function useEdits(): [Partial<Draft>, (more: Partial<Draft>) => void] {
   return [edits, (more) => setEdits((old) => ({ ...old, ...more }))];
 }
 
+/** Returns the groups for which the reader may call a meeting. '' stands for all members. */
+function useMeetingGroups() {
+  const reader = useReader();
+  const all = useAnswer(reader.bound ? 'groups' : null, { limit: 1000 }).value?.items ?? [];
+  return may(reader, 'meetings')
+    ? ['', ...all.map(({ id }) => id)]
+    : groupsUnder(reader.powers, 'meetings');
+}
+
 function Call() {
+  const groups = useMeetingGroups();
+  const [group, setGroup] = useState(groups[0]);
   const [edits, change] = useEdits();
   const draft: Draft = {
     title: '',
@@ -192,15 +214,29 @@ function Call() {
     const id = await freeId(fields.title, fields.at);
     return {
       kind: 'meeting.call',
-      body: { id, ...fields, place: fields.place || undefined, ...(await zoneFields(draft.at)) },
+      body: {
+        id,
+        ...fields,
+        place: fields.place || undefined,
+        group: group || undefined,
+        ...(await zoneFields(draft.at)),
+      },
     };
   };
   return (
     <div class="narrow">
       <Section title="The meeting">
         <Fields draft={draft} change={change} />
+        {groups.some(Boolean) && (
+          <Choice
+            label="Who meets"
+            value={group}
+            change={setGroup}
+            options={groups.map((each) => [each, each || 'all members'])}
+          />
+        )}
         <Act
-          key={JSON.stringify(draft)}
+          key={JSON.stringify([draft, group])}
           label="Call the meeting"
           main
           command={command}
@@ -308,10 +344,30 @@ function Change({ meeting }: { meeting: Api.Meeting }) {
   );
 }
 
+/** Sets the agenda of a meeting whose time and place cannot be changed by hand. */
+function SetAgenda({ meeting: { id, agenda } }: { meeting: Api.Meeting }) {
+  const [typed, setTyped] = useState(agenda.join('\n'));
+  return (
+    <div class="narrow">
+      <Section title="Set the agenda">
+        <p>Only an enacted proposal can move or cancel this meeting.</p>
+        <AgendaInput value={typed} change={setTyped} />
+        <Act
+          key={typed}
+          label="Save the agenda"
+          main
+          command={() => ({ kind: 'meeting.update', body: { id, agenda: topicsOf(typed) } })}
+          onDone={() => navigate(`/${pathOf('meetings', id)}`)}
+        />
+      </Section>
+    </div>
+  );
+}
+
 export const NewMeeting = () => (
   <>
     <h1 tabindex={-1}>Call a meeting</h1>
-    <ChairsOnly>
+    <ChairsOnly powers={['meetings']}>
       <Call />
     </ChairsOnly>
   </>
@@ -331,11 +387,15 @@ export function ChangeMeeting({ id }: { id: string }) {
       <p>
         <a href={`/${pathOf('meetings', id)}`}>See the meeting</a>
       </p>
-      <ChairsOnly>
+      <ChairsOnly powers={['meetings']}>
         <Loaded from={answer}>
           {(meeting) =>
             meeting.next ? (
-              <Change meeting={meeting} />
+              (meeting.origin ?? 'hand') === 'hand' ? (
+                <Change meeting={meeting} />
+              ) : (
+                <SetAgenda meeting={meeting} />
+              )
             ) : (
               <p class="note" role="status">
                 This meeting is {meeting.status === 'cancelled' ? 'cancelled' : 'over'}, and cannot

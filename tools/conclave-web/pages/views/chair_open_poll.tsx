@@ -7,6 +7,7 @@ import { useMembers } from '../lib/members.ts';
 import { list } from '../lib/pages.ts';
 import { idFrom, wrongId } from '../lib/people.ts';
 import { consequences, rollOf } from '../lib/poll_preview.ts';
+import { groupsUnder, may, useReader } from '../lib/reader.ts';
 import { navigate } from '../lib/router.ts';
 import type { Command } from '../lib/sign.ts';
 import { dateTime, fromNow, timeZone, toLocalInput } from '../lib/time.tsx';
@@ -112,25 +113,31 @@ function Asked({
 }
 
 const Classes = ({
+  noun,
+  allowsAll,
   classes,
   chosen,
   change,
 }: {
+  noun: string;
+  allowsAll: boolean;
   classes: string[];
   chosen: string[];
   change: (chosen: string[]) => void;
 }) => (
   <fieldset>
     <legend>Who may vote</legend>
-    <label class="choice">
-      <input
-        type="checkbox"
-        checked={chosen.length === 0}
-        disabled={chosen.length === 0}
-        onChange={() => change([])}
-      />
-      All active members
-    </label>
+    {allowsAll && (
+      <label class="choice">
+        <input
+          type="checkbox"
+          checked={chosen.length === 0}
+          disabled={chosen.length === 0}
+          onChange={() => change([])}
+        />
+        All active members
+      </label>
+    )}
     {classes.map((label) => (
       <label class="choice">
         <input
@@ -142,7 +149,7 @@ const Classes = ({
             )
           }
         />
-        Only the class {label}
+        Only the {noun} {label}
       </label>
     ))}
   </fieldset>
@@ -159,7 +166,8 @@ function Preview({
   policies: Api.Policy[];
   proposals: Api.Proposal[];
 }) {
-  const roll = rollOf(members, draft.classes);
+  const { bound } = useReader();
+  const roll = rollOf(members, draft.classes, bound);
   const weight = roll.reduce((sum, member) => sum + Number(member.weight), 0);
   const names = roll
     .slice(0, NAMES_MOST)
@@ -200,7 +208,7 @@ function Preview({
                 </ul>
               )}
               {policy &&
-                consequences(policy, roll, members).map(({ text, never }) => (
+                consequences(policy, roll, members, bound).map(({ text, never }) => (
                   <p class={never ? 'note bad' : 'small'}>{text}</p>
                 ))}
             </li>
@@ -266,6 +274,10 @@ function Form({
   proposals: Api.Proposal[];
   proposal: string;
 }) {
+  const reader = useReader();
+  const allowsAll = may(reader, 'polls');
+  const own = groupsUnder(reader.powers, 'polls');
+  const groups = useAnswer(reader.bound ? 'groups' : null, { limit: 1000 }).value?.items ?? [];
   const { members: byId } = useMembers();
   const members = [...byId.values()];
   const about = proposals.find((each) => each.id === proposal);
@@ -279,13 +291,17 @@ function Form({
     title: about?.title ?? '',
     id: null,
     closes: toLocalInput(Date.now() + WEEK_MS),
-    classes: [],
+    classes: allowsAll ? [] : own.slice(0, 1),
     questions: [{ ...fresh, proposal: about?.id ?? '' }],
     category: '',
     hasDelegates: false,
   }));
   const change = (more: Partial<Draft>) => setDraft((old) => ({ ...old, ...more }));
-  const classes = [...new Set(members.flatMap((member) => member.classes))].sort();
+  const classes = !reader.bound
+    ? [...new Set(members.flatMap((member) => member.classes))].sort()
+    : allowsAll
+      ? groups.map((group) => group.id)
+      : own;
   const id = draft.id ?? idFrom(draft.title);
   return (
     <div class="columns">
@@ -337,6 +353,8 @@ function Form({
         />
         {classes.length > 0 && (
           <Classes
+            noun={reader.bound ? 'group' : 'class'}
+            allowsAll={allowsAll}
             classes={classes}
             chosen={draft.classes}
             change={(chosen) => change({ classes: chosen })}
@@ -385,6 +403,7 @@ export function OpenPoll({ search }: { search: URLSearchParams }) {
     { limit: 1000 },
     (event) => event.type === 'policy.changed',
   );
+  const { bound } = useReader();
   // Offer only proposals without a step. For those at a step of a track, the cluster opens the
   // poll.
   const proposals = useLoaded(
@@ -397,15 +416,20 @@ export function OpenPoll({ search }: { search: URLSearchParams }) {
   );
   return (
     <>
-      <h1 tabindex={-1}>Open a poll</h1>
-      <ChairsOnly>
+      <h1 tabindex={-1}>{bound ? 'Open a straw poll' : 'Open a poll'}</h1>
+      {bound && (
+        <p>
+          A straw poll binds nobody. To decide something, <a href="/submit">propose it</a>.
+        </p>
+      )}
+      <ChairsOnly powers={['polls']}>
         <Loaded from={policies}>
           {(known) => (
             <Loaded from={proposals}>
               {(open) => (
                 <Form
                   policies={known.items}
-                  proposals={open}
+                  proposals={bound ? [] : open}
                   proposal={search.get('proposal') ?? ''}
                 />
               )}

@@ -6,6 +6,7 @@ import type * as Api from '../lib/answers.d.ts';
 import { get } from '../lib/api.ts';
 import { dateOf, lengthOf } from '../lib/time.tsx';
 import { Chart, Trail } from '../parts/chart.tsx';
+import { Governed } from '../parts/governed.tsx';
 import { Badge, Figures, Heading, Loaded, Section, Table } from '../parts/parts.tsx';
 
 const EACH_MS = 1000;
@@ -25,7 +26,7 @@ function sentenceOf({ health, up, of }: Api.Health): [string, 'good' | 'warn' | 
     ];
   if (health === 'halted')
     return [
-      'Halted: the nodes cannot apply an entry, and nobody can vote until a chair sets it aside',
+      'Halted: the nodes cannot apply an entry, and nobody can vote until it is set aside',
       'bad',
     ];
   return [`No quorum, ${up} of ${of} nodes are up: nothing can be decided`, 'bad'];
@@ -193,6 +194,7 @@ export function Cluster() {
         {health.value &&
           [health.value.name ?? 'No node answers', health.value.cluster].filter(Boolean).join(', ')}
       </Heading>
+      <Governed />
       <Loaded from={health}>
         {(value) => {
           const [sentence, tone] = sentenceOf(value);

@@ -3,7 +3,7 @@ import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { plural } from '../lib/numbers.ts';
-import { isInForce } from '../lib/tally.ts';
+import { isInForce, isUnenacted } from '../lib/tally.ts';
 import { Time } from '../lib/time.tsx';
 import { useTitle } from '../lib/title.ts';
 import { Carried } from '../parts/carried.tsx';
@@ -23,6 +23,7 @@ function Standing({ decision }: { decision: Api.Decision }) {
   return (
     <>
       {isInForce(decision) && <p>This decision is in force.</p>}
+      {isUnenacted(decision) && <p>It is not in force, because it has not been enacted.</p>}
       {replaced && (
         <p>
           Proposal <a href={`/${pathOf('proposals', replaced)}`}>{replaced}</a> has replaced it
@@ -87,7 +88,7 @@ export function Decision({ poll, question }: { poll: string; question: string })
   const answer = useAnswer(
     'decisions/{poll}/{question}',
     { poll, question },
-    (event) => event.type === 'poll.closed',
+    (event) => event.type === 'poll.closed' || event.type === 'proposal.enacted',
   );
   const whole = useAnswer('polls/{id}', { id: poll });
   const title = answer.value?.tally.title ?? `Decision ${poll}/${question}`;
@@ -106,6 +107,7 @@ export function Decision({ poll, question }: { poll: string; question: string })
                 </span>
                 <a href={`/${pathOf('polls', poll)}`}>The whole poll</a>
               </p>
+              {words?.kind && <p class="note warn">{words.kind}</p>}
               <div class="columns">
                 <div class="stack">
                   <Section title="Result">
@@ -117,7 +119,7 @@ export function Decision({ poll, question }: { poll: string; question: string })
                       }}
                       open={false}
                     />
-                    {reason && <p>Reason of the chair: {reason}</p>}
+                    {reason && <p>Why it was cancelled: {reason}</p>}
                     {words?.closed_early && <p>{words?.closed_early}</p>}
                     <Carried from={decision} />
                     <Standing decision={decision} />
@@ -137,6 +139,20 @@ export function Decision({ poll, question }: { poll: string; question: string })
                   <Section title="Question and rule">
                     <AboutQuestion question={tally} />
                     {whole.value && <Missing poll={whole.value} />}
+                  </Section>
+                  <Section title="Who could vote">
+                    <ul>
+                      {words?.voters.map((line) => (
+                        <li>{line}</li>
+                      ))}
+                    </ul>
+                    {decision.constitution && (
+                      <p>
+                        <a href={`/constitution?version=${decision.constitution}`}>
+                          Under version {decision.constitution} of the constitution
+                        </a>
+                      </p>
+                    )}
                   </Section>
                   <RollChanges changes={decision.roll_changes} />
                 </div>

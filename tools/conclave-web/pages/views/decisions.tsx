@@ -7,7 +7,7 @@ import type * as Api from '../lib/answers.d.ts';
 import { get, pathOf } from '../lib/api.ts';
 import { decisionsOf } from '../lib/decided.ts';
 import { navigate } from '../lib/router.ts';
-import { isInForce } from '../lib/tally.ts';
+import { isInForce, isUnenacted } from '../lib/tally.ts';
 import { Time } from '../lib/time.tsx';
 import { outcomeTone } from '../lib/tone.ts';
 import { Badge, Empty, Heading, Loaded } from '../parts/parts.tsx';
@@ -60,7 +60,14 @@ function Decision({ decision }: { decision: Api.Decision }) {
       <p class="small">{words?.reason}</p>
       <p class="row small">
         <Badge tone={outcomeTone(outcome)}>{words?.outcome}</Badge>
-        {outcome === 'passed' && !isInForce(decision) && <Badge>Superseded</Badge>}
+        {decision.straw ? (
+          <Badge>Straw poll</Badge>
+        ) : (
+          outcome === 'passed' &&
+          !isInForce(decision) && (
+            <Badge>{isUnenacted(decision) ? 'Not enacted' : 'Superseded'}</Badge>
+          )
+        )}
         <span class="quiet">
           <Time at={time} />
         </span>

@@ -89,7 +89,7 @@ function Todo({ member, todo }: { member: string; todo: Loading<Api.Paths['todo'
     <Section title="Your to-do list">
       {me?.status === 'suspended' && (
         <p class="note warn">
-          You are suspended: you can vote only in polls that were open before. A chair can end this.
+          You are suspended: you can vote only in polls that were open before.
         </p>
       )}
       <Loaded from={todo}>
@@ -177,7 +177,7 @@ function Decided() {
           <>
             {items.length === 0 && <Empty>Nothing was decided yet.</Empty>}
             <ul class="list">
-              {items.map(({ poll, question, outcome, time, tally, words }) => (
+              {items.map(({ poll, question, outcome, time, tally, straw, words }) => (
                 <li key={`${poll}/${question}`}>
                   <p>
                     <a href={`/${pathOf('decisions', poll, question)}`}>{tally.title}</a>
@@ -185,6 +185,7 @@ function Decided() {
                   <p class="small">{words?.reason}</p>
                   <p class="row small">
                     <Badge tone={outcomeTone(outcome)}>{words?.outcome}</Badge>
+                    {straw && <Badge>Straw poll</Badge>}
                     <span class="quiet">
                       <Time at={time} />
                     </span>

@@ -149,9 +149,7 @@ function Trouble({ member, known }: { member: Api.Member; known: boolean }) {
     );
   if (member.status === 'suspended')
     return (
-      <p class="note warn">
-        You are suspended. You can vote only in polls that were open before. A chair can end this.
-      </p>
+      <p class="note warn">You are suspended. You can vote only in polls that were open before.</p>
     );
   return null;
 }
@@ -188,7 +186,9 @@ export function OwnKeys({ who }: { who: Identity }) {
                     See what waits for you
                   </a>
                   <a href={`/${pathOf('members', member.id)}`}>Your votes and proposals</a>
-                  {member.roles.includes('chair') && <a href="/chair">For chairs</a>}
+                  {!member.powers && member.roles.includes('chair') && (
+                    <a href="/chair">For chairs</a>
+                  )}
                 </p>
                 <Section title="Your keys">
                   <p>

@@ -2,7 +2,7 @@
 import { useAnswer, useLoaded } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { get, pathOf } from '../lib/api.ts';
-import { useReader } from '../lib/reader.ts';
+import { may, useReader } from '../lib/reader.ts';
 import { dateTime, lengthOf, Time } from '../lib/time.tsx';
 import { repetitionOf } from '../lib/zone.ts';
 import { OccurrenceLine } from '../parts/occurrence.tsx';
@@ -54,7 +54,7 @@ function Place({ place }: { place: string }) {
 }
 
 function About({ meeting }: { meeting: Api.Meeting }) {
-  const { chair } = useReader();
+  const reader = useReader();
   const {
     id,
     title,
@@ -67,6 +67,8 @@ function About({ meeting }: { meeting: Api.Meeting }) {
     author,
     status,
     reason,
+    group,
+    origin = 'hand',
     exceptions = [],
   } = meeting;
   const coming = next
@@ -78,10 +80,10 @@ function About({ meeting }: { meeting: Api.Meeting }) {
       <Heading
         title={title}
         actions={
-          chair &&
+          may(reader, 'meetings', group) &&
           next && (
             <a class="button" href={`/chair/${pathOf('meetings', id)}`}>
-              Change or cancel
+              {origin === 'hand' ? 'Change or cancel' : 'Set the agenda'}
             </a>
           )
         }
@@ -118,9 +120,24 @@ function About({ meeting }: { meeting: Api.Meeting }) {
               </dd>
             </>
           )}
+          {group && (
+            <>
+              <dt>Group</dt>
+              <dd>
+                <a href={`/${pathOf('groups', group)}`}>{group}</a>
+              </dd>
+            </>
+          )}
           <dt>Called by</dt>
           <dd>
-            <a href={`/${pathOf('members', author)}`}>{author}</a>
+            {origin === 'constitution' ? (
+              <a href="/constitution">the constitution</a>
+            ) : (
+              <>
+                {origin === 'effect' && 'an enacted proposal of '}
+                <a href={`/${pathOf('members', author)}`}>{author}</a>
+              </>
+            )}
           </dd>
         </dl>
       </Section>

@@ -272,8 +272,10 @@ const Facts = ({ member }: { member: Api.MemberGetAnswer }) => (
   <>
     <p class="row tight">
       <Badge tone={STATUSES[member.status]?.tone}>{member.status}</Badge>
-      {[...member.roles, ...member.classes].map((label) => (
-        <Badge>{labelWords(label)}</Badge>
+      {(member.groups ?? [...member.roles, ...member.classes]).map((label) => (
+        <a class="badge" href={`/${pathOf('groups', label)}`}>
+          {labelWords(label)}
+        </a>
       ))}
     </p>
     <p class="quiet">
@@ -292,7 +294,7 @@ const Facts = ({ member }: { member: Api.MemberGetAnswer }) => (
 
 export function Member({ id }: { id: string }) {
   const answer = useAnswer('members/{id}', { id }, aboutMember(id));
-  const { chair } = useReader();
+  const reader = useReader();
   const isUnknown = isNotFound(answer.problem);
   const others =
     useLoaded(isUnknown ? `spellings of ${id}` : null, async () => ({
@@ -316,7 +318,7 @@ export function Member({ id }: { id: string }) {
                 <Tasks member={id} />
                 <Delegations member={member} />
                 <Keys member={member} />
-                {chair && <ManageMember member={member} />}
+                <ManageMember member={member} reader={reader} />
               </div>
             </div>
           </>

@@ -1,8 +1,9 @@
-// The forms with which chairs change a member.
+// The forms with which chairs, or the holders of a power, change a member.
 import { useState } from 'preact/hooks';
 import type * as Api from '../lib/answers.d.ts';
 import { keyText } from '../lib/keys.ts';
 import { labelsOf } from '../lib/people.ts';
+import { may, type Reader } from '../lib/reader.ts';
 import { fromHex } from '../lib/sign.ts';
 import { Act } from '../parts/act.tsx';
 import { Choice, IdInput, Input } from '../parts/input.tsx';
@@ -20,12 +21,20 @@ const EFFECTS: Record<string, string> = {
     'You can end this at any time.',
   retired:
     'cannot comment or submit anything, and is not on the roll of later polls. ' +
-    'A chair can undo this.',
+    'This can be undone.',
 };
 
-function Status({ member, name }: { member: Api.MemberGetAnswer; name: string }) {
+function Status({
+  member,
+  name,
+  offered = OFFERED,
+}: {
+  member: Api.MemberGetAnswer;
+  name: string;
+  offered?: readonly (typeof OFFERED)[number][];
+}) {
   const [status, setStatus] = useState(member.status);
-  const options = member.status in EFFECTS ? OFFERED : [member.status, ...OFFERED];
+  const options = member.status in EFFECTS ? offered : [member.status, ...offered];
   return (
     <>
       <Choice
@@ -160,10 +169,23 @@ function LostKeys({ member, name }: { member: Api.MemberGetAnswer; name: string 
   );
 }
 
-export function ManageMember({ member }: { member: Api.MemberGetAnswer }) {
+export function ManageMember({ member, reader }: { member: Api.MemberGetAnswer; reader: Reader }) {
   const name = member.name || member.id;
   const version = [member.status, ...member.roles, '', ...member.classes].join(' ');
   if (member.status === 'revoked') return null;
+  if (!reader.chair) {
+    const changesAll = may(reader, 'membership') && member.status !== 'historic';
+    if (!changesAll && !(may(reader, 'register') && member.status === 'applicant')) return null;
+    return (
+      <Section title="Membership" key={version}>
+        <Status
+          member={member}
+          name={name}
+          offered={changesAll ? OFFERED : ['applicant', 'retired']}
+        />
+      </Section>
+    );
+  }
   return (
     <Section title="For chairs" key={version}>
       <Status member={member} name={name} />

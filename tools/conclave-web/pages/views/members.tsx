@@ -7,7 +7,7 @@ import type { ClusterEvent } from '../lib/live.ts';
 import { useMembers } from '../lib/members.ts';
 import { labelWords, STATUSES } from '../lib/people.ts';
 import { navigate } from '../lib/router.ts';
-import { Badge, Empty, Failure } from '../parts/parts.tsx';
+import { Badge, Empty, Failure, Heading } from '../parts/parts.tsx';
 
 const PAGE = 100;
 const FILTERS = ['status', 'kind', 'label'] as const;
@@ -147,7 +147,14 @@ export function Members({ search }: { search: URLSearchParams }) {
   const count = needsAll ? found.length : total;
   return (
     <>
-      <h1 tabindex={-1}>Members</h1>
+      <Heading
+        title="Members"
+        actions={
+          <a class="button" href="/groups">
+            Groups
+          </a>
+        }
+      />
       {problem && <Failure problem={problem} />}
       <section class="card" aria-label="All members">
         <div class="filters">

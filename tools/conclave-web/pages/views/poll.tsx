@@ -37,13 +37,15 @@ const Questions = ({ poll }: { poll: Api.Poll }) =>
 function NotOnRoll({ poll, member }: { poll: Api.Poll; member: Api.Member }) {
   const classes = poll.electorate.map((label) => `"${label}"`).join(' or ');
   const why =
-    Number(member.time) > Number(poll.opened_at)
-      ? 'the poll opened before you became a member'
-      : member.status === 'applicant'
-        ? 'you are an applicant'
-        : classes
-          ? `only members of the class ${classes} can`
-          : 'you were not an active member when it opened';
+    poll.recused === member.id
+      ? 'the proposal is about you'
+      : Number(member.time) > Number(poll.opened_at)
+        ? 'the poll opened before you became a member'
+        : member.status === 'applicant'
+          ? 'you are an applicant'
+          : classes
+            ? `only members of the ${poll.constitution ? 'group' : 'class'} ${classes} can`
+            : 'you were not an active member when it opened';
   return <p class="note">You cannot vote here, because {why}.</p>;
 }
 
@@ -293,6 +295,7 @@ export function Poll({ id }: { id: string }) {
       <div class="stack">
         <h1 tabindex={-1}>{title}</h1>
         {answer.value && <About poll={answer.value} />}
+        {answer.value?.words?.kind && <p class="note warn">{answer.value.words.kind}</p>}
       </div>
       {isNotFound(answer.problem) && (
         <p>

@@ -4,12 +4,15 @@ import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import type { ClusterEvent } from '../lib/live.ts';
-import { useReader, type Reader } from '../lib/reader.ts';
+import { isManager, useReader, type Reader } from '../lib/reader.ts';
 import { phaseOf, STAGES } from '../lib/steps.ts';
 import { submitOnce } from '../lib/submit_once.ts';
 import { Time } from '../lib/time.tsx';
+import { capital } from '../lib/words.ts';
 import { Member } from '../parts/comment.tsx';
 import { Diff } from '../parts/diff.tsx';
+import { EffectsOf } from '../parts/effects.tsx';
+import { Managing } from '../parts/managing.tsx';
 import { Markdown } from '../parts/markdown.tsx';
 import { News } from '../parts/news.tsx';
 import { NextAction } from '../parts/next_action.tsx';
@@ -20,7 +23,7 @@ import { Thread } from '../parts/thread.tsx';
 import { Way } from '../parts/way.tsx';
 
 function Standing({
-  proposal: { standing, replaces, poll, stage },
+  proposal: { standing, replaces, poll, stage, step },
 }: {
   proposal: Api.ProposalGetAnswer;
 }) {
@@ -57,7 +60,9 @@ function Standing({
     poll && (
       <p>
         <a href={`/${pathOf('polls', poll)}`}>
-          {stage === 'voting' ? 'The open poll about it' : 'The latest poll about it'}
+          {stage === 'voting' && (!step?.managers || step.poll)
+            ? 'The open poll about it'
+            : 'The latest poll about it'}
         </a>
       </p>
     ),
@@ -201,7 +206,8 @@ function Page({ proposal, reviews }: { proposal: Api.ProposalGetAnswer; reviews:
     setFrom(revision);
     top.current?.scrollIntoView();
   };
-  const { id, author, category, time, stage, revision } = proposal;
+  const { id, author, category, time, stage, revision, effects = [] } = proposal;
+  const manages = isManager(reader, proposal);
   const badge = STAGES[stage];
   return (
     <>
@@ -219,10 +225,17 @@ function Page({ proposal, reviews }: { proposal: Api.ProposalGetAnswer; reviews:
         )}
         <a href="#discussion">Go to the discussion</a>
       </p>
+      {proposal.step?.why && <p class="note warn">{capital(proposal.step.why)}</p>}
       <News proposal={proposal} reviews={reviews} member={reader.id} compare={compare} />
       <NextAction proposal={proposal} member={reader.id} />
       <div class="proposal">
         <div class="stack" ref={top}>
+          {effects.length > 0 && (
+            <Section title="Effects">
+              <EffectsOf proposal={proposal} />
+              {!category && <p class="quiet">Its text is only the reason, and decides nothing.</p>}
+            </Section>
+          )}
           <Text proposal={proposal} from={from} compare={setFrom} />
         </div>
         <div class="stack side">
@@ -230,16 +243,17 @@ function Page({ proposal, reviews }: { proposal: Api.ProposalGetAnswer; reviews:
             <Way proposal={proposal} />
             <Standing proposal={proposal} />
           </Section>
+          <Managing proposal={proposal} reader={reader} />
           <ReviewSection proposal={proposal} reviews={reviews} reader={reader} compare={compare} />
           <Section title="Tasks" id="tasks">
             <Tasks
               on={`proposal/${id}`}
               reader={reader}
-              manages={author === reader.id && reader.active}
+              manages={manages || (author === reader.id && reader.active)}
             />
           </Section>
         </div>
-        <Thread on={`proposal/${id}`} />
+        <Thread on={`proposal/${id}`} manages={manages} />
       </div>
     </>
   );

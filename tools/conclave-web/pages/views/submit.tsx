@@ -8,26 +8,23 @@ import { pathOf, Problem } from '../lib/api.ts';
 import { useKept } from '../lib/kept.ts';
 import { nextId } from '../lib/next_id.ts';
 import { labelsOf, wrongId } from '../lib/people.ts';
+import { preview, type ProposalCommand } from '../lib/preview.ts';
 import { useProblem } from '../lib/problem.ts';
-import { useReader } from '../lib/reader.ts';
+import { isAmong, useReader } from '../lib/reader.ts';
 import { navigate } from '../lib/router.ts';
 import { nameWords } from '../lib/steps.ts';
 import { submitOnce } from '../lib/submit_once.ts';
 import { Diff } from '../parts/diff.tsx';
+import { EffectLines } from '../parts/effects.tsx';
 import { Failure, Field, Heading, Loaded, Section } from '../parts/parts.tsx';
 import { bytesOf, Writing } from '../parts/writing.tsx';
+import { chosenTrack, effectFields, Placement, type Placed } from './submit_effects.tsx';
 
 const BODY_MOST = 65_536;
 const TITLE_MOST = 256;
+const NO_EFFECTS: string[] = [];
 
-type Draft = {
-  id: string;
-  title: string;
-  category: string;
-  track: string;
-  replaces: string;
-  body: string;
-};
+type Draft = Placed & { id: string; title: string; replaces: string; body: string };
 /** Error messages by field. */
 type Faults = Partial<Record<keyof Draft, string>>;
 
@@ -73,6 +70,7 @@ const TrackSteps = ({ track: { id, track, words } }: { track: Api.Track }) => (
     <p>
       <b>What happens then</b> (track “{track.title || nameWords(id)}”)
     </p>
+    {words && words.use.length > 0 && <p class="small">{words.use.join(' ')}</p>}
     {track.steps.length === 0 ? (
       <p class="small">A chair opens a poll about it.</p>
     ) : (
@@ -89,18 +87,21 @@ const TrackSteps = ({ track: { id, track, words } }: { track: Api.Track }) => (
 
 /**
  * Shows the fields that both forms have. `children` are additional fields, which few people need.
+ * Under a constitution, `placement` stands in place of the category.
  */
 const Fields = ({
   draft,
   set,
   faults,
   categories,
+  placement,
   children,
 }: {
   draft: Draft;
   set: (change: Partial<Draft>) => void;
   faults: Faults;
   categories: string[];
+  placement?: ComponentChildren;
   children?: ComponentChildren;
 }) => (
   <>
@@ -123,28 +124,30 @@ const Fields = ({
       help="Markdown: # Heading, **bold**, - list"
       wrong={faults.body}
     />
-    <Field
-      label="Category"
-      help="Optional. It can decide which steps the proposal takes."
-      wrong={faults.category}
-    >
-      {(attributes) => (
-        <>
-          <input
-            {...attributes}
-            name="category"
-            list="categories"
-            value={draft.category}
-            onInput={(event) => set({ category: event.currentTarget.value })}
-          />
-          <datalist id="categories">
-            {categories.map((each) => (
-              <option value={each} />
-            ))}
-          </datalist>
-        </>
-      )}
-    </Field>
+    {placement || (
+      <Field
+        label="Category"
+        help="Optional. It can decide which steps the proposal takes."
+        wrong={faults.category}
+      >
+        {(attributes) => (
+          <>
+            <input
+              {...attributes}
+              name="category"
+              list="categories"
+              value={draft.category}
+              onInput={(event) => set({ category: event.currentTarget.value })}
+            />
+            <datalist id="categories">
+              {categories.map((each) => (
+                <option value={each} />
+              ))}
+            </datalist>
+          </>
+        )}
+      </Field>
+    )}
     <details open={Boolean(faults.replaces || faults.track || faults.id)}>
       <summary>More choices</summary>
       <div class="stack">
@@ -178,8 +181,29 @@ const categoriesOf = (tracks: Api.Track[]): string[] => [
   ),
 ];
 
-/** Returns the submit handler of a form, and the error messages by field. */
-function useForm(check: () => Faults, send: () => Promise<void>) {
+/**
+ * Returns the submit handler of a form, and the error messages by field. A proposal with effects is
+ * signed only after its author has seen them: the first submission of a draft sets `effects`, and
+ * the second one sends the command.
+ */
+function useForm(
+  draft: Draft,
+  check: () => Faults,
+  commandOf: () => Promise<ProposalCommand>,
+  done: () => void,
+) {
+  const reader = useReader();
+  const [seen, setSeen] = useState({ draft: '', effects: NO_EFFECTS });
+  const effects = seen.draft === JSON.stringify(draft) ? seen.effects : NO_EFFECTS;
+  const send = async () => {
+    const command = await commandOf();
+    const lines = reader.bound ? await preview(reader.id, command) : NO_EFFECTS;
+    setSeen({ draft: JSON.stringify(draft), effects: lines });
+    if (JSON.stringify(lines) !== JSON.stringify(effects)) return;
+    await submitOnce(command.kind, command.body);
+    done();
+    navigate(`/${pathOf('proposals', draft.id)}`);
+  };
   const [faults, setFaults] = useState<Faults>({});
   const [problem, setProblem] = useProblem();
   const [sending, setSending] = useState(false);
@@ -205,54 +229,88 @@ function useForm(check: () => Faults, send: () => Promise<void>) {
     }
     setSending(false);
   };
-  return { faults, problem, sending, submit };
+  return { faults, problem, sending, effects, submit };
 }
+
+const Preview = ({ effects }: { effects: string[] }) => (
+  <div role="status">
+    {effects.length > 0 && (
+      <div class="note warn">
+        <p>
+          <b>Nothing is sent yet. If it is enacted, the proposal:</b>
+        </p>
+        <EffectLines lines={effects} />
+      </div>
+    )}
+  </div>
+);
+
+/** Under a constitution, a proposal needs a category or a track. */
+const unplaced = (bound: boolean, track?: Api.Track): Faults =>
+  bound && !track ? { category: 'Choose the kind of proposal.' } : {};
 
 function SubmitForm({ tracks, suggested }: { tracks: Api.Track[]; suggested: string }) {
   const empty = { id: '', title: '', category: '', track: '', replaces: '', body: '' };
-  const [draft, setDraft] = useKept('proposal', empty);
+  const [draft, setDraft] = useKept<Draft>('proposal', empty);
   const reader = useReader();
   const filled = { ...draft, id: draft.id || suggested };
   const set = (change: Partial<Draft>) => setDraft({ ...draft, ...change });
-  const possible = tracks.filter(({ track }) => track.admits === reader.applicant);
-  const { faults, problem, sending, submit } = useForm(
-    () => faultsOf(filled),
-    async () => {
-      const { id, title, category, track, replaces, body } = filled;
-      await submitOnce('proposal.submit', {
-        id,
-        title: title.trim(),
-        body,
-        category: category.trim() || undefined,
-        track: track || undefined,
-        replaces: replaces.trim() ? labelsOf(replaces) : undefined,
-      });
-      setDraft(null);
-      navigate(`/${pathOf('proposals', id)}`);
-    },
+  const { bound } = reader;
+  const possible = tracks.filter(({ track }) =>
+    bound ? isAmong(reader, track.from) : track.admits === reader.applicant,
   );
-  const track = trackOf(possible, filled);
+  const track = bound ? chosenTrack(possible, filled) : trackOf(possible, filled);
+  const { faults, problem, sending, effects, submit } = useForm(
+    filled,
+    () => ({ ...faultsOf(filled), ...unplaced(bound, track) }),
+    async () => {
+      const { id, title, category, replaces, body } = filled;
+      return {
+        kind: 'proposal.submit',
+        body: {
+          id,
+          title: title.trim(),
+          body,
+          category: category.trim() || undefined,
+          track: bound ? track?.id : filled.track || undefined,
+          replaces: replaces.trim() ? labelsOf(replaces) : undefined,
+          ...(await effectFields(track, filled)),
+        },
+      };
+    },
+    () => setDraft(null),
+  );
   return (
     <form class="stack wide" onSubmit={submit} novalidate>
-      <Fields draft={filled} set={set} faults={faults} categories={categoriesOf(possible)}>
-        <Field label="Track" help="The steps that the proposal takes" wrong={faults.track}>
-          {(attributes) => (
-            <select
-              {...attributes}
-              name="track"
-              onChange={(event) => set({ track: event.currentTarget.value })}
-            >
-              <option value="" selected={draft.track === ''}>
-                That of the category
-              </option>
-              {possible.map(({ id, track: { title } }) => (
-                <option value={id} selected={draft.track === id}>
-                  {title || id}
+      <Fields
+        draft={filled}
+        set={set}
+        faults={faults}
+        categories={categoriesOf(possible)}
+        placement={
+          bound && <Placement tracks={possible} draft={filled} set={set} wrong={faults.category} />
+        }
+      >
+        {!bound && (
+          <Field label="Track" help="The steps that the proposal takes" wrong={faults.track}>
+            {(attributes) => (
+              <select
+                {...attributes}
+                name="track"
+                onChange={(event) => set({ track: event.currentTarget.value })}
+              >
+                <option value="" selected={draft.track === ''}>
+                  That of the category
                 </option>
-              ))}
-            </select>
-          )}
-        </Field>
+                {possible.map(({ id, track: { title } }) => (
+                  <option value={id} selected={draft.track === id}>
+                    {title || id}
+                  </option>
+                ))}
+              </select>
+            )}
+          </Field>
+        )}
         <Field
           label="Id"
           help="The short name of the proposal. It cannot be changed."
@@ -270,10 +328,15 @@ function SubmitForm({ tracks, suggested }: { tracks: Api.Track[]; suggested: str
         </Field>
       </Fields>
       {track && <TrackSteps track={track} />}
+      <Preview effects={effects} />
       {problem && <Failure problem={problem} />}
       <div class="row">
         <button class="main" aria-busy={sending}>
-          {sending ? 'Sending …' : 'Submit the proposal'}
+          {sending
+            ? 'Sending …'
+            : effects.length > 0
+              ? 'Submit it with these effects'
+              : 'Submit the proposal'}
         </button>
         <span class="quiet small">Until then, your text is kept in this browser only.</span>
       </div>
@@ -289,7 +352,11 @@ const SignIn = () => (
 
 export function Submit() {
   const reader = useReader();
-  const tracks = useAnswer('tracks', { limit: 1000 }, (event) => event.type === 'track.changed');
+  const tracks = useAnswer(
+    'tracks',
+    { limit: 1000 },
+    (event) => event.type === 'track.changed' || event.type === 'constitution.adopted',
+  );
   const suggested = useLoaded('next proposal id', () => nextId());
   return (
     <>
@@ -321,45 +388,74 @@ function ReviseForm({
   tracks: Api.Track[];
 }) {
   const { id, title, category, replaces } = proposal;
+  const reader = useReader();
+  const { bound } = reader;
   const now = {
     id,
     title,
     category,
-    track: '',
+    track: proposal.track,
+    member: proposal.member ?? '',
     replaces: replaces.join(', '),
     body: proposal.body ?? '',
   };
-  const [draft, setDraft] = useKept(`revision ${proposal.id} ${proposal.revision}`, now);
+  const [draft, setDraft] = useKept<Draft>(`revision ${proposal.id} ${proposal.revision}`, now);
   const [showChanges, setShowChanges] = useState(false);
-  const changed = (name: keyof Draft) => draft[name].trim() !== now[name].trim();
+  const set = (change: Partial<Draft>) => setDraft({ ...draft, ...change });
+  const changed = (name: keyof typeof now) => (draft[name] ?? '').trim() !== now[name].trim();
+  const possible = bound ? tracks.filter(({ track }) => isAmong(reader, track.from)) : [];
+  const track = chosenTrack(possible, draft);
   const hasChanges =
-    changed('title') || changed('category') || changed('replaces') || changed('body');
-  const { faults, problem, sending, submit } = useForm(
-    () => faultsOf(draft),
-    async () => {
-      await submitOnce('proposal.revise', {
+    changed('title') ||
+    changed('category') ||
+    changed('replaces') ||
+    changed('body') ||
+    changed('member') ||
+    Boolean(draft.rows?.length);
+  const { faults, problem, sending, effects, submit } = useForm(
+    draft,
+    () => ({ ...faultsOf(draft), ...unplaced(bound, track) }),
+    async () => ({
+      kind: 'proposal.revise',
+      body: {
         id,
         title: changed('title') ? draft.title.trim() : undefined,
         body: changed('body') ? draft.body : undefined,
         category: changed('category') ? draft.category.trim() : undefined,
         replaces: changed('replaces') ? labelsOf(draft.replaces) : undefined,
-      });
-      setDraft(null);
-      navigate(`/${pathOf('proposals', proposal.id)}`);
-    },
+        ...(await effectFields(track, draft)),
+      },
+    }),
+    () => setDraft(null),
   );
   return (
     <form class="stack wide" onSubmit={submit} novalidate>
       <Fields
         draft={draft}
-        set={(change) => setDraft({ ...draft, ...change })}
+        set={set}
         faults={faults}
         categories={categoriesOf(tracks)}
+        placement={
+          bound && (
+            <Placement
+              tracks={possible}
+              draft={draft}
+              set={set}
+              wrong={faults.category}
+              isRevision
+            />
+          )
+        }
       />
+      <Preview effects={effects} />
       {problem && <Failure problem={problem} />}
       <div class="row">
         <button class="main" aria-busy={sending} disabled={!hasChanges}>
-          {sending ? 'Sending …' : 'Save the revision'}
+          {sending
+            ? 'Sending …'
+            : effects.length > 0
+              ? 'Save it with these effects'
+              : 'Save the revision'}
         </button>
         {changed('body') && (
           <button
@@ -389,7 +485,7 @@ export function Revise({ id }: { id: string }) {
   return (
     <>
       <Heading title={`Revise ${id}`}>
-        Earlier texts stay readable. In a review, the reviewers are asked again.
+        Earlier texts stay readable. Reviews and the discussion start again.
       </Heading>
       {reader.id === '' ? (
         <SignIn />

@@ -1,0 +1,117 @@
+// What the managers and the author of a proposal can do by hand, under a constitution.
+import { useState } from 'preact/hooks';
+import { useAnswer } from '../lib/answer.ts';
+import type * as Api from '../lib/answers.d.ts';
+import { needMember } from '../lib/member_id.ts';
+import { aboutMember } from '../lib/people.ts';
+import { isManager, type Reader } from '../lib/reader.ts';
+import { Act } from './act.tsx';
+import { IdInput, Input } from './input.tsx';
+import { Section } from './parts.tsx';
+
+const UNDECIDED = ['submitted', 'revision', 'voting'];
+const GONE = ['retired', 'revoked', 'historic'];
+
+type Props = { proposal: Api.Proposal; step: Api.Step; reason: string };
+
+const authorRepeats = ({ stuck, repeats }: Api.Step) =>
+  stuck === 'absent' || stuck === 'no_poll' || (stuck === 'no_quorum' && Number(repeats) > 0);
+
+function needed(reason: string) {
+  if (reason === '') throw new Error('Enter the reason first.');
+  return reason;
+}
+
+const Repeat = ({ proposal: { id }, step, reason }: Props) => (
+  <Act
+    label={
+      step.stuck === 'absent'
+        ? 'Ask for the next call'
+        : `Repeat the ${step.kind === 'vote' ? 'vote' : 'step'}`
+    }
+    main
+    command={() => ({ kind: 'proposal.repeat', body: { id, reason: reason || undefined } })}
+  >
+    <p>
+      <strong>The step {step.name} begins anew.</strong>
+      {step.stuck === 'absent' &&
+        ' Its poll runs its full time, and absent members count half as much as before.' +
+          ' All members get a notice of it.'}
+    </p>
+  </Act>
+);
+
+function EndWork({ proposal: { id, track }, step, reason }: Props) {
+  const { value } = useAnswer('tracks/{id}', { id: track, version: step.version });
+  if (!value) return null;
+  const to = value.track.steps.at(Number(step.number))?.name ?? 'done';
+  return (
+    <Act
+      label="End this step"
+      command={() => ({ kind: 'proposal.move', body: { id, to, why: needed(reason) } })}
+    >
+      <p>
+        <strong>{to === 'done' ? 'The track ends here.' : `The step ${to} begins.`}</strong> All
+        members get a notice of it.
+      </p>
+    </Act>
+  );
+}
+
+/** Shows the form that replaces an author, if the author has left. */
+function Transfer({ proposal: { id, author } }: Props) {
+  const [to, setTo] = useState('');
+  const { value } = useAnswer('members/{id}', { id: author }, aboutMember(author));
+  if (!value || !GONE.includes(value.status)) return null;
+  return (
+    <>
+      <IdInput label="New author" help={`${author} has left.`} value={to} change={setTo} />
+      <Act
+        key={to}
+        label="Replace the author"
+        command={async () => ({
+          kind: 'proposal.transfer',
+          body: { id, to: (await needMember(to.trim())).id },
+        })}
+      >
+        <p>All members get a notice of it.</p>
+      </Act>
+    </>
+  );
+}
+
+const Reject = ({ proposal: { id }, reason }: Props) => (
+  <Act
+    label="Reject the proposal"
+    danger
+    command={() => ({ kind: 'proposal.reject', body: { id, reason: needed(reason) } })}
+  >
+    <p>
+      <strong>The proposal ends for good, and so does its open poll.</strong> All members get a
+      notice with your name and your reason.
+    </p>
+  </Act>
+);
+
+export function Managing({ proposal, reader }: { proposal: Api.Proposal; reader: Reader }) {
+  const [typed, setTyped] = useState('');
+  const { step, stage, author } = proposal;
+  if (!step?.managers) return null;
+  const manages = isManager(reader, proposal);
+  const isActive = step.state === 'active';
+  const repeats =
+    isActive && ((manages && step.stuck !== null) || (author === reader.id && authorRepeats(step)));
+  if (!repeats && !(manages && (isActive || step.state === 'returned'))) return null;
+  const props = { proposal, step, reason: typed.trim() };
+  return (
+    <Section title={manages ? 'For managers' : 'For its author'} id="manage">
+      <Input label="Reason" value={typed} change={setTyped} maxlength={200} />
+      <div class="stack" key={`${typed} ${step.since}`}>
+        {repeats && <Repeat {...props} />}
+        {manages && isActive && step.kind === 'work' && <EndWork {...props} />}
+        {manages && UNDECIDED.includes(stage) && <Reject {...props} />}
+      </div>
+      {manages && <Transfer {...props} />}
+    </Section>
+  );
+}
