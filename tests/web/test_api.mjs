@@ -3,19 +3,17 @@
 import assert from 'node:assert/strict';
 import { sign } from 'node:crypto';
 import fs from 'node:fs';
-import { createRequire } from 'node:module';
 import path from 'node:path';
 import test from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { keyOf, makeCommand, seedOf } from '../chaos/lib/rpc.mjs';
 import { Cluster, run, sourceDirectory, until } from '../process/support/cluster.mjs';
 import { pageModule } from './support/page_module.mjs';
+import { checker, packages, walk } from './support/schemas.mjs';
 import { fill, fillOptions } from './support/world.mjs';
 import { launch, open, shows, signIn } from './support/browser.mjs';
 import { startGateway } from './support/gateway.mjs';
 import { bearer } from './support/token.mjs';
 
-const packages = fileURLToPath(new URL('./openapi', import.meta.url));
 const HOUR_MS = 3_600_000;
 
 // Each route with real data, and the command that prints the same with --json.
@@ -28,6 +26,7 @@ const routes = [
   ['members/a%3Ab%2Bc', 'member show a:b+c'], ['policies'], ['policies/score', 'policy show score'], ['tracks'], ['tracks/hive', 'track show hive'], ['tasks'], ['tasks/1'], ['tasks/1/history'],
   ['comments?on=proposal%2FH-001'], ['comments/1'], ['comments/count?on=proposal/H-001'], ['comments/threads'], ['meetings'], ['meetings/weekly'], ['meetings/weekly/occurrences'], ['todo?member=ada'], ['cluster'], ['nodes'],
   ['log/entries?from=1&limit=3'], ['log/events?from=1&limit=3'], ['record/checkpoint'], ['record/leaves?from=0&limit=2'], ['record/proof?leaf=0'], ['record/receipt?poll=lunch&member=cleo'], ['record/signers'], ['status'], [''],
+  ['groups'], ['groups/chair'], ['groups/chair/holders'], ['notices'], ['constitution/versions'], ['plan?proposal=H-001'],
   ['health'], ['reports?period=day'], ['reports?period=2026-12-01..2026-W53'], ['insights?poll=lunch', 'insight lunch'], ['insights?poll=autumn'], ['reports?period=all&zone=-03:30'], ['calendar?format=json'], ['calendar?format=json&member=bob'], ['openapi.json'],
 ];
 
@@ -36,6 +35,7 @@ const problems = [
   ['comments', 400, 'bad_request'], ['decisions?in_force=perhaps', 400, 'bad_request'], ['commands/ada/xyz', 400, 'bad_request'], ['polls/none', 404, 'unknown_poll'],
   ['members/none', 404, 'unknown_member'], ['nothing', 404, 'not_found'], ['events?types=%ff', 400, 'bad_request'],
   ['reports?format=pdf', 400, 'bad_request'], ['reports?period=sometimes', 400, 'bad_request'], ['calendar?who=ada', 400, 'bad_request'], ['insights', 400, 'bad_request'], ['insights?poll=none', 404, 'unknown_poll'], ['calendar?format=pdf', 400, 'bad_request'],
+  ['constitution', 404, 'not_found'], ['plan', 400, 'bad_request'], ['plan?proposal=H-001&revision=x', 400, 'bad_request'], ['plan?proposal=none', 404, 'unknown_proposal'],
   ['calendar?member=nobody&format=json', 404, 'unknown_member'],
   ['reports?period=2026-12-15..2026-12-01', 400, 'bad_request'], ['polls/lunch/tally/more', 404, 'not_found'],
 ];
@@ -49,13 +49,6 @@ async function lint(description) {
   assert.equal(status, 0, out + error);
 }
 
-// Calls `visit` with each object in a JSON value, and its path.
-function walk(value, visit, where = '') {
-  if (value === null || typeof value !== 'object') return;
-  if (!Array.isArray(value)) visit(value, where);
-  for (const [key, inner] of Object.entries(value)) walk(inner, visit, `${where}/${key}`);
-}
-
 // Returns the paths of all properties, items and alternatives that allow any value.
 function untyped(description) {
   const isTyped = (schema) => schema.$ref || schema.anyOf || schema.oneOf || (schema.type === 'array' ? schema.items || schema.prefixItems
@@ -66,31 +59,6 @@ function untyped(description) {
     else if (/\/(items|additionalProperties|schema|(anyOf|oneOf|prefixItems)\/\d+)$/.test(where) && !isTyped(object)) found.push(where);
   });
   return found;
-}
-
-// Returns functions that check a value against the schema of a route, or against a named schema. The description allows fields
-// that later releases add, but these checks do not.
-function checker(description) {
-  walk(description, (schema) => {
-    if (schema.type === 'object' && schema.properties) schema.additionalProperties = false;
-  });
-  const Ajv = createRequire(path.join(packages, 'package.json'))('ajv/dist/2020.js');
-  const ajv = new Ajv({ strict: false, allErrors: true });
-  ajv.addSchema(description, 'api');
-  const patterns = Object.keys(description.paths).sort((a, b) => a.split('{').length - b.split('{').length)
-    .map((route) => [route, new RegExp(`^${route.replaceAll(/\{\w+\}/g, '[^/]+')}$`)]);
-  const fits = (pointer, what, value) => {
-    const validate = ajv.getSchema(encodeURI(`api#${pointer}`));
-    assert(validate(value), `${what}: ${JSON.stringify(validate.errors?.slice(0, 5))}\n${JSON.stringify(value).slice(0, 1500)}`);
-  };
-  return {
-    named: (name, value) => fits(`/components/schemas/${name}`, name, value),
-    answer: (address, body) => {
-      const [route] = patterns.find(([, pattern]) => pattern.test(`/${address.split('?')[0]}`));
-      fits(`/paths/${route.replaceAll('~', '~0').replaceAll('/', '~1')}/get/responses/200/content/application~1json/schema`, address, body);
-      return route;
-    },
-  };
 }
 
 test('the HTTP API', { timeout: 600_000 }, async (t) => {
@@ -135,7 +103,7 @@ test('the HTTP API', { timeout: 600_000 }, async (t) => {
         for (const [name, value] of Object.entries(body)) if (!['index', 'applied'].includes(name)) assert.deepEqual(printed[name], value, `${address}: ${name}`);
       }
     }
-    assert.deepEqual([...unchecked], ['/commands', '/events']);
+    assert.deepEqual([...unchecked], ['/constitution', '/commands', '/preview', '/events']); // test_constitution.mjs checks the first and the third
   });
 
   await t.test('the messages of the stream have the described schemas', async () => {

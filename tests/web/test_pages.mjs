@@ -15,7 +15,7 @@ const FIRST_PAGE_MS = 30_000; // less than a second on an idle machine
 const TABS = process.env.CONCLAVE_SCREENSHOTS ? 1 : 3; // browsers paint only the tab in front
 /** The values for ":id" in the addresses of pages, by the part of the path before it. */
 const EXAMPLES = { polls: ['lunch'], proposals: ['H-002'], decisions: ['H-001-vote', 'H-001'], members: ['bob'], meetings: ['weekly'], tasks: ['1'],
-  policies: ['simple-majority'], tracks: ['hive'] };
+  policies: ['simple-majority'], tracks: ['hive'], groups: ['chair'] };
 /** Without a query, these pages say that the link is incomplete. */
 const INCOMPLETE = ['/keys/add', '/chair/admit'];
 const MORE = ['/no-such-page', '/polls/H-001-vote', '/polls/retreat', '/polls/autumn', '/proposals/H-001', '/verify?poll=lunch&member=cleo',

@@ -1,0 +1,219 @@
+// A cluster under a constitution, in the HTTP API and in the browser: effects appear in words before anybody signs, and buttons follow the powers.
+import assert from 'node:assert/strict';
+import path from 'node:path';
+import test from 'node:test';
+import { encode } from '../chaos/lib/rpc.mjs';
+import { Cluster, run, sourceDirectory } from '../process/support/cluster.mjs';
+import { choose, confirm, fillIn, inspect, launch, open, press, sees, signIn, waitFor } from './support/browser.mjs';
+import { checker, packages } from './support/schemas.mjs';
+import { Team } from './support/world.mjs';
+
+const DAY_MS = 86_400_000;
+const vote = { name: 'vote', kind: 'vote', policy: 'most', open_for: DAY_MS };
+const review = { name: 'review', kind: 'review', by: ['council'], approvals: 1, within: DAY_MS };
+
+const file = {
+  title: 'Statutes of the club',
+  text: 'We decide **together**.',
+  groups: { council: { title: 'The council', seats: 3, term: 365 * DAY_MS, initial: ['ada', 'cy'] }, helpers: {} },
+  powers: { polls: ['members'], meetings: ['council'], register: ['council'], 'group:helpers': ['council'] },
+  policies: { most: { method: 'yesno', pass: [1, 2, '>'], revote: 'final', early_close: { min_open_ms: 0 } } },
+  tracks: {
+    motions: { categories: ['routine', 'money'], managers: ['council'], steps: [{ name: 'talk', kind: 'discussion', at_least: DAY_MS, at_most: DAY_MS }, vote] },
+    offices: { may: ['group:council'], steps: [review, vote] },
+    expel: { title: 'Expel a member', effects: [{ 'member.revoke': { id: '$member' } }], recuse: true, steps: [vote] },
+    amend: { may: ['rules'], steps: [vote] },
+  },
+  meetings: { annual: { title: 'Annual meeting', at: Date.UTC(2040, 2, 1, 18), for_ms: 3_600_000, repeat: 'yearly' } },
+};
+
+// Checks the page at a phone's width. With CONCLAVE_SCREENSHOTS, it also saves pictures, as test_pages.mjs does.
+async function look(page, name) {
+  await waitFor(page, 'the whole page', () => !document.body.innerText.includes('Loading'));
+  for (const width of process.env.CONCLAVE_SCREENSHOTS ? [1280, 360] : []) {
+    await page.setViewport({ width, height: 800 });
+    await page.screenshot({ fullPage: true, path: path.join(process.env.CONCLAVE_SCREENSHOTS, `${name}-${width}.png`) });
+  }
+  await page.setViewport({ width: 320, height: 800 });
+  assert.deepEqual(await inspect(page), [], name);
+  await page.setViewport({ width: 1280, height: 800 });
+}
+
+const textOf = (page, selector) => page.$eval(selector, (element) => element.innerText);
+const click = async (page, text) => (await page.waitForSelector(`label::-p-text(${text})`)).click();
+
+async function write(page, site, title, kind) {
+  await page.goto(`${site}/submit`);
+  await fillIn(page, 'Title', title);
+  await fillIn(page, 'What do you propose, and why?', 'It is time.');
+  await press(page, 'Submit the proposal');
+  await sees(page, 'Choose the kind of proposal.');
+  await choose(page, 'Kind of proposal', kind);
+}
+
+async function recall({ ada, bob, team, site, get }) {
+  const effect = 'removes cy from the group council';
+  await write(bob, site, 'Recall cy', 'track offices');
+  await press(bob, 'Add an effect');
+  await sees(bob, 'Effect 1');
+  await choose(bob, 'What happens', 'remove council');
+  await fillIn(bob, 'Member', 'cy');
+  await press(bob, 'Submit the proposal');
+  await sees(bob, effect);
+  assert.deepEqual((await get('proposals?search=Recall')).items, []);
+  await look(bob, 'submit');
+  await press(bob, 'Submit it with these effects');
+  await sees(bob, 'Waits for:');
+  const [{ id }] = (await get('proposals?search=Recall')).items;
+
+  await ada.goto(`${site}/proposals/${id}`);
+  await sees(ada, 'Your review of revision 1');
+  assert.ok((await textOf(ada, '.next form')).includes(effect));
+  await look(ada, 'review');
+  await click(ada, 'I approve');
+  await press(ada, 'Send the review');
+  await press(ada, 'Vote');
+  await sees(ada, 'Abstain');
+  assert.ok((await textOf(ada, 'form')).includes(effect));
+  await click(ada, 'Yes');
+  await press(ada, 'Continue');
+  await sees(ada, 'This is what you sign');
+  await sees(ada, effect);
+  for (const member of ['ada', 'bob', 'chair']) await team.submit(member, 'ballot.cast', { poll: `${id}-vote`, answers: [{ q: id, a: 'yes' }] });
+  await press(ada, 'What became of this decision');
+  await sees(ada, 'This decision is in force.');
+  await sees(ada, '2 members in the group council');
+  await look(ada, 'decision');
+}
+
+async function readNotices({ bob, site, get }) {
+  await bob.goto(site);
+  await press(bob, 'Read them');
+  await sees(bob, 'was enacted: it removes cy from the group council');
+  await look(bob, 'notices');
+  await press(bob, 'Mark all as read');
+  await waitFor(bob, 'no unread notice', () => !/unread/i.test(document.body.innerText));
+  assert.deepEqual((await get('notices?unread=bob')).items, []);
+}
+
+async function expel({ bob, site, get }) {
+  await write(bob, site, 'Expel cy', 'track expel');
+  await fillIn(bob, 'The member that it is about', 'ada');
+  await press(bob, 'Submit the proposal');
+  await sees(bob, 'the membership of ada');
+  await fillIn(bob, 'The member that it is about', 'cy'); // another effect must be seen first
+  await press(bob, 'Submit the proposal');
+  await sees(bob, 'the membership of cy');
+  await press(bob, 'Submit it with these effects');
+  await sees(bob, 'Waits for:');
+  assert.deepEqual((await get('proposals?search=Expel')).items.map(({ member }) => member), ['cy']);
+}
+
+async function manage({ ada, bob, team, site, get }) {
+  await team.submit('bob', 'proposal.submit', { id: 'boat', title: 'Buy a boat', category: 'routine', body: 'A red one.' });
+  await bob.goto(`${site}/proposals/boat/revise`);
+  await choose(bob, 'Kind of proposal', 'category money');
+  await press(bob, 'Save the revision');
+  await sees(bob, 'about money, revision 2');
+  assert.doesNotMatch(await textOf(bob, 'main'), /For managers/);
+  await ada.goto(`${site}/proposals/boat`);
+  await sees(ada, 'A discussion has begun');
+  await fillIn(ada, 'Reason', 'We have no lake.');
+  await look(ada, 'manage');
+  await confirm(ada, 'Reject the proposal', 'ends for good');
+  await sees(ada, 'Rejected');
+  assert.equal((await get('proposals/boat')).stage, 'rejected');
+}
+
+async function usePowers({ ada, bob, site, get }) {
+  await bob.goto(`${site}/chair/meeting`);
+  await sees(bob, 'This needs a power that you do not hold.');
+  await press(bob, 'Powers');
+  await press(bob, 'Open a straw poll');
+  await fillIn(bob, 'Title', 'Lunch');
+  await fillIn(bob, 'Text', 'Soup?');
+  await confirm(bob, 'Open the poll', 'everybody on the roll is told');
+  await sees(bob, 'A straw poll, which decides nothing.');
+
+  await ada.goto(`${site}/groups/helpers`);
+  await fillIn(ada, 'Member', 'bob');
+  await confirm(ada, 'Add to the group', 'All members get a notice');
+  await sees(ada, '1 holder');
+  await look(ada, 'group');
+  await bob.goto(`${site}/groups/helpers`);
+  await sees(bob, 'You cannot change this group alone');
+  await confirm(bob, 'Resign', 'You leave this group at once');
+  await sees(bob, 'Nobody is in this group.');
+
+  await ada.goto(`${site}/meetings/annual`);
+  await press(ada, 'Set the agenda');
+  await fillIn(ada, 'Agenda', 'Boats');
+  await confirm(ada, 'Save the agenda', 'What you sign');
+  await sees(ada, 'yearly, on March 1');
+  assert.deepEqual((await get('meetings/annual')).agenda, ['Boats']);
+}
+
+async function amend({ ada, team, site, get }) {
+  const replaces = Buffer.from((await get('constitution')).sha256, 'hex');
+  const effects = [{ 'constitution.apply': { file: { ...file, powers: { ...file.powers, moderate: ['council'] } }, replaces } }];
+  await team.submit('bob', 'proposal.submit', { id: 'order', title: 'Keep order', body: 'Somebody must.', effects });
+  await ada.goto(`${site}/polls/order-vote`);
+  await sees(ada, 'Abstain');
+  await sees(ada, 'moderate');
+  await look(ada, 'ballot');
+  for (const member of ['ada', 'bob', 'chair']) await team.submit(member, 'ballot.cast', { poll: 'order-vote', answers: [{ q: 'order', a: 'yes' }] });
+  await press(ada, 'Constitution');
+  await sees(ada, 'Hide comments');
+  await look(ada, 'constitution');
+  await press(ada, 'Version 1');
+  await sees(ada, 'This version is no longer in force.');
+  assert.doesNotMatch(await textOf(ada, 'main'), /Hide comments/);
+}
+
+async function askOverHttp({ site, get }) {
+  await run(path.join(sourceDirectory, 'tools/dev/node-packages'), [packages]);
+  const check = checker(await get('openapi.json'));
+  for (const address of ['constitution', 'groups', 'groups/council', 'notices', 'cluster', 'proposals', 'polls/order-vote', 'decisions', 'decisions/order-vote/order',
+    'tracks', 'constitution/versions', 'groups/council/holders']) {
+    check.answer(address, await get(`${address}?words=true`));
+  }
+  check.answer('plan', await get('plan?proposal=order'));
+
+  const preview = (query, body) => fetch(`${site}/api/v1/preview?${query}`, { method: 'POST', body });
+  const answer = await (await preview('author=bob', encode({ track: 'expel', member: 'ada' }))).json();
+  check.named('preview', answer);
+  assert.deepEqual(answer.effects, ['revokes all keys and the membership of ada, permanently']);
+  for (const [query, body, status] of [['', encode({}), 400], ['author=bob&kind=ballot.cast', encode({}), 400], ['author=bob', encode([]), 400], ['author=bob', '', 400],
+    ['author=bob', Buffer.from([0xc1]), 400], ['author=bob&kind=proposal.revise', encode({ id: 'none' }), 404], ['author=bob', encode({ effects: [1, {}, { x: null }] }), 200]]) {
+    assert.equal((await preview(query, body)).status, status, query);
+  }
+}
+
+test('a cluster with a constitution', { timeout: 600_000 }, async (t) => {
+  const cluster = await Cluster.start(t, 3, { web: true });
+  const team = new Team(cluster.data, cluster.portBase + 101);
+  t.after(() => team.close());
+  for (const id of ['ada', 'bob', 'cy']) await team.admit(id);
+  const site = cluster.webUrl();
+  const browser = await launch(t);
+  const [ada, bob] = await Promise.all(['ada', 'bob'].map(async (id) => {
+    const page = await open(await browser.createBrowserContext(), site);
+    await signIn(page, site, team.keyFile(id));
+    return page;
+  }));
+  await press(ada, 'Constitution');
+  await sees(ada, 'its chairs can overrule everything');
+  await team.submit('chair', 'constitution.apply', { file });
+  await sees(ada, 'Statutes of the club, version 1');
+
+  const get = async (address) => (await fetch(`${site}/api/v1/${address}`)).json();
+  const world = { team, site, ada, bob, get };
+  await t.test('a manager rejects a proposal', () => manage(world));
+  await t.test('a recall shows its effect in each form', () => recall(world));
+  await t.test('read notices', () => readNotices(world));
+  await t.test('a track fixes the effects', () => expel(world));
+  await t.test('buttons follow the powers', () => usePowers(world));
+  await t.test('voters see the plan of an amendment', () => amend(world));
+  await t.test('answers over HTTP', () => askOverHttp(world));
+  assert.deepEqual([ada.faults, bob.faults], [[], []]);
+});
