@@ -110,9 +110,18 @@ static int read_head(struct cli *cli, struct restoring *restoring)
     return cli->scope.failed ? cli_no_memory(cli) : init_check_name(cli, restoring->init.name);
 }
 
-static int check_chair(struct cli *cli, struct audit *audit)
+static int check_chair(struct cli *cli, struct audit *audit, bool has_constitution)
 {
     enum conclave_code code = audit_chair(audit, slice_of_text(cli->author), cli->key.public_key);
+    if (has_constitution && (code == CONCLAVE_NOT_ACTIVE || code == CONCLAVE_NOT_CHAIR)) {
+        return cli_error(
+            cli, code,
+            "a holder of the power nodes must sign the restored cluster, or any active "
+            "member if nobody holds it: name that key file with --key FILE",
+            "\"%s\", the owner of the key %s, does not hold the power nodes in this "
+            "backup",
+            cli->author, cli->key_path);
+    }
     switch (code) {
     case CONCLAVE_OK:
         return 0;
@@ -188,7 +197,7 @@ static int make_cluster(struct cli *cli, struct audit *audit, const struct verif
     audit_summary(audit, &summary);
     int status = check_dispute(cli, restoring, dispute);
     if (status == 0) {
-        status = check_chair(cli, audit);
+        status = check_chair(cli, audit, summary.has_constitution);
     }
     if (status != 0) {
         return status;
@@ -365,7 +374,9 @@ static const struct command restore_commands[] = {
      .details =
          "Verifies the backup, and writes the same files as `conclave init`: keys and "
          "configurations of the nodes, and DIR/genesis, signed with the key of a chair in the "
-         "backup (--key). Then prints how to start the nodes: each needs the genesis, the backup "
+         "backup (--key). Under a constitution that needs the power nodes; if nobody holds it, any "
+         "active member can sign. Then prints how to start the nodes: each needs the genesis, the "
+         "backup "
          "and an empty data directory, and continues from the end of the backup. The new cluster "
          "has all members, polls, ballots and decisions of the backup. Commands decided after the "
          "backup are missing. The cluster has a new id, so that it cannot be confused with the old "
@@ -374,7 +385,7 @@ static const struct command restore_commands[] = {
          "--despite-entry with the disputed entry. A wrong checksum, signature, decision or root "
          "is never accepted. Exit status: 1 if "
          "the backup is not proven, 2 if it is not a backup or the command is wrong, 3 if a file "
-         "does not exist, 4 if the key is not a chair's.",
+         "does not exist, 4 if the key's owner may not sign.",
      .examples = "conclave restore hive.backup --key alice.key --out ./hive-2 \\\n"
                  "  --node 1=127.0.0.1:7101,127.0.0.1:7201 \\\n"
                  "  --node 2=127.0.0.1:7102,127.0.0.1:7202 \\\n"
