@@ -119,7 +119,7 @@ static struct answer effects_of(struct answer poll)
  * may be signed. */
 static int confirm(struct cli *cli, struct vote_words *words)
 {
-    int status = vote_words_need_poll(words);
+    int status = args_given(&cli->args, "yes") ? 0 : vote_words_need_poll(words);
     bool is_open = answer_is(words->poll, "state", "open"); /* otherwise the cluster refuses it */
     return status != 0 || !is_open
                ? status
