@@ -67,6 +67,31 @@ void export_collect_polls(struct export *export, const msgpack_object *entry)
     }
 }
 
+/* Under a constitution, a manager's rejection or an effect can end a poll that no entry names. Each
+ * has a notice. Sets `all_polls` if the written entries have such a notice. */
+static int find_unnamed_polls(struct export *export)
+{
+    struct scope scope = {.parent = &export->cli->scope};
+    struct answer cluster = cli_ask(export->cli, "cluster.get", .scope = &scope);
+    int status = cluster.json == NULL ? export->cli->status : 0;
+    if (answer_has(cluster, "constitution")) {
+        struct pager notices = pager_open(&export->source, "id", "notice.list",
+                                          PARAMS(param_flag("recent", true)), .scope = &scope);
+        pager_foreach (notice, &notices) {
+            struct answer effect = answer_at(notice, "effect");
+            if (export->all_polls || answer_u64(notice, "index") < export->first) {
+                break;
+            }
+            export->all_polls = answer_field(effect, "proposal.reject").json != NULL ||
+                                answer_field(effect, "poll.close").json != NULL ||
+                                answer_field(effect, "poll.cancel").json != NULL;
+        }
+        status = notices.code == CONCLAVE_OK ? 0 : export->cli->status;
+    }
+    scope_clear(&scope);
+    return status;
+}
+
 /* --- Links --- */
 
 /* Finds out whether one of the exported entries made the decision that `link` names as
@@ -123,6 +148,8 @@ static int write_decision(struct export *export, struct answer decision)
     if (index < export->first || index >= export->from) {
         return 0;
     }
+    /* An enactment after the last written entry may have changed this field. */
+    (void)json_object_del(decision.json, "in_force");
     if (export->without_links) {
         backup_parts_drop_links(decision.json);
     } else {
@@ -161,12 +188,12 @@ static int by_prefix(const void *a, const void *b)
 int export_decisions(struct export *export)
 {
     ASSERT(export != NULL);
-    if (export->all_polls) {
-        return write_decisions(export, NULL);
+    int status = export->all_polls ? 0 : find_unnamed_polls(export);
+    if (status != 0 || export->all_polls) {
+        return status != 0 ? status : write_decisions(export, NULL);
     }
     struct prefix *polls = (struct prefix *)export->polls.data;
     size_t count = export->polls.size / sizeof *polls;
-    int status = 0;
     if (count > 0) {
         qsort(polls, count, sizeof *polls, by_prefix);
     }

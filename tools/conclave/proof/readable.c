@@ -243,8 +243,10 @@ json_t *readable_decision(const struct audit *audit, const char *poll, const cha
     if (decision == NULL) {
         return NULL;
     }
-    (void)json_object_del(decision,
-                          "applied"); /* belongs to the query's answer, not to the decision */
+    /* The line of a decision lacks these fields of the answer. */
+    (void)json_object_del(decision, "applied");
+    (void)json_object_del(decision, "roll_groups");
+    (void)json_object_del(decision, "in_force");
     int failed = json_object_set_new(decision, "schema", json_string("conclave.decision.v1"));
     if (matter != NULL && of != NULL) {
         failed |= set_links(decision, matter) | set_early(decision, of);

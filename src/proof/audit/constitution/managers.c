@@ -87,11 +87,12 @@ static enum conclave_code reject(struct audit_case *command, struct audit_author
 }
 
 /* Returns true if the step waits for somebody to repeat it. The auditor knows that of a vote. For
- * other steps it believes the event, because repeating one cannot shorten it. */
+ * other steps it believes the event, because repeating one cannot shorten it. It has no events from
+ * before the constitution. */
 static bool is_stuck(const struct audit_workflow_run *run)
 {
-    return run->state == AUDIT_RUN_ACTIVE && run->stuck && run->poll == NULL &&
-           run->step.kind != AUDIT_STEP_ENACT;
+    return run->state == AUDIT_RUN_ACTIVE && (run->stuck || run->file == NULL) &&
+           run->poll == NULL && run->step.kind != AUDIT_STEP_ENACT;
 }
 
 static bool author_repeats(const struct audit_workflow_run *run)

@@ -14,10 +14,11 @@ static void end_term(struct audit *audit, struct audit_group *group, struct audi
     seat->holder = NULL;
 }
 
-/* Gives the member a whole term in a seat that is vacant or their own. */
+/* Gives the member a whole term in a seat that is vacant or their own. A member who `succeeds` one
+ * who has just left adds nobody, so this is allowed even if an amendment has lowered `seats`. */
 static enum conclave_code begin_term(struct audit *audit, struct audit_group *group,
                                      struct audit_seat *seat, struct audit_person *person,
-                                     uint64_t from_ms)
+                                     uint64_t from_ms, bool succeeds)
 {
     struct audit_seat *former = audit_seat_held(group, person);
     if (former != NULL) {
@@ -27,7 +28,10 @@ static enum conclave_code begin_term(struct audit *audit, struct audit_group *gr
     *seat = (struct audit_seat){.holder = group->term_ms > 0 ? person : NULL,
                                 .until_ms = from_ms + group->term_ms,
                                 .length_ms = group->term_ms};
-    return audit_group_has(group, person) ? CONCLAVE_OK : audit_holder_join(audit, group, person);
+    audit_touch(audit, person);
+    return audit_group_has(group, person) ? CONCLAVE_OK
+           : succeeds ? audit_group_join(&audit->constitution.groups, group, person)
+                      : audit_holder_join(audit, group, person);
 }
 
 /* --- Elections --- */
@@ -78,10 +82,11 @@ static enum conclave_code elect(struct audit *audit, struct audit_group *group,
         return CONCLAVE_OK;
     }
     enum conclave_code code = seat->holder == NULL ? CONCLAVE_OK : expect_notice(audit);
-    if (seat->holder != NULL && seat->holder != person) {
+    bool succeeds = seat->holder != NULL && seat->holder != person;
+    if (succeeds) {
         end_term(audit, group, seat);
     }
-    return code == CONCLAVE_OK ? begin_term(audit, group, seat, person, now_ms) : code;
+    return code == CONCLAVE_OK ? begin_term(audit, group, seat, person, now_ms, succeeds) : code;
 }
 
 enum conclave_code audit_terms_elect(struct audit *audit, struct audit_group *group,
@@ -131,13 +136,14 @@ static enum conclave_code hand_over(struct audit *audit, struct audit_group *gro
     if (!*caused) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = ends || promised->announced ? CONCLAVE_OK : expect_notice(audit);
+    bool succeeds = promised->announced;
+    enum conclave_code code = ends || succeeds ? CONCLAVE_OK : expect_notice(audit);
     promised->successor = NULL;
     promised->announced = false;
     /* A successor loses the term if there is no room: in the group, or among the member's. */
     return code != CONCLAVE_OK || ends
                ? code
-               : begin_term(audit, group, promised, person, promised->until_ms);
+               : begin_term(audit, group, promised, person, promised->until_ms, succeeds);
 }
 
 enum conclave_code audit_terms_follow(struct audit *audit, const struct audit_event *event)

@@ -26,6 +26,18 @@ static const char *const members[] = {"chair", "ann", "bob", "cy", "dee", "eve",
 static unsigned proposals, polls, tasks, comments; /* numbers used so far */
 static unsigned first_group;                       /* the group `g<N>` is replaced by amendments */
 
+/* What a history has more of. Some rules need many similar acts in a row. */
+static enum focus {
+    FOCUS_NONE,
+    FOCUS_TERMS,
+    FOCUS_STEPS
+} focus;
+
+static bool is_ok(const json_t *reply)
+{
+    return strcmp(json_string_value(json_object_get(reply, "code")), "ok") == 0;
+}
+
 static const char *anybody(void)
 {
     return members[random_in(0, 7)];
@@ -75,7 +87,7 @@ static json_t *random_motion(void)
              REVIEW("first", "['council','clerk']", 1, ",'late':'return'") ",",
              REVIEW("first", "['members']", 2, ",'keep_reviews':true,'objections':1") ",",
              REVIEW("first", "['staff']", 1, ",'late':'reject'") ","),
-        PICK("",
+        PICK("{'name':'talk','kind':'discussion','at_least':0,'at_most':200,'late':'return'},", "",
              "{'name':'talk','kind':'discussion','at_least':100,'at_most':500,'late':'next'},",
              REVIEW("second", "['members']", 1, ",'keep_reviews':true,'late':'escalate'") ","),
         PICK(VOTE("majority", ",'policies':{'law':'strict'}"),
@@ -99,7 +111,7 @@ static json_t *random_tracks(void)
         " 'amend':{'may':['rules'],'steps':[%s]}}",
         PICK("suspended", "retired"),
         PICK("'group:council','group:staff','membership','meetings','polls','moderate'",
-             "'group:council','meetings','member.revoke'"),
+             "'group:council','meetings','member.revoke','register','nodes'"),
         PICK("", "," ENACT(400)),
         PICK(VOTE("strict", ""),
              REVIEW("sponsors", "['council']", 2, ",'objections':'ignore'") ","
@@ -132,7 +144,9 @@ static json_t *random_file(void)
 static const char *random_order(char body[400])
 {
     unsigned long long soon_ms = machine_now(&fixture) + 5000;
-    switch (random_in(0, 11)) {
+    const char *newcomer = PICK("hal", "ida", "jo");
+    bool cancels_poll = random_one_in(2);
+    switch (random_in(0, 15)) {
     case 0:
     case 1:
         (void)snprintf(body, 400, "{'group':'%s','members':['%s']}", any_group(), anybody());
@@ -172,6 +186,20 @@ static const char *random_order(char body[400])
     case 9:
         (void)snprintf(body, 400, "{'id':'s%u'}", recent(polls));
         return "poll.close";
+    case 11:
+        (void)snprintf(body, 400, "{'id':'%s','key':'%s'%s}", newcomer, machine_real_key(newcomer),
+                       PICK("", ",'status':'applicant'", ",'classes':['staff'],'weight':2"));
+        return "member.admit";
+    case 12:
+        (void)snprintf(body, 400, "{'id':'%s'}", PICK("eve", newcomer));
+        return "member.revoke";
+    case 13:
+        (void)snprintf(body, 400, "{'id':'%s%u','reason':'r'}", cancels_poll ? "s" : "m",
+                       cancels_poll ? recent(polls) : random_in(0, 3));
+        return cancels_poll ? "poll.cancel" : "meeting.cancel";
+    case 14:
+        (void)snprintf(body, 400, "{'auto_replace_s':0}");
+        return "cluster.set";
     case 10:
         (void)snprintf(body, 400, "{'task':%u,'status':'%s'}", recent(tasks),
                        PICK("done", "done", "open"));
@@ -222,7 +250,7 @@ static bool write_proposal(const char *author, const char *kind, const char *mor
         reply = machine_submit(&fixture, author, kind, "{%s%s}", more,
                                PICK("", "", ",'category':'law'", ",'category':'motion'"));
     }
-    return strcmp(json_string_value(json_object_get(reply, "code")), "ok") == 0;
+    return is_ok(reply);
 }
 
 static void submit(void)
@@ -233,7 +261,7 @@ static void submit(void)
     if (random_one_in(8)) {
         json_t *reply = machine_submit(&fixture, PICK("fay", "gus"), "proposal.submit",
                                        "{%s,'track':'join'}", more);
-        proposals += strcmp(json_string_value(json_object_get(reply, "code")), "ok") == 0;
+        proposals += is_ok(reply);
     } else {
         proposals += write_proposal(author, "proposal.submit", more);
     }
@@ -262,7 +290,7 @@ static void discuss_or_work(const char *id, const char *author)
     case 0:
         reply = machine_submit(&fixture, anybody(), "comment.add",
                                "{'on':'proposal/%s','body':'b','kind':'concern'}", id);
-        comments += strcmp(json_string_value(json_object_get(reply, "code")), "ok") == 0;
+        comments += is_ok(reply);
         break;
     case 1:
         machine_submit(&fixture, officer(),
@@ -272,7 +300,7 @@ static void discuss_or_work(const char *id, const char *author)
     case 2:
         reply = machine_submit(&fixture, PICK("chair", author, anybody()), "task.add",
                                "{'on':'proposal/%s','title':'T','owner':'%s'}", id, anybody());
-        tasks += strcmp(json_string_value(json_object_get(reply, "code")), "ok") == 0;
+        tasks += is_ok(reply);
         break;
     default:
         machine_submit(&fixture, PICK("chair", author), "task.update",
@@ -315,7 +343,9 @@ static void advance(void)
     const char *stage = json_string_value(json_object_get(proposal, "stage"));
     const char *poll = json_string_value(json_object_get(proposal, "poll"));
     const char *kind = json_is_null(step) ? "" : json_string_value(json_object_get(step, "kind"));
-    if (json_is_null(step) || strcmp(stage, "revision") == 0 || random_one_in(6)) {
+    if (focus == FOCUS_STEPS && random_one_in(8)) {
+        machine_submit(&fixture, author, "proposal.revise", "{'id':'%s','body':'c'}", id);
+    } else if (json_is_null(step) || strcmp(stage, "revision") == 0 || random_one_in(6)) {
         intervene(id, author,
                   json_is_null(step) ? "x" : json_string_value(json_object_get(step, "name")));
     } else if (json_is_string(json_object_get(step, "stuck")) && !random_one_in(3)) {
@@ -340,9 +370,16 @@ static void advance(void)
 
 static void pass_time(void)
 {
-    fixture.time_ms += random_one_in(25) ? 31 * DAY : random_in(1, 350);
+    fixture.time_ms += focus == FOCUS_NONE && random_one_in(15)
+                           ? 31 * DAY
+                           : random_in(1, focus == FOCUS_STEPS ? 120 : 350);
     for (unsigned i = random_in(0, 3); i > 0; i--) { /* so timers can be late */
         machine_add_internal_command(&fixture, "[5, %u]", random_one_in(4) ? 1u : 100u);
+        if (random_one_in(4)) { /* a command in the same entry */
+            char body[400];
+            const char *kind = random_order(body);
+            machine_add(&fixture, officer(), kind, "%s", body);
+        }
         (void)machine_close_due(&fixture);
         fixture.time_ms++;
     }
@@ -366,6 +403,12 @@ static void act_rarely(void)
         machine_submit(&fixture, member, "group.remove", "{'group':'%s','members':['%s']}",
                        any_group(), member);
         break;
+    case 5:
+        if (random_one_in(4) &&
+            is_ok(machine_submit(&fixture, "chair", "cluster.set", "{'auto_replace_s':0}"))) {
+            machine_set_back(&fixture, random_in(1, 400));
+        }
+        break;
     case 3:
         machine_submit(&fixture, member, "delegation.set", "{'to':'%s'}", anybody());
         break;
@@ -380,11 +423,28 @@ static void act_rarely(void)
     }
 }
 
+/* Lets all members elect somebody to the council. */
+static void hold_election(void)
+{
+    char id[16];
+    char poll[32];
+    (void)snprintf(id, sizeof id, "p%u", proposals + 1);
+    (void)snprintf(poll, sizeof poll, "%s-vote", id);
+    if (is_ok(machine_submit(&fixture, "chair", "proposal.submit",
+                             "{'id':'%s','title':'P','body':'b','track':'elect','member':'%s'}", id,
+                             members[random_in(1, 5)]))) {
+        proposals++;
+        vote(poll, id);
+    }
+}
+
 static void act(void)
 {
     char body[400];
     unsigned choice = random_in(0, 19);
-    if (choice < 3) {
+    if (focus == FOCUS_TERMS && choice < 9) {
+        hold_election();
+    } else if (choice < (focus == FOCUS_STEPS ? 1 : 3)) {
         submit();
     } else if (choice < 12) {
         advance();
@@ -427,6 +487,30 @@ static void begin(void)
     constitution_put(&fixture, "chair", random_file());
 }
 
+/* Compares what `verify` takes from the auditor's records with the decisions of the state. */
+static void compare_decisions(void)
+{
+    json_t *list = machine_ask(&fixture, "decision.list", "{'limit':1000}");
+    size_t i;
+    json_t *decision;
+    json_array_foreach(json_object_get(list, "items"), i, decision)
+    {
+        struct slice poll = slice_of_text(json_string_value(json_object_get(decision, "poll")));
+        const struct audit_matter *matter =
+            audit_matter(fixture.auditor, poll,
+                         slice_of_text(json_string_value(json_object_get(decision, "question"))));
+        assert_int_equal(matter->upheld_count,
+                         json_array_size(json_object_get(decision, "upheld_by")));
+        assert_int_equal(matter->superseded_by == NULL,
+                         json_is_null(json_object_get(decision, "superseded_by")));
+        assert_int_equal(matter->replaced_by == NULL,
+                         json_is_null(json_object_get(decision, "replaced_by")));
+        assert_int_equal(audit_poll(fixture.auditor, poll)->ended_by[0] == '\0',
+                         json_is_null(json_object_get(decision, "closed_early")));
+    }
+    json_decref(list);
+}
+
 static void the_auditor_accepts_random_histories(void **state)
 {
     const char *range = getenv("CONCLAVE_SEEDS");
@@ -441,10 +525,12 @@ static void the_auditor_accepts_random_histories(void **state)
             print_message("seed %lu\n", seed);
         }
         random_seed(seed);
+        focus = (enum focus)(seed % 3);
         begin();
         for (unsigned i = 0; i < ACTS; i++) {
             act();
         }
+        compare_decisions();
         machine_audit_finish(&fixture);
         audit_totals(fixture.auditor, &summary);
         all.enacted += summary.enacted;
