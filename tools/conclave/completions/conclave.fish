@@ -184,7 +184,7 @@ complete -c conclave -n '__fish_seen_subcommand_from policy' -a show -d 'Show a 
 complete -c conclave -n '__fish_seen_subcommand_from policy; and __fish_seen_subcommand_from show' -l version-number -x -d 'The version to show (default: the newest)'
 complete -c conclave -n __fish_use_subcommand -a constitution -d 'Write, check and adopt the rules that bind everybody'
 complete -c conclave -n '__fish_seen_subcommand_from constitution' -a new -d 'Write a commented constitution from a template'
-complete -c conclave -n '__fish_seen_subcommand_from constitution; and __fish_seen_subcommand_from new' -l template -x -d 'The template: team (default), the charter of a team with a leader and experts'
+complete -c conclave -n '__fish_seen_subcommand_from constitution; and __fish_seen_subcommand_from new' -l template -x -d 'The template: team (default), apache, association, cncf, debian, governor, hive, kubernetes, nodejs, python or rust'
 complete -c conclave -n '__fish_seen_subcommand_from constitution' -a plan -d 'Show what a file would change, and who could pass or block what'
 complete -c conclave -n '__fish_seen_subcommand_from constitution; and __fish_seen_subcommand_from plan' -l all -d 'Print every row of a long plan'
 complete -c conclave -n '__fish_seen_subcommand_from constitution' -a apply -d 'Adopt a file as the constitution, without a vote'

@@ -18,7 +18,8 @@
 static const struct args_option new_options[] = {
     {.name = "template",
      .argument = "NAME",
-     .help = "The template: team (default), the charter of a team with a leader and experts"},
+     .help = "The template: team (default), apache, association, cncf, debian, governor, hive, "
+             "kubernetes, nodejs, python or rust"},
     ARGS_END};
 
 static const struct args_option show_options[] = {
