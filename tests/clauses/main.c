@@ -1,0 +1,147 @@
+/* Runs the scenario of each row of docs/reference/CLAUSES.md, and so keeps that page true. It fails
+ * if a row has no passing scenario, or a scenario has no row. `clauses 'K*'` runs only some. */
+#include <regex.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "clauses/scenario.h"
+#include "client/constitution/planner.h"
+#include "tools/conclave/constitution/template.h"
+#include "support/constitution.h"
+#include "unit/support/json_source.h"
+
+#define PAGE     CONCLAVE_SOURCE_DIR "/docs/reference/CLAUSES.md"
+#define ROWS_MAX 200u
+
+struct row {
+    const char *id;
+    const char *result;
+};
+
+static struct scenario *scenarios;
+static struct row rows[ROWS_MAX];
+static size_t row_count;
+static unsigned long stated_count; /* of clauses, in the page's text */
+
+void scenario_register(struct scenario *scenario)
+{
+    scenario->next = scenarios;
+    scenarios = scenario;
+}
+
+static const char *matched(struct scope *scope, const char *line, regmatch_t match)
+{
+    return scope_copy(scope, slice_of(line + match.rm_so, (size_t)(match.rm_eo - match.rm_so)));
+}
+
+/* Reads the rows "|id|clause|result|" of all tables. */
+static void read_page(struct scope *scope, FILE *page)
+{
+    static const char statement[] = "Each of these ";
+    regex_t pattern;
+    regmatch_t matches[3];
+    char *line = NULL;
+    size_t capacity = 0;
+    ASSERT(regcomp(&pattern, "^\\|([^|]*)\\|[^|]*\\|?([^|]*)", REG_EXTENDED) == 0);
+    while (getline(&line, &capacity, page) > 0) {
+        if (strstr(line, statement) != NULL) {
+            stated_count = strtoul(strstr(line, statement) + strlen(statement), NULL, 10);
+        }
+        if (regexec(&pattern, line, 3, matches, 0) == 0 && strncmp(line, "|id|", 4) != 0 &&
+            strncmp(line, "|-|", 3) != 0) {
+            ASSERT(row_count < ROWS_MAX);
+            rows[row_count++] =
+                (struct row){matched(scope, line, matches[1]), matched(scope, line, matches[2])};
+        }
+    }
+    free(line);
+    regfree(&pattern);
+}
+
+static void row_is_true(void **state)
+{
+    const struct row *row = *state;
+    const struct scenario *scenario = scenarios;
+    while (scenario != NULL && strcmp(scenario->id, row->id) != 0) {
+        scenario = scenario->next;
+    }
+    if (scenario == NULL) {
+        fail_msg("the row %s has no scenario: add CLAUSE(%s)", row->id, row->id);
+        return;
+    }
+    scenario->run();
+    stage_finish();
+    if (strncmp(row->result, "works", 5) != 0) {
+        fail_msg("the scenario %s passes, so its result must begin with \"works\"", row->id);
+    }
+}
+
+static void each_scenario_has_one_row(void **state)
+{
+    (void)state;
+    for (const struct scenario *scenario = scenarios; scenario != NULL; scenario = scenario->next) {
+        unsigned found = 0;
+        for (size_t i = 0; i < row_count; i++) {
+            found += strcmp(rows[i].id, scenario->id) == 0;
+        }
+        if (found != 1) {
+            fail_msg("the scenario %s has %u rows in %s", scenario->id, found, PAGE);
+        }
+    }
+    assert_int_equal(stated_count, row_count);
+}
+
+static json_t *ask_stage(void *context, const char *method, json_t *params)
+{
+    (void)context;
+    char *text = scope_own(&stage.scope, json_dumps(params, 0), free);
+    return machine_ask(&stage.machine, method, "%s", text);
+}
+
+/* The scenarios fill in `initial`, but a user first runs `plan` on the unedited file. */
+static void unedited_templates_have_a_plan(void **state)
+{
+    (void)state;
+    admit("m1..m9");
+    for (const struct template_file *file = template_files; file->name != NULL; file++) {
+        json_t *map = stage_read_template(file->name);
+        stage_note("plan %s", file->name);
+        expect_answer("constitution.check", constitution_body(&stage.machine, json_incref(map)),
+                      "refusal", "null");
+        struct json_source fake;
+        struct source *source = json_source_open(&fake, ask_stage, NULL);
+        struct answer plan = planner_make(source, answer_borrow(&fake.scope, NULL),
+                                          answer_borrow(&fake.scope, map), "");
+        plan = answer_own(&stage.scope, json_source_close(&fake, plan));
+        assert_true(answer_count(plan, "tracks") >=
+                    json_object_size(json_object_get(map, "tracks")));
+    }
+    stage_finish();
+}
+
+int main(int argument_count, char **arguments)
+{
+    FILE *page = fopen(PAGE, "r");
+    if (page == NULL) {
+        perror(PAGE);
+        return 1;
+    }
+    struct scope scope = {0};
+    read_page(&scope, page);
+    (void)fclose(page);
+
+    struct CMUnitTest tests[2 + ROWS_MAX] = {
+        cmocka_unit_test(each_scenario_has_one_row),
+        cmocka_unit_test_setup_teardown(unedited_templates_have_a_plan, stage_open, stage_close)};
+    for (size_t i = 0; i < row_count; i++) {
+        tests[2 + i] =
+            (struct CMUnitTest){rows[i].id, row_is_true, stage_open, stage_close, &rows[i]};
+    }
+    if (argument_count > 1) {
+        cmocka_set_test_filter(arguments[1]);
+    }
+    int failures = _cmocka_run_group_tests("clauses", tests, 2 + row_count, NULL, NULL);
+    scope_clear(&scope);
+    return failures != 0;
+}

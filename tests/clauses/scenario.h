@@ -1,0 +1,128 @@
+/* The vocabulary of scenarios. A scenario shows that one clause of docs/reference/CLAUSES.md works,
+ * and that its breach is refused or fails. It runs on a new state machine with a virtual clock,
+ * under a template of `conclave constitution new`. The auditor checks its whole log.
+ *
+ * To add a clause, add its row to that page, and CLAUSE(ID) { ... } to the file of its body. Work
+ * out the expected figures by hand, from the body's own rule.
+ *
+ * A text `who` has ids with spaces between them, and "m1..m3" is short for "m1 m2 m3". `id` is a
+ * proposal, or a straw poll. JSON is in the notation of unit/support/machine_json.h. */
+#ifndef TESTS_CLAUSES_SCENARIO_H
+#define TESTS_CLAUSES_SCENARIO_H
+
+#include "clauses/stage.h"
+#include "unit/support/tracks.h" /* HOUR, DAY */
+
+#define PRINTF_LIKE(at_) __attribute__((format(printf, at_, (at_) + 1)))
+
+/* Defines the scenario of a clause. */
+#define CLAUSE(id_)                                                     \
+    static void clause_##id_(void);                                     \
+    __attribute__((constructor)) static void register_##id_(void)       \
+    {                                                                   \
+        static struct scenario own = {.id = #id_, .run = clause_##id_}; \
+        scenario_register(&own);                                        \
+    }                                                                   \
+    static void clause_##id_(void)
+
+struct scenario {
+    const char *id;
+    void (*run)(void);
+    struct scenario *next;
+};
+
+void scenario_register(struct scenario *scenario);
+
+/* --- Founding. At first the only member is ada, who is a chair. --- */
+
+/* Admits members, or changes their weight. */
+void admit(const char *who);
+void weigh(const char *who, unsigned weight);
+
+/* Add members to `initial` of a group, as a user who edits the template does. */
+void seat(const char *group, const char *who);
+void seat_for(const char *group, const char *who, uint64_t ms);
+
+/* Adopts a template, with the members who were seated. */
+void adopt(const char *template_name);
+
+/* --- Commands. Each must succeed, except inside REFUSED. --- */
+
+/* Expects the one command that `step_` sends to be refused for this reason, and to change nothing.
+ */
+#define REFUSED(reason_, step_) (stage_expect_refusal(reason_), (step_), stage_expect_was_refused())
+
+/* Sends any command. */
+void act(const char *who, const char *kind, const char *body, ...) PRINTF_LIKE(3);
+
+/* Registers an applicant. */
+void register_applicant(const char *officer, const char *applicant);
+
+/* Submits a proposal. `fields` is a sequence of these macros, or TEXT_ONLY. */
+void propose(const char *author, const char *id, const char *fields, ...) PRINTF_LIKE(3);
+#define TEXT_ONLY           " "
+#define CATEGORY(category_) ",'category':'" category_ "'"
+#define TRACK(track_)       ",'track':'" track_ "'"
+#define ABOUT(member_)      ",'member':'" member_ "'"
+#define REPLACES(id_)       ",'replaces':['" id_ "']"
+#define EFFECTS(effects_)   ",'effects':[" effects_ "]"
+#define AMENDMENT           EFFECTS("{'constitution.apply':%s}") /* takes amended(...) */
+
+/* Returns the body of a constitution.apply: the file in force, with a JSON value for one key of the
+ * map at `path`. */
+const char *amended(const char *path, const char *key, const char *value);
+
+void approve(const char *who, const char *id);
+void object_to(const char *who, const char *id);
+
+/* Comments on a proposal. Comments are numbered from 1. */
+void comment(const char *who, const char *kind, const char *id);
+
+/* Opens a straw poll of 14 days among a group, with one question. `options` is like `who`. */
+void open_election(const char *officer, const char *id, const char *group, const char *policy,
+                   const char *options, unsigned winners);
+
+/* Casts ballots with a rationale. `choice` is yes, no or abstain, or JSON: a score or a list. */
+void vote(const char *who, const char *choice, const char *id);
+
+/* Casts ballots whose answer has exactly these fields. */
+void vote_with(const char *who, const char *fields, const char *id);
+
+/* --- Time. A deadline is over one millisecond after its time. --- */
+
+/* Returns the time in `ms` from now, for the format %llu. */
+unsigned long long time_in(uint64_t ms);
+
+/* Lets time pass. Polls close and timers run at the moments at which they are due. */
+void wait_for(uint64_t ms);
+
+/* Waits until the poll has closed. */
+void wait_for_count(const char *id);
+
+/* Casts these ballots, and waits for the count. */
+void decide(const char *id, const char *yes, const char *no);
+
+/* --- Expectations --- */
+
+/* Expects the stage of a proposal, and its step if the track has not ended: "rejected",
+ * "voting at vote", "submitted at vote, stuck: no_quorum". */
+void expect_status(const char *id, const char *expected);
+
+/* Expects the outcome of a closed poll, with the support or the winners: "failed 79/100",
+ * "passed: ada bob". */
+void expect_result(const char *id, const char *expected);
+
+/* Expects the holders of a group, in any order. */
+void expect_holders(const char *group, const char *who);
+
+/* Expects a JSON value in the record of a member. */
+void expect_member(const char *member, const char *path, const char *expected);
+
+/* Expects the items of one kind in a member's to-do list: their ids, with spaces between them. */
+void expect_todo(const char *member, const char *kind, const char *expected);
+
+/* Expects a JSON value in the answer to any query. */
+void expect_answer(const char *method, const char *params, const char *path, const char *expected,
+                   ...) PRINTF_LIKE(4);
+
+#endif
