@@ -32,6 +32,7 @@ enum conclave_code audit_open_with(const struct audit_options *options, struct a
     made->links.heap = options->heap;
     made->tracks.heap = options->heap;
     made->constitution.groups.heap = options->heap;
+    made->constitution.groups.people = &made->people;
     buffer_init(&made->batch, 2 * LIMIT_BATCH_BYTES);
     buffer_init(&made->note, CHECKPOINT_NOTE_BYTES_MAX);
     audit_polls_open(&made->polls, made->replay.kv, &made->people);

@@ -175,6 +175,10 @@ enum conclave_code audit_ask_after(const struct audit *audit, const char *method
                                    uint64_t after, struct buffer *answer, struct codec_tree *tree)
     MUST_USE;
 
+/* Likewise for a query without params. */
+enum conclave_code audit_ask_all(const struct audit *audit, const char *method,
+                                 struct buffer *answer, struct codec_tree *tree) MUST_USE;
+
 /* Check proposals on tracks (workflow.c). The first function checks an accepted proposal.submit,
  * which may be an application. The second checks the steps of all proposals at the end of the
  * log. */

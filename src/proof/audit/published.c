@@ -211,7 +211,7 @@ enum conclave_code audit_finish(struct audit *audit)
         code = code == CONCLAVE_OK ? audit_check_workflow(audit) : code;
     }
     if (code == CONCLAVE_OK && audit->constitution.file != NULL) {
-        code = audit_compare_proposals(audit);
+        code = audit_compare_all(audit);
     }
     return code == CONCLAVE_OK ? audit_check_tree_end(audit) : code;
 }

@@ -89,20 +89,12 @@ enum conclave_code audit_member(struct audit *audit, struct slice id, struct aud
     return audit_is_failure(code) ? code : CONCLAVE_OK;
 }
 
-static enum conclave_code ask_all(const struct audit *audit, const char *method,
-                                  struct buffer *answer, struct codec_tree *tree)
-{
-    uint8_t no_params = 0x80; /* an empty map */
-    enum conclave_code code = audit_query(audit, method, slice_of(&no_params, 1), answer);
-    return code == CONCLAVE_OK ? codec_parse(tree, buffer_slice(answer)) : code;
-}
-
 enum conclave_code audit_replayed_nodes_held(const struct audit *audit, bool *held)
 {
     struct buffer answer;
     struct codec_tree tree = {0};
     buffer_init(&answer, LIMIT_ANSWER_BYTES);
-    enum conclave_code code = ask_all(audit, "group.list", &answer, &tree);
+    enum conclave_code code = audit_ask_all(audit, "group.list", &answer, &tree);
     const msgpack_object *items = value_get(&tree.root, "items");
     *held = false;
     for (uint32_t i = 0; i < value_count(items); i++) {

@@ -36,6 +36,14 @@ enum conclave_code audit_ask(const struct audit *audit, const char *method, stru
     return audit_ask_after(audit, method, id, 0, answer, tree);
 }
 
+enum conclave_code audit_ask_all(const struct audit *audit, const char *method,
+                                 struct buffer *answer, struct codec_tree *tree)
+{
+    uint8_t no_params = 0x80; /* an empty map */
+    enum conclave_code code = audit_query(audit, method, slice_of(&no_params, 1), answer);
+    return code == CONCLAVE_OK ? codec_parse(tree, buffer_slice(answer)) : code;
+}
+
 static uint64_t open_for_ms(const msgpack_object *poll)
 {
     return value_u64(value_get(poll, "closes_at"), 0) - value_u64(value_get(poll, "opened_at"), 0);

@@ -116,8 +116,7 @@ static bool is_asked(const struct audit *audit, const struct audit_authorship *p
     const struct audit_workflow_run *run = &proposal->run;
     struct slice by = slice_of_text(run->step.by);
     if (run->file != NULL) {
-        return (all ? person->active : holds_group(audit, &run->step, person)) &&
-               person != audit_steps_recused(audit, proposal);
+        return all ? person->active : holds_group(audit, &run->step, person);
     }
     /* A track from before the constitution still asks a class or role, which may now be a group. */
     if (audit_groups_find(&audit->constitution.groups, by) != NULL) {
@@ -155,6 +154,13 @@ static const char *object_to_review(const struct audit_case *command,
     const msgpack_object *body = command->envelope->body;
     if (run->state != AUDIT_RUN_ACTIVE || run->step.kind != AUDIT_STEP_REVIEW) {
         return "the proposal was not in review";
+    }
+    if (command->author == audit_steps_recused(command->audit, proposal)) {
+        return "this member was recused";
+    }
+    if (run->file != NULL && run->step.late != AUDIT_LATE_STAYS && !run->late &&
+        command->audit->times.now_ms > run->since_ms + run->step.within_ms) {
+        return "the time of the step was over";
     }
     if (!is_asked(command->audit, proposal, command->author,
                   is_taken_over(command->audit, proposal))) {

@@ -94,9 +94,6 @@ static enum conclave_code find_review_obstacle(struct audit *audit,
     struct audit_workflow_run *run = &proposal->run;
     enum conclave_code code = audit_reviews_refresh(audit, run);
     bool approved = run->reviews.approvals >= run->step.approvals;
-    if (code == CONCLAVE_OK && !approved && audit_file_amends(audit_steps_track(proposal))) {
-        code = audit_reviews_all_approve(audit, proposal, &approved);
-    }
     *obstacle = !approved ? "ended without its approvals"
                 : run->reviews.objections > run->step.objections
                     ? "ended despite too many objections"

@@ -213,10 +213,29 @@ enum conclave_code audit_compare_touched(struct audit *audit)
     return code == CONCLAVE_OK ? check_terms(audit) : code;
 }
 
-enum conclave_code audit_compare_proposals(struct audit *audit)
+static enum conclave_code compare_file(struct audit *audit)
+{
+    const struct audit_file *file = audit->constitution.file;
+    struct buffer answer;
+    struct codec_tree tree = {0};
+    buffer_init(&answer, LIMIT_ANSWER_BYTES);
+    enum conclave_code code = audit_ask_all(audit, "constitution.get", &answer, &tree);
+    if (!audit_is_failure(code) && !slice_equal(value_bytes(value_get(&tree.root, "sha256")),
+                                                slice_of(file->sha256, sizeof file->sha256))) {
+        code = audit_break(audit, AUDIT_INVARIANT_CAUSE,
+                           "the constitution in force is not version %u, the last that a power or "
+                           "a vote adopted",
+                           file->version);
+    }
+    codec_tree_close(&tree);
+    buffer_close(&answer);
+    return code;
+}
+
+enum conclave_code audit_compare_all(struct audit *audit)
 {
     const struct audit_authorship *proposal = audit->rights.first_proposal;
-    enum conclave_code code = CONCLAVE_OK;
+    enum conclave_code code = compare_file(audit);
     for (; code == CONCLAVE_OK && proposal != NULL; proposal = proposal->next) {
         paged_enforce_limit(audit->people.heap);
         code = compare_proposal(audit, proposal);

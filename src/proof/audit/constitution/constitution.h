@@ -234,8 +234,8 @@ enum conclave_code audit_compare_member(struct audit *audit, const struct audit_
 enum conclave_code audit_compare_decision(struct audit *audit, const struct audit_poll *poll,
                                           unsigned question, const msgpack_object *shown) MUST_USE;
 
-/* Compare after an entry, and at the end of the log. */
+/* Compare what an entry has touched, and at the end of the log the file and all proposals. */
 enum conclave_code audit_compare_touched(struct audit *audit) MUST_USE;
-enum conclave_code audit_compare_proposals(struct audit *audit) MUST_USE;
+enum conclave_code audit_compare_all(struct audit *audit) MUST_USE;
 
 #endif

@@ -12,6 +12,7 @@ void audit_groups_close(struct audit_groups *groups)
     while (groups->first != NULL) {
         struct audit_group *group = groups->first;
         groups->first = group->next;
+        paged_free(groups->heap, group->joined);
         paged_free(groups->heap, group->seats);
         paged_free(groups->heap, group);
     }
@@ -57,6 +58,47 @@ bool audit_group_has(const struct audit_group *group, const struct audit_person 
     return audit_labels_have(&person->groups, "", slice_of_text(group->name));
 }
 
+static int compare_numbers(uint64_t one, uint64_t other)
+{
+    return one < other ? -1 : one > other;
+}
+
+static int compare_joined(const void *left, const void *right)
+{
+    return compare_numbers(*(const uint32_t *)left, *(const uint32_t *)right);
+}
+
+void audit_group_tidy(const struct audit_groups *groups, struct audit_group *group)
+{
+    size_t kept = 0;
+    if (group->joined_count > 0) {
+        qsort(group->joined, group->joined_count, sizeof group->joined[0], compare_joined);
+    }
+    for (size_t i = 0; i < group->joined_count; i++) {
+        uint32_t number = group->joined[i];
+        paged_enforce_limit(groups->heap);
+        if ((kept == 0 || group->joined[kept - 1] != number) &&
+            audit_group_has(group, groups->people->all[number])) {
+            group->joined[kept++] = number;
+        }
+    }
+    group->joined_count = kept;
+}
+
+/* Makes room in `joined`: for twice the present members, so that it is tidied seldom. */
+static enum conclave_code make_room(const struct audit_groups *groups, struct audit_group *group)
+{
+    audit_group_tidy(groups, group);
+    size_t capacity = 2 * group->joined_count + 4;
+    uint32_t *joined = paged_resize(groups->heap, group->joined, capacity * sizeof *joined);
+    if (joined == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    group->joined = joined;
+    group->joined_capacity = capacity;
+    return CONCLAVE_OK;
+}
+
 static void remove_label(struct audit_labels *labels, uint32_t at)
 {
     memmove(labels->items[at], labels->items[--labels->count], sizeof labels->items[0]);
@@ -72,6 +114,9 @@ enum conclave_code audit_group_join(struct audit_groups *groups, struct audit_gr
             remove_label(labels, i - 1);
         }
     }
+    if (group->joined_count == group->joined_capacity && make_room(groups, group) != CONCLAVE_OK) {
+        return CONCLAVE_NO_MEMORY;
+    }
     void *items =
         paged_resize(groups->heap, labels->items, (labels->count + 1u) * sizeof labels->items[0]);
     if (items == NULL) {
@@ -79,6 +124,7 @@ enum conclave_code audit_group_join(struct audit_groups *groups, struct audit_gr
     }
     labels->items = items;
     memcpy(labels->items[labels->count++], group->name, sizeof labels->items[0]);
+    group->joined[group->joined_count++] = person->number;
     group->taken++;
     group->active += person->active;
     return CONCLAVE_OK;
@@ -213,11 +259,6 @@ enum conclave_code audit_seat_add(struct audit_groups *groups, struct audit_grou
     group->seats[group->seat_count++] = (struct audit_seat){
         .holder = holder, .until_ms = now_ms + group->term_ms, .length_ms = group->term_ms};
     return CONCLAVE_OK;
-}
-
-static int compare_numbers(uint64_t one, uint64_t other)
-{
-    return one < other ? -1 : one > other;
 }
 
 static int compare_people(const struct audit_person *one, const struct audit_person *other)

@@ -22,16 +22,20 @@ struct audit_group {
     bool in_roles;       /* member.update names it in `roles`, not in `classes` */
     uint64_t seat_limit; /* 0: none */
     uint64_t term_ms, holdover_ms;
-    uint64_t taken, active;   /* number of its members, and of the active ones */
+    uint64_t taken, active; /* number of its members, and of the active ones */
+    /* Owned; the member numbers of all who have joined since audit_group_tidy. */
+    uint32_t *joined;
+    size_t joined_count, joined_capacity;
     struct audit_seat *seats; /* owned; only seats with a term */
     size_t seat_count, seat_capacity;
     struct audit_deadline change; /* when the first seat must change hands; its owner is this */
     struct audit_group *next;
 };
 
-/* A struct of zeros with a heap has no groups. */
+/* Set `heap` and `people`, and the rest to zero. */
 struct audit_groups {
     struct paged *heap;
+    const struct audit_people *people;
     struct audit_index by_name; /* with the removed groups */
     struct audit_group *first;
     size_t count;
@@ -51,6 +55,9 @@ struct audit_group *audit_groups_find(const struct audit_groups *groups, struct 
 bool audit_groups_take(const struct audit_person *person);
 
 bool audit_group_has(const struct audit_group *group, const struct audit_person *person);
+
+/* Leaves in `joined` exactly the present members of the group, in the order of admission. */
+void audit_group_tidy(const struct audit_groups *groups, struct audit_group *group);
 
 /* Add a member to the group, and take one out. They leave the seats as they are. */
 enum conclave_code audit_group_join(struct audit_groups *groups, struct audit_group *group,

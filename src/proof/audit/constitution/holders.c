@@ -132,11 +132,10 @@ static enum conclave_code begin_terms(struct audit *audit, struct audit_group *g
 {
     struct audit_groups *groups = &audit->constitution.groups;
     enum conclave_code code = CONCLAVE_OK;
-    for (size_t i = 0;
-         code == CONCLAVE_OK && !had_terms && group->taken > 0 && i < audit->people.count; i++) {
-        struct audit_person *person = audit->people.all[i];
-        paged_enforce_limit(audit->people.heap);
-        if (audit_group_has(group, person) && audit_seat_held(group, person) == NULL) {
+    audit_group_tidy(groups, group);
+    for (size_t i = 0; code == CONCLAVE_OK && !had_terms && i < group->joined_count; i++) {
+        struct audit_person *person = audit->people.all[group->joined[i]];
+        if (audit_seat_held(group, person) == NULL) {
             code = audit_seat_add(groups, group, person, audit->times.now_ms);
         }
     }
@@ -201,11 +200,9 @@ enum conclave_code audit_holders_adopt(struct audit *audit, const struct audit_f
 
 static void remove_all(struct audit *audit, struct audit_group *group)
 {
-    for (size_t i = 0; group->taken > 0 && i < audit->people.count; i++) {
-        paged_enforce_limit(audit->people.heap);
-        if (audit_group_has(group, audit->people.all[i])) {
-            remove_holder(audit, group, audit->people.all[i]);
-        }
+    audit_group_tidy(&audit->constitution.groups, group);
+    for (size_t i = 0; i < group->joined_count; i++) {
+        remove_holder(audit, group, audit->people.all[group->joined[i]]);
     }
 }
 

@@ -227,7 +227,13 @@ static enum conclave_code finish(struct change *change)
     const struct audit_workflow_run *run = change->run;
     const char *obstacle;
     enum conclave_code code = audit_run_find_obstacle(change->audit, change->proposal, &obstacle);
-    if (code != CONCLAVE_OK || obstacle == NULL) {
+    bool can_end = code == CONCLAVE_OK && obstacle == NULL;
+    /* An amendment needs no more sponsors than there are. */
+    if (code == CONCLAVE_OK && !can_end && run->step.sponsors &&
+        audit_file_amends(audit_steps_track(change->proposal))) {
+        code = audit_reviews_all_approve(change->audit, change->proposal, &can_end);
+    }
+    if (code != CONCLAVE_OK || can_end) {
         return code == CONCLAVE_OK ? go_to(change, run->place + 1) : code;
     }
     bool is_early = change->audit->times.now_ms < run->since_ms + run->step.at_least_ms;

@@ -30,8 +30,8 @@ static struct audit_electorate electorate_of(const struct audit *audit,
                                      .voting.items = names};
 }
 
-/* Compares the size of a roll with that in `shown`, the answer to poll.get. A wrong roll of the
- * right size is found when one of the members concerned votes. */
+/* Compares the size of a roll with that in `shown`, the answer to poll.get. A member who is
+ * wrongly on a roll of the right size is found by their ballot. */
 static enum conclave_code compare_roll(struct audit *audit, const struct audit_poll *poll,
                                        const msgpack_object *shown)
 {

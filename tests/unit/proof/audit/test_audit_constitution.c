@@ -24,7 +24,7 @@
 #define REVIEW "{'name':'check','kind':'review','by':['board'],'approvals':2,'within':86400000}"
 #define TALK(least_, most_)                                                                        \
     "{'name':'talk','kind':'discussion','at_least':" #least_ ",'at_most':" #most_ ",'late':'next'" \
-                                                                                  "}"
+    "}"
 #define MOTION(steps_) "'tracks':{'motion':{'steps':[" steps_ "]}}"
 
 static struct machine_fixture fixture;
@@ -144,6 +144,58 @@ static void a_restore_starts_a_wait_again(void **state)
     tracks_expect(&fixture, "p", "voting: wait 2 active");
     tracks_pass(&fixture, 5000);
     expect_totals(1, 0, 2);
+}
+
+static void review(const char *member, const char *verdict)
+{
+    machine_ok(&fixture, member, "proposal.review", "{'id':'p','verdict':'%s','reason':'r'}",
+               verdict);
+}
+
+/* The corrections of version 5 also hold without a constitution. */
+static void revisions_and_revocations_change_reviews(void **state)
+{
+    (void)state;
+    for (size_t i = 1; i < 4; i++) {
+        machine_ok(&fixture, "chair", "member.update", "{'id':'%s','classes':['x']}", members[i]);
+    }
+    machine_ok(
+        &fixture, "chair", "track.put",
+        "{'id':'t','track':{'steps':["
+        "{'name':'a','kind':'review','by':'chair','approvals':1,'within':9000},"
+        "{'name':'b','kind':'review','by':'x','approvals':1,'within':9000,'keep_reviews':true},"
+        "{'name':'c','kind':'review','by':'x','approvals':2,'within':9000,'keep_reviews':true}]}}");
+    machine_ok(&fixture, "dee", "proposal.submit", SUBMIT("p", ",'track':'t'"));
+    review("chair", "approve");
+    review("ann", "approve");
+    review("ann", "approve");
+    review("bob", "object");
+    machine_ok(&fixture, "dee", "proposal.revise", "{'id':'p','body':'C'}");
+    review("chair", "approve");
+    machine_ok(&fixture, "chair", "member.revoke", "{'id':'ann'}");
+    review("cy", "approve");
+    tracks_expect_steps(&fixture, "p", "a done, b done, c returned, a done, c");
+    review("bob", "approve");
+    machine_ok(&fixture, "dee", "proposal.revise", "{'id':'p','body':'D'}");
+    review("chair", "approve");
+    tracks_expect_steps(&fixture, "p", "a done, b done, c returned, a done, c done, a done");
+    machine_audit_finish(&fixture);
+}
+
+static void a_succession_is_no_addition(void **state)
+{
+    (void)state;
+#define ELECT                                                                                 \
+    "'tracks':{'elect':{'effects':[{'group.elect':{'group':'board','members':['$member']}}]," \
+    "'steps':[" CONSTITUTION_VOTE "]}}"
+    adopt(ELECT ",'groups':{'board':{'seats':2}}");
+    tracks_pass(&fixture, 90 * DAY);
+    machine_ok(&fixture, "cy", "proposal.submit", SUBMIT("p", ",'track':'elect','member':'dee'"));
+    vote("p-vote", "p", 3);
+    tracks_pass(&fixture, DAY + 1);
+    adopt(ELECT ",'groups':{'board':{'seats':1}}");
+    tracks_pass(&fixture, 10 * DAY);
+    expect_totals(1, 1, 5); /* two files, the election, and the ends of two terms */
 }
 
 /* --- Dishonest histories --- */
@@ -451,6 +503,15 @@ static void a_change_without_an_event_is_found_at_the_end(void **state)
     assert_non_null(strstr(audit_fault(auditor)->text, "\"dee\" is in the group \"board\""));
 }
 
+static void so_is_a_secret_file(void **state)
+{
+    (void)state;
+    adopt("");
+    amend_secretly("'title':'Secret'");
+    assert_int_equal(audit_finish(auditor), CONCLAVE_NOT_PROVEN);
+    assert_non_null(strstr(audit_fault(auditor)->text, "is not version 1"));
+}
+
 /* --- Files --- */
 
 static void files_must_be_amendable(void **state)
@@ -502,6 +563,8 @@ int main(void)
         TEST(a_recall_and_an_election_carry_themselves_out),
         TEST(a_second_call_amends_the_file),
         TEST(a_restore_starts_a_wait_again),
+        TEST(revisions_and_revocations_change_reviews),
+        TEST(a_succession_is_no_addition),
         TEST(abuses_are_found),
         TEST(a_review_needs_its_approvals),
         TEST(a_revision_loses_its_reviews),
@@ -519,6 +582,7 @@ int main(void)
         TEST(a_straw_poll_changes_nothing),
         TEST(a_restore_changes_nothing),
         TEST(a_change_without_an_event_is_found_at_the_end),
+        TEST(so_is_a_secret_file),
         cmocka_unit_test(files_must_be_amendable),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
