@@ -61,7 +61,10 @@ static const char *support(const struct rule *rule)
                                words_say(scope, "rule.stv_moves"));
     }
     if (answer_is(policy, "method", "ranked")) {
-        const char *wins = answer_has(policy, "none") ? "rule.ranked_wins_if" : "rule.ranked_wins";
+        /* The file of a constitution can omit `none` and `pass`, which have defaults. */
+        const char *wins = json_is_false(answer_at(policy, "none").json) ? "rule.ranked_wins"
+                                                                         : "rule.ranked_wins_if";
+        pass = pass.json != NULL ? pass : answer_own(scope, json_pack("[sss]", "1", "2", ">"));
         return words_sentences(scope, words_say(scope, "rule.ranked"),
                                words_say(scope, wins, "least", words_least(pass)));
     }
