@@ -130,7 +130,8 @@ static bool changes_access(struct slice command)
 {
     struct slice kind = envelope_kind(command);
     return kind.size > 7 &&
-           (memcmp(kind.data, "member.", 7) == 0 || memcmp(kind.data, "cluster", 7) == 0);
+           (memcmp(kind.data, "member.", 7) == 0 || memcmp(kind.data, "cluster", 7) == 0 ||
+            slice_is_text(kind, "constitution.apply"));
 }
 
 /* Counts a wrong signature towards the rate limit of the client's address. */
