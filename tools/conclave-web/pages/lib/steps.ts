@@ -14,7 +14,7 @@ export const PHASES: [string, string][] = [
   ['ended', 'Ended'],
 ];
 
-export const STAGES: Record<string, { tone: Tone; name: string }> = {
+const STAGES: Record<string, { tone: Tone; name: string }> = {
   submitted: { tone: 'accent', name: 'proposed' },
   revision: { tone: 'warn', name: 'being revised' },
   voting: { tone: 'accent', name: 'under vote' },
@@ -22,6 +22,12 @@ export const STAGES: Record<string, { tone: Tone; name: string }> = {
   rejected: { tone: 'bad', name: 'rejected' },
   withdrawn: { tone: '', name: 'withdrawn' },
 };
+
+/** Returns the badge of a proposal. Its stage stays `voting` until it is enacted. */
+export const stageOf = ({ stage, step }: Api.Proposal): { tone: Tone; name: string } =>
+  stage === 'voting' && step?.kind === 'enact'
+    ? { tone: 'accent', name: 'to be enacted' }
+    : STAGES[stage];
 
 /**
  * Returns the name of a step, a rule or a track in words: "Technical review" for

@@ -2,6 +2,7 @@
 import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
+import { isManager, type Reader } from '../lib/reader.ts';
 import { Time } from '../lib/time.tsx';
 import { todoPage } from '../lib/todo.ts';
 import { ReviewForm } from './reviews.tsx';
@@ -29,13 +30,14 @@ function useTodo({ id, poll }: Api.Proposal, member: string) {
  * Returns the address at which the reader settles an item, or null if this page does not show its
  * kind.
  */
-function addressOf(item: Api.TodoItem, { step }: Api.Proposal) {
+function addressOf(item: Api.TodoItem, proposal: Api.Proposal, reader: Reader) {
   switch (item.kind) {
     case 'vote':
     case 'revise':
       return todoPage(item);
     case 'stuck':
-      return step?.managers ? '#manage' : `/chair/${pathOf('proposals', item.id)}`;
+      if (!reader.bound) return `/chair/${pathOf('proposals', item.id)}`;
+      return isManager(reader, proposal) ? '#manage' : `/${pathOf('proposals', item.id, 'revise')}`;
     case 'repeat':
       return '#manage';
     case 'question':
@@ -55,17 +57,17 @@ function addressOf(item: Api.TodoItem, { step }: Api.Proposal) {
   }
 }
 
-export function NextAction({ proposal, member }: { proposal: Api.Proposal; member: string }) {
-  const items = useTodo(proposal, member);
+export function NextAction({ proposal, reader }: { proposal: Api.Proposal; reader: Reader }) {
+  const items = useTodo(proposal, reader.id);
   const review = items.some(({ kind }) => kind === 'review');
-  const others = items.filter((item) => addressOf(item, proposal) !== null);
+  const others = items.filter((item) => addressOf(item, proposal, reader) !== null);
   if (!review && others.length === 0) return null;
   return (
     <section class="card next" aria-labelledby="next">
       <h2 id="next">Your turn</h2>
       {review && <ReviewForm proposal={proposal} />}
       {others.map((item) => {
-        const href = addressOf(item, proposal) ?? '';
+        const href = addressOf(item, proposal, reader) ?? '';
         return (
           <p class="row spread" key={`${item.kind} ${item.id}`}>
             <span>

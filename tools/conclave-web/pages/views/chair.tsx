@@ -5,7 +5,7 @@ import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { useIdentity } from '../lib/keys.ts';
 import { list } from '../lib/pages.ts';
-import { groupsUnder, may, maySome, useReader } from '../lib/reader.ts';
+import { groupsUnder, isAmong, may, maySome, useReader, type Reader } from '../lib/reader.ts';
 import { Time, TimeIn } from '../lib/time.tsx';
 import { todoPage } from '../lib/todo.ts';
 import { votedWords } from '../lib/words.ts';
@@ -56,20 +56,36 @@ function Waiting() {
   );
 }
 
+/**
+ * Returns a function that tests whether the reader may end a poll. Under a constitution, a straw
+ * poll is ended by its opener, or by those who hold the power through a group.
+ */
+function useMayEnd(reader: Reader) {
+  const groups = useAnswer(reader.bound ? 'groups' : null, { limit: 1000 }).value?.items ?? [];
+  const held = groups.flatMap(({ id, powers }) => (isAmong(reader, [id]) ? powers : []));
+  return ({ straw, author, electorate }: Api.PollSummary) =>
+    !reader.bound ||
+    (straw &&
+      (author === reader.id ||
+        held.includes('polls') ||
+        (electorate.length > 0 && electorate.every((group) => held.includes(`polls:${group}`)))));
+}
+
 function OpenPolls() {
-  const { bound } = useReader();
+  const reader = useReader();
+  const mayEnd = useMayEnd(reader);
   const polls = useAnswer(
     'polls',
     { state: 'open', limit: 1000 },
     (event) => event.type.startsWith('poll.') || event.type === 'ballot.in',
   );
   return (
-    <Section title={bound ? 'Open straw polls' : 'Open polls'}>
+    <Section title={reader.bound ? 'Straw polls that you can end' : 'Open polls'}>
       <Loaded from={polls}>
         {({ items: all }) => {
-          const items = all.filter(({ straw }) => straw || !bound);
+          const items = all.filter(mayEnd);
           return items.length === 0 ? (
-            <Empty>No poll is open.</Empty>
+            <Empty>{reader.bound ? 'None is open.' : 'No poll is open.'}</Empty>
           ) : (
             <ul class="list">
               {items.map((poll) => (

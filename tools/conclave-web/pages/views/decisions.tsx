@@ -80,7 +80,7 @@ function Page({ all, words, after }: { all: boolean; words: string[]; after?: st
   const page = useLoaded(
     `decisions ${all} ${words.join(' ')} ${after}`,
     () => load({ all, words, after }),
-    (event) => !after && event.type === 'poll.closed',
+    (event) => !after && (event.type === 'poll.closed' || event.type === 'proposal.enacted'),
   );
   const [goesOn, setGoesOn] = useState(false);
   return (

@@ -211,7 +211,7 @@ function Welcome() {
       <Section title={`Almost there, ${waiting.name || waiting.member}`}>
         <p>
           {waiting.way === 'join'
-            ? 'A chair has to admit you before you can vote.'
+            ? 'You can vote only after you are admitted.'
             : 'Confirm this browser on your other device.'}
         </p>
         <p>
@@ -230,7 +230,7 @@ function Welcome() {
       </p>
       <ol>
         <li>Make a key in your browser. There is no password.</li>
-        <li>Send a link to a chair, who admits you.</li>
+        <li>Send a link to whoever admits members.</li>
         <li>Vote, ask, and propose something yourself.</li>
       </ol>
       <p>

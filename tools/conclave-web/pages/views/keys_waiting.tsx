@@ -6,10 +6,20 @@ import { Problem } from '../lib/api.ts';
 import { checkCode, requestLink } from '../lib/device.ts';
 import { forgetWaiting, keyText, signWith, type Waiting } from '../lib/keys.ts';
 import { aboutMember, shellWord } from '../lib/people.ts';
+import { useConstitution } from '../lib/reader.ts';
 import { fromHex } from '../lib/sign.ts';
 import { Code, Copy } from '../parts/copy.tsx';
 import { keysInForce } from '../parts/new_keys.tsx';
 import { Section } from '../parts/parts.tsx';
+
+/** Shown under a constitution, where nobody is a chair. */
+const WhoAdmits = () =>
+  useConstitution().value?.constitution && (
+    <p class="note">
+      This cluster has no chairs. Its <a href="/constitution">constitution</a> says who can admit
+      members or register applicants: send it to one of them.
+    </p>
+  );
 
 const ForChair = ({ waiting }: { waiting: Waiting }) => (
   <Section title="Ask a chair to admit you">
@@ -17,6 +27,7 @@ const ForChair = ({ waiting }: { waiting: Waiting }) => (
       Send this link to a chair, by mail or chat. It contains your id, your name and your public
       key, and no secret.
     </p>
+    <WhoAdmits />
     <Copy label="Link for the chair" text={waiting.request} />
     <details>
       <summary>The chair prefers the command line</summary>

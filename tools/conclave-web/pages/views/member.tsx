@@ -11,7 +11,7 @@ import { aboutMember, labelWords, STATUSES } from '../lib/people.ts';
 import { useReader } from '../lib/reader.ts';
 import { navigate } from '../lib/router.ts';
 import { fromHex } from '../lib/sign.ts';
-import { STAGES } from '../lib/steps.ts';
+import { stageOf } from '../lib/steps.ts';
 import { Time, TimeIn } from '../lib/time.tsx';
 import { answerTone } from '../lib/tone.ts';
 import { Delegations } from '../parts/delegations.tsx';
@@ -181,7 +181,7 @@ function Proposals({ member }: { member: string }) {
                 {items.map((proposal) => (
                   <li class="row spread">
                     <a href={`/${pathOf('proposals', proposal.id)}`}>{proposal.title}</a>
-                    <Badge tone={STAGES[proposal.stage].tone}>{STAGES[proposal.stage].name}</Badge>
+                    <Badge tone={stageOf(proposal).tone}>{stageOf(proposal).name}</Badge>
                   </li>
                 ))}
               </ul>

@@ -5,7 +5,7 @@ import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import type { ClusterEvent } from '../lib/live.ts';
 import { isManager, useReader, type Reader } from '../lib/reader.ts';
-import { phaseOf, STAGES } from '../lib/steps.ts';
+import { phaseOf, stageOf } from '../lib/steps.ts';
 import { submitOnce } from '../lib/submit_once.ts';
 import { Time } from '../lib/time.tsx';
 import { capital } from '../lib/words.ts';
@@ -206,9 +206,9 @@ function Page({ proposal, reviews }: { proposal: Api.ProposalGetAnswer; reviews:
     setFrom(revision);
     top.current?.scrollIntoView();
   };
-  const { id, author, category, time, stage, revision, effects = [] } = proposal;
+  const { id, author, category, time, revision, effects = [] } = proposal;
   const manages = isManager(reader, proposal);
-  const badge = STAGES[stage];
+  const badge = stageOf(proposal);
   return (
     <>
       <Heading title={proposal.title} actions={<Manage proposal={proposal} reader={reader} />}>
@@ -227,7 +227,7 @@ function Page({ proposal, reviews }: { proposal: Api.ProposalGetAnswer; reviews:
       </p>
       {proposal.step?.why && <p class="note warn">{capital(proposal.step.why)}</p>}
       <News proposal={proposal} reviews={reviews} member={reader.id} compare={compare} />
-      <NextAction proposal={proposal} member={reader.id} />
+      <NextAction proposal={proposal} reader={reader} />
       <div class="proposal">
         <div class="stack" ref={top}>
           {effects.length > 0 && (

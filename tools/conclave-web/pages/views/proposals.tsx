@@ -7,7 +7,7 @@ import { useIdentity } from '../lib/keys.ts';
 import { readList, usePages } from '../lib/pages.ts';
 import { navigate } from '../lib/router.ts';
 import { saveTable } from '../lib/save.ts';
-import { nameWords, phaseOf, PHASES, STAGES } from '../lib/steps.ts';
+import { nameWords, phaseOf, PHASES, stageOf } from '../lib/steps.ts';
 import { Time, TimeIn } from '../lib/time.tsx';
 import { Action, Badge, Empty, Heading, Loaded, Section } from '../parts/parts.tsx';
 
@@ -69,7 +69,7 @@ const Row = ({ proposal, mine }: { proposal: Api.Proposal; mine: boolean }) => (
         <Badge tone="warn">waits for you</Badge>
       ) : (
         phaseOf(proposal) === 'ended' && (
-          <Badge tone={STAGES[proposal.stage].tone}>{STAGES[proposal.stage].name}</Badge>
+          <Badge tone={stageOf(proposal).tone}>{stageOf(proposal).name}</Badge>
         )
       )}
     </p>

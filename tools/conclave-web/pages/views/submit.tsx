@@ -197,7 +197,8 @@ function useForm(
   const effects = seen.draft === JSON.stringify(draft) ? seen.effects : NO_EFFECTS;
   const send = async () => {
     const command = await commandOf();
-    const lines = reader.bound ? await preview(reader.id, command) : NO_EFFECTS;
+    // Until the member is loaded, it is unknown whether there is a constitution.
+    const lines = reader.bound || !reader.member ? await preview(reader.id, command) : NO_EFFECTS;
     setSeen({ draft: JSON.stringify(draft), effects: lines });
     if (JSON.stringify(lines) !== JSON.stringify(effects)) return;
     await submitOnce(command.kind, command.body);
