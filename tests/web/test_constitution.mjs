@@ -4,7 +4,7 @@ import path from 'node:path';
 import test from 'node:test';
 import { encode } from '../chaos/lib/rpc.mjs';
 import { Cluster, run, sourceDirectory } from '../process/support/cluster.mjs';
-import { choose, confirm, fillIn, inspect, launch, open, press, sees, signIn, waitFor } from './support/browser.mjs';
+import { choose, confirm, fieldOf, fillIn, inspect, launch, open, press, sees, signIn, waitFor } from './support/browser.mjs';
 import { checker, packages } from './support/schemas.mjs';
 import { Team } from './support/world.mjs';
 
@@ -17,7 +17,7 @@ const file = {
   text: 'We decide **together**.',
   groups: { council: { title: 'The council', seats: 3, term: 365 * DAY_MS, initial: ['ada', 'cy'] }, helpers: {} },
   powers: { polls: ['members'], meetings: ['council'], register: ['council'], 'group:helpers': ['council'] },
-  policies: { most: { method: 'yesno', pass: [1, 2, '>'], revote: 'final', early_close: { min_open_ms: 0 } } },
+  policies: { most: { method: 'yesno', pass: [1, 2, '>'], revote: 'final', early_close: { min_open_ms: 0 } }, ranked: { method: 'ranked', unranked: 'last' } },
   tracks: {
     motions: { categories: ['routine', 'money'], managers: ['council'], steps: [{ name: 'talk', kind: 'discussion', at_least: DAY_MS, at_most: DAY_MS }, vote] },
     offices: { may: ['group:council'], steps: [review, vote] },
@@ -44,6 +44,7 @@ const click = async (page, text) => (await page.waitForSelector(`label::-p-text(
 
 async function write(page, site, title, kind) {
   await page.goto(`${site}/submit`);
+  await fieldOf(page, 'Kind of proposal');
   await fillIn(page, 'Title', title);
   await fillIn(page, 'What do you propose, and why?', 'It is time.');
   await press(page, 'Submit the proposal');
@@ -177,6 +178,8 @@ async function askOverHttp({ site, get }) {
     'tracks', 'constitution/versions', 'groups/council/holders']) {
     check.answer(address, await get(`${address}?words=true`));
   }
+  // The file omits defaults, which the cluster's own answer has.
+  assert.deepEqual((await get('constitution?words=true')).words.policies.ranked, (await get('policies/ranked?words=true')).words);
   check.answer('plan', await get('plan?proposal=order'));
 
   const preview = (query, body) => fetch(`${site}/api/v1/preview?${query}`, { method: 'POST', body });
