@@ -1,7 +1,7 @@
 # shellcheck shell=bash
-# Functions for cluster/demo and cluster/charter, which source this file. They print headings and commands, check results, and manage a
-# cluster in a temporary directory, which is removed at the end. The caller sets `here` to the root of the sources, and `keep` to 1 if the
-# cluster should stay.
+# Functions for cluster/demo, cluster/charter and cluster/hive, which source this file. They print headings and commands, check results, and
+# manage a cluster in a temporary directory, which is removed at the end. The caller sets `here` to the root of the sources, and `keep` to 1 if
+# the cluster should stay.
 
 if [ -t 1 ] && [ -z "${NO_COLOR:-}" ]; then
     bold=$'\e[1m' dim=$'\e[2m' green=$'\e[32m' red=$'\e[31m' blue=$'\e[34m' plain=$'\e[0m' terminal=1
@@ -69,6 +69,19 @@ leader() { # prints the number of the leading node, and waits until there is one
         node=$(json status | jq -r '[.nodes[] | select(.up and .status.state == "leader")][0].node // empty') || sleep 0.1
     done
     echo "$node"
+}
+
+# Replaces a text in constitution.yaml by `sed -E`. Fails if the template no longer has that text.
+edit_constitution() { # PATTERN REPLACEMENT
+    grep -Eq -e "$1" constitution.yaml || { echo "The template has nothing like '$1'." >&2; exit 1; }
+    sed -E -i "s|$1|$2|" constitution.yaml
+}
+
+# Shortens the template's waits. Nobody can close a vote by hand, so votes end as soon as no further ballot can change their outcome. That
+# requires final ballots.
+shorten_constitution() {
+    edit_constitution 'at_least: 3d' 'at_least: 1s'
+    edit_constitution '(\{method: yesno, .*)\}$' '\1,\n     revote: final, early_close: {min_open: 0s}}'
 }
 
 story_begin() { # NAME PORT: makes the directory of the cluster `NAME`

@@ -76,8 +76,8 @@ export const topics = {
 //   raises   the kind of comment with which it asks about a topic
 //   reasons  its reasons for a yes, if it has no topics
 //   habit    set for members that do not simply vote by the text when it is their turn:
-//            `hasty` votes first, `follower` waits for the ballot of another member and copies it, and `swaying` votes early and later changes to
-//            the leading answer
+//            `hasty` votes first, `follower` waits for the ballot of another member and copies it, and `swaying` votes early, and in the survey
+//            later changes to the leading answers
 export const characters = {
   dan: { trait: 'the author', cares: [], leaning: 3, reasons: ['Your questions have made it better than I could.', 'It was an idea. Now it is a plan.'] },
   cleo: { trait: 'curious', cares: ['measure'], leaning: 1, raises: 'question' },
@@ -94,6 +94,9 @@ export const characters = {
 };
 
 export const author = 'dan';
+
+// The member who admits the others, and holds the office of the leader. stage.mjs plays it.
+export const chair = 'chair';
 
 // The members whom the author asks in the discussion.
 export const askers = Object.keys(characters).filter((name) => characters[name].raises);
@@ -132,7 +135,7 @@ export const survey = {
 export const proposal = {
   id: 'H-001',
   title: 'A second reader for each answer',
-  category: 'collaboration',
+  category: 'architecture',
   opening: 'Each of us answers alone. We learn of our mistakes when somebody complains.',
   clauses: ['One of us writes an answer, and another one reads it before it goes out.', 'The reader has a checklist: facts, sources, tone.'],
 };

@@ -9,6 +9,7 @@ export const kinds = {
   comment_add: 'comment.add',
   comment_resolve: 'comment.resolve',
   comment_acknowledge: 'comment.acknowledge',
+  notice_acknowledge: 'notice.acknowledge',
   review_give: 'proposal.review',
   task_update: 'task.update',
   vote_cast: 'ballot.cast',

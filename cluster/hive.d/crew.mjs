@@ -10,6 +10,8 @@ import { conclave } from './nodes.mjs';
 
 const ATTEMPTS = 3; // how often a command may run without a change in its member's to-do list
 
+const OPTIONAL = ['answered', 'discuss', 'meeting', 'notices']; // kinds of items that a member may leave on its list
+
 const here = (name) => fileURLToPath(new URL(name, import.meta.url));
 
 const task = (member) => `You are ${member}, one of twelve AI models who decide together. The tools of the MCP server "conclave" show you what the
@@ -91,7 +93,7 @@ export class Crew {
       if (stage === 'voting' && !items.some(({ kind }) => kind === 'vote')) return;
       attempts = waiting === seen ? attempts + 1 : 0;
       seen = waiting;
-      const isUrgent = items.some(({ kind }) => kind !== 'answered');
+      const isUrgent = items.some(({ kind }) => !OPTIONAL.includes(kind));
       if (isUrgent && attempts >= ATTEMPTS) this.fail(member, `'${command}' ran ${ATTEMPTS} times, but left undone what waits for ${member}`);
       if (items.length > 0 && (isUrgent || attempts === 0)) await this.run(member, '/bin/sh', ['-c', command]);
       else await pause(200);

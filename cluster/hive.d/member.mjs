@@ -7,13 +7,12 @@
 // CONCLAVE_MCP_CONFIG names the client configuration. The program ends when the member has voted.
 import fs from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
-import { examples, proposal, survey } from './characters.mjs';
+import { characters, examples, proposal, survey } from './characters.mjs';
 import { pick } from './choice.mjs';
 import { Client, ToolError } from './client.mjs';
 import { Mind } from './opinions.mjs';
 
 const PAUSE_MS = 100; // between two requests for the to-do list
-const SECOND_THOUGHTS = 5; // number of later ballots after which a swaying member reconsiders its own
 const COMMENTS_MAX = 100;
 const REFUSALS_MAX = 5; // refused calls in a row before the program gives up
 
@@ -23,7 +22,7 @@ class Member {
   constructor(client, name, seed, patience, asked) {
     Object.assign(this, { client, name, seed, patience, asked });
     this.mind = new Mind(name, seed);
-    this.ballot = null; // the member's answer in the vote on the proposal
+    this.sways = false; // true while a swaying member has its first ballot in the survey
     this.leads = false; // true for the author during the discussion
     this.isDone = false;
   }
@@ -48,6 +47,7 @@ class Member {
   // Replies to a member who asks for an opinion.
   async answer({ reply_to }) {
     if (this.asked.length > 0) return; // the author answers in lead()
+    if (!reply_to) return; // the discussion step invites everybody, but the members have spoken before the reviews
     const { text } = await this.proposal();
     const discussion = (await this.comments()).filter(({ isOwn }) => !isOwn).map((comment) => comment.body);
     const { kind, body } = this.mind.comment(text, discussion);
@@ -81,9 +81,8 @@ class Member {
     const answers = habit === 'follower' ? await this.example(id) : this.opinion(poll, isSurvey);
     if (!answers) return;
     await this.cast(poll, answers);
-    if (isSurvey) return;
-    [this.ballot] = answers;
-    this.isDone = habit !== 'swaying';
+    this.sways = isSurvey && habit === 'swaying';
+    this.isDone = !isSurvey;
   }
 
   // --- Voting ---
@@ -104,14 +103,12 @@ class Member {
     return items.find(({ member }) => member === example)?.answers.map(({ question, answer, why }) => ({ question, answer, why: why?.quote }));
   }
 
-  // Changes the member's answer to the leading one after SECOND_THOUGHTS more members have voted.
+  // Changes the member's answers in the survey to the leading ones, once all members have voted.
   async reconsider() {
-    const poll = await this.client.call('poll_get', { id: `${proposal.id}-vote` });
-    if (poll.voted <= this.patience + SECOND_THOUGHTS) return;
-    const { question, count: { yes, no } } = poll.questions[0];
-    const answer = yes >= no ? 'yes' : 'no';
-    if (answer !== this.ballot.answer) await this.cast(poll, [{ question, answer, why: this.mind.swayed() }]);
-    this.isDone = true;
+    const poll = await this.client.call('poll_get', { id: survey.id });
+    if (poll.voted < Object.keys(characters).length) return;
+    await this.cast(poll, this.mind.swayed(poll.questions));
+    this.sways = false;
   }
 
   // --- The author ---
@@ -171,7 +168,7 @@ class Member {
     const { items } = await this.client.call('todo');
     for (const { settle } of items) await actions[settle?.tool]?.call(this, settle.arguments);
     if (this.leads) await this.lead();
-    if (this.ballot && !this.isDone) await this.reconsider();
+    if (this.sways) await this.reconsider();
   }
 }
 

@@ -56,8 +56,11 @@ export class Mind {
     return [survey.first, ...shuffle(others, this.seed, this.name, survey.choice.id)].join(',');
   }
 
-  swayed() {
-    return this.pick(sayings.swayed, 'swayed');
+  // Returns new answers to the survey: the leading one for each yes/no question. `questions` have their counts.
+  swayed(questions) {
+    const why = this.pick(sayings.swayed, 'swayed');
+    return questions.map(({ question, count }) => (question === survey.choice.id ? { question, answer: this.ranking() }
+      : { question, answer: count.yes >= count.no ? 'yes' : 'no', why }));
   }
 
   // --- The author ---

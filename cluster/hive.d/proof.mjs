@@ -7,7 +7,7 @@
 // Exit status: 0 if every acknowledged command is there exactly once, else 1
 import fs from 'node:fs';
 import path from 'node:path';
-import { proposal } from './characters.mjs';
+import { chair, proposal } from './characters.mjs';
 import { kinds } from './conversations.mjs';
 
 const directory = process.argv[2];
@@ -21,7 +21,7 @@ function check(isRight, what) {
 // The acknowledged calls. A repeated call has the same request id, and counts once.
 const told = [...new Map(read('told').told.map((call) => [call.answer.request, call])).values()];
 const commands = read('log').items.flatMap(({ index, commands: batch = [] }) => batch.map((command) => ({ ...command, index })));
-const ballots = [...read('survey').items, ...read('ballots').items];
+const ballots = [...read('survey').items, ...read('ballots').items].filter(({ member }) => member !== chair); // the chair does not use MCP
 const comments = read('comments').items;
 
 // Groups the items by a key.

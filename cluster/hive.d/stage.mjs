@@ -1,11 +1,11 @@
 // Runs the members of cluster/hive, kills nodes meanwhile, and prints what happens: stage.mjs HOME DIRECTORY SEED [COMMAND]...
 //
-// The cluster must be running, with the members and the track. HOME/keys has the keys of the members. Each COMMAND replaces the program of one
+// The cluster must be running, with the members and the constitution. HOME/keys has the keys of the members. Each COMMAND replaces the program of one
 // simulated member. Writes to DIRECTORY the conversations of the members, and the acknowledged commands for proof.mjs (told.json).
 import fs from 'node:fs';
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { askers, author, characters, employable, proposal, survey } from './characters.mjs';
+import { askers, author, chair, characters, employable, proposal, survey } from './characters.mjs';
 import { draw, shuffle } from './choice.mjs';
 import { Conversations } from './conversations.mjs';
 import { Crew } from './crew.mjs';
@@ -32,7 +32,7 @@ const phases = (seed) => [{
   after: 3 + draw(4, seed, 'discussion'),
 }, {
   title: 'Review',
-  text: 'Two experts read what came of it. One objection is enough to return it to its author.',
+  text: 'The leader and two experts read what came of it. One objection is enough to return it to its author, and then all review it again.',
   has: ({ tool }, isReviewed) => tool === 'review_give' || (isReviewed && tool === 'proposal_revise'),
   after: 1,
 }, {
@@ -140,26 +140,53 @@ class Stage {
   async openSurvey() {
     const file = path.join(this.home, 'survey.json');
     const { id, title, options } = survey.choice;
-    const questions = Object.entries(survey.questions).map(([question, text]) => ({ id: question, title: text, policy: 'simple-majority' }));
+    const questions = Object.entries(survey.questions).map(([question, text]) => ({ id: question, title: text, policy: 'survey' }));
     questions.push({ id, title, policy: 'ranked', options: Object.entries(options).map(([option, text]) => ({ id: option, title: text })) });
     fs.writeFileSync(file, JSON.stringify({ title: survey.title, open_for_ms: DAY_MS, questions }));
     await conclave('poll', 'open', survey.id, '--file', file);
   }
 
-  // Acts as the chair: opens the survey, gives the author the task, moves the proposal from discussion to review, and closes each poll after all
-  // members have voted.
-  async chair(performance) {
+  // Holds the survey until all members have voted, and the swaying one has changed its mind.
+  async survey() {
     await this.openSurvey();
-    await until('all have voted', async () => (await conclave('poll', 'show', survey.id)).voted === String(this.members.length));
+    const swaying = this.members.find((name) => characters[name].habit === 'swaying');
+    await until('all have voted', async () => {
+      const { items } = await conclave('ballot', 'list', survey.id);
+      return items.length === this.members.length && items.some(({ member, ballot }) => member === swaying && ballot === '2');
+    });
     await conclave('poll', 'close', survey.id, '--yes');
+  }
+
+  // Gives the first review to each revision of the proposal, until its vote opens.
+  async review() {
+    await until('the vote is open', async () => {
+      const { stage, step } = await conclave('proposal', 'show', proposal.id);
+      if (stage === 'submitted' && step.name === 'initial-review') {
+        this.look();
+        this.begin(this.phases[2]);
+        const reason = 'All have spoken, and no concern is open.';
+        speak(chair, reason, 'approves');
+        await conclave('proposal', 'review', proposal.id, '--approve', '--reason', reason);
+      }
+      return stage === 'voting';
+    });
+  }
+
+  // Acts as the chair: holds the survey, gives the author the task, reviews the proposal after its discussion, and casts the last ballot.
+  async preside(performance) {
+    await this.survey();
     await conclave('task', 'add', `${survey.id}/${survey.choice.id}`, survey.task, '--owner', author);
     await until('the discussion is over', async () => {
-      const { revision, step } = await conclave('proposal', 'show', proposal.id).catch(() => ({})); // not submitted yet
-      return Number(revision) > 1 && step.concerns === '0';
+      const { revision } = await conclave('proposal', 'show', proposal.id).catch(() => ({})); // not submitted yet
+      return Number(revision) > 1 && (await conclave('comment', 'list', proposal.id)).items.every(({ kind, open }) => kind !== 'concern' || !open);
     });
-    await conclave('proposal', 'move', proposal.id, '--to', 'review', '--why', 'All have spoken, and no concern is open.');
+    await this.review();
     await performance;
-    await conclave('poll', 'close', vote, '--yes');
+    this.look();
+    const reason = 'You have to live with it, so you decide.';
+    speak(chair, `abstain: ${reason}`);
+    await conclave('vote', vote, `${proposal.id}=abstain`, '--why', `${proposal.id}=${reason}`, '--yes');
+    await until('the vote has ended', async () => (await conclave('poll', 'show', vote)).state !== 'open');
   }
 
   async run() {
@@ -167,7 +194,7 @@ class Stage {
     let isOver = false;
     let failure = null;
     const watching = this.nodes.watch(() => isOver);
-    Promise.all([performance, this.chair(performance)]).catch((error) => { failure = error; }).finally(() => { isOver = true; });
+    Promise.all([performance, this.preside(performance)]).catch((error) => { failure = error; }).finally(() => { isOver = true; });
     while (!isOver) {
       this.look();
       await pause(LOOK_MS);

@@ -11,10 +11,12 @@ const client = await Client.start(conclave);
 const ways = {
   comment_add: (known) => ({ ...known, kind: 'question', body: 'Who told you this?' }),
   comment_resolve: (known) => known,
+  notice_acknowledge: (known) => known,
   vote_cast: async ({ poll }) => {
     const { seen, questions } = await client.call('poll_get', { id: poll });
     return { poll, seen, answers: questions.map(({ question, options }) => ({ question, answer: options ? 'abstain' : 'no', why: 'Nobody has answered my question.' })) };
   },
 };
-for (const { settle } of (await client.call('todo')).items) await client.call(settle.tool, await ways[settle.tool](settle.arguments));
+const { items } = await client.call('todo');
+for (const { settle } of items.filter(({ kind }) => kind !== 'meeting')) await client.call(settle.tool, await ways[settle.tool](settle.arguments));
 await client.close();
