@@ -6,6 +6,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { People } from './lib/clients.mjs';
+import { killDuringEffects } from './lib/effects.mjs';
 import { checkExactly } from './lib/exact.mjs';
 import { readFinals, readLog, settle, unlessDamaged } from './lib/finals.mjs';
 import { readOptions } from './lib/options.mjs';
@@ -185,21 +186,37 @@ function keepLogs(world, good) {
   else console.log(`the history and the nodes' log lines are in ${directory}`);
 }
 
+// Lets members vote during the faults. Returns whether all was well.
+async function runVotes(world) {
+  say(`chaos: ${options.nodes} nodes, ${options.voters} voters, ${options.kills ? `${options.kills} kills of the leader` : `${options.minutes} minutes`}, seed ${options.seed}`);
+  const historyFile = path.join(out, 'history.jsonl');
+  const people = new People({ ...options, ...await openCluster(world), endpoints: world.nodes.map(({ id }) => world.endpoint(id)), ratePerSecond: options.rate, historyFile });
+  await people.admitAll();
+  people.start();
+  await until(() => people.acknowledged.length > 0, recoveryMs);
+  const done = await (options.kills ? kills : faults)(world, people);
+  await sleep(1000);
+  await people.stop();
+  return report(world, people, done, await check(world, historyFile));
+}
+
+// Kills the leader while it enacts proposals. Returns whether all was well.
+async function runEffects(world) {
+  say(`chaos: ${options.nodes} nodes, ${options.effects} kills of the leader while effects run, seed ${options.seed}`);
+  const problems = await killDuringEffects(world, { ...options, ...await openCluster(world) }, say, () => interrupted);
+  const all = [...world.violations, ...problems];
+  for (const problem of all.slice(0, 50)) say(`PROBLEM: ${problem}`);
+  say(all.length === 0 ? 'verdict: the effects of each proposal ran all or none, and once, with one notice each' : `verdict: FAILED, ${all.length} problems`);
+  fs.writeFileSync(path.join(out, 'report.txt'), `${lines.join('\n')}\n`);
+  return all.length === 0;
+}
+
 async function main() {
   fs.mkdirSync(out, { recursive: true });
-  say(`chaos: ${options.nodes} nodes, ${options.voters} voters, ${options.kills ? `${options.kills} kills of the leader` : `${options.minutes} minutes`}, seed ${options.seed}`);
   const world = await World.open({ ...options, directory, programs });
   let good = false;
   try {
-    const historyFile = path.join(out, 'history.jsonl');
-    const people = new People({ ...options, ...await openCluster(world), endpoints: world.nodes.map(({ id }) => world.endpoint(id)), ratePerSecond: options.rate, historyFile });
-    await people.admitAll();
-    people.start();
-    await until(() => people.acknowledged.length > 0, recoveryMs);
-    const done = await (options.kills ? kills : faults)(world, people);
-    await sleep(1000);
-    await people.stop();
-    good = report(world, people, done, await check(world, historyFile));
+    good = await (options.effects ? runEffects : runVotes)(world);
   } finally {
     await world.close();
     keepLogs(world, good);

@@ -24,7 +24,7 @@ const openPolls = 3;
 // Errors of a node that cannot serve at the moment, or that does not know the outcome of a command.
 const passing = new Set(['no_leader', 'not_leader', 'unknown_outcome', 'busy', 'rate_limited', 'shutting_down', 'unreachable', 'disk_full']);
 
-class Client {
+export class Client {
   constructor(people, name, key) {
     this.people = people;
     this.name = name;
@@ -82,7 +82,7 @@ class Client {
         line.outcome = 'unknown';
       } else {
         Object.assign(line, { outcome: reply.code === 'ok' ? 'ok' : 'refused', code: reply.code, index: reply.index,
-          position: reply.position, ballot: reply.result.ballot });
+          position: reply.position, ballot: reply.result.ballot, message: reply.message });
       }
     } catch (error) {
       if (!(error instanceof RpcError)) throw error;

@@ -7,7 +7,8 @@ import { until } from './time.mjs';
 const callMs = 30_000;
 const settleMs = 60_000;
 
-async function pages(connection, method, params, key) {
+// Returns all items of a list, from the state of the node itself.
+export async function pages(connection, method, params, key) {
   const items = [];
   for (let after, more = true; more;) {
     const page = await connection.call(method, { ...params, stale: true, limit: 1000, ...(after === undefined ? {} : { after }) }, callMs);

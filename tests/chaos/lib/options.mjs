@@ -7,6 +7,7 @@ export const names = [...passing.map(([, { name }]) => name), ...lasting.map(({ 
 
 const usage = `usage: tests/chaos/run [--nodes 3|5] [--minutes N] [--seed N] [--voters N] [--rate N] [--only NAME,...] [--recovery N] [--out DIR]
        tests/chaos/run --kills N [--nodes 3|5] [--out DIR]
+       tests/chaos/run --effects N [--nodes 3|5] [--seed N] [--out DIR]
 
 Runs a cluster of real nodes on hosts of their own, breaks them, and checks what every client saw.
 
@@ -21,6 +22,7 @@ Runs a cluster of real nodes on hosts of their own, breaks them, and checks what
   --recovery N   seconds within which a ballot must be acknowledged once a fault is undone [10]: ten election timeouts are 3 s,
                  the rest is for connections that were cut off, which are given up after 5 s of silence
   --kills N      nothing but N times kill -9 of the leader: how long until the next ballot is acknowledged
+  --effects N    under a constitution, kill the leader N times while it enacts proposals: their effects must run all or none, and once
   --out DIR      keep report.txt, report.json, availability.svg, history.jsonl, finals.json and the nodes' log lines there
 
 Prints a line for each fault and a verdict. Exit status: 0 nothing was lost, doubled, stale or wrong; 1 something was, or the run
@@ -39,7 +41,7 @@ export function readOptions() {
       options: {
         nodes: { type: 'string', default: '5' }, minutes: { type: 'string', default: '3' }, seed: { type: 'string' },
         voters: { type: 'string', default: '120' }, rate: { type: 'string', default: '100' }, only: { type: 'string' },
-        kills: { type: 'string' }, recovery: { type: 'string', default: '10' }, out: { type: 'string' }, help: { type: 'boolean', short: 'h' },
+        kills: { type: 'string' }, effects: { type: 'string' }, recovery: { type: 'string', default: '10' }, out: { type: 'string' }, help: { type: 'boolean', short: 'h' },
       },
     });
     if (values.help) {
@@ -60,6 +62,7 @@ export function readOptions() {
       rate: number(values, 'rate', 1, 100_000),
       recovery: number(values, 'recovery', 1, 3600),
       kills: values.kills === undefined ? 0 : number(values, 'kills', 1, 10_000),
+      effects: values.effects === undefined ? 0 : number(values, 'effects', 1, 80), // each kill leaves 12 proposals with their author, and 12 meetings
     };
   } catch (error) {
     console.error(`tests/chaos/run: ${error.message}; --help says more`);
