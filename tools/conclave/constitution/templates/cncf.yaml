@@ -3,7 +3,7 @@
 # Left out: votes in meetings, closing a vote as soon as it passes, and elections by three bodies.
 #
 # Admit your members first, and change the places that are marked with EDIT. `initial` lists the ids
-# of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains all keys.
+# of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains the format.
 # See what the file would do before you adopt it:  conclave constitution plan FILE
 
 title: Charter of the technical oversight committee # EDIT

@@ -5,7 +5,7 @@
 # secretary, and a resolution then adopts its winner.
 #
 # Admit your members first, and change the places that are marked with EDIT. `initial` lists the ids
-# of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains all keys.
+# of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains the format.
 # See what the file would do before you adopt it:  conclave constitution plan FILE
 
 title: Constitution of the project # EDIT
@@ -59,7 +59,8 @@ tracks:
     from: [applicants]
     effects: [{member.update: {id: $author, status: active}}]
     steps:
-      - {name: advocate, kind: review, by: [members], approvals: 1, within: 90d, late: reject}
+      - {name: advocate, kind: review, by: [members], approvals: 1, objections: ignore,
+         within: 90d, late: reject}
       - {name: vote, kind: vote, by: [members], policy: majority, open_for: 14d}
 
   amend:

@@ -4,7 +4,7 @@
 # count for the quorum, and a holder who has delegated can still vote.
 #
 # Admit your members first, and change the places that are marked with EDIT. `initial` lists the ids
-# of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains all keys.
+# of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains the format.
 # See what the file would do before you adopt it:  conclave constitution plan FILE
 
 title: Governor # EDIT

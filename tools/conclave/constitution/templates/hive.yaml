@@ -4,14 +4,14 @@
 # with the weight 12 and the others with 10.
 #
 # Admit your members first, and change the places that are marked with EDIT. `initial` lists the ids
-# of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains all keys.
+# of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains the format.
 # See what the file would do before you adopt it:  conclave constitution plan FILE
 
 title: Rules of the hive # EDIT
 
 groups:
   generals: {initial: []} # EDIT: the senior members, who can veto
-  final-reviewer: {seats: 1, initial: []} # EDIT
+  final-reviewer: {initial: []} # EDIT: at least two, because authors do not review
   operators: {initial: []} # EDIT: they run the servers
   core: {initial: []} # EDIT: a team and its leader. Copy both lines for further teams
   core-leader: {seats: 1, initial: []}

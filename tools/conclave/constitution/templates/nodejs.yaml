@@ -4,7 +4,7 @@
 # and the second body that approves changes of the charter.
 #
 # Admit your members first, and change the places that are marked with EDIT. `initial` lists the ids
-# of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains all keys.
+# of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains the format.
 # See what the file would do before you adopt it:  conclave constitution plan FILE
 
 title: Charter of the technical steering committee # EDIT

@@ -3,7 +3,7 @@
 # election is a straw poll of the returning officer, whose result the core team then confirms.
 #
 # Admit your members first, and change the places that are marked with EDIT. `initial` lists the ids
-# of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains all keys.
+# of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains the format.
 # See what the file would do before you adopt it:  conclave constitution plan FILE
 
 title: Core team and steering council # EDIT
@@ -24,7 +24,6 @@ powers:
 policies:
   council: {method: yesno, pass: [1, 2, ">"], quorum: [1, 1, heads]} # all vote or abstain
   council-two-thirds: {method: yesno, pass: [2, 3, ">="], quorum: [1, 1, heads]}
-  majority: {method: yesno, pass: [1, 2, ">"], quorum: [1, 2, heads]}
   two-thirds: {method: yesno, pass: [2, 3, ">="]}
   new-member: # 3/5 is a strict majority of a council of three, four or five
     {method: yesno, pass: [2, 3, ">="],
@@ -45,10 +44,10 @@ tracks:
       - group.add: {group: core, members: [$member]}
     steps: [{name: vote, kind: vote, by: [core, council], policy: new-member, open_for: 7d}]
 
-  new-council: # seats the winners of an election
+  new-council: # seats the winners of an election. It needs 2/3, or it would be an easier recall
     from: [returning-officer]
     may: ["group:council"]
-    steps: [{name: vote, kind: vote, by: [core], policy: majority, open_for: 7d}]
+    steps: [{name: vote, kind: vote, by: [core], policy: two-thirds, open_for: 7d}]
 
   vacancy:
     from: [council]

@@ -3,7 +3,7 @@
 # and follows the comment period. Anybody's concern blocks, and not only that of a team member.
 #
 # Admit your members first, and change the places that are marked with EDIT. `initial` lists the ids
-# of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains all keys.
+# of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains the format.
 # See what the file would do before you adopt it:  conclave constitution plan FILE
 
 title: The RFC process # EDIT
