@@ -512,6 +512,46 @@ static void so_is_a_secret_file(void **state)
     assert_non_null(strstr(audit_fault(auditor)->text, "is not version 1"));
 }
 
+/* --- The corrections for every cluster --- */
+
+/* The nodes follow state machine version 4, and the auditor expects version 5. */
+static void nodes_without_the_corrections_are_found(void **state)
+{
+    static const struct {
+        const char *author, *kind, *body, *text;
+    } cases[] = {
+        {"ann", "proposal.revise", "{'id':'p','body':'C'}",
+         "did not take it back to the step \"a\""},
+        {"ann", "proposal.transfer", "{'id':'p','to':'eve'}",
+         "transferred to one of its reviewers"},
+        {"fay", "proposal.review", "{'id':'p','verdict':'approve'}", "ended without its approvals"},
+    };
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        tracks_open_audited(&fixture);
+        auditor = fixture.auditor;
+        auditor->links.rules = 5;
+        machine_ok(
+            &fixture, "chair", "track.put",
+            "{'id':'t','track':{'steps':["
+            "{'name':'a','kind':'review','by':'chair','approvals':1,'within':9000},"
+            "{'name':'b','kind':'review','by':'expert:technical','approvals':2,'within':9000}]}}");
+        machine_ok(&fixture, "ann", "proposal.submit", SUBMIT("p", ",'track':'t'"));
+        review("chair", "approve");
+        review("eve", "approve");
+        if (strcmp(cases[i].kind, "proposal.review") == 0) {
+            machine_ok(&fixture, "chair", "member.revoke", "{'id':'eve'}");
+        }
+        hold_back();
+        machine_ok(&fixture, cases[i].author, cases[i].kind, "%s", cases[i].body);
+        assert_int_equal(machine_audit_tampered(&fixture, auditor, NULL), CONCLAVE_NOT_PROVEN);
+        if (strstr(audit_fault(auditor)->text, cases[i].text) == NULL) {
+            fail_msg("%s", audit_fault(auditor)->text);
+        }
+        assert_int_equal(tear_down(state), 0);
+    }
+}
+
 /* --- Files --- */
 
 static void files_must_be_amendable(void **state)
@@ -583,6 +623,7 @@ int main(void)
         TEST(a_restore_changes_nothing),
         TEST(a_change_without_an_event_is_found_at_the_end),
         TEST(so_is_a_secret_file),
+        cmocka_unit_test(nodes_without_the_corrections_are_found),
         cmocka_unit_test(files_must_be_amendable),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
