@@ -7,6 +7,7 @@
 #include "governance/state/body.h"
 #include "governance/state/events.h"
 #include "governance/track/authors.h"
+#include "governance/track/review_sweep.h"
 #include "governance/track/reviewers.h"
 #include "governance/track/workflow_step.h"
 #include "common/schema/track.h"
@@ -343,6 +344,26 @@ static void write_result(struct workflow *workflow, const struct workflow_run *c
     }
 }
 
+/* Sets `outdated` if the run's counts may differ from a new count, which reads all its reviews.
+ * Every loss of a reviewer starts a sweep, but the sweep may not have run yet, and a term ends
+ * before its timer runs. An admission starts no sweep. It matters only if the step lacks reviewers.
+ */
+static enum conclave_code is_count_outdated(const struct workflow *workflow, bool *outdated)
+{
+    const struct machine_context *context = workflow->context;
+    const struct workflow_run *run = &workflow->run;
+    const struct track *track = &workflow->version.track;
+    *outdated = run->stuck == STUCK_NO_REVIEWERS || run->stuck == STUCK_OBJECTIONS ||
+                (run->constitution != 0 && track->amends);
+    enum conclave_code code = *outdated ? CONCLAVE_OK
+                                        : reviews_pending(context->transaction, outdated);
+    if (code == CONCLAVE_OK && !*outdated && run->constitution != 0) {
+        code = groups_lapsed(context->transaction, &track->steps[run->step].classes,
+                             context->head.time_ms, outdated);
+    }
+    return code;
+}
+
 static enum conclave_code apply_review(struct workflow *workflow, const struct command *command,
                                        struct review *review)
 {
@@ -352,10 +373,13 @@ static enum conclave_code apply_review(struct workflow *workflow, const struct c
     review->index = context->index;
     review->position = context->position;
     bool can_end = workflow->run.stuck != STUCK_NO_REVIEWERS;
+    bool outdated = false;
     enum conclave_code code = store_review(workflow, command->author, review);
-    /* A reviewer may have been revoked in this entry, before a sweep could notice it. */
     if (code == CONCLAVE_OK && context->head.state_version >= STATE_VERSION_5 &&
         is_counted(workflow, review->verdict)) {
+        code = is_count_outdated(workflow, &outdated);
+    }
+    if (code == CONCLAVE_OK && outdated) {
         code = count(workflow, &can_end);
     }
     if (code == CONCLAVE_OK) {

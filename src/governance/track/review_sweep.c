@@ -95,6 +95,13 @@ enum conclave_code reviews_changed(struct machine_context *context)
     return save(context, &sweep);
 }
 
+enum conclave_code reviews_pending(struct kv_transaction *transaction, bool *pending)
+{
+    struct key key;
+    key_begin(&key, KEY_REVIEW_SWEEP);
+    return store_has(transaction, &key, pending);
+}
+
 static enum conclave_code recount(struct machine_context *context, uint32_t proposal)
 {
     struct workflow workflow;

@@ -14,13 +14,17 @@
 enum conclave_code workflow_open(struct workflow *workflow, struct machine_context *context,
                                  uint32_t proposal)
 {
-    *workflow = (struct workflow){.context = context};
+    /* Not one initializer, because the track is large, and loading it sets all of it. */
+    workflow->context = context;
+    workflow->vote = (struct workflow_vote){0};
     buffer_init(&workflow->workflow_run_bytes, KV_VALUE_BYTES);
     buffer_init(&workflow->track_bytes, KV_VALUE_BYTES);
     struct workflow_run *run = &workflow->run;
     enum conclave_code code =
         workflow_run_load(context->transaction, proposal, &workflow->workflow_run_bytes, run);
     if (code != CONCLAVE_OK) {
+        *run = (struct workflow_run){0};
+        workflow->version = (struct track_version){0};
         return code;
     }
     code = track_load(context->transaction, run->track, run->version, &workflow->track_bytes,
