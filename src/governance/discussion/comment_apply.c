@@ -7,7 +7,6 @@
 #include "governance/poll/ballot.h"
 #include "governance/state/body.h"
 #include "governance/state/events.h"
-#include "governance/track/discussed.h"
 #include "governance/track/workflow.h"
 #include "common/schema/comment.h"
 
@@ -159,9 +158,6 @@ enum conclave_code comment_apply_add(struct machine_context *context, const stru
     code = insert(context, command, &subject, &comment);
     if (code == CONCLAVE_OK && subject.kind == SUBJECT_PROPOSAL) {
         code = workflow_commented(context, subject.id, command->author);
-    }
-    if (code == CONCLAVE_OK && subject.kind == SUBJECT_PROPOSAL) {
-        code = discussed_add(context, subject.id, command->author);
     }
     if (code != CONCLAVE_OK) {
         return code;

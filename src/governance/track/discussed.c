@@ -2,26 +2,18 @@
 #include "governance/track/discussed.h"
 
 #include "common/base/state_version.h"
-#include "governance/proposal/proposal.h"
 #include "governance/track/workflow_run.h"
 
-enum conclave_code discussed_add(struct machine_context *context, struct slice id, uint32_t member)
+enum conclave_code discussed_add(struct machine_context *context, const struct workflow_run *run,
+                                 uint32_t member)
 {
-    struct proposal proposal;
-    struct workflow_run run;
     struct key key;
-    if (context->head.state_version < STATE_VERSION_5) {
+    if (context->head.state_version < STATE_VERSION_5 || run->state != RUN_ACTIVE ||
+        run->kind != STEP_DISCUSSION) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = proposal_load(context->transaction, id, &proposal);
-    if (code == CONCLAVE_OK) {
-        code = workflow_run_load(context->transaction, proposal.number, NULL, &run);
-    }
-    if (code != CONCLAVE_OK || run.state != RUN_ACTIVE || run.kind != STEP_DISCUSSION) {
-        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
-    }
-    key_of_u32_u32(&key, KEY_DISCUSSED, run.number, member);
-    return store_put_u32(context->transaction, &key, run.steps);
+    key_of_u32_u32(&key, KEY_DISCUSSED, run->number, member);
+    return store_put_u32(context->transaction, &key, run->steps);
 }
 
 enum conclave_code discussed_has(struct kv_transaction *transaction, const struct workflow_run *run,

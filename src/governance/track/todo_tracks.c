@@ -127,41 +127,34 @@ enum conclave_code todo_reviews(const struct todo *todo)
 
 /* --- Discussions --- */
 
-/* Adds the proposal with this id if it is under discussion, until the member has commented. The
- * item's deadline is the earliest time at which the discussion can end by itself. */
-static enum conclave_code add_discussion(const struct todo *todo, struct slice id)
+/* Adds a proposal that is under discussion, until the member has commented. The item's deadline is
+ * the earliest time at which the discussion can end by itself. */
+static enum conclave_code add_discussion(const struct todo *todo, const struct workflow_run *run)
 {
-    struct kv_transaction *transaction = todo->query->transaction;
     struct proposal proposal;
-    struct workflow_run run;
     bool has_commented = false;
-    enum conclave_code code = proposal_load(transaction, id, &proposal);
-    if (code == CONCLAVE_OK) {
-        code = workflow_run_load(transaction, proposal.number, NULL, &run);
+    enum conclave_code code =
+        discussed_has(todo->query->transaction, run, todo->member->number, &has_commented);
+    if (code != CONCLAVE_OK || has_commented || run->author == todo->member->number) {
+        return code;
     }
-    if (code != CONCLAVE_OK || run.state != RUN_ACTIVE || run.kind != STEP_DISCUSSION ||
-        run.author == todo->member->number) {
-        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
-    }
-    code = discussed_has(transaction, &run, todo->member->number, &has_commented);
-    return code == CONCLAVE_OK && !has_commented
-               ? add_due(todo, "discuss", &run, proposal.title, NULL, run.since_ms, run.timer_ms)
+    code = load_proposal(todo, run, &proposal);
+    return code == CONCLAVE_OK
+               ? add_due(todo, "discuss", run, proposal.title, NULL, run->since_ms, run->timer_ms)
                : code;
 }
 
 enum conclave_code todo_discussions(const struct todo *todo)
 {
-    struct key prefix;
     struct scan scan;
-    struct slice id;
+    struct workflow_run run;
     enum conclave_code code;
     if (todo->member->status != MEMBER_ACTIVE) {
         return CONCLAVE_OK;
     }
-    key_begin(&prefix, KEY_RUN_OPEN);
-    scan_begin(&scan, &prefix);
-    while ((code = scan_next(todo->query->transaction, &scan, &id, NULL)) == CONCLAVE_OK) {
-        code = add_discussion(todo, id);
+    workflow_run_scan(&scan, LIST_DISCUSSIONS, 0);
+    while ((code = workflow_run_next(todo->query->transaction, &scan, &run)) == CONCLAVE_OK) {
+        code = add_discussion(todo, &run);
         if (code != CONCLAVE_OK) {
             return code;
         }

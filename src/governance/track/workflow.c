@@ -1,4 +1,5 @@
 /* See workflow.h. */
+#include "governance/track/discussed.h"
 #include "governance/track/workflow.h"
 
 #include "common/base/mutant.h"
@@ -209,6 +210,9 @@ enum conclave_code workflow_commented(struct machine_context *context, struct sl
     if (code == CONCLAVE_OK && run.asked_ms != 0 && run.author == author) {
         run.asked_ms = 0;
         code = workflow_run_save(context, &run);
+    }
+    if (code == CONCLAVE_OK) {
+        code = discussed_add(context, &run, author);
     }
     buffer_close(&copy);
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;

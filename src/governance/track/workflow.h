@@ -97,7 +97,8 @@ enum conclave_code workflow_task_finished(struct machine_context *context, struc
     MUST_USE;
 
 /* Reports that a member has commented on a proposal. If the member is its author, and a report on
- * the work is due, the comment counts as the report. */
+ * the work is due, the comment counts as the report. A discussion leaves the member's to-do list.
+ */
 enum conclave_code workflow_commented(struct machine_context *context, struct slice proposal,
                                       uint32_t author) MUST_USE;
 

@@ -127,7 +127,7 @@ enum conclave_code workflow_run_load(struct kv_transaction *transaction, uint32_
     }
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
-    *run = (struct workflow_run){0};
+    memset(run, 0, offsetof(struct workflow_run, why.details)); /* the details are rarely used */
     workflow_run_decode(&decoder, run);
     if (version == RUN_VERSION_5) {
         decode_5(&decoder, run);
@@ -140,7 +140,7 @@ enum conclave_code workflow_run_load(struct kv_transaction *transaction, uint32_
 }
 
 /* Returns the bits of the lists to which the workflow run belongs. */
-static uint8_t lists_of(const struct workflow_run *run)
+static uint8_t lists_of(const struct workflow_run *run, bool is_5)
 {
     bool open = run->state == RUN_ACTIVE || run->state == RUN_RETURNED;
     unsigned lists = run->state == RUN_RETURNED ? 1u << LIST_AUTHOR : 0u;
@@ -149,6 +149,7 @@ static uint8_t lists_of(const struct workflow_run *run)
     if (run->state == RUN_ACTIVE) {
         lists |= run->kind == STEP_WORK ? 1u << LIST_AUTHOR : 0u;
         lists |= run->kind == STEP_REVIEW ? 1u << LIST_REVIEWS : 0u;
+        lists |= run->kind == STEP_DISCUSSION && is_5 ? 1u << LIST_DISCUSSIONS : 0u;
         lists |= run->stuck != STUCK_NOT ? 1u << LIST_STUCK : 0u;
         lists |= run->stuck != STUCK_NOT && run->constitution != 0 ? 1u << LIST_AUTHOR : 0u;
     }
@@ -184,7 +185,7 @@ static enum conclave_code update_lists(struct machine_context *context, struct w
                                        uint8_t lists)
 {
     enum conclave_code code = CONCLAVE_OK;
-    for (int list = LIST_REVIEWS; code == CONCLAVE_OK && list <= LIST_OPEN; list++) {
+    for (int list = LIST_REVIEWS; code == CONCLAVE_OK && list <= LIST_DISCUSSIONS; list++) {
         bool was = (run->lists & (1u << list)) != 0;
         bool is = (lists & (1u << list)) != 0;
         struct key key;
@@ -201,11 +202,11 @@ static enum conclave_code update_lists(struct machine_context *context, struct w
 
 enum conclave_code workflow_run_save(struct machine_context *context, struct workflow_run *run)
 {
-    enum conclave_code code = update_lists(context, run, lists_of(run));
+    bool is_5 = context->head.state_version >= STATE_VERSION_5;
+    enum conclave_code code = update_lists(context, run, lists_of(run, is_5));
     if (code != CONCLAVE_OK) {
         return code;
     }
-    bool is_5 = context->head.state_version >= STATE_VERSION_5;
     workflow_run_encode(record_begin(context, is_5 ? RUN_VERSION_5 : RUN_VERSION), run);
     if (is_5) {
         encode_5(&context->record, run);

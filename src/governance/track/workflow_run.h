@@ -97,7 +97,9 @@ struct workflow_run {
     uint8_t call;            /* 0, or from 2 on the number of a further call of an amendment */
     uint8_t everybody;       /* 1: nobody voted in a further call, so all active members vote */
     uint32_t restores;       /* the count of restores when the wait of `enact` began */
-    struct refusal why; /* the check that returned or withdrew the proposal, or refused its poll */
+    /* The check that returned or withdrew the proposal, or refused its poll. Must be the last
+     * field, because workflow_run_load does not clear its details. */
+    struct refusal why;
 };
 
 /* A step that has ended. */
@@ -153,7 +155,8 @@ enum workflow_run_list {
     LIST_AUTHOR, /* for each author: workflow runs that wait for a revision, are in a work step, or
                     are stuck on the track of a constitution */
     LIST_APPLICATIONS, /* for each author: open applications */
-    LIST_OPEN          /* active and returned workflow runs, by id; read by proposal/underway.c */
+    LIST_OPEN,         /* active and returned workflow runs, by id; read by proposal/underway.c */
+    LIST_DISCUSSIONS   /* active workflow runs in a discussion, if saved under STATE_VERSION_5 */
 };
 
 /* Start a scan of one of the lists except LIST_OPEN, and read its next workflow run.
