@@ -2,12 +2,14 @@
 file(GLOB SIM_SOURCES CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/tests/sim/*.c")
 list(FILTER SIM_SOURCES EXCLUDE REGEX "/test_[^/]*\\.c$")
 add_library(conclave_sim STATIC ${SIM_SOURCES} "${PROJECT_SOURCE_DIR}/tests/support/actors.c"
-    "${PROJECT_SOURCE_DIR}/tests/support/log_memory.c" "${PROJECT_SOURCE_DIR}/tests/support/replica_change.c")
+    "${PROJECT_SOURCE_DIR}/tests/support/log_memory.c" "${PROJECT_SOURCE_DIR}/tests/support/replica_change.c"
+    "${PROJECT_SOURCE_DIR}/tests/unit/support/machine_json.c")
 target_compile_options(conclave_sim PRIVATE "$<$<CONFIG:Release>:-g1>")
 target_include_directories(conclave_sim PUBLIC "${PROJECT_SOURCE_DIR}/tests")
 target_link_libraries(conclave_sim PUBLIC
-    conclave_rpc conclave_net conclave_consensus conclave_log conclave_kv conclave_governance
-    conclave_tally conclave_auth conclave_codec conclave_base PkgConfig::MSGPACK PkgConfig::XXHASH PkgConfig::SODIUM PkgConfig::UV)
+    conclave_audit conclave_rpc conclave_net conclave_consensus conclave_log conclave_kv conclave_governance
+    conclave_tally conclave_auth conclave_codec conclave_base PkgConfig::MSGPACK PkgConfig::XXHASH PkgConfig::SODIUM PkgConfig::UV
+    PkgConfig::CMOCKA PkgConfig::JANSSON)
 # tests/sim/sim_sign.c takes the place of Ed25519.
 foreach(FUNCTION IN ITEMS crypto_sign_detached crypto_sign_verify_detached)
     target_link_options(conclave_sim INTERFACE "-Wl,--wrap=${FUNCTION}" "-Wl,--undefined=__wrap_${FUNCTION}")

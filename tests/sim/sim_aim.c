@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 
+#include "sim/sim_constitution.h"
 #include "sim/sim_electable.h"
 #include "sim/sim_members.h"
 #include "sim/sim_tracks.h"
@@ -214,10 +215,11 @@ void sim_aim_reshuffle(struct sim *sim)
     sim_say(sim, "%u changes of the members are to come", aim->rounds);
 }
 
-/* Sometimes plans a fault for the moment when a timer opens a poll. */
+/* Sometimes plans a fault for the moment when a timer opens a poll, or effects may run. */
 static void aim_at_vote(struct sim *sim)
 {
-    uint64_t vote_ms = sim_tracks_next_vote(sim);
+    uint64_t vote_ms = sim_is_bound(sim) ? sim_constitution_next_enactment(sim)
+                                         : sim_tracks_next_vote(sim);
     if (vote_ms == sim->aim->vote_ms || vote_ms > sim_wall_ms(sim) + VOTE_NEAR_MS) {
         return;
     }
@@ -227,7 +229,7 @@ static void aim_at_vote(struct sim *sim)
     if (leader != 0 && !sim->faults_over &&
         sim_random_happens(&sim->fault_random, 4 * sim->aim->alertness)) {
         strike_soon(sim, leader);
-        sim_count(sim, SIM_aimed_at_vote);
+        sim_count(sim, sim_is_bound(sim) ? SIM_aimed_at_enactment : SIM_aimed_at_vote);
     }
 }
 

@@ -262,11 +262,14 @@ const char *sim_command_end(struct sim *sim, struct buffer *body, const char *po
     return cancel ? "poll.cancel" : "poll.close";
 }
 
-static void choose(struct sim *sim, struct buffer *body, const struct sim_rule *rule)
+static void choose(struct sim *sim, struct buffer *body, const struct sim_poll *poll,
+                   const struct sim_rule *rule)
 {
     static const char *const answers[] = {"yes", "yes", "no", "no", "abstain", "perhaps"};
     codec_write_text(body, "a");
-    if (!rule->score) {
+    if (poll->is_bound && draw(sim, 4) != 0) { /* so that most effects run */
+        codec_write_text(body, "yes");
+    } else if (!rule->score) {
         codec_write_text(body, answers[draw(sim, draw(sim, 20) == 0 ? 6 : 5)]);
     } else if (draw(sim, 8) == 0) {
         codec_write_text(body, "abstain");
@@ -290,7 +293,7 @@ static void write_answer(struct sim *sim, struct buffer *body, const struct sim_
     codec_write_map(body, (uint32_t)(1 + has_veto + has_review + has_choice + has_why));
     pair(body, "q", poll->questions[question]);
     if (has_choice) {
-        choose(sim, body, rule);
+        choose(sim, body, poll, rule);
     }
     if (has_why) {
         codec_write_text(body, "why");

@@ -62,6 +62,12 @@ void sim_keys_admit(struct sim_member *member, const msgpack_object *body)
     append_key(member, unpack_bytes(unpack_get(body, "key")));
 }
 
+void sim_keys_begin(struct sim_member *member)
+{
+    struct auth_key key = make_key(member->id, 0);
+    append_key(member, slice_of(key.public_key, sizeof key.public_key));
+}
+
 bool sim_keys_check(struct sim *sim, unsigned author, const msgpack_object *command)
 {
     struct sim_member *member = &sim->model->members[author];
@@ -136,9 +142,8 @@ const char *sim_keys_decide(struct sim *sim, unsigned author, const msgpack_obje
     return "ok";
 }
 
-const char *sim_keys_revoke(struct sim *sim, const msgpack_object *body)
+const char *sim_keys_revoke(struct sim *sim, unsigned number)
 {
-    unsigned number = sim_model_member(sim->model, unpack_get(body, "id"));
     ASSERT(number != SIM_NOBODY);
     struct sim_member *member = &sim->model->members[number];
     if (member->revoked) {

@@ -13,6 +13,8 @@
 /* Records the first key of a member: from the body of member.admit or, for the chair, of
  * genesis. */
 void sim_keys_admit(struct sim_member *member, const msgpack_object *body);
+/* Likewise, with the key that follows from the id. */
+void sim_keys_begin(struct sim_member *member);
 
 /* Finds the key that signed the command, [envelope, signature], and remembers it for the functions
  * below. Returns false if the command must be refused because of its key. */
@@ -23,7 +25,7 @@ const char *sim_keys_decide(struct sim *sim, unsigned author, const msgpack_obje
                             const msgpack_object *body);
 
 /* Decides a member.revoke by the chair. */
-const char *sim_keys_revoke(struct sim *sim, const msgpack_object *body);
+const char *sim_keys_revoke(struct sim *sim, unsigned number);
 
 /* Writes a command that changes the member's own keys. Returns its kind. */
 const char *sim_keys_command(struct sim *sim, struct buffer *body, unsigned member);

@@ -7,6 +7,7 @@
 #include <xxhash.h>
 
 #include "sim/sim_ballot.h"
+#include "sim/sim_constitution.h"
 #include "sim/sim_delegation.h"
 #include "sim/sim_keys.h"
 #include "sim/sim_membership.h"
@@ -15,13 +16,12 @@
 #include "sim/sim_policy.h"
 #include "sim/sim_proposals.h"
 #include "sim/sim_record.h"
+#include "sim/sim_replay.h"
 #include "sim/sim_rules.h"
 #include "sim/sim_subjects.h"
 #include "sim/sim_tracks.h"
 #include "sim/sim_signatures.h"
 #include "sim/sim_unpack.h"
-
-#define DAY_MS (24u * 3600u * 1000u)
 
 void sim_model_open(struct sim *sim)
 {
@@ -140,6 +140,14 @@ static void set_labels(char labels[SIM_LABELS][SIM_NAME], unsigned *count,
 
 /* --- Members --- */
 
+void sim_model_set_status(struct sim_member *member, const msgpack_object *status)
+{
+    member->active = unpack_is(status, "active");
+    member->was_inactive = member->was_inactive || !member->active;
+    member->applies = unpack_is(status, "applicant");
+    member->historic = unpack_is(status, "historic");
+}
+
 static void update(struct sim_member *member, const msgpack_object *body)
 {
     member->weight = unpack_u64(unpack_get(body, "weight"), member->weight);
@@ -147,10 +155,7 @@ static void update(struct sim_member *member, const msgpack_object *body)
     set_labels(member->roles, &member->role_count, unpack_get(body, "roles"));
     const msgpack_object *status = unpack_get(body, "status");
     if (status != NULL) {
-        member->active = unpack_is(status, "active");
-        member->was_inactive = member->was_inactive || !member->active;
-        member->applies = unpack_is(status, "applicant");
-        member->historic = unpack_is(status, "historic");
+        sim_model_set_status(member, status);
     }
 }
 
@@ -220,6 +225,15 @@ static void freeze_roll(struct sim_model *model, struct sim_poll *poll)
     }
 }
 
+void sim_model_add_poll(struct sim *sim, struct sim_poll *poll)
+{
+    struct sim_model *model = sim->model;
+    ASSERT(model->poll_count < SIM_ALL_POLLS);
+    poll->state = "open";
+    poll->changed = true;
+    model->polls[model->poll_count++] = poll;
+}
+
 /* Freezes the roll of a new poll and adds the poll to the model. If the poll cannot be opened,
  * frees it and returns false. */
 static bool begin_poll(struct sim *sim, struct sim_poll *poll)
@@ -234,10 +248,7 @@ static bool begin_poll(struct sim *sim, struct sim_poll *poll)
         free(poll);
         return false;
     }
-    ASSERT(model->poll_count < SIM_ALL_POLLS);
-    poll->state = "open";
-    poll->changed = true;
-    model->polls[model->poll_count++] = poll;
+    sim_model_add_poll(sim, poll);
     return true;
 }
 
@@ -319,14 +330,16 @@ static bool settled(const struct sim_poll *poll, uint64_t time_ms)
     return true;
 }
 
-static void end_poll(struct sim *sim, struct sim_poll *poll, const char *state, bool early)
+void sim_model_end_poll(struct sim *sim, struct sim_poll *poll, const char *state, bool early)
 {
     poll->state = state;
     poll->changed = true;
     if (strcmp(state, "closed") == 0) {
         sim_delegation_carry(sim, poll, early);
     }
-    sim_proposals_end(sim, poll);
+    if (!sim_is_bound(sim)) {
+        sim_proposals_end(sim, poll);
+    }
 }
 
 static void close_due(struct sim *sim, struct sim_poll *poll)
@@ -336,11 +349,11 @@ static void close_due(struct sim *sim, struct sim_poll *poll)
     }
     if (sim->model->time_ms > poll->closes_ms) {
         sim_count(sim, SIM_poll_closed_by_deadline);
-        end_poll(sim, poll, "closed", false);
+        sim_model_end_poll(sim, poll, "closed", false);
     } else if (settled(poll, sim->model->time_ms)) {
         sim_count(sim, SIM_poll_closed_settled);
         sim->report.counts[SIM_options_settled] += poll->options[0][0] != '\0';
-        end_poll(sim, poll, "closed", true);
+        sim_model_end_poll(sim, poll, "closed", true);
     }
 }
 
@@ -354,7 +367,7 @@ static const char *close_poll(struct sim *sim, const msgpack_object *body, bool 
         return "poll_closed";
     }
     sim_count(sim, cancel ? SIM_poll_cancelled : SIM_poll_closed_by_chair);
-    end_poll(sim, poll, cancel ? "cancelled" : "closed", false);
+    sim_model_end_poll(sim, poll, cancel ? "cancelled" : "closed", false);
     return "ok";
 }
 
@@ -373,6 +386,10 @@ static const char *apply(struct sim *sim, unsigned author, const msgpack_object 
         sim_count(sim, SIM_upgrade_unknown);
         return "unknown_kind";
     }
+    const char *bound = sim_constitution_decide(sim, kind, body);
+    if (bound != NULL) {
+        return bound;
+    }
     const char *keys = sim_keys_decide(sim, author, kind, body);
     if (keys != NULL) {
         return keys;
@@ -387,7 +404,7 @@ static const char *apply(struct sim *sim, unsigned author, const msgpack_object 
     if (delegated != NULL) {
         return delegated;
     }
-    if (!has_label(member->roles, member->role_count, "", "chair")) {
+    if (!sim_is_bound(sim) && !has_label(member->roles, member->role_count, "", "chair")) {
         sim_count(sim, SIM_not_chair);
         return "not_chair";
     }
@@ -398,7 +415,7 @@ static const char *apply(struct sim *sim, unsigned author, const msgpack_object 
         return update_member(sim, body);
     }
     if (unpack_is(kind, "member.revoke")) {
-        return sim_keys_revoke(sim, body);
+        return sim_keys_revoke(sim, sim_model_member(model, unpack_get(body, "id")));
     }
     if (unpack_is(kind, "policy.put")) {
         return sim_policy_put(model, body);
@@ -455,6 +472,15 @@ static const struct sim_kept *find_kept(const struct sim_model *model, unsigned 
     return NULL;
 }
 
+/* Returns true if the cluster has dropped a stored reply. It may do so at any time after the
+ * command has expired, but no run lasts that long unless its clocks leap. */
+static bool is_forgotten(const struct sim *sim, const struct sim_kept *kept, uint32_t position)
+{
+    const struct sim_model *model = sim->model;
+    return sim->leap_ms > 0 && model->decisions[kept->decision].not_after_ms < model->time_ms &&
+           strcmp(sim_replay_code(sim, position), "nonce_reused") != 0;
+}
+
 /* Decides the latest command, and sets the result code in `decision`. `bytes` is the command,
  * [envelope, signature]. */
 static void decide(struct sim *sim, const msgpack_object *bytes, const msgpack_object *envelope,
@@ -485,13 +511,15 @@ static void decide(struct sim *sim, const msgpack_object *bytes, const msgpack_o
     unsigned author = (unsigned)(member - model->members);
     struct slice nonce = unpack_bytes(unpack_item(envelope, 3));
     const struct sim_kept *kept = find_kept(model, author, nonce);
+    kept = kept != NULL && is_forgotten(sim, kept, decision->position) ? NULL : kept;
+    decision->not_after_ms = not_after_ms;
     if (kept == NULL && !sim_keys_check(sim, author, bytes)) {
         decision->code = "key_revoked";
         return;
     }
     if (kept == NULL) {
         decision->code =
-            not_after_ms > model->time_ms + DAY_MS
+            not_after_ms > model->time_ms + SIM_DAY_MS
                 ? "not_after_too_far"
                 : apply(sim, author, unpack_item(envelope, 5), unpack_item(envelope, 6));
         keep(model, author, nonce, model->decision_count - 1);
@@ -563,6 +591,10 @@ void sim_model_entry(struct sim *sim, uint64_t index, const struct log_entry *en
     struct sim_model *model = sim->model;
     ASSERT(index == model->index + 1);
     model->index = index;
+    sim_replay_entry(sim, index, entry);
+    if (sim->broken[0] != 0) {
+        return;
+    }
     if (entry->type != LOG_ENTRY_COMMAND) {
         sim_record_entry(sim, index, 0, 0);
         return;
@@ -583,12 +615,16 @@ void sim_model_entry(struct sim *sim, uint64_t index, const struct log_entry *en
     for (uint32_t i = 0; i < unpack_size(internal_commands); i++) {
         sim_membership_internal_command(sim, unpack_bytes(unpack_item(internal_commands, i)));
         sim_record_internal_command(sim, unpack_bytes(unpack_item(internal_commands, i)));
-        sim_tracks_internal_command(sim, unpack_bytes(unpack_item(internal_commands, i)));
+        if (!sim_is_bound(sim)) {
+            sim_tracks_internal_command(sim, unpack_bytes(unpack_item(internal_commands, i)));
+        }
     }
+    sim_constitution_follow(sim, 0);
     const msgpack_object *commands = unpack_item(&batch.data, 3);
     sim_rules_batch(sim, unpack_u64(unpack_item(&batch.data, 0), 0), commands);
     for (uint32_t i = 0; i < unpack_size(commands); i++) {
         command(sim, i, unpack_bytes(unpack_item(commands, i)));
+        sim_constitution_follow(sim, i + 1);
     }
     sim_record_entry(sim, index,
                      (unpack_size(closes) > 0 ? 1u : 0u) +

@@ -167,6 +167,8 @@ struct sim_poll {
     const char *state; /* "open", "closed", "cancelled" */
     uint64_t opened_ms, closes_ms;
     bool by_cluster;           /* it is the vote of a track */
+    bool is_bound;             /* it opened under a constitution */
+    uint64_t call;             /* from 2 for a further call on an amendment; otherwise 0 */
     char category[SIM_NAME];   /* empty: none */
     char electorate[SIM_NAME]; /* the class that votes; empty: all members */
     struct sim_carrying carrying;
@@ -270,6 +272,7 @@ struct sim_decision {
     uint64_t index;
     uint32_t position;
     uint64_t time_ms;
+    uint64_t not_after_ms;
     uint64_t hash;    /* of the command's bytes */
     bool first;       /* false: a copy of an earlier command, with the same answer */
     const char *code; /* "ok", an error code, or "?" for any refusal */
@@ -325,6 +328,14 @@ struct sim_poll *sim_model_poll(const struct sim *sim, const char *id);
 
 /* Returns the number of the member with this id, or SIM_NOBODY. */
 unsigned sim_model_member(const struct sim_model *model, const msgpack_object *id);
+
+void sim_model_set_status(struct sim_member *member, const msgpack_object *status);
+
+/* Adds a poll that has its roll, and takes it over. */
+void sim_model_add_poll(struct sim *sim, struct sim_poll *poll);
+
+/* Ends a poll. `state` is "closed" or "cancelled". `early`: it was settled before its deadline. */
+void sim_model_end_poll(struct sim *sim, struct sim_poll *poll, const char *state, bool early);
 
 /* Returns true if the member has this class or role. */
 bool sim_model_has_label(struct sim_member *member, const char *label);

@@ -68,9 +68,8 @@ bool sim_policy_can_open(const struct sim_model *model, const struct sim_poll *p
     return true;
 }
 
-const char *sim_policy_put(struct sim_model *model, const msgpack_object *body)
+struct sim_rule sim_policy_read(const msgpack_object *map)
 {
-    const msgpack_object *map = unpack_get(body, "policy");
     struct sim_rule rule = {.base = 'd', .max = 1};
     rule.score = unpack_is(unpack_get(map, "method"), "score");
     rule.min = unpack_u64(unpack_get(map, "min"), 0);
@@ -99,6 +98,12 @@ const char *sim_policy_put(struct sim_model *model, const msgpack_object *body)
     const msgpack_object *early = unpack_get(map, "early_close");
     rule.early = early != NULL;
     rule.min_open_ms = unpack_u64(unpack_get(early, "min_open_ms"), 0);
+    return rule;
+}
+
+const char *sim_policy_put(struct sim_model *model, const msgpack_object *body)
+{
+    const struct sim_rule rule = sim_policy_read(unpack_get(body, "policy"));
     /* An option cannot win if most voters prefer "none". */
     bool is_low = rule.ranked && 2 * rule.pass.numerator < rule.pass.denominator;
     if (is_low || (model->rules >= POSSIBLE && never_passes(&rule))) {

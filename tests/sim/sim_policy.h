@@ -17,4 +17,7 @@ const char *sim_policy_put(struct sim_model *model, const msgpack_object *body);
  * machine versions without this check always give true. */
 bool sim_policy_can_open(const struct sim_model *model, const struct sim_poll *poll);
 
+/* Reads the map of a policy. */
+struct sim_rule sim_policy_read(const msgpack_object *map);
+
 #endif

@@ -117,7 +117,7 @@ static unsigned choose_own(struct sim *sim, unsigned member)
         const struct sim_proposal *proposal = &model->proposals[i];
         if (proposal->author == member &&
             ((proposal->stage == SIM_REVISION && draw(sim, 4) != 0) ||
-             (proposal->stage == SIM_SUBMITTED && draw(sim, 3) == 0))) {
+             (proposal->stage == SIM_SUBMITTED && (proposal->run.step > 0 || draw(sim, 3) == 0)))) {
             number = i;
         }
     }

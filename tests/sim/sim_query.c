@@ -42,9 +42,7 @@ bool sim_query_open(struct sim *sim, unsigned node, const char *method, const ch
     msgpack_unpacked_init(&answer->unpacked);
     enum conclave_code code = sim_query_ask(sim, node, method, pairs, 1, &answer->bytes);
     if (code != CONCLAVE_OK) {
-        /* Texts, such as that of a proposal, are read from the log. */
-        bool log_rotten = code == CONCLAVE_CORRUPT && sim_disk_rotten(sim->nodes[node].disk) != 0;
-        if (!log_rotten && !sim_query_excused(sim, node, code)) {
+        if (!sim_query_log_rotten(sim, node, code) && !sim_query_excused(sim, node, code)) {
             sim_break(sim, "I9: node %u says %s to %s of %s", node, conclave_code_name(code),
                       method, value);
         }
@@ -283,6 +281,11 @@ bool sim_query_excused(struct sim *sim, unsigned node, enum conclave_code code)
     bool excused = code == CONCLAVE_CORRUPT && sim_disk_state_rotten(sim->nodes[node].disk);
     SOMETIMES(sim, excused, state_rot_found);
     return excused;
+}
+
+bool sim_query_log_rotten(const struct sim *sim, unsigned node, enum conclave_code code)
+{
+    return code == CONCLAVE_CORRUPT && sim_disk_rotten(sim->nodes[node].disk) != 0;
 }
 
 uint64_t sim_query_tally(struct sim *sim, unsigned node, const char *poll)

@@ -46,4 +46,7 @@ uint64_t sim_query_applied(struct sim *sim, unsigned node);
 /* Returns true if the error is that of a damaged state. */
 bool sim_query_excused(struct sim *sim, unsigned node, enum conclave_code code);
 
+/* Returns true if the error is that of a damaged log, from which texts are read. */
+bool sim_query_log_rotten(const struct sim *sim, unsigned node, enum conclave_code code);
+
 #endif

@@ -60,6 +60,16 @@ static void roll_of(const struct sim_poll *poll, unsigned question, struct sim_f
     }
 }
 
+/* Returns how much of the roll counts. Each further call halves the absent part. */
+static uint64_t counted(const struct sim_sums *sums, uint64_t roll, uint64_t present)
+{
+    uint64_t absent = roll - present;
+    for (uint64_t call = 2; call <= sums->call; call++) {
+        absent /= 2;
+    }
+    return present + absent;
+}
+
 static bool supports(const struct sim_rule *rule, const struct sim_sums *sums,
                      struct sim_figures *figures)
 {
@@ -73,7 +83,8 @@ static bool supports(const struct sim_rule *rule, const struct sim_sums *sums,
     } else if (rule->base == 'c') {
         of = sums->all.yes[1] + sums->all.no[1] + sums->all.abstain[1];
     } else {
-        of = figures->weight;
+        of = counted(sums, figures->weight,
+                     sums->all.yes[1] + sums->all.no[1] + sums->all.abstain[1]);
     }
     figures->support[0] = have;
     figures->support[1] = of;
@@ -94,7 +105,8 @@ struct sim_gates sim_recount_gates(const struct sim_rule *rule, const struct sim
     unsigned by = rule->quorum == 'w' ? 1 : 0;
     figures->quorum[0] = sums->all.yes[by] + sums->all.no[by] + sums->all.abstain[by] +
                          sums->all.scored[by] - sums->outside_quorum[by];
-    figures->quorum[1] = by == 1 ? figures->weight : figures->heads;
+    figures->quorum[1] =
+        counted(sums, by == 1 ? figures->weight : figures->heads, figures->quorum[0]);
     if (rule->veto) {
         figures->veto[0] = sums->vetoes;
         figures->veto[1] = rule->veto_of_roll ? figures->veto_class : sums->veto_answered;
@@ -125,6 +137,7 @@ static const char *decide(const struct sim_rule *rule, const struct sim_sums *su
 
 static void sum_up(const struct sim_poll *poll, unsigned question, struct sim_sums *sums)
 {
+    sums->call = poll->call;
     for (unsigned i = 0; i < poll->voter_count; i++) {
         const struct sim_voter *voter = &poll->voters[i];
         const struct sim_answer *given = &voter->answers[question];

@@ -7,6 +7,7 @@
 
 /* Sums that the conditions of a policy use. */
 struct sim_sums {
+    uint64_t call;              /* as in struct sim_poll */
     struct sim_answer_sums all; /* direct and carried */
     uint64_t outside_quorum[2]; /* the carried votes among these, unless they count for it */
     uint64_t vetoes, veto_answered;

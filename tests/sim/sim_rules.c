@@ -5,6 +5,7 @@
 
 #include "common/base/state_version.h"
 #include "common/codec/writer.h"
+#include "sim/sim_constitution.h"
 #include "sim/sim_delegation.h"
 #include "sim/sim_model.h"
 #include "sim/sim_options.h"
@@ -15,10 +16,9 @@
 #define FIRST 2u /* the version of a cluster whose genesis does not name one */
 /* the first version with internal commands in batches and with cluster.upgrade */
 #define INTERNAL_COMMANDS_FROM 3u
-#define LATEST                 5u
 #define GREET_MS               50u
 
-_Static_assert(LATEST == STATE_VERSION_MAX, "teach the simulator's model the new version");
+_Static_assert(SIM_LATEST == STATE_VERSION_MAX, "teach the simulator's model the new version");
 
 /* Draws the state machine versions of a run. In half of the worlds, all nodes run the same program,
  * and the cluster may begin with any version. In the others, the cluster is upgraded. Automatic
@@ -26,17 +26,23 @@ _Static_assert(LATEST == STATE_VERSION_MAX, "teach the simulator's model the new
  */
 void sim_rules_open(struct sim *sim)
 {
-    uint32_t first = FIRST + (uint32_t)sim_random_below(&sim->version_random, LATEST - FIRST + 1);
+    uint32_t first = FIRST +
+                     (uint32_t)sim_random_below(&sim->version_random, SIM_LATEST - FIRST + 1);
     sim->mixed = !sim->replacements && sim_random_below(&sim->version_random, 2) == 0;
-    if (sim->mixed && first == LATEST) {
-        first = LATEST - 1;
+    if (sim->mixed && first == SIM_LATEST) {
+        first = SIM_LATEST - 1;
     }
     if (sim->replacements && first < INTERNAL_COMMANDS_FROM) {
         first = INTERNAL_COMMANDS_FROM;
     }
-    sim->rules_goal =
-        sim->mixed ? LATEST - (uint32_t)sim_random_below(&sim->version_random, LATEST - first)
-                   : first;
+    sim->rules_goal = sim->mixed ? SIM_LATEST - (uint32_t)sim_random_below(&sim->version_random,
+                                                                           SIM_LATEST - first)
+                                 : first;
+    if (sim->constitution->is_played) { /* few upgrades are done in time for the adoption */
+        sim->mixed = sim->mixed && first == SIM_LATEST - 1;
+        first = sim->mixed ? first : SIM_LATEST;
+        sim->rules_goal = SIM_LATEST;
+    }
     sim->genesis_rules = first == FIRST ? 0 : first;
     sim->model->rules = first;
     sim_count(sim, (enum sim_count)(SIM_began_under_2 + first - FIRST));
@@ -181,7 +187,7 @@ const char *sim_rules_decide(struct sim *sim, const msgpack_object *kind,
     sim->model->rules = rules;
     sim_tracks_reviewers_changed(sim);
     sim_count(sim, SIM_went_over);
-    SOMETIMES(sim, rules == LATEST, went_over_to_latest);
+    SOMETIMES(sim, rules == SIM_LATEST, went_over_to_latest);
     return "ok";
 }
 

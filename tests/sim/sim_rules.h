@@ -8,6 +8,8 @@
 
 #include "sim/sim.h"
 
+#define SIM_LATEST 5u /* the latest state machine version that the model knows */
+
 #include <msgpack.h>
 
 void sim_rules_open(struct sim *sim);

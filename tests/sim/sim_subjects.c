@@ -184,12 +184,6 @@ const char *sim_subjects_command(struct sim *sim, struct buffer *body, unsigned 
                          : sim_meeting_command(sim, body);
 }
 
-static bool begins(const msgpack_object *kind, const char *area)
-{
-    struct slice text = unpack_bytes(kind);
-    return text.size > strlen(area) && memcmp(text.data, area, strlen(area)) == 0;
-}
-
 bool sim_subjects_can_discuss(const struct sim *sim)
 {
     return sim->model->rules >= DISCUSSION_FROM;
@@ -197,8 +191,8 @@ bool sim_subjects_can_discuss(const struct sim *sim)
 
 bool sim_subjects_decide_kind(const msgpack_object *kind)
 {
-    return begins(kind, "comment.") || begins(kind, "task.") || begins(kind, "meeting.") ||
-           begins(kind, "proposal.");
+    return unpack_begins(kind, "comment.") || unpack_begins(kind, "task.") ||
+           unpack_begins(kind, "meeting.") || unpack_begins(kind, "proposal.");
 }
 
 bool sim_subjects_known(const struct sim *sim, const msgpack_object *kind)
@@ -207,20 +201,21 @@ bool sim_subjects_known(const struct sim *sim, const msgpack_object *kind)
         return sim->model->rules >= SIM_ZONES_FROM;
     }
     return sim_subjects_can_discuss(sim) ||
-           (!begins(kind, "comment.") && !begins(kind, "task.") && !begins(kind, "meeting.") &&
-            !unpack_is(kind, "proposal.transfer") && !unpack_is(kind, "proposal.review"));
+           (!unpack_begins(kind, "comment.") && !unpack_begins(kind, "task.") &&
+            !unpack_begins(kind, "meeting.") && !unpack_is(kind, "proposal.transfer") &&
+            !unpack_is(kind, "proposal.review"));
 }
 
 const char *sim_subjects_decide(struct sim *sim, unsigned author, const msgpack_object *kind,
                                 const msgpack_object *body)
 {
-    if (begins(kind, "comment.")) {
+    if (unpack_begins(kind, "comment.")) {
         return sim_discussion_decide(sim, author, kind, body);
     }
-    if (begins(kind, "task.")) {
+    if (unpack_begins(kind, "task.")) {
         return sim_task_decide(sim, author, kind, body);
     }
-    if (begins(kind, "meeting.")) {
+    if (unpack_begins(kind, "meeting.")) {
         return sim_meeting_decide(sim, author, kind, body);
     }
     return sim_proposal_decide(sim, author, kind, body);

@@ -84,4 +84,10 @@ static inline bool unpack_is(const msgpack_object *value, const char *text)
     return value != NULL && slice_is_text(unpack_bytes(value), text);
 }
 
+static inline bool unpack_begins(const msgpack_object *value, const char *prefix)
+{
+    struct slice text = unpack_bytes(value);
+    return text.size > strlen(prefix) && memcmp(text.data, prefix, strlen(prefix)) == 0;
+}
+
 #endif

@@ -81,7 +81,7 @@ void sim_trace_bytes(struct sim *sim, struct slice bytes)
 
 uint64_t sim_wall_ms(const struct sim *sim)
 {
-    return SIM_BEGIN_MS + sim->now_ms;
+    return SIM_BEGIN_MS + sim->leap_ms + sim->now_ms;
 }
 
 /* --- Opening and closing --- */

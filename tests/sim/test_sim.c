@@ -19,22 +19,22 @@
  * near the average. */
 static struct sim_report all;
 
-static void run_seeds(unsigned node_count)
+static struct sim_report run_seeds(unsigned node_count, bool constitution)
 {
     const char *text = getenv("CONCLAVE_SIM_SEEDS");
     uint64_t seeds = text == NULL ? SEEDS : strtoull(text, NULL, 10);
     struct sim_report sum = {.counts = {0}};
     for (uint64_t seed = 1; seed <= seeds; seed++) {
-        const struct sim_options options = {.seed = seed, .node_count = node_count};
+        const struct sim_options options = {
+            .seed = seed, .node_count = node_count, .constitution = constitution};
         struct sim_result result;
         sim_run(&options, &result);
         if (!result.passed) {
-            fail_msg("%s; replay: conclave-sim --seed %llu --nodes %u --verbose", result.broken,
-                     (unsigned long long)seed, node_count);
+            fail_msg("%s; replay: conclave-sim --seed %llu --nodes %u%s --verbose", result.broken,
+                     (unsigned long long)seed, node_count, constitution ? " --constitution" : "");
         }
         sim_report_add(&sum, &result.report);
     }
-    sim_report_add(&all, &sum);
     /* A simulator that does nothing must fail this test. */
     assert_true(sum.counts[SIM_reads_checked] > 20 * seeds);
     assert_true(sum.counts[SIM_crash] > seeds);
@@ -43,18 +43,32 @@ static void run_seeds(unsigned node_count)
                   (unsigned long long)seeds, (unsigned long long)sum.counts[SIM_ballots_accepted],
                   (unsigned long long)sum.counts[SIM_crash],
                   (unsigned long long)sum.counts[SIM_leader_changed]);
+    return sum;
+}
+
+/* A checker proves nothing about a rule that no run reaches. */
+static void expect_reached(const struct sim_report *report, const enum sim_count *marks,
+                           size_t count)
+{
+    for (size_t i = 0; i < count; i++) {
+        if (report->counts[marks[i]] == 0) {
+            fail_msg("no run has reached %s", sim_report_name(marks[i]));
+        }
+    }
 }
 
 static void test_three_nodes(void **state)
 {
     (void)state;
-    run_seeds(3);
+    struct sim_report sum = run_seeds(3, false);
+    sim_report_add(&all, &sum);
 }
 
 static void test_five_nodes(void **state)
 {
     (void)state;
-    run_seeds(5);
+    struct sim_report sum = run_seeds(5, false);
+    sim_report_add(&all, &sum);
 }
 
 static void test_members_vote(void **state)
@@ -63,7 +77,6 @@ static void test_members_vote(void **state)
     assert_true(all.counts[SIM_ballots_accepted] > 50 * all.counts[SIM_seeds]);
 }
 
-/* A checker proves nothing about a rule that no run reaches. */
 static void test_the_rules_are_reached(void **state)
 {
     (void)state;
@@ -79,11 +92,21 @@ static void test_the_rules_are_reached(void **state)
                                            SIM_track_poll_passed,
                                            SIM_track_poll_by_category,
                                            SIM_track_poll_carried};
-    for (size_t i = 0; i < sizeof marks / sizeof marks[0]; i++) {
-        if (all.counts[marks[i]] == 0) {
-            fail_msg("no run has reached %s", sim_report_name(marks[i]));
-        }
-    }
+    expect_reached(&all, marks, sizeof marks / sizeof marks[0]);
+}
+
+/* Few of the seeds above adopt a constitution, so these all do. */
+static void test_constitutions(void **state)
+{
+    (void)state;
+    static const enum sim_count marks[] = {
+        SIM_amended_by_vote,   SIM_further_call,     SIM_clocks_leapt,       SIM_track_restarted,
+        SIM_member_recused,    SIM_enactment_failed, SIM_aimed_at_enactment, SIM_all_effects_found,
+        SIM_no_effect_found,   SIM_holder_added,     SIM_holder_resigned,    SIM_term_began,
+        SIM_term_ended,        SIM_power_used,       SIM_power_refused,      SIM_manager_acted,
+        SIM_straw_poll_opened, SIM_notices_read};
+    struct sim_report sum = run_seeds(3, true);
+    expect_reached(&sum, marks, sizeof marks / sizeof marks[0]);
 }
 
 /* A seed gives the same run when repeated in this process, and in every build of the same commit. A
@@ -94,11 +117,11 @@ static void test_a_seed_always_gives_the_same_run(void **state)
     struct sim_result first[4];
     struct sim_result again[4];
     for (unsigned i = 0; i < 4; i++) {
-        const struct sim_options options = {.seed = 70 + i};
+        const struct sim_options options = {.seed = 70 + i, .constitution = i == 0};
         sim_run(&options, &first[i]);
     }
     for (unsigned i = 4; i > 0; i--) {
-        const struct sim_options options = {.seed = 70 + i - 1};
+        const struct sim_options options = {.seed = 70 + i - 1, .constitution = i == 1};
         sim_run(&options, &again[i - 1]);
     }
     for (unsigned i = 0; i < 4; i++) {
@@ -128,6 +151,7 @@ int main(void)
         cmocka_unit_test(test_five_nodes),
         cmocka_unit_test(test_members_vote),
         cmocka_unit_test(test_the_rules_are_reached),
+        cmocka_unit_test(test_constitutions),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -17,6 +17,7 @@ struct arguments {
     uint64_t count;
     unsigned node_count;
     uint64_t until_step;
+    bool constitution;
     bool verbose;
     bool trace;
     bool text;
@@ -26,19 +27,21 @@ struct arguments {
 
 static void usage(FILE *out)
 {
-    fprintf(out,
-            "usage: conclave-sim [--seed N] [--seeds K] [--nodes 1..7] [--verbose] [--until STEP]\n"
-            "                    [--trace] [--report] [--json FILE] [--keep-going]\n"
-            "\n"
-            "  --seed N       the first seed (1)\n"
-            "  --seeds K      how many, one after the other (1)\n"
-            "  --nodes M      nodes of the cluster; without it the seed decides\n"
-            "  --verbose      every event, as text\n"
-            "  --until STEP   stop there\n"
-            "  --trace        a line for each seed: its steps and the hash of its events\n"
-            "  --report       faults fired and states reached, as text, at the end\n"
-            "  --json FILE    the same as JSON\n"
-            "  --keep-going   do not stop at the first seed that breaks something\n");
+    fprintf(
+        out,
+        "usage: conclave-sim [--seed N] [--seeds K] [--nodes 1..7] [--verbose] [--until STEP]\n"
+        "                    [--trace] [--report] [--json FILE] [--keep-going] [--constitution]\n"
+        "\n"
+        "  --seed N       the first seed (1)\n"
+        "  --seeds K      how many, one after the other (1)\n"
+        "  --nodes M      nodes of the cluster; without it the seed decides\n"
+        "  --constitution the cluster adopts one; without it the seed decides\n"
+        "  --verbose      every event, as text\n"
+        "  --until STEP   stop there\n"
+        "  --trace        a line for each seed: its steps and the hash of its events\n"
+        "  --report       faults fired and states reached, as text, at the end\n"
+        "  --json FILE    the same as JSON\n"
+        "  --keep-going   do not stop at the first seed that breaks something\n");
 }
 
 static bool parse_number(const char *name, const char *text, uint64_t least, uint64_t most,
@@ -57,17 +60,13 @@ static bool parse_number(const char *name, const char *text, uint64_t least, uin
 
 static bool parse(int argc, char **argv, struct arguments *arguments)
 {
-    static const struct option options[] = {{"seed", required_argument, NULL, 's'},
-                                            {"seeds", required_argument, NULL, 'k'},
-                                            {"nodes", required_argument, NULL, 'n'},
-                                            {"until", required_argument, NULL, 'u'},
-                                            {"json", required_argument, NULL, 'j'},
-                                            {"verbose", no_argument, NULL, 'v'},
-                                            {"trace", no_argument, NULL, 't'},
-                                            {"report", no_argument, NULL, 'r'},
-                                            {"keep-going", no_argument, NULL, 'g'},
-                                            {"help", no_argument, NULL, 'h'},
-                                            {NULL, 0, NULL, 0}};
+    static const struct option options[] = {
+        {"seed", required_argument, NULL, 's'},  {"seeds", required_argument, NULL, 'k'},
+        {"nodes", required_argument, NULL, 'n'}, {"until", required_argument, NULL, 'u'},
+        {"json", required_argument, NULL, 'j'},  {"constitution", no_argument, NULL, 'c'},
+        {"verbose", no_argument, NULL, 'v'},     {"trace", no_argument, NULL, 't'},
+        {"report", no_argument, NULL, 'r'},      {"keep-going", no_argument, NULL, 'g'},
+        {"help", no_argument, NULL, 'h'},        {NULL, 0, NULL, 0}};
     *arguments = (struct arguments){.first = 1, .count = 1};
     uint64_t number = 0;
     int option;
@@ -89,6 +88,9 @@ static bool parse(int argc, char **argv, struct arguments *arguments)
             break;
         case 'j':
             arguments->json_file = optarg;
+            break;
+        case 'c':
+            arguments->constitution = true;
             break;
         case 'v':
             arguments->verbose = true;
@@ -125,7 +127,8 @@ static void print_failure(const struct arguments *arguments, uint64_t seed,
     if (arguments->node_count != 0) {
         (void)snprintf(nodes, sizeof nodes, " --nodes %u", arguments->node_count);
     }
-    printf("replay: conclave-sim --seed %" PRIu64 "%s --verbose\n", seed, nodes);
+    printf("replay: conclave-sim --seed %" PRIu64 "%s%s --verbose\n", seed, nodes,
+           arguments->constitution ? " --constitution" : "");
     (void)fflush(stdout);
 }
 
@@ -154,6 +157,7 @@ int main(int argc, char **argv)
         const struct sim_options options = {.seed = arguments.first + i,
                                             .node_count = arguments.node_count,
                                             .until_step = arguments.until_step,
+                                            .constitution = arguments.constitution,
                                             .verbose = arguments.verbose};
         struct sim_result result;
         sim_run(&options, &result);

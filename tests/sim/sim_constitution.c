@@ -1,0 +1,323 @@
+/* Follows the events of a cluster with a constitution. See sim_constitution.h. */
+#include "sim/sim_constitution.h"
+
+#include <stdlib.h>
+
+#include "sim/sim_delegation.h"
+#include "sim/sim_keys.h"
+#include "sim/sim_policy.h"
+#include "sim/sim_replay.h"
+#include "sim/sim_unpack.h"
+
+#define PLAYED_ONE_IN 5u
+#define LEAPS         3u /* in a run, because a leap also ends all terms, steps and polls */
+
+void sim_constitution_open(struct sim *sim, uint64_t seed)
+{
+    struct sim_constitution *constitution = sim->constitution =
+        sim_checked(calloc(1, sizeof *constitution));
+    struct sim_random *random = &constitution->random;
+    random->state = seed;
+    constitution->is_played = sim_random_below(random, PLAYED_ONE_IN) == 0 ||
+                              sim->options.constitution;
+    constitution->adopt_ms = sim_random_below(random, 5000);
+    constitution->file_seed = sim_random_next(random);
+    if (constitution->is_played) {
+        sim_replay_open(sim);
+    }
+}
+
+void sim_constitution_close(struct sim *sim)
+{
+    sim_replay_close(sim);
+    free(sim->constitution->attempts);
+    free(sim->constitution);
+}
+
+/* --- Members and polls --- */
+
+static void follow_member(struct sim *sim, const msgpack_object *event)
+{
+    struct sim_model *model = sim->model;
+    const msgpack_object *status = unpack_get(event, "status");
+    unsigned number = sim_model_member(model, unpack_get(event, "member"));
+    if (number == SIM_NOBODY) {
+        ASSERT(model->member_count < SIM_MEMBERS);
+        number = model->member_count++;
+        sim_model_name(model->members[number].id, unpack_get(event, "member"));
+        sim_keys_begin(&model->members[number]);
+    }
+    if (unpack_is(status, "revoked")) {
+        (void)sim_keys_revoke(sim, number);
+    } else {
+        sim_model_set_status(&model->members[number], status);
+    }
+}
+
+static void read_roll(struct sim *sim, struct sim_poll *poll)
+{
+    struct sim_answered answer;
+    const msgpack_object *items =
+        unpack_get(sim_replay_get(sim, "poll.roll", poll->id, &answer), "items");
+    for (uint32_t i = 0; i < unpack_size(items); i++) {
+        const msgpack_object *item = unpack_item(items, i);
+        poll->voters[poll->voter_count++] =
+            (struct sim_voter){.member = sim_model_member(sim->model, unpack_get(item, "member")),
+                               .weight = unpack_u64(unpack_get(item, "weight"), 0),
+                               .elector = true};
+    }
+    sim_query_close(&answer);
+}
+
+/* Adds a poll to the model. The policies of the files have no vetoes, experts or options. */
+static void follow_opening(struct sim *sim, const msgpack_object *event)
+{
+    struct sim_constitution *constitution = sim->constitution;
+    struct sim_answered answer;
+    struct sim_poll *poll = sim_checked(calloc(1, sizeof *poll));
+    sim_model_name(poll->id, unpack_get(event, "poll"));
+    const msgpack_object *map = sim_replay_get(sim, "poll.get", poll->id, &answer);
+    const msgpack_object *question = unpack_item(unpack_get(map, "questions"), 0);
+    ASSERT(unpack_size(unpack_get(map, "questions")) == 1);
+    sim_model_name(poll->category, unpack_get(map, "category"));
+    sim_model_name(poll->questions[0], unpack_get(question, "question"));
+    sim_model_name(poll->policies[0], unpack_get(question, "policy"));
+    poll->question_count = 1;
+    poll->rules[0] = sim_policy_read(unpack_get(question, "rule"));
+    poll->by_cluster = unpack_is(unpack_get(map, "author"), "");
+    poll->is_bound = true;
+    poll->call = unpack_u64(unpack_get(map, "call"), 0);
+    if (unpack_get(unpack_get(map, "delegation"), "steps") != NULL) {
+        poll->carrying = sim_delegation_read(unpack_get(map, "delegation"));
+    }
+    poll->opened_ms = sim->model->time_ms;
+    poll->closes_ms = unpack_u64(unpack_get(event, "closes_at"), 0);
+    SOMETIMES(sim, unpack_true(unpack_get(map, "straw")), straw_poll_opened);
+    SOMETIMES(sim, unpack_get(map, "recused") != NULL, member_recused);
+    SOMETIMES(sim, poll->call > 0, further_call);
+    sim_query_close(&answer);
+    read_roll(sim, poll);
+    sim_model_add_poll(sim, poll);
+    if (poll->call > 0 && constitution->call == NULL) {
+        constitution->call = poll;
+        constitution->leap_at_ms = sim->now_ms + sim_random_below(&constitution->random, 2500);
+    }
+}
+
+/* Ends a poll that a command or an effect has ended. The model closes the others itself. */
+static void follow_closing(struct sim *sim, const msgpack_object *event)
+{
+    char id[SIM_NAME];
+    const msgpack_object *by = unpack_get(event, "by");
+    sim_model_name(id, unpack_get(event, "poll"));
+    struct sim_poll *poll = sim_model_poll(sim, id);
+    bool is_late = unpack_is(by, "deadline") && sim->model->time_ms > poll->closes_ms;
+    if (strcmp(poll->state, "open") == 0 &&
+        (is_late || unpack_is(by, "chair") || unpack_is(by, "cancelled"))) {
+        sim_model_end_poll(sim, poll, unpack_is(by, "cancelled") ? "cancelled" : "closed", false);
+        sim_count(sim, SIM_bound_poll_ended_by_hand);
+    }
+}
+
+/* --- Proposals --- */
+
+static struct sim_motion *motion_of(struct sim *sim, const msgpack_object *id)
+{
+    struct sim_constitution *constitution = sim->constitution;
+    for (unsigned i = 0; i < constitution->motion_count; i++) {
+        if (unpack_is(id, constitution->motions[i].id)) {
+            return &constitution->motions[i];
+        }
+    }
+    ASSERT(constitution->motion_count < SIM_MOTIONS);
+    struct sim_motion *motion = &constitution->motions[constitution->motion_count++];
+    sim_model_name(motion->id, id);
+    return motion;
+}
+
+static struct sim_motion *follow_proposal(struct sim *sim, const msgpack_object *event)
+{
+    struct sim_answered answer;
+    struct sim_motion *motion = motion_of(sim, unpack_get(event, "proposal"));
+    const msgpack_object *map = sim_replay_get(sim, "proposal.get", motion->id, &answer);
+    const msgpack_object *stage = unpack_get(map, "stage");
+    const msgpack_object *step = unpack_get(map, "step");
+    bool active = unpack_is(unpack_get(step, "state"), "active");
+    motion->author = sim_model_member(sim->model, unpack_get(map, "author"));
+    sim_model_name(motion->step, active ? unpack_get(step, "name") : NULL);
+    sim_model_name(motion->kind, active ? unpack_get(step, "kind") : NULL);
+    motion->due_ms = unpack_u64(unpack_get(step, "due"), 0);
+    motion->returned = unpack_is(stage, "revision");
+    motion->undecided = motion->returned || unpack_is(stage, "submitted") ||
+                        unpack_is(stage, "voting");
+    motion->stuck = unpack_bytes(unpack_get(step, "stuck")).size > 0;
+    SOMETIMES(sim, unpack_true(unpack_get(step, "waits")), vote_waited);
+    sim_query_close(&answer);
+    return motion;
+}
+
+static void follow_step(struct sim *sim, const msgpack_object *event)
+{
+    struct sim_constitution *constitution = sim->constitution;
+    const struct sim_motion *motion = follow_proposal(sim, event);
+    const msgpack_object *end = unpack_get(event, "end");
+    bool was_enacting = unpack_is(unpack_get(event, "from"), "enact");
+    SOMETIMES(sim, was_enacting && unpack_is(end, "returned"), enactment_failed);
+    SOMETIMES(sim, was_enacting && unpack_is(end, "restarted"), enactment_waited_again);
+    SOMETIMES(sim, !was_enacting && unpack_is(end, "restarted"), track_restarted);
+    SOMETIMES(sim, unpack_is(end, "repeated"), step_repeated);
+    if (was_enacting) {
+        constitution->attempts =
+            sim_reserve(constitution->attempts, &constitution->attempt_capacity,
+                        sizeof *constitution->attempts, constitution->attempt_count);
+        constitution->attempts[constitution->attempt_count++] =
+            (struct sim_attempt){sim->model->index, motion};
+    }
+}
+
+static void follow_enactment(struct sim *sim, const msgpack_object *event)
+{
+    struct sim_motion *motion = follow_proposal(sim, event);
+    if (motion->enacted_index != 0) {
+        sim_break(sim, "effects: %s was enacted twice", motion->id);
+    }
+    motion->enacted_index = sim->model->index;
+    sim_count(sim, SIM_enacted);
+    sim->report.counts[SIM_effects_ran] += unpack_u64(unpack_get(event, "effects"), 0);
+}
+
+/* --- Files, groups and notices --- */
+
+static void follow_adoption(struct sim *sim, const msgpack_object *event)
+{
+    struct sim_constitution *constitution = sim->constitution;
+    struct slice sha256 = unpack_bytes(unpack_get(event, "sha256"));
+    ASSERT(sha256.size == sizeof constitution->sha256);
+    memcpy(constitution->sha256, sha256.data, sha256.size);
+    constitution->version = unpack_u64(unpack_get(event, "version"), 0);
+    if (constitution->version == 1) {
+        sim_count(sim, SIM_constitution_adopted);
+    } else if (unpack_is(unpack_get(event, "proposal"), "")) {
+        sim_count(sim, SIM_amended_by_hand);
+    } else {
+        const struct sim_model *model = sim->model;
+        bool by_call = false;
+        for (unsigned i = 0; i < model->poll_count; i++) {
+            const struct sim_poll *poll = model->polls[i];
+            by_call = unpack_is(unpack_get(event, "proposal"), poll->questions[0]) ? poll->call > 0
+                                                                                   : by_call;
+        }
+        sim_count(sim, by_call ? SIM_amended_by_further_call : SIM_amended_by_vote);
+    }
+}
+
+static void follow_group(struct sim *sim, const msgpack_object *event)
+{
+    const msgpack_object *change = unpack_get(event, "change");
+    SOMETIMES(sim, unpack_is(change, "added"), holder_added);
+    SOMETIMES(sim, unpack_is(change, "elected"), successor_elected);
+    SOMETIMES(sim, unpack_is(change, "seated"), term_began);
+    SOMETIMES(sim, unpack_is(change, "ended"), term_ended);
+    SOMETIMES(sim, unpack_is(change, "removed"), holder_removed);
+    SOMETIMES(sim, unpack_is(change, "resigned"), holder_resigned);
+    SOMETIMES(sim, unpack_is(change, "left"), holder_left);
+}
+
+static void follow_notice(struct sim *sim, const msgpack_object *event)
+{
+    sim->constitution->notices = unpack_u64(unpack_get(event, "notice"), 0);
+    SOMETIMES(sim, unpack_is(unpack_get(event, "kind"), "act"), power_used);
+    SOMETIMES(sim, unpack_is(unpack_get(event, "kind"), "manager"), manager_acted);
+}
+
+static void follow(struct sim *sim, const msgpack_object *event)
+{
+    const msgpack_object *name = unpack_get(event, "type");
+    if (unpack_is(name, "member.changed")) {
+        follow_member(sim, event);
+    } else if (unpack_is(name, "poll.opened")) {
+        follow_opening(sim, event);
+    } else if (unpack_is(name, "poll.closed")) {
+        follow_closing(sim, event);
+    } else if (unpack_is(name, "proposal.step")) {
+        follow_step(sim, event);
+    } else if (unpack_is(name, "proposal.enacted")) {
+        follow_enactment(sim, event);
+    } else if (unpack_is(name, "proposal.changed") || unpack_is(name, "proposal.stuck") ||
+               unpack_is(name, "proposal.transferred")) {
+        (void)follow_proposal(sim, event);
+    } else if (unpack_is(name, "group.changed")) {
+        follow_group(sim, event);
+    } else if (unpack_is(name, "notice.added")) {
+        follow_notice(sim, event);
+    }
+}
+
+void sim_constitution_follow(struct sim *sim, uint32_t commands)
+{
+    struct sim_constitution *constitution = sim->constitution;
+    const msgpack_object *event;
+    while ((event = sim_replay_event(sim, commands)) != NULL) {
+        const msgpack_object *name = unpack_get(event, "type");
+        if (unpack_is(name, "constitution.adopted")) {
+            follow_adoption(sim, event);
+        } else if (unpack_is(name, "comment.added")) {
+            constitution->comments++;
+        } else if (unpack_is(name, "task.added")) {
+            constitution->tasks++;
+        } else if (sim_is_bound(sim)) {
+            follow(sim, event);
+        }
+    }
+}
+
+/* --- Commands and time --- */
+
+const char *sim_constitution_decide(struct sim *sim, const msgpack_object *kind,
+                                    const msgpack_object *body)
+{
+    const struct sim_model *model = sim->model;
+    if (!sim_is_bound(sim) && !unpack_is(kind, "constitution.apply")) {
+        return NULL;
+    }
+    const char *code = sim_replay_code(sim, model->decisions[model->decision_count - 1].position);
+    bool lacks_power = strcmp(code, "not_chair") == 0;
+    bool is_modelled =
+        unpack_begins(kind, "delegation.") || unpack_is(kind, "member.add-key") ||
+        unpack_is(kind, "member.rotate-key") ||
+        (unpack_is(kind, "member.remove-key") && unpack_get(body, "id") == NULL) ||
+        (!lacks_power && (unpack_begins(kind, "node.") || unpack_begins(kind, "cluster.")));
+    SOMETIMES(sim, lacks_power, power_refused);
+    SOMETIMES(sim, unpack_is(kind, "notice.acknowledge") && strcmp(code, "ok") == 0, notices_read);
+    return is_modelled ? NULL : code;
+}
+
+void sim_constitution_run(struct sim *sim)
+{
+    struct sim_constitution *constitution = sim->constitution;
+    sim_enactments_check_new(sim);
+    if (constitution->call == NULL || sim->now_ms < constitution->leap_at_ms) {
+        return;
+    }
+    if (strcmp(constitution->call->state, "open") == 0 && constitution->leaps < LEAPS &&
+        !sim->faults_over) {
+        constitution->leaps++;
+        sim->leap_ms += SIM_SECOND_CALL_MS;
+        sim_count(sim, SIM_clocks_leapt);
+        sim_say(sim, "all clocks leap to the end of poll %s", constitution->call->id);
+    }
+    constitution->call = NULL;
+}
+
+uint64_t sim_constitution_next_enactment(const struct sim *sim)
+{
+    uint64_t next_ms = UINT64_MAX;
+    for (unsigned i = 0; i < sim->constitution->motion_count; i++) {
+        const struct sim_motion *motion = &sim->constitution->motions[i];
+        if (motion->due_ms != 0 && motion->due_ms < next_ms &&
+            (strcmp(motion->kind, "vote") == 0 || strcmp(motion->kind, "enact") == 0)) {
+            next_ms = motion->due_ms;
+        }
+    }
+    return next_ms;
+}
