@@ -125,12 +125,16 @@ static enum conclave_code plan_addition(struct machine_context *context, struct 
         return refuse(context, REFUSAL_LABEL_BOTH_WAYS, .field = slice_of_text("groups"),
                       .label = label);
     }
-    if (kept && before != NULL && member_has_label(before, label) &&
-        (!is_group || member_may_hold(before))) {
+    bool has = before != NULL && member_has_label(before, label) &&
+               (!is_group || member_may_hold(before));
+    if (has && kept) {
         return CONCLAVE_OK;
     }
     if (!is_group) {
         return refuse(context, REFUSAL_GROUP_UNKNOWN, .group = label);
+    }
+    if (has && plan->change->command->enactment == NULL) {
+        return refuse(context, REFUSAL_GROUP_HELD_ALREADY, .member = before->id, .group = label);
     }
     names_add(&plan->joins, label);
     return CONCLAVE_OK;

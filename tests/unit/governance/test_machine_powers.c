@@ -177,6 +177,8 @@ static void the_power_over_a_group_changes_nothing_else(void **state)
     offices_refused("label_both_ways", "ann", "member.update",
                     "{'id':'bob','add_roles':['board'],'remove_classes':['board']}");
     machine_ok(&fixture, "ann", "member.update", "{'id':'dee','add_classes':['board']}");
+    offices_refused("group_held_already", "ann", "member.update",
+                    "{'id':'dee','add_classes':['board']}");
     offices_refused("group_full", "ann", "member.update", "{'id':'ann','add_classes':['board']}");
     machine_ok(&fixture, "ann", "member.update", "{'id':'bob','classes':[]}");
     offices_expect_holders("board", "cy, dee");
