@@ -105,6 +105,20 @@ set(MUTANTS
     "track_classes_ignored|governance/poll/poll_request.c|all members vote in the poll of a track that names classes"
     "carried_never_in_track_quorum|governance/poll/poll_request.c|carried votes never count for the quorum of a track's vote"
     "chair_poll_does_not_advance|governance/track/workflow.c|a chair's poll that passes does not move a proposal on its track"
+    # Under a constitution. The first word is the rule that the bug breaks (src/proof/audit/invariant.h).
+    "update_joins_without_power|governance/member/member_power.c|cause: member.update adds to a group without its power"
+    "revision_keeps_reviews|governance/track/workflow_start.c|steps: under a constitution, a revision repeats no step"
+    "effects_without_trial|governance/effect/effect_run.c|effects: those before a refused one stay"
+    "any_power_for_effects|governance/group/power.c|effects: a track allows those of every power"
+    "enactment_does_not_wait|governance/track/workflow_step.c|least_time: the step `enact` ignores `after`"
+    "roll_shared_despite_recusal|governance/poll/roll_share.c|roll: polls share a roll although one recuses a member"
+    "one_seat_too_many|governance/group/holder.c|seats: a full group takes one more holder"
+    "holdover_counted_twice|governance/group/seats.c|seats: a holder stays for twice the holdover"
+    "straw_poll_decides|governance/poll/poll_open.c|no_force: a straw poll can decide a proposal"
+    "amending_track_managed|governance/constitution/amendable.c|amendable: the amending track may have managers"
+    "outdated_file_applied|governance/constitution/adopt.c|amendable: a file may replace one that is not in force"
+    "absent_vote_forgotten|governance/track/workflow.c|progress: an amendment that lacked voters is on nobody's list"
+    "further_call_unnoticed|governance/track/manager_apply.c|notices: a further call has none"
 )
 
 add_custom_target(mutants)

@@ -3,6 +3,7 @@
 
 #include <sodium.h>
 
+#include "common/base/mutant.h"
 #include "common/base/state_version.h"
 #include "common/codec/object.h"
 #include "common/schema/constitution.h"
@@ -306,7 +307,8 @@ static enum conclave_code check_replaces(struct machine_context *context, struct
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
     }
-    return slice_equal(replaces, slice_of(present.sha256, sizeof present.sha256))
+    return slice_equal(replaces, slice_of(present.sha256, sizeof present.sha256)) ||
+                   MUTANT(outdated_file_applied)
                ? CONCLAVE_OK
                : refuse(context, REFUSAL_FILE_REPLACES_OTHER, .current = present.version);
 }

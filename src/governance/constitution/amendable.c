@@ -1,6 +1,7 @@
 /* See amendable.h. */
 #include "governance/constitution/amendable.h"
 
+#include "common/base/mutant.h"
 #include "governance/constitution/file_track.h"
 #include "governance/group/group.h"
 #include "governance/group/power.h"
@@ -36,7 +37,7 @@ static enum conclave_code check_authors(struct machine_context *context, struct 
                                         struct slice id, const struct track *track,
                                         const struct labels *voters)
 {
-    if (track->managers.count > 0) {
+    if (track->managers.count > 0 && !MUTANT(amending_track_managed)) {
         place_text(&file->place, 2, "managers");
         return refuse(context, REFUSAL_AMENDING_MANAGERS, .track = id);
     }

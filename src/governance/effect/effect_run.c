@@ -1,5 +1,6 @@
 /* Runs effects. An effect calls the handler of its command, with `enactment` set. The author of the
  * command is that of the proposal, but has none of that member's rights. See effect.h. */
+#include "common/base/mutant.h"
 #include "common/codec/object.h"
 #include "common/schema/schema.h"
 #include "governance/effect/effect.h"
@@ -155,8 +156,9 @@ static enum conclave_code try_series(struct machine_context *context,
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
     }
-    code = for_real ? trial_all_or_none(context, run_series, &series)
-                    : trial_run(context, run_series, &series);
+    code = for_real && MUTANT(effects_without_trial) ? run_series(context, &series)
+           : for_real ? trial_all_or_none(context, run_series, &series)
+                      : trial_run(context, run_series, &series);
     codec_tree_close(&series.effects);
     return code;
 }

@@ -1,6 +1,7 @@
 /* See holder.h. */
 #include "governance/group/holder.h"
 
+#include "common/base/mutant.h"
 #include "common/schema/group.h"
 #include "governance/group/group.h"
 #include "governance/state/events.h"
@@ -52,7 +53,8 @@ enum conclave_code holders_check_room(struct holders *holders)
     for (uint32_t i = 0; group->term_ms == 0 && i < holders->seats.count; i++) {
         taken += holders->seats.items[i].holder == 0 && holders->seats.items[i].successor != 0;
     }
-    return code == CONCLAVE_OK && group->seats > 0 && taken >= group->seats
+    return code == CONCLAVE_OK && group->seats > 0 &&
+                   taken >= group->seats + (MUTANT(one_seat_too_many) ? 1u : 0u)
                ? refuse(holders->context, REFUSAL_GROUP_FULL, .group = group_name(group),
                         .limit = group->seats)
                : code;

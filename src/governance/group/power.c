@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 
+#include "common/base/mutant.h"
 #include "common/schema/schema.h"
 #include "governance/group/group.h"
 
@@ -227,7 +228,8 @@ static bool track_allows(const struct command *command, enum power power, struct
 {
     const struct enactment *enactment = command->enactment;
     char name[POWER_NAME_BYTES];
-    return enactment->fixed || labels_have(enactment->may, slice_of_text(NAMES[POWER_RULES])) ||
+    return enactment->fixed || MUTANT(any_power_for_effects) ||
+           labels_have(enactment->may, slice_of_text(NAMES[POWER_RULES])) ||
            labels_have(enactment->may, command->envelope->kind) ||
            labels_have(enactment->may, power_name(name, power, group)) ||
            (includes_groups(power) && labels_have(enactment->may, slice_of_text(NAMES[power])));

@@ -1,6 +1,7 @@
 /* See seats.h. */
 #include "governance/group/seats.h"
 
+#include "common/base/mutant.h"
 #include <stdlib.h>
 
 #include "governance/state/timer.h"
@@ -200,7 +201,8 @@ uint64_t seat_due_ms(const struct group *group, const struct seat *seat)
     if (is_unused(seat)) {
         return SEATS_NEVER;
     }
-    return seat->successor != 0 ? seat->until_ms : seat->until_ms + group->holdover_ms;
+    uint64_t holdover_ms = group->holdover_ms * (MUTANT(holdover_counted_twice) ? 2u : 1u);
+    return seat->successor != 0 ? seat->until_ms : seat->until_ms + holdover_ms;
 }
 
 bool seat_lapsed(const struct group *group, const struct seat *seat, uint64_t now_ms)

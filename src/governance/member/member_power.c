@@ -1,6 +1,7 @@
 /* See member_power.h. */
 #include "governance/member/member_power.h"
 
+#include "common/base/mutant.h"
 #include "governance/group/group.h"
 #include "governance/group/power.h"
 #include "governance/member/register.h"
@@ -238,7 +239,9 @@ static enum conclave_code plan_change(struct machine_context *context, struct pl
     if (code == CONCLAVE_OK && !plan->is_own) {
         code = require_groups(context, plan, &plan->leaves);
     }
-    return code == CONCLAVE_OK ? require_groups(context, plan, &plan->joins) : code;
+    return code == CONCLAVE_OK && !MUTANT(update_joins_without_power)
+               ? require_groups(context, plan, &plan->joins)
+               : code;
 }
 
 /* --- The change --- */

@@ -1,4 +1,5 @@
 /* The command poll.open. Reads its body; poll_draft.c has the rules. */
+#include "common/base/mutant.h"
 #include "common/base/state_version.h"
 #include "governance/group/group.h"
 #include "governance/poll/poll_draft.h"
@@ -99,7 +100,7 @@ static enum conclave_code parse_question(struct machine_context *context, const 
         code = check_text(context, field_name(context, "questions.title", "the question's title"),
                           body.title, 0, LIMIT_TITLE_BYTES);
     }
-    if (code == CONCLAVE_OK && body.proposal.data != NULL) {
+    if (code == CONCLAVE_OK && body.proposal.data != NULL && !MUTANT(straw_poll_decides)) {
         code = straw_refuse_field(context, "questions.proposal");
     }
     if (code == CONCLAVE_OK && body.supersedes.data != NULL) {

@@ -2,6 +2,7 @@
 #include "governance/poll/roll_share.h"
 
 #include "common/auth/auth.h"
+#include "common/base/mutant.h"
 #include "common/base/state_version.h"
 
 #define SHARED_VERSION 1u
@@ -35,7 +36,7 @@ static enum conclave_code shared_key(struct machine_context *context, const stru
     }
     if (poll->constitution > 0) {
         encode_u32(record, poll->constitution);
-        encode_u32(record, poll->recused);
+        encode_u32(record, MUTANT(roll_shared_despite_recusal) ? 0 : poll->recused);
     }
     if (record->status == CONCLAVE_OK) {
         auth_sha256(buffer_slice(record), hash);

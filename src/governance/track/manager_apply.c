@@ -1,4 +1,5 @@
 /* The commands with which chairs, managers and authors move proposals by hand. */
+#include "common/base/mutant.h"
 #include "governance/notice/notice.h"
 #include "governance/poll/poll_request.h"
 #include "governance/state/body.h"
@@ -210,7 +211,7 @@ static enum conclave_code repeat_as_author(struct workflow *workflow,
     if (run->stuck == STUCK_ABSENT) {
         run->call = run->call == 0 ? 2 : (uint8_t)(run->call + (run->call < CALLS_COUNTED ? 1 : 0));
     }
-    if (run->call != 0) {
+    if (run->call != 0 && !MUTANT(further_call_unnoticed)) {
         code = notice_add(workflow->context, &(struct notice){.kind = NOTICE_CALL,
                                                               .by = departure->by,
                                                               .proposal = run->id,

@@ -118,7 +118,7 @@ static enum conclave_code awaits_call(struct workflow *workflow)
     if (workflow->run.call != 0 && poll_absence(workflow->context->poll) == ABSENCE_TOTAL) {
         workflow->run.everybody = 1;
     }
-    return undecided(workflow, STUCK_ABSENT);
+    return undecided(workflow, MUTANT(absent_vote_forgotten) ? STUCK_NOT : STUCK_ABSENT);
 }
 
 enum conclave_code workflow_poll_ends(struct machine_context *context, uint32_t proposal,

@@ -1,4 +1,5 @@
 /* Starts a proposal on its track, and takes it back after a revision. */
+#include "common/base/mutant.h"
 #include "common/base/state_version.h"
 #include "governance/notice/notice.h"
 #include "governance/state/share.h"
@@ -235,7 +236,8 @@ enum conclave_code workflow_revised_placed(struct machine_context *context,
                    run->recused == placement->recused;
     if (is_same) {
         take_placement(&workflow, placement);
-        code = revised(&workflow);
+        code = MUTANT(revision_keeps_reviews) && run->state == RUN_ACTIVE ? CONCLAVE_OK
+                                                                          : revised(&workflow);
     } else if (code == CONCLAVE_OK) {
         code = workflow_start(&workflow, placement);
     }

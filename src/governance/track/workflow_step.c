@@ -146,7 +146,7 @@ enum conclave_code workflow_set_timer(struct workflow *workflow)
         return code;
     }
     if (step->kind == STEP_ENACT) { /* a timer runs after its time, but this one at `due_ms` */
-        run->timer_ms = run->due_ms - 1;
+        run->timer_ms = (MUTANT(enactment_does_not_wait) ? run->since_ms : run->due_ms) - 1;
         return timer_set(workflow->context, run->timer_ms, TIMER_STEP, run->number);
     }
     if (workflow->context->head.time_ms == run->since_ms && workflow_review_is_complete(workflow)) {
