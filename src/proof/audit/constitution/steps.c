@@ -175,10 +175,10 @@ static enum conclave_code take_turn(struct change *change)
         return go_to(change, audit_run_first_to_repeat(run, &change->track));
     case AUDIT_TURN_VOTE_AGAIN:
         run->repeats += run->lack == AUDIT_LACK_QUORUM;
-        if (run->lack == AUDIT_LACK_VOTERS) {
+        run->call += run->lack == AUDIT_LACK_VOTERS;
+        if (run->call > 1) {
             const struct audit_notice notice = {.kind = "call", .proposal = change->proposal->id};
             enum conclave_code code = audit_expect_notice(change->audit, notice);
-            run->call++;
             return code == CONCLAVE_OK ? go_to(change, run->place) : code;
         }
         return go_to(change, run->place);

@@ -130,6 +130,22 @@ static void a_second_call_amends_the_file(void **state)
     assert_int_equal(audit_poll(auditor, slice_of_text("s"))->constitution, 2);
 }
 
+static void a_repeated_call_is_a_notice(void **state)
+{
+    (void)state;
+    adopt("'policies':{'majority':{'quorum':[1,1,'heads']}}");
+    machine_ok(&fixture, "ann", "proposal.submit",
+               SUBMIT("p", ",'effects':[{'constitution.apply':%s}]"),
+               constitution_body(&fixture, file_with("")));
+    tracks_pass(&fixture, DAY + 1);
+    machine_ok(&fixture, "ann", "proposal.repeat", "{'id':'p'}");
+    machine_ok(&fixture, "dee", "ballot.cast",
+               "{'poll':'p-vote-2','answers':[{'q':'p','a':'no'}]}");
+    tracks_pass(&fixture, 90 * DAY + 1); /* no quorum, and no majority among those who voted */
+    machine_ok(&fixture, "ann", "proposal.repeat", "{'id':'p'}");
+    expect_totals(0, 0, 4); /* the file, the amendment and its call, twice */
+}
+
 static void a_restore_starts_a_wait_again(void **state)
 {
     (void)state;
@@ -602,6 +618,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(a_recall_and_an_election_carry_themselves_out),
         TEST(a_second_call_amends_the_file),
+        TEST(a_repeated_call_is_a_notice),
         TEST(a_restore_starts_a_wait_again),
         TEST(revisions_and_revocations_change_reviews),
         TEST(a_succession_is_no_addition),
