@@ -39,6 +39,30 @@ static const struct written *find_written(const struct adoption *adoption, struc
     return NULL;
 }
 
+/* One item of `initial`. */
+struct initial {
+    struct slice id;
+    uint64_t until_ms; /* or ABSENT */
+};
+
+static enum conclave_code read_initial(struct machine_context *context, const msgpack_object *item,
+                                       struct initial *initial)
+{
+    static const struct codec_field fields[] = {
+        {"id", CODEC_STRING, true, offsetof(struct initial, id), 0, 0},
+        {"until", CODEC_U64, false, offsetof(struct initial, until_ms), 0, 0},
+    };
+    enum conclave_code code = CONCLAVE_OK;
+    *initial = (struct initial){.until_ms = ABSENT};
+    if (item->type == MSGPACK_OBJECT_MAP) {
+        code = codec_decode_map(item, fields, sizeof fields / sizeof fields[0], true, initial,
+                                &context->error);
+    } else if (codec_get_string(item, &initial->id) != CONCLAVE_OK) {
+        code = refuse(context, REFUSAL_FIELD_NOT_TEXTS, .field = slice_of_text("initial"));
+    }
+    return code == CONCLAVE_OK ? check_id(context, "initial", initial->id) : code;
+}
+
 static enum conclave_code read_fields(struct machine_context *context, const msgpack_object *map,
                                       struct written *group)
 {
@@ -54,6 +78,12 @@ static enum conclave_code read_fields(struct machine_context *context, const msg
     }
     enum conclave_code code = codec_decode_map(map, fields, sizeof fields / sizeof fields[0], true,
                                                group, &context->error);
+    /* A group that exists ignores `initial`, but the file is stored and shown with it. */
+    for (uint32_t i = 0;
+         code == CONCLAVE_OK && group->initial != NULL && i < group->initial->via.array.size; i++) {
+        struct initial initial;
+        code = read_initial(context, &group->initial->via.array.ptr[i], &initial);
+    }
     if (code != CONCLAVE_OK) {
         return code;
     }
@@ -152,32 +182,13 @@ static enum conclave_code begin_terms(struct holders *holders, bool had_terms)
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-/* One item of `initial`. */
-struct initial {
-    struct slice id;
-    uint64_t until_ms; /* or ABSENT */
-};
-
-static enum conclave_code read_initial(struct holders *holders, const msgpack_object *item,
-                                       struct initial *initial)
+static enum conclave_code check_until(struct holders *holders, const struct initial *initial)
 {
-    static const struct codec_field fields[] = {
-        {"id", CODEC_STRING, true, offsetof(struct initial, id), 0, 0},
-        {"until", CODEC_U64, false, offsetof(struct initial, until_ms), 0, 0},
-    };
     struct machine_context *context = holders->context;
     struct slice name = group_name(&holders->group);
     uint64_t now_ms = context->head.time_ms;
-    *initial = (struct initial){.until_ms = ABSENT};
-    if (item->type != MSGPACK_OBJECT_MAP) {
-        return codec_get_string(item, &initial->id) == CONCLAVE_OK
-                   ? CONCLAVE_OK
-                   : refuse(context, REFUSAL_FIELD_NOT_TEXTS, .field = slice_of_text("initial"));
-    }
-    enum conclave_code code = codec_decode_map(item, fields, sizeof fields / sizeof fields[0], true,
-                                               initial, &context->error);
-    if (code != CONCLAVE_OK || initial->until_ms == ABSENT) {
-        return code;
+    if (initial->until_ms == ABSENT) {
+        return CONCLAVE_OK;
     }
     if (holders->group.term_ms == 0) {
         return refuse(context, REFUSAL_GROUP_NEEDS_TERM, .group = name,
@@ -194,7 +205,10 @@ static enum conclave_code seat_initial(struct holders *holders, const msgpack_ob
 {
     struct initial initial;
     struct member member;
-    enum conclave_code code = read_initial(holders, item, &initial);
+    enum conclave_code code = read_initial(holders->context, item, &initial);
+    if (code == CONCLAVE_OK) {
+        code = check_until(holders, &initial);
+    }
     if (code == CONCLAVE_OK) {
         code = holders_find(holders, initial.id, &member);
     }

@@ -120,6 +120,10 @@ static void an_amendment_starts_a_group_with_exactly_its_initial(void **state)
     adopt(",'board':{'title':'The board','initial':['dee']}");
     offices_expect_holders("board", "bob, cy");
     offices_expect("group.get", "{'group':'board'}", "title", "'The board'");
+    /* The file is stored with the list that it ignores, so that list must have the right form. */
+    offices_file_refused("field_not_texts", file_with(",'board':{'initial':[true]}"));
+    offices_file_refused("field_missing", file_with(",'board':{'initial':[{'until':1}]}"));
+    offices_file_refused("id_form", file_with(",'board':{'initial':['no id']}"));
 }
 
 static void a_removed_group_means_nothing_and_never_returns(void **state)
