@@ -61,6 +61,8 @@ struct audit_workflow_run {
     uint32_t vote;          /* index of the track's vote step; UINT32_MAX: the track has none */
     struct audit_reviews reviews;
     bool late; /* the step's deadline has passed and was handled */
+    uint32_t
+        restores; /* those before the step began; log time cannot tell, because it can go back */
     uint64_t since_ms;
     uint64_t report_ms;          /* when the next report on the work is due; 0: never */
     struct audit_deadline timer; /* the next deadline of the step; its owner is the proposal */

@@ -70,6 +70,7 @@ enum conclave_code audit_run_begin(struct audit *audit, struct audit_authorship 
     run->step = track->all[place];
     run->late = false;
     run->since_ms = audit->times.now_ms;
+    run->restores = audit->constitution.restores;
     run->report_ms = run->step.report_ms == 0 ? 0 : run->since_ms + run->step.report_ms;
     run->reviews =
         (struct audit_reviews){.round = resumes ? run->kept_round : ++audit->rights.rounds,

@@ -294,6 +294,6 @@ enum conclave_code audit_constitution_restored(struct audit *audit, const struct
         return CONCLAVE_OK;
     }
     audit->constitution.powerless = true;
-    audit->constitution.restored_ms = audit->times.now_ms;
+    audit->constitution.restores++;
     return audit_expect_notice(audit, (struct audit_notice){.kind = "restore", .by = by->id});
 }

@@ -37,7 +37,7 @@ struct audit_case;
 struct audit_constitution {
     struct audit_file *first, *file; /* the first version, and that in force; NULL: there is none */
     struct audit_groups groups;
-    uint64_t restored_ms;   /* log time of the latest restore, or 0 */
+    uint32_t restores;      /* since the first constitution */
     uint64_t enacted_index; /* the latest entry with an enactment, or 0 */
 
     /* About the current part of the entry. */

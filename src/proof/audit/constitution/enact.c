@@ -7,7 +7,7 @@
 bool audit_enact_is_void(const struct audit *audit, const struct audit_workflow_run *run)
 {
     return run->step.at_least_ms > 0 &&
-           (run->since_ms < audit->constitution.restored_ms ||
+           (run->restores != audit->constitution.restores ||
             audit->times.now_ms > run->since_ms + run->step.at_least_ms + LATE_MS);
 }
 

@@ -146,6 +146,21 @@ static void a_repeated_call_is_a_notice(void **state)
     expect_totals(0, 0, 4); /* the file, the amendment and its call, twice */
 }
 
+static void a_restore_starts_a_wait_of_the_same_instant_again(void **state)
+{
+    (void)state;
+    adopt(MOTION(CONSTITUTION_VOTE ",{'name':'wait','kind':'enact','after':5000}"));
+    machine_ok(&fixture, "ann", "proposal.submit", SUBMIT("p", ""));
+    vote("p-vote", "p", 3);
+    tracks_pass(&fixture, DAY + 1);
+    machine_audit_restore(&fixture, "chair");
+    tracks_pass(&fixture, 2000);
+    tracks_pass(&fixture, 4000);
+    tracks_expect(&fixture, "p", "voting: wait 2 active");
+    tracks_pass(&fixture, 2000);
+    expect_totals(1, 0, 2);
+}
+
 static void a_restore_starts_a_wait_again(void **state)
 {
     (void)state;
@@ -619,6 +634,7 @@ int main(void)
         TEST(a_recall_and_an_election_carry_themselves_out),
         TEST(a_second_call_amends_the_file),
         TEST(a_repeated_call_is_a_notice),
+        TEST(a_restore_starts_a_wait_of_the_same_instant_again),
         TEST(a_restore_starts_a_wait_again),
         TEST(revisions_and_revocations_change_reviews),
         TEST(a_succession_is_no_addition),
