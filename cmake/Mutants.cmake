@@ -196,7 +196,7 @@ foreach(MUTANT IN LISTS UNIT_MUTANTS)
         COMMAND sh -c "if ./${NAME} >${NAME}.log 2>&1; then echo '${TEST} does not find bug ${BUG}' >&2; exit 1; fi")
 endforeach()
 
-# Faults of a release, which the generator of histories must find (Generator.cmake). The test generator-mutant-NAME runs it with that bug until the first
+# Faults of a release and others, which the generator of histories must find (Generator.cmake). The test generator-mutant-NAME runs it with that bug until the first
 # fault, and expects this text in the report.
 #
 # name | file | text | what the bug is
@@ -206,6 +206,8 @@ set(GENERATOR_MUTANTS
     "audit_accepts_max_number|proof/audit/poll.c|conclave verify|the auditor takes 2^64-1 for a number of winners or a closing time"
     "audit_ends_endless_meeting|proof/audit/meeting_series.c|the meeting was over|for the auditor a meeting without an end is over"
     "audit_allows_late_category|proof/audit/rights.c|but its author was allowed|the auditor objects to the refusal of a late change of category"
+    "straw_without_constitution|governance/poll/straw.c|an upgrade changes|every poll is a straw poll from version 5 on"
+    "amendment_needs_voters|governance/track/placement.c|cannot enact an amendment|nobody can submit an amendment if its voters cannot vote"
 )
 foreach(MUTANT IN LISTS GENERATOR_MUTANTS)
     string(REPLACE "|" ";" MUTANT "${MUTANT}")

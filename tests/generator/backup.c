@@ -15,8 +15,9 @@
 #include "tools/conclave/proof/verify_export.h"
 #include "support/world.h"
 
-#define LOG_QUERIES 150u
-#define WORDS_MOST  10
+#define LOG_QUERIES         150u
+#define WORDS_MOST          10
+#define DECISION_PAIRS_MOST 64u
 
 static void path_of(const struct history *history, const char *name, char path[HISTORY_PATH_BYTES])
 {
@@ -109,6 +110,21 @@ void backup_add_entry(struct history *history, const struct batch_parts *parts)
     write_entry(history, history->entries, history->index, parts);
 }
 
+/* Appends the line of a decision. As in an export, it lacks `in_force`. */
+static void add_decision(const struct history *history, const msgpack_object *decision)
+{
+    msgpack_object_kv pairs[DECISION_PAIRS_MOST];
+    msgpack_object line = {.type = MSGPACK_OBJECT_MAP, .via.map.ptr = pairs};
+    ASSERT(decision->via.map.size <= DECISION_PAIRS_MOST);
+    for (uint32_t i = 0; i < decision->via.map.size; i++) {
+        if (!value_is(&decision->via.map.ptr[i].key, "in_force")) {
+            pairs[line.via.map.size++] = decision->via.map.ptr[i];
+        }
+    }
+    history_expect(history, backup_write_map(history->entries, "decision", &line),
+                   "writing a decision");
+}
+
 /* Appends the lines of all decisions, and the end line. */
 static void add_end(struct history *history)
 {
@@ -126,9 +142,7 @@ static void add_end(struct history *history)
         for (uint32_t i = 0; i < value_count(items); i++, count++) {
             struct slice id = value_bytes(value_get(value_item(items, i), "id"));
             (void)snprintf(after, sizeof after, "%.*s", (int)id.size, (const char *)id.data);
-            history_expect(history,
-                           backup_write_map(history->entries, "decision", value_item(items, i)),
-                           "writing a decision");
+            add_decision(history, value_item(items, i));
         }
         more = value_true(value_get(page, "more"));
         queries_close(&answer);
@@ -201,11 +215,10 @@ static void run_conclave(const struct history *history, int expected, const char
     (void)fclose(output);
 }
 
-static void restore_files(struct history *history, const char *backup)
+static void restore_files(struct history *history, const struct person *chair, const char *backup)
 {
     char key[HISTORY_PATH_BYTES];
     char out[HISTORY_PATH_BYTES];
-    const struct person *chair = people_pick(&history->people, ROLES_CHAIRS, &history->random);
     path_of(history, "chair.key", key);
     path_of(history, "restored", out);
     history_expect(history, auth_key_save(key, chair->id, chair->keys[0]), "saving a chair's key");
@@ -295,7 +308,10 @@ void backup_check_all(struct history *history)
     /* No nodes have signed a checkpoint of this log. Everything else must be proven. */
     run_conclave(history, VERIFY_IN_PART,
                  (const char *[]){"conclave", "verify", "--export", path, NULL});
-    write_file(history, "backup", path);
-    restore_files(history, path);
-    run_node(history, path);
+    const struct person *restorer = people_restorer(history);
+    if (restorer != NULL) {
+        write_file(history, "backup", path);
+        restore_files(history, restorer, path);
+        run_node(history, path);
+    }
 }

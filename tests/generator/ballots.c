@@ -1,6 +1,7 @@
 /* See ballots.h. */
 #include "generator/ballots.h"
 
+#include "common/codec/object.h"
 #include "common/codec/writer.h"
 #include "generator/queries.h"
 
@@ -131,5 +132,86 @@ bool ballots_write_answers(struct draft *draft, struct buffer *out)
         write_answer(&draft->random, value_item(questions, i), out);
     }
     queries_close(&answer);
+    return true;
+}
+
+/* --- Support --- */
+
+/* Writes the shortest rationale that has all sections. */
+static void write_rationale(const msgpack_object *rationale, struct buffer *out)
+{
+    const msgpack_object *sections = value_get(rationale, "sections");
+    struct buffer text;
+    buffer_init(&text, LIMIT_COMMAND_BYTES);
+    for (uint32_t i = 0; i < value_count(sections); i++) {
+        struct slice section = value_bytes(value_item(sections, i));
+        if (text.size == 0 || memmem(text.data, text.size, section.data, section.size) == NULL) {
+            buffer_append(&text, section.data, section.size);
+        }
+    }
+    while (text.size == 0 || text.size < value_u64(value_get(rationale, "min"), 0)) {
+        buffer_append(&text, ".", 1);
+    }
+    codec_write_string(out, buffer_slice(&text));
+    buffer_close(&text);
+}
+
+static void write_by(struct history *history, const msgpack_object *poll,
+                     const struct person *voter, struct buffer *out)
+{
+    struct query_answer member;
+    const msgpack_object *model =
+        value_get(queries_get(history, "member.get", voter->id, &member), "model");
+    struct slice asked = value_bytes(value_get(poll, "asked"));
+    codec_write_map(out, 3);
+    codec_write_text(out, "model");
+    codec_write_string(out, value_bytes(model));
+    codec_write_text(out, "prompt");
+    codec_write_bytes(out, asked);
+    codec_write_text(out, "question");
+    codec_write_bytes(out, asked);
+    queries_close(&member);
+}
+
+bool ballots_write_support(struct history *history, const msgpack_object *poll,
+                           const struct person *voter, unsigned form, struct buffer *body)
+{
+    const msgpack_object *question = value_item(value_get(poll, "questions"), 0);
+    const msgpack_object *rule = value_get(question, "rule");
+    const msgpack_object *rationale = value_get(rule, "rationale");
+    bool reviews = form < 2;
+    bool has_by = form % 2 == 1;
+    bool explains = value_is(value_get(rationale, "mode"), "required");
+    if ((reviews && !has_map(rule, "experts")) ||
+        (has_by && !value_is(value_get(rule, "by"), "required"))) {
+        return false;
+    }
+    buffer_clear(body);
+    codec_write_map(body, 2u + has_by);
+    codec_write_text(body, "poll");
+    codec_write_object(body, value_get(poll, "id"));
+    codec_write_text(body, "answers");
+    codec_write_array(body, 1);
+    codec_write_map(body, 2u + explains + reviews);
+    codec_write_text(body, "q");
+    codec_write_object(body, value_get(question, "question"));
+    codec_write_text(body, "a");
+    if (value_is(value_get(rule, "method"), "score")) {
+        codec_write_object(body, value_get(rule, "max"));
+    } else {
+        codec_write_text(body, "yes");
+    }
+    if (explains) {
+        codec_write_text(body, "why");
+        write_rationale(rationale, body);
+    }
+    if (reviews) {
+        codec_write_text(body, "review");
+        codec_write_text(body, "approve");
+    }
+    if (has_by) {
+        codec_write_text(body, "by");
+        write_by(history, poll, voter, body);
+    }
     return true;
 }

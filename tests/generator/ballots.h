@@ -7,4 +7,12 @@
 /* Writes the `answers` for the poll that the draft names. Returns false if there is none. */
 bool ballots_write_answers(struct draft *draft, struct buffer *out);
 
+/* The forms of a ballot: with or without an expert's approval, and with or without `by`. */
+#define BALLOTS_FORMS 4u
+
+/* Replaces `body` with that of a ballot which supports the only question of a poll as strongly as
+ * it can. `poll` is an answer to poll.get. Returns false if the poll has no use for this form. */
+bool ballots_write_support(struct history *history, const msgpack_object *poll,
+                           const struct person *voter, unsigned form, struct buffer *body);
+
 #endif

@@ -5,7 +5,7 @@
 
 #include "common/auth/genesis.h"
 #include "common/codec/writer.h"
-#include "generator/draft.h"
+#include "generator/fitting_bound.h"
 #include "generator/queries.h"
 #include "common/json/convert.h"
 
@@ -14,19 +14,33 @@
 #define TRIES         6u
 #define HOUR_MS       UINT64_C(3600000)
 
-/* Kinds that are sent more or less often than usual. */
-static const struct {
+struct weight {
     const char *kind;
     uint32_t weight;
-} weights[] = {{"ballot.cast", 36}, {"proposal.review", 24},  {"proposal.submit", 12},
-               {"poll.open", 14},   {"comment.add", 10},      {"policy.put", 12},
-               {"track.put", 6},    {"delegation.set", 8},    {"task.add", 6},
-               {"task.update", 8},  {"proposal.revise", 8},   {"poll.cancel", 1},
-               {"poll.close", 2},   {"member.revoke", 1},     {"proposal.withdraw", 2},
-               {"cluster.time", 1}, {"cluster.archive", 1},   {"genesis", 4},
-               {"node.lead", 2},    {"member.rotate-key", 2}, {"cluster.signers", 2}};
+};
 
-static void learn_presets(struct history *history, const char *method)
+/* Kinds that are sent more or less often than usual. */
+static const struct weight weights[] = {
+    {"ballot.cast", 36},       {"proposal.review", 24},   {"proposal.submit", 12},
+    {"poll.open", 14},         {"comment.add", 10},       {"policy.put", 12},
+    {"track.put", 6},          {"delegation.set", 8},     {"task.add", 6},
+    {"task.update", 8},        {"proposal.revise", 8},    {"poll.cancel", 1},
+    {"poll.close", 2},         {"member.revoke", 1},      {"proposal.withdraw", 2},
+    {"cluster.time", 1},       {"cluster.archive", 1},    {"genesis", 4},
+    {"node.lead", 2},          {"member.rotate-key", 2},  {"cluster.signers", 2},
+    {"constitution.apply", 1}, {"group.add", 1},          {"group.elect", 1},
+    {"group.remove", 1},       {"notice.acknowledge", 1}, {"proposal.reject", 1},
+    {"proposal.repeat", 1}};
+
+/* The differences under a constitution. */
+static const struct weight bound_weights[] = {
+    {"proposal.submit", 70},   {"policy.put", 1},      {"track.put", 1},
+    {"poll.open", 6},          {"ballot.cast", 14},    {"proposal.review", 12},
+    {"constitution.apply", 3}, {"group.add", 10},      {"group.remove", 4},
+    {"notice.acknowledge", 3}, {"proposal.reject", 4}, {"proposal.repeat", 6},
+    {"member.admit", 8},       {"member.update", 8}};
+
+static void learn_listed(struct history *history, const char *method)
 {
     struct query_answer answer;
     const msgpack_object *items = value_get(queries_get(history, method, NULL, &answer), "items");
@@ -55,27 +69,48 @@ static bool is_favourite(const struct history *history, const char *kind)
     return chance(&random, 25);
 }
 
+static void set_weights(struct history *history, const struct weight *table, size_t table_count)
+{
+    size_t count;
+    const struct schema_command *commands = schema_commands(&count);
+    for (size_t i = 0; i < table_count; i++) {
+        history->weights[schema_find_command(slice_of_text(table[i].kind)) - commands] =
+            table[i].weight * (is_favourite(history, table[i].kind) ? 5 : 1);
+    }
+}
+
 void commands_begin(struct history *history)
 {
     size_t count;
     const struct schema_command *commands = schema_commands(&count);
     for (size_t i = 0; i < count; i++) {
-        history->weights[i] = USUAL_WEIGHT;
-        for (size_t j = 0; j < sizeof weights / sizeof weights[0]; j++) {
-            if (same(weights[j].kind, commands[i].rule.name)) {
-                history->weights[i] = weights[j].weight;
-            }
-        }
-        history->weights[i] *= is_favourite(history, commands[i].rule.name) ? 5 : 1;
+        history->weights[i] = USUAL_WEIGHT * (is_favourite(history, commands[i].rule.name) ? 5 : 1);
     }
+    set_weights(history, weights, sizeof weights / sizeof weights[0]);
     for (uint64_t node_id = 1; node_id <= HISTORY_NODES; node_id++) {
         add_numbered(history, "node", node_id, 0);
     }
-    learn_presets(history, "policy.list");
-    learn_presets(history, "track.list");
+    learn_listed(history, "policy.list");
+    learn_listed(history, "track.list");
+}
+
+void commands_learn_rules(struct history *history)
+{
+    set_weights(history, bound_weights, sizeof bound_weights / sizeof bound_weights[0]);
+    learn_listed(history, "policy.list");
+    learn_listed(history, "track.list");
+    learn_listed(history, "meeting.list");
+    learn_listed(history, "group.list");
+    people_refresh_all(history);
 }
 
 /* --- Making --- */
+
+/* Returns whether a chair could adopt the first constitution. */
+static bool can_adopt(const struct history *history)
+{
+    return history->version >= STATE_VERSION_5 && !history->times.has_constitution;
+}
 
 static const struct schema_command *choose_kind(struct history *history)
 {
@@ -84,6 +119,10 @@ static const struct schema_command *choose_kind(struct history *history)
     const struct schema_command *commands = schema_commands(&count);
     if (history->people.count < FIRST_MEMBERS && chance(&history->random, 70)) {
         return schema_find_command(slice_of_text("member.admit"));
+    }
+    if (can_adopt(history) && history->drafted >= history->adoption_at &&
+        chance(&history->random, 50)) {
+        return schema_find_command(slice_of_text("constitution.apply"));
     }
     for (size_t i = 0; i < count; i++) {
         sum += history->weights[i];
@@ -130,34 +169,63 @@ static uint64_t choose_not_after(struct history *history)
                         &history->random);
 }
 
-static void sign(const struct draft *draft, struct slice body, struct buffer *command)
+/* What a command has besides its kind and its body. */
+struct sender {
+    const struct person *author;
+    const struct auth_key *signer;
+    uint64_t serial;
+    bool names_epoch;
+    uint64_t not_after_ms;
+};
+
+static void write_command(const struct history *history, const struct sender *sender,
+                          const char *kind, struct slice body, struct buffer *command)
 {
-    struct history *history = draft->history;
     uint8_t nonce[ENVELOPE_NONCE_BYTES] = {0};
     uint8_t signature[AUTH_SIGNATURE_BYTES];
     struct buffer envelope;
-    uint64_t serial = chance(&history->random, 1) ? 0 : history->serial; /* 0 is used again */
-    memcpy(nonce, &serial, sizeof serial);
-    if (chance(&history->random, 99)) {
+    memcpy(nonce, &sender->serial, sizeof sender->serial);
+    if (sender->names_epoch) {
         memcpy(nonce + sizeof nonce - MACHINE_EPOCH_BYTES, history->times.epoch,
                MACHINE_EPOCH_BYTES);
     }
     const struct envelope head = {.cluster = slice_of(history->cluster_id, ENVELOPE_CLUSTER_BYTES),
-                                  .author = slice_of_text(draft->author->id),
+                                  .author = slice_of_text(sender->author->id),
                                   .nonce = slice_of(nonce, sizeof nonce),
-                                  .not_after_ms = choose_not_after(history),
-                                  .kind = slice_of_text(draft->name)};
+                                  .not_after_ms = sender->not_after_ms,
+                                  .kind = slice_of_text(kind)};
     buffer_init(&envelope, command->limit);
     envelope_write_head(&envelope, &head);
     buffer_append(&envelope, body.data, body.size);
-    auth_sign(draft->signer, buffer_slice(&envelope), signature);
+    auth_sign(sender->signer, buffer_slice(&envelope), signature);
     buffer_clear(command);
     envelope_write_command(command, buffer_slice(&envelope), slice_of(signature, sizeof signature));
     buffer_close(&envelope);
     if (history->options.verbose) {
-        printf("  draft by %s: ", draft->author->id);
-        history_show(draft->name, body);
+        printf("  draft by %s: ", sender->author->id);
+        history_show(kind, body);
     }
+}
+
+void commands_sign(struct history *history, const struct person *author, const char *kind,
+                   struct slice body, struct buffer *command)
+{
+    const struct sender sender = {.author = author,
+                                  .signer = author->keys[0],
+                                  .serial = ++history->serial,
+                                  .names_epoch = true,
+                                  .not_after_ms = history->now_ms + HOUR_MS};
+    write_command(history, &sender, kind, body, command);
+}
+
+static void sign(const struct draft *draft, struct slice body, struct buffer *command)
+{
+    struct history *history = draft->history;
+    struct sender sender = {.author = draft->author, .signer = draft->signer};
+    sender.serial = chance(&history->random, 1) ? 0 : history->serial; /* 0 is used again */
+    sender.names_epoch = chance(&history->random, 99);
+    sender.not_after_ms = choose_not_after(history);
+    write_command(history, &sender, draft->name, body, command);
 }
 
 /* Returns whether nodes would let the command into the log. They refuse one that cannot be decoded,
@@ -175,7 +243,7 @@ static bool is_admitted(const struct history *history, const struct buffer *comm
                     version <= history->version_most || version > UINT32_MAX;
     admitted &= !slice_is_text(envelope.kind, "cluster.time") ||
                 value_u64(value_get(envelope.body, "time"), UINT64_MAX) != 1 ||
-                history->command_total > history->options.commands / 10 * 9;
+                history->drafted > history->options.commands / 10 * 9;
     admitted &= !genesis_founds(&envelope);
     envelope_close(&envelope);
     return admitted;
@@ -197,11 +265,8 @@ enum prospect {
     PROSPECT_NEW_REFUSAL /* no command of this kind was refused for this reason in the history */
 };
 
-/* Decides a command on trial, without keeping its effect. */
-static enum prospect try_command(struct history *history, const struct schema_command *schema,
-                                 const struct buffer *command)
+struct outcome commands_try(const struct history *history, const struct buffer *command)
 {
-    size_t count;
     struct kv_transaction *transaction;
     const struct slice bytes = buffer_slice(command);
     bool later_format = history->version >= STATE_VERSION_3 ||
@@ -211,12 +276,20 @@ static enum prospect try_command(struct history *history, const struct schema_co
                                       .time_ms = history->now_ms + history->times.offset_ms,
                                       .commands = &bytes,
                                       .command_count = 1};
-    if (!is_admitted(history, command)) {
-        return PROSPECT_DULL;
-    }
     history_expect(history, kv_begin(history->replay.kv, true, &transaction), "trying a command");
     struct outcome outcome = history_try(history, transaction, history->index + 1, &parts);
     kv_abort(transaction);
+    return outcome;
+}
+
+static enum prospect try_command(struct history *history, const struct schema_command *schema,
+                                 const struct buffer *command)
+{
+    size_t count;
+    if (!is_admitted(history, command)) {
+        return PROSPECT_DULL;
+    }
+    struct outcome outcome = commands_try(history, command);
     bool *met = &history->refusals[schema - schema_commands(&count)][outcome.reason];
     bool is_new = !*met;
     *met = true;
@@ -262,6 +335,10 @@ static void make_of_kind(struct history *history, const struct schema_command *s
                           .described = schema->fields(),
                           .rich = chance(&history->random, has_edge ? 50 : 5)};
     draft.full = chance(&history->random, has_edge ? 12 : 2);
+    draft.aim = (uint32_t)sim_random_next(&history->random);
+    if (history->version >= STATE_VERSION_5 && bound_has_file(&draft)) {
+        files_change(history);
+    }
     bool is_picky = chance(&history->random, 90);
     enum prospect prospect = PROSPECT_DULL;
     for (unsigned i = 0; i < TRIES && prospect == PROSPECT_DULL; i++) {
@@ -314,7 +391,11 @@ void commands_make(struct history *history, struct buffer *command)
         } else if (chance(&history->random, 2)) {
             copy_earlier(history, command);
         } else {
-            make_of_kind(history, choose_kind(history), &body, command);
+            const struct schema_command *schema = choose_kind(history);
+            if (!same(schema->rule.name, "constitution.apply") || !can_adopt(history) ||
+                history->drafted >= history->adoption_at) {
+                make_of_kind(history, schema, &body, command);
+            }
         }
     } while (!is_admitted(history, command));
     buffer_close(&body);

@@ -7,12 +7,25 @@
 #include "generator/edges.h"
 #include "generator/queries.h"
 #include "common/schema/parts.h"
+#include "governance/effect/effect_kind.h"
 
 static struct {
     const char *owner;
     const struct schema_field *field;
 } fields[COUNTS_FIELDS];
 static uint32_t field_count;
+
+static const char *const milestone_names[MILESTONE_COUNT] = {
+    [MILESTONE_FIRST_ADOPTION] = "first constitutions",
+    [MILESTONE_AMENDMENT] = "enacted amendments",
+    [MILESTONE_ENACTMENT] = "enactments",
+    [MILESTONE_FAILED_ENACTMENT] = "returns at enact",
+    [MILESTONE_ENDED_TERM] = "ended terms",
+    [MILESTONE_SWEEP] = "swept proposals",
+    [MILESTONE_WAITING_VOTE] = "entries with waiting votes",
+    [MILESTONE_FURTHER_CALL] = "further calls",
+    [MILESTONE_FINAL_AMENDMENT] = "final states amended",
+    [MILESTONE_COMPARED_ENTRY] = "entries alike after upgrade"};
 
 static void add_fields(const char *owner, const struct schema_field *field)
 {
@@ -69,6 +82,10 @@ void counts_add(struct counts *sum, const struct counts *counts)
         sum->queries[i].accepted += counts->queries[i].accepted;
         sum->queries[i].refused += counts->queries[i].refused;
         sum->events[i] += counts->events[i];
+        sum->effects[i] += counts->effects[i];
+    }
+    for (size_t i = 0; i < MILESTONE_COUNT; i++) {
+        sum->milestones[i] += counts->milestones[i];
     }
     for (size_t i = 0; i < REFUSAL_COUNT; i++) {
         sum->refusals[i] |= counts->refusals[i];
@@ -97,6 +114,27 @@ static void print_authors(const uint64_t *authors)
            authors[ROLE_REVOKED]);
 }
 
+static bool can_be_effect(const char *kind)
+{
+    return effect_kind_find(slice_of_text(kind)) != NULL;
+}
+
+static void print_milestones(const struct counts *counts)
+{
+    size_t count;
+    const struct schema_command *commands = schema_commands(&count);
+    printf("\n%-22s %10s\n", "effect", "run");
+    for (size_t i = 0; i < count; i++) {
+        if (can_be_effect(commands[i].rule.name)) {
+            printf("%-22s %10" PRIu64 "\n", commands[i].rule.name, counts->effects[i]);
+        }
+    }
+    printf("\n");
+    for (size_t i = 0; i < MILESTONE_COUNT; i++) {
+        printf("%-27s %5" PRIu64 "\n", milestone_names[i], counts->milestones[i]);
+    }
+}
+
 void counts_print(const struct counts *counts)
 {
     struct counts_pair decided = {0};
@@ -122,6 +160,7 @@ void counts_print(const struct counts *counts)
     for (size_t i = 0; i < count; i++) {
         printf("%-22s %10" PRIu64 "\n", events[i].type, counts->events[i]);
     }
+    print_milestones(counts);
     for (uint32_t i = 0; i < field_count; i++) {
         played += (unsigned)__builtin_popcount(counts->edges[i] & edges_at_limits(fields[i].field));
         edges += (unsigned)__builtin_popcount(edges_at_limits(fields[i].field));
@@ -153,12 +192,17 @@ bool counts_have_all_kinds(const struct counts *counts)
     size_t count;
     bool complete = reached(counts->closings > 0, "a poll", "that closes by time");
     complete &= reached(counts->timers > 0, "a timer", "that runs");
+    for (size_t i = 0; i < MILESTONE_COUNT; i++) {
+        complete &= reached(counts->milestones[i] > 0, milestone_names[i], "never happened");
+    }
     const struct schema_command *commands = schema_commands(&count);
     for (size_t i = 0; i < count; i++) {
         const char *kind = commands[i].rule.name;
         /* Only a cluster that has halted accepts this command, and a halt is a fault here. */
         bool needs_halt = strcmp(kind, "cluster.set-aside") == 0;
-        complete &= reached(counts->commands[i].accepted > 0 || needs_halt, kind,
+        uint64_t accepted = strcmp(kind, "group.elect") == 0 ? counts->effects[i]
+                                                             : counts->commands[i].accepted;
+        complete &= reached(accepted > 0 || needs_halt, kind,
                             "was never accepted: tests/generator/fitting.c can guide its values");
     }
     const struct schema_query *queries = schema_queries(&count);
@@ -171,7 +215,14 @@ bool counts_have_all_kinds(const struct counts *counts)
 
 bool counts_have_all_limits(const struct counts *counts)
 {
+    size_t count;
     bool complete = true;
+    const struct schema_command *commands = schema_commands(&count);
+    for (size_t i = 0; i < count; i++) {
+        const char *kind = commands[i].rule.name;
+        complete &=
+            reached(counts->effects[i] > 0 || !can_be_effect(kind), kind, "never ran as an effect");
+    }
     for (uint32_t i = 0; i < field_count; i++) {
         char what[128];
         (void)snprintf(what, sizeof what, "never had all limit values in `%s`",

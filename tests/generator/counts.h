@@ -11,12 +11,29 @@ struct counts_pair {
     uint64_t accepted, refused;
 };
 
+/* Things that must happen in histories, besides commands (milestones.h). */
+enum milestone {
+    MILESTONE_FIRST_ADOPTION,
+    MILESTONE_AMENDMENT,
+    MILESTONE_ENACTMENT,
+    MILESTONE_FAILED_ENACTMENT,
+    MILESTONE_ENDED_TERM,
+    MILESTONE_SWEEP,
+    MILESTONE_WAITING_VOTE,
+    MILESTONE_FURTHER_CALL,
+    MILESTONE_FINAL_AMENDMENT,
+    MILESTONE_COMPARED_ENTRY,
+    MILESTONE_COUNT
+};
+
 /* The arrays are in the order of src/common/schema. */
 struct counts {
     uint64_t histories, restores, closings, timers, records;
     struct counts_pair commands[COUNTS_NAMES], queries[COUNTS_NAMES];
     bool refusals[REFUSAL_COUNT]; /* the reasons in stored replies */
     uint64_t events[COUNTS_NAMES];
+    uint64_t effects[COUNTS_NAMES]; /* that have run, by kind of command */
+    uint64_t milestones[MILESTONE_COUNT];
     uint64_t authors[ROLE_COUNT];  /* commands by the roles of their authors */
     uint32_t edges[COUNTS_FIELDS]; /* a bit for each enum edge that the field has had */
 };
@@ -31,8 +48,9 @@ void counts_add(struct counts *sum, const struct counts *counts);
 void counts_print(const struct counts *counts);
 
 /* Print what the histories never reached, and return true if there is nothing. The first expects
- * each kind of command to be accepted and each query to be answered. The second expects every field
- * to have had its values at the limits (edges.h). */
+ * each kind of command to be accepted, each query to be answered and each milestone to be reached.
+ * The second expects every field to have had its values at the limits (edges.h), and each kind of
+ * effect to have run. */
 bool counts_have_all_kinds(const struct counts *counts);
 bool counts_have_all_limits(const struct counts *counts);
 

@@ -2,10 +2,11 @@
 #include "generator/described.h"
 
 #include "common/codec/envelope.h"
+#include "generator/milestones.h"
 #include "support/shape_check.h"
 
 struct applying {
-    const struct history *history;
+    struct history *history;
     const struct batch_parts *parts;
 };
 
@@ -46,15 +47,20 @@ static void check_reply(void *context, const struct machine_decided *decided)
 
 static void check_event(void *context, struct slice packed)
 {
-    const struct history *history = ((const struct applying *)context)->history;
+    const struct applying *applying = context;
+    struct history *history = applying->history;
     struct codec_tree event;
+    if (history->options.verbose) {
+        history_show("  event", packed);
+    }
     history_expect(history, codec_parse(&event, packed), "decoding an event");
     expect_fit(history, "an event", shape_check_event(&event.root));
+    milestones_note_event(history, applying->parts, &event.root);
     codec_tree_close(&event);
 }
 
-void described_check_batch(const struct history *history, uint64_t index,
-                           const struct batch_parts *parts, struct slice batch)
+void described_check_batch(struct history *history, uint64_t index, const struct batch_parts *parts,
+                           struct slice batch)
 {
     struct applying applying = {history, parts};
     const struct machine_sink sink = {

@@ -9,7 +9,7 @@ void described_check_answer(const struct history *history, const char *method,
                             const msgpack_object *answer);
 
 /* Applies a batch in a transaction that it aborts, and checks the replies, events and bodies. */
-void described_check_batch(const struct history *history, uint64_t index,
-                           const struct batch_parts *parts, struct slice batch);
+void described_check_batch(struct history *history, uint64_t index, const struct batch_parts *parts,
+                           struct slice batch);
 
 #endif

@@ -3,6 +3,7 @@
 
 #include "common/codec/writer.h"
 #include "generator/fitting.h"
+#include "generator/fitting_bound.h"
 
 #define LONG_LIST 6u
 
@@ -49,8 +50,8 @@ static void write_map(struct draft *draft, const struct schema_field *fields, st
     uint32_t count = 0;
     buffer_init(&pairs, out->limit);
     for (const struct schema_field *field = fields; field->name != NULL; field++) {
-        if (field->needed == SCHEMA_REQUIRED ||
-            (!draft->plain && chance(&draft->random, fitting_presence(draft, field)))) {
+        unsigned percent = field->needed == SCHEMA_REQUIRED ? 100 : fitting_presence(draft, field);
+        if (percent == 100 || (!draft->plain && chance(&draft->random, percent))) {
             count += write_pair(draft, field, &pairs);
         }
     }
@@ -63,7 +64,7 @@ static void write_map(struct draft *draft, const struct schema_field *fields, st
 static uint32_t list_size(struct draft *draft, enum edge edge, uint32_t max)
 {
     if (edge == EDGE_NONE) {
-        return draft->plain ? 2 : fitting_list_size(draft);
+        return fitting_list_size(draft);
     }
     return edge == EDGE_REPEATED ? 2 : (uint32_t)edges_number(edge, 0, max, &draft->random);
 }
@@ -80,6 +81,7 @@ static void write_items(struct draft *draft, const struct schema_part *part, enu
     for (uint32_t i = 0; i < count; i++) {
         draft->position = edge == EDGE_REPEATED ? 0 : i;
         draft->random = edge == EDGE_REPEATED ? random : draft->random;
+        bound_begin_item(draft);
         for (const struct schema_field *field = part->fields; field->name != NULL; field++) {
             write_next(draft, field, out);
         }
@@ -99,6 +101,25 @@ static void write_row(struct draft *draft, const struct schema_part *part, enum 
     }
 }
 
+static void write_effect(struct draft *draft, struct buffer *out)
+{
+    const struct schema_command *schema = bound_effect(draft);
+    const char *name = draft->name;
+    const char *owner = draft->owner;
+    const struct schema_field *fields = draft->fields;
+    const struct name *subject = draft->subject;
+    draft->owner = draft->name = schema->rule.name;
+    draft->fields = schema->fields();
+    draft->subject = NULL;
+    codec_write_map(out, 1);
+    codec_write_text(out, draft->name);
+    write_map(draft, draft->fields, out);
+    draft->name = name;
+    draft->owner = owner;
+    draft->fields = fields;
+    draft->subject = subject;
+}
+
 static void write_part(struct draft *draft, const struct schema_field *field, enum edge edge,
                        struct buffer *out)
 {
@@ -110,9 +131,14 @@ static void write_part(struct draft *draft, const struct schema_field *field, en
     }
     const char *owner = draft->owner;
     const struct schema_field *fields = draft->fields;
-    part += draft->plain ? 0 : sim_random_below(&draft->random, count);
+    const struct draft_place place = draft->place;
+    const bool rich = draft->rich;
+    const bool full = draft->full;
+    part += fitting_alternative(draft, part, count);
     draft->owner = part->name;
     draft->fields = part->fields;
+    const struct sim_random random = draft->random;
+    bool has_own_seed = bound_begin_part(draft);
     switch (part->form) {
     case SCHEMA_FORM_MAP:
         write_map(draft, part->fields, out);
@@ -128,6 +154,10 @@ static void write_part(struct draft *draft, const struct schema_field *field, en
         write_next(draft, part->fields, out);
         break;
     }
+    draft->random = has_own_seed ? random : draft->random;
+    draft->place = place;
+    draft->rich = rich;
+    draft->full = full;
     draft->owner = owner;
     draft->fields = fields;
 }
@@ -180,6 +210,8 @@ static void write_value(struct draft *draft, const struct schema_field *field, e
         write_slice(draft, field, edge, out);
     } else if (field->type == SCHEMA_LABELS) {
         write_labels(draft, field, edge, out);
+    } else if (same(field->name, "effect")) {
+        write_effect(draft, out);
     } else {
         write_part(draft, field, edge, out);
     }

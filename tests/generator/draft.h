@@ -11,7 +11,16 @@
 #include "generator/history.h"
 #include "common/schema/parts.h"
 
-#define DRAFT_VALUES 128u
+#define DRAFT_VALUES 768u
+
+/* Where a draft is in a constitution. */
+struct draft_place {
+    bool in_file;
+    enum files_section section; /* FILES_SECTIONS: none */
+    uint32_t entry;             /* its position in the section */
+    uint32_t vote;              /* in a track: the position of its vote */
+    uint32_t voters;            /* in a track: the number of the group that votes */
+};
 
 struct draft {
     struct history *history;
@@ -23,6 +32,7 @@ struct draft {
     bool rich;                            /* optional fields are likely */
     bool full;                /* all new ids and texts for people are as long as they may be */
     const struct name *given; /* the first object to refer to; NULL: any */
+    uint32_t aim; /* a random number that chooses the sort of proposal, the same in each try */
 
     /* Set while the draft is written: */
     uint64_t seed;
@@ -31,11 +41,12 @@ struct draft {
     const struct schema_field *fields; /* of that owner */
     uint32_t position;                 /* of the item in the innermost list */
     bool plain;                        /* within a long list: leave out all that is optional */
-    const struct name *subject;        /* the first object that the draft refers to, or NULL */
-    const struct auth_key *new_key;    /* the last key that the draft introduced, or NULL */
-    uint32_t key_count;                /* new keys so far */
-    uint32_t value_count;              /* values so far */
-    uint32_t edge_value;               /* the one at an edge; UINT32_MAX: none */
+    struct draft_place place;
+    const struct name *subject;     /* the first object that the draft refers to, or NULL */
+    const struct auth_key *new_key; /* the last key that the draft introduced, or NULL */
+    uint32_t key_count;             /* new keys so far */
+    uint32_t value_count;           /* values so far */
+    uint32_t edge_value;            /* the one at an edge; UINT32_MAX: none */
     enum edge edge;
     const struct schema_field *values[DRAFT_VALUES]; /* the fields of the first values, or NULL */
 };

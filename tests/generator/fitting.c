@@ -5,6 +5,7 @@
 
 #include "common/codec/writer.h"
 #include "generator/ballots.h"
+#include "generator/fitting_bound.h"
 #include "governance/cluster/signers.h"
 
 #define COUNT_OF(array_) (sizeof(array_) / sizeof((array_)[0]))
@@ -20,6 +21,22 @@ struct range {
 /* Percentages for optional fields that exclude others, or that few states accept. */
 static const struct range presences[] = {
     {"ballot.cast", "by", 6, 0},
+    {"file", "default_category", 60, 0},
+    {"file", "groups", 100, 0},
+    {"file", "powers", 97, 0},
+    {"file_group", "seats", 65, 0},
+    {"file_group", "term", 60, 0},
+    {"file_group", "initial", 90, 0},
+    {"file_step", "after", 70, 0},
+    {"file_step", "classes", 3, 0},
+    {"file_step", "late", 70, 0},
+    {"group.remove", "members", 85, 0},
+    {"group.remove", "all", 15, 0},
+    {"member.update", "reason", 10, 0},
+    {"meeting.call", "group", 10, 0},
+    {NULL, "effects", 2, 0},
+    {"proposal.revise", "member", 2, 0},
+    {"proposal.submit", "member", 2, 0},
     {NULL, "imported", 6, 0},
     {"poll.open", "closes_at", 12, 0},
     {"poll.open", "open_for_ms", 88, 0},
@@ -59,11 +76,25 @@ static const struct range presences[] = {
 
 /* Ranges for numbers that depend on each other. */
 static const struct range ranges[] = {
-    {"revise", "denominator", 4, 6},  {NULL, "denominator", 2, 3},    {NULL, "numerator", 1, 2},
-    {"rationale", "max", 60, 200},    {NULL, "max", 3, 10},           {NULL, "min", 0, 2},
-    {NULL, "at_least", 0, MINUTE_MS}, {NULL, "min_open_ms", 0, 5000}, {NULL, "weight", 1, 5},
-    {"experts", "approvals", 0, 1},   {NULL, "approvals", 1, 2},      {NULL, "winners", 1, 2},
-    {NULL, "auto_replace_s", 9, 60},  {NULL, "revision", 1, 2},       {NULL, "version", 1, 2},
+    {"revise", "denominator", 4, 6},
+    {NULL, "denominator", 2, 3},
+    {NULL, "numerator", 1, 2},
+    {"rationale", "max", 60, 200},
+    {NULL, "max", 3, 10},
+    {NULL, "min", 0, 2},
+    {NULL, "at_least", 0, MINUTE_MS},
+    {NULL, "min_open_ms", 0, 5000},
+    {NULL, "weight", 1, 5},
+    {"experts", "approvals", 0, 1},
+    {NULL, "approvals", 1, 2},
+    {NULL, "winners", 1, 2},
+    {NULL, "auto_replace_s", 9, 60},
+    {NULL, "revision", 1, 2},
+    {NULL, "version", 1, 2},
+    {NULL, "seats", 1, 6},
+    {NULL, "term", 20 * MINUTE_MS, 5000 * MINUTE_MS},
+    {NULL, "holdover", 0, 600 * MINUTE_MS},
+    {NULL, "max_open", 1, 8},
 };
 
 static const struct range *find(const struct range *table, size_t count, const struct draft *draft,
@@ -80,16 +111,37 @@ static const struct range *find(const struct range *table, size_t count, const s
 
 unsigned fitting_presence(struct draft *draft, const struct schema_field *field)
 {
+    unsigned percent;
+    if (bound_presence(draft, field, &percent)) {
+        return percent;
+    }
     const struct range *known = find(presences, COUNT_OF(presences), draft, field);
-    unsigned percent = known == NULL ? 35 : (unsigned)known->low;
+    percent = known == NULL ? 35 : (unsigned)known->low;
     return draft->rich && percent < 50 ? 2 * percent + 10 : percent;
 }
 
 uint32_t fitting_list_size(struct draft *draft)
 {
+    uint32_t size;
+    if (bound_list_size(draft, &size)) {
+        return size;
+    }
+    if (draft->plain) {
+        return 2;
+    }
     bool is_long = same(draft->owner, "options") || same(draft->owner, "steps");
     return (uint32_t)(is_long ? sim_random_between(&draft->random, 2, 5)
                               : 1u + chance(&draft->random, 35));
+}
+
+size_t fitting_alternative(struct draft *draft, const struct schema_part *first, size_t count)
+{
+    size_t chosen;
+    if (bound_alternative(draft, first->name, &chosen)) {
+        ASSERT(chosen < count);
+        return chosen;
+    }
+    return draft->plain ? 0 : sim_random_below(&draft->random, count);
 }
 
 bool fitting_is_full(const struct draft *draft, const struct schema_field *field)

@@ -8,16 +8,23 @@
 
 #include "generator/draft.h"
 
-/* Returns how often an optional field is given, in percent. */
+/* Returns how often an optional field is given, in percent. 100 holds also in a long list. */
 unsigned fitting_presence(struct draft *draft, const struct schema_field *field);
 
 /* Returns the size of a list of the part that is being written. */
 uint32_t fitting_list_size(struct draft *draft);
 
+/* Chooses one of `count` alternatives of a part. */
+size_t fitting_alternative(struct draft *draft, const struct schema_part *first, size_t count);
+
 uint64_t fitting_number(struct draft *draft, const struct schema_field *field);
 
 /* Appends an id, a text, a word or bytes. */
 void fitting_slice(struct draft *draft, const struct schema_field *field, struct buffer *text);
+
+/* Appends a short formatted text. */
+void fitting_append(struct buffer *text, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
 
 /* Writes one of the labels for a field. They differ for different numbers. */
 void fitting_label(const struct schema_field *field, uint32_t number,

@@ -5,14 +5,14 @@
 
 #include "common/auth/statement.h"
 #include "generator/fitting.h"
+#include "generator/fitting_bound.h"
 #include "generator/queries.h"
 
 #define PICK(array_) (array_)[sim_random_below(&draft->random, sizeof(array_) / sizeof(*(array_)))]
 #define TRIES        4u
 #define MINUTES      "the bytes of imported minutes"
 
-__attribute__((format(printf, 2, 3))) static void append(struct buffer *text, const char *format,
-                                                         ...)
+void fitting_append(struct buffer *text, const char *format, ...)
 {
     char line[512];
     va_list arguments;
@@ -115,14 +115,15 @@ static void append_step(struct draft *draft, struct buffer *text)
 static void append_id(struct draft *draft, const struct schema_field *field, struct buffer *text)
 {
     if (same(field->name, "q") || same(field->name, "question") || same(field->name, "option")) {
-        append(text, "%c%" PRIu32, field->name[0], draft->position);
+        fitting_append(text, "%c%" PRIu32, field->name[0], draft->position);
     } else if (same(draft->name, "proposal.move") && same(field->name, "to")) {
         append_step(draft, text);
     } else {
         bool suitable = !draft->is_query && chance(&draft->random, 92);
-        append(text, "%s",
-               pick_id(draft, names_topic_in(&draft->history->names, draft->name, field->name),
-                       suitable));
+        fitting_append(text, "%s",
+                       pick_id(draft,
+                               names_topic_in(&draft->history->names, draft->name, field->name),
+                               suitable));
     }
 }
 
@@ -131,12 +132,13 @@ static void append_id(struct draft *draft, const struct schema_field *field, str
 static void append_new_id(struct draft *draft, struct buffer *text)
 {
     if (draft->owner != draft->name) {
-        append(text, "%c%" PRIu32, draft->owner[0], draft->position);
+        fitting_append(text, "%c%" PRIu32, draft->owner[0], draft->position);
     } else if (chance(&draft->random, 12)) {
-        append(text, "%s",
-               pick_id(draft, chance(&draft->random, 80) ? draft->name : "proposal", false));
+        fitting_append(
+            text, "%s",
+            pick_id(draft, chance(&draft->random, 80) ? draft->name : "proposal", false));
     } else {
-        append(text, "%.3s-%" PRIu64, draft->name, draft->history->serial);
+        fitting_append(text, "%.3s-%" PRIu64, draft->name, draft->history->serial);
     }
 }
 
@@ -148,9 +150,9 @@ static void append_subject(struct draft *draft, struct buffer *text)
                                          "poll",     "decision", "meeting"};
     const char *topic = PICK(topics);
     if (same(topic, "decision")) {
-        append(text, "decision/%s/q0", pick_id(draft, "poll", false));
+        fitting_append(text, "decision/%s/q0", pick_id(draft, "poll", false));
     } else {
-        append(text, "%s/%s", topic, pick_id(draft, topic, false));
+        fitting_append(text, "%s/%s", topic, pick_id(draft, topic, false));
     }
 }
 
@@ -162,11 +164,11 @@ static void append_place(struct draft *draft, struct buffer *text)
     if (form == 0) {
         append_subject(draft, text);
     } else if (form == 1) {
-        append(text, "%s/q0", pick_id(draft, "poll", false));
+        fitting_append(text, "%s/q0", pick_id(draft, "poll", false));
     } else if (form == 2) {
-        append(text, "1/%s", pick_id(draft, "member", false));
+        fitting_append(text, "1/%s", pick_id(draft, "member", false));
     } else {
-        append(text, "%s", place == NULL ? "1" : place->id);
+        fitting_append(text, "%s", place == NULL ? "1" : place->id);
     }
 }
 
@@ -194,7 +196,7 @@ static void append_text(struct draft *draft, const struct schema_field *field, s
     const char *name = field->name;
     for (size_t i = 0; i < sizeof constants / sizeof constants[0]; i++) {
         if (same(name, constants[i][0])) {
-            append(text, "%s", constants[i][1]);
+            fitting_append(text, "%s", constants[i][1]);
             return;
         }
     }
@@ -204,28 +206,29 @@ static void append_text(struct draft *draft, const struct schema_field *field, s
                (same(name, "after") && same(draft->name, "meeting.occurrences"))) {
         append_day(draft, text);
     } else if (same(draft->owner, "zone")) {
-        append(text, "Zone/%" PRIu64, sim_random_below(&draft->random, 2));
+        fitting_append(text, "Zone/%" PRIu64, sim_random_below(&draft->random, 2));
     } else if (same(name, "after")) {
         append_place(draft, text);
     } else if (same(name, "supersedes")) {
-        append(text, "%s/q0", pick_id(draft, "poll", false));
+        fitting_append(text, "%s/q0", pick_id(draft, "poll", false));
     } else if (same(name, "category") && draft->plain) {
-        append(text, "c%" PRIu32, draft->position);
+        fitting_append(text, "c%" PRIu32, draft->position);
     } else if (same(name, "category") || same(name, "search")) {
-        append(text, "%s", PICK(categories));
+        fitting_append(text, "%s", PICK(categories));
     } else if (same(name, "by")) {
-        append(text, "%s", PICK(reviewers));
+        fitting_append(text, "%s", PICK(reviewers));
     } else if (same(name, "peer") || same(name, "client")) {
-        append(text, "127.0.0.1:%" PRIu64,
-               1024 + draft->history->serial % 30000 * 2 + (*name == 'p'));
+        fitting_append(text, "127.0.0.1:%" PRIu64,
+                       1024 + draft->history->serial % 30000 * 2 + (*name == 'p'));
     } else if (field->type == SCHEMA_PROSE) {
         const struct person *person =
             people_pick(&draft->history->people, ROLES_ALL, &draft->random);
         bool capital = sim_random_below(&draft->random, 2) == 0;
-        append(text, "Because @%c%s says *so*.\n",
-               capital ? toupper((unsigned char)person->id[0]) : person->id[0], person->id + 1);
+        fitting_append(text, "Because @%c%s says *so*.\n",
+                       capital ? toupper((unsigned char)person->id[0]) : person->id[0],
+                       person->id + 1);
     } else {
-        append(text, "Text %" PRIu64, sim_random_below(&draft->random, 100));
+        fitting_append(text, "Text %" PRIu64, sim_random_below(&draft->random, 100));
     }
 }
 
@@ -284,7 +287,7 @@ static void append_bytes(struct draft *draft, const struct schema_field *field,
     } else if (same(field->name, "question")) {
         append_asked(draft, bytes);
     } else if (same(field->name, "bytes")) {
-        append(bytes, MINUTES);
+        fitting_append(bytes, MINUTES);
     } else if (same(field->name, "sha256")) {
         auth_sha256(slice_of_text(MINUTES), hash);
         buffer_append(bytes, hash, sizeof hash);
@@ -298,6 +301,9 @@ static void append_bytes(struct draft *draft, const struct schema_field *field,
 
 void fitting_slice(struct draft *draft, const struct schema_field *field, struct buffer *text)
 {
+    if (bound_slice(draft, field, text)) {
+        return;
+    }
     if (field->type == SCHEMA_ID) {
         append_id(draft, field, text);
     } else if (field->type == SCHEMA_NEW_ID) {

@@ -8,10 +8,13 @@
 
 #include "common/codec/writer.h"
 #include "generator/backup.h"
+#include "generator/campaign.h"
 #include "generator/commands.h"
 #include "generator/described.h"
+#include "generator/milestones.h"
 #include "generator/queries.h"
 #include "generator/records.h"
+#include "generator/upgraded.h"
 #include "governance/cluster/node_lost.h"
 #include "governance/cluster/replacement.h"
 #include "governance/cluster/signers.h"
@@ -24,11 +27,16 @@
 #define CLOSES_MOST 8u
 #define SHOWN_BYTES 1500
 
-/* The first and the last state machine version of a history, by its seed. */
-static const uint32_t versions[][2] = {
-    {STATE_VERSION_4, STATE_VERSION_4},     {STATE_VERSION_MAX, STATE_VERSION_MAX},
-    {STATE_VERSION_4, STATE_VERSION_MAX},   {STATE_VERSION_4, STATE_VERSION_4},
-    {STATE_VERSION_MAX, STATE_VERSION_MAX}, {STATE_VERSION_2, STATE_VERSION_MAX}};
+/* The sorts of histories, by their seed. */
+static const struct sort {
+    uint32_t first_version, last_version;
+    bool adopts; /* a constitution */
+} sorts[] = {
+    {STATE_VERSION_4, STATE_VERSION_4, false},     {STATE_VERSION_MAX, STATE_VERSION_MAX, true},
+    {STATE_VERSION_4, STATE_VERSION_MAX, false},   {STATE_VERSION_4, STATE_VERSION_4, false},
+    {STATE_VERSION_MAX, STATE_VERSION_MAX, false}, {STATE_VERSION_2, STATE_VERSION_MAX, false},
+    {STATE_VERSION_MAX, STATE_VERSION_MAX, true},  {STATE_VERSION_4, STATE_VERSION_MAX, true},
+    {STATE_VERSION_MAX, STATE_VERSION_MAX, false}};
 
 /* The batch that is being made. */
 struct pending {
@@ -39,6 +47,16 @@ struct pending {
     struct slice closes[CLOSES_MOST];
     char close_ids[CLOSES_MOST][LIMIT_ID_BYTES + 1];
 };
+
+static const struct sort *sort_of(uint64_t seed)
+{
+    return &sorts[seed % (sizeof sorts / sizeof *sorts)];
+}
+
+bool history_adopts(uint64_t seed)
+{
+    return sort_of(seed)->adopts;
+}
 
 void history_fail(const struct history *history, const char *format, ...)
 {
@@ -70,16 +88,21 @@ void history_show(const char *label, struct slice packed)
     json_decref(json);
 }
 
-static void note_outcome(void *context, const struct machine_decided *decided)
+struct outcome history_outcome(const struct machine_decided *decided)
 {
-    struct outcome *outcome = context;
+    struct outcome outcome = {.code = decided->code};
     struct codec_tree reply;
-    *outcome = (struct outcome){.code = decided->code};
     if (decided->code != CONCLAVE_OK) {
         ASSERT(codec_parse(&reply, decided->reply) == CONCLAVE_OK);
-        outcome->reason = refusal_from_name(value_bytes(value_get(&reply.root, "reason")));
+        outcome.reason = refusal_from_name(value_bytes(value_get(&reply.root, "reason")));
         codec_tree_close(&reply);
     }
+    return outcome;
+}
+
+static void note_outcome(void *outcome, const struct machine_decided *decided)
+{
+    *(struct outcome *)outcome = history_outcome(decided);
 }
 
 static void ignore_event(void *context, struct slice event)
@@ -88,19 +111,25 @@ static void ignore_event(void *context, struct slice event)
     (void)event;
 }
 
+void history_apply(const struct history *history, struct kv_transaction *transaction,
+                   uint64_t index, const struct batch_parts *parts, const struct machine_sink *sink)
+{
+    struct buffer batch;
+    buffer_init(&batch, LIMIT_BATCH_BYTES);
+    batch_write_parts(&batch, parts);
+    history_expect(history, batch.status, "writing a batch");
+    history_expect(history, machine_apply(transaction, index, buffer_slice(&batch), sink),
+                   "every node would halt: applying an entry");
+    buffer_close(&batch);
+}
+
 struct outcome history_try(const struct history *history, struct kv_transaction *transaction,
                            uint64_t index, const struct batch_parts *parts)
 {
     struct outcome decided = {0};
     const struct machine_sink sink = {
         .context = &decided, .reply = note_outcome, .event = ignore_event};
-    struct buffer batch;
-    buffer_init(&batch, LIMIT_BATCH_BYTES);
-    batch_write_parts(&batch, parts);
-    history_expect(history, batch.status, "writing a batch");
-    history_expect(history, machine_apply(transaction, index, buffer_slice(&batch), &sink),
-                   "every node would halt: applying an entry");
-    buffer_close(&batch);
+    history_apply(history, transaction, index, parts, &sink);
     return decided;
 }
 
@@ -202,7 +231,20 @@ static void read_head(struct history *history)
                    "reading the version");
     history_expect(history, machine_cluster(transaction, &cluster), "reading the cluster");
     memcpy(history->cluster_id, cluster.id, sizeof history->cluster_id);
+    milestones_note_state(history, transaction);
     kv_abort(transaction);
+}
+
+static struct buffer *add_batch(struct history *history)
+{
+    if (++history->index >= history->batch_capacity) {
+        history->batch_capacity = 2 * history->index;
+        struct buffer *batches =
+            realloc(history->batches, history->batch_capacity * sizeof *batches);
+        ASSERT(batches != NULL);
+        history->batches = batches;
+    }
+    return &history->batches[history->index];
 }
 
 static void apply_batch(struct history *history, struct pending *pending)
@@ -221,7 +263,8 @@ static void apply_batch(struct history *history, struct pending *pending)
     parts->commands = pending->command_slices;
     parts->internal_commands = pending->internal_slices;
 
-    struct buffer *batch = &history->batches[++history->index];
+    uint64_t rule_changes = history->rule_changes;
+    struct buffer *batch = add_batch(history);
     buffer_init(batch, LIMIT_BATCH_BYTES);
     batch_write_parts(batch, parts);
     history_expect(history, batch->status, "writing a batch");
@@ -230,6 +273,9 @@ static void apply_batch(struct history *history, struct pending *pending)
                history->index, history->now_ms, parts->close_count, parts->internal_count);
     }
     described_check_batch(history, history->index, parts, buffer_slice(batch));
+    if (history->version == STATE_VERSION_4 && history->people.count > 0) {
+        upgraded_check_batch(history, parts);
+    }
     if (audit_replay_batch(&history->replay, history->index, buffer_slice(batch)) != CONCLAVE_OK) {
         /* The replay hides the state machine's code, so apply the entry again for the report. */
         struct kv_transaction *transaction;
@@ -240,13 +286,49 @@ static void apply_batch(struct history *history, struct pending *pending)
     }
     read_head(history);
     backup_add_entry(history, parts);
+    history->now_ms = history->times.time_ms; /* it can have been set back */
     for (uint32_t i = 0; i < parts->command_count; i++) {
         commands_learn(history, parts->commands[i], history->replay.codes[i]);
     }
-    for (size_t i = 0; i < history->replay.opened.count; i++) {
-        names_add(&history->names, "poll", slice_of_text(history->replay.opened.polls[i].id), 0);
+    if (history->rule_changes != rule_changes) {
+        commands_learn_rules(history);
     }
     history->command_total += parts->command_count;
+    *parts = (struct batch_parts){0};
+}
+
+void history_flush(struct history *history)
+{
+    if (history->pending->parts.command_count > 0) {
+        history->pending->parts.time_ms = history->now_ms + history->times.offset_ms;
+        apply_batch(history, history->pending);
+    }
+}
+
+void history_submit(struct history *history, struct slice command)
+{
+    struct pending *pending = history->pending;
+    struct buffer *buffer = &pending->commands[pending->parts.command_count++];
+    buffer_clear(buffer);
+    buffer_append(buffer, command.data, command.size);
+    if (pending->parts.command_count == HISTORY_BATCH_COMMANDS ||
+        command.size > LIMIT_BATCH_BYTES / (2 * HISTORY_BATCH_COMMANDS)) {
+        history_flush(history);
+    }
+}
+
+void history_wait(struct history *history, uint64_t time_ms)
+{
+    struct kv_transaction *transaction;
+    history_flush(history);
+    history->now_ms = time_ms > history->now_ms ? time_ms : history->now_ms;
+    history->pending->parts.time_ms = history->now_ms + history->times.offset_ms;
+    history_expect(history, kv_begin(history->replay.kv, false, &transaction), "reading the state");
+    add_due(history, transaction, history->pending);
+    kv_abort(transaction);
+    if (history->pending->parts.close_count + history->pending->parts.internal_count > 0) {
+        apply_batch(history, history->pending);
+    }
 }
 
 static void found(struct history *history, struct pending *pending, uint32_t version)
@@ -267,7 +349,10 @@ static void found(struct history *history, struct pending *pending, uint32_t ver
 /* Continues the log under a new cluster id, as after `conclave restore`. */
 static void restore(struct history *history, struct pending *pending)
 {
-    const struct person *person = people_pick(&history->people, ROLES_CHAIRS, &history->random);
+    const struct person *person = people_restorer(history);
+    if (person == NULL) {
+        return;
+    }
     struct actor chair = {.key = *person->keys[0], .nonces = UINT32_MAX};
     struct genesis_former former = {
         .count = 1, .index = history->index, .leaves = history->replay.tree.size};
@@ -277,7 +362,6 @@ static void restore(struct history *history, struct pending *pending)
     memcpy(former.clusters[0], history->cluster_id, sizeof former.clusters[0]);
     memcpy(former.digest, history->replay.digest, sizeof former.digest);
     memcpy(former.root, root.bytes, sizeof former.root);
-    history->now_ms = history->times.time_ms;
     actor_restore(&chair, &pending->commands[0], HISTORY_NODES, history->now_ms, &former);
     pending->parts = (struct batch_parts){.time_ms = history->times.stamp_ms, .command_count = 1};
     apply_batch(history, pending);
@@ -285,7 +369,7 @@ static void restore(struct history *history, struct pending *pending)
 
 static void play_batch(struct history *history, struct pending *pending)
 {
-    uint64_t left = history->options.commands - history->command_total;
+    uint64_t left = history->options.commands - history->drafted;
     uint64_t most = chance(&history->random, 3) ? HISTORY_BATCH_COMMANDS : 3;
     uint64_t count = sim_random_between(&history->random, 1, most < left ? most : left);
     size_t size = 0;
@@ -300,21 +384,33 @@ static void play_batch(struct history *history, struct pending *pending)
         commands_make(history, command);
         size += command->size;
     }
+    history->drafted += pending->parts.command_count;
     apply_batch(history, pending);
 }
 
-static void play(struct history *history, struct pending *pending, size_t entries_most)
+static void play(struct history *history, struct pending *pending)
 {
-    const uint32_t *range = versions[history->options.seed % (sizeof versions / sizeof *versions)];
-    uint64_t restore_index = 3 + sim_random_below(&history->random, history->options.commands);
-    found(history, pending, range[0]);
-    while (history->command_total < history->options.commands && history->index < entries_most) {
-        history->version_most = range[0] +
-                                (uint32_t)((range[1] - range[0] + 1) * history->command_total /
-                                           history->options.commands);
-        (history->index == restore_index ? restore : play_batch)(history, pending);
+    const struct sort *sort = sort_of(history->options.seed);
+    const uint64_t commands = history->options.commands;
+    uint64_t restore_round = sim_random_below(&history->random, commands);
+    history->adoption_at = sort->adopts
+                               ? sim_random_between(&history->random, commands / 20, commands / 3)
+                               : UINT64_MAX;
+    files_begin(history);
+    found(history, pending, sort->first_version);
+    for (uint64_t round = 0; history->drafted < commands && round < 2 * commands; round++) {
+        uint32_t versions = sort->last_version - sort->first_version + 1;
+        history->version_most = sort->first_version +
+                                (uint32_t)(versions * history->drafted / commands);
+        (round == restore_round ? restore : play_batch)(history, pending);
+        if (history->times.has_constitution && chance(&history->random, 50)) {
+            campaign_play(history);
+        }
         queries_play(history);
         queries_play(history);
+    }
+    if (history->times.has_constitution) {
+        campaign_amend(history);
     }
 }
 
@@ -322,14 +418,14 @@ void history_play(const struct history_options *options, struct counts *counts)
 {
     struct history *history = calloc(1, sizeof *history);
     struct pending pending;
-    size_t entries_most = 2 * (size_t)options->commands + 2;
     ASSERT(history != NULL);
     history->options = *options;
     history->random.state = options->seed;
     history->counts = counts;
-    history->batches = calloc(entries_most + 1, sizeof *history->batches);
+    history->serial = 1; /* the nonce of genesis */
+    history->pending = &pending;
     history->entries = tmpfile();
-    ASSERT(history->batches != NULL && history->entries != NULL);
+    ASSERT(history->entries != NULL);
     history_expect(history, audit_replay_open(&history->replay), "opening the state");
     for (size_t i = 0; i < HISTORY_BATCH_COMMANDS; i++) {
         buffer_init(&pending.commands[i], 2 * LIMIT_COMMAND_BYTES);
@@ -337,7 +433,7 @@ void history_play(const struct history_options *options, struct counts *counts)
     buffer_init(&pending.internal_commands[0], LIMIT_NOTICE_BYTES);
     buffer_init(&pending.internal_commands[1], LIMIT_NOTICE_BYTES);
 
-    play(history, &pending, entries_most);
+    play(history, &pending);
     records_check(history);
     backup_check_all(history);
     counts->histories++;

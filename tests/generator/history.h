@@ -11,9 +11,13 @@
  * decided on trial. The generator prefers a draft that is accepted, or refused for a new reason.
  * cluster.set-aside is never accepted, because no history halts.
  *
+ * Some histories adopt a constitution (files.h). In them, campaign.h carries proposals through
+ * their tracks, and at the end an amendment. Entries under version 4 are also tried under the
+ * latest version (upgraded.h).
+ *
  * A replica starts on the restored log, and must reach the same root. The logs have no checkpoints,
  * and their signatures are those of the simulator. The generator must find each of its seeded bugs
- * in cmake/Mutants.cmake, which are faults that a release had.
+ * in cmake/Mutants.cmake, most of which a release had.
  *
  * Each history has a process of its own. So a fault ends the process with a message, and so does a
  * failed assertion of the product.
@@ -26,6 +30,7 @@
 #include "proof/audit/replay.h"
 #include "proof/audit/value.h"
 #include "generator/counts.h"
+#include "generator/files.h"
 #include "generator/names.h"
 #include "generator/people.h"
 #include "governance/machine.h"
@@ -42,6 +47,8 @@ struct history_options {
     const char *directory; /* an empty one for the export, the backup and the restored cluster */
 };
 
+struct pending;
+
 struct history {
     struct history_options options;
     struct sim_random random;
@@ -56,6 +63,9 @@ struct history {
     uint32_t voters_left;
     struct people people;
     struct names names;
+    struct files_seeds file; /* the latest constitution that was drafted */
+    uint64_t adoption_at;    /* the first one is adopted after this many drafted commands */
+    uint64_t rule_changes;   /* adoptions and enactments so far */
 
     struct audit_replay replay; /* has the state */
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];
@@ -65,15 +75,28 @@ struct history {
     uint32_t version;           /* the state machine version in force */
     uint32_t version_most;      /* the latest one to which the leader allows an upgrade */
     struct buffer *batches;     /* owned; by log index */
+    size_t batch_capacity;
+    struct pending *pending; /* the batch that is being made */
     uint64_t command_total;
-    FILE *entries; /* the lines of the export that have the entries */
+    uint64_t drafted; /* the commands among them that commands_make has made */
+    FILE *entries;    /* the lines of the export that have the entries */
 
     struct kv_transaction *reading; /* queries use it if it is not NULL */
     struct world *restored;         /* queries go to its node if it is not NULL */
 };
 
+/* Returns whether the history of this seed adopts a constitution. */
+bool history_adopts(uint64_t seed);
+
 /* Plays a history, checks it, and adds to `counts`. Returns only if there was no fault. */
 void history_play(const struct history_options *options, struct counts *counts);
+
+/* Adds a command to an entry at the present log time. history_flush applies that entry. */
+void history_submit(struct history *history, struct slice command);
+void history_flush(struct history *history);
+
+/* Lets log time pass until `time_ms`, if that is later. Applies one entry if anything is due. */
+void history_wait(struct history *history, uint64_t time_ms);
 
 /* How a command was decided. Versions before 4 give no reason. */
 struct outcome {
@@ -81,8 +104,14 @@ struct outcome {
     enum refusal_reason reason;
 };
 
-/* Applies a batch in a transaction that the caller aborts. Returns the outcome of its last command.
- */
+struct outcome history_outcome(const struct machine_decided *decided);
+
+/* Applies a batch in a transaction that the caller aborts. */
+void history_apply(const struct history *history, struct kv_transaction *transaction,
+                   uint64_t index, const struct batch_parts *parts,
+                   const struct machine_sink *sink);
+
+/* Does the same, and returns the outcome of the last command. */
 struct outcome history_try(const struct history *history, struct kv_transaction *transaction,
                            uint64_t index, const struct batch_parts *parts);
 

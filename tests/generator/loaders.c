@@ -2,6 +2,7 @@
 #include "generator/loaders.h"
 
 #include "governance/cluster/signers.h"
+#include "governance/group/seats.h"
 #include "governance/meeting/meeting.h"
 #include "governance/member/member.h"
 #include "governance/member/member_table.h"
@@ -10,6 +11,7 @@
 #include "governance/state/replies.h"
 #include "governance/task/task_record.h"
 #include "governance/track/track_store.h"
+#include "governance/track/workflow_step.h"
 
 struct record {
     struct kv_transaction *transaction;
@@ -149,7 +151,7 @@ static enum conclave_code load_meetings(const struct record *record)
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-static enum conclave_code load_comment_waiting(const struct record *record)
+static enum conclave_code load_number(const struct record *record)
 {
     return expect(record->value.size == sizeof(uint32_t));
 }
@@ -167,6 +169,62 @@ static enum conclave_code load_share_item(const struct record *record)
     struct slice share;
     enum conclave_code code = expect(record->value.size > 0 && record->value.data[0] == KEY_SHARE);
     return code == CONCLAVE_OK ? kv_get(record->transaction, record->value, &share) : code;
+}
+
+static enum conclave_code load_packed(const struct record *record)
+{
+    struct codec_tree tree;
+    enum conclave_code code = codec_parse(&tree, record->value);
+    if (code == CONCLAVE_OK) {
+        codec_tree_close(&tree);
+    }
+    return code;
+}
+
+/* A version, a count, and that many times. */
+static enum conclave_code load_registered(const struct record *record)
+{
+    return expect(record->value.size >= 5 &&
+                  record->value.size == 5 + 8 * (size_t)load_be32(record->value.data + 1));
+}
+
+static enum conclave_code load_sweep(const struct record *record)
+{
+    uint32_t restores;
+    return workflow_count_restores(record->transaction, &restores);
+}
+
+static enum conclave_code load_group(struct kv_transaction *transaction, const struct group *group)
+{
+    static struct seats seats;
+    struct group_counts counts;
+    uint32_t member = 0;
+    uint32_t places = 0;
+    enum conclave_code code = group_counts_load(transaction, group, &counts);
+    if (code == CONCLAVE_OK) {
+        code = seats_load(transaction, group, &seats);
+    }
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    while ((code = group_next_member(transaction, group, &member)) == CONCLAVE_OK) {
+        places++;
+    }
+    return code == CONCLAVE_NOT_FOUND ? expect(places == counts.taken) : code;
+}
+
+static enum conclave_code load_groups(const struct record *record)
+{
+    struct group_totals totals;
+    struct scan scan;
+    struct group group;
+    enum conclave_code code = group_totals_load(record->transaction, &totals);
+    group_scan(&scan);
+    while (code == CONCLAVE_OK &&
+           (code = group_next(record->transaction, &scan, &group)) == CONCLAVE_OK) {
+        code = load_group(record->transaction, &group);
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
 enum conclave_code loaders_load(struct kv_transaction *transaction, struct slice key, bool was_read)
@@ -188,9 +246,18 @@ enum conclave_code loaders_load(struct kv_transaction *transaction, struct slice
         [KEY_TASK_DUE] = load_task_due,
         [KEY_TRACK_CATEGORY] = load_track_category,
         [KEY_MEETING_COMING] = load_meetings,
-        [KEY_COMMENT_WAITING] = load_comment_waiting,
+        [KEY_COMMENT_WAITING] = load_number,
         [KEY_SHARE] = load_share,
         [KEY_SHARE_ITEM] = load_share_item,
+        [KEY_DISCUSSED] = load_number,
+        [KEY_GROUP] = load_groups,
+        [KEY_SEATS] = load_groups,
+        [KEY_REGISTERED] = load_registered,
+        [KEY_NOTICE_READ] = load_number,
+        [KEY_EFFECT_COMMAND] = load_packed,
+        [KEY_ROLL_GROUPS] = load_packed,
+        [KEY_POLL_POOL] = load_number,
+        [KEY_SWEEP] = load_sweep,
     };
     struct record record = {transaction, slice_of(key.data + 1, key.size - 1), {0}};
     enum conclave_code code = kv_get(transaction, key, &record.value);

@@ -21,15 +21,17 @@ static const char usage[] =
     "  --commands N  the commands of each history (default 1000)\n"
     "  --jobs N      histories that run at the same time (default 1)\n"
     "  --all-kinds   fail if a command is never accepted, or a query never answered\n"
-    "  --all-limits  fail if a field never has one of its values at the limits\n"
+    "  --all-limits  fail if a field never has one of its values at the limits,\n"
+    "                or a kind of effect never runs\n"
+    "  --bound       skip the seeds whose histories adopt no constitution\n"
     "  --keep-going  go on after a history with a fault\n"
-    "  --verbose     print every command, reply and query\n\n"
+    "  --verbose     print every command, reply, event and query\n\n"
     "The files of a history with a fault stay below TMPDIR.\n"
     "Exit status: 0 no fault, 1 a fault, 2 wrong use, 3 not all kinds or limits.\n";
 
 struct run {
     uint64_t seed, seeds, commands, jobs;
-    bool all_kinds, all_limits, keep_going, verbose;
+    bool all_kinds, all_limits, bound, keep_going, verbose;
     uint64_t faults;
     struct counts sum;
     struct counts *counts; /* one for each job, shared with its process */
@@ -50,19 +52,17 @@ static bool parse_number(const char *text, uint64_t least, uint64_t most, uint64
 
 static bool parse_options(struct run *run, int argc, char **argv)
 {
-    static const struct option options[] = {{"seed", required_argument, NULL, 's'},
-                                            {"seeds", required_argument, NULL, 'n'},
-                                            {"commands", required_argument, NULL, 'c'},
-                                            {"jobs", required_argument, NULL, 'j'},
-                                            {"all-kinds", no_argument, NULL, 'a'},
-                                            {"all-limits", no_argument, NULL, 'l'},
-                                            {"keep-going", no_argument, NULL, 'k'},
-                                            {"verbose", no_argument, NULL, 'v'},
-                                            {NULL, 0, NULL, 0}};
+    static const struct option options[] = {
+        {"seed", required_argument, NULL, 's'},     {"seeds", required_argument, NULL, 'n'},
+        {"commands", required_argument, NULL, 'c'}, {"jobs", required_argument, NULL, 'j'},
+        {"all-kinds", no_argument, NULL, 'a'},      {"all-limits", no_argument, NULL, 'l'},
+        {"bound", no_argument, NULL, 'b'},          {"keep-going", no_argument, NULL, 'k'},
+        {"verbose", no_argument, NULL, 'v'},        {NULL, 0, NULL, 0}};
     bool valid = true;
     for (int option; valid && (option = getopt_long(argc, argv, "", options, NULL)) != -1;) {
         run->all_kinds |= option == 'a';
         run->all_limits |= option == 'l';
+        run->bound |= option == 'b';
         run->keep_going |= option == 'k';
         run->verbose |= option == 'v';
         valid = option == 's'   ? parse_number(optarg, 0, INT64_MAX, &run->seed)
@@ -122,13 +122,16 @@ static size_t finish_job(struct run *run)
 static void play_all(struct run *run)
 {
     size_t busy = 0;
-    for (uint64_t i = 0; i < run->seeds; i++) {
+    for (uint64_t i = 0, seed = run->seed; i < run->seeds; i++, seed++) {
+        while (run->bound && !history_adopts(seed)) {
+            seed++;
+        }
         size_t place = busy < run->jobs ? busy++ : finish_job(run);
         if (run->faults > 0 && !run->keep_going) {
             busy--;
             break;
         }
-        start_job(run, place, run->seed + i);
+        start_job(run, place, seed);
     }
     for (; busy > 0; busy--) {
         (void)finish_job(run);

@@ -1,7 +1,8 @@
 /* See people.h. */
 #include "generator/people.h"
 
-#include "generator/history.h"
+#include "common/codec/writer.h"
+#include "generator/queries.h"
 
 void people_found(struct history *history, const struct auth_key *key)
 {
@@ -84,4 +85,50 @@ const struct person *people_pick(const struct people *people, role_set roles,
         }
     }
     return &people->all[first];
+}
+
+void people_refresh_all(struct history *history)
+{
+    _Static_assert(PEOPLE_MOST <= LIMIT_PAGE_ITEMS, "one page is enough");
+    struct buffer params;
+    struct query_answer answer;
+    buffer_init(&params, LIMIT_QUERY_BYTES);
+    codec_write_map(&params, 1);
+    codec_write_text(&params, "limit");
+    codec_write_u64(&params, PEOPLE_MOST);
+    const msgpack_object *items =
+        value_get(queries_ask(history, "member.list", buffer_slice(&params), &answer), "items");
+    for (uint32_t i = 0; i < value_count(items); i++) {
+        people_refresh(history, value_bytes(value_get(value_item(items, i), "id")));
+    }
+    queries_close(&answer);
+    buffer_close(&params);
+}
+
+static bool holds_nodes(struct history *history, const struct person *person)
+{
+    struct query_answer answer;
+    bool holds = false;
+    const msgpack_object *powers =
+        value_get(queries_get(history, "member.get", person->id, &answer), "powers");
+    for (uint32_t i = 0; i < value_count(powers); i++) {
+        holds |= value_is(value_item(powers, i), "nodes");
+    }
+    queries_close(&answer);
+    return holds;
+}
+
+const struct person *people_restorer(struct history *history)
+{
+    const struct people *people = &history->people;
+    if (!history->times.has_constitution) {
+        return people_pick(people, ROLES_CHAIRS, &history->random);
+    }
+    for (uint32_t i = 0; i < people->count; i++) {
+        if (holds_nodes(history, &people->all[i])) {
+            return &people->all[i];
+        }
+    }
+    const struct person *person = people_pick(people, ROLES_MEMBERS, &history->random);
+    return (person->roles & ROLES_MEMBERS) != 0 ? person : NULL;
 }

@@ -38,6 +38,12 @@ void people_use_keys(struct people *people, uint32_t count);
 /* Reads the roles and keys of a member from the state, if there is such a member. */
 void people_refresh(struct history *history, struct slice id);
 
+/* Does the same for all members, also for those whom effects have admitted. */
+void people_refresh_all(struct history *history);
+
+/* Returns a member who may sign a restore, or NULL if no member is active. */
+const struct person *people_restorer(struct history *history);
+
 /* Returns the place of a member, or people->count. */
 uint32_t people_place(const struct people *people, struct slice id);
 

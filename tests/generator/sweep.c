@@ -82,6 +82,10 @@ static bool write_candidate(struct sweep *sweep, const struct schema_field *fiel
         codec_write_u64(out, strtoull(known->all[number].id, NULL, 10));
         return true;
     }
+    if (same(field->name, "group") && known != NULL && number < known->count) {
+        codec_write_text(out, known->all[number].id);
+        return true;
+    }
     if (same(field->name, "question")) {
         codec_write_text(out, "q0");
         return number == 0;

@@ -34,7 +34,73 @@
     MUST("id", NEW_ID, 0, 0), MUST("title", TEXT, 0, LIMIT_TITLE_BYTES), MUST("policy", ID, 0, 0), \
     MAY("supersedes", TEXT, 0, 2 * LIMIT_ID_BYTES + 1)
 
+#define GROUP MUST("group", TEXT, 1, LIMIT_LABEL_BYTES)
+#define FILE_LATE MAY_WORD("late", "remind, escalate, return, next or reject")
+#define FILE_NAMES 16 /* in a list of groups, powers or tracks */
+#define FILE_POWER(name_) MUST(name_, TEXT, 1, sizeof "meetings:" - 1 + LIMIT_LABEL_BYTES)
+#define FILE_SECTION(name_, ...) PAIRS_OF(name_, 0, LIMIT_CONSTITUTION_ITEMS, __VA_ARGS__)
+
 static const struct schema_part parts[] = {
+    /* constitution.apply and constitution.check. These parts come first, because they take the
+     * place of later ones with the same field. */
+    MAP_OF("file", MUST("title", TEXT, 1, LIMIT_TITLE_BYTES),
+           MAY("text", PROSE, 0, LIMIT_CONSTITUTION_BYTES), MAY_WORD("reads", "public or members"),
+           MAY("default_category", TEXT, 0, LIMIT_NAME_BYTES),
+           MAY("second_call", NUMBER, LIMIT_SECOND_CALL_LEAST_MS, LIMIT_SECOND_CALL_MOST_MS),
+           MAY("groups", MAP, 0, 0), MAY("powers", MAP, 0, 0), MUST("policies", MAP, 0, 0),
+           MUST("tracks", MAP, 0, 0), MAY("meetings", MAP, 0, 0)),
+    FILE_SECTION("file groups", MUST("key", TEXT, 1, LIMIT_LABEL_BYTES),
+                 MUST("file_group", MAP, 0, 0)),
+    PAIRS_OF("file powers", 0, 4 * LIMIT_CONSTITUTION_ITEMS, FILE_POWER("key"),
+             MUST("holders", LIST, 0, 0)),
+    FILE_SECTION("file policies", MUST("key", ID, 0, 0), MUST("policy", MAP, 0, 0)),
+    FILE_SECTION("file tracks", MUST("key", ID, 0, 0), MUST("file_track", MAP, 0, 0)),
+    FILE_SECTION("file meetings", MUST("key", ID, 0, 0), MUST("file_meeting", MAP, 0, 0)),
+    MAP_OF("file_group", MAY("title", TEXT, 0, LIMIT_TITLE_BYTES),
+           MAY("seats", NUMBER, 1, LIMIT_SEATS), MAY("term", NUMBER, 1, LIMIT_TERM_MS),
+           MAY("holdover", NUMBER, 0, LIMIT_TERM_MS), MAY("initial", LIST, 0, 0)),
+    ITEMS_OF("initial", 0, LIMIT_NAMED_MEMBERS, MUST("holder", MAP, 0, 0)),
+    VALUE_OF("holder", MUST("member", ID, 0, 0)),
+    MAP_OF("holder", MUST("id", ID, 0, 0), MAY("until", TIME, 0, 0)),
+    ITEMS_OF("holders", 0, FILE_NAMES, GROUP),
+    MAP_OF("file_meeting", MUST("title", TEXT, 1, LIMIT_TITLE_BYTES),
+           MUST("at", TIME, 1, UINT64_MAX), MUST("for_ms", NUMBER, 1, LIMIT_MEETING_MS),
+           MAY_WORD("repeat", "weekly, monthly, quarterly, yearly or never"),
+           MAY("place", TEXT, 0, LIMIT_TITLE_BYTES), MAY("agenda", LIST, 0, 0),
+           MAY("zone", MAP, 0, 0), MAY("local", TIME, 1, UINT64_MAX),
+           MAY("group", TEXT, 1, LIMIT_LABEL_BYTES)),
+    MAP_OF("file_track", MAY("title", TEXT, 0, LIMIT_TITLE_BYTES),
+           MAY("for", TEXT, 0, LIMIT_TITLE_BYTES), MAY("categories", LIST, 0, 0),
+           MAY("admits", FLAG, 0, 0), MAY("from", LIST, 0, 0), MAY("managers", LIST, 0, 0),
+           MAY("may", LIST, 0, 0), MAY("effects", LIST, 0, 0), MAY("recuse", FLAG, 0, 0),
+           MAY("repeal", LIST, 0, 0), MAY("max_open", NUMBER, 1, LIMIT_MAX_OPEN),
+           MUST("steps", LIST, 0, 0)),
+    ITEMS_OF("from", 1, FILE_NAMES, GROUP),
+    ITEMS_OF("managers", 0, FILE_NAMES, GROUP),
+    ITEMS_OF("may", 0, FILE_NAMES, FILE_POWER("allowed")),
+    ITEMS_OF("repeal", 0, FILE_NAMES, MUST("track", ID, 0, 0)),
+    ITEMS_OF("file_track steps", 1, LIMIT_STEPS, MUST("file_step", MAP, 0, 0)),
+    MAP_OF("file_step", MUST("name", NEW_ID, 0, 0), MUST_WORD("kind", "vote"),
+           MAY("by", LIST, 0, 0), MUST("policy", ID, 0, 0), MAY("policies", MAP, 0, 0),
+           MUST("open_for", NUMBER, 1, LIMIT_STEP_MS), MAY("classes", LABELS, 0, LIMIT_CLASSES),
+           MAY("delegation", MAP, 0, 0)),
+    MAP_OF("file_step", MUST("name", NEW_ID, 0, 0), MUST_WORD("kind", "review"),
+           MUST("by", LIST, 0, 0), MUST("approvals", NUMBER, 1, LIMIT_APPROVALS),
+           MAY("objections", MAP, 0, 0), MUST("within", NUMBER, 1, LIMIT_STEP_MS),
+           MAY("keep_reviews", FLAG, 0, 0), FILE_LATE),
+    MAP_OF("file_step", MUST("name", NEW_ID, 0, 0), MUST_WORD("kind", "discussion"),
+           MUST("at_least", NUMBER, 0, LIMIT_STEP_MS),
+           MUST("at_most", NUMBER, 1, LIMIT_STEP_MS), FILE_LATE),
+    MAP_OF("file_step", MUST("name", NEW_ID, 0, 0), MUST_WORD("kind", "work"),
+           MUST("within", NUMBER, 1, LIMIT_STEP_MS),
+           MAY("report_every", NUMBER, LIMIT_REPORT_LEAST_MS, LIMIT_STEP_MS), FILE_LATE),
+    MAP_OF("file_step", MUST("name", NEW_ID, 0, 0), MUST_WORD("kind", "enact"),
+           MAY("after", NUMBER, 0, LIMIT_STEP_MS)),
+    ITEMS_OF("file_step by", 1, LIMIT_CLASSES, GROUP),
+    VALUE_OF("file_step by", GROUP),
+    VALUE_OF("objections", MUST_WORD("ignore", "ignore")),
+    VALUE_OF("objections", MUST("objections", NUMBER, 0, LIMIT_APPROVALS)),
+
     /* ballot.cast */
     ITEMS_OF("answers", 1, LIMIT_QUESTIONS, MUST("answer", MAP, 0, 0)),
     MAP_OF("answer", MUST("q", ID, 0, 0), MUST("a", MAP, 0, 0),
@@ -65,6 +131,9 @@ static const struct schema_part parts[] = {
            MUST("client", TEXT, 1, LIMIT_ADDRESS_BYTES), MUST("key", BYTES, 32, 32)),
     MAP_OF("chair", MUST("id", NEW_ID, 0, 0), MUST("key", BYTES, 32, 32),
            MAY("name", TEXT, 1, LIMIT_NAME_BYTES)),
+
+    /* group.add, group.elect and group.remove */
+    ITEMS_OF("members", 1, LIMIT_NAMED_MEMBERS, MUST("member", ID, 0, 0)),
 
     /* meeting.call and meeting.update */
     ITEMS_OF("agenda", 0, LIMIT_AGENDA, MUST("topic", TEXT, 1, LIMIT_TITLE_BYTES)),
@@ -119,6 +188,8 @@ static const struct schema_part parts[] = {
 
     /* proposal.submit and proposal.revise */
     ITEMS_OF("replaces", 0, LIMIT_REPLACES, MUST("proposal", ID, 0, 0)),
+    /* An effect has no part, because it maps a kind of command to a body of that kind. */
+    ITEMS_OF("effects", 0, LIMIT_EFFECTS, MUST("effect", MAP, 0, 0)),
 
     /* track.put */
     MAP_OF("track", MAY("title", TEXT, 0, LIMIT_TITLE_BYTES),

@@ -1,6 +1,8 @@
 /* See straw.h. */
 #include "governance/poll/straw.h"
 
+#include "common/base/mutant.h"
+#include "common/base/state_version.h"
 #include "governance/group/group.h"
 #include "governance/group/power.h"
 #include "governance/poll/poll_pool.h"
@@ -81,9 +83,11 @@ enum conclave_code straw_check_open(struct machine_context *context, const struc
 
 enum conclave_code straw_refuse_field(struct machine_context *context, const char *field)
 {
-    return has_constitution(context)
-               ? refuse(context, REFUSAL_STRAW_FIELD, .field = slice_of_text(field))
-               : CONCLAVE_OK;
+    bool is_straw = MUTANT(straw_without_constitution)
+                        ? context->head.state_version >= STATE_VERSION_5
+                        : has_constitution(context);
+    return is_straw ? refuse(context, REFUSAL_STRAW_FIELD, .field = slice_of_text(field))
+                    : CONCLAVE_OK;
 }
 
 enum conclave_code straw_opened(struct machine_context *context, const struct command *command,

@@ -1,6 +1,7 @@
 /* See placement.h. */
 #include "governance/track/placement.h"
 
+#include "common/base/mutant.h"
 #include "governance/constitution/constitution.h"
 #include "governance/effect/effect.h"
 #include "governance/group/group.h"
@@ -59,7 +60,7 @@ enum conclave_code placement_may_submit(struct kv_transaction *transaction,
     struct labels voting;
     code =
         groups_voting(transaction, &track->steps[track_find_vote(track)].classes, now_ms, &voting);
-    *may = code == CONCLAVE_OK && voting.count == 0;
+    *may = code == CONCLAVE_OK && voting.count == 0 && !MUTANT(amendment_needs_voters);
     return code;
 }
 

@@ -1,0 +1,305 @@
+/* See campaign.h. */
+#include "generator/campaign.h"
+
+#include <inttypes.h>
+
+#include "common/codec/object.h"
+#include "common/codec/writer.h"
+#include "generator/ballots.h"
+#include "generator/commands.h"
+#include "generator/queries.h"
+
+#define MINUTE_MS     UINT64_C(60000)
+#define WAIT_MOST_MS  (LIMIT_SECOND_CALL_MOST_MS + MINUTE_MS) /* within a history */
+#define LOOKS         8u   /* at proposals, to find an undecided one */
+#define ROUNDS_MOST   400u /* of the last amendment; each runs at least one due timer */
+#define ATTEMPTS_MOST 16u
+
+struct campaign {
+    struct history *history;
+    const char *id;        /* of the proposal */
+    unsigned turnout;      /* in percent */
+    uint64_t wait_most_ms; /* longer waits are left out */
+    struct buffer body, command;
+    enum refusal_reason refusal; /* of the last command that was not sent */
+};
+
+static void open_campaign(struct campaign *campaign, struct history *history)
+{
+    *campaign = (struct campaign){.history = history, .turnout = 100, .wait_most_ms = UINT64_MAX};
+    buffer_init(&campaign->body, 2 * LIMIT_COMMAND_BYTES);
+    buffer_init(&campaign->command, 2 * LIMIT_COMMAND_BYTES);
+}
+
+static void close_campaign(struct campaign *campaign)
+{
+    campaign->history->now_ms = campaign->history->times.time_ms; /* a wait may have no entry */
+    buffer_close(&campaign->body);
+    buffer_close(&campaign->command);
+}
+
+static bool is_active(const struct person *person)
+{
+    return (person->roles & ROLES_MEMBERS) != 0;
+}
+
+static void put_text(struct buffer *map, const char *key, const char *text)
+{
+    codec_write_text(map, key);
+    codec_write_text(map, text);
+}
+
+static void begin_body(struct campaign *campaign, uint32_t pairs, const char *id)
+{
+    buffer_clear(&campaign->body);
+    codec_write_map(&campaign->body, pairs);
+    put_text(&campaign->body, "id", id);
+}
+
+/* Sends the body if the present state would accept it. */
+static bool send_as(struct campaign *campaign, const struct person *person, const char *kind)
+{
+    commands_sign(campaign->history, person, kind, buffer_slice(&campaign->body),
+                  &campaign->command);
+    struct outcome outcome = commands_try(campaign->history, &campaign->command);
+    if (outcome.code == CONCLAVE_OK) {
+        history_submit(campaign->history, buffer_slice(&campaign->command));
+    } else {
+        campaign->refusal = outcome.reason;
+    }
+    return outcome.code == CONCLAVE_OK;
+}
+
+/* Sends the body as each active member who may send it, but at most `most` times. */
+static bool send_as_members(struct campaign *campaign, const char *kind, uint32_t most)
+{
+    const struct people *people = &campaign->history->people;
+    uint32_t sent = 0;
+    for (uint32_t i = 0; i < people->count && sent < most; i++) {
+        sent += is_active(&people->all[i]) && send_as(campaign, &people->all[i], kind);
+    }
+    history_flush(campaign->history);
+    return sent > 0;
+}
+
+static void wait_until(struct campaign *campaign, uint64_t time_ms)
+{
+    uint64_t now_ms = campaign->history->now_ms;
+    bool is_far = time_ms > now_ms && time_ms - now_ms > campaign->wait_most_ms;
+    history_wait(campaign->history, is_far ? now_ms : time_ms);
+}
+
+/* --- Steps --- */
+
+static void vote(struct campaign *campaign, const char *poll_id)
+{
+    struct history *history = campaign->history;
+    struct query_answer poll;
+    const msgpack_object *object = queries_get(history, "poll.get", poll_id, &poll);
+    for (uint32_t i = 0; i < history->people.count; i++) {
+        const struct person *voter = &history->people.all[i];
+        bool is_done = !is_active(voter) || !chance(&history->random, campaign->turnout);
+        for (unsigned form = 0; !is_done && form < BALLOTS_FORMS; form++) {
+            is_done = ballots_write_support(history, object, voter, form, &campaign->body) &&
+                      send_as(campaign, voter, "ballot.cast");
+        }
+    }
+    queries_close(&poll);
+}
+
+/* Does what the step needs. Returns false if the members can do nothing for it. */
+static bool work_on(struct campaign *campaign, const msgpack_object *step)
+{
+    const msgpack_object *kind = value_get(step, "kind");
+    uint64_t now_ms = campaign->history->now_ms;
+    uint64_t over_ms = value_u64(value_get(step, "due"), 0) + 1;
+    char poll_id[LIMIT_ID_BYTES + 1];
+    if (value_bytes(value_get(step, "stuck")).size > 0 && !value_is(kind, "review")) {
+        begin_body(campaign, 1, campaign->id);
+        return send_as_members(campaign, "proposal.repeat", 1);
+    }
+    if (value_is(kind, "review")) {
+        begin_body(campaign, 2, campaign->id);
+        put_text(&campaign->body, "verdict", "approve");
+        (void)send_as_members(campaign, "proposal.review", UINT32_MAX);
+        wait_until(campaign, now_ms);
+    } else if (value_is(kind, "discussion")) { /* it is often over long before it is due */
+        uint64_t soon_ms = value_u64(value_get(step, "since"), 0) + MINUTE_MS + 1;
+        wait_until(campaign, now_ms < soon_ms ? soon_ms : over_ms);
+    } else if (!value_is(kind, "vote")) {
+        wait_until(campaign, over_ms);
+    } else if (value_true(value_get(step, "waits")) ||
+               !value_copy_id(poll_id, value_bytes(value_get(step, "poll")))) {
+        wait_until(campaign, now_ms + 1);
+    } else {
+        vote(campaign, poll_id);
+        wait_until(campaign, over_ms);
+    }
+    return true;
+}
+
+static bool is_undecided(const msgpack_object *proposal)
+{
+    const msgpack_object *stage = value_get(proposal, "stage");
+    return (value_is(stage, "submitted") || value_is(stage, "voting")) &&
+           value_is(value_get(value_get(proposal, "step"), "state"), "active");
+}
+
+/* Works on the present step of the proposal. Returns false if there is nothing more to do. */
+static bool advance(struct campaign *campaign)
+{
+    struct query_answer answer;
+    const msgpack_object *proposal =
+        queries_get(campaign->history, "proposal.get", campaign->id, &answer);
+    bool advanced = is_undecided(proposal) && work_on(campaign, value_get(proposal, "step"));
+    queries_close(&answer);
+    return advanced;
+}
+
+void campaign_play(struct history *history)
+{
+    static const unsigned turnouts[] = {100, 100, 100, 100, 100, 100, 60, 0};
+    struct campaign campaign;
+    open_campaign(&campaign, history);
+    campaign.turnout =
+        turnouts[sim_random_below(&history->random, sizeof turnouts / sizeof turnouts[0])];
+    campaign.wait_most_ms = chance(&history->random, 70) ? WAIT_MOST_MS : 0;
+    for (unsigned i = 0; i < LOOKS; i++) {
+        const struct name *name = names_pick(&history->names, "proposal", &history->random);
+        campaign.id = name == NULL ? NULL : name->id;
+        if (name == NULL || advance(&campaign)) {
+            break;
+        }
+    }
+    close_campaign(&campaign);
+}
+
+/* --- The last amendment --- */
+
+/* Returns the first category of the amending track, or NULL. */
+static const msgpack_object *amending_category(const msgpack_object *file)
+{
+    const msgpack_object_map *tracks = &value_get(file, "tracks")->via.map;
+    for (uint32_t i = 0; i < tracks->size; i++) {
+        const msgpack_object *may = value_get(&tracks->ptr[i].val, "may");
+        for (uint32_t j = 0; j < value_count(may); j++) {
+            if (value_is(value_item(may, j), "rules")) {
+                return value_item(value_get(&tracks->ptr[i].val, "categories"), 0);
+            }
+        }
+    }
+    return NULL;
+}
+
+/* Writes an amendment that adopts the file in force again. That keeps the groups for the checks of
+ * the final state. */
+static void write_amendment(struct campaign *campaign)
+{
+    struct query_answer answer;
+    struct buffer *body = &campaign->body;
+    const msgpack_object *in_force =
+        queries_get(campaign->history, "constitution.get", NULL, &answer);
+    const msgpack_object *category = amending_category(value_get(in_force, "file"));
+    begin_body(campaign, 4u + (category != NULL), campaign->id);
+    if (category != NULL) {
+        codec_write_text(body, "category");
+        codec_write_object(body, category);
+    }
+    put_text(body, "title", "The last amendment");
+    put_text(body, "body", "");
+    codec_write_text(body, "effects");
+    codec_write_array(body, 1);
+    codec_write_map(body, 1);
+    codec_write_text(body, "constitution.apply");
+    codec_write_map(body, 2);
+    codec_write_text(body, "file");
+    codec_write_object(body, value_get(in_force, "file"));
+    codec_write_text(body, "replaces");
+    codec_write_object(body, value_get(in_force, "sha256"));
+    queries_close(&answer);
+}
+
+/* Withdraws what can be withdrawn, because each member may have only a few undecided proposals. */
+static void make_room(struct campaign *campaign)
+{
+    const struct names_topic *known = names_of(&campaign->history->names, "proposal");
+    for (uint32_t i = 0; known != NULL && i < known->count; i++) {
+        begin_body(campaign, 1, known->all[i].id);
+        (void)send_as_members(campaign, "proposal.withdraw", 1);
+    }
+}
+
+/* Lets time pass until the next deadline. Returns false if there is none. */
+static bool wait_for_next(struct history *history)
+{
+    struct kv_transaction *transaction;
+    uint64_t due_ms;
+    history_expect(history, kv_begin(history->replay.kv, false, &transaction), "reading the state");
+    enum conclave_code code = machine_next_due(transaction, &due_ms);
+    kv_abort(transaction);
+    if (code != CONCLAVE_NOT_FOUND) {
+        history_expect(history, code, "reading the next deadline");
+        history_wait(history, due_ms);
+    }
+    return code == CONCLAVE_OK;
+}
+
+/* Submits the amendment. A proposal cannot be withdrawn during its vote, so this may take time. */
+static bool submit(struct campaign *campaign)
+{
+    for (unsigned round = 0; round < ROUNDS_MOST; round++) {
+        write_amendment(campaign);
+        if (send_as_members(campaign, "proposal.submit", 1)) {
+            return true;
+        }
+        uint64_t index = campaign->history->index;
+        enum refusal_reason refusal = campaign->refusal;
+        make_room(campaign);
+        campaign->refusal = refusal;
+        if (index == campaign->history->index && !wait_for_next(campaign->history)) {
+            break;
+        }
+    }
+    return false;
+}
+
+static bool is_accepted(struct campaign *campaign)
+{
+    struct query_answer answer;
+    const msgpack_object *proposal =
+        queries_get(campaign->history, "proposal.get", campaign->id, &answer);
+    bool accepted = value_is(value_get(proposal, "stage"), "accepted");
+    if (!accepted && campaign->history->options.verbose) {
+        history_show(campaign->id, buffer_slice(&answer.bytes));
+    }
+    queries_close(&answer);
+    return accepted;
+}
+
+void campaign_amend(struct history *history)
+{
+    struct campaign campaign;
+    char id[LIMIT_ID_BYTES + 1];
+    open_campaign(&campaign, history);
+    campaign.id = id;
+    for (unsigned attempt = 1;
+         is_active(people_pick(&history->people, ROLES_MEMBERS, &history->random)); attempt++) {
+        uint64_t rule_changes = history->rule_changes;
+        (void)snprintf(id, sizeof id, "last-%u", attempt);
+        bool goes_on = submit(&campaign);
+        for (unsigned round = 0; goes_on && round < ROUNDS_MOST; round++) {
+            goes_on = advance(&campaign);
+        }
+        if (is_accepted(&campaign)) {
+            history->counts->milestones[MILESTONE_FINAL_AMENDMENT]++;
+            break;
+        }
+        /* The only excuse is another proposal that was enacted in the meantime. */
+        if (history->rule_changes == rule_changes || attempt == ATTEMPTS_MOST) {
+            history_fail(history,
+                         "the active members together cannot enact an amendment (last refusal: %s)",
+                         refusal_name(campaign.refusal));
+        }
+    }
+    close_campaign(&campaign);
+}

@@ -1,0 +1,57 @@
+/* See milestones.h. */
+#include "generator/milestones.h"
+
+#include "governance/state/keys.h"
+
+static void count_effect(struct counts *counts, struct slice kind)
+{
+    size_t count;
+    const struct schema_command *schema = schema_find_command(kind);
+    ASSERT(schema != NULL);
+    counts->effects[schema - schema_commands(&count)]++;
+}
+
+void milestones_note_event(struct history *history, const struct batch_parts *parts,
+                           const msgpack_object *event)
+{
+    uint64_t *milestones = history->counts->milestones;
+    const msgpack_object *type = value_get(event, "type");
+    const msgpack_object *kind = value_get(event, "kind");
+    const msgpack_object *end = value_get(event, "end");
+    if (value_is(type, "poll.opened")) {
+        names_add(&history->names, "poll", value_bytes(value_get(event, "poll")), 0);
+    } else if (value_is(type, "constitution.adopted")) {
+        history->rule_changes++;
+        milestones[MILESTONE_FIRST_ADOPTION] += value_u64(value_get(event, "version"), 0) == 1;
+        if (value_bytes(value_get(event, "proposal")).size > 0) {
+            milestones[MILESTONE_AMENDMENT]++;
+            count_effect(history->counts, slice_of_text("constitution.apply"));
+        }
+    } else if (value_is(type, "proposal.enacted")) {
+        history->rule_changes++;
+        milestones[MILESTONE_ENACTMENT]++;
+    } else if (value_is(type, "group.changed")) {
+        milestones[MILESTONE_ENDED_TERM] += value_is(value_get(event, "change"), "ended");
+    } else if (value_is(type, "notice.added") && value_is(kind, "effect")) {
+        count_effect(history->counts, value_bytes(value_get(event, "command")));
+    } else if (value_is(type, "notice.added")) {
+        milestones[MILESTONE_FURTHER_CALL] += value_is(kind, "call");
+    } else if (value_is(type, "proposal.step")) {
+        /* Revisions, and the wait of `enact`, also restart steps. */
+        milestones[MILESTONE_SWEEP] += parts->command_count == 0 && !value_is(kind, "enact") &&
+                                       (value_is(end, "restarted") || value_is(end, "withdrawn"));
+        milestones[MILESTONE_FAILED_ENACTMENT] += value_is(value_get(event, "from"), "enact") &&
+                                                  value_is(end, "returned");
+    }
+}
+
+void milestones_note_state(struct history *history, struct kv_transaction *transaction)
+{
+    const uint8_t queue = KEY_VOTE_QUEUE;
+    struct slice key;
+    enum conclave_code code = kv_seek(transaction, slice_of(&queue, 1), &key, NULL);
+    if (code != CONCLAVE_NOT_FOUND) {
+        history_expect(history, code, "reading the queue of votes");
+        history->counts->milestones[MILESTONE_WAITING_VOTE] += key.data[0] == queue;
+    }
+}
