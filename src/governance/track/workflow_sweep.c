@@ -173,7 +173,9 @@ static enum conclave_code follow(struct workflow *workflow, const struct proposa
     *moved = run->constitution == 0 || run->version != version.version ||
              run->policy_version != policy_version;
     if (*moved) {
-        return restart(workflow, proposal);
+        /* A restart checks the proposal's effects, which cannot be done inside another effect. The
+         * sweep has not reached the proposal, and will restart it. */
+        return workflow->context->in_effect ? CONCLAVE_OK : restart(workflow, proposal);
     }
     run->constitution = workflow->context->head.constitution;
     return workflow_run_save(workflow->context, run);
@@ -262,7 +264,8 @@ enum conclave_code track_timer_sweep(struct machine_context *context, uint32_t n
     uint32_t moves = 0;
     (void)number;
     enum conclave_code code = sweep_load(context->transaction, &sweep);
-    for (uint32_t reads = 0; code == CONCLAVE_OK && reads < SWEEP_READS && moves < SWEEP_MOVES;
+    for (uint32_t reads = 0; code == CONCLAVE_OK && reads < SWEEP_READS && moves < SWEEP_MOVES &&
+                             context->timer_load < TIMER_LOAD_MOST;
          reads++) {
         bool moved = false;
         code = sweep_next(context->transaction, &sweep);
