@@ -76,6 +76,9 @@ enum conclave_code proposal_apply_transfer(struct machine_context *context,
         acting.author_roles |= manages ? ROLE_SET(ROLE_AUTHOR) : 0u;
         code = proposal_load_editable(context, &acting, body.id, &copy, &proposal);
     }
+    if (code == CONCLAVE_OK && has_constitution(context)) {
+        code = workflow_check_in_time(context, proposal.number);
+    }
     if (code == CONCLAVE_OK) {
         code = workflow_check_transfer(context, &proposal);
     }

@@ -8,6 +8,9 @@
 /* Time, kind and number; without the byte of the key space. */
 #define TIMER_KEY_BYTES (8u + 1u + 4u)
 
+/* A timer that was set aside runs again this much later, so the nodes can be upgraded first. */
+#define AGAIN_AFTER_MS (UINT64_C(24) * 3600 * 1000)
+
 struct timer {
     uint64_t run_ms; /* the first log time at which it is due: one millisecond after its `due_ms` */
     uint8_t kind;
@@ -108,6 +111,22 @@ static enum conclave_code call_handler(struct machine_context *context, const st
     }
 }
 
+/* Handles a timer that was set aside. Under a constitution no chair can do its work by hand, and
+ * votes may wait for it. */
+static enum conclave_code make_up_for(struct machine_context *context, const struct timer *timer)
+{
+    if (!has_constitution(context)) {
+        return CONCLAVE_SET_ASIDE;
+    }
+    if (timer->kind == TIMER_STEP) {
+        return track_timer_step_lost(context, timer->number);
+    }
+    uint64_t again_ms = context->head.time_ms + AGAIN_AFTER_MS;
+    enum conclave_code code =
+        timer_set(context, again_ms, (enum timer_kind)timer->kind, timer->number);
+    return code == CONCLAVE_OK ? timer_set(context, again_ms, TIMER_VOTES, 0) : code;
+}
+
 void timer_add_load(struct machine_context *context, uint32_t load)
 {
     context->timer_load += context->in_timer ? load : 0;
@@ -134,7 +153,12 @@ enum conclave_code timer_run_due(struct machine_context *context, uint32_t max, 
         if (code == CONCLAVE_OK) {
             code = part_begin(context, PART_TIMER, context->parts->timer_count++, slice_of("", 0));
             context->in_timer = true;
-            code = part_end(context, code == CONCLAVE_OK ? call_handler(context, &timer) : code);
+            if (code == CONCLAVE_OK) {
+                code = call_handler(context, &timer);
+            } else if (code == CONCLAVE_SET_ASIDE) {
+                code = make_up_for(context, &timer);
+            }
+            code = part_end(context, code);
             context->in_timer = false;
         }
         if (store_failed(code)) {

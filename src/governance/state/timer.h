@@ -73,4 +73,8 @@ enum conclave_code timer_run_due(struct machine_context *context, uint32_t max, 
 TIMER_HANDLERS(DECLARE_TIMER_HANDLER)
 #undef DECLARE_TIMER_HANDLER
 
+/* Under a constitution this is called instead of track_timer_step if the timer is set aside. Other
+ * timers that are set aside run again a day later. */
+enum conclave_code track_timer_step_lost(struct machine_context *context, uint32_t number) MUST_USE;
+
 #endif

@@ -51,6 +51,17 @@ static enum conclave_code handle_late(struct workflow *workflow, bool *moved)
     UNREACHABLE("late");
 }
 
+enum conclave_code workflow_try_in_time(struct workflow *workflow)
+{
+    bool moved = false;
+    enum conclave_code code = CONCLAVE_OK;
+    if (workflow_step_is_over(workflow)) {
+        code = workflow_follow_constitution(workflow, &moved);
+        code = code == CONCLAVE_OK && !moved ? handle_late(workflow, &moved) : code;
+    }
+    return code == CONCLAVE_OK && !moved ? workflow_try(workflow, &moved) : code;
+}
+
 /* Asks for a report on the work, and sets the time of the next one. Asks only once if several
  * reports became due while the cluster was down. */
 static enum conclave_code ask_for_report(struct workflow *workflow)
@@ -104,4 +115,24 @@ enum conclave_code track_timer_step(struct machine_context *context, uint32_t nu
     }
     workflow_close(&workflow);
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code; /* no proposal has this number */
+}
+
+/* Without its timer the step might never end. So an enactment fails, and any other step is stuck.
+ */
+static enum conclave_code lose_timer(struct workflow *workflow)
+{
+    struct workflow_run *run = &workflow->run;
+    struct refusal why;
+    run->timer_ms = 0;
+    if (run->kind != STEP_ENACT) {
+        return workflow_stuck(workflow, STUCK_LATE);
+    }
+    refusal_pack(&why, REFUSAL_ENACTMENT_SET_ASIDE,
+                 &(struct refusal_details){.proposal = run->id, .entry = workflow->context->index});
+    return workflow_send_back(workflow, &why);
+}
+
+enum conclave_code track_timer_step_lost(struct machine_context *context, uint32_t number)
+{
+    return workflow_with_run(context, number, lose_timer);
 }

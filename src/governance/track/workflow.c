@@ -185,14 +185,12 @@ static enum conclave_code with_run_of(struct machine_context *context, struct sl
 
 static enum conclave_code concern_ended(struct workflow *workflow)
 {
-    bool moved;
-    return workflow->run.kind == STEP_DISCUSSION ? workflow_try(workflow, &moved) : CONCLAVE_OK;
+    return workflow->run.kind == STEP_DISCUSSION ? workflow_try_in_time(workflow) : CONCLAVE_OK;
 }
 
 static enum conclave_code task_finished(struct workflow *workflow)
 {
-    bool moved;
-    return workflow->run.kind == STEP_WORK ? workflow_try(workflow, &moved) : CONCLAVE_OK;
+    return workflow->run.kind == STEP_WORK ? workflow_try_in_time(workflow) : CONCLAVE_OK;
 }
 
 enum conclave_code workflow_commented(struct machine_context *context, struct slice id,

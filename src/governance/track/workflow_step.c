@@ -32,19 +32,23 @@ enum conclave_code workflow_open(struct workflow *workflow, struct machine_conte
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
-/* Refuses a command if the deadline has ended the present step, and only its timer has not run yet.
- * So a late timer extends no deadline of a constitution. */
-static enum conclave_code check_in_time(struct workflow *workflow)
+bool workflow_step_is_over(const struct workflow *workflow)
 {
     const struct workflow_run *run = &workflow->run;
     enum step_late late = workflow->version.track.steps[run->step].late;
     bool ends = run->kind != STEP_VOTE && run->kind != STEP_ENACT &&
                 (late == LATE_RETURN || late == LATE_NEXT || late == LATE_REJECT);
-    bool is_over = ends && run->constitution != 0 && run->state == RUN_ACTIVE && run->late == 0 &&
-                   workflow->context->head.time_ms > run->due_ms;
-    return is_over ? refuse(workflow->context, REFUSAL_STEP_OVER, .proposal = run->id,
-                            .step = run->name, .time = run->due_ms)
-                   : CONCLAVE_OK;
+    return ends && run->constitution != 0 && run->timer_ms != 0 && run->late == 0 &&
+           workflow->context->head.time_ms > run->due_ms;
+}
+
+static enum conclave_code check_in_time(struct workflow *workflow)
+{
+    const struct workflow_run *run = &workflow->run;
+    return workflow_step_is_over(workflow)
+               ? refuse(workflow->context, REFUSAL_STEP_OVER, .proposal = run->id,
+                        .step = run->name, .time = run->due_ms)
+               : CONCLAVE_OK;
 }
 
 enum conclave_code workflow_check_in_time(struct machine_context *context, uint32_t proposal)

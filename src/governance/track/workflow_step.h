@@ -41,6 +41,11 @@ void workflow_close(struct workflow *workflow);
 enum conclave_code workflow_open_named(struct workflow *workflow, struct machine_context *context,
                                        struct slice id, struct proposal *proposal) MUST_USE;
 
+/* Returns whether the deadline has ended the present step on a track of a constitution, and only
+ * its timer has not run yet. Nothing else may end the step then, or a late timer would extend it.
+ */
+bool workflow_step_is_over(const struct workflow *workflow);
+
 /* Loads the proposal of the workflow run. The slices point into the store. */
 enum conclave_code workflow_proposal(const struct workflow *workflow, struct proposal *proposal)
     MUST_USE;
@@ -113,6 +118,12 @@ enum conclave_code workflow_set_timer(struct workflow *workflow) MUST_USE;
  * tasks of a work step are finished. Sets `moved` to whether it did. */
 enum conclave_code workflow_try(struct workflow *workflow, bool *moved) MUST_USE;
 
+/* --- track_timer.c --- */
+
+/* Like workflow_try, after a command. If the step is over, first does what its timer would have
+ * done by now. */
+enum conclave_code workflow_try_in_time(struct workflow *workflow) MUST_USE;
+
 /* --- workflow_start.c --- */
 
 /* Begins the first step of the placement's track. Nothing of an earlier start counts any more. */
@@ -148,7 +159,8 @@ enum conclave_code workflow_enact(struct workflow *workflow) MUST_USE;
 /* --- workflow_sweep.c --- */
 
 /* Brings an undecided proposal that is not under vote under the constitution in force. Sets `moved`
- * if it was restarted, returned or withdrawn. The caller must then leave it alone. */
+ * if it was restarted, returned or withdrawn, or is left to the sweep for that. The caller must
+ * then leave it alone. */
 enum conclave_code workflow_follow_constitution(struct workflow *workflow, bool *moved) MUST_USE;
 
 /* Starts the sweep from its beginning. */

@@ -3,8 +3,11 @@
 #include <sodium.h>
 #include <string.h>
 
+#include "governance/state/parts.h"
+#include "governance/state/timer.h"
 #include "support/actors.h"
 #include "unit/support/assembly.h"
+#include "unit/support/machine_direct.h"
 
 #define SEAT(member_) \
     "'track':'seats','effects':[{'group.add':{'group':'board','members':['" member_ "']}}]"
@@ -216,6 +219,119 @@ static void a_late_timer_extends_no_deadline(void **state)
     assembly_refused("step_over", "cy", "proposal.revise", "{'id':'a','body':'x'}");
     assembly_pass(0);
     tracks_expect(&assembly, "a", "rejected: check 1 rejected");
+}
+
+#define REJECTING_WORK "{'name':'work','kind':'work','within':86400000,'late':'reject'}"
+#define ADD_TASK       "{'on':'proposal/a','title':'T','owner':'cy'}"
+#define FINISH_TASK    "{'task':1,'status':'done'}"
+
+static void a_task_that_is_finished_too_late_saves_no_step(void **state)
+{
+    (void)state;
+    adopt(REJECTING_WORK "," CONSTITUTION_VOTE);
+    assembly_submit("cy", "a", "");
+    machine_ok(&assembly, "cy", "task.add", ADD_TASK);
+    assembly.time_ms += DAY + 1;
+    machine_ok(&assembly, "cy", "task.update", FINISH_TASK);
+    assembly_pass(0);
+    tracks_expect(&assembly, "a", "rejected: work 1 rejected");
+}
+
+static void a_concern_that_is_resolved_too_late_saves_no_step(void **state)
+{
+    (void)state;
+    adopt("{'name':'talk','kind':'discussion','at_least':1000,'at_most':86400000,'late':'return'}"
+          "," CONSTITUTION_VOTE);
+    assembly_submit("cy", "a", "");
+    machine_ok(&assembly, "bob", "comment.add", "{'on':'proposal/a','kind':'concern','body':'T'}");
+    assembly_pass(HOUR);
+    assembly.time_ms += DAY;
+    assembly_refused("step_over", "cy", "proposal.transfer", "{'id':'a','to':'dee'}");
+    machine_ok(&assembly, "bob", "comment.resolve", "{'comment':1}");
+    assembly_pass(0);
+    tracks_expect(&assembly, "a", "revision: talk 1 returned");
+}
+
+/* The amendment changes the track of `a`, and then finishes the last task of its work step. */
+static void an_effect_leaves_the_restart_of_a_proposal_to_the_sweep(void **state)
+{
+    (void)state;
+    static const char file[] =
+        "{'groups':{'board':{}},'tracks':{'seats':{'may':['group:board'],"
+        "'steps':[{'name':'work','kind':'work','within':%d}," CONSTITUTION_VOTE "]}}}";
+    constitution_put(&assembly, "chair", constitution_file(file, (int)(9 * DAY)));
+    assembly_submit("cy", "a", SEAT("bob"));
+    machine_ok(&assembly, "cy", "task.add", ADD_TASK);
+    machine_ok(&assembly, "dee", "proposal.submit",
+               "{'id':'b','title':'T','body':'B','track':'amend','effects':["
+               "{'constitution.apply':%s},{'task.update':" FINISH_TASK "}]}",
+               constitution_body(&assembly, constitution_file(file, (int)(8 * DAY))));
+    assembly_carry("b");
+    tracks_expect(&assembly, "b", "accepted: enact 2 done");
+    tracks_expect_steps(&assembly, "a", "work restarted, work");
+}
+
+/* --- Timers that are set aside --- */
+
+static enum conclave_code skip_timer(struct machine_context *context, void *argument)
+{
+    uint32_t ran = 0;
+    (void)argument;
+    context->parts->aside[context->parts->aside_count++] = (struct part){.kind = PART_TIMER};
+    enum conclave_code code = timer_run_due(context, 1, &ran);
+    assert_int_equal(ran, 1);
+    return code;
+}
+
+static void set_timer_aside_after(uint64_t ms)
+{
+    assembly.time_ms += ms;
+    assert_int_equal(machine_direct(&assembly, skip_timer, NULL), CONCLAVE_OK);
+    assembly_pass(0);
+}
+
+static void a_proposal_returns_if_its_enactment_is_set_aside(void **state)
+{
+    (void)state;
+    adopt(CONSTITUTION_VOTE "," ASSEMBLY_WAIT);
+    assembly_submit("cy", "a", SEAT("bob"));
+    assembly_carry("a");
+    set_timer_aside_after(DAY);
+    tracks_expect(&assembly, "a", "revision: enact 2 returned");
+    assembly_expect_holders("board", "");
+    machine_ok(&assembly, "cy", "proposal.revise", "{'id':'a','body':'x'}");
+    assembly_carry("a");
+    assembly_pass(DAY);
+    assembly_expect_holders("board", "bob");
+}
+
+static void a_step_is_stuck_if_its_timer_is_set_aside(void **state)
+{
+    (void)state;
+    adopt(REJECTING_WORK "," CONSTITUTION_VOTE);
+    assembly_submit("cy", "a", "");
+    assembly_pass(0);
+    set_timer_aside_after(DAY + 1);
+    tracks_expect_todo(&assembly, "ada", "stuck a");
+    machine_ok(&assembly, "ada", "proposal.repeat", "{'id':'a'}");
+    tracks_expect_steps(&assembly, "a", "work repeated, work");
+}
+
+static void the_end_of_a_term_that_is_set_aside_runs_a_day_later(void **state)
+{
+    (void)state;
+    constitution_put(&assembly, "chair",
+                     constitution_file("{'groups':{'board':{'seats':1,'term':3600000,'initial':"
+                                       "['ada']}},'tracks':{'amend':{'steps':[{'name':'vote','kind'"
+                                       ":'vote','by':['board'],'policy':'majority',"
+                                       "'open_for':86400000}]}}}"));
+    assembly_pass(0);
+    set_timer_aside_after(HOUR + 1);
+    assembly_propose("cy", "a", constitution_file("{}"));
+    assembly_pass(DAY - HOUR);
+    assembly_expect("a", "step.waits", "true");
+    assembly_pass(HOUR + 1);
+    assembly_expect_poll("a", "roll.heads", "5");
 }
 
 /* --- Managers --- */
@@ -442,6 +558,12 @@ int main(void)
         ASSEMBLY_TEST(the_wait_starts_again_after_a_restore),
         ASSEMBLY_TEST(a_late_step_can_reject),
         ASSEMBLY_TEST(a_late_timer_extends_no_deadline),
+        ASSEMBLY_TEST(a_task_that_is_finished_too_late_saves_no_step),
+        ASSEMBLY_TEST(a_concern_that_is_resolved_too_late_saves_no_step),
+        ASSEMBLY_TEST(a_proposal_returns_if_its_enactment_is_set_aside),
+        ASSEMBLY_TEST(a_step_is_stuck_if_its_timer_is_set_aside),
+        ASSEMBLY_TEST(the_end_of_a_term_that_is_set_aside_runs_a_day_later),
+        ASSEMBLY_TEST(an_effect_leaves_the_restart_of_a_proposal_to_the_sweep),
         ASSEMBLY_TEST(a_manager_rejects_until_the_proposal_is_enacted),
         ASSEMBLY_TEST(a_late_timer_gives_a_manager_no_more_time),
         ASSEMBLY_TEST(nobody_manages_what_concerns_them),

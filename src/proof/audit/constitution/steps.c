@@ -209,7 +209,8 @@ static enum conclave_code take_turn(struct change *change)
 }
 
 /* Returns true if the effects or a repeal are checked now, so that a failure returns the proposal.
- * The auditor does not repeat that check: a return changes nothing but the proposal. */
+ * The auditor does not repeat that check: a return changes nothing but the proposal. An enactment
+ * that is set aside fails too. */
 static bool can_fail_check(const struct change *change)
 {
     const struct audit_workflow_run *run = change->run;
@@ -218,7 +219,8 @@ static bool can_fail_check(const struct change *change)
                           : run->step.kind == AUDIT_STEP_ENACT &&
                                 change->audit->times.now_ms >=
                                     run->since_ms + run->step.at_least_ms;
-    return is_checked && (change->proposal->effects != NULL ||
+    bool may_be_lost = run->step.kind == AUDIT_STEP_ENACT && change->audit->times.timers_lost;
+    return is_checked && (may_be_lost || change->proposal->effects != NULL ||
                           audit_replaced_count(&change->audit->links, change->proposal->id) > 0);
 }
 
@@ -347,6 +349,11 @@ enum conclave_code audit_steps_relieve(struct audit *audit, struct audit_authors
     if (proposal == NULL || proposal->run.state != AUDIT_RUN_ACTIVE ||
         !audit_run_can_finish(&proposal->run, kind) ||
         audit_part_find(audit, AUDIT_EVENT_STEP, proposal->id) != NULL) {
+        return CONCLAVE_OK;
+    }
+    /* The proposal must start again instead, which can also happen in a later entry. */
+    if (is_exposed(&(struct change){.audit = audit, .proposal = proposal, .run = &proposal->run}) &&
+        audit_place_is_outdated(&audit->constitution, proposal)) {
         return CONCLAVE_OK;
     }
     enum conclave_code code = audit_run_find_obstacle(audit, proposal, &obstacle);

@@ -110,6 +110,43 @@ static void a_recall_and_an_election_carry_themselves_out(void **state)
     expect_totals(2, 2, 4); /* the file, two effects, and the end of the term of dee */
 }
 
+#define WORK(within_)                                                            \
+    MOTION("{'name':'work','kind':'work','within':" #within_ ",'late':'reject'}" \
+                                                             "," CONSTITUTION_VOTE)
+#define FINISH_TASK "{'task':1,'status':'done'}"
+
+static void submit_with_task(void)
+{
+    machine_ok(&fixture, "cy", "proposal.submit", SUBMIT("a", ""));
+    machine_ok(&fixture, "cy", "task.add", "{'on':'proposal/a','title':'T','owner':'cy'}");
+}
+
+static void a_task_is_finished_after_the_deadline_of_its_step(void **state)
+{
+    (void)state;
+    adopt(WORK(86400000));
+    submit_with_task();
+    fixture.time_ms += DAY + 1;
+    machine_ok(&fixture, "cy", "task.update", FINISH_TASK);
+    tracks_pass(&fixture, 1);
+    expect_totals(0, 0, 1);
+}
+
+static void an_amendment_finishes_a_task_on_a_track_that_it_changes(void **state)
+{
+    (void)state;
+    adopt(WORK(864000000));
+    submit_with_task();
+    machine_ok(
+        &fixture, "ann", "proposal.submit",
+        SUBMIT("p", ",'effects':[{'constitution.apply':%s},{'task.update':" FINISH_TASK "}]"),
+        constitution_body(&fixture, file_with(WORK(432000000))));
+    vote("p-vote", "p", 4);
+    tracks_pass(&fixture, DAY + 1);
+    tracks_pass(&fixture, 1);
+    expect_totals(1, 2, 4);
+}
+
 static void a_second_call_amends_the_file(void **state)
 {
     (void)state;
@@ -632,6 +669,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(a_recall_and_an_election_carry_themselves_out),
+        TEST(a_task_is_finished_after_the_deadline_of_its_step),
+        TEST(an_amendment_finishes_a_task_on_a_track_that_it_changes),
         TEST(a_second_call_amends_the_file),
         TEST(a_repeated_call_is_a_notice),
         TEST(a_restore_starts_a_wait_of_the_same_instant_again),
