@@ -7,6 +7,10 @@
 
 #define ROLL_CHANGES_MAX 100u /* number of changes that are kept for one roll */
 
+/* Under a constitution one command or timer can change 1,000 members while 1,024 rolls are open. It
+ * looks for a member on a roll at most this often, and leaves further changes to its notices. */
+#define ROLL_LOOKUPS_MOST 8192u
+
 enum roll_change_kind {
     ROLL_CHANGE_SUSPENDED = 1,
     ROLL_CHANGE_RETIRED,

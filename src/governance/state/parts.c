@@ -19,6 +19,7 @@ enum conclave_code part_begin(struct machine_context *context, enum part_kind ki
     if (context->events.stored.status != CONCLAVE_OK) {
         return store_buffer_failure(&context->events.stored);
     }
+    context->roll_lookups = 0;
     parts->outer = parts->current;
     parts->uses_poll = false;
     if (parts->aside_count > 0 && parts_is_aside(parts, part)) {
