@@ -4,8 +4,9 @@
 #include "common/base/mutant.h"
 #include "governance/group/group.h"
 #include "governance/group/power.h"
-#include "governance/member/register.h"
 #include "governance/state/trial.h"
+#include "governance/state/daily.h"
+#include "governance/track/workflow_run.h"
 
 /* Room for both lists of a member. */
 struct names {
@@ -184,6 +185,24 @@ static bool concerns_register(const struct member_change *change)
             (gone && change->command->enactment != NULL));
 }
 
+/* Refuses to retire an applicant whose application is undecided. */
+static enum conclave_code check_not_applied(struct machine_context *context,
+                                            const struct member *applicant)
+{
+    struct scan scan;
+    struct workflow_run run;
+    if (applicant->status != MEMBER_APPLICANT) {
+        return CONCLAVE_OK;
+    }
+    workflow_run_scan(&scan, LIST_APPLICATIONS, applicant->number);
+    enum conclave_code code = workflow_run_next(context->transaction, &scan, &run);
+    if (code == CONCLAVE_OK) {
+        return refuse(context, REFUSAL_REGISTER_HAS_APPLIED, .member = applicant->id,
+                      .proposal = run.id);
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
 /* Requires `membership`, or else `register` if that is enough. Sets `registers` in the latter
  * case. */
 static enum conclave_code require_membership(struct machine_context *context,
@@ -202,7 +221,7 @@ static enum conclave_code require_membership(struct machine_context *context,
         return code;
     }
     if (change->after.status == MEMBER_RETIRED) {
-        return register_check_retire(context, change->before);
+        return check_not_applied(context, change->before);
     }
     /* The vote on an application makes the applicant active, and shows no weight. */
     return change->after.weight != 1
@@ -317,13 +336,14 @@ enum conclave_code member_change_apply(struct machine_context *context,
         return check_revoked(context, &plan);
     }
     bool is_counted = registers && before == NULL && command->enactment == NULL;
-    code = is_counted ? register_check_day(context, command) : CONCLAVE_OK;
+    code = is_counted ? daily_check(context, command, DAILY_APPLICANTS) : CONCLAVE_OK;
     if (code == CONCLAVE_OK) {
         /* Only an addition to a group can be refused after the first write. */
         code = plan.joins.count > 0 ? trial_all_or_none(context, write_change, &plan)
                                     : write_change(context, &plan);
     }
-    return code == CONCLAVE_OK && is_counted ? register_count(context, command->author) : code;
+    return code == CONCLAVE_OK && is_counted ? daily_count(context, command, DAILY_APPLICANTS)
+                                             : code;
 }
 
 enum conclave_code member_keys_require(struct machine_context *context,

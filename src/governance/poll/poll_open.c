@@ -237,6 +237,9 @@ static enum conclave_code parse_poll(struct machine_context *context, const stru
     if (code == CONCLAVE_OK) {
         code = poll_draft_roll(context, poll, roll);
     }
+    if (code == CONCLAVE_OK) {
+        code = straw_check_roll(context, command, poll);
+    }
     poll->id = body.id;
     poll->title = body.title;
     poll->author = command->envelope->author;

@@ -6,6 +6,7 @@
 #include "governance/group/group.h"
 #include "governance/group/power.h"
 #include "governance/poll/poll_pool.h"
+#include "governance/state/daily.h"
 #include "governance/state/share.h"
 
 /* Returns the number of powers that a poll needs, and the group of each: `polls:G` for every group
@@ -90,14 +91,32 @@ enum conclave_code straw_refuse_field(struct machine_context *context, const cha
                     : CONCLAVE_OK;
 }
 
+/* Returns whether the poll counts towards the limits of the member who opens it. */
+static bool is_limited(const struct command *command, const struct poll *poll)
+{
+    return poll->constitution > 0 && command->enactment == NULL;
+}
+
+enum conclave_code straw_check_roll(struct machine_context *context, const struct command *command,
+                                    const struct poll *poll)
+{
+    bool is_shared = poll->roll != 0;
+    return is_limited(command, poll) && !is_shared ? daily_check(context, command, DAILY_ROLLS)
+                                                   : CONCLAVE_OK;
+}
+
 enum conclave_code straw_opened(struct machine_context *context, const struct command *command,
                                 const struct poll *poll)
 {
     struct key share;
     const struct share_item item = {.kind = SHARE_STRAW_POLLS, .number = poll->number};
+    if (!is_limited(command, poll)) {
+        return CONCLAVE_OK;
+    }
     share_key(&share, SHARE_STRAW_POLLS, command->author);
-    return poll_is_straw(poll) && command->enactment == NULL ? share_hold(context, &share, &item)
-                                                             : CONCLAVE_OK;
+    enum conclave_code code = share_hold(context, &share, &item);
+    bool is_shared = poll->roll != poll->number;
+    return code == CONCLAVE_OK && !is_shared ? daily_count(context, command, DAILY_ROLLS) : code;
 }
 
 enum conclave_code straw_ended(struct machine_context *context, const struct poll *poll)

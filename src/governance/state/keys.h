@@ -115,7 +115,7 @@
  *   GROUP           see group_record.c          groups, counters, holders        group_record.c
  *   SEATS           group u32                   its seats that have a term       seats.c
  *   POWER           name                        its groups, a track that has it  power.c
- *   REGISTERED      member u32                  times of registering in a day    register.c
+ *   DAILY           member u32, kind u8         times of commands in a day       daily.c
  *   NOTICE          notice u32                  a notice (none: latest number)   notice.c
  *   NOTICE_READ     member u32                  latest notice read u32           notice.c
  *
@@ -214,7 +214,7 @@ enum key_space {
     KEY_GROUP = 0x88,
     KEY_SEATS = 0x89,
     KEY_POWER = 0x8a,
-    KEY_REGISTERED = 0x8b,
+    KEY_DAILY = 0x8b,
     KEY_NOTICE = 0x8c,
     KEY_NOTICE_READ = 0x8d,
     KEY_EFFECTS = 0x90,

@@ -160,6 +160,62 @@ static void nobody_ends_a_binding_poll(void **state)
     expect_in_force(1);
 }
 
+/* Opens a straw poll that cannot share the roll of an earlier one, because a group has changed. */
+static void straw_with_new_roll(const char *author, unsigned number)
+{
+    char id[16];
+    snprintf(id, sizeof id, "s%u", number);
+    machine_ok(&fixture, "ann", number % 2 == 0 ? "group.add" : "group.remove",
+               "{'group':'club','members':['bob']}");
+    straw(author, id, "");
+}
+
+static void a_member_stores_a_hundred_rolls_a_day(void **state)
+{
+    (void)state;
+    prepare("{'groups':{'club':{}},'powers':{'polls':['members'],'group:club':['members']}}");
+    for (unsigned i = 0; i < 100; i++) {
+        straw_with_new_roll("ann", i);
+        machine_ok(&fixture, "ann", "poll.cancel", "{'id':'s%u','reason':'Again'}", i);
+    }
+    straw("ann", "shared", "");
+    machine_ok(&fixture, "ann", "group.add", "{'group':'club','members':['cy']}");
+    straw_refused("limit_reached", "straw_day_full", "ann", "", "");
+    straw_with_new_roll("bob", 100);
+    tracks_pass(&fixture, DAY);
+    straw_with_new_roll("ann", 101);
+}
+
+static size_t count_roll_changes(const char *id)
+{
+    machine_ok(&fixture, "chair", "poll.close", "{'id':'%s'}", id);
+    json_t *decision = machine_ask(&fixture, "decision.get", "{'poll':'%s','question':'q'}", id);
+    size_t count = json_array_size(machine_at(decision, "roll_changes"));
+    json_decref(decision);
+    return count;
+}
+
+/* 128 members join a group while 128 polls with rolls of their own are open. */
+static void one_command_notes_a_limited_number_of_roll_changes(void **state)
+{
+    (void)state;
+    char names[128][8];
+    char list[128 * 8] = "";
+    for (unsigned i = 0; i < 128; i++) {
+        snprintf(names[i], sizeof names[i], "m%u", i);
+        snprintf(list + strlen(list), sizeof list - strlen(list), "'m%u'%s", i, i < 127 ? "," : "");
+        machine_ok(&fixture, "chair", "member.admit", "{'id':'%s','key':'%s'}", names[i],
+                   machine_key(names[i]));
+    }
+    prepare("{'groups':{'club':{},'clerk':{'initial':['chair']}},"
+            "'powers':{'polls':['members','clerk'],'group:club':['members']}}");
+    for (unsigned i = 0; i < 128; i++) {
+        straw_with_new_roll(names[i], i);
+    }
+    machine_ok(&fixture, "ann", "group.add", "{'group':'club','members':[%s]}", list);
+    assert_int_equal(count_roll_changes("s127"), 64);
+}
+
 static enum conclave_code set_closing_aside(struct machine_context *context, void *id)
 {
     return poll_let_wait(context, slice_of_text(id));
@@ -470,6 +526,8 @@ int main(void)
         MACHINE_TEST(straw_polls_need_their_power, &fixture, 5),
         MACHINE_TEST(a_member_has_eight_straw_polls_and_ends_no_other, &fixture, 5),
         MACHINE_TEST(nobody_ends_a_binding_poll, &fixture, 5),
+        MACHINE_TEST(a_member_stores_a_hundred_rolls_a_day, &fixture, 5),
+        MACHINE_TEST(one_command_notes_a_limited_number_of_roll_changes, &fixture, 5),
         MACHINE_TEST(a_closing_that_was_set_aside_needs_nodes, &fixture, 5),
         MACHINE_TEST(straw_polls_cannot_take_the_id_of_a_vote, &fixture, 5),
         MACHINE_TEST(a_roll_has_the_holders_at_its_opening, &fixture, 5),

@@ -664,6 +664,10 @@ static const struct {
      "{'proposal':'P-7','time':1790000000000,'step':'vote'}"},
     {REFUSAL_REPEAT_NOT_STUCK, "wrong_stage", "repeat_not_stuck", "{'proposal':'P-7'}"},
     {REFUSAL_REPEATS_USED, "limit_reached", "repeats_used", "{'proposal':'P-7','limit':64}"},
+    {REFUSAL_STRAW_DAY_FULL, "limit_reached", "straw_day_full",
+     "{'member':'ann','limit':64,'time':1790000000000}"},
+    {REFUSAL_ENACTMENT_SET_ASIDE, "set_aside", "enactment_set_aside",
+     "{'proposal':'P-7','entry':88}"},
 };
 
 #endif

@@ -1,0 +1,76 @@
+/* See daily.h. */
+#include "governance/state/daily.h"
+
+#define DAILY_VERSION 1u
+#define DAY_MS        (UINT64_C(24) * 3600 * 1000)
+#define TIMES_MAX     100u
+
+_Static_assert(LIMIT_REGISTERED_A_DAY <= TIMES_MAX && LIMIT_STRAW_ROLLS_A_DAY <= TIMES_MAX,
+               "a day has room for each limit");
+
+static const struct {
+    uint32_t limit;
+    enum refusal_reason refusal;
+} KINDS[] = {
+    [DAILY_APPLICANTS] = {LIMIT_REGISTERED_A_DAY, REFUSAL_REGISTER_DAY_FULL},
+    [DAILY_ROLLS] = {LIMIT_STRAW_ROLLS_A_DAY, REFUSAL_STRAW_DAY_FULL},
+};
+
+/* The times of one member's commands of one kind in the last 24 hours, oldest first. */
+struct day {
+    struct key key;
+    uint32_t count;
+    uint64_t times_ms[TIMES_MAX];
+};
+
+static enum conclave_code load(struct machine_context *context, uint32_t member,
+                               enum daily_kind kind, struct day *day)
+{
+    struct slice value;
+    day->count = 0;
+    key_of_u32(&day->key, KEY_DAILY, member);
+    key_u8(&day->key, (uint8_t)kind);
+    enum conclave_code code = store_get(context->transaction, &day->key, &value);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    struct decoder decoder = decoder_of(value);
+    uint8_t version = decode_u8(&decoder);
+    uint32_t stored = decode_u32(&decoder);
+    for (uint32_t i = 0; i < stored && i < KINDS[kind].limit; i++) {
+        uint64_t time_ms = decode_u64(&decoder);
+        if (time_ms + DAY_MS > context->head.time_ms) {
+            day->times_ms[day->count++] = time_ms;
+        }
+    }
+    return decoder_done(&decoder) && version == DAILY_VERSION ? CONCLAVE_OK : CONCLAVE_CORRUPT;
+}
+
+enum conclave_code daily_check(struct machine_context *context, const struct command *command,
+                               enum daily_kind kind)
+{
+    struct day day;
+    enum conclave_code code = load(context, command->author, kind, &day);
+    return code == CONCLAVE_OK && day.count == KINDS[kind].limit
+               ? refuse(context, KINDS[kind].refusal, .member = command->envelope->author,
+                        .limit = day.count, .time = day.times_ms[0] + DAY_MS)
+               : code;
+}
+
+enum conclave_code daily_count(struct machine_context *context, const struct command *command,
+                               enum daily_kind kind)
+{
+    struct day day;
+    enum conclave_code code = load(context, command->author, kind, &day);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    ASSERT(day.count < KINDS[kind].limit);
+    day.times_ms[day.count++] = context->head.time_ms;
+    struct buffer *record = record_begin(context, DAILY_VERSION);
+    encode_u32(record, day.count);
+    for (uint32_t i = 0; i < day.count; i++) {
+        encode_u64(record, day.times_ms[i]);
+    }
+    return store_put(context->transaction, &day.key, record);
+}

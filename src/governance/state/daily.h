@@ -1,0 +1,20 @@
+/* Limits how often one member does something within 24 hours of log time. */
+#ifndef GOVERNANCE_DAILY_H
+#define GOVERNANCE_DAILY_H
+
+#include "governance/state/context.h"
+
+enum daily_kind {
+    DAILY_APPLICANTS = 1, /* applicants registered; LIMIT_REGISTERED_A_DAY */
+    DAILY_ROLLS           /* straw polls that store a roll; LIMIT_STRAW_ROLLS_A_DAY */
+};
+
+/* Refuses the command if its author has reached the limit. Writes nothing. */
+enum conclave_code daily_check(struct machine_context *context, const struct command *command,
+                               enum daily_kind kind) MUST_USE;
+
+/* Counts the command, which has passed daily_check. */
+enum conclave_code daily_count(struct machine_context *context, const struct command *command,
+                               enum daily_kind kind) MUST_USE;
+
+#endif
