@@ -1,4 +1,5 @@
-// Runs the marked commands of the pages in docs/operating, and of the guides to voting, on live clusters. Compares their output with the pages.
+// Runs the marked commands of the pages in docs/operating, and of the guides to voting and constitutions, on live clusters.
+// Compares their output with the pages.
 //
 //   ```sh run         Bash runs the block, which must end with status 0; with `sh run=5`, with status 5. The variables that OPERATIONS.md
 //                     names are set. A variable that a block exports is also set in the later visible blocks under the same heading.
@@ -17,6 +18,7 @@ import { Cluster, binaryDirectory, run, sourceDirectory } from './support/cluste
 const documents = ['DEPLOYING', 'OPERATIONS', 'MONITORING', 'TROUBLESHOOTING', 'KEYS', 'NODES', 'UPGRADES', 'BACKUPS']
   .map((name) => `docs/operating/${name}.md`);
 const votingGuides = ['docs/start/FIRST_VOTE.md', 'docs/guides/VOTES.md']; // the second continues the first
+const constitutionPages = ['docs/guides/CONSTITUTION.md', 'docs/reference/CONSTITUTION.md'];
 const hiddenSteps = 'tests/process/support/runbook_steps.md';
 const read = (file) => fs.readFileSync(path.join(sourceDirectory, file), 'utf8');
 
@@ -166,10 +168,11 @@ done
     step.each ? [1, 2, 3].map((node) => asMachine(here(command), node)) : [here(command)]));
 });
 
-test('the first vote, and the guide to running votes', async (t) => {
-  const tasks = votingGuides.flatMap(readSections).map(({ heading, blocks }) => ({ task: heading, steps: stepsOf(blocks) }))
+// Runs the pages in order on a new cluster, as its first chair. They must have at least `leastTasks` headings with commands.
+async function runGuides(t, pages, leastTasks) {
+  const tasks = pages.flatMap(readSections).map(({ heading, blocks }) => ({ task: heading, steps: stepsOf(blocks) }))
     .filter((task) => task.steps.length > 0);
-  assert.ok(tasks.length >= 10);
+  assert.ok(tasks.length >= leastTasks);
   const cluster = await Cluster.start(t, 3);
   const environment = {
     CONCLAVE_ENDPOINTS: cluster.endpoints(),
@@ -177,12 +180,16 @@ test('the first vote, and the guide to running votes', async (t) => {
     PATH: `${binaryDirectory}:${process.env.PATH}`,
   };
   await runTasks(t, tasks, { directory: cluster.directory, environment }, (command) => [`set -eo pipefail\n${command}`]);
-});
+}
+
+test('the first vote, and the guide to running votes', (t) => runGuides(t, votingGuides, 10));
+
+test('the guide to constitutions', (t) => runGuides(t, constitutionPages, 7));
 
 // Reads the names of commands in sentences, without arguments: "`conclave cluster ticket 3`" ->
 // "conclave cluster ticket".
 test('the commands that sentences mention exist', async () => {
-  const text = documents.map(read).join('\n').replace(/^```[^]*?^```$/gm, '');
+  const text = [...documents, ...constitutionPages].map(read).join('\n').replace(/^```[^]*?^```$/gm, '');
   const named = [...text.matchAll(/`(conclaved?(?: [a-z]+)+)(?= [^`]*`|`)/g)].map((match) => match[1]);
   const commands = [...new Set(named)];
   assert.ok(commands.length >= 15, commands.join());
