@@ -112,7 +112,8 @@ static void print_plain_type(FILE *file, const struct schema_field *field,
         print_type(file, own->type);
     } else if (field->type == SCHEMA_WORD) {
         print_words(file, field->help);
-    } else if (field->type == SCHEMA_LIST || field->type == SCHEMA_MAP) {
+    } else if ((field->type == SCHEMA_LIST || field->type == SCHEMA_MAP) &&
+               shape_find(SHAPE_OF_VALUE, field->name) != NULL) {
         (void)fprintf(file, "[%s](#%s-shape)", field->name, field->name);
     } else if (field->type == SCHEMA_NUMBER && field->max > 0) {
         (void)fprintf(file, "%" PRIu64 "..%" PRIu64, field->min, field->max);
