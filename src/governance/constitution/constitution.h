@@ -1,5 +1,5 @@
 /* The stored versions of the constitution: the file that says who belongs to which group, who may
- * do what, and how proposals are decided (docs/guides/CONSTITUTION.md). Its groups, powers,
+ * do what, and how proposals are decided (docs/reference/CONSTITUTION.md). Its groups, powers,
  * policies, tracks and meetings are stored by their own areas.
  *
  * constitution.c        the stored versions

@@ -1,6 +1,6 @@
 /* Under a constitution, the file decides on which track a proposal goes, and which effects it has
- * (docs/guides/CONSTITUTION.md). These functions find that placement for a submission or revision,
- * and write nothing. */
+ * (docs/reference/CONSTITUTION.md). These functions find that placement for a submission or
+ * revision, and write nothing. */
 #ifndef GOVERNANCE_PLACEMENT_H
 #define GOVERNANCE_PLACEMENT_H
 

@@ -1,5 +1,5 @@
 /* Checks which members are active: those whom a chair admitted as active members, and applicants
- * whose application has passed its vote (docs/guides/TRACKS.md, "The preset `membership`"). */
+ * whose application has passed its vote (docs/guides/TRACKS.md, "Admitting members"). */
 #include "proof/audit/core.h"
 #include "common/codec/writer.h"
 

@@ -1,5 +1,5 @@
 /* Checks the three rules that keep a constitution open to amendment
- * (docs/guides/CONSTITUTION.md). */
+ * (docs/reference/CONSTITUTION.md). */
 #include "proof/audit/constitution/file.h"
 
 /* Returns true if everybody in the groups `part` belongs to the groups `whole`, whoever holds

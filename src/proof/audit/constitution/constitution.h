@@ -1,4 +1,4 @@
-/* Checks that a cluster keeps to its constitution (docs/guides/CONSTITUTION.md; the rules are in
+/* Checks that a cluster keeps to its constitution (docs/reference/CONSTITUTION.md; the rules are in
  * ../invariant.h). It shares no code with src/governance.
  *
  * The auditor changes its own files, groups and members only for a cause that it has checked: a

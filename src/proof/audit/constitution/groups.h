@@ -1,6 +1,6 @@
-/* The auditor's own groups: their holders, seats and terms (docs/guides/CONSTITUTION.md, "Groups").
- * The groups of a member are in `audit_person.groups`, apart from classes and roles. A suspended
- * member stays in them, but does not count. */
+/* The auditor's own groups: their holders, seats and terms (docs/reference/CONSTITUTION.md,
+ * "Groups"). The groups of a member are in `audit_person.groups`, apart from classes and roles. A
+ * suspended member stays in them, but does not count. */
 #ifndef AUDIT_GROUPS_H
 #define AUDIT_GROUPS_H
 

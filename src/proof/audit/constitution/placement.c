@@ -1,4 +1,4 @@
-/* Checks the track and the effects of a revision (docs/guides/CONSTITUTION.md, "Tracks"). See
+/* Checks the track and the effects of a revision (docs/reference/CONSTITUTION.md, "Tracks"). See
  * constitution.h. */
 #include "proof/audit/constitution/copy.h"
 #include "proof/audit/core.h"

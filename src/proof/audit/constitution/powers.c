@@ -1,5 +1,5 @@
 /* Checks who may do what by hand, and what a track lets its effects do
- * (docs/guides/CONSTITUTION.md, "Powers"). See constitution.h. */
+ * (docs/reference/CONSTITUTION.md, "Powers"). See constitution.h. */
 #include "proof/audit/core.h"
 #include "proof/audit/kinds.h"
 

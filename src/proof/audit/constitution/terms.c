@@ -1,4 +1,5 @@
-/* Elections, and the ends of terms (docs/guides/CONSTITUTION.md, "Groups"). See constitution.h. */
+/* Elections, and the ends of terms (docs/reference/CONSTITUTION.md, "Groups"). See constitution.h.
+ */
 #include "proof/audit/core.h"
 
 /* Each seat that changes hands or is renewed has one notice. */
