@@ -62,7 +62,7 @@ export function readOptions() {
       rate: number(values, 'rate', 1, 100_000),
       recovery: number(values, 'recovery', 1, 3600),
       kills: values.kills === undefined ? 0 : number(values, 'kills', 1, 10_000),
-      effects: values.effects === undefined ? 0 : number(values, 'effects', 1, 80), // each kill leaves 12 proposals with their author, and 12 meetings
+      effects: values.effects === undefined ? 0 : number(values, 'effects', 1, 30), // returned proposals count towards max_open
     };
   } catch (error) {
     console.error(`tests/chaos/run: ${error.message}; --help says more`);
