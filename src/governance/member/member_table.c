@@ -7,8 +7,9 @@
 #define HEADER_BYTES  1u  /* version byte */
 #define ROW_BYTES     13u /* weight u32, class set u32, role set u32, active u8 */
 
-enum conclave_code member_table_read(struct kv_transaction *transaction, uint32_t place,
-                                     struct member_rows *rows)
+/* Finds the encoded rows at a place of the table, or returns NOT_FOUND. */
+static enum conclave_code find_rows(struct kv_transaction *transaction, uint32_t place,
+                                    struct slice *rows)
 {
     struct key key;
     struct slice chunk;
@@ -17,14 +18,26 @@ enum conclave_code member_table_read(struct kv_transaction *transaction, uint32_
     if (code != CONCLAVE_OK) {
         return code;
     }
-    size_t count = (chunk.size - HEADER_BYTES) / ROW_BYTES;
-    if (chunk.size <= HEADER_BYTES || chunk.data[0] != TABLE_VERSION ||
-        (chunk.size - HEADER_BYTES) % ROW_BYTES != 0 || count > MEMBER_TABLE_ROWS) {
+    if (chunk.size <= HEADER_BYTES || chunk.data[0] != TABLE_VERSION) {
         return CONCLAVE_CORRUPT;
     }
-    rows->count = (uint32_t)count;
+    *rows = slice_of(chunk.data + HEADER_BYTES, chunk.size - HEADER_BYTES);
+    return rows->size % ROW_BYTES == 0 && rows->size / ROW_BYTES <= MEMBER_TABLE_ROWS
+               ? CONCLAVE_OK
+               : CONCLAVE_CORRUPT;
+}
+
+enum conclave_code member_table_read(struct kv_transaction *transaction, uint32_t place,
+                                     struct member_rows *rows)
+{
+    struct slice encoded;
+    enum conclave_code code = find_rows(transaction, place, &encoded);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    rows->count = (uint32_t)(encoded.size / ROW_BYTES);
     for (uint32_t i = 0; i < rows->count; i++) {
-        const uint8_t *at = chunk.data + HEADER_BYTES + (size_t)i * ROW_BYTES;
+        const uint8_t *at = encoded.data + (size_t)i * ROW_BYTES;
         rows->rows[i] = (struct member_row){.member = place * MEMBER_TABLE_ROWS + i + 1,
                                             .weight = load_be32(at),
                                             .class_set = load_be32(at + 4),
@@ -34,16 +47,21 @@ enum conclave_code member_table_read(struct kv_transaction *transaction, uint32_
     return CONCLAVE_OK;
 }
 
+static void encode_row(struct buffer *record, const struct member_row *row)
+{
+    encode_u32(record, row->weight);
+    encode_u32(record, row->class_set);
+    encode_u32(record, row->role_set);
+    encode_u8(record, row->active ? 1 : 0);
+}
+
 static enum conclave_code write_rows(struct machine_context *context, uint32_t place,
                                      const struct member_rows *rows)
 {
     struct key key;
     struct buffer *record = record_begin(context, TABLE_VERSION);
     for (uint32_t i = 0; i < rows->count; i++) {
-        encode_u32(record, rows->rows[i].weight);
-        encode_u32(record, rows->rows[i].class_set);
-        encode_u32(record, rows->rows[i].role_set);
-        encode_u8(record, rows->rows[i].active ? 1 : 0);
+        encode_row(record, &rows->rows[i]);
     }
     key_of_u32(&key, KEY_MEMBER_TABLE, place);
     return store_put(context->transaction, &key, record);
@@ -65,19 +83,27 @@ enum conclave_code member_table_put(struct machine_context *context, const struc
         return CONCLAVE_OK;
     }
     uint32_t place = (member->number - 1) / MEMBER_TABLE_ROWS;
-    uint32_t i = (member->number - 1) % MEMBER_TABLE_ROWS;
-    struct member_rows rows = {0};
+    size_t before = (size_t)((member->number - 1) % MEMBER_TABLE_ROWS) * ROW_BYTES;
+    struct slice rows = slice_of("", 0);
     struct member_row row;
+    struct key key;
     enum conclave_code code = make_row(context, member, &row);
     if (code == CONCLAVE_OK) {
-        code = member_table_read(context->transaction, place, &rows);
+        code = find_rows(context->transaction, place, &rows);
     }
-    if ((code != CONCLAVE_OK && code != CONCLAVE_NOT_FOUND) || i > rows.count) {
-        return code == CONCLAVE_OK || code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+    code = code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    if (code != CONCLAVE_OK || before > rows.size) {
+        return code == CONCLAVE_OK ? CONCLAVE_CORRUPT : code;
     }
-    rows.count += i == rows.count ? 1 : 0;
-    rows.rows[i] = row;
-    return write_rows(context, place, &rows);
+    /* The other rows are copied as they are, because one command can change 1,000 members. */
+    struct buffer *record = record_begin(context, TABLE_VERSION);
+    buffer_append(record, rows.data, before);
+    encode_row(record, &row);
+    if (before < rows.size) {
+        buffer_append(record, rows.data + before + ROW_BYTES, rows.size - before - ROW_BYTES);
+    }
+    key_of_u32(&key, KEY_MEMBER_TABLE, place);
+    return store_put(context->transaction, &key, record);
 }
 
 enum conclave_code member_table_begin(struct machine_context *context)
