@@ -3,6 +3,7 @@
  * constitution the chairs are the managers. Under one a track may have none, so a proposal that is
  * stuck is also on its author's list. */
 #include <stdio.h>
+#include <string.h>
 
 #include "governance/proposal/proposal.h"
 #include "governance/state/subject.h"
@@ -28,12 +29,13 @@ static enum conclave_code add_due(const struct todo *todo, const char *kind,
                                   const struct workflow_run *run, struct slice title,
                                   const char *detail, uint64_t since_ms, uint64_t due_ms)
 {
-    char on[SUBJECT_BYTES + 1];
-    int size =
-        snprintf(on, sizeof on, "proposal/%.*s", (int)run->id.size, (const char *)run->id.data);
+    char on[SUBJECT_BYTES + 1] = "proposal/";
+    size_t prefix = strlen(on);
+    ASSERT(prefix + run->id.size <= SUBJECT_BYTES);
+    memcpy(on + prefix, run->id.data, run->id.size);
     return todo_add(todo, &(struct todo_waiting){.kind = kind,
                                                  .id = run->id,
-                                                 .on = slice_of(on, (size_t)size),
+                                                 .on = slice_of(on, prefix + run->id.size),
                                                  .title = title,
                                                  .detail = detail,
                                                  .from = run->author,
