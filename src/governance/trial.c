@@ -44,12 +44,9 @@ enum conclave_code trial_run(struct machine_context *context, trial_function *fu
     return code;
 }
 
-enum conclave_code trial_all_or_none(struct machine_context *context, trial_function *function,
-                                     void *argument)
+static enum conclave_code run_twice(struct machine_context *context, trial_function *function,
+                                    void *argument)
 {
-    if (context->in_trial) {
-        return function(context, argument);
-    }
     enum conclave_code code = trial_run(context, function, argument);
     if (code != CONCLAVE_OK) {
         return code;
@@ -57,6 +54,23 @@ enum conclave_code trial_all_or_none(struct machine_context *context, trial_func
     code = function(context, argument);
     /* A refusal now would leave half of the writes behind, so the entry must not be committed. */
     return code == CONCLAVE_OK || store_failed(code) ? code : CONCLAVE_INTERNAL;
+}
+
+enum conclave_code trial_all_or_none(struct machine_context *context, trial_function *function,
+                                     void *argument)
+{
+    if (context->in_trial) {
+        return function(context, argument);
+    }
+    struct trial_memo memo = {0};
+    struct trial_memo *outer = context->memo;
+    context->memo = outer != NULL ? outer : &memo;
+    enum conclave_code code = run_twice(context, function, argument);
+    context->memo = outer;
+    if (memo.value != NULL) {
+        memo.release(memo.value);
+    }
+    return code;
 }
 
 enum conclave_code trial_of_query(const struct query *query, trial_function *function,

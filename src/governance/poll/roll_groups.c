@@ -118,7 +118,7 @@ static enum conclave_code load_set(struct roll_groups *groups, uint32_t number,
         return CONCLAVE_OK;
     }
     *set = (struct cached_set){.number = number};
-    enum conclave_code code = class_set_load(groups->transaction, number, &labels);
+    enum conclave_code code = class_set_load_near(groups->transaction, number, &labels);
     for (uint32_t i = 0; code == CONCLAVE_OK && i < labels.count; i++) {
         uint16_t group;
         code = find_group(groups, labels.items[i], &group);

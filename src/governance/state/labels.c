@@ -211,20 +211,38 @@ enum conclave_code class_set_number(struct machine_context *context, const struc
     return store_put_u32(context->transaction, &hash_key, *number);
 }
 
-enum conclave_code class_set_load(struct kv_transaction *transaction, uint32_t number,
-                                  struct labels *labels)
+static enum conclave_code decode_class_set(struct slice value, struct labels *labels)
 {
-    struct key key;
-    key_of_u32(&key, KEY_CLASS_SET, number);
-    struct slice value;
-    enum conclave_code code = store_get_known(transaction, &key, &value);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
     struct decoder decoder = decoder_of(value);
     if (decode_u8(&decoder) != CLASS_SET_VERSION) {
         return CONCLAVE_CORRUPT;
     }
     labels_decode(&decoder, labels);
     return decoder_done(&decoder) ? CONCLAVE_OK : CONCLAVE_CORRUPT;
+}
+
+enum conclave_code class_set_load(struct kv_transaction *transaction, uint32_t number,
+                                  struct labels *labels)
+{
+    struct key key;
+    struct slice value;
+    key_of_u32(&key, KEY_CLASS_SET, number);
+    enum conclave_code code = store_get_known(transaction, &key, &value);
+    return code == CONCLAVE_OK ? decode_class_set(value, labels) : code;
+}
+
+enum conclave_code class_set_load_near(struct kv_transaction *transaction, uint32_t number,
+                                       struct labels *labels)
+{
+    struct key key;
+    struct slice found;
+    struct slice value;
+    key_of_u32(&key, KEY_CLASS_SET, number);
+    enum conclave_code code = kv_seek(transaction, key_slice(&key), &found, &value);
+    if (store_failed(code)) {
+        return code;
+    }
+    return code == CONCLAVE_OK && slice_equal(found, key_slice(&key))
+               ? decode_class_set(value, labels)
+               : CONCLAVE_CORRUPT;
 }

@@ -60,4 +60,9 @@ enum conclave_code class_set_number(struct machine_context *context, const struc
 enum conclave_code class_set_load(struct kv_transaction *transaction, uint32_t number,
                                   struct labels *labels) MUST_USE;
 
+/* The same, but faster for a pass over many sets in ascending order: a seek starts at the page of
+ * the last one, and not at the root of the tree. */
+enum conclave_code class_set_load_near(struct kv_transaction *transaction, uint32_t number,
+                                       struct labels *labels) MUST_USE;
+
 #endif

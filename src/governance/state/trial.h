@@ -10,6 +10,13 @@
 #include "governance/state/query.h"
 
 /* May refuse after it has written. Must decide alike each time that it runs on the same state. */
+/* Both runs of trial_all_or_none read the same state. So the trial can leave one costly result here
+ * for the real run. `release` is called after both, if there is a value. */
+struct trial_memo {
+    void *value;
+    void (*release)(void *value);
+};
+
 typedef enum conclave_code trial_function(struct machine_context *context, void *argument);
 
 /* Runs the function and returns its code. Changes only context->error and context->timer_load, so
