@@ -2,16 +2,16 @@
 import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { Worker, isMainThread, parentPort, workerData } from 'node:worker_threads';
 import { Cluster, binaryDirectory, run, until } from '../tests/process/support/cluster.mjs';
-import { connect, submitAll } from '../tests/process/support/chair.mjs';
+import { submitAll } from '../tests/process/support/chair.mjs';
 import { parseOptions } from './options.mjs';
+import { Silence } from './silence.mjs';
 
 const usage = `usage: node bench/bursts.mjs [--members N] [--open-s N] [--programs DIR]
 
 Measures four bursts on a separate cluster (three nodes on this machine): 250 polls with the same electorate are opened at once; 250 more polls are opened,
 each with its own roll; 1,000 members are changed while 1,000 polls are open; and these 1,000 polls end at the same time. Prints for each burst the longest
-time that any node took to answer "status", which is asked every 20 ms, and the number of elections.
+time that any node took to answer "status", which is asked every 2 ms, and the number of elections.
 
   --members N     voters (default 50000)
   --open-s N      time from the opening of the first poll to the end of all polls (default 60)
@@ -19,26 +19,6 @@ time that any node took to answer "status", which is asked every 20 ms, and the 
 
 exit status: 0 measured, 1 failed, 2 wrong usage
 `;
-
-const probeMs = 20;
-
-// Repeatedly asks every node for its status in a separate thread. Reports the longest response time since the last report.
-async function probe({ endpoints }) {
-  let worstMs = 0;
-  parentPort.on('message', () => {
-    parentPort.postMessage(worstMs);
-    worstMs = 0;
-  });
-  await Promise.all(endpoints.map(async (endpoint) => {
-    const connection = connect({ endpoint: () => endpoint });
-    for (;;) {
-      const askedMs = performance.now();
-      await connection.call('status', {}, 600_000);
-      worstMs = Math.max(worstMs, performance.now() - askedMs);
-      await pause(probeMs);
-    }
-  }));
-}
 
 const times = (count, make) => Array.from({ length: count }, (_, i) => make(i));
 const poll = (id, policy, closesAtMs) =>
@@ -53,21 +33,12 @@ async function measure(options, undo) {
   const admitted = await run(path.join(binaryDirectory, 'conclave-bench'), ['--endpoint', cluster.endpoints(), '--key', path.join(cluster.data, 'chair.key'),
     '--voters', String(options.members), '--seconds', '1', '--warm', '0'], { timeoutMs: 600_000 });
   if (admitted.status !== 0) throw new Error(`conclave-bench: ${admitted.error}`);
-  const worker = new Worker(new URL(import.meta.url), { workerData: { endpoints: [1, 2, 3].map((node) => cluster.endpoint(node)) } });
-  undo.push(() => worker.terminate());
-  const worst = () => new Promise((resolve, reject) => {
-    worker.once('message', resolve).once('error', reject).postMessage('');
-  });
-  const term = async () => Math.max(...(await cluster.status()).nodes.map(({ status }) => Number(status?.term ?? 0)));
+  const silence = new Silence(cluster);
+  undo.push(() => silence.close());
 
   async function burst(what, act) {
-    const before = await term();
-    await worst();
-    const begunMs = performance.now();
-    const codes = await act();
-    const tookMs = performance.now() - begunMs;
-    const silentMs = await worst();
-    console.log(`| ${what} | ${Math.round(silentMs)} | ${(await term()) - before} | ${(tookMs / 1000).toFixed(1)} | ${JSON.stringify(codes)} |`);
+    const { silentMs, elections, tookMs, result } = await silence.during(act);
+    console.log(`| ${what} | ${Math.round(silentMs)} | ${elections} | ${(tookMs / 1000).toFixed(1)} | ${JSON.stringify(result)} |`);
   }
   const submit = async (commands) => submitAll(cluster, await cluster.leader(), commands);
 
@@ -86,16 +57,12 @@ async function measure(options, undo) {
   });
 }
 
-if (isMainThread) {
-  const undo = [];
-  try {
-    await measure(parseOptions('bench/bursts', usage, { members: 50_000, 'open-s': 60, programs: binaryDirectory }), undo);
-  } catch (error) {
-    console.error(`bench/bursts: ${error.message}`);
-    process.exitCode = 1;
-  } finally {
-    while (undo.length > 0) await undo.pop()();
-  }
-} else {
-  await probe(workerData);
+const undo = [];
+try {
+  await measure(parseOptions('bench/bursts', usage, { members: 50_000, 'open-s': 60, programs: binaryDirectory }), undo);
+} catch (error) {
+  console.error(`bench/bursts: ${error.message}`);
+  process.exitCode = 1;
+} finally {
+  while (undo.length > 0) await undo.pop()();
 }

@@ -1,11 +1,14 @@
 /* The operations on nodes whose instructions bench/budget/run counts:
  *
- *     conclave-budget EMPTY_DIRECTORY
+ *     conclave-budget EMPTY_DIRECTORY [--bound]
+ *
+ * With --bound, it adopts a constitution and only casts ballots.
  *
  * To add one, write a function that sends its n-th request, and a row in `operations`. */
 #include <jansson.h>
 #include <sodium.h>
 #include <stdio.h>
+#include <string.h>
 
 #include "budget/count.h"
 #include "budget/nodes.h"
@@ -16,7 +19,8 @@
 #define TURN      64u /* requests that arrive together, as under load */
 #define DAY_MS    86400000u
 
-#define SENTENCE "This sentence is as long as those that members usually write. "
+#define SENTENCE  "This sentence is as long as those that members usually write. "
+#define VOTE_STEP "{'name': 'vote', 'kind': 'vote', 'policy': 'most', 'open_for': %u}"
 
 static struct actor chair, members[MEMBERS];
 
@@ -81,12 +85,34 @@ static void submit_proposals(void)
     nodes_wait();
 }
 
+/* Adopts a constitution, and opens the vote of a proposal. It is counted like the poll "measured".
+ */
+static void open_bound_vote(void)
+{
+    nodes_submit(&chair, "constitution.apply",
+                 "{'file': {'title': 'Rules', 'groups': {'general': {}}, 'policies': {'most': "
+                 "{'method': 'yesno', 'pass': [1, 2, '>'], 'quorum': [1, 2, 'heads']}}, 'tracks': {"
+                 "'amend': {'may': ['rules'], 'steps': [" VOTE_STEP "]}, "
+                 "'motion': {'categories': ['motion'], 'steps': [" VOTE_STEP "]}}}}",
+                 DAY_MS, DAY_MS);
+    nodes_wait();
+    nodes_submit(&chair, "proposal.submit",
+                 "{'id': 'q', 'title': 'Shall we?', 'category': 'motion', 'body': '" SENTENCE "'}");
+    nodes_wait();
+}
+
 /* --- The operations --- */
 
 static void cast_ballot(unsigned n)
 {
     nodes_submit(member(n), "ballot.cast",
                  "{'poll': 'measured', 'answers': [{'q': 'q', 'a': '%s'}]}",
+                 n % 3 == 0 ? "no" : "yes");
+}
+
+static void cast_bound_ballot(unsigned n)
+{
+    nodes_submit(member(n), "ballot.cast", "{'poll': 'q-vote', 'answers': [{'q': 'q', 'a': '%s'}]}",
                  n % 3 == 0 ? "no" : "yes");
 }
 
@@ -142,6 +168,10 @@ static const struct operation {
     {"todo", read_todo, 1, 1},      {"thread", read_thread, 1, 1},
 };
 
+/* It has a cluster of its own, because a ballot costs more in the larger state that the others
+ * leave. */
+static const struct operation bound_ballot = {"bound-ballot", cast_bound_ballot, 4, 16};
+
 static void measure(const struct operation *operation)
 {
     for (unsigned turn = 0; turn < operation->warm_turns + operation->turns; turn++) {
@@ -158,8 +188,9 @@ static void measure(const struct operation *operation)
 
 int main(int argc, char **argv)
 {
-    if (argc != 2) {
-        (void)fprintf(stderr, "usage: conclave-budget EMPTY_DIRECTORY\n");
+    bool is_bound = argc == 3 && strcmp(argv[2], "--bound") == 0;
+    if (argc != 2 && !is_bound) {
+        (void)fprintf(stderr, "usage: conclave-budget EMPTY_DIRECTORY [--bound]\n");
         return 2;
     }
     json_object_seed(1); /* by default, jansson draws a seed for its hash tables */
@@ -168,6 +199,11 @@ int main(int argc, char **argv)
     admit_members();
     open_polls();
     submit_proposals();
+    if (is_bound) {
+        open_bound_vote();
+        measure(&bound_ballot);
+        return 0;
+    }
     for (size_t i = 0; i < sizeof operations / sizeof *operations; i++) {
         measure(&operations[i]);
     }
