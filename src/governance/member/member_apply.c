@@ -113,9 +113,9 @@ static enum conclave_code change_bound(struct machine_context *context,
     return member_change_apply(context, &change);
 }
 
-/* Runs member.admit as an effect for an id that is taken. If it belongs to an applicant or a member
- * of the wanted status with the same key, that member gets the rest of what was decided. Otherwise
- * an officer could void the decision by registering the newcomer first. */
+/* Runs member.admit as an effect for an id that is taken. An applicant with the same key gets the
+ * rest of what was decided, or an officer could void the decision by registering the newcomer
+ * first. Any other member must have all of it already (member_change_apply). */
 static enum conclave_code admit_known(struct machine_context *context,
                                       const struct command *command, const struct member_body *body,
                                       const struct member *wanted)

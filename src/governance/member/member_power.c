@@ -313,6 +313,18 @@ static enum conclave_code check_revoked(struct machine_context *context, const s
                  : CONCLAVE_OK;
 }
 
+/* Answers an effect that admits a present member again. Its aim must be reached already. Otherwise
+ * a track that may only admit could change the weight and the groups of any member. */
+static enum conclave_code check_admitted(struct machine_context *context, const struct plan *plan)
+{
+    const struct member *before = plan->change->before;
+    bool reached = same_fields(before, &plan->after);
+    for (uint32_t i = 0; reached && i < plan->joins.count; i++) {
+        reached = member_may_hold(before) && member_has_label(before, plan->joins.items[i]);
+    }
+    return reached ? CONCLAVE_OK : refuse(context, REFUSAL_MEMBER_EXISTS, .member = before->id);
+}
+
 enum conclave_code member_change_apply(struct machine_context *context,
                                        const struct member_change *change)
 {
@@ -334,6 +346,10 @@ enum conclave_code member_change_apply(struct machine_context *context,
     if (before != NULL && before->status == MEMBER_REVOKED) {
         ASSERT(command->enactment != NULL);
         return check_revoked(context, &plan);
+    }
+    if (before != NULL && before->status != MEMBER_APPLICANT &&
+        slice_is_text(command->envelope->kind, "member.admit")) {
+        return check_admitted(context, &plan);
     }
     bool is_counted = registers && before == NULL && command->enactment == NULL;
     code = is_counted ? daily_check(context, command, DAILY_APPLICANTS) : CONCLAVE_OK;

@@ -1,6 +1,7 @@
 /* Tests the step `enact`, the queue of votes, and what managers can do until a proposal is enacted.
  */
 #include <sodium.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "governance/state/parts.h"
@@ -269,6 +270,59 @@ static void an_effect_leaves_the_restart_of_a_proposal_to_the_sweep(void **state
     assembly_carry("b");
     tracks_expect(&assembly, "b", "accepted: enact 2 done");
     tracks_expect_steps(&assembly, "a", "work restarted, work");
+}
+
+static enum conclave_code run_timers(struct machine_context *context, void *argument)
+{
+    uint32_t ran = 0;
+    (void)argument;
+    return timer_run_due(context, UINT32_MAX, &ran);
+}
+
+static void the_sweep_checks_few_large_effects_in_one_entry(void **state)
+{
+    (void)state;
+    static const char file[] =
+        "{'groups':{'clerk':{'initial':['ada']}},'powers':{'rules':['clerk']},'tracks':{'ask':{"
+        "'may':['polls'],'steps':[{'name':'work','kind':'work','within':%d}," CONSTITUTION_VOTE
+        "]}}}";
+    constitution_put(&assembly, "chair", constitution_file(file, 1000000));
+    for (char id[] = "a"; id[0] <= 'b'; id[0]++) {
+        assembly_submit("cy", id,
+                        "'effects':[{'poll.open':{'id':'s','title':'S','open_for_ms':1000,"
+                        "'questions':[{'id':'q','title':'Q','policy':'majority'}]}}]");
+    }
+    constitution_put(&assembly, "ada", constitution_file(file, 2000000));
+    assembly.time_ms += 1;
+    assert_int_equal(machine_direct(&assembly, run_timers, NULL), CONCLAVE_OK);
+    tracks_expect_steps(&assembly, "a", "work restarted, work");
+    tracks_expect_steps(&assembly, "b", "work");
+    assembly_pass(0);
+    tracks_expect_steps(&assembly, "b", "work restarted, work");
+}
+
+static const char *admission(const char *id, const char *fields)
+{
+    static char text[300];
+    snprintf(text, sizeof text,
+             "'track':'door','effects':[{'member.admit':{'id':'%s','key':'%s'%s}}]", id,
+             machine_key(id), fields);
+    return text;
+}
+
+static void an_admission_changes_no_present_member(void **state)
+{
+    (void)state;
+    constitution_put(&assembly, "chair",
+                     constitution_file("{'groups':{'board':{'initial':['ada']}},'tracks':{'door':{"
+                                       "'may':['member.admit'],'steps':[" CONSTITUTION_VOTE
+                                       "]}}}"));
+    assembly_submit_refused("member_exists", "cy", admission("cy", ",'weight':1000"));
+    assembly_submit_refused("member_exists", "cy", admission("cy", ",'classes':['board']"));
+    assembly_submit("cy", "reached", admission("ada", ",'classes':['board']"));
+    assembly_submit("cy", "a", admission("new", ",'weight':2,'classes':['board']"));
+    assembly_carry("a");
+    assembly_expect_holders("board", "ada, new");
 }
 
 /* --- Timers that are set aside --- */
@@ -564,6 +618,8 @@ int main(void)
         ASSEMBLY_TEST(a_step_is_stuck_if_its_timer_is_set_aside),
         ASSEMBLY_TEST(the_end_of_a_term_that_is_set_aside_runs_a_day_later),
         ASSEMBLY_TEST(an_effect_leaves_the_restart_of_a_proposal_to_the_sweep),
+        ASSEMBLY_TEST(the_sweep_checks_few_large_effects_in_one_entry),
+        ASSEMBLY_TEST(an_admission_changes_no_present_member),
         ASSEMBLY_TEST(a_manager_rejects_until_the_proposal_is_enacted),
         ASSEMBLY_TEST(a_late_timer_gives_a_manager_no_more_time),
         ASSEMBLY_TEST(nobody_manages_what_concerns_them),
