@@ -1,17 +1,11 @@
 /* See author_status.h. */
 #include "governance/author_status.h"
 
+#include "common/codec/object.h"
 #include "common/schema/schema.h"
 #include "governance/group/group.h"
 #include "governance/group/power.h"
 #include "governance/state/query.h"
-
-static bool is_text(const msgpack_object *value, struct slice text)
-{
-    struct slice found;
-    return value != NULL && codec_get_string(value, &found) == CONCLAVE_OK &&
-           slice_equal(found, text);
-}
 
 /* Returns whether a group.remove names only its author, and a group with the author's label. */
 static bool resigns(const struct envelope *envelope, const struct member *author)
@@ -24,7 +18,7 @@ static bool resigns(const struct envelope *envelope, const struct member *author
     return group != NULL && codec_get_string(group, &name) == CONCLAVE_OK &&
            member_has_label(author, name) && members != NULL &&
            codec_get_array(members, 1, 1, &named, &count) == CONCLAVE_OK &&
-           is_text(named, author->id);
+           codec_is_text(named, author->id);
 }
 
 /* Sets `allowed` to whether the status of an author who is not active leaves the command a chance.
@@ -38,7 +32,7 @@ static enum conclave_code has_chance(struct machine_context *context,
     role_set roles = member_roles(author, bound);
     if (bound && slice_is_text(envelope->kind, "member.revoke")) {
         *allowed = (roles & ROLES_KEY_HOLDERS) != 0 &&
-                   is_text(query_map_value(envelope->body, "id"), author->id);
+                   codec_is_text(query_map_value(envelope->body, "id"), author->id);
         return CONCLAVE_OK;
     }
     if (author->status != MEMBER_APPLICANT) {

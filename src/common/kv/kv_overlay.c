@@ -1,6 +1,7 @@
 /* See kv_overlay.h. */
 #include "common/kv/kv_overlay.h"
 
+#include "common/base/slice_order.h"
 #include "common/kv/kv_memory.h"
 
 static const struct kv_operations overlay_operations;
@@ -39,19 +40,13 @@ static struct found seek_in(struct kv_transaction *transaction, struct slice sta
     return found;
 }
 
-static bool is_before(struct slice a, struct slice b)
-{
-    int order = memcmp(a.data, b.data, a.size < b.size ? a.size : b.size);
-    return order < 0 || (order == 0 && a.size < b.size);
-}
-
 /* Returns whether a seek in this direction reaches `a` strictly before `b`. */
 static bool is_nearer(const struct found *a, const struct found *b, bool forward)
 {
     if (a->code != CONCLAVE_OK || b->code != CONCLAVE_OK) {
         return a->code == CONCLAVE_OK;
     }
-    return forward ? is_before(a->key, b->key) : is_before(b->key, a->key);
+    return (forward ? slice_compare(a->key, b->key) : slice_compare(b->key, a->key)) < 0;
 }
 
 static enum conclave_code seek(struct kv_overlay *overlay, struct slice start, bool forward,

@@ -150,18 +150,11 @@ static enum conclave_code check_repeal(struct reading *reading, struct slice nam
 
 /* --- Fixed effects --- */
 
-static bool is_text(const msgpack_object *value, const char *text)
-{
-    struct slice found;
-    return value != NULL && codec_get_string(value, &found) == CONCLAVE_OK &&
-           slice_is_text(found, text);
-}
-
 static bool admits_author(const msgpack_object *effect)
 {
     const msgpack_object *body = file_find(effect, slice_of_text("member.update"));
-    return is_text(file_find(body, slice_of_text("id")), "$author") &&
-           is_text(file_find(body, slice_of_text("status")), "active");
+    return codec_is_text(file_find(body, slice_of_text("id")), slice_of_text("$author")) &&
+           codec_is_text(file_find(body, slice_of_text("status")), slice_of_text("active"));
 }
 
 /* Writes the effect for which `admits` is short. */

@@ -8,8 +8,8 @@
 #include "governance/state/body.h"
 #include "governance/state/query.h"
 
-#define VARIABLE_AUTHOR "$author"
-#define VARIABLE_MEMBER "$member"
+#define VARIABLE_AUTHOR slice_of_text("$author")
+#define VARIABLE_MEMBER slice_of_text("$member")
 
 /* Levels of maps and lists in the body of an effect. Answers have up to 8 levels around a body, and
  * must stay within LIMIT_NESTING. A constitution.apply has 6 levels around a fixed body. */
@@ -17,12 +17,6 @@
 #define FIXED_DEPTH   (WRITTEN_DEPTH - 6u)
 
 /* --- Values --- */
-
-static bool is_text(const msgpack_object *value, const char *text)
-{
-    return value->type == MSGPACK_OBJECT_STR &&
-           slice_is_text(slice_of(value->via.str.ptr, value->via.str.size), text);
-}
 
 /* Returns the number of items of a list, or of keys and values of a map. */
 static uint32_t count_children(const msgpack_object *value)
@@ -55,7 +49,7 @@ static bool is_plain(const msgpack_object *value, uint32_t depth)
 
 bool effects_have_member(const msgpack_object *effects)
 {
-    bool found = is_text(effects, VARIABLE_MEMBER);
+    bool found = codec_is_text(effects, VARIABLE_MEMBER);
     for (uint32_t i = 0; !found && i < count_children(effects); i++) {
         found = effects_have_member(child(effects, i));
     }
@@ -70,9 +64,9 @@ struct variables {
 static void pack(struct buffer *packed, const msgpack_object *value,
                  const struct variables *variables)
 {
-    if (variables != NULL && is_text(value, VARIABLE_AUTHOR)) {
+    if (variables != NULL && codec_is_text(value, VARIABLE_AUTHOR)) {
         codec_write_string(packed, variables->author);
-    } else if (variables != NULL && is_text(value, VARIABLE_MEMBER)) {
+    } else if (variables != NULL && codec_is_text(value, VARIABLE_MEMBER)) {
         codec_write_string(packed, variables->member);
     } else if (value->type == MSGPACK_OBJECT_ARRAY) {
         codec_write_array(packed, value->via.array.size);
@@ -91,9 +85,9 @@ static void pack(struct buffer *packed, const msgpack_object *value,
 static bool matches(const msgpack_object *fixed, const msgpack_object *value,
                     struct variables *variables)
 {
-    struct slice *variable = is_text(fixed, VARIABLE_AUTHOR)   ? &variables->author
-                             : is_text(fixed, VARIABLE_MEMBER) ? &variables->member
-                                                               : NULL;
+    struct slice *variable = codec_is_text(fixed, VARIABLE_AUTHOR)   ? &variables->author
+                             : codec_is_text(fixed, VARIABLE_MEMBER) ? &variables->member
+                                                                     : NULL;
     if (variable != NULL) {
         struct slice text;
         if (codec_get_string(value, &text) != CONCLAVE_OK) {
@@ -211,7 +205,7 @@ static enum conclave_code check_variables(struct machine_context *context,
     struct slice text;
     if (codec_get_string(value, &text) == CONCLAVE_OK && text.size > 1 && text.data[0] == '$' &&
         envelope_id_valid(slice_of(text.data + 1, text.size - 1)) &&
-        !is_text(value, VARIABLE_AUTHOR) && !is_text(value, VARIABLE_MEMBER)) {
+        !codec_is_text(value, VARIABLE_AUTHOR) && !codec_is_text(value, VARIABLE_MEMBER)) {
         return refuse(context, REFUSAL_EFFECT_VARIABLE, .value = text);
     }
     enum conclave_code code = CONCLAVE_OK;

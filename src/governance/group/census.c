@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 
+#include "common/base/slice_order.h"
 #include "governance/member/member_table.h"
 
 _Static_assert(LIMIT_CONSTITUTION_ITEMS <= UINT8_MAX + 1, "a place in a census is one byte");
@@ -13,17 +14,11 @@ struct matches {
     uint8_t places[LABELS_MAX];
 };
 
-static int compare_names(struct slice a, struct slice b)
-{
-    int order = memcmp(a.data, b.data, a.size < b.size ? a.size : b.size);
-    return order != 0 ? order : (a.size > b.size) - (a.size < b.size);
-}
-
 static int compare_labels(const void *left, const void *right)
 {
     struct slice a = ((const struct census_label *)left)->name;
     struct slice b = ((const struct census_label *)right)->name;
-    return compare_names(a, b);
+    return slice_compare(a, b);
 }
 
 struct census_label *census_find(struct census *census, struct slice name)
@@ -218,13 +213,13 @@ static void choose(struct census *census, struct slice name, bool *more)
     }
     if (census->count == LIMIT_CONSTITUTION_ITEMS) {
         *more = true;
-        if (compare_names(name, census->labels[census->count - 1].name) > 0) {
+        if (slice_compare(name, census->labels[census->count - 1].name) > 0) {
             return;
         }
         census->count--;
     }
     uint32_t place = census->count++;
-    for (; place > 0 && compare_names(census->labels[place - 1].name, name) > 0; place--) {
+    for (; place > 0 && slice_compare(census->labels[place - 1].name, name) > 0; place--) {
         census->labels[place] = census->labels[place - 1];
     }
     census->labels[place] = (struct census_label){.name = name};
@@ -240,7 +235,7 @@ enum conclave_code census_choose(struct census *census, struct slice after, bool
             return code;
         }
         for (uint32_t i = 0; i < labels.count; i++) {
-            if (after.size == 0 || compare_names(labels.items[i], after) > 0) {
+            if (after.size == 0 || slice_compare(labels.items[i], after) > 0) {
                 choose(census, labels.items[i], more);
             }
         }

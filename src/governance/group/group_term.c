@@ -1,6 +1,7 @@
 /* See group_term.h. Also has the timer that ends terms. */
 #include "governance/group/group_term.h"
 
+#include "common/codec/object.h"
 #include "governance/notice/notice.h"
 #include "governance/state/timer.h"
 
@@ -13,20 +14,14 @@
 #define SEAT_AND_POLL_US 10u /* the old and the new holder may be on the roll of each open poll */
 #define SEATS_A_TIMER    64u
 
-static msgpack_object text_object(struct slice text)
-{
-    return (msgpack_object){.type = MSGPACK_OBJECT_STR,
-                            .via.str = {(uint32_t)text.size, (const char *)text.data}};
-}
-
 /* Adds the notice of an ended term, worded as the command with the same result. */
 static enum conclave_code add_notice(struct holders *holders, const char *command,
                                      struct slice member)
 {
-    msgpack_object id = text_object(member);
+    msgpack_object id = codec_text_object(member);
     msgpack_object_kv pairs[] = {
-        {text_object(slice_of_text("group")), text_object(group_name(&holders->group))},
-        {text_object(slice_of_text("members")),
+        {codec_text_object(slice_of_text("group")), codec_text_object(group_name(&holders->group))},
+        {codec_text_object(slice_of_text("members")),
          {.type = MSGPACK_OBJECT_ARRAY, .via.array = {1, &id}}},
     };
     const msgpack_object body = {.type = MSGPACK_OBJECT_MAP, .via.map = {2, pairs}};

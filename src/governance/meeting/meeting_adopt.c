@@ -1,21 +1,16 @@
 /* See meeting_adopt.h. */
 #include "governance/meeting/meeting_adopt.h"
 
+#include "common/codec/object.h"
 #include "governance/meeting/meeting_change.h"
 #include "governance/state/body.h"
-
-static msgpack_object string_of(struct slice text)
-{
-    return (msgpack_object){.type = MSGPACK_OBJECT_STR,
-                            .via.str = {(uint32_t)text.size, (const char *)text.data}};
-}
 
 /* Decodes a meeting of the file as the body of meeting.call. */
 static enum conclave_code decode(struct machine_context *context, struct slice id,
                                  const msgpack_object *map, struct meeting_call_body *body)
 {
     msgpack_object_kv pairs[SCHEMA_FIELDS_MAX + 1u] = {
-        {string_of(slice_of_text("id")), string_of(id)}};
+        {codec_text_object(slice_of_text("id")), codec_text_object(id)}};
     msgpack_object whole = *map;
     if (map->type == MSGPACK_OBJECT_MAP) {
         /* A map that is cut here still has a field too many, which the decoder refuses. */

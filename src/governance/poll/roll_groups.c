@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "common/base/memory.h"
+#include "common/base/slice_order.h"
 #include "governance/group/group.h"
 #include "governance/poll/roll.h"
 #include "governance/state/query.h"
@@ -176,8 +177,7 @@ static int compare_names(const void *first, const void *second)
 {
     struct slice a = ((const struct counted_group *)first)->name;
     struct slice b = ((const struct counted_group *)second)->name;
-    int order = memcmp(a.data, b.data, a.size < b.size ? a.size : b.size);
-    return order != 0 ? order : (a.size > b.size) - (a.size < b.size);
+    return slice_compare(a, b);
 }
 
 void roll_groups_pack(const struct roll_groups *groups, struct buffer *packed)

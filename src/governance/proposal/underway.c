@@ -1,6 +1,8 @@
 /* See underway.h. */
 #include "governance/proposal/underway.h"
 
+#include "common/base/slice_order.h"
+
 #define STAGES  3u
 #define INDEXES (STAGES + 1u) /* one index for each undecided stage, and RUN_OPEN */
 
@@ -53,13 +55,6 @@ static enum conclave_code merge_begin(const struct query *query, struct slice af
     return code;
 }
 
-/* Compares ids as the store compares keys. */
-static bool is_before(struct slice a, struct slice b)
-{
-    int order = memcmp(a.data, b.data, a.size < b.size ? a.size : b.size);
-    return order != 0 ? order < 0 : a.size < b.size;
-}
-
 /* Sets `id` to the next id, which points into the store. It is empty at the end. */
 static enum conclave_code merge_next(const struct query *query, struct merge *merge,
                                      struct slice *id)
@@ -67,7 +62,7 @@ static enum conclave_code merge_next(const struct query *query, struct merge *me
     enum conclave_code code = CONCLAVE_OK;
     *id = slice_of("", 0);
     for (size_t i = 0; i < INDEXES; i++) {
-        if (merge->ids[i].size > 0 && (id->size == 0 || is_before(merge->ids[i], *id))) {
+        if (merge->ids[i].size > 0 && (id->size == 0 || slice_compare(merge->ids[i], *id) < 0)) {
             *id = merge->ids[i];
         }
     }
