@@ -110,13 +110,13 @@ static void a_recall_and_an_election_carry_themselves_out(void **state)
     expect_totals(2, 2, 4); /* the file, two effects, and the end of the term of dee */
 }
 
-#define WORK(within_)                                                            \
-    MOTION("{'name':'work','kind':'work','within':" #within_ ",'late':'reject'}" \
-                                                             "," CONSTITUTION_VOTE)
-#define FINISH_TASK "{'task':1,'status':'done'}"
+#define WORK_STEP(ms_) "{'name':'work','kind':'work','within':" #ms_ ",'late':'reject'},"
+#define WORK(ms_)      MOTION(WORK_STEP(ms_) CONSTITUTION_VOTE)
+#define FINISH_TASK    "{'task':1,'status':'done'}"
 
-static void submit_with_task(void)
+static void submit_with_task(const char *changes)
 {
+    adopt(changes);
     machine_ok(&fixture, "cy", "proposal.submit", SUBMIT("a", ""));
     machine_ok(&fixture, "cy", "task.add", "{'on':'proposal/a','title':'T','owner':'cy'}");
 }
@@ -124,8 +124,7 @@ static void submit_with_task(void)
 static void a_task_is_finished_after_the_deadline_of_its_step(void **state)
 {
     (void)state;
-    adopt(WORK(86400000));
-    submit_with_task();
+    submit_with_task(WORK(86400000));
     fixture.time_ms += DAY + 1;
     machine_ok(&fixture, "cy", "task.update", FINISH_TASK);
     tracks_pass(&fixture, 1);
@@ -135,8 +134,7 @@ static void a_task_is_finished_after_the_deadline_of_its_step(void **state)
 static void an_amendment_finishes_a_task_on_a_track_that_it_changes(void **state)
 {
     (void)state;
-    adopt(WORK(864000000));
-    submit_with_task();
+    submit_with_task(WORK(864000000));
     machine_ok(
         &fixture, "ann", "proposal.submit",
         SUBMIT("p", ",'effects':[{'constitution.apply':%s},{'task.update':" FINISH_TASK "}]"),
