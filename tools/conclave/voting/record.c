@@ -197,6 +197,25 @@ static void add_outcome(cmark_node *document, struct answer decision)
     }
 }
 
+/* Says who could vote, unless there is no more to say than the size of the roll. */
+static void add_voters(cmark_node *document, struct answer decision)
+{
+    struct answer lines = words_voters(decision);
+    const char *kind = words_poll_kind(decision);
+    if (answer_count(lines, "") > 1 || answer_has(decision, "constitution")) {
+        block_line(block_add(document, CMARK_NODE_PARAGRAPH), "Could vote: %s.",
+                   words_list_join(lines, "; "));
+    }
+    if (answer_has(decision, "constitution")) {
+        cmark_node *line = block_add(document, CMARK_NODE_PARAGRAPH);
+        block_line(line, "The poll opened under version %s of the constitution.",
+                   answer_text(decision, "constitution"));
+        if (kind[0] != '\0') {
+            block_line(line, " It was %s.", kind);
+        }
+    }
+}
+
 static void add_effects(cmark_node *document, struct answer decision)
 {
     cmark_node *list = NULL;
@@ -351,6 +370,7 @@ enum conclave_code record_write(const struct record *record, struct buffer *mark
     add_context(document, record);
     record_add_options(document, tally);
     add_outcome(document, record->decision);
+    add_voters(document, record->decision);
     add_effects(document, record->decision);
     add_tasks(document, record->decision);
     add_confirmation(document, record->decision);

@@ -23,6 +23,7 @@ struct records {
     struct scope poll_scope;
     const char *poll; /* id of the poll whose ballots are cached; NULL: none yet */
     struct answer ballots;
+    struct answer roll_groups; /* of the same poll, in an export */
     struct buffer markdown, existing;
     uint64_t written, unchanged;
 };
@@ -50,6 +51,7 @@ static int load_ballots(struct records *records, const char *poll)
     struct scope *scope = &records->poll_scope;
     if (records->poll == NULL || strcmp(records->poll, poll) != 0) {
         scope_clear(scope);
+        records->roll_groups = answer_borrow(scope, NULL);
         records->poll = scope_copy(scope, slice_of_text(poll));
         records->ballots =
             cli_ask(records->cli, "ballot.list",
@@ -59,12 +61,36 @@ static int load_ballots(struct records *records, const char *poll)
     return records->ballots.json == NULL ? records->cli->status : 0;
 }
 
+/* Adds who could vote to a decision of a list, because only decision.get has that. Call this after
+ * load_ballots. Returns 0 or the exit status. */
+static int add_roll_groups(struct records *records, struct answer decision)
+{
+    if (records->roll_groups.json == NULL) {
+        struct answer whole =
+            cli_ask(records->cli, "decision.get",
+                    PARAMS(param_text("poll", answer_text(decision, "poll")),
+                           param_text("question", answer_text(decision, "question"))),
+                    .scope = &records->poll_scope, .since_index = records->index);
+        if (whole.json == NULL) {
+            return records->cli->status;
+        }
+        records->roll_groups = answer_at(whole, "roll_groups"); /* earlier releases lack it */
+    }
+    return records->roll_groups.json == NULL ||
+                   json_object_set(decision.json, "roll_groups", records->roll_groups.json) == 0
+               ? 0
+               : cli_no_memory(records->cli);
+}
+
 /* Writes the record of a decision to records->markdown. Returns 0 or the exit status. */
 static int make_record(struct records *records, struct answer decision)
 {
     struct cli *cli = records->cli;
     const char *proposal = answer_text(decision, "tally.proposal");
     int status = load_ballots(records, answer_text(decision, "poll"));
+    if (status == 0 && !answer_has(decision, "roll_groups")) {
+        status = add_roll_groups(records, decision);
+    }
     if (status != 0) {
         return status;
     }
