@@ -7,6 +7,7 @@
 #include "client/report/compose.h"
 #include "client/report/insight/forecast.h"
 #include "client/report/facts/lists.h"
+#include "client/report/process/process.h"
 #include "client/report/summary/summary.h"
 
 /* --- Measures --- */
@@ -169,26 +170,30 @@ static bool add_body(struct facts *facts, struct answer report)
 {
     struct answer rationales;
     struct answer insight;
+    struct answer decided = compose_array(facts->scope);
     struct answer superseded = compose_array(facts->scope);
     struct answer people = compose_array(facts->scope);
     struct answer polls = lists_polls(facts);
     if (!ballots_count(facts, &facts->periods[PERIOD_BEFORE]) ||
         !ballots_measure(facts, &facts->periods[PERIOD_NOW], &rationales, &insight) ||
-        !lists_add_superseded(facts, superseded) || !forecast_add(polls, facts->source) ||
-        !add_people(facts, people)) {
+        !lists_add_decided(facts, decided) || !lists_add_superseded(facts, superseded) ||
+        !forecast_add(polls, facts->source) || !add_people(facts, people)) {
+        return false;
+    }
+    struct answer process = process_make(facts);
+    if (process.json == NULL) {
         return false;
     }
     struct answer open = compose_object(
         facts->scope,
         PARAMS(compose_value("polls", polls), compose_value("proposals", lists_proposals(facts))));
     compose_set(report,
-                PARAMS(compose_value("decided", lists_decided(facts)),
-                       compose_value("superseded", superseded), compose_value("open", open),
-                       compose_value("tasks", lists_tasks(facts)),
+                PARAMS(compose_value("decided", decided), compose_value("superseded", superseded),
+                       compose_value("open", open), compose_value("tasks", lists_tasks(facts)),
                        compose_value("measures", make_measures(facts)),
                        compose_value("activity", make_activity(facts)),
                        compose_value("people", people), compose_value("rationales", rationales),
-                       compose_value("insight", insight)));
+                       compose_value("insight", insight), compose_value("process", process)));
     /* The summary and the alerts are made from the lists above. */
     compose_set(report, PARAMS(compose_value("summary", summary_make(facts, report)),
                                compose_value("alerts", alerts_make(facts, report)),

@@ -265,6 +265,11 @@ const char *words_effect(struct answer effect)
     return words_effect_for_agent(effect, answer_borrow(effect.scope, NULL));
 }
 
+const char *words_effect_fields(struct answer body)
+{
+    return fields_words(answer_borrow(body.scope, NULL), body, NULL);
+}
+
 struct answer words_effects(struct answer effects)
 {
     struct answer lines = words_list(effects.scope);

@@ -22,6 +22,9 @@ struct answer words_effects(struct answer effects);
  * is appended to the list `texts`, and the line refers to it by its position: "text 1". */
 const char *words_effect_for_agent(struct answer effect, struct answer texts);
 
+/* Describes all fields of a body, as words_effect does after its headline: "voting weight: 2". */
+const char *words_effect_fields(struct answer body);
+
 /* Returns the body of the first constitution.apply in an array of effects. It may be missing. */
 struct answer words_amendment(struct answer effects);
 

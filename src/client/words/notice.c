@@ -51,13 +51,11 @@ static const char *event_words(struct answer notice, const char *by, const char 
     return answer_is(notice, "kind", "term") ? ended_term(notice) : NULL;
 }
 
-static const char *act_words(struct answer notice, struct answer texts, const char *by,
-                             const char *proposal)
+const char *words_notice_act(struct answer notice, const char *effect)
 {
     struct scope *scope = notice.scope;
-    const char *effect = answer_has(notice, "effect")
-                             ? words_effect_for_agent(answer_at(notice, "effect"), texts)
-                             : words_notice_kind(notice);
+    const char *by = words_label(answer_text(notice, "by"));
+    const char *proposal = words_label(answer_text(notice, "proposal"));
     if (answer_is(notice, "kind", "effect")) {
         return words_say(scope, "notices.effect", "proposal", proposal, "effect", effect);
     }
@@ -79,7 +77,10 @@ const char *words_notice_for_agent(struct answer notice, struct answer texts)
     const char *reason = answer_text(notice, "reason");
     const char *text = event_words(notice, by, proposal);
     if (text == NULL) {
-        text = act_words(notice, texts, by, proposal);
+        text = words_notice_act(notice,
+                                answer_has(notice, "effect")
+                                    ? words_effect_for_agent(answer_at(notice, "effect"), texts)
+                                    : words_notice_kind(notice));
         struct answer body = effect_body(notice);
         if (answer_is(body, "reason", reason) || answer_is(body, "why", reason)) {
             return text;

@@ -11,6 +11,9 @@ const char *words_notice(struct answer notice);
 /* Like words_notice, with the texts of members in `texts`: see words_effect_for_agent. */
 const char *words_notice_for_agent(struct answer notice, struct answer texts);
 
+/* Puts before `effect`, such as "admits 50 members", who caused the notice, and by which right. */
+const char *words_notice_act(struct answer notice, const char *effect);
+
 /* Returns the kind of a notice, or of an event `notice.added`, in a few words: "act by hand". */
 const char *words_notice_kind(struct answer notice);
 

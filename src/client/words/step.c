@@ -68,8 +68,7 @@ bool words_author_repeats(struct answer step)
            (answer_is(step, "stuck", "no_quorum") && answer_u64(step, "repeats") > 0);
 }
 
-/* Names who can move a stuck proposal on. */
-static const char *helper(struct answer step)
+const char *words_helper(struct answer step)
 {
     bool has_managers = answer_count(step, "managers") > 0 && !words_author_repeats(step);
     return words_say(step.scope, !words_step_is_bound(step) ? "step.by_chair"
@@ -115,8 +114,8 @@ static const char *active_step(struct answer step, uint64_t now_ms)
     const char *text = words_list_join(parts, words_comma());
     return answer_is(step, "stuck", "")
                ? text
-               : words_say(scope, "step.needs_help", "text", text, "helper", helper(step), "reason",
-                           words_stuck(step));
+               : words_say(scope, "step.needs_help", "text", text, "helper", words_helper(step),
+                           "reason", words_stuck(step));
 }
 
 const char *words_step(struct answer step, uint64_t now_ms)
@@ -183,7 +182,7 @@ const char *words_waits_for(struct answer proposal)
         return "";
     }
     if (!answer_is(step, "stuck", "")) {
-        return words_sentence(scope, words_say(scope, "waits.help", "helper", helper(step),
+        return words_sentence(scope, words_say(scope, "waits.help", "helper", words_helper(step),
                                                "reason", words_stuck(step)));
     }
     if (!is_active) {

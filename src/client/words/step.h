@@ -20,6 +20,9 @@ bool words_step_is_bound(struct answer step);
 /* Returns whether the author can repeat a stuck step of a constitution. */
 bool words_author_repeats(struct answer step);
 
+/* Names who can move a stuck proposal on: "a chair", "a manager" or "its author". */
+const char *words_helper(struct answer step);
+
 /* Says why the proposal is stuck: "its poll had no quorum". */
 const char *words_stuck(struct answer step);
 

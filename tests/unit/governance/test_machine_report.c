@@ -17,10 +17,7 @@ static struct machine_fixture fixture;
 static json_t *ask(void *context, const char *method, json_t *params)
 {
     (void)context;
-    char *text = json_dumps(params, 0);
-    json_t *answer = machine_ask(&fixture, method, "%s", text);
-    free(text);
-    return answer;
+    return report_source_ask_machine(&fixture, method, params);
 }
 
 static json_t *make(uint64_t since_ms, uint64_t until_ms)

@@ -10,7 +10,10 @@
 
 #include <cmocka.h>
 
+#include "common/base/memory.h"
+#include "common/codec/envelope.h"
 #include "common/json/convert.h"
+#include "unit/support/machine_fixture.h"
 #include "unit/support/machine_json.h"
 
 #define PAGE_ITEMS 2u
@@ -103,15 +106,15 @@ static void write_name(const json_t *params, char name[256])
                    question[0] == '\0' ? "" : "/", question);
 }
 
-/* Returns the poll of "poll.list" with this id. */
-static json_t *find_poll(const json_t *answers, const char *id)
+/* Returns the item of a list with this id. */
+static json_t *find_item(const json_t *answers, const char *list, const char *id)
 {
     size_t i;
-    json_t *poll;
-    json_array_foreach(json_object_get(answers, "poll.list"), i, poll)
+    json_t *item;
+    json_array_foreach(json_object_get(answers, list), i, item)
     {
-        if (strcmp(convert_text(poll, "id"), id) == 0) {
-            return poll;
+        if (strcmp(convert_text(item, "id"), id) == 0) {
+            return item;
         }
     }
     return NULL;
@@ -130,7 +133,10 @@ json_t *report_source_ask(void *context, const char *method, json_t *params)
         }
     }
     if (answer == NULL && strcmp(method, "poll.get") == 0) {
-        answer = find_poll(answers, convert_text(params, "id"));
+        answer = find_item(answers, "poll.list", convert_text(params, "id"));
+    }
+    if (answer == NULL && strcmp(method, "decision.get") == 0) {
+        answer = find_item(answers, "decision.list", name);
     }
     if (strcmp(convert_text(answers, "broken"), method) == 0 ||
         strcmp(convert_text(answers, "archived"), method) == 0) {
@@ -140,6 +146,51 @@ json_t *report_source_ask(void *context, const char *method, json_t *params)
         fail_msg("the test has no answer to %s %s", method, name);
     }
     return json_is_array(answer) ? answer_page(answer, params) : json_incref(answer);
+}
+
+static json_t *read_entry(struct machine_fixture *fixture, uint64_t index)
+{
+    enum conclave_code codes[LIMIT_BATCH_COMMANDS];
+    struct kv_transaction *transaction;
+    struct batch batch;
+    uint32_t count = 0;
+    assert_int_equal(batch_decode(&batch, buffer_slice(&fixture->log[index])), CONCLAVE_OK);
+    assert_int_equal(kv_begin(fixture->stores[0], false, &transaction), CONCLAVE_OK);
+    assert_true(batch.command_count == 0 ||
+                machine_codes(transaction, index, codes, LIMIT_BATCH_COMMANDS, &count) ==
+                    CONCLAVE_OK);
+    kv_abort(transaction);
+    json_t *commands = json_array();
+    for (uint32_t i = 0; i < count; i++) {
+        struct slice bytes;
+        assert_int_equal(codec_get_bytes(&batch.commands[i], &bytes), CONCLAVE_OK);
+        char *text = convert_base64(bytes);
+        json_t *command =
+            json_pack("{s:s, s:s}", "command", text, "code", conclave_code_name(codes[i]));
+        assert_int_equal(json_array_append_new(commands, command), 0);
+        memory_free(text);
+    }
+    json_t *entry = json_pack("{s:I, s:I, s:o}", "index", (json_int_t)index, "time",
+                              (json_int_t)batch.time_ms, "commands", commands);
+    batch_close(&batch);
+    return entry;
+}
+
+json_t *report_source_ask_machine(void *context, const char *method, json_t *params)
+{
+    struct machine_fixture *fixture = context;
+    if (strcmp(method, "log.read") == 0) {
+        uint64_t from = convert_u64(params, "from");
+        json_t *items = json_array();
+        for (uint64_t i = 0; i < PAGE_ITEMS && i < convert_u64(params, "limit"); i++) {
+            assert_int_equal(json_array_append_new(items, read_entry(fixture, from + i)), 0);
+        }
+        return json_pack("{s:o}", "items", items);
+    }
+    char *text = json_dumps(params, 0);
+    json_t *answer = machine_ask(fixture, method, "%s", text);
+    free(text);
+    return answer;
 }
 
 struct source *report_source_open(struct json_source *fake, json_t *answers)

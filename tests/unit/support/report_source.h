@@ -21,12 +21,16 @@ json_t *report_json(const char *text);
 /* Returns a source that answers from the object `answers`. This object has one field for each
  * method: the answer, or for a list the array of all items. For "ballot.list", "poll.roll",
  * "decision.get" and "proposal.get", the field is an object with one answer for each id.
- * Without a field "poll.get", this method returns the poll of "poll.list".
+ * Without a field "poll.get", this method returns the poll of "poll.list"; likewise for decisions.
  *
  * The field "broken" names a method that fails, and "archived" a method whose data was archived. */
 struct source *report_source_open(struct json_source *fake, json_t *answers);
 
 /* Answers a query as that source does. `answers` is the object of report_source_open. */
 json_t *report_source_ask(void *answers, const char *method, json_t *params);
+
+/* Answers a query from a state machine, and log.read from its batches, two at most. `fixture` is a
+ * struct machine_fixture. */
+json_t *report_source_ask_machine(void *fixture, const char *method, json_t *params);
 
 #endif

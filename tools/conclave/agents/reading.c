@@ -199,7 +199,8 @@ const struct agent_tool agent_reading[] = {
      .run = reading_task_get},
     {.name = "report_get",
      .title = "Read a report",
-     .description = "Shows what was decided in a period, what is open or late, and the turnout.",
+     .description =
+         "Shows what was decided in a period, what is open or late, acts by hand, and the turnout.",
      .add_arguments = add_report_arguments,
      .run = reading_report_get},
     {.name = "request_status",

@@ -6,6 +6,7 @@
 #include "common/json/convert.h"
 #include "client/report/period.h"
 #include "client/report/timezone.h"
+#include "client/words/words.h"
 
 #define ITEMS_MAX 20u /* most items in each list of the result */
 
@@ -38,9 +39,16 @@ static json_t *show_decided(struct agent *agent, struct answer item, uint64_t in
         return NULL;
     }
     json_t *shown = json_object();
-    quote_words(shown, item, "id outcome proposal replaces");
+    quote_words(shown, item, "id outcome proposal replaces straw in_force");
     reading_add_title(agent, shown, item, subject, index);
-    quote_numbers(shown, item, "voted of");
+    quote_numbers(shown, item, "voted of constitution");
+    if (answer_count(item, "voters") > 1) { /* the lines contain only ids and numbers */
+        (void)json_object_set_new(shown, "could_vote",
+                                  json_string(words_and(answer_at(item, "voters"))));
+    }
+    if (answer_count(item, "effects") > 0) {
+        (void)json_object_set_new(shown, "effects", json_string("decision_get shows them"));
+    }
     return shown;
 }
 
@@ -51,7 +59,7 @@ static json_t *show_open_poll(struct agent *agent, struct answer item, uint64_t 
         return NULL;
     }
     json_t *shown = json_object();
-    quote_words(shown, item, "id");
+    quote_words(shown, item, "id straw");
     reading_add_title(agent, shown, item, subject, index);
     quote_times(shown, item, "closes");
     quote_numbers(shown, item, "voted of quorum_missing");
@@ -62,7 +70,7 @@ static json_t *show_open_proposal(struct agent *agent, struct answer item, uint6
 {
     const char *subject = answer_format(item, "proposal/{id}");
     json_t *shown = json_object();
-    quote_words(shown, item, "id stage step");
+    quote_words(shown, item, "id stage step passed");
     if (answer_has(item, "late")) {
         quote_words(shown, item, "late");
     }
@@ -82,6 +90,41 @@ static json_t *show_overdue(struct agent *agent, struct answer item, uint64_t in
     reading_add_title(agent, shown, item, subject, index);
     quote_times(shown, item, "due");
     return shown;
+}
+
+/* The text of a line can contain texts of members, so all of it is a quote. */
+static json_t *show_act(struct agent *agent, struct answer line, uint64_t index)
+{
+    (void)agent;
+    (void)index;
+    json_t *shown = json_object();
+    quote_words(shown, line, "by command");
+    quote_texts(shown, line, "text", answer_text(line, "by"));
+    quote_numbers(shown, line, "acts");
+    quote_times(shown, line, "last");
+    return shown;
+}
+
+/* Adds a list for each topic, so that many acts of one kind do not push the others out. */
+static void add_process(struct agent *agent, json_t *shown, struct answer report, uint64_t index)
+{
+    static const char *const topics[] = {"rules", "members", "votes", "other"};
+    struct answer process = answer_own(report.scope, json_object());
+    for (size_t i = 0; i < sizeof topics / sizeof topics[0]; i++) {
+        struct answer lines = answer_own(report.scope, json_array());
+        answer_foreach (line, report, "process.lines") {
+            if (answer_is(line, "topic", topics[i])) {
+                (void)json_array_append(lines.json, line.json);
+            }
+        }
+        copy_list(agent, process.json, topics[i], lines, index, show_act);
+    }
+    if (!answer_has(report, "process.has_events") || answer_u64(report, "process.archived") > 0) {
+        (void)json_object_set_new(process.json, "incomplete", json_true());
+    }
+    if (answer_count(process, "") > 0) {
+        (void)json_object_set(shown, "process", process.json);
+    }
 }
 
 /* Adds the statistics of the period, and for comparison those of the previous period. */
@@ -109,8 +152,11 @@ static json_t *show_report(struct agent *agent, struct answer report, uint64_t i
               show_open_proposal);
     copy_list(agent, shown, "overdue_tasks", answer_at(report, "tasks.items"), index, show_overdue);
     if (agent->polls == NULL) {
+        add_process(agent, shown, report, index);
         add_measures(shown, report);
     } else {
+        (void)json_object_set_new(shown, "process",
+                                  json_string("left out, because it can name hidden polls"));
         (void)json_object_set_new(shown, "measures",
                                   json_string("left out, because they count hidden polls too"));
     }

@@ -181,6 +181,10 @@ void counts_add_decision(struct counts *counts, const struct facts *facts, struc
         counts->imported++;
         return;
     }
+    if (answer_has(decision, "straw")) {
+        counts->straw++;
+        return;
+    }
     counts->decisions++;
     counts->passed += strcmp(outcome, "passed") == 0;
     part_at(counts, answer_u64(decision, "time"))->decisions++;

@@ -3,6 +3,7 @@
 
 #include "client/answer/pager.h"
 #include "client/report/compose.h"
+#include "client/report/process/process.h"
 #include "common/base/state_version.h"
 
 struct answer facts_poll(const struct facts *facts, const char *id)
@@ -174,6 +175,12 @@ static bool count_event(struct facts *facts, struct answer event)
         return false;
     }
     counts_add_event(counts, facts, event);
+    if (counts == &facts->periods[PERIOD_NOW] && !answer_is(event, "type", "ballot.in")) {
+        process_note_event(facts, event);
+        if (answer_is(event, "type", "proposal.enacted")) {
+            compose_add_value(facts->enacted, event);
+        }
+    }
     return true;
 }
 
@@ -241,7 +248,11 @@ bool facts_open(struct facts *facts, struct source *source, struct scope *scope,
                             .decided = compose_object(scope, NULL),
                             .polls = compose_object(scope, NULL),
                             .proposals = compose_object(scope, NULL),
-                            .tasks = compose_array(scope)};
+                            .tasks = compose_array(scope),
+                            .enacted = compose_array(scope),
+                            .traces = {.indexes = compose_array(scope),
+                                       .events = compose_object(scope, NULL),
+                                       .transfers = compose_object(scope, NULL)}};
     counts_open(&facts->periods[PERIOD_NOW], scope, period->zone, period->since_ms,
                 period->until_ms);
     counts_open(&facts->periods[PERIOD_BEFORE], scope, NULL, before_ms, period->since_ms);

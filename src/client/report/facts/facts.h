@@ -23,6 +23,7 @@ struct counts {
     uint64_t decisions;
     uint64_t passed;
     uint64_t imported;  /* decisions from imported minutes */
+    uint64_t straw;     /* questions of straw polls, which are no decisions */
     uint64_t cancelled; /* polls that were cancelled */
     uint64_t voted;     /* members with a ballot, in all polls that closed */
     uint64_t of;        /* members who could vote, in all polls that closed */
@@ -68,6 +69,15 @@ struct facts {
     struct answer proposals;
     struct answer tasks; /* unfinished tasks, by deadline */
     struct counts periods[PERIODS];
+    struct answer enacted; /* the events `proposal.enacted` of the reported period */
+    /* What the events of the reported period say about acts (process/process.h). */
+    struct {
+        struct answer indexes;   /* the log entries that may have acts, in order */
+        struct answer events;    /* maps acts_event_key to an array of events */
+        struct answer transfers; /* maps "PROPOSAL/MEMBER" to the entry that took it from them */
+        uint64_t first_notice;   /* 0: there is none */
+        uint64_t last_notice;
+    } traces;
 };
 
 /* Reads all data except ballots. Returns false after an error. The caller must call facts_close in

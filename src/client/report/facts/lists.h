@@ -5,13 +5,13 @@
 
 #include "client/report/facts/facts.h"
 
-struct answer lists_decided(const struct facts *facts) MUST_USE;
 struct answer lists_polls(const struct facts *facts) MUST_USE;
 struct answer lists_proposals(const struct facts *facts) MUST_USE;
 struct answer lists_tasks(const struct facts *facts) MUST_USE;
 
-/* Adds the decisions that were superseded in the period to an array. Returns false if a query
- * failed. */
+/* Add the decisions that were made, or that were superseded, in the period to an array. Return
+ * false if a query failed. */
+bool lists_add_decided(const struct facts *facts, struct answer decided) MUST_USE;
 bool lists_add_superseded(const struct facts *facts, struct answer superseded) MUST_USE;
 
 /* Returns the title of the proposal that was decided, or of the question if it has no proposal. */

@@ -5,7 +5,9 @@
 #include "client/report/compose.h"
 #include "client/words/count.h"
 #include "client/words/delegation.h"
+#include "client/words/effect.h"
 #include "client/words/figures.h"
+#include "client/words/outcome.h"
 #include "client/words/result.h"
 
 const char *lists_title(const struct facts *facts, struct answer decision)
@@ -49,6 +51,15 @@ static struct answer make_decided(const struct facts *facts, struct answer decis
                     PARAMS(compose_value("winners", answer_at(tally, "result.winners")),
                            compose_value("stages", words_stages(words_question(tally, true)))));
     }
+    if (answer_has(decision, "constitution")) {
+        compose_set(item,
+                    PARAMS(compose_number_at("constitution", decision, "constitution"),
+                           param_flag("straw", answer_has(decision, "straw")),
+                           compose_number_at("call", decision, "call"),
+                           param_flag("in_force", answer_has(decision, "in_force")),
+                           param_text("force", words_force(decision)),
+                           compose_value("effects", words_effects(answer_at(tally, "effects")))));
+    }
     return item;
 }
 
@@ -60,37 +71,72 @@ static bool is_decided(const struct facts *facts, struct answer decision)
            !answer_is(decision, "outcome", "cancelled");
 }
 
-struct answer lists_decided(const struct facts *facts)
+/* Asks for the decision `id`, which is POLL/QUESTION. */
+static struct answer ask_decision(const struct facts *facts, struct scope *scope, const char *id)
 {
-    struct answer decided = compose_array(facts->scope);
+    size_t size = strcspn(id, "/");
+    const char *poll = scope_copy(scope, slice_of(id, size));
+    return scope->failed ? answer_borrow(scope, NULL)
+                         : source_ask(facts->source, "decision.get",
+                                      PARAMS(param_text("poll", poll),
+                                             param_text("question", id + size + (id[size] == '/'))),
+                                      .scope = scope);
+}
+
+/* Adds who could vote on a decision. Only decision.get has the groups, and all questions of a poll
+ * have the same ones, so `by_poll` keeps them. Returns false if the query failed. */
+static bool add_voters(const struct facts *facts, struct answer item, struct answer decision,
+                       struct answer by_poll)
+{
+    const char *poll = answer_text(decision, "poll");
+    if (answer_field(by_poll, poll).json == NULL) {
+        struct answer whole = ask_decision(facts, item.scope, answer_text(decision, "id"));
+        if (whole.json == NULL) {
+            return false;
+        }
+        struct answer groups = compose_array(item.scope);
+        answer_foreach (group, whole, "roll_groups") {
+            compose_add(groups, PARAMS(compose_text_at("group", group, "group"),
+                                       compose_number_at("heads", group, "heads"),
+                                       compose_number_at("weight", group, "weight")));
+        }
+        struct answer voters = compose_object(
+            item.scope,
+            PARAMS(compose_value("groups", groups), compose_value("lines", words_voters(whole))));
+        compose_set(by_poll, PARAMS(compose_value(poll, voters)));
+    }
+    struct answer voters = answer_field(by_poll, poll);
+    compose_set(item, PARAMS(compose_value("roll_groups", answer_at(voters, "groups")),
+                             compose_value("voters", answer_at(voters, "lines"))));
+    return true;
+}
+
+bool lists_add_decided(const struct facts *facts, struct answer decided)
+{
+    struct answer by_poll = compose_object(facts->scope, NULL);
+    bool good = true;
     answer_foreach (decision, facts->decisions, "") {
         struct scope round = {.parent = facts->scope};
-        if (is_decided(facts, decision)) {
-            compose_add_value(decided, make_decided(facts, answer_borrow(&round, decision.json)));
+        if (good && is_decided(facts, decision)) {
+            struct answer item = make_decided(facts, answer_borrow(&round, decision.json));
+            good = answer_has(item, "imported") || add_voters(facts, item, decision, by_poll);
+            compose_add_value(decided, item);
         }
         scope_clear(&round);
     }
-    return decided;
+    return good;
 }
 
 /* --- Superseded decisions --- */
 
-/* Adds the decision `id`, which is POLL/QUESTION, to `superseded` if the decision `by` superseded
- * it. */
+/* Adds the decision `id` to `superseded` if the decision `by` superseded it, at `time_ms`. */
 static bool add_superseded(const struct facts *facts, const char *id, struct answer by,
-                           struct answer superseded)
+                           uint64_t time_ms, struct answer superseded)
 {
-    size_t size = strcspn(id, "/");
-    if (id[size] == '\0') {
+    if (strchr(id, '/') == NULL) {
         return true;
     }
-    const char *poll = scope_copy(by.scope, slice_of(id, size));
-    if (by.scope->failed) {
-        return false;
-    }
-    struct answer decision = source_ask(
-        facts->source, "decision.get",
-        PARAMS(param_text("poll", poll), param_text("question", id + size + 1)), .scope = by.scope);
+    struct answer decision = ask_decision(facts, by.scope, id);
     if (!answer_is(decision, "superseded_by", answer_text(by, "id"))) {
         return decision.json != NULL;
     }
@@ -99,23 +145,43 @@ static bool add_superseded(const struct facts *facts, const char *id, struct ans
     }
     compose_add(superseded,
                 PARAMS(param_text("id", id), param_text("title", lists_title(facts, decision)),
-                       compose_text_at("by", by, "id"), compose_number_at("time", by, "time")));
+                       compose_text_at("by", by, "id"), param_number("time", time_ms),
+                       param_if(answer_has(by, "constitution"),
+                                param_text("by_title", lists_title(facts, by)))));
     return true;
 }
 
 /* Adds the decisions that `by` superseded: the earlier decision on the same matter, and, if the
  * proposal of `by` replaces other proposals, the decisions that accepted them. */
-static bool add_all_superseded(const struct facts *facts, struct answer by,
+static bool add_all_superseded(const struct facts *facts, struct answer by, uint64_t time_ms,
                                struct answer superseded)
 {
-    bool good = add_superseded(facts, answer_text(by, "tally.supersedes"), by, superseded);
+    bool good = add_superseded(facts, answer_text(by, "tally.supersedes"), by, time_ms, superseded);
     answer_foreach (replaced, by, "tally.replaces") {
         const char *id = answer_text(replaced, "");
         good = good && facts_load_proposal(facts, id) &&
                add_superseded(facts, answer_text(facts_proposal(facts, id), "standing.decision"),
-                              by, superseded);
+                              by, time_ms, superseded);
     }
     return good;
+}
+
+/* Under a constitution a decision supersedes others when its proposal is enacted, which can be in a
+ * later period than its vote. */
+static bool add_enacted(const struct facts *facts, struct answer event, struct answer superseded)
+{
+    const char *proposal = answer_text(event, "proposal");
+    if (!facts_load_proposal(facts, proposal)) {
+        return false;
+    }
+    const char *id = answer_text(facts_proposal(facts, proposal), "standing.decision");
+    if (strchr(id, '/') == NULL) {
+        return true;
+    }
+    struct answer by = ask_decision(facts, event.scope, id);
+    return by.json != NULL &&
+           (!answer_has(by, "constitution") ||
+            add_all_superseded(facts, by, answer_u64(event, "time"), superseded));
 }
 
 bool lists_add_superseded(const struct facts *facts, struct answer superseded)
@@ -123,9 +189,15 @@ bool lists_add_superseded(const struct facts *facts, struct answer superseded)
     bool good = true;
     answer_foreach (decision, facts->decisions, "") {
         struct scope round = {.parent = facts->scope};
-        if (good && is_decided(facts, decision)) {
-            good = add_all_superseded(facts, answer_borrow(&round, decision.json), superseded);
+        if (good && is_decided(facts, decision) && !answer_has(decision, "constitution")) {
+            good = add_all_superseded(facts, answer_borrow(&round, decision.json),
+                                      answer_u64(decision, "time"), superseded);
         }
+        scope_clear(&round);
+    }
+    answer_foreach (event, facts->enacted, "") {
+        struct scope round = {.parent = facts->scope};
+        good = good && add_enacted(facts, answer_borrow(&round, event.json), superseded);
         scope_clear(&round);
     }
     return good;

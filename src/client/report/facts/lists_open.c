@@ -13,11 +13,13 @@ struct answer lists_polls(const struct facts *facts)
     {
         struct answer poll = answer_borrow(facts->scope, json);
         if (answer_is(poll, "state", "open") && !facts_is_imported(poll)) {
-            compose_add(list, PARAMS(param_text("id", id), compose_text_at("title", poll, "title"),
-                                     compose_number_at("closes", poll, "closes_at"),
-                                     compose_number_at("voted", poll, "voted"),
-                                     compose_number_at("of", poll, "roll.heads"),
-                                     compose_number_at("quorum_missing", poll, "quorum_missing")));
+            compose_add(list,
+                        PARAMS(param_text("id", id), compose_text_at("title", poll, "title"),
+                               compose_number_at("closes", poll, "closes_at"),
+                               compose_number_at("voted", poll, "voted"),
+                               compose_number_at("of", poll, "roll.heads"),
+                               compose_number_at("quorum_missing", poll, "quorum_missing"),
+                               param_if(answer_has(poll, "straw"), param_flag("straw", true))));
         }
     }
     compose_sort(list, "closes", "id");
@@ -39,10 +41,18 @@ static bool is_open(struct answer proposal)
            answer_is(proposal, "stage", "revision") || has_running_step(proposal);
 }
 
+static bool awaits_enactment(struct answer proposal)
+{
+    return answer_is(proposal, "step.state", "active") && answer_is(proposal, "step.kind", "enact");
+}
+
 /* Returns the state of a proposal: "in technical review, 1 of 2 approvals". */
 static const char *state_of(struct answer proposal)
 {
     struct scope *scope = proposal.scope;
+    if (awaits_enactment(proposal)) {
+        return words_say(scope, "step.awaits_enactment");
+    }
     if (has_running_step(proposal)) {
         const char *step = words_step(answer_at(proposal, "step"), 0);
         const char *later = answer_text(proposal, "standing.superseded_by");
@@ -81,7 +91,8 @@ static void add_proposal(const struct facts *facts, struct answer list, const ch
                        compose_number_at("since", proposal,
                                          answer_has(proposal, "step") ? "step.since" : "time"),
                        param_number("due", due_ms), param_flag("late", is_late),
-                       param_flag("stuck", answer_has(proposal, "step.stuck"))));
+                       param_flag("stuck", answer_has(proposal, "step.stuck")),
+                       param_if(awaits_enactment(proposal), param_flag("passed", true))));
 }
 
 struct answer lists_proposals(const struct facts *facts)

@@ -65,8 +65,8 @@ void chart_outcomes(struct layout *layout)
     unsigned rows = 0;
     struct builder text = builder_begin(layout->scope);
     answer_foreach (decision, layout->report, "decided") {
-        /* Imported decisions were made before this period. */
-        if (answer_has(decision, "imported")) {
+        /* Imported decisions were made before this period, and straw polls decide nothing. */
+        if (answer_has(decision, "imported") || answer_has(decision, "straw")) {
             continue;
         }
         for (size_t j = 0; j < COUNT(outcomes); j++) {

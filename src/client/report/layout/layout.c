@@ -11,7 +11,9 @@
 
 /* --- Decisions --- */
 
-#define STAGES_BYTES 816u /* size limit for the stages of an stv count; later ones are left out */
+#define LIST_BYTES                                                                 \
+    816u /* size limit for a decision's stages or effects; later ones are left out \
+          */
 
 static enum layout_tone tone_of(const char *outcome)
 {
@@ -22,22 +24,42 @@ static enum layout_tone tone_of(const char *outcome)
                                                  : LAYOUT_BAD;
 }
 
-/* Returns the stages of an stv count, as many as fit. */
-static const char *describe_stages(struct answer decision)
+/* Returns the "stages" of an stv count, or the "effects" of a decision, as many as fit. */
+static const char *describe_fitting(struct answer decision, const char *list)
 {
     struct builder text = builder_begin(decision.scope);
-    answer_foreach (stage, decision, "stages") {
-        if (text.size + strlen(answer_text(stage, "")) > STAGES_BYTES) {
+    answer_foreach (part, decision, list) {
+        if (text.size + strlen(answer_text(part, "")) > LIST_BYTES) {
             builder_add_item(&text, "; ",
                              scope_format(decision.scope,
-                                          "%zu more stages are in `conclave decision show %s`",
-                                          answer_count(decision, "stages") - stage_index,
+                                          "%zu more %s are in `conclave decision show %s`",
+                                          answer_count(decision, list) - part_index, list,
                                           answer_text(decision, "id")));
             return text.text;
         }
-        builder_add_item(&text, "; ", answer_text(stage, ""));
+        builder_add_item(&text, "; ", answer_text(part, ""));
     }
     return text.text;
+}
+
+/* Says who could vote, unless that is only the number that the arithmetic has. */
+static const char *describe_voters(struct answer decision)
+{
+    struct answer voters = answer_at(decision, "voters");
+    struct answer groups = words_list(decision.scope);
+    answer_foreach (line, voters, "") {
+        words_add(groups, line_index == 0 ? "" : answer_text(line, ""));
+    }
+    return answer_count(groups, "") == 0
+               ? ""
+               : scope_format(decision.scope, "could vote: %s; %s", answer_text(voters, "0"),
+                              words_and(groups));
+}
+
+static const char *describe_effects(struct answer decision)
+{
+    const char *effects = describe_fitting(decision, "effects");
+    return effects[0] == '\0' ? "" : scope_format(decision.scope, "effects: %s", effects);
 }
 
 static void write_decision(struct layout *layout, struct answer decision)
@@ -47,14 +69,22 @@ static void write_decision(struct layout *layout, struct answer decision)
     answer_foreach (text, decision, "arithmetic") {
         builder_add_item(&sums, "; ", answer_text(text, ""));
     }
-    const char *facts = scope_format(
-        layout->scope, "closed %s%s", layout_day(layout, decision, "closed"),
-        answer_format(decision, "[, proposal {proposal}][, replaces {replaces:list}]"));
-    const struct layout_item item = {.title = answer_text(decision, "title"),
-                                     .id = answer_text(decision, "id"),
-                                     .status = words_outcome(decision.scope, outcome),
-                                     .tone = tone_of(outcome),
-                                     .details = {sums.text, describe_stages(decision), facts}};
+    const char *facts =
+        scope_format(layout->scope, "closed %s%s", layout_day(layout, decision, "closed"),
+                     answer_format(decision, "[, proposal {proposal}][, replaces {replaces:list}]"
+                                             "[, under version {constitution} of the constitution]"
+                                             "[; in force: {force}]"));
+    bool is_straw = answer_has(decision, "straw");
+    const struct layout_item item = {
+        .title = answer_text(decision, "title"),
+        .id = answer_text(decision, "id"),
+        .status = words_note(layout->scope, words_outcome(decision.scope, outcome),
+                             is_straw ? "straw poll" : ""),
+        .tone = is_straw ? LAYOUT_PLAIN : tone_of(outcome),
+        .details = {
+            sums.text, describe_fitting(decision, "stages"), describe_voters(decision),
+            describe_effects(decision),
+            scope_join(layout->scope, "; ", facts, is_straw ? "" : words_poll_kind(decision))}};
     layout->form->item(layout, &item);
 }
 
@@ -77,12 +107,13 @@ static void write_decided(struct layout *layout)
     uint64_t imported = 0;
     uint64_t passed = 0;
     struct answer decided = compose_array(layout->scope);
+    struct answer straw = compose_array(layout->scope);
     answer_foreach (decision, layout->report, "decided") {
         if (answer_has(decision, "imported")) {
             imported++;
             passed += answer_is(decision, "outcome", "passed");
         } else {
-            compose_add_value(decided, decision);
+            compose_add_value(answer_has(decision, "straw") ? straw : decided, decision);
         }
     }
     layout->form->section(layout, "decided", "Decided");
@@ -92,6 +123,13 @@ static void write_decided(struct layout *layout)
     layout_write_rest(layout, &choice, "decisions with the most votes");
     if (choice.count == 0) {
         layout_paragraph(layout, "Nothing was decided in this period.");
+    }
+    choice = layout_choose(straw, votes_of);
+    if (choice.count > 0) {
+        layout_keep_order(&choice);
+        layout_paragraph(layout, "Straw polls, which bind nobody:");
+        layout_write_list(layout, &choice, write_decision);
+        layout_write_rest(layout, &choice, "straw polls with the most votes");
     }
     if (imported > 0) {
         write_imported(layout, imported, passed);
@@ -151,7 +189,8 @@ static void write_poll(struct layout *layout, struct answer poll)
         describe_expected(answer_at(poll, "expected")),
         lacks_quorum
             ? words_say(scope, "count.quorum_needs", "needed", words_number(poll, "quorum_missing"))
-            : "");
+            : "",
+        words_poll_kind(poll));
     const struct layout_item item = {.title = answer_text(poll, "title"),
                                      .id = answer_text(poll, "id"),
                                      .status = lacks_quorum
@@ -174,9 +213,10 @@ static void write_proposal(struct layout *layout, struct answer proposal)
                                    describe_day(layout, "due", proposal, "due"));
     const struct layout_item item = {.title = answer_text(proposal, "title"),
                                      .id = answer_text(proposal, "id"),
-                                     .status = answer_has(proposal, "stuck") ? "stuck"
-                                               : answer_has(proposal, "late")
-                                                   ? "late"
+                                     .status = answer_has(proposal, "stuck")  ? "stuck"
+                                               : answer_has(proposal, "late") ? "late"
+                                               : answer_has(proposal, "passed")
+                                                   ? "passed"
                                                    : answer_text(proposal, "stage"),
                                      .tone = is_late(proposal) ? LAYOUT_WARN : LAYOUT_PLAIN,
                                      .details = {answer_text(proposal, "state"), facts}};
@@ -347,6 +387,7 @@ void layout_write(const struct layout_form *form, struct answer report, struct b
     write_open(&layout);
     write_late(&layout);
     write_superseded(&layout);
+    layout_write_process(&layout);
     write_tasks(&layout);
     layout_write_measures(&layout);
     layout_write_people(&layout);

@@ -23,7 +23,7 @@ enum layout_tone {
     LAYOUT_WARN
 };
 
-#define LAYOUT_DETAILS 3u
+#define LAYOUT_DETAILS 5u
 
 /* One item of a list, such as a decision. Strings that are NULL or empty are left out. */
 struct layout_item {
@@ -87,6 +87,9 @@ void layout_write_people(struct layout *layout);
 void layout_write_rationales(struct layout *layout);
 void layout_write_insight(struct layout *layout);
 void layout_write_operations(struct layout *layout);
+
+/* Writes the acts by hand, and the changes of rules, members and offices (layout_process.c). */
+void layout_write_process(struct layout *layout);
 
 /* Returns whether any measure is above 0, in this period ("now") or in the previous one
  * ("before"). */

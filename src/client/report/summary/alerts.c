@@ -72,20 +72,22 @@ static void add_polls(const struct alerts *alerts, struct answer report)
              "more open polls have no quorum yet.");
 }
 
-/* Adds an alert for a proposal that is late or waits for a chair. */
+/* Adds an alert for a proposal that is late or stuck. */
 static void add_proposal(const struct alerts *alerts, struct answer item)
 {
     struct answer proposal = facts_proposal(alerts->facts, answer_text(item, "id"));
     bool is_stuck = answer_has(item, "stuck");
     uint64_t due_ms = answer_u64(item, "due");
+    const char *helper = words_helper(answer_at(proposal, "step"));
     if (!is_stuck || answer_is(proposal, "step.stuck", "late")) {
         add(alerts, is_stuck, due_ms,
             scope_format(alerts->scope, "The proposal %s has been late since %s%s.", title_of(item),
                          label_long_day(alerts->scope, alerts->zone, due_ms),
-                         is_stuck ? ", and waits for a chair" : ""));
+                         is_stuck ? scope_format(alerts->scope, ", and waits for %s", helper)
+                                  : ""));
     } else {
         add(alerts, true, answer_u64(item, "since"),
-            scope_format(alerts->scope, "The proposal %s waits for a chair: %s.", title_of(item),
+            scope_format(alerts->scope, "The proposal %s waits for %s: %s.", title_of(item), helper,
                          words_stuck(answer_at(proposal, "step"))));
     }
 }
@@ -100,7 +102,12 @@ static void add_proposals(const struct alerts *alerts, struct answer report)
             add_proposal(alerts, item);
         }
     }
-    add_rest(alerts, stuck, "more proposal waits for a chair.", "more proposals wait for a chair.");
+    if (answer_has(alerts->facts->cluster, "constitution")) {
+        add_rest(alerts, stuck, "more proposal is stuck.", "more proposals are stuck.");
+    } else {
+        add_rest(alerts, stuck, "more proposal waits for a chair.",
+                 "more proposals wait for a chair.");
+    }
     add_rest(alerts, late, "more proposal is late.", "more proposals are late.");
 }
 

@@ -18,9 +18,11 @@ struct late {
 
 static const char *describe_late(const struct facts *facts, struct answer report)
 {
+    bool is_bound = answer_has(facts->cluster, "constitution");
     struct late late[] = {
         {0, "poll may miss its quorum", "polls may miss their quorum"},
-        {0, "proposal waits for a chair", "proposals wait for a chair"},
+        {0, is_bound ? "proposal is stuck" : "proposal waits for a chair",
+         is_bound ? "proposals are stuck" : "proposals wait for a chair"},
         {0, "proposal is late", "proposals are late"},
         {answer_u64(report, "tasks.overdue"), "task is overdue", "tasks are overdue"},
     };

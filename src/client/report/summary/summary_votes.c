@@ -20,11 +20,17 @@ static const char *title_of(struct answer item)
     return phrase_title(item.scope, answer_text(item, "title"));
 }
 
+/* Returns whether an item of `decided` was decided by a vote in the period. */
+static bool is_vote(struct answer item)
+{
+    return !answer_has(item, "imported") && !answer_has(item, "straw");
+}
+
 /* Returns the first decision that was voted on in the period, or a missing answer. */
 static struct answer first_vote(struct answer report)
 {
     answer_foreach (item, report, "decided") {
-        if (!answer_has(item, "imported")) {
+        if (is_vote(item)) {
             return item;
         }
     }
@@ -51,6 +57,11 @@ const char *summary_decided(const struct facts *facts, struct answer report)
         builder_format(&text,
                        "%" PRIu64 " votes ended: %" PRIu64 " passed, and %" PRIu64 " did not",
                        counts->decisions, counts->passed, counts->decisions - counts->passed);
+    }
+    if (counts->straw > 0) {
+        builder_format(&text, "; %s nobody",
+                       phrase_count(facts->scope, counts->straw, "result of a straw poll binds",
+                                    "results of straw polls bind"));
     }
     if (counts->cancelled > 0) {
         builder_format(&text, "; %s cancelled",
@@ -80,13 +91,16 @@ static struct answer find_decided(struct answer report, const char *id)
 static const char *describe_superseded(struct answer report)
 {
     struct answer old = answer_at(report, "superseded.0");
-    struct answer by = find_decided(report, answer_text(old, "by"));
+    const char *title = answer_has(old, "by_title")
+                            ? answer_text(old, "by_title")
+                            : answer_text(find_decided(report, answer_text(old, "by")), "title");
+    const char *by = phrase_title(report.scope, title);
     size_t others = answer_count(report, "superseded") - 1;
     struct builder text = builder_begin(report.scope);
-    if (answer_is(old, "title", answer_text(by, "title"))) {
-        builder_format(&text, "A new decision on %s replaced the earlier one", title_of(by));
+    if (answer_is(old, "title", title)) {
+        builder_format(&text, "A new decision on %s replaced the earlier one", by);
     } else {
-        builder_format(&text, "%s replaced %s", title_of(by), title_of(old));
+        builder_format(&text, "%s replaced %s", by, title_of(old));
     }
     if (others > 0) {
         builder_format(&text, ", and %s replaced",
@@ -127,7 +141,7 @@ static struct answer find_closest(const struct facts *facts, struct answer repor
             continue;
         }
         struct answer item = find_decided(report, answer_text(decision, "id"));
-        if (item.json != NULL && !answer_has(item, "imported")) {
+        if (item.json != NULL && is_vote(item)) {
             closest = decision;
             smallest = margin;
         }
@@ -149,8 +163,7 @@ static struct answer find_widest(struct answer report)
 {
     struct answer widest = first_vote(report);
     answer_foreach (item, report, "decided") {
-        if (!answer_has(item, "imported") &&
-            answer_u64(item, "voted") > answer_u64(widest, "voted")) {
+        if (is_vote(item) && answer_u64(item, "voted") > answer_u64(widest, "voted")) {
             widest = item;
         }
     }

@@ -88,7 +88,8 @@ static void decisions_of_the_week(void **state)
            "{'id': 'budget/q', 'title': 'Budget 2026', 'proposal': 'P-1', 'outcome': 'passed', "
            "'arithmetic': ['3 of 4 voted (75 %), quorum of 2 met', "
            "'2 of 3 in favour, 2 needed'], 'opened': '@24', 'closed': '@48', "
-           "'voted': 3, 'of': 4, 'replaces': ['P-2'], 'imported': false}");
+           "'voted': 3, 'of': 4, 'replaces': ['P-2'], 'roll_groups': [], 'voters': ['4 members'], "
+           "'imported': false}");
     expect(report, "decided.1.id", "'venue/q'");
     expect(report, "decided.1.title", "'In Rome?'");
     expect(report, "decided.1.proposal", "''");
@@ -266,9 +267,10 @@ static void proposals_may_be_archived(void **state)
 static void any_query_may_fail(void **state)
 {
     (void)state;
-    static const char *const methods[] = {
-        "cluster.get", "poll.list",    "decision.list", "proposal.list", "task.list",  "event.list",
-        "ballot.list", "proposal.get", "poll.roll",     "decision.get",  "member.list"};
+    static const char *const methods[] = {"cluster.get",   "poll.list",    "decision.list",
+                                          "proposal.list", "task.list",    "event.list",
+                                          "ballot.list",   "proposal.get", "poll.roll",
+                                          "decision.get",  "member.list",  "log.read"};
     for (size_t i = 0; i < sizeof methods / sizeof methods[0]; i++) {
         json_t *answers = read_week();
         assert_int_equal(json_object_set_new(answers, "broken", json_string(methods[i])), 0);

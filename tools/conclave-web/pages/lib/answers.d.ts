@@ -994,6 +994,26 @@ export type ReportDecision = {
   winners?: Array<string>;
   /** Likewise; empty unless the method is stv */
   stages?: Array<string>;
+  /** Who could vote, unless it is imported */
+  roll_groups?: Array<{
+    group: string;
+    heads: number;
+    weight: number;
+  }>;
+  /** The same in words */
+  voters?: Array<string>;
+  /** Its version; the other fields below come with it */
+  constitution?: number;
+  /** Of a straw poll, and not counted as a decision */
+  straw?: boolean;
+  /** From 2 for a further call; otherwise 0 */
+  call?: number;
+  /** Now */
+  in_force?: boolean;
+  /** The same in words, if it has passed */
+  force?: string;
+  /** In words */
+  effects?: Array<string>;
 };
 
 export type ReportPoll = {
@@ -1003,6 +1023,8 @@ export type ReportPoll = {
   voted: number;
   of: number;
   quorum_missing: number;
+  /** Only for a straw poll */
+  straw?: boolean;
   /** The turnout; only of the first five polls */
   expected: {
     from: number;
@@ -1025,6 +1047,8 @@ export type ReportProposal = {
   due: number;
   late: boolean;
   stuck: boolean;
+  /** Only while it waits to be enacted; its stage is still `voting` */
+  passed?: boolean;
 };
 
 export type ReportPerson = {
@@ -1041,6 +1065,45 @@ export type ReportPerson = {
   proposals: number;
   /** Finished ones */
   tasks: number;
+};
+
+/** Acts by hand, and changes of rules, members and offices. */
+export type ReportProcess = {
+  /** False: acts before state machine version 4 are missing */
+  has_events: boolean;
+  /** Log entries that may have acts, and that the node cannot read */
+  archived: number;
+  /** For people: similar acts share a line, and long texts are cut */
+  lines: Array<{
+    topic: 'rules' | 'members' | 'votes' | 'other';
+    /** For an effect, the author of its proposal */
+    by: string | null;
+    /** Its kind */
+    command: string | null;
+    text: string;
+    acts: number;
+    /** A list that is cut should keep the greatest */
+    weight: number;
+    first: number;
+    last: number;
+  }>;
+  /** All of them, the oldest first */
+  acts: Array<{
+    index: number;
+    time: number;
+    topic: 'rules' | 'members' | 'votes' | 'other';
+    /** For an effect, the author of its proposal */
+    by: string | null;
+    /** Its kind */
+    command: string | null;
+    text: string;
+    /** Its number */
+    notice: number | null;
+    /** Of the notice */
+    power: string | null;
+    /** Of the notice */
+    proposal: string | null;
+  }>;
 };
 
 /** The report on a period. "Now" is the end of the log. */
@@ -1074,6 +1137,8 @@ export type Report = {
     title: string;
     by: string;
     time: number;
+    /** Under a constitution, where `by` can be of an earlier period */
+    by_title?: string;
   }>;
   /** The soonest deadline first */
   open: {
@@ -1205,6 +1270,7 @@ export type Report = {
     /** Findings without a sentence */
     more: number;
   } | null;
+  process: ReportProcess;
   alerts: Array<{
     level: 'critical' | 'warning';
     text: string;
@@ -5163,6 +5229,15 @@ export type EventMessage = {
 export type ResetMessage = {
   index: Integer;
   reason: 'not_stored' | 'after_end';
+};
+
+export type ReportAct = {
+  topic: 'rules' | 'members' | 'votes' | 'other';
+  /** For an effect, the author of its proposal */
+  by: string | null;
+  /** Its kind */
+  command: string | null;
+  text: string;
 };
 
 /** The voters of several polls, compared with each other. */

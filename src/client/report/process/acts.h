@@ -1,0 +1,33 @@
+/* Decides which commands are acts by hand, and describes them and notices for a report. */
+#ifndef REPORT_ACTS_H
+#define REPORT_ACTS_H
+
+#include "client/report/facts/facts.h"
+#include "client/report/process/lines.h"
+
+struct acts {
+    const struct facts *facts;
+    struct lines lines;
+    struct answer authors; /* maps proposals and decisions, as in `on` of a task, to authors */
+};
+
+/* The place of a command in the log. */
+struct act_place {
+    uint64_t index;
+    uint64_t time_ms;
+    bool is_bound; /* a constitution was in force */
+};
+
+void acts_open(struct acts *acts, const struct facts *facts);
+
+/* Returns the key in `traces.events` of the events of a log entry whose `field` is `id`. */
+const char *acts_event_key(struct scope *scope, uint64_t index, const char *field, const char *id);
+
+/* Adds an accepted command (entry_json_expand) that has no notice, unless it is what any member can
+ * do. Returns false if a query failed. */
+bool acts_add_command(struct acts *acts, const struct act_place *place, struct answer command)
+    MUST_USE;
+
+void acts_add_notice(struct acts *acts, struct answer notice);
+
+#endif

@@ -1,0 +1,301 @@
+/* Finds the acts of a period in the log and in the notices. See process.h. */
+#include "client/report/process/process.h"
+
+#include <string.h>
+
+#include "client/answer/pager.h"
+#include "client/report/compose.h"
+#include "client/report/process/acts.h"
+#include "common/json/entry_json.h"
+
+/* One query reads on to the next wanted entry if that is at most this many entries further. */
+#define RUN_GAP_MOST 4u
+
+/* The events that an act can cause, by the beginning of their types. */
+static const struct trace {
+    const char *prefix;
+    const char *subject; /* if not NULL, the event is kept, and found again by this field */
+} traces[] = {
+    {"archive.", NULL},
+    {"checks.", NULL},
+    {"cluster.", NULL},
+    {"comment.changed", "comment"},
+    {"group.", NULL},
+    {"meeting.", NULL},
+    {"member.", NULL},
+    {"node.", NULL},
+    {"policy.", "policy"},
+    {"poll.", NULL},
+    {"proposal.changed", NULL},
+    {"proposal.step", NULL},
+    {"proposal.stuck", NULL},
+    {"proposal.transferred", NULL},
+    {"task.added", NULL},
+    {"task.changed", "task"},
+    {"time.", NULL},
+    {"track.", "track"},
+};
+
+/* The entries to read, as an array of log indexes in ascending order. */
+struct wanted {
+    struct answer indexes;
+    size_t next;
+};
+
+struct walk {
+    const struct facts *facts;
+    struct acts acts;
+    struct answer notices; /* those of the period, in order */
+    size_t next_notice;
+    struct answer seen;   /* the set of commands so far, because the log can hold copies */
+    uint64_t first_bound; /* the entry that adopted the first constitution, or UINT64_MAX */
+    uint64_t archived;    /* wanted entries that the node cannot read */
+};
+
+static uint64_t index_at(struct answer indexes, size_t place)
+{
+    return answer_u64(answer_item(indexes, place), "");
+}
+
+static void add_index(struct answer indexes, uint64_t index)
+{
+    size_t count = answer_count(indexes, "");
+    if (count == 0 || index_at(indexes, count - 1) < index) {
+        struct scope round = {.parent = indexes.scope};
+        compose_add_value(indexes, answer_own(&round, json_integer((json_int_t)index)));
+        scope_clear(&round);
+    }
+}
+
+/* --- Events --- */
+
+static void keep_event(const struct facts *facts, struct answer event, const char *subject)
+{
+    const char *key = acts_event_key(event.scope, answer_u64(event, "index"), subject,
+                                     answer_text(event, subject));
+    if (answer_field(facts->traces.events, key).json == NULL) {
+        compose_set(facts->traces.events, PARAMS(compose_value(key, compose_array(event.scope))));
+    }
+    compose_add_value(answer_field(facts->traces.events, key), event);
+}
+
+void process_note_event(struct facts *facts, struct answer event)
+{
+    const char *type = answer_text(event, "type");
+    uint64_t index = answer_u64(event, "index");
+    if (strcmp(type, "notice.added") == 0) {
+        facts->traces.last_notice = answer_u64(event, "notice");
+        if (facts->traces.first_notice == 0) {
+            facts->traces.first_notice = facts->traces.last_notice;
+        }
+    } else if (strcmp(type, "proposal.transferred") == 0) {
+        compose_set(facts->traces.transfers,
+                    PARAMS(param_number(answer_format(event, "{proposal}/{from}"), index)));
+    }
+    for (size_t i = 0; i < sizeof traces / sizeof traces[0]; i++) {
+        if (strncmp(type, traces[i].prefix, strlen(traces[i].prefix)) == 0) {
+            add_index(facts->traces.indexes, index);
+            if (traces[i].subject != NULL) {
+                keep_event(facts, event, traces[i].subject);
+            }
+        }
+    }
+}
+
+/* --- Notices --- */
+
+static bool load_notices(struct walk *walk)
+{
+    const struct facts *facts = walk->facts;
+    if (facts->traces.first_notice == 0) {
+        return true;
+    }
+    struct pager notices =
+        pager_open(facts->source, "id", "notice.list", .scope = walk->notices.scope);
+    notices.after = scope_number(walk->notices.scope, facts->traces.first_notice - 1);
+    notices.wanted = facts->traces.last_notice - facts->traces.first_notice + 1;
+    pager_foreach (notice, &notices) {
+        if (counts_has(&facts->periods[PERIOD_NOW], answer_u64(notice, "time"))) {
+            compose_add_value(walk->notices, notice);
+        }
+    }
+    return notices.code == CONCLAVE_OK;
+}
+
+static struct answer next_notice(const struct walk *walk)
+{
+    return answer_item(walk->notices, walk->next_notice);
+}
+
+static void add_next_notice(struct walk *walk)
+{
+    struct scope round = {.parent = walk->notices.scope};
+    acts_add_notice(&walk->acts, answer_borrow(&round, next_notice(walk).json));
+    walk->next_notice++;
+    scope_clear(&round);
+}
+
+static bool is_of_command(struct answer notice)
+{
+    return answer_is(notice, "kind", "act") || answer_is(notice, "kind", "manager");
+}
+
+/* Adds the notices before this log entry, and then those in it, up to the next notice that reports
+ * a command. */
+static void add_notices(struct walk *walk, uint64_t index)
+{
+    for (struct answer notice; (notice = next_notice(walk)).json != NULL;) {
+        uint64_t own = answer_u64(notice, "index");
+        if (own > index || (own == index && is_of_command(notice))) {
+            return;
+        }
+        add_next_notice(walk);
+    }
+}
+
+static bool reports(struct answer notice, uint64_t index, struct answer command)
+{
+    struct answer body = answer_field(answer_at(notice, "effect"), answer_text(command, "kind"));
+    return answer_u64(notice, "index") == index &&
+           answer_is(notice, "by", answer_text(command, "author")) &&
+           json_equal(body.json, answer_at(command, "body").json);
+}
+
+/* --- Log entries --- */
+
+static bool is_decoded(struct answer command)
+{
+    return answer_has(command, "kind") && answer_has(command, "author") &&
+           answer_has(command, "body");
+}
+
+/* Returns whether a command was accepted, and is not a copy of an earlier one. A nonce can be used
+ * again once its command has expired, so the expiry is part of the key. */
+static bool is_new(const struct walk *walk, struct answer command)
+{
+    const char *key = answer_format(command, "{request}/{not_after}");
+    if (!answer_is(command, "code", "ok") || answer_field(walk->seen, key).json != NULL) {
+        return false;
+    }
+    compose_set(walk->seen, PARAMS(param_flag(key, true)));
+    return true;
+}
+
+static bool add_entry(struct walk *walk, struct answer entry)
+{
+    struct act_place place = {
+        .index = answer_u64(entry, "index"),
+        .time_ms = answer_u64(entry, answer_has(entry, "log_time") ? "log_time" : "time")};
+    place.is_bound = place.index > walk->first_bound;
+    if (!counts_has(&walk->facts->periods[PERIOD_NOW], place.time_ms)) {
+        return true;
+    }
+    entry_json_expand(entry.json);
+    answer_foreach (command, entry, "commands") {
+        /* An accepted command can be decoded, unless memory runs out. */
+        if (answer_is(command, "code", "ok") && !is_decoded(command)) {
+            scope_fail(entry.scope);
+        }
+        if (answer_is(command, "kind", "ballot.cast") || !is_new(walk, command)) {
+            continue;
+        }
+        place.is_bound |= answer_is(command, "kind", "constitution.apply");
+        add_notices(walk, place.is_bound ? place.index : place.index - 1);
+        if (reports(next_notice(walk), place.index, command)) {
+            add_next_notice(walk);
+        } else if (!acts_add_command(&walk->acts, &place, command)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Reads the next wanted entry, and those that follow it closely. Returns false if a query
+ * failed. */
+static bool read_run(struct walk *walk, struct wanted *wanted, struct scope *scope)
+{
+    struct source *source = walk->facts->source;
+    uint64_t first = index_at(wanted->indexes, wanted->next);
+    uint64_t last = first;
+    for (size_t i = wanted->next + 1; i < answer_count(wanted->indexes, ""); i++) {
+        uint64_t index = index_at(wanted->indexes, i);
+        if (index - last > RUN_GAP_MOST || index - first >= LIMIT_PAGE_ITEMS) {
+            break;
+        }
+        last = index;
+    }
+    struct answer page =
+        source_ask(source, "log.read",
+                   PARAMS(param_number("from", first), param_number("limit", last - first + 1)),
+                   .scope = scope, .may_be_archived = true);
+    if (answer_count(page, "items") == 0) {
+        walk->archived++;
+        wanted->next++;
+        return page.json != NULL || source->code == CONCLAVE_ARCHIVED;
+    }
+    answer_foreach (entry, page, "items") {
+        if (first + entry_index == index_at(wanted->indexes, wanted->next)) {
+            wanted->next++;
+            if (!add_entry(walk, entry)) {
+                return false;
+            }
+        }
+    }
+    return true;
+}
+
+/* Returns the entries that events point to, and that of the last restore, which has no event. */
+static struct answer find_wanted(const struct facts *facts, struct scope *scope)
+{
+    struct answer indexes = compose_array(scope);
+    uint64_t restored = answer_u64(facts->cluster, "restored.index");
+    answer_foreach (index, facts->traces.indexes, "") {
+        if (restored != 0 && restored < answer_u64(index, "")) {
+            add_index(indexes, restored);
+        }
+        add_index(indexes, answer_u64(index, ""));
+    }
+    if (restored != 0) {
+        add_index(indexes, restored);
+    }
+    return indexes;
+}
+
+static bool find_first_constitution(struct walk *walk, struct scope *scope)
+{
+    if (!answer_has(walk->facts->cluster, "constitution")) {
+        return true;
+    }
+    struct answer page = source_ask(walk->facts->source, "constitution.list",
+                                    PARAMS(param_number("limit", 1)), .scope = scope);
+    walk->first_bound = answer_u64(page, "items.0.index");
+    return page.json != NULL;
+}
+
+struct answer process_make(const struct facts *facts)
+{
+    struct scope work = {.parent = facts->scope};
+    struct walk walk = {.facts = facts,
+                        .notices = compose_array(&work),
+                        .seen = compose_object(&work, NULL),
+                        .first_bound = UINT64_MAX};
+    struct wanted wanted = {.indexes = find_wanted(facts, &work)};
+    acts_open(&walk.acts, facts);
+    bool good = find_first_constitution(&walk, &work) && load_notices(&walk);
+    while (good && !work.failed && wanted.next < answer_count(wanted.indexes, "")) {
+        struct scope round = {.parent = &work};
+        good = read_run(&walk, &wanted, &round);
+        scope_clear(&round);
+    }
+    add_notices(&walk, UINT64_MAX);
+    scope_clear(&work);
+    if (!good) {
+        return answer_borrow(facts->scope, NULL);
+    }
+    const struct counts *counts = &facts->periods[PERIOD_NOW];
+    return compose_object(
+        facts->scope, PARAMS(param_flag("has_events", counts->has_all_events || !counts->exists),
+                             param_number("archived", walk.archived),
+                             compose_value("lines", lines_finish(&walk.acts.lines)),
+                             compose_value("acts", walk.acts.lines.acts)));
+}
