@@ -49,6 +49,19 @@ function Votes({ tally }: { tally: Api.Tally }) {
   );
 }
 
+/** Says who could vote, under which constitution, and what the decision does. */
+function Binding({ decision }: { decision: Api.ReportDecision }) {
+  const { voters = [], effects = [], constitution, straw, force } = decision;
+  const sentences = [
+    straw && 'A straw poll, which binds nobody.',
+    voters.length > 1 && `Could vote: ${voters.join('; ')}.`,
+    constitution && `Under version ${constitution} of the constitution.`,
+    force && `In force: ${force}.`,
+    effects.length > 0 && `Effects: ${effects.join('; ')}.`,
+  ].filter(Boolean);
+  return sentences.length > 0 ? <p class="quiet small">{sentences.join(' ')}</p> : null;
+}
+
 export function Decided({ decided }: { decided: Api.ReportDecision[] }) {
   const shown = decided.slice(-SHOWN_MOST).reverse();
   const ids = shown.map(({ id }) => id);
@@ -65,7 +78,8 @@ export function Decided({ decided }: { decided: Api.ReportDecision[] }) {
     <Section title="Decided">
       {decided.length === 0 && <Empty>No vote ended in this time.</Empty>}
       <ul class="list">
-        {shown.map(({ id, title, outcome, arithmetic, closed, imported }, i) => {
+        {shown.map((decision, i) => {
+          const { id, title, outcome, arithmetic, closed, imported } = decision;
           const { tally, words } = decisions.value?.[i] ?? {};
           return (
             <li class="stack">
@@ -82,6 +96,7 @@ export function Decided({ decided }: { decided: Api.ReportDecision[] }) {
               <p class="quiet small">
                 {imported ? 'From minutes of an earlier time' : arithmetic.join('; ')}
               </p>
+              <Binding decision={decision} />
             </li>
           );
         })}

@@ -11,6 +11,7 @@ import { dateOf, dateTime, lengthOf, TimeIn, timeZone, zoneOffset } from '../lib
 import { Action, Empty, Field, Figures, Heading, Loaded, Section, Table } from '../parts/parts.tsx';
 import { ActivityChart, AgreementChart, DurationChart, TurnoutChart } from './report_charts.tsx';
 import { Decided } from './report_decided.tsx';
+import { Process } from './report_process.tsx';
 
 const SHOWN_MOST = 20;
 const MEASURES: Record<string, string> = {
@@ -103,12 +104,25 @@ function Downloads({ report, period }: { report: Api.Report; period: string }) {
         d.id,
         d.title,
         d.proposal,
-        d.outcome,
+        d.straw ? `${d.outcome} (straw poll)` : d.outcome,
         iso(d.opened),
         iso(d.closed),
         d.voted,
         d.of,
         d.arithmetic.join('; '),
+      ]),
+    );
+  const acts = () =>
+    saveTable(
+      `${name}-acts.csv`,
+      ['time', 'entry', 'topic', 'by', 'command', 'text'],
+      report.process.acts.map((a) => [
+        iso(a.time),
+        a.index,
+        a.topic,
+        a.by ?? '',
+        a.command ?? '',
+        a.text,
       ]),
     );
   const people = () =>
@@ -135,6 +149,7 @@ function Downloads({ report, period }: { report: Api.Report; period: string }) {
           <Action run={file('markdown', 'md')}>Markdown</Action>
           <Action run={decisions}>Decisions as CSV</Action>
           <Action run={people}>People as CSV</Action>
+          <Action run={acts}>Acts as CSV</Action>
           <button type="button" onClick={() => print()}>
             Print
           </button>
@@ -158,10 +173,10 @@ function Open({ open, late }: { open: Api.Report['open']; late: Api.Report['task
       href: `/${pathOf('polls', poll.id)}`,
       title: poll.title,
       due: poll.closes,
-      text: `${poll.voted} of ${poll.of} voted${expectedWords(poll)}`,
+      text: `${poll.voted} of ${poll.of} voted${expectedWords(poll)}${poll.straw ? ', straw poll' : ''}`,
     })),
     ...open.proposals
-      .filter(({ stage }) => stage !== 'voting')
+      .filter(({ stage, passed, stuck }) => stage !== 'voting' || passed || stuck)
       .map((proposal) => ({
         href: `/${pathOf('proposals', proposal.id)}`,
         title: proposal.title,
@@ -252,7 +267,7 @@ function People({ people }: { people: Api.ReportPerson[] }) {
 
 function Report({ report, period }: { report: Api.Report; period: string }) {
   const { measures, alerts, summary, decided, activity, people, open, tasks } = report;
-  const votes = decided.filter((decision) => !decision.imported);
+  const votes = decided.filter((decision) => !decision.imported && !decision.straw);
   return (
     <>
       {alerts.map((alert) => (
@@ -277,6 +292,7 @@ function Report({ report, period }: { report: Api.Report; period: string }) {
         }))}
       />
       <Decided decided={decided} />
+      <Process process={report.process} />
       <Section title="In pictures">
         <div class="charts">
           <TurnoutChart votes={votes} activity={activity} until={report.period.until} />
