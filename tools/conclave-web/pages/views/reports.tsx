@@ -173,7 +173,9 @@ function Open({ open, late }: { open: Api.Report['open']; late: Api.Report['task
       href: `/${pathOf('polls', poll.id)}`,
       title: poll.title,
       due: poll.closes,
-      text: `${poll.voted} of ${poll.of} voted${expectedWords(poll)}${poll.straw ? ', straw poll' : ''}`,
+      text:
+        `${poll.voted} of ${poll.of} voted${expectedWords(poll)}` +
+        (poll.straw ? ', straw poll' : ''),
     })),
     ...open.proposals
       .filter(({ stage, passed, stuck }) => stage !== 'voting' || passed || stuck)
