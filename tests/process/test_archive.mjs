@@ -68,7 +68,7 @@ test('archiving on one node after the other while members vote', { timeout: 1_50
     assert.match((await archive(2, '--before', '1000000', dir)).error, /may not be archived yet: this node has applied up to \d+, and a majority of the nodes has signed up to \d+; --before \d+ is the most/);
     // Without permission in the log, nothing is archived.
     assert.match((await archive(2, '--before', String(before), dir)).error,
-      new RegExp(`its log says that nothing may be archived: a chair records more with conclave cluster archive --before ${before};`));
+      new RegExp(`its log says that nothing may be archived: a chair, or a holder of the power nodes, records more with conclave cluster archive --before ${before};`));
     assert.match((await conclave(6, ['cluster', 'archive', '--before', '1000000'])).error, /entry 1000000 is not in the log yet: this is entry \d+/);
     assert.match((await conclave(4, ['cluster', 'archive', '--before', String(before)], { key: voters[0].key })).error, /is not a chair/);
     assert.match((await conclave(2, ['cluster', 'archive'])).error, /--before INDEX is needed/);
@@ -81,7 +81,7 @@ test('archiving on one node after the other while members vote', { timeout: 1_50
     assert.match((await conclave(0, ['cluster', 'status'])).out, new RegExp(`^entries before ${before} may be archived$`, 'm'));
     assert.match((await conclave(0, ['log'])).out, new RegExp(`ok  cluster\\.archive before ${before} by chair`));
     await cluster.local('kill', '3');
-    assert.match((await archive(2, '--before', String(before + 1), dir)).error, new RegExp(`its log says that entries before ${before} may be archived: a chair records more`));
+    assert.match((await archive(2, '--before', String(before + 1), dir)).error, new RegExp(`its log says that entries before ${before} may be archived: a chair, or a holder of the power nodes, records more`));
     assert.match((await archive(0, '--dry-run', '--before', String(before), dir)).out, new RegExp(`entries 1 to ${before - 1}\\ndry run: nothing was changed`));
     assert.ok(!fs.existsSync(archives(3)));
     await cluster.local('restart', '3');

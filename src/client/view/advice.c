@@ -160,7 +160,8 @@ static void add_version(struct answer list, const struct cluster_view *view)
                                         "All nodes support state machine version %" PRIu64
                                         ", and version %" PRIu64 " is in force.",
                                         rules.most, rules.in_force);
-        add(list, "note", NULL, text, "conclave cluster upgrade", "as a chair, after a backup");
+        add(list, "note", NULL, text, "conclave cluster upgrade",
+            "as a chair, or with the power nodes, after a backup");
     }
 }
 

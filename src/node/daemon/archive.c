@@ -333,14 +333,15 @@ static enum conclave_code check_allowed(struct archiving *archiving)
     if (archiving->allowed > 0) {
         (void)snprintf(allowed, sizeof allowed, "entries before %" PRIu64, archiving->allowed);
     }
-    settings_error_set(&archiving->error,
-                       "%s: its log says that %s may be archived: a chair records more with "
-                       "%sconclave cluster archive --before %" PRIu64
-                       "; if one has, start this node, so that it learns of it, and stop it again",
-                       archiving->path, allowed,
-                       archiving->rules < STATE_VERSION_3 ? "conclave cluster upgrade, and then "
-                                                          : "",
-                       archiving->before);
+    settings_error_set(
+        &archiving->error,
+        "%s: its log says that %s may be archived: %s records more with "
+        "%sconclave cluster archive --before %" PRIu64
+        "; if one has, start this node, so that it learns of it, and stop it again",
+        archiving->path, allowed,
+        archiving->rules < STATE_VERSION_5 ? "a chair" : "a chair, or a holder of the power nodes,",
+        archiving->rules < STATE_VERSION_3 ? "conclave cluster upgrade, and then " : "",
+        archiving->before);
     return CONCLAVE_CONFIG;
 }
 

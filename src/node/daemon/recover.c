@@ -417,7 +417,8 @@ static int finish(struct recover *recover)
         return refuse(recover, code);
     }
     field("written", "%s", recover->out);
-    field("next", "with a chair's key, for nodes with new and empty data directories:");
+    field("next", "with the key of a chair, or of a holder of the power nodes,");
+    field("", "for nodes with new and empty data directories:");
     field("", "  conclave restore %s --key CHAIR.key --out DIR --node N=PEER,CLIENT ...",
           recover->out);
     field("", "The old nodes must never run again; keep %s as it is.", recover->longest->path);

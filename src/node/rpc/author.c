@@ -29,7 +29,7 @@ void author_refuse_unknown(struct rpc_request *request)
     struct answer_error error;
     rate_limit_charge(request, RATE_LIMIT_COST_UNKNOWN_AUTHOR);
     answer_error_set(&error, CONCLAVE_UNKNOWN_AUTHOR,
-                     "the author \"%.*s\" is not a member of this cluster: a chair admits members",
+                     "the author \"%.*s\" is not a member of this cluster: ask to be admitted",
                      (int)request->author.size, (const char *)request->author.data);
     refuse(request, &error);
 }

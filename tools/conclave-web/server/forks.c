@@ -32,7 +32,7 @@ void forks_report(struct conclave_failure *failure)
                   FIELD_TEXT("reason", failure->message));
     (void)snprintf(failure->message, sizeof failure->message,
                    "the cluster has lost or changed its history, so nothing was sent: keep your "
-                   "receipts, and tell a chair");
+                   "receipts, and tell the other members");
 }
 
 static void refresh(struct upstream_job *job, struct conclave_client *client)

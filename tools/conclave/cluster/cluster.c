@@ -274,8 +274,9 @@ static const struct command cluster_commands[] = {
      .summary = "Upgrade the state machine after an update (chair, or power nodes)",
      .usage = "[--to VERSION]",
      .details =
-         "After an update of conclaved, the cluster keeps its state machine version until a chair "
-         "runs this command. First install the new conclaved on all nodes, one after the other. "
+         "After an update of conclaved, the cluster keeps its state machine version until "
+         "somebody runs this command. First install the new conclaved on all nodes, one after the "
+         "other. "
          "`conclave status` shows when all nodes are ready. Refused if a node is down, or does not "
          "support the version. Afterwards the nodes cannot go back to an older conclaved.",
      .examples = "conclave cluster upgrade\nconclave cluster upgrade --to 3\n",
@@ -287,8 +288,10 @@ static const struct command cluster_commands[] = {
      .details = "The signers are the voters. When the voters change, the signers endorse the new "
                 "set automatically. If so many nodes were lost at once that no majority of the "
                 "signers is left, no checkpoint becomes final and no receipt is issued. Then a "
-                "chair must make the current voters the signers with --renew. Whoever verifies a "
-                "receipt afterwards relies on this chair's signature. The first chair should do "
+                "chair, or a holder of the power nodes, must make the current voters the signers "
+                "with --renew. Whoever verifies a "
+                "receipt afterwards relies on this member's signature. If possible, the first "
+                "chair should do "
                 "it, because the cluster's id proves that chair's key.",
      .examples = "conclave cluster signers\nconclave cluster signers --renew\n",
      .options = cluster_signers_options,

@@ -304,10 +304,11 @@ void meeting_clock_warn_outdated(struct cli *cli, struct answer meeting, uint64_
     int64_t now_s = (int64_t)(now_ms / 1000u);
     if (answer_has(meeting, "next") && zone_of_meeting(meeting, &zone) && is_installed(zone.name) &&
         !machine_agrees(zone.name, &zone, zone.from_s > now_s ? zone.from_s : now_s, 1)) {
-        warnings_now(cli,
-                     "this machine has other rules for %s than the meeting. If they are newer, a "
-                     "chair renews them: conclave meeting update %s --zone %s",
-                     zone.name, answer_text(meeting, "id"), zone.name);
+        warnings_now(
+            cli,
+            "this machine has other rules for %s than the meeting. If they are newer, "
+            "whoever can change the meeting renews them: conclave meeting update %s --zone %s",
+            zone.name, answer_text(meeting, "id"), zone.name);
     }
 }
 

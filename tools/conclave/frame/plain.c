@@ -44,6 +44,10 @@ static const char *who_may(const struct role_rule *rule)
             return scope_format(&table_scope, " (chair, or %s)", bound[i][1]);
         }
     }
+    if (strcmp(rule->name, "comment.resolve") == 0 ||
+        strcmp(rule->name, "proposal.transfer") == 0) {
+        return " (its author, a chair or a manager)";
+    }
     return rule->allowed == ROLES_CHAIRS    ? " (chair)"
            : rule->allowed == ROLES_EDITORS ? " (its author or a chair)"
                                             : "";

@@ -301,7 +301,8 @@ static const char *field_hint(struct cli *cli, const char *kind, struct answer r
          field != NULL && field->name != NULL; field++) {
         if (strcmp(message, scope_format(&cli->scope, "unknown field \"%s\"", field->name)) == 0) {
             return scope_format(&cli->scope,
-                                "%s needs a later state machine version: a chair can upgrade the "
+                                "%s needs a later state machine version: a chair, or a holder of "
+                                "the power nodes, can upgrade the "
                                 "cluster with conclave cluster upgrade",
                                 field->name);
         }

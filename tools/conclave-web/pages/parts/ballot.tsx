@@ -240,7 +240,7 @@ function stateWords(sent: Cast | undefined) {
   if (sent?.problem?.code === 'fork') {
     return (
       'The cluster has lost or changed its history, so your ballot is held back ' +
-      'until this is repaired. Keep your receipts, and tell a chair.'
+      'until this is repaired. Keep your receipts, and tell the other members.'
     );
   }
   switch (sent?.state) {

@@ -264,7 +264,7 @@ function Change({ meeting }: { meeting: Api.Meeting }) {
   const command = async (): Promise<Command<'meeting.update'>> => {
     if (sequence !== before.sequence)
       throw new Error(
-        'Another chair has changed this meeting in the meantime. ' +
+        'Another member has changed this meeting in the meantime. ' +
           'Load the page again to see how it is now.',
       );
     const names = DRAFT_FIELDS.filter((name) => draft[name] !== draftOf(before)[name]);

@@ -47,7 +47,7 @@ export function Keys() {
         There are no passwords here. Your browser signs your votes with a key that only you have.
       </p>
       <div class="stack">
-        <Way title="I am new here" help="Make a key, and ask a chair to admit you.">
+        <Way title="I am new here" help="Make a key, and ask to be admitted.">
           <Join />
         </Way>
         <Way

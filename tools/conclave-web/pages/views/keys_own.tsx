@@ -167,7 +167,7 @@ export function OwnKeys({ who }: { who: Identity }) {
             problem={
               new Error(
                 `This cluster has no member ${who.member}. ` +
-                  'Ask a chair to admit you, or sign in with another key file.',
+                  'Ask to be admitted, or sign in with another key file.',
               )
             }
           />

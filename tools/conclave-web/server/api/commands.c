@@ -54,8 +54,7 @@ static void refuse_signature(struct command *command)
     job_refuse(job, unknown ? CONCLAVE_UNKNOWN_AUTHOR : CONCLAVE_BAD_SIGNATURE,
                scope_format(
                    &job->scope,
-                   unknown
-                       ? "the author \"%s\" is not a member of this cluster: a chair admits members"
+                   unknown ? "the author \"%s\" is not a member of this cluster: ask to be admitted"
                    : hidden ? "\"%s\" is not a member of this cluster, or has another key"
                             : "the signature does not verify with a key of \"%s\"",
                    signer->member));
