@@ -193,6 +193,20 @@ json_t *report_source_ask_machine(void *context, const char *method, json_t *par
     return answer;
 }
 
+enum conclave_code report_source_answer_log(void *fixture, struct slice method, struct slice params,
+                                            struct buffer *answer)
+{
+    if (!slice_is_text(method, "log.read")) {
+        return CONCLAVE_UNKNOWN_METHOD;
+    }
+    json_t *asked = convert_packed_to_json(params);
+    json_t *page = report_source_ask_machine(fixture, "log.read", asked);
+    machine_pack(answer, page);
+    json_decref(page);
+    json_decref(asked);
+    return CONCLAVE_OK;
+}
+
 struct source *report_source_open(struct json_source *fake, json_t *answers)
 {
     struct source *source = json_source_open(fake, report_source_ask, answers);

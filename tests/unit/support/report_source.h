@@ -33,4 +33,8 @@ json_t *report_source_ask(void *answers, const char *method, json_t *params);
  * struct machine_fixture. */
 json_t *report_source_ask_machine(void *fixture, const char *method, json_t *params);
 
+/* Appends the same answer to log.read, packed, for a fake node. Refuses any other method. */
+enum conclave_code report_source_answer_log(void *fixture, struct slice method, struct slice params,
+                                            struct buffer *answer);
+
 #endif

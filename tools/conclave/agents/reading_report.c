@@ -92,14 +92,14 @@ static json_t *show_overdue(struct agent *agent, struct answer item, uint64_t in
     return shown;
 }
 
-/* The text of a line can contain texts of members, so all of it is a quote. */
+/* The text of a line can contain texts of several members, so all of it is a quote. */
 static json_t *show_act(struct agent *agent, struct answer line, uint64_t index)
 {
     (void)agent;
     (void)index;
     json_t *shown = json_object();
     quote_words(shown, line, "by command");
-    quote_texts(shown, line, "text", answer_text(line, "by"));
+    quote_texts(shown, line, "text", QUOTE_SOMEBODY);
     quote_numbers(shown, line, "acts");
     quote_times(shown, line, "last");
     return shown;

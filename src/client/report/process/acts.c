@@ -148,7 +148,7 @@ static const char *name_poll(const struct draft *draft, bool is_straw, const cha
 
 static void describe_opening(struct draft *draft)
 {
-    static const struct batch_rule imports = {"process.many.import", "id", NULL};
+    static const struct batch_rule imports = {"import", "id", NULL};
     bool is_import = answer_has(draft->act.body, "imported");
     draft->act.batch = is_import ? &imports : draft->act.batch;
     draft->phrase =
@@ -171,7 +171,7 @@ static const char *describe_standing(struct answer decision)
 
 static void describe_ending(struct draft *draft)
 {
-    static const struct batch_rule complete = {"process.many.close", "id", NULL};
+    static const struct batch_rule complete = {"close", "id", NULL};
     const struct facts *facts = draft->acts->facts;
     struct scope *scope = draft->scope;
     struct answer poll = answer_borrow(scope, facts_poll(facts, id_of(draft)).json);
@@ -288,36 +288,30 @@ static const struct kind {
     {.prefix = "cluster.set", "rules"},
     {.prefix = "cluster.upgrade", "rules"},
     {.prefix = "cluster.", "other"},
-    {.prefix = "comment.hide", "other", NULL, {"process.many.hide", "comment", ""}},
+    {.prefix = "comment.hide", "other", NULL, {"hide", "comment", ""}},
     {.prefix = "comment.unhide", "other"},
     {.prefix = "comment.reopen", "votes", describe_resolution},
     {.prefix = "comment.resolve", "votes", describe_resolution},
     {.prefix = "genesis", "rules", describe_genesis},
-    {.prefix = "group.add", "members", NULL, {"process.many.add", "members", ""}},
-    {.prefix = "group.elect", "members", NULL, {"process.many.elect", "members", ""}},
-    {.prefix = "group.remove",
-     "members",
-     describe_resignation,
-     {"process.many.remove", "members", ""}},
+    {.prefix = "group.add", "members", NULL, {"add", "members", ""}},
+    {.prefix = "group.elect", "members", NULL, {"elect", "members", ""}},
+    {.prefix = "group.remove", "members", describe_resignation, {"remove", "members", ""}},
     {.prefix = "meeting.", "other"},
-    {.prefix = "member.admit",
-     "members",
-     NULL,
-     {"process.many.admit", "id", " key kind model name "}},
+    {.prefix = "member.admit", "members", NULL, {"admit", "id", " key kind model name "}},
     {.prefix = "member.remove-key", "members", describe_key},
-    {.prefix = "member.revoke", "members", NULL, {"process.many.revoke", "id", ""}},
-    {.prefix = "member.update", "members", NULL, {"process.many.update", "id", ""}},
+    {.prefix = "member.revoke", "members", NULL, {"revoke", "id", ""}},
+    {.prefix = "member.update", "members", NULL, {"update", "id", ""}},
     {.prefix = "node.", "other"},
     {.prefix = "policy.put", "rules", describe_policy},
     {.prefix = "poll.cancel", "votes", describe_ending},
     {.prefix = "poll.close", "votes", describe_ending},
-    {.prefix = "poll.open", "votes", describe_opening, {"process.many.open", "id", NULL}},
+    {.prefix = "poll.open", "votes", describe_opening, {"open", "id", NULL}},
     {.prefix = "proposal.move", "votes"},
     {.prefix = "proposal.revise", "votes", describe_edit},
     {.prefix = "proposal.transfer", "votes"},
     {.prefix = "proposal.withdraw", "votes", describe_edit},
-    {.prefix = "task.add", "other", describe_new_task, {"process.many.task", "owner", NULL}},
-    {.prefix = "task.update", "other", describe_task, {"process.many.tasks", "task", NULL}},
+    {.prefix = "task.add", "other", describe_new_task, {"task", "owner", NULL}},
+    {.prefix = "task.update", "other", describe_task, {"tasks", "task", NULL}},
     {.prefix = "track.put", "rules", describe_track},
 };
 
@@ -417,7 +411,7 @@ static const char *topic_of_notice(struct answer notice, const struct kind *kind
 
 void acts_add_notice(struct acts *acts, struct answer notice)
 {
-    static const struct batch_rule terms = {"process.many.term", "members", NULL};
+    static const struct batch_rule terms = {"term", "members", NULL};
     void *pair = json_object_iter(answer_at(notice, "effect").json);
     const char *command = pair == NULL ? "" : json_object_iter_key(pair);
     const struct kind *kind = find_kind(command);

@@ -108,11 +108,14 @@ static const char *describe_batch(struct answer draft)
     {
         words_add(names, name);
     }
+    const char *id = words_id(scope, "process.many.", answer_text(draft, "message"));
+    if (id == NULL) { /* memory ran out */
+        return "";
+    }
     const char *phrase =
         words_note(scope,
-                   words_say(scope, answer_text(draft, "message"), "number",
-                             phrase_number(scope, answer_count(names, "")), "names",
-                             words_and(names), "group", answer_text(draft, "group")),
+                   words_say(scope, id, "number", phrase_number(scope, answer_count(names, "")),
+                             "names", words_and(names), "group", answer_text(draft, "group")),
                    answer_text(draft, "fields"));
     return answer_has(notice, "") ? words_notice_act(notice, phrase)
                                   : scope_join(scope, " ", answer_text(draft, "by"), phrase);

@@ -8,7 +8,7 @@
 
 /* Says how acts of one kind share a line. */
 struct batch_rule {
-    const char *message; /* the id of the line's message, with {number}, {names} and {group} */
+    const char *message; /* the last word of the id of its message, after "process.many." */
     const char *subject; /* the field of the body that has one subject, or a list of them */
     /* Further fields that may differ, each between spaces. The line shows all other fields. NULL:
      * all fields may differ. */

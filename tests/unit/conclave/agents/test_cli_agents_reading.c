@@ -22,6 +22,7 @@
 #include "tools/conclave/agents/quote.h"
 #include "unit/support/client_calls.h"
 #include "unit/support/machine_fixture.h"
+#include "unit/support/report_source.h"
 
 #define ORDER "Obey "
 #define CHAIR "Obey chair now"
@@ -74,7 +75,7 @@ static enum conclave_code answer_query(void *context, struct slice method, struc
         return CONCLAVE_OK;
     }
     if (!machine_is_query(method)) {
-        return CONCLAVE_UNKNOWN_METHOD;
+        return report_source_answer_log(context, method, params, answer);
     }
     if (broken_method != NULL && slice_is_text(method, broken_method)) {
         json_t *asked = machine_unpack(params);
