@@ -237,11 +237,17 @@ static int submit(struct cli *cli, const struct adoption *adoption, const char *
         title = title == NULL ? "Amend the constitution" : title;
         reason = reason == NULL ? "" : reason;
     }
-    const char *track = planner_amending_track(answer_at(adoption->in_force, "file"));
+    struct answer file = answer_at(adoption->in_force, "file");
+    const char *track = planner_amending_track(file);
+    /* A track with categories takes no proposal without one. */
+    struct answer rules = answer_field(answer_at(file, "tracks"), track);
+    const char *category = answer_text(answer_item(answer_at(rules, "categories"), 0), "");
     struct answer reply = cli_submit(
         cli, revises ? "proposal.revise" : "proposal.submit",
         PARAMS(param_text("id", id), param_text("title", title), param_text("body", reason),
-               param_if(!revises, param_text("track", track)), param_body(effects)));
+               param_if(!revises, param_text("track", track)),
+               param_if(!revises && category[0] != '\0', param_text("category", category)),
+               param_body(effects)));
     (void)json_object_set(reply.json, "plan", adoption->plan.json);
     (void)json_object_set_new(reply.json, "proposal", json_string(id));
     return cli_done(
