@@ -140,7 +140,11 @@ enum conclave_code audit_chair(struct audit *audit, struct slice id,
     if (code != CONCLAVE_OK || person == NULL) {
         return code == CONCLAVE_OK ? CONCLAVE_UNKNOWN_AUTHOR : code;
     }
-    if (!person->active) {
+    /* A file can give `nodes` to the applicants. */
+    bool is_officer = !audit->proof_only && audit->constitution.file != NULL &&
+                      audit_has_power(&audit->constitution, person, "nodes", slice_of("", 0),
+                                      audit->times.now_ms);
+    if (!person->active && !is_officer) {
         return CONCLAVE_NOT_ACTIVE;
     }
     bool may;

@@ -34,8 +34,7 @@ bool audit_may_restore(const struct audit *audit, const struct audit_person *per
     bool may = audit_has_power(&audit->constitution, person, "nodes", NO_GROUP, now_ms);
     for (size_t i = 0; !may && i < audit->people.count; i++) {
         paged_enforce_limit(audit->people.heap);
-        if (audit->people.all[i]->active &&
-            audit_has_power(&audit->constitution, audit->people.all[i], "nodes", NO_GROUP,
+        if (audit_has_power(&audit->constitution, audit->people.all[i], "nodes", NO_GROUP,
                             now_ms)) {
             return false;
         }

@@ -196,6 +196,16 @@ static void a_restore_starts_a_wait_of_the_same_instant_again(void **state)
     expect_totals(1, 0, 2);
 }
 
+static void an_applicant_with_the_power_restores(void **state)
+{
+    (void)state;
+    machine_ok(&fixture, "chair", "member.update", "{'id':'dee','status':'applicant'}");
+    adopt("'powers':{'nodes':['applicants']}");
+    machine_audit_restore(&fixture, "chair"); /* refused */
+    machine_audit_restore(&fixture, "dee");
+    expect_totals(0, 0, 2);
+}
+
 static void a_restore_starts_a_wait_again(void **state)
 {
     (void)state;
@@ -672,6 +682,7 @@ int main(void)
         TEST(a_second_call_amends_the_file),
         TEST(a_repeated_call_is_a_notice),
         TEST(a_restore_starts_a_wait_of_the_same_instant_again),
+        TEST(an_applicant_with_the_power_restores),
         TEST(a_restore_starts_a_wait_again),
         TEST(revisions_and_revocations_change_reviews),
         TEST(a_succession_is_no_addition),
