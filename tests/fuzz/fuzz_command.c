@@ -1,11 +1,11 @@
 /* Fuzzes src/governance: commands of every kind, without the check of signatures, in a state that
- * has every kind of object, and in one of state machine version 2.
+ * has every kind of object, in one of state machine version 2, and in one with a constitution.
  *
  * Every command gets one reply, a map. A refused command writes only its reply and the counters.
  * The same batches from the same state give the same writes and replies, in memory and in LMDB. The
  * resulting state can be read.
  *
- * fuzz: -max_len=320 -entropic=0
+ * fuzz: -max_len=640 -entropic=0
  */
 #include <conclave/limits.h>
 #include <stdio.h>
@@ -20,7 +20,7 @@
 #define COMMANDS_MAX 3u
 #define BATCHES_MAX  3u
 
-static struct machine_fixture *states[2];
+static struct machine_fixture *states[3];
 static struct machine_fixture *state; /* of the present run */
 static struct buffer batches[BATCHES_MAX], envelope, command, replies[2], answer;
 
@@ -28,6 +28,7 @@ void fuzz_open(void)
 {
     states[0] = fuzz_state();
     states[1] = fuzz_state_before_upgrade();
+    states[2] = fuzz_state_bound();
     for (unsigned i = 0; i < BATCHES_MAX; i++) {
         buffer_init(&batches[i], LIMIT_BATCH_BYTES * 2);
     }
@@ -136,6 +137,13 @@ static void on_event(void *context, struct slice event)
     buffer_append(sink->replies, event.data, event.size);
 }
 
+static bool vouch(void *context, const struct machine_signature *signature)
+{
+    (void)context;
+    (void)signature;
+    return true;
+}
+
 /* Reads every list of the state that the batches produced. */
 static void read_state(struct kv_transaction *transaction, uint64_t index)
 {
@@ -206,7 +214,8 @@ static void apply_all(struct kv *kv, const struct plan *plan, struct buffer *out
     buffer_clear(out);
     for (unsigned i = 0; i < plan->batch_count; i++) {
         struct sink sink = {.watched = &watched, .replies = out, .accepted = plan->closes[i]};
-        const struct machine_sink told = {.context = &sink, .reply = on_reply, .event = on_event};
+        const struct machine_sink told = {
+            .context = &sink, .reply = on_reply, .event = on_event, .vouch = vouch};
         watched.wrote = false;
         code = machine_apply(&watched.base, state->index + 1 + i, buffer_slice(&batches[i]), &told);
         /* an upgrade to an unknown state machine version stops the node */
@@ -285,9 +294,10 @@ static bool make_command(const msgpack_object *object, unsigned number)
  * batch and gives the time in ms until the next one. */
 static void make_batches(const msgpack_object *items, uint32_t count, struct plan *plan)
 {
-    static const char *const polls[] = {"p", "s", "v", "e", "voted-vote", "next", "which"};
+    static const char *const polls[] = {"p",          "s",    "v",     "e",
+                                        "voted-vote", "next", "which", "recall-vote"};
     const struct slice timers = slice_of("\x92\x05\x64", 3); /* runs up to 100 due timers */
-    bool has_timers = state == states[0];                    /* version 2 has none */
+    bool has_timers = state != states[1];                    /* version 2 has none */
     struct slice commands[COMMANDS_MAX];
     uint8_t *copies[COMMANDS_MAX];
     struct slice closes[2] = {{0}};
@@ -326,8 +336,8 @@ static void make_batches(const msgpack_object *items, uint32_t count, struct pla
         ASSERT(batches[b].status == CONCLAVE_OK);
         if (waits) {
             time_ms += passed % (2 * MACHINE_HOUR_MS);
-            closes[0] = slice_of_text(polls[passed % 7]);
-            closes[1] = slice_of_text(polls[passed / 7 % 7]);
+            closes[0] = slice_of_text(polls[passed % 8]);
+            closes[1] = slice_of_text(polls[passed / 8 % 8]);
         }
         while (gathered > 0) {
             free(copies[--gathered]);
@@ -346,7 +356,7 @@ void fuzz_run(struct slice input)
     uint32_t count;
     struct plan plan;
     uint8_t digests[2][KV_DIGEST_BYTES];
-    state = states[fuzz_take(&input) % 2];
+    state = states[fuzz_take(&input) % 3];
     if (codec_parse(&tree, input) != CONCLAVE_OK) {
         return;
     }
@@ -362,7 +372,27 @@ void fuzz_run(struct slice input)
     codec_tree_close(&tree);
 }
 
-/* Adds a seed for each state. Empties the buffer. */
+static void write_body(struct buffer *seed, const struct fuzz_body *body)
+{
+    codec_write_array(seed, 3);
+    codec_write_u64(seed, body->author);
+    codec_write_text(seed, body->kind);
+    fuzz_pack(seed, body->json);
+}
+
+static void add_bound_seeds(struct buffer *seed)
+{
+    for (size_t i = 0; i < fuzz_bound_body_count; i++) {
+        char name[32];
+        codec_write_array(seed, 2);
+        write_body(seed, &fuzz_bound_bodies[i]);
+        codec_write_u64(seed, 200007); /* closes `recall-vote`, and ends a term */
+        (void)snprintf(name, sizeof name, "bound-%zu", i);
+        fuzz_seed_buffer(name, "2", seed);
+    }
+}
+
+/* Adds a seed for each state without a constitution. Empties the buffer. */
 static void add_seeds(const char *name, struct buffer *seed)
 {
     char early[64];
@@ -385,10 +415,7 @@ void fuzz_seeds(void)
         size_t end = i < fuzz_body_count ? i + 1 : 3;
         codec_write_array(&seed, (uint32_t)(end - first) + 1);
         for (size_t j = first; j < end; j++) {
-            codec_write_array(&seed, 3);
-            codec_write_u64(&seed, fuzz_bodies[j].author);
-            codec_write_text(&seed, fuzz_bodies[j].kind);
-            fuzz_pack(&seed, fuzz_bodies[j].json);
+            write_body(&seed, &fuzz_bodies[j]);
         }
         codec_write_u64(&seed, 200000); /* enough time for all polls to be due */
         (void)snprintf(name, sizeof name, "%zu", i);
@@ -404,5 +431,6 @@ void fuzz_seeds(void)
         fuzz_pack(&seed, commands[i].example);
         add_seeds(commands[i].rule.name, &seed);
     }
+    add_bound_seeds(&seed);
     buffer_close(&seed);
 }

@@ -147,7 +147,8 @@ static enum conclave_code fake_query(struct replica *replica, struct slice metho
     struct kv_transaction *transaction;
     enum conclave_code code = kv_begin(state->stores[0], false, &transaction);
     ASSERT(code == CONCLAVE_OK);
-    code = machine_query(transaction, &fuzz_log, method, params, state->index,
+    const struct machine_log log = fuzz_log(state);
+    code = machine_query(transaction, &log, method, params, state->index,
                          slice_of(state->digests[0], KV_DIGEST_BYTES), answer, error);
     kv_abort(transaction);
     return code;

@@ -8,15 +8,18 @@
 #include <cmocka.h>
 
 #include "common/codec/writer.h"
+#include "fuzz/state_bound.h"
 #include "fuzz/state_options.h"
 #include "common/json/convert.h"
 #include "common/schema/schema.h"
 #include "support/scratch.h"
 
-/* The state before the upgrade, and the one that was upgraded. */
-static struct machine_fixture fixtures[2];
-static char directories[2][SCRATCH_PATH_BYTES]; /* empty if the state was not created */
-static struct machine_fixture *fixture;         /* the state that is being created */
+#define STATES 3u
+
+/* The state before the upgrade, the one that was upgraded, and the one with a constitution. */
+static struct machine_fixture fixtures[STATES];
+static char directories[STATES][SCRATCH_PATH_BYTES]; /* empty if the state was not created */
+static struct machine_fixture *fixture;              /* the state that is being created */
 
 const char *const fuzz_authors[FUZZ_AUTHORS] = {"chair", "ann", "bob",    "cid", "dan",
                                                 "eve",   "zoe", "second", "ivy", "max"};
@@ -158,10 +161,38 @@ static const char *const more_words[] = {"class",
                                          "guarded",
                                          "seats",
                                          "which",
-                                         "chosen"};
+                                         "chosen",
+                                         "groups",
+                                         "powers",
+                                         "tracks",
+                                         "meetings",
+                                         "term",
+                                         "holdover",
+                                         "initial",
+                                         "managers",
+                                         "may",
+                                         "recuse",
+                                         "repeal",
+                                         "max_open",
+                                         "default_category",
+                                         "second_call",
+                                         "enact",
+                                         "ignore",
+                                         "applicants",
+                                         "$author",
+                                         "$member",
+                                         "group:g",
+                                         "polls:g",
+                                         "membership",
+                                         "board",
+                                         "group.add",
+                                         "group.elect",
+                                         "group.remove",
+                                         "member.update",
+                                         "constitution.apply"};
 
 #define COUNT_OF(array) (sizeof(array) / sizeof((array)[0]))
-#define WORDS_MAX       512u
+#define WORDS_MAX       640u
 
 static const char *words[WORDS_MAX + 1];
 static size_t word_count;
@@ -206,7 +237,7 @@ const char *const *fuzz_words(void)
 
 static void clean_up(void)
 {
-    for (size_t i = 0; i < 2; i++) {
+    for (size_t i = 0; i < STATES; i++) {
         if (directories[i][0] != '\0') {
             scratch_remove(directories[i]);
         }
@@ -358,13 +389,13 @@ static void make_meetings(void)
     ok("bob", "task.add", "{'on': 'meeting/weekly', 'title': 'Bring a table', 'owner': 'bob'}");
 }
 
-/* Creates the state that both have in common. Returns false if it exists already. */
+/* Creates the state that all have in common. Returns false if it exists already. */
 static bool create(size_t i)
 {
     if (directories[i][0] != '\0') {
         return false;
     }
-    ASSERT(directories[1 - i][0] != '\0' || atexit(clean_up) == 0);
+    ASSERT(fixture != NULL || atexit(clean_up) == 0);
     fixture = &fixtures[i];
     scratch_make(directories[i]);
     machine_open(fixture, directories[i]);
@@ -380,21 +411,35 @@ struct machine_fixture *fuzz_state_before_upgrade(void)
     return &fixtures[0];
 }
 
+static void make_version_4(void)
+{
+    fixture->later_batches = true; /* cluster.upgrade needs batches of version 2 */
+    ok("chair", "cluster.upgrade", "{'rules': 4}");
+    make_tracks();
+    make_discussion();
+    make_meetings();
+    state_options_make(fixture);
+}
+
 struct machine_fixture *fuzz_state(void)
 {
     if (create(1)) {
-        fixture->later_batches = true; /* cluster.upgrade needs batches of version 2 */
-        ok("chair", "cluster.upgrade", "{'rules': 4}");
-        make_tracks();
-        make_discussion();
-        make_meetings();
-        state_options_make(fixture);
+        make_version_4();
     }
     return &fixtures[1];
 }
 
-/* --- JSON to MessagePack: texts "hex:..." stand for bytes, and "asked" for the hash of what the
- * poll `which` asks --- */
+struct machine_fixture *fuzz_state_bound(void)
+{
+    if (create(2)) {
+        make_version_4();
+        state_bound_make(fixture);
+    }
+    return &fixtures[2];
+}
+
+/* --- JSON to MessagePack: texts "hex:..." stand for bytes, "asked" for the hash of what the poll
+ * `which` asks, and "in force" for the hash of the constitution --- */
 
 static void pack(struct buffer *buffer, const json_t *value)
 {
@@ -406,6 +451,8 @@ static void pack(struct buffer *buffer, const json_t *value)
         codec_write_bytes(buffer, slice_of(bytes, size));
     } else if (text != NULL && strcmp(text, "asked") == 0) {
         codec_write_bytes(buffer, state_options_asked());
+    } else if (text != NULL && strcmp(text, "in force") == 0) {
+        codec_write_bytes(buffer, state_bound_hash());
     } else if (json_is_object(value)) {
         const char *key;
         json_t *item;
@@ -440,13 +487,12 @@ void fuzz_pack(struct buffer *buffer, const char *json)
 static enum conclave_code read_command(void *context, uint64_t index, uint32_t position,
                                        struct buffer *command)
 {
-    const struct machine_fixture *upgraded = &fixtures[1];
-    (void)context;
-    if (index == 0 || index >= upgraded->log_count) {
+    const struct machine_fixture *state = context;
+    if (index == 0 || index >= state->log_count) {
         return CONCLAVE_NOT_FOUND;
     }
     struct batch batch;
-    enum conclave_code code = batch_decode(&batch, buffer_slice(&upgraded->log[index]));
+    enum conclave_code code = batch_decode(&batch, buffer_slice(&state->log[index]));
     ASSERT(code == CONCLAVE_OK);
     code = CONCLAVE_NOT_FOUND;
     if (position < batch.command_count) {
@@ -458,4 +504,7 @@ static enum conclave_code read_command(void *context, uint64_t index, uint32_t p
     return code;
 }
 
-const struct machine_log fuzz_log = {.read_command = read_command};
+struct machine_log fuzz_log(struct machine_fixture *state)
+{
+    return (struct machine_log){.context = state, .read_command = read_command};
+}

@@ -19,6 +19,10 @@ struct machine_fixture *fuzz_state(void);
  * machine version 2. */
 struct machine_fixture *fuzz_state_before_upgrade(void);
 
+/* Returns a third state, which has what the first one has, and then a constitution with groups,
+ * powers, and proposals with effects. */
+struct machine_fixture *fuzz_state_bound(void);
+
 /* The authors of commands: chairs, voters, an expert, an inactive member, somebody who is not a
  * member, an applicant, and a model. */
 #define FUZZ_AUTHORS 10u
@@ -37,10 +41,17 @@ struct fuzz_body {
 extern const struct fuzz_body fuzz_bodies[];
 extern const size_t fuzz_body_count;
 
+/* The same for the state with a constitution. */
+extern const struct fuzz_body fuzz_bound_bodies[];
+extern const size_t fuzz_bound_body_count;
+
+/* The params of a constitution.check with the file in force. */
+extern const char fuzz_bound_check[];
+
 /* Packs JSON in the notation of machine_fixture.h and appends it. */
 void fuzz_pack(struct buffer *buffer, const char *json);
 
-/* Gives queries the commands of the log of fuzz_state. */
-extern const struct machine_log fuzz_log;
+/* Gives queries the commands of the log of a state. */
+struct machine_log fuzz_log(struct machine_fixture *state);
 
 #endif
