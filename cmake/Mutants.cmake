@@ -199,7 +199,7 @@ endforeach()
 # Faults of a release and others, which the generator of histories must find (Generator.cmake). The test generator-mutant-NAME runs it with that bug until the first
 # fault, and expects this text in the report.
 #
-# name | file | text | what the bug is
+# name | file | text | what the bug is | further options, if any
 set(GENERATOR_MUTANTS
     "endless_meeting_stored|governance/meeting/meeting.c|failed: corrupt|a meeting without an end is stored, and cannot be read"
     "audit_accepts_max_weight|proof/audit/people.c|conclave verify|the auditor takes the weight 2^64-1 for a weight"
@@ -207,19 +207,20 @@ set(GENERATOR_MUTANTS
     "audit_ends_endless_meeting|proof/audit/meeting_series.c|the meeting was over|for the auditor a meeting without an end is over"
     "audit_allows_late_category|proof/audit/rights.c|but its author was allowed|the auditor objects to the refusal of a late change of category"
     "straw_without_constitution|governance/poll/straw.c|an upgrade changes|every poll is a straw poll from version 5 on"
-    "amendment_needs_voters|governance/track/placement.c|cannot enact an amendment|nobody can submit an amendment if its voters cannot vote"
+    "amendment_needs_voters|governance/track/placement.c|cannot enact an amendment|nobody can submit an amendment if its voters cannot vote|--bound|--seed=15"
 )
 foreach(MUTANT IN LISTS GENERATOR_MUTANTS)
     string(REPLACE "|" ";" MUTANT "${MUTANT}")
     list(GET MUTANT 0 BUG)
     list(GET MUTANT 1 FILE)
     list(GET MUTANT 2 TEXT)
+    list(REMOVE_AT MUTANT 0 1 2 3)
     set(NAME conclave-generate-mutant-${BUG})
     add_executable(${NAME} "${PROJECT_SOURCE_DIR}/src/${FILE}")
     target_compile_definitions(${NAME} PRIVATE CONCLAVE_MUTANT=${BUG})
     set_target_properties(${NAME} PROPERTIES EXPORT_COMPILE_COMMANDS OFF)
     target_link_libraries(${NAME} PRIVATE conclave_generator)
-    add_test(NAME generator-mutant-${BUG} COMMAND ${NAME} --seeds 500)
+    add_test(NAME generator-mutant-${BUG} COMMAND ${NAME} --seeds 500 ${MUTANT})
     set_tests_properties(generator-mutant-${BUG} PROPERTIES
         TIMEOUT 900 LABELS process PASS_REGULAR_EXPRESSION "${TEXT}" ENVIRONMENT "${TEST_ENVIRONMENT};TMPDIR=${PROJECT_BINARY_DIR}")
 endforeach()

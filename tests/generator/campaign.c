@@ -176,15 +176,14 @@ void campaign_play(struct history *history)
 
 /* --- The last amendment --- */
 
-/* Returns the first category of the amending track, or NULL. */
-static const msgpack_object *amending_category(const msgpack_object *file)
+static const msgpack_object *amending_track(const msgpack_object *file)
 {
     const msgpack_object_map *tracks = &value_get(file, "tracks")->via.map;
     for (uint32_t i = 0; i < tracks->size; i++) {
         const msgpack_object *may = value_get(&tracks->ptr[i].val, "may");
         for (uint32_t j = 0; j < value_count(may); j++) {
             if (value_is(value_item(may, j), "rules")) {
-                return value_item(value_get(&tracks->ptr[i].val, "categories"), 0);
+                return &tracks->ptr[i].val;
             }
         }
     }
@@ -199,7 +198,8 @@ static void write_amendment(struct campaign *campaign)
     struct buffer *body = &campaign->body;
     const msgpack_object *in_force =
         queries_get(campaign->history, "constitution.get", NULL, &answer);
-    const msgpack_object *category = amending_category(value_get(in_force, "file"));
+    const msgpack_object *category =
+        value_item(value_get(amending_track(value_get(in_force, "file")), "categories"), 0);
     begin_body(campaign, 4u + (category != NULL), campaign->id);
     if (category != NULL) {
         codec_write_text(body, "category");
@@ -216,6 +216,36 @@ static void write_amendment(struct campaign *campaign)
     codec_write_object(body, value_get(in_force, "file"));
     codec_write_text(body, "replaces");
     codec_write_object(body, value_get(in_force, "sha256"));
+    queries_close(&answer);
+}
+
+static void resign_from(struct campaign *campaign, const msgpack_object *group)
+{
+    const struct people *people = &campaign->history->people;
+    struct buffer *body = &campaign->body;
+    for (uint32_t i = 0; i < people->count; i++) {
+        buffer_clear(body);
+        codec_write_map(body, 2);
+        codec_write_text(body, "group");
+        codec_write_object(body, group);
+        codec_write_text(body, "members");
+        codec_write_array(body, 1);
+        codec_write_text(body, people->all[i].id);
+        (void)send_as(campaign, &people->all[i], "group.remove");
+    }
+    history_flush(campaign->history);
+}
+
+/* Empties the groups that may submit amendments. Random commands seldom get that far. */
+static void let_authors_resign(struct campaign *campaign)
+{
+    struct query_answer answer;
+    const msgpack_object *in_force =
+        queries_get(campaign->history, "constitution.get", NULL, &answer);
+    const msgpack_object *from = value_get(amending_track(value_get(in_force, "file")), "from");
+    for (uint32_t i = 0; i < value_count(from); i++) {
+        resign_from(campaign, value_item(from, i));
+    }
     queries_close(&answer);
 }
 
@@ -282,6 +312,9 @@ void campaign_amend(struct history *history)
     char id[LIMIT_ID_BYTES + 1];
     open_campaign(&campaign, history);
     campaign.id = id;
+    if (chance(&history->random, 70)) {
+        let_authors_resign(&campaign);
+    }
     for (unsigned attempt = 1;
          is_active(people_pick(&history->people, ROLES_MEMBERS, &history->random)); attempt++) {
         uint64_t rule_changes = history->rule_changes;

@@ -158,7 +158,7 @@ static bool track_presence(struct draft *draft, const char *field, unsigned *per
                  {"admits", {0, 0, 0, 2, 0, 0, 100, 0, 0}},
                  {"recuse", {0, 0, 0, 2, 20, 80, 0, 20, 0}},
                  {"managers", {3, 70, 70, 60, 30, 30, 60, 50, 0}},
-                 {"from", {30, 20, 20, 20, 20, 20, 10, 20, 0}},
+                 {"from", {60, 20, 20, 20, 20, 20, 10, 20, 0}},
                  {"repeal", {5, 25, 10, 0, 0, 0, 0, 0, 0}},
                  {"policies", {5, 50, 30, 0, 0, 0, 0, 0, 0}}};
     for (size_t i = 0; i < COUNT_OF(table); i++) {
