@@ -182,7 +182,7 @@ static enum conclave_code load_packed(const struct record *record)
 }
 
 /* A version, a count, and that many times. */
-static enum conclave_code load_registered(const struct record *record)
+static enum conclave_code load_daily(const struct record *record)
 {
     return expect(record->value.size >= 5 &&
                   record->value.size == 5 + 8 * (size_t)load_be32(record->value.data + 1));
@@ -252,7 +252,7 @@ enum conclave_code loaders_load(struct kv_transaction *transaction, struct slice
         [KEY_DISCUSSED] = load_number,
         [KEY_GROUP] = load_groups,
         [KEY_SEATS] = load_groups,
-        [KEY_REGISTERED] = load_registered,
+        [KEY_DAILY] = load_daily,
         [KEY_NOTICE_READ] = load_number,
         [KEY_EFFECT_COMMAND] = load_packed,
         [KEY_ROLL_GROUPS] = load_packed,
