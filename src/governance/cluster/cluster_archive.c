@@ -47,8 +47,10 @@ enum conclave_code cluster_apply_archive(struct machine_context *context,
     if (body.before > context->index) {
         return refuse(context, REFUSAL_ARCHIVE_AHEAD, .got = body.before, .entry = context->index);
     }
-    if (body.before <= former) {
-        return refuse(context, REFUSAL_ARCHIVE_BEHIND, .entry = former);
+    if (body.before <= former) { /* an effect has reached its aim */
+        return command->enactment != NULL
+                   ? CONCLAVE_OK
+                   : refuse(context, REFUSAL_ARCHIVE_BEHIND, .entry = former);
     }
     code = save(context, body.before);
     if (code != CONCLAVE_OK) {

@@ -273,6 +273,12 @@ enum conclave_code node_apply_update(struct machine_context *context, const stru
     return code == CONCLAVE_OK ? node_change(context, &node) : code;
 }
 
+static bool is_removed(struct change *change)
+{
+    const struct node_record *found = node_list_find(&change->list, change->body.id);
+    return found != NULL && found->role == NODE_REMOVED;
+}
+
 enum conclave_code node_apply_remove(struct machine_context *context, const struct command *command)
 {
     static const struct codec_field fields[] = {
@@ -283,6 +289,9 @@ enum conclave_code node_apply_remove(struct machine_context *context, const stru
     struct node_record node = {0};
     enum conclave_code code =
         begin(&change, context, command, fields, sizeof fields / sizeof fields[0]);
+    if (code == CONCLAVE_OK && command->enactment != NULL && is_removed(&change)) {
+        return CONCLAVE_OK; /* the aim is reached */
+    }
     if (code == CONCLAVE_OK) {
         code = find_present(&change, change.body.id, &node);
     }

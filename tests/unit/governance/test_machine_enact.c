@@ -325,6 +325,23 @@ static void an_admission_changes_no_present_member(void **state)
     assembly_expect_holders("board", "ada, new");
 }
 
+static void an_operator_voids_no_recall_by_doing_its_other_effects_first(void **state)
+{
+    (void)state;
+    constitution_put(
+        &assembly, "chair",
+        constitution_file("{'groups':{'ops':{'initial':['ada']}},'powers':{'nodes':['ops']}}"));
+    assembly_submit_refused("node_unknown", "cy", "'effects':[{'node.remove':{'id':99}}]");
+    assembly_submit("cy", "a",
+                    "'effects':[{'group.remove':{'group':'ops','all':true}},"
+                    "{'node.remove':{'id':2,'force':true}},{'cluster.archive':{'before':2}}]");
+    machine_ok(&assembly, "ada", "node.remove", "{'id':2,'force':true}");
+    machine_ok(&assembly, "ada", "cluster.archive", "{'before':3}");
+    assembly_carry("a");
+    tracks_expect(&assembly, "a", "accepted: enact 2 done");
+    assembly_expect_holders("ops", "");
+}
+
 /* --- Timers that are set aside --- */
 
 static enum conclave_code skip_timer(struct machine_context *context, void *argument)
@@ -620,6 +637,7 @@ int main(void)
         ASSEMBLY_TEST(an_effect_leaves_the_restart_of_a_proposal_to_the_sweep),
         ASSEMBLY_TEST(the_sweep_checks_few_large_effects_in_one_entry),
         ASSEMBLY_TEST(an_admission_changes_no_present_member),
+        ASSEMBLY_TEST(an_operator_voids_no_recall_by_doing_its_other_effects_first),
         ASSEMBLY_TEST(a_manager_rejects_until_the_proposal_is_enacted),
         ASSEMBLY_TEST(a_late_timer_gives_a_manager_no_more_time),
         ASSEMBLY_TEST(nobody_manages_what_concerns_them),
