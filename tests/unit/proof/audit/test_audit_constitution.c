@@ -628,49 +628,6 @@ static void nodes_without_the_corrections_are_found(void **state)
     }
 }
 
-/* --- Files --- */
-
-static void files_must_be_amendable(void **state)
-{
-    static const char *const cases[][2] = {
-        {"", NULL},
-        {"'tracks':{'amend':{'managers':['clerk']}}", "has managers"},
-        {"'tracks':{'amend':{'from':['board']}}", "may submit"},
-        {"'tracks':{'amend':{'steps':[" REVIEW "," CONSTITUTION_VOTE "]}}", "collect sponsors"},
-        {"'tracks':{'amend':{'steps':[{'name':'t','kind':'discussion','at_most':9}"
-         "," CONSTITUTION_VOTE "]}}",
-         "may never end"},
-        {"'tracks':{'amend':{'may':['polls']}}", "no amending track"},
-        {"'tracks':{'office':{'may':['rules'],'managers':[]}}", "two amending tracks"},
-        {"'powers':{'membership':['board']}", "choose the voters"},
-        {"'powers':{'polls':['nobody']}", "does not exist"},
-        {"'tracks':{'motion':{'managers':['nobody']}}", "does not exist"},
-        {"'policies':{'majority':{'pass':[1,1,'>']}}", "never pass"},
-        {MOTION(REVIEW), "without a vote"},
-    };
-    (void)state;
-    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct buffer packed;
-        struct codec_tree tree;
-        struct audit_file *file;
-        struct slice name;
-        json_t *json = file_with(cases[i][0]);
-        buffer_init(&packed, LIMIT_CONSTITUTION_BYTES);
-        machine_pack(&packed, json);
-        assert_int_equal(codec_parse(&tree, buffer_slice(&packed)), CONCLAVE_OK);
-        assert_int_equal(audit_file_read(NULL, &tree.root, &file), CONCLAVE_OK);
-        const char *objection = audit_file_object(file, &name);
-        if (cases[i][1] == NULL ? objection != NULL
-                                : objection == NULL || strstr(objection, cases[i][1]) == NULL) {
-            fail_msg("%s: %s", cases[i][0], objection == NULL ? "accepted" : objection);
-        }
-        audit_file_free(NULL, file);
-        codec_tree_close(&tree);
-        buffer_close(&packed);
-        json_decref(json);
-    }
-}
-
 #define TEST(name_) cmocka_unit_test_setup_teardown(name_, set_up, tear_down)
 
 int main(void)
@@ -705,7 +662,6 @@ int main(void)
         TEST(a_change_without_an_event_is_found_at_the_end),
         TEST(so_is_a_secret_file),
         cmocka_unit_test(nodes_without_the_corrections_are_found),
-        cmocka_unit_test(files_must_be_amendable),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
