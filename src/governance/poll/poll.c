@@ -236,8 +236,8 @@ enum conclave_code poll_decode(struct poll *poll, struct slice record)
     poll->pool = version > 3 ? decode_u8(&decoder) : POLL_POOL_COMMON;
     poll->recused = version > 3 ? decode_u32(&decoder) : 0;
     poll->call = version > 3 ? decode_u32(&decoder) : 0;
-    return decoder_done(&decoder) && poll->pool <= POLL_POOL_ELECTION ? CONCLAVE_OK
-                                                                      : CONCLAVE_CORRUPT;
+    return decoder_done(&decoder) && poll->pool <= POLL_POOL_APPLICATION ? CONCLAVE_OK
+                                                                         : CONCLAVE_CORRUPT;
 }
 
 /* --- The record PROGRESS --- */

@@ -38,7 +38,9 @@ enum poll_closed_by {
 enum poll_pool {
     POLL_POOL_COMMON = 0,
     POLL_POOL_AMENDMENT,
-    POLL_POOL_ELECTION
+    POLL_POOL_ELECTION,
+    POLL_POOL_STRAW,      /* opened by hand */
+    POLL_POOL_APPLICATION /* stays last, for poll_pool_votes_wait */
 };
 
 /* An option of a question. */

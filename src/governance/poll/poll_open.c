@@ -181,6 +181,7 @@ static enum conclave_code check_straw(struct machine_context *context,
     if (body->imported != NULL) {
         return refuse(context, REFUSAL_POLL_IMPORT_BOUND);
     }
+    poll->pool = command->enactment == NULL ? POLL_POOL_STRAW : POLL_POOL_COMMON;
     enum conclave_code code = parse_electorate(context, body->classes, poll);
     return code == CONCLAVE_OK ? straw_check_open(context, command, poll) : code;
 }

@@ -3,7 +3,9 @@
 
 #include "governance/state/timer.h"
 
-#define COMMON_PLACES (LIMIT_OPEN_POLLS - 2u * LIMIT_KEPT_POLLS)
+#define COMMON_PLACES      (LIMIT_OPEN_POLLS - 2u * LIMIT_KEPT_POLLS)
+#define STRAW_PLACES       512u
+#define APPLICATION_PLACES 64u
 
 /* Reads the number of open polls of a pool other than the common one. */
 static enum conclave_code load_count(struct kv_transaction *transaction, enum poll_pool pool,
@@ -23,6 +25,15 @@ enum conclave_code poll_pool_has_place(const struct machine_context *context, en
     uint32_t common = context->head.open_polls;
     bool has_kept = false;
     *has_place = false;
+    if (pool == POLL_POOL_STRAW || pool == POLL_POOL_APPLICATION) {
+        struct key key;
+        uint32_t count;
+        enum conclave_code code = load_count(context->transaction, pool, &key, &count);
+        if (code != CONCLAVE_OK ||
+            count >= (pool == POLL_POOL_STRAW ? STRAW_PLACES : APPLICATION_PLACES)) {
+            return code;
+        }
+    }
     for (int kept = POLL_POOL_AMENDMENT; kept <= POLL_POOL_ELECTION; kept++) {
         struct key key;
         uint32_t count;
@@ -40,15 +51,23 @@ enum conclave_code poll_pool_has_place(const struct machine_context *context, en
     return CONCLAVE_OK;
 }
 
-enum conclave_code poll_pool_votes_wait(struct kv_transaction *transaction, bool *wait)
+/* Sets `wait` to whether votes wait in the queue of a pool up to `last`. */
+static enum conclave_code votes_wait(struct kv_transaction *transaction, enum poll_pool last,
+                                     bool *wait)
 {
     struct key prefix;
     struct scan scan;
+    struct slice rest; /* begins with the pool */
     key_begin(&prefix, KEY_VOTE_QUEUE);
     scan_begin(&scan, &prefix);
-    enum conclave_code code = scan_next(transaction, &scan, NULL, NULL);
-    *wait = code == CONCLAVE_OK;
+    enum conclave_code code = scan_next(transaction, &scan, &rest, NULL);
+    *wait = code == CONCLAVE_OK && rest.size > 0 && rest.data[0] <= last;
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+enum conclave_code poll_pool_votes_wait(struct kv_transaction *transaction, bool *wait)
+{
+    return votes_wait(transaction, POLL_POOL_ELECTION, wait);
 }
 
 static enum conclave_code count_poll(struct machine_context *context, enum poll_pool pool,
@@ -76,7 +95,7 @@ enum conclave_code poll_pool_release(struct machine_context *context, const stru
     bool wait = false;
     enum conclave_code code = count_poll(context, poll->pool, false);
     if (code == CONCLAVE_OK && has_constitution(context)) {
-        code = poll_pool_votes_wait(context->transaction, &wait);
+        code = votes_wait(context->transaction, POLL_POOL_APPLICATION, &wait);
     }
     return code == CONCLAVE_OK && wait
                ? timer_set(context, context->head.time_ms - 1, TIMER_VOTES, 0)

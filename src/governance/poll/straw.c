@@ -48,14 +48,14 @@ static enum conclave_code check_groups(struct machine_context *context, const st
 }
 
 static enum conclave_code check_place(struct machine_context *context,
-                                      const struct command *command)
+                                      const struct command *command, enum poll_pool pool)
 {
     struct key share;
     bool has_place;
     bool votes_wait = false;
     bool full = false;
     share_key(&share, SHARE_STRAW_POLLS, command->author);
-    enum conclave_code code = poll_pool_has_place(context, POLL_POOL_COMMON, &has_place);
+    enum conclave_code code = poll_pool_has_place(context, pool, &has_place);
     if (code == CONCLAVE_OK && command->enactment == NULL) {
         code = poll_pool_votes_wait(context->transaction, &votes_wait);
     }
@@ -79,7 +79,7 @@ enum conclave_code straw_check_open(struct machine_context *context, const struc
     if (code == CONCLAVE_OK) {
         code = require_power(context, command, poll);
     }
-    return code == CONCLAVE_OK ? check_place(context, command) : code;
+    return code == CONCLAVE_OK ? check_place(context, command, poll->pool) : code;
 }
 
 enum conclave_code straw_refuse_field(struct machine_context *context, const char *field)

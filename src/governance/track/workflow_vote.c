@@ -7,10 +7,15 @@
 #include "governance/track/workflow_step.h"
 
 /* Each pool of polls has its own queue, so that other votes never delay an amendment. */
-static const enum poll_pool pools[] = {POLL_POOL_AMENDMENT, POLL_POOL_ELECTION, POLL_POOL_COMMON};
+static const enum poll_pool pools[] = {POLL_POOL_AMENDMENT, POLL_POOL_ELECTION, POLL_POOL_COMMON,
+                                       POLL_POOL_APPLICATION};
 
-static enum poll_pool pool_of(const struct track *track)
+static enum poll_pool pool_of(const struct workflow *workflow)
 {
+    const struct track *track = &workflow->version.track;
+    if (workflow->run.constitution != 0 && workflow->run.admits != 0) {
+        return POLL_POOL_APPLICATION;
+    }
     if (track->amends) {
         return POLL_POOL_AMENDMENT;
     }
@@ -33,7 +38,7 @@ static enum conclave_code make_request(const struct workflow *workflow,
         .category = MUTANT(track_poll_without_category) ? slice_of("", 0) : proposal->category,
         .delegation_steps = step->delegation_steps,
         .delegation_quorum = step->delegation_quorum,
-        .pool = pool_of(&workflow->version.track),
+        .pool = pool_of(workflow),
         .recused = run->recused,
         .call = run->call};
     if (run->call == 0) {
@@ -128,7 +133,7 @@ static enum conclave_code queue_enter(struct workflow *workflow)
     struct workflow_run *run = &workflow->run;
     struct key key;
     run->waits = 1;
-    run->pool = (uint8_t)pool_of(&workflow->version.track);
+    run->pool = (uint8_t)pool_of(workflow);
     queue_key(&key, run);
     enum conclave_code code = store_put_empty(workflow->context->transaction, &key);
     return code == CONCLAVE_OK ? look_at_queue_soon(workflow->context) : code;
@@ -200,7 +205,7 @@ enum conclave_code workflow_vote_open(struct workflow *workflow, const struct tr
         return by_chair || store_failed(code) ? code : CONCLAVE_OK;
     }
     enum conclave_code code =
-        queue_first(workflow->context->transaction, pool_of(&workflow->version.track), &first);
+        queue_first(workflow->context->transaction, pool_of(workflow), &first);
     workflow->vote.waits = code == CONCLAVE_OK;
     return code == CONCLAVE_NOT_FOUND ? open_bound(workflow, step) : code;
 }
