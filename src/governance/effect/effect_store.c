@@ -1,11 +1,42 @@
 /* See effect_store.h. */
 #include "governance/effect/effect_store.h"
 
+#include "governance/effect/effect_kind.h"
+
 /* Only a revision that changes the effects has a record. Otherwise a short command that changes the
  * title could store another copy of a whole constitution. The newest revision sorts first. */
 static void effects_key(struct key *key, struct slice proposal, uint32_t revision)
 {
     key_of_version(key, KEY_EFFECTS, proposal, ~revision);
+}
+
+static enum conclave_code reserve_poll_ids(struct kv_transaction *transaction, struct slice packed)
+{
+    struct codec_tree tree;
+    struct effect effect;
+    enum conclave_code code = effects_parse(packed, &tree);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    const msgpack_object_array *effects = &tree.root.via.array;
+    for (uint32_t i = 0;
+         code == CONCLAVE_OK && i < effects->size && effect_read(&effects->ptr[i], &effect); i++) {
+        if (slice_is_text(effect.name, "poll.open")) {
+            struct key key;
+            key_of_id(&key, KEY_POLL_RESERVED, effect_text(&effect, "id"));
+            code = store_put_empty(transaction, &key);
+        }
+    }
+    codec_tree_close(&tree);
+    return code;
+}
+
+enum conclave_code effects_want_poll_id(struct kv_transaction *transaction, struct slice id,
+                                        bool *reserved)
+{
+    struct key key;
+    key_of_id(&key, KEY_POLL_RESERVED, id);
+    return store_has(transaction, &key, reserved);
 }
 
 enum conclave_code effects_save(struct machine_context *context, struct slice proposal,
@@ -18,8 +49,11 @@ enum conclave_code effects_save(struct machine_context *context, struct slice pr
         return code;
     }
     effects_key(&key, proposal, revision);
-    return packed.size == 0 ? store_put_empty(context->transaction, &key)
-                            : kv_put(context->transaction, key_slice(&key), packed);
+    if (packed.size == 0) {
+        return store_put_empty(context->transaction, &key);
+    }
+    code = kv_put(context->transaction, key_slice(&key), packed);
+    return code == CONCLAVE_OK ? reserve_poll_ids(context->transaction, packed) : code;
 }
 
 enum conclave_code effects_load(struct kv_transaction *transaction, struct slice proposal,

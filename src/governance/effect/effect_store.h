@@ -4,9 +4,15 @@
 
 #include "governance/state/context.h"
 
-/* Stores the effects of the newest revision, also if they are empty. */
+/* Stores the effects of the newest revision, also if they are empty. They must have passed
+ * effects_check. */
 enum conclave_code effects_save(struct machine_context *context, struct slice proposal,
                                 uint32_t revision, struct slice packed) MUST_USE;
+
+/* Sets `reserved` to whether any stored effect opens a poll with this id. Only effects may use such
+ * an id, or a straw poll could make a whole proposal fail. */
+enum conclave_code effects_want_poll_id(struct kv_transaction *transaction, struct slice id,
+                                        bool *reserved) MUST_USE;
 
 /* Loads the effects of a revision. `packed` points into the store, or is empty. */
 enum conclave_code effects_load(struct kv_transaction *transaction, struct slice proposal,

@@ -6,6 +6,10 @@
 #include "governance/group/group.h"
 #include "governance/state/events.h"
 
+/* An addition by hand leaves this many places in a member's list of groups. Otherwise an officer
+ * could fill the list of a rival, whose election would then fail. */
+#define PLACES_KEPT 4u
+
 enum conclave_code holders_begin(struct holders *holders, struct machine_context *context,
                                  struct slice name)
 {
@@ -137,6 +141,30 @@ static struct seat *longest_vacancy(struct seats *seats, uint64_t now_ms)
     return best;
 }
 
+/* Refuses an addition by hand that would take one of the kept places. */
+static enum conclave_code check_kept_places(struct holders *holders, const struct member *member)
+{
+    bool in_roles = holders->group.in_roles;
+    const struct labels *labels = in_roles ? &member->roles : &member->classes;
+    uint32_t limit = (in_roles ? LIMIT_ROLES : LIMIT_CLASSES) - PLACES_KEPT;
+    uint32_t groups = 0;
+    if (holders->context->in_effect || labels->count < limit) {
+        return CONCLAVE_OK;
+    }
+    for (uint32_t i = 0; i < labels->count; i++) {
+        bool exists;
+        enum conclave_code code =
+            group_exists(holders->context->transaction, labels->items[i], &exists);
+        if (code != CONCLAVE_OK) {
+            return code;
+        }
+        groups += exists;
+    }
+    return groups < limit ? CONCLAVE_OK
+                          : refuse(holders->context, REFUSAL_GROUPS_KEPT_FOR_VOTES,
+                                   .member = member->id, .limit = limit);
+}
+
 enum conclave_code holder_add(struct holders *holders, const struct member *member, bool lenient)
 {
     struct machine_context *context = holders->context;
@@ -149,6 +177,9 @@ enum conclave_code holder_add(struct holders *holders, const struct member *memb
     enum conclave_code code = holder_check_status(holders, member);
     if (code == CONCLAVE_OK) {
         code = holders_check_room(holders);
+    }
+    if (code == CONCLAVE_OK) {
+        code = check_kept_places(holders, member);
     }
     if (code != CONCLAVE_OK || group->term_ms == 0) {
         return code == CONCLAVE_OK ? holder_join(holders, member, "added", 0) : code;

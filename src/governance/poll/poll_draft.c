@@ -1,4 +1,5 @@
 /* See poll_draft.h. */
+#include "governance/effect/effect_store.h"
 #include "governance/poll/poll_draft.h"
 
 #include "common/base/state_version.h"
@@ -31,7 +32,11 @@ enum conclave_code poll_draft_place(struct machine_context *context, struct slic
     if (code == CONCLAVE_OK && taken) {
         return refuse(context, REFUSAL_POLL_EXISTS, .poll = id);
     }
-    return code;
+    if (code == CONCLAVE_OK && has_constitution(context) && !context->in_effect) {
+        code = effects_want_poll_id(context->transaction, id, &taken);
+    }
+    return code == CONCLAVE_OK && taken ? refuse(context, REFUSAL_POLL_ID_RESERVED, .poll = id)
+                                        : code;
 }
 
 enum conclave_code poll_draft_times(struct machine_context *context, struct poll *poll,

@@ -8,6 +8,7 @@
 #include "governance/proposal/proposal_record.h"
 #include "governance/proposal/replaces.h"
 #include "governance/state/body.h"
+#include "governance/state/daily.h"
 #include "governance/state/events.h"
 #include "governance/track/placement.h"
 #include "governance/track/workflow.h"
@@ -122,6 +123,9 @@ static enum conclave_code write_revision(struct machine_context *context,
     if (code == CONCLAVE_OK) {
         code = replaces_save(context, proposal->id, proposal->revision, replaces);
     }
+    if (code == CONCLAVE_OK && placement->amends) {
+        code = daily_count(context, command, DAILY_AMENDMENTS);
+    }
     return code == CONCLAVE_OK && has_constitution(context)
                ? effects_save(context, proposal->id, proposal->revision, effects)
                : code;
@@ -220,6 +224,9 @@ enum conclave_code proposal_apply_submit(struct machine_context *context,
         code =
             workflow_check_submit(context, command, body.category, body.track, replaces.count > 0);
     }
+    if (code == CONCLAVE_OK && placement.amends) {
+        code = daily_check(context, command, DAILY_AMENDMENTS);
+    }
     if (code == CONCLAVE_OK) {
         code = insert(context, command, &body, &replaces, &placement);
     }
@@ -281,6 +288,9 @@ static enum conclave_code revise(struct machine_context *context, const struct c
         categorized = !track_category_equal(slice_of_text(placement->category), proposal->category);
     } else if (code == CONCLAVE_OK && categorized && (command->author_roles & ROLES_CHAIRS) == 0) {
         code = workflow_check_category(context, proposal);
+    }
+    if (code == CONCLAVE_OK && placement->amends) {
+        code = daily_check(context, command, DAILY_AMENDMENTS);
     }
     if (code != CONCLAVE_OK) {
         return code;

@@ -1,9 +1,10 @@
 /* See daily.h. */
 #include "governance/state/daily.h"
 
-#define DAILY_VERSION 1u
-#define DAY_MS        (UINT64_C(24) * 3600 * 1000)
-#define TIMES_MAX     100u
+#define DAILY_VERSION    1u
+#define DAY_MS           (UINT64_C(24) * 3600 * 1000)
+#define TIMES_MAX        100u
+#define AMENDMENTS_A_DAY 20u
 
 _Static_assert(LIMIT_REGISTERED_A_DAY <= TIMES_MAX && LIMIT_STRAW_ROLLS_A_DAY <= TIMES_MAX,
                "a day has room for each limit");
@@ -14,6 +15,7 @@ static const struct {
 } KINDS[] = {
     [DAILY_APPLICANTS] = {LIMIT_REGISTERED_A_DAY, REFUSAL_REGISTER_DAY_FULL},
     [DAILY_ROLLS] = {LIMIT_STRAW_ROLLS_A_DAY, REFUSAL_STRAW_DAY_FULL},
+    [DAILY_AMENDMENTS] = {AMENDMENTS_A_DAY, REFUSAL_AMENDMENTS_DAY_FULL},
 };
 
 /* The times of one member's commands of one kind in the last 24 hours, oldest first. */

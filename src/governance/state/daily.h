@@ -6,7 +6,8 @@
 
 enum daily_kind {
     DAILY_APPLICANTS = 1, /* applicants registered; LIMIT_REGISTERED_A_DAY */
-    DAILY_ROLLS           /* straw polls that store a roll; LIMIT_STRAW_ROLLS_A_DAY */
+    DAILY_ROLLS,          /* straw polls that store a roll; LIMIT_STRAW_ROLLS_A_DAY */
+    DAILY_AMENDMENTS /* submitted or revised. Each is a notice, and a flood would bury others */
 };
 
 /* Refuses the command if its author has reached the limit. Writes nothing. */

@@ -104,6 +104,7 @@
  *   EFFECT_COMMAND  index u64, position u32     an effect whose text is shown    effect_run.c
  *   ROLL_GROUPS     roll u32                    its voters by group              roll_groups.c
  *   POLL_POOL       pool u8                     open polls in it u32             poll_pool.c
+ *   POLL_RESERVED   poll id                     empty; an effect opens it        effect_store.c
  *   RECENT          see recent.h                empty; open and newest first     recent.c
  *   SHARE           see share.h                 number of items in the share     share.c
  *   SHARE_ITEM      see share.h                 key of the item's share          share.c
@@ -221,6 +222,7 @@ enum key_space {
     KEY_EFFECT_COMMAND = 0x91,
     KEY_ROLL_GROUPS = 0x92,
     KEY_POLL_POOL = 0x93,
+    KEY_POLL_RESERVED = 0x94,
     KEY_VOTE_QUEUE = 0x98,
     KEY_SWEEP = 0x99,
     KEY_LEFT_TRACK = 0x9a

@@ -166,8 +166,31 @@ static enum conclave_code take_if_open(struct search *search, struct slice id, b
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
+/* Chooses the track of the default category if it is open to the author and allows the written
+ * effects. Otherwise returns NOT_FOUND. */
+static enum conclave_code choose_default_by_effects(struct search *search)
+{
+    struct machine_context *context = search->context;
+    const struct track *track = &search->version.track;
+    bool may = false;
+    enum conclave_code code = search->default_category[0] == '\0' ? CONCLAVE_OK
+                                                                  : choose_by_default(search);
+    if (code == CONCLAVE_OK && search->placement->category[0] != '\0' && track->may.count > 0) {
+        code = placement_may_submit(context->transaction, track, &search->author,
+                                    context->head.time_ms, &may);
+    }
+    if (code == CONCLAVE_OK) {
+        code = may ? make_effects(search) : CONCLAVE_NOT_CHAIR;
+    }
+    if (code != CONCLAVE_NOT_CHAIR) {
+        return code;
+    }
+    search->placement->category[0] = '\0';
+    return CONCLAVE_NOT_FOUND;
+}
+
 /* Chooses the first track that allows the written effects. The amending track allows all, so it
- * comes last. */
+ * comes last, after that of the default category. */
 static enum conclave_code choose_by_effects(struct search *search)
 {
     struct key prefix;
@@ -194,9 +217,11 @@ static enum conclave_code choose_by_effects(struct search *search)
             return code;
         }
     }
-    if (code == CONCLAVE_NOT_FOUND) {
-        code = take_if_open(search, slice_of_text(search->amending_track), &takes);
+    code = code == CONCLAVE_NOT_FOUND ? choose_default_by_effects(search) : code;
+    if (code != CONCLAVE_NOT_FOUND) {
+        return code;
     }
+    code = take_if_open(search, slice_of_text(search->amending_track), &takes);
     return code != CONCLAVE_OK || takes ? code : choose_by_default(search);
 }
 

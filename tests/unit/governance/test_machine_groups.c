@@ -247,7 +247,10 @@ static void labels_that_mean_nothing_give_way_in_a_full_list(void **state)
     update("ann", "'classes':[" FIFTEEN ",'old']");
     adopt(",'first':{'initial':['ann']},'board':{}" FIFTEEN_GROUPS);
     offices_expect("member.get", "{'id':'ann'}", "classes", "[" FIFTEEN ",'first']");
-    offices_refused("groups_of_member_full", "chair", "group.add", BOARD("'ann'"));
+    offices_refused("groups_kept_for_votes", "chair", "group.add", BOARD("'ann'"));
+    offices_refused(
+        "groups_of_member_full", "chair", "proposal.submit",
+        "{'id':'P','title':'T','body':'B','effects':[{'group.add':" BOARD("'ann'") "}]}");
 }
 
 /* --- Queries and counters --- */

@@ -668,6 +668,11 @@ static const struct {
      "{'member':'ann','limit':64,'time':1790000000000}"},
     {REFUSAL_ENACTMENT_SET_ASIDE, "set_aside", "enactment_set_aside",
      "{'proposal':'P-7','entry':88}"},
+    {REFUSAL_POLL_ID_RESERVED, "duplicate_id", "poll_id_reserved", "{'poll':'tea'}"},
+    {REFUSAL_GROUPS_KEPT_FOR_VOTES, "limit_reached", "groups_kept_for_votes",
+     "{'member':'ann','limit':64}"},
+    {REFUSAL_AMENDMENTS_DAY_FULL, "limit_reached", "amendments_day_full",
+     "{'member':'ann','limit':64,'time':1790000000000}"},
 };
 
 #endif
