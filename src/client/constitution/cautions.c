@@ -127,6 +127,20 @@ static const char *why_impossible(const struct planning *planning, const struct 
                : words_say(planning->scope, "plan.never.authors");
 }
 
+/* Nobody manages a proposal whose effects name them, and on this track the author writes those. */
+static void warn_of_managers(struct answer list, const struct route *route)
+{
+    struct answer track = route->question.track;
+    bool can_name = false;
+    answer_foreach (allowed, track, "may") {
+        const char *name = answer_text(allowed, "");
+        can_name = can_name || strncmp(name, "member", 6) == 0 || strncmp(name, "group", 5) == 0;
+    }
+    if (can_name && answer_count(track, "managers") > 0) {
+        words_add(list, words_say(list.scope, "plan.warn.managers", "track", route->name));
+    }
+}
+
 static void warn_of_tracks(const struct planning *planning, struct answer list)
 {
     bool is_stuck = false;
@@ -134,6 +148,7 @@ static void warn_of_tracks(const struct planning *planning, struct answer list)
         const struct route *route = &planning->routes[i];
         if (i == 0 || route->name != route[-1].name) {
             is_stuck = warn_of_reviews(planning, list, route);
+            warn_of_managers(list, route);
         }
         if (route->figures.pass == COVER_NONE && !is_stuck) {
             words_add(list, words_say(list.scope, "plan.warn.never", "track", route->label, "why",
@@ -201,6 +216,19 @@ static bool removes_by_hand(const struct planning *planning, const char *group,
     return removes;
 }
 
+/* Returns the least time in which others can amend the file, or 0 if they cannot. */
+static uint64_t amendment_ms(const struct planning *planning, const char *group)
+{
+    for (size_t i = 0; i < planning->route_count; i++) {
+        const struct route *route = &planning->routes[i];
+        if (route->is_easiest && answer_contains(route->question.track, "may", "rules") &&
+            !is_decided_by(route, group)) {
+            return route->least_ms;
+        }
+    }
+    return 0;
+}
+
 static void warn_of_purge(const struct planning *planning, struct answer list, const char *group)
 {
     const struct route *recall = find_recall(planning, group);
@@ -215,13 +243,23 @@ static void warn_of_purge(const struct planning *planning, struct answer list, c
     }
     for (const struct route *route = planning->routes;
          route < planning->routes + planning->route_count; route++) {
-        if (route->figures.pass != COVER_NONE && route->least_ms <= recall->least_ms &&
-            removes_voters(route->question.track, voters) && is_decided_by(route, group)) {
+        if (route->figures.pass == COVER_NONE || !removes_voters(route->question.track, voters) ||
+            !is_decided_by(route, group)) {
+            continue;
+        }
+        if (route->least_ms <= recall->least_ms) {
             words_add(list,
                       words_say(list.scope, "plan.warn.purge", "group", group, "track", route->name,
                                 "time", words_length(list.scope, route->least_ms), "recall",
                                 recall->name, "recall_time",
                                 words_length(list.scope, recall->least_ms)));
+            return;
+        }
+        /* A recall does not stop what the group has passed. A manager or an amendment does. */
+        uint64_t amend_ms = amendment_ms(planning, group);
+        if (route->least_ms <= amend_ms && answer_count(route->question.track, "managers") == 0) {
+            words_add(list, words_say(list.scope, "plan.warn.purge_stays", "group", group, "track",
+                                      route->name, "time", words_length(list.scope, amend_ms)));
             return;
         }
     }

@@ -174,6 +174,24 @@ static void a_council_that_expels_faster_than_a_recall_is_a_warning(void **state
     assert_says(plan, "detours", "on the track expel");
 }
 
+static void an_expulsion_that_no_amendment_can_stop_is_a_warning(void **state)
+{
+    (void)state;
+    struct answer plan = first_plan(
+        "{'groups':{'council':{'initial':['m1']}},'policies':{" MAJORITY "},'tracks':{"
+        "'amend':{'may':['rules'],'steps':[" VOTE(
+            "members", DAY "0") "]},"
+                                "'recall':{'may':['group:council'],'steps':[" VOTE(
+                                    "members",
+                                    DAY) "]},"
+                                         "'expel':{'may':['membership'],'steps':[" VOTE(
+                                             "council",
+                                             DAY) ",{'name':'wait','kind':'enact','after':" DAY
+                                                  "}]}}}");
+    assert_says(plan, "warnings",
+                "on the track expel. Only an amendment does, which takes 10 days.");
+}
+
 static void a_group_with_half_of_its_seats_empty_passes_nothing(void **state)
 {
     (void)state;
@@ -202,6 +220,7 @@ static void a_manager_cannot_block_a_change_of_the_own_group(void **state)
         "group:lead 5 5");
     assert_says(plan, "detours", "m1 can replace the whole file alone, by hand");
     assert_says(plan, "warnings", "The rules do not bind m1");
+    assert_says(plan, "warnings", "On the track offices, an author can shut out a manager");
 }
 
 static void a_manager_cannot_block_a_fixed_effect_on_the_own_person(void **state)
@@ -331,6 +350,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(a_council_that_expels_faster_than_a_recall_is_a_warning),
+        TEST(an_expulsion_that_no_amendment_can_stop_is_a_warning),
         TEST(a_group_with_half_of_its_seats_empty_passes_nothing),
         TEST(a_manager_cannot_block_a_change_of_the_own_group),
         TEST(a_manager_cannot_block_a_fixed_effect_on_the_own_person),

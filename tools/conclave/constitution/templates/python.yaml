@@ -64,7 +64,7 @@ tracks:
     effects: [{member.update: {id: $member, status: retired}}]
     steps:
       - {name: vote, kind: vote, by: [council], policy: council-two-thirds, open_for: 7d}
-      - {name: enact, kind: enact, after: 28d} # longer than a vote of no confidence takes
+      - {name: enact, kind: enact, after: 28d} # time to recall the council, and to amend this track
 
   recall: # no confidence in one member of the council
     from: [core]
