@@ -141,6 +141,18 @@ static void warn_of_managers(struct answer list, const struct route *route)
     }
 }
 
+static void warn_of_concerns(struct answer list, const struct route *route)
+{
+    struct answer track = route->question.track;
+    answer_foreach (step, track, "steps") {
+        if (answer_is(step, "kind", "discussion") && !answer_is(step, "late", "next") &&
+            answer_count(track, "managers") == 0) {
+            words_add(list, words_say(list.scope, "plan.warn.concern", "track", route->name, "step",
+                                      answer_text(step, "name")));
+        }
+    }
+}
+
 static void warn_of_tracks(const struct planning *planning, struct answer list)
 {
     bool is_stuck = false;
@@ -149,6 +161,7 @@ static void warn_of_tracks(const struct planning *planning, struct answer list)
         if (i == 0 || route->name != route[-1].name) {
             is_stuck = warn_of_reviews(planning, list, route);
             warn_of_managers(list, route);
+            warn_of_concerns(list, route);
         }
         if (route->figures.pass == COVER_NONE && !is_stuck) {
             words_add(list, words_say(list.scope, "plan.warn.never", "track", route->label, "why",

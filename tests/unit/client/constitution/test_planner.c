@@ -192,6 +192,15 @@ static void an_expulsion_that_no_amendment_can_stop_is_a_warning(void **state)
                 "on the track expel. Only an amendment does, which takes 10 days.");
 }
 
+static void a_concern_that_nobody_can_resolve_is_a_warning(void **state)
+{
+    (void)state;
+    struct answer plan = first_plan(
+        "{'policies':{" MAJORITY "},'tracks':{" AMEND ",'motion':{'categories':['motion'],'steps':["
+        "{'name':'talk','kind':'discussion','at_most':" DAY "}," VOTE("members", DAY) "]}}}");
+    assert_says(plan, "warnings", "On the track motion, anybody can stop any proposal");
+}
+
 static void a_group_with_half_of_its_seats_empty_passes_nothing(void **state)
 {
     (void)state;
@@ -351,6 +360,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(a_council_that_expels_faster_than_a_recall_is_a_warning),
         TEST(an_expulsion_that_no_amendment_can_stop_is_a_warning),
+        TEST(a_concern_that_nobody_can_resolve_is_a_warning),
         TEST(a_group_with_half_of_its_seats_empty_passes_nothing),
         TEST(a_manager_cannot_block_a_change_of_the_own_group),
         TEST(a_manager_cannot_block_a_fixed_effect_on_the_own_person),
