@@ -1,6 +1,6 @@
 # Tests, by folder:
 #   tests/unit, tests/regress, tests/sim   test_*.c     cmocka tests (label `unit`, UnitTests.cmake)
-#   tests/clauses                          *.c          scenarios of constitutions, in one program (label `unit`)
+#   tests/clauses, tests/attacks           *.c          scenarios of constitutions, in one program each (label `unit`)
 #   tests/process                          test_*.sh,   scripts that start the real programs (label `process`, ScriptTests.cmake)
 #   tests/web                              test_*.mjs   the same, with the web gateway and real browsers
 #   tests/mcp                                           the same, with the clients of AI agents
@@ -102,15 +102,18 @@ add_dependencies(unit-tests conclave-reference)
 add_test(NAME reference COMMAND conclave-reference "${PROJECT_SOURCE_DIR}")
 set_tests_properties(reference PROPERTIES TIMEOUT 60 LABELS unit)
 
-# Runs a scenario for each clause of docs/reference/CLAUSES.md.
-file(GLOB CLAUSE_SOURCES CONFIGURE_DEPENDS "${TEST_DIR}/clauses/*.c")
-add_executable(clauses ${CLAUSE_SOURCES})
-target_compile_options(clauses PRIVATE ${QUICK_TO_COMPILE})
-target_link_libraries(clauses PRIVATE conclave_cli conclave_test_support)
-target_link_options(clauses PRIVATE ${TEST_LINKER})
-add_dependencies(unit-tests clauses)
-add_test(NAME clauses COMMAND clauses)
-set_tests_properties(clauses PROPERTIES TIMEOUT 900 LABELS unit PROCESSORS 2 ENVIRONMENT "${TEST_ENVIRONMENT}")
+# `clauses` runs a scenario for each clause of docs/reference/CLAUSES.md, and `attacks` one for each attack on a constitution.
+set(SCENARIO_SOURCES "${TEST_DIR}/clauses/scenario.c" "${TEST_DIR}/clauses/stage.c")
+foreach(name clauses attacks)
+    file(GLOB sources CONFIGURE_DEPENDS "${TEST_DIR}/${name}/*.c")
+    add_executable(${name} ${sources} ${SCENARIO_SOURCES})
+    target_compile_options(${name} PRIVATE ${QUICK_TO_COMPILE})
+    target_link_libraries(${name} PRIVATE conclave_cli conclave_test_support)
+    target_link_options(${name} PRIVATE ${TEST_LINKER})
+    add_dependencies(unit-tests ${name})
+    add_test(NAME ${name} COMMAND ${name})
+    set_tests_properties(${name} PROPERTIES TIMEOUT 900 LABELS unit PROCESSORS 2 ENVIRONMENT "${TEST_ENVIRONMENT}")
+endforeach()
 
 # Writes samples of the transparency log for an independent verifier, tests/process/record/verify.go.
 add_executable(record-samples "${TEST_DIR}/process/record/samples.c")

@@ -98,7 +98,7 @@ json_t *stage_read_template(const char *name)
 }
 
 /* The fixture has room for only a few signers, so each member replaces the one before. */
-static void sign_as(const char *member)
+void stage_sign_as(const char *member)
 {
     stage.machine.signer_count = 0;
     machine_sign_with(&stage.machine, member, member);
@@ -108,7 +108,7 @@ static void send_refused(const char *member, const char *kind, const char *body)
 {
     enum refusal_reason reason = refusal_from_name(slice_of_text(stage.refusal));
     assert_int_not_equal(reason, REFUSAL_NONE);
-    sign_as(member);
+    stage_sign_as(member);
     machine_refused(&stage.machine, conclave_code_name(refusal_code(reason)), member, kind, "%s",
                     body);
     machine_expect_at(stage.machine.replies, "0.reason", "'%s'", stage.refusal);
@@ -128,7 +128,7 @@ void stage_send(const char *who, const char *kind, const char *body)
         return;
     }
     answer_foreach (name, names, "") {
-        sign_as(answer_text(name, ""));
+        stage_sign_as(answer_text(name, ""));
         machine_add(&stage.machine, answer_text(name, ""), kind, "%s", body);
     }
     machine_apply_batch(&stage.machine, NULL);

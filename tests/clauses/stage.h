@@ -41,6 +41,9 @@ struct answer stage_names(const char *who);
 /* Returns the map of a template, as `conclave constitution` reads it. The stage owns it. */
 json_t *stage_read_template(const char *name);
 
+/* Lets the fixture sign with the key of this member. */
+void stage_sign_as(const char *member);
+
 /* Sends the same signed command from each member of `who`, in one log entry. */
 void stage_send(const char *who, const char *kind, const char *body);
 

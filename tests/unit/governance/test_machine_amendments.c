@@ -32,25 +32,6 @@ static void expect_version(const char *version)
 
 /* --- Further calls --- */
 
-static void a_lost_key_only_delays_an_amendment(void **state)
-{
-    (void)state;
-    constitution_put(&assembly, "chair", strict_file("First", "members"));
-    propose_strict("cy", "members");
-    assembly_vote("a", "chair ada bob cy", "yes");
-    assembly_pass(DAY + 1);
-    assembly_refused("track_without_managers", "ada", "proposal.repeat", "{'id':'a'}");
-    call_again("cy");
-    assembly_expect("a", "step.call", "2");
-    assembly_vote("a", "chair ada bob cy", "yes");
-    assembly_pass(30 * DAY);
-    expect_version("1");
-    assembly_pass(1);
-    expect_version("2");
-    assembly_expect_notices("amendment", "cy a");
-    assembly_expect_notices("call", "cy a");
-}
-
 /* Of four absent members, the calls count two, one and none. */
 static void each_call_halves_the_absent(void **state)
 {
@@ -135,19 +116,6 @@ static void all_members_replace_voters_who_cannot_vote(void **state)
     propose_strict("cy", "members");
     assembly_carry("a");
     expect_version("2");
-}
-
-static void the_later_rival_amendment_returns_to_its_author(void **state)
-{
-    (void)state;
-    constitution_put(&assembly, "chair", constitution_file("{}"));
-    assembly_propose("cy", "b", constitution_file("{'title':'B'}"));
-    assembly_propose("dee", "a", constitution_file("{'title':'A'}"));
-    assembly_vote("a", ASSEMBLY_ALL, "yes");
-    assembly_carry("b");
-    expect_version("2");
-    assembly_expect("b", "stage", "'accepted'");
-    tracks_expect(&assembly, "a", "revision: enact 2 returned");
 }
 
 /* --- Proposals under a new constitution --- */
@@ -348,14 +316,12 @@ static void the_sweep_takes_several_entries(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        ASSEMBLY_TEST(a_lost_key_only_delays_an_amendment),
         ASSEMBLY_TEST(each_call_halves_the_absent),
         ASSEMBLY_TEST(a_no_earns_no_further_call),
         ASSEMBLY_TEST(other_tracks_have_no_further_call),
         ASSEMBLY_TEST(a_revision_begins_with_the_first_call),
         ASSEMBLY_TEST(all_members_replace_voters_who_ignore_a_second_call),
         ASSEMBLY_TEST(all_members_replace_voters_who_cannot_vote),
-        ASSEMBLY_TEST(the_later_rival_amendment_returns_to_its_author),
         ASSEMBLY_TEST(a_stricter_policy_restarts_stored_up_proposals),
         ASSEMBLY_TEST(no_proposal_outruns_the_sweep),
         ASSEMBLY_TEST(a_vote_without_quorum_is_not_repeated_under_the_old_rule),

@@ -1,12 +1,10 @@
 /* Tests the step `enact`, the queue of votes, and what managers can do until a proposal is enacted.
  */
-#include <sodium.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "governance/state/parts.h"
 #include "governance/state/timer.h"
-#include "support/actors.h"
 #include "unit/support/assembly.h"
 #include "unit/support/machine_direct.h"
 
@@ -150,46 +148,6 @@ static void a_review_after_the_vote_can_return_the_proposal(void **state)
     tracks_expect_steps(&assembly, "a",
                         "vote done, assent returned, vote done, assent done, enact done");
     assembly_expect("a", "standing.decision", "'a-vote-2/a'");
-}
-
-static void the_wait_starts_again_if_its_timer_is_an_hour_late(void **state)
-{
-    (void)state;
-    adopt(CONSTITUTION_VOTE "," ASSEMBLY_WAIT);
-    assembly_submit("cy", "a", "");
-    assembly_carry("a");
-    tracks_pass(&assembly, DAY + HOUR + 1);
-    tracks_expect_steps(&assembly, "a", "vote done, enact restarted, enact");
-    tracks_pass(&assembly, DAY + HOUR);
-    tracks_expect(&assembly, "a", "accepted: enact 2 done");
-}
-
-static void the_wait_starts_again_after_a_restore(void **state)
-{
-    (void)state;
-    struct actor actor;
-    struct buffer command;
-    char key[2 * sizeof actor.key.public_key + 1];
-    actor_init(&actor, "keeper");
-    sodium_bin2hex(key, sizeof key, actor.key.public_key, sizeof actor.key.public_key);
-    machine_ok(&assembly, "chair", "member.admit", "{'id':'keeper','key':'hex:%s'}", key);
-    adopt(CONSTITUTION_VOTE "," ASSEMBLY_WAIT);
-    assembly_submit("cy", "a", "");
-    assembly_carry("a");
-
-    assembly.time_ms += DAY;
-    struct genesis_former former = {.count = 1, .index = assembly.index, .leaves = 1};
-    memcpy(former.clusters[0], assembly.cluster, sizeof assembly.cluster);
-    buffer_init(&command, LIMIT_COMMAND_BYTES);
-    actor_restore(&actor, &command, 3, assembly.time_ms, &former);
-    machine_add_bytes(&assembly, buffer_slice(&command));
-    buffer_close(&command);
-    machine_apply_batch(&assembly, NULL);
-    machine_expect_at(assembly.replies, "0.code", "'ok'");
-    assembly_pass(0);
-    tracks_expect_steps(&assembly, "a", "vote done, enact restarted, enact");
-    assembly_pass(DAY);
-    tracks_expect(&assembly, "a", "accepted: enact 2 done");
 }
 
 static void a_late_step_can_reject(void **state)
@@ -625,8 +583,6 @@ int main(void)
         ASSEMBLY_TEST(effects_are_checked_when_the_vote_opens),
         ASSEMBLY_TEST(the_later_rival_for_a_repeal_returns_to_its_author),
         ASSEMBLY_TEST(a_review_after_the_vote_can_return_the_proposal),
-        ASSEMBLY_TEST(the_wait_starts_again_if_its_timer_is_an_hour_late),
-        ASSEMBLY_TEST(the_wait_starts_again_after_a_restore),
         ASSEMBLY_TEST(a_late_step_can_reject),
         ASSEMBLY_TEST(a_late_timer_extends_no_deadline),
         ASSEMBLY_TEST(a_task_that_is_finished_too_late_saves_no_step),

@@ -253,14 +253,6 @@ static void only_their_owner_or_an_effect_ends_keys(void **state)
     offices_expect_holders("board", "cy");
 }
 
-static void nobody_protects_the_last_holder_of_nodes(void **state)
-{
-    (void)state;
-    adopt("'nodes':['officer']");
-    offices_enact("'effects':[{'member.update':{'id':'ann','status':'retired'}}]");
-    offices_expect_holders("officer", "");
-}
-
 /* --- Effects --- */
 
 static void an_effect_has_the_powers_of_its_track_and_not_of_its_author(void **state)
@@ -352,17 +344,6 @@ static void applicants_have_only_the_powers_that_name_them(void **state)
 }
 
 /* --- Nodes --- */
-
-static void nodes_cannot_choose_the_readers(void **state)
-{
-    (void)state;
-    adopt("'nodes':['officer']");
-    offices_refused("power_only_in_file", "ann", "cluster.set", "{'reads':'members'}");
-    machine_refused(&fixture, "not_chair", "ann", "proposal.submit",
-                    SUBMIT("amend") "'effects':[{'cluster.set':{'reads':'members'}}]}");
-    machine_ok(&fixture, "ann", "node.lead", "{'id':2}");
-    offices_expect_notices("act ann nodes node.lead");
-}
 
 /* Admits a member with a real key, who holds the group `clerk` if `holds`. */
 static void admit_actor(struct actor *actor, const char *id, bool holds)
@@ -475,13 +456,11 @@ int main(void)
         OFFICES_TEST(register_gives_no_vote, &fixture),
         OFFICES_TEST(register_admits_100_in_any_24_hours, &fixture),
         OFFICES_TEST(only_their_owner_or_an_effect_ends_keys, &fixture),
-        OFFICES_TEST(nobody_protects_the_last_holder_of_nodes, &fixture),
         OFFICES_TEST(an_effect_has_the_powers_of_its_track_and_not_of_its_author, &fixture),
         OFFICES_TEST(those_who_leave_first_do_not_make_their_recall_fail, &fixture),
         OFFICES_TEST(registering_a_newcomer_first_does_not_void_their_admission, &fixture),
         OFFICES_TEST(a_suspended_holder_has_no_power_and_stays_out_of_the_log, &fixture),
         OFFICES_TEST(applicants_have_only_the_powers_that_name_them, &fixture),
-        OFFICES_TEST(nodes_cannot_choose_the_readers, &fixture),
         OFFICES_TEST(a_restore_needs_nodes_and_is_a_notice, &fixture),
         OFFICES_TEST(if_nobody_holds_nodes_any_active_member_restores, &fixture),
         OFFICES_TEST(setting_an_entry_aside_needs_nodes, &fixture),
