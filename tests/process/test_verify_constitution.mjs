@@ -51,7 +51,7 @@ test('verify proves the constitution', { timeout: 600_000 }, async (t) => {
   });
 
   await t.test('it names the version of each decision', async () => {
-    await conclave(0, 'constitution', 'apply', 'First.yaml');
+    await conclave(0, 'constitution', 'apply', 'First.yaml', '--yes');
     await submit('dropped');
     await save();
     // No entry of the next part names the poll that this rejection cancels.

@@ -134,6 +134,19 @@ static void add_lines(struct answer lines, struct answer items, const char *(*li
     }
 }
 
+struct answer planner_summary(struct answer plan)
+{
+    struct answer lines = words_list(plan.scope);
+    words_add_all(lines, answer_at(plan, "changes"));
+    add_lines(lines, answer_at(plan, "consequences"), plain_line);
+    words_add(lines, answer_text(plan, "summary"));
+    add_lines(lines, answer_at(plan, "alone"), plain_line);
+    add_lines(lines, answer_at(plan, "tracks"), track_line);
+    add_lines(lines, answer_at(plan, "detours"), plain_line);
+    add_lines(lines, answer_at(plan, "warnings"), warning_line);
+    return lines;
+}
+
 struct answer planner_lines(struct source *source, struct answer body)
 {
     struct answer file = answer_borrow(source->scope, answer_at(body, "file").json);
@@ -150,12 +163,5 @@ struct answer planner_lines(struct source *source, struct answer body)
         return old.json == NULL ? old : lines;
     }
     struct answer plan = planner_make(source, answer_at(in_force, "file"), file, "");
-    words_add_all(lines, answer_at(plan, "changes"));
-    add_lines(lines, answer_at(plan, "consequences"), plain_line);
-    words_add(lines, answer_text(plan, "summary"));
-    add_lines(lines, answer_at(plan, "alone"), plain_line);
-    add_lines(lines, answer_at(plan, "tracks"), track_line);
-    add_lines(lines, answer_at(plan, "detours"), plain_line);
-    add_lines(lines, answer_at(plan, "warnings"), warning_line);
-    return plan.json == NULL ? plan : lines;
+    return plan.json == NULL ? plan : planner_summary(plan);
 }

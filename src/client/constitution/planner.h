@@ -37,4 +37,7 @@ struct answer planner_lines(struct source *source, struct answer body) MUST_USE;
 /* Returns the name of the track that has `may: [rules]`, or "". */
 const char *planner_amending_track(struct answer file);
 
+/* Returns a plan as a list of sentences: all changes, and then the shortened analysis. */
+struct answer planner_summary(struct answer plan);
+
 #endif

@@ -2,7 +2,6 @@
 #include "constitution/adopt.h"
 
 #include <string.h>
-#include <unistd.h>
 
 #include "client/constitution/planner.h"
 #include "common/base/state_version.h"
@@ -12,7 +11,7 @@
 #include "constitution/plan_print.h"
 #include "frame/session.h"
 #include "frame/warnings.h"
-#include "terminal/prompt.h"
+#include "proposals/consent.h"
 
 /* Room in a command for everything but the file, its text and a proposal's text. */
 #define ENVELOPE_BYTES 4096u
@@ -104,33 +103,31 @@ int adopt_run_plan(struct cli *cli)
 
 /* --- Signing --- */
 
-/* Shows the plan, and asks for confirmation at a terminal. Returns 0 if the command is to be
- * signed. */
+static int print_plan(struct cli *cli, const struct output *output, struct answer plan)
+{
+    (void)cli;
+    plan_print(output, plan, false);
+    output_print(output, OUTPUT_PLAIN, "\n");
+    return 0;
+}
+
+static struct answer plan_lines(struct cli *cli, struct answer plan)
+{
+    (void)cli;
+    return planner_summary(plan);
+}
+
+/* Shows the plan, and asks `question`. Returns 0 if the command may be signed. */
 static int confirm(struct cli *cli, const struct adoption *adoption, const char *question)
 {
-    const struct output *output = &cli->output;
-    if (output->json || output->quiet) {
-        return 0;
-    }
-    plan_print(output, adoption->plan, false);
-    output_print(output, OUTPUT_PLAIN, "\n");
-    if (args_given(&cli->args, "yes") || !output->terminal || isatty(STDIN_FILENO) != 1) {
-        return 0;
-    }
-    struct prompt prompt;
-    bool yes = false;
-    prompt_open(&prompt, output, stdin);
-    bool answered = prompt_confirm(&prompt, question, &yes);
-    int signal_number = prompt_close(&prompt);
-    if (answered && yes) {
-        return 0;
-    }
-    output_print(output, OUTPUT_PLAIN, "%sNothing was changed.\n", answered ? "" : "\n");
-    if (signal_number != 0) { /* end the program with the signal that was caught */
-        (void)fflush(output->file);
-        prompt_raise(signal_number);
-    }
-    return conclave_code_exit_status(CONCLAVE_IO);
+    const struct consent consent = {.subject = adoption->plan,
+                                    .print = print_plan,
+                                    .lines = plan_lines,
+                                    .question = question,
+                                    .flags = "--yes",
+                                    .why = "the file changes the rules",
+                                    .what = "the plan"};
+    return consent_obtain(cli, &consent);
 }
 
 /* Returns the body of constitution.apply, or NULL if memory runs out. Omits the file's text if it
@@ -168,9 +165,8 @@ static int finish_apply(struct cli *cli, const struct adoption *adoption)
 {
     bool is_first = adoption->in_force.json == NULL;
     int status = confirm(cli, adoption,
-                         is_first ? "Adopt it? A cluster cannot go back to having no "
-                                    "constitution. [y/N]: "
-                                  : "Replace the constitution? [y/N]: ");
+                         is_first ? "Adopt it? A cluster cannot go back to having no constitution."
+                                  : "Replace the constitution?");
     if (status != 0) {
         return status;
     }
@@ -270,7 +266,7 @@ static int finish_propose(struct cli *cli, const struct adoption *adoption)
                          adoption->draft.path);
     }
     int status = id == NULL ? find_free_id(cli, &id) : 0;
-    status = status == 0 ? confirm(cli, adoption, "Propose this amendment? [y/N]: ") : status;
+    status = status == 0 ? confirm(cli, adoption, "Propose this amendment?") : status;
     return status == 0 ? submit(cli, adoption, id) : status;
 }
 

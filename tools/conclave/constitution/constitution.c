@@ -75,8 +75,8 @@ static const struct command constitution_commands[] = {
      .summary = "Adopt a file as the constitution, without a vote",
      .usage = "FILE [--reason TEXT] [--yes]",
      .details = "Replaces the whole constitution at once. A chair adopts the first one, and "
-                "afterwards this needs the power `rules`. Shows the plan first, and at a terminal "
-                "asks for confirmation.",
+                "afterwards this needs the power `rules`. Shows the plan first, and asks for "
+                "confirmation. Without a terminal it needs --yes.",
      .examples = "conclave constitution apply constitution.yaml\n",
      .options = apply_options,
      .words_min = 1,
@@ -86,8 +86,8 @@ static const struct command constitution_commands[] = {
      .summary = "Propose a file as an amendment to the constitution",
      .usage = "FILE [--title TEXT] [--reason TEXT] [--yes]",
      .details = "Submits a proposal on the amending track. The rules in force decide it, and the "
-                "cluster adopts the file if it passes. Shows the plan first, and at a terminal "
-                "asks for confirmation.",
+                "cluster adopts the file if it passes. Shows the plan first, and asks for "
+                "confirmation. Without a terminal it needs --yes.",
      .examples = "conclave constitution show > constitution.yaml\n"
                  "conclave constitution propose constitution.yaml --title 'Two reviewers'\n",
      .options = propose_options,

@@ -21,13 +21,18 @@ static struct answer amendment_lines(struct cli *cli, struct answer effects)
     return lines;
 }
 
-int consent_print_plan(struct cli *cli, struct answer effects)
+static int print_plan(struct cli *cli, const struct output *output, struct answer effects)
 {
     answer_foreach (line, amendment_lines(cli, effects), "") {
-        output_print(&cli->output, OUTPUT_PLAIN, line_index == 0 ? "\n    " : "    ");
-        output_words(&cli->output, 4, answer_text(line, ""));
+        output_print(output, OUTPUT_PLAIN, line_index == 0 ? "\n    " : "    ");
+        output_words(output, 4, answer_text(line, ""));
     }
     return cli->status == 0 && effects.scope->failed ? cli_no_memory(cli) : cli->status;
+}
+
+int consent_print_plan(struct cli *cli, struct answer effects)
+{
+    return print_plan(cli, &cli->output, effects);
 }
 
 void consent_print_effects(const struct output *output, const char *heading, struct answer effects)
@@ -66,44 +71,75 @@ static int ask(struct cli *cli, const char *question)
     return conclave_code_exit_status(CONCLAVE_IO);
 }
 
-static int refuse(struct cli *cli, const char *flags)
+static int refuse(struct cli *cli, const struct consent *consent)
 {
-    return cli_error(
-        cli, CONCLAVE_USAGE,
-        scope_format(&cli->scope, "if you have read them, repeat the command with %s", flags),
-        "nothing was sent, because the proposal has effects");
+    return cli_error(cli, CONCLAVE_USAGE,
+                     scope_format(&cli->scope, "if you have read %s, repeat the command with %s",
+                                  consent->what, consent->flags),
+                     "nothing was sent, because %s", consent->why);
 }
 
-/* Refuses with a JSON error that has the effects and the plan. */
-static int refuse_json(struct cli *cli, struct answer effects, const char *flags)
+/* Refuses with a JSON error that has the consequences in words. */
+static int refuse_json(struct cli *cli, const struct consent *consent)
 {
-    struct answer lines = words_effects(effects);
-    words_add_all(lines, amendment_lines(cli, effects));
+    cli->status = 0;
+    struct answer lines = consent->lines(cli, consent->subject);
     if (cli->status != 0) {
         return cli->status;
     }
     cli->effects = lines.json;
-    int status = refuse(cli, flags);
+    int status = refuse(cli, consent);
     cli->effects = NULL;
     return status;
 }
 
-int consent_ask(struct cli *cli, struct answer effects, const char *question, const char *flags)
+int consent_obtain(struct cli *cli, const struct consent *consent)
 {
-    const struct output *output = &cli->output;
+    struct output output = cli->output;
     bool agrees = args_given(&cli->args, "yes");
-    if (answer_count(effects, "") == 0 || (agrees && (output->json || output->quiet))) {
+    if (agrees && output.quiet) {
         return 0;
     }
-    if (output->json) {
-        return refuse_json(cli, effects, flags);
+    if (output.json && !agrees) {
+        return refuse_json(cli, consent);
     }
-    int status = consent_print(cli, "If the proposal is enacted, it", effects);
+    if (output.json) { /* standard output is reserved for the JSON result */
+        output.file = output.error;
+        output.color = output.error_color;
+        output.terminal = output.error_terminal;
+    }
+    int status = consent->print(cli, &output, consent->subject);
     if (status != 0 || agrees) {
-        return status != 0 || output_flush(output) ? status
-                                                   : conclave_code_exit_status(CONCLAVE_IO);
+        return status != 0 || output_flush(&output) ? status
+                                                    : conclave_code_exit_status(CONCLAVE_IO);
     }
-    return output->terminal && isatty(STDIN_FILENO) == 1 ? ask(cli, question) : refuse(cli, flags);
+    return output.terminal && isatty(STDIN_FILENO) == 1 ? ask(cli, consent->question)
+                                                        : refuse(cli, consent);
+}
+
+static int print_proposal(struct cli *cli, const struct output *output, struct answer effects)
+{
+    consent_print_effects(output, "If the proposal is enacted, it", effects);
+    return print_plan(cli, output, effects);
+}
+
+static struct answer proposal_lines(struct cli *cli, struct answer effects)
+{
+    struct answer lines = words_effects(effects);
+    words_add_all(lines, amendment_lines(cli, effects));
+    return lines;
+}
+
+int consent_ask(struct cli *cli, struct answer effects, const char *question, const char *flags)
+{
+    const struct consent consent = {.subject = effects,
+                                    .print = print_proposal,
+                                    .lines = proposal_lines,
+                                    .question = question,
+                                    .flags = flags,
+                                    .why = "the proposal has effects",
+                                    .what = "them"};
+    return answer_count(effects, "") == 0 ? 0 : consent_obtain(cli, &consent);
 }
 
 int consent_unread(struct cli *cli, enum conclave_code code)

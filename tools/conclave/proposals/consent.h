@@ -1,9 +1,10 @@
 /* Shows effects in words, and makes sure that nobody signs for them unseen.
  *
- * A submission, review or ballot with effects is signed only after they were printed, and the user
- * has agreed: by an answer on a terminal, or with --yes. Otherwise the command prints them and
- * signs nothing. Commands without effects never ask, so nothing changes for a cluster without a
- * constitution. */
+ * A constitution, and a submission, review or ballot with effects, is signed only after the
+ * consequences were printed, and the user has agreed: by an answer on a terminal, or with --yes.
+ * Otherwise the command prints them and signs nothing. With --yes, --json sends them to standard
+ * error, and --quiet omits them. Commands without effects never ask, so nothing changes for a
+ * cluster without a constitution. */
 #ifndef CONCLAVE_CONSENT_H
 #define CONCLAVE_CONSENT_H
 
@@ -23,8 +24,22 @@ int consent_print_plan(struct cli *cli, struct answer effects) MUST_USE;
 /* Prints both. Returns 0 or the exit status. */
 int consent_print(struct cli *cli, const char *heading, struct answer effects) MUST_USE;
 
-/* Prints the effects and asks `question`, such as "Submit it?". `flags` are the options that sign
- * without asking, such as "--yes". Returns 0 if the command may be signed, or the exit status. */
+struct consent {
+    struct answer subject; /* passed to the two functions */
+    /* Prints the consequences. Returns 0 or the exit status. */
+    int (*print)(struct cli *cli, const struct output *output, struct answer subject);
+    /* Returns them as a list of sentences, for a JSON error. Sets cli->status on failure. */
+    struct answer (*lines)(struct cli *cli, struct answer subject);
+    const char *question; /* such as "Submit it?" */
+    const char *flags;    /* the options that sign without asking, such as "--yes" */
+    const char *why;      /* completes "nothing was sent, because" */
+    const char *what;     /* completes "if you have read" */
+};
+
+/* Shows the consequences and asks. Returns 0 if the command may be signed, or the exit status. */
+int consent_obtain(struct cli *cli, const struct consent *consent) MUST_USE;
+
+/* Like consent_obtain, for the effects of a proposal. Returns 0 at once if there are none. */
 int consent_ask(struct cli *cli, struct answer effects, const char *question, const char *flags)
     MUST_USE;
 
