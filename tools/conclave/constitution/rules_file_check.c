@@ -159,7 +159,10 @@ static int refuse(struct cli *cli, const struct rules_file *draft, struct answer
         message = scope_format(scope, "%s (did you mean %s?)", message, suggestion.best);
     }
     struct problems problems = {.file = draft->path};
-    problems_add(&problems, has_place ? node->key_line : 0, "%s", message);
+    /* A key that is missing at the top level belongs where the file's first key is. */
+    uint32_t line = node->key_line != 0 ? node->key_line : node->line;
+    problems_add(&problems, has_place || answer_is(refusal, "reason", "field_missing") ? line : 0,
+                 "%s", message);
     int status = problems_report(cli, &problems, "nothing was changed");
     problems_close(&problems);
     return status;
