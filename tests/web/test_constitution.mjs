@@ -22,7 +22,7 @@ const file = {
     motions: { categories: ['routine', 'money'], managers: ['council'], steps: [{ name: 'talk', kind: 'discussion', at_least: DAY_MS, at_most: DAY_MS }, vote] },
     offices: { may: ['group:council'], steps: [review, vote] },
     expel: { title: 'Expel a member', effects: [{ 'member.revoke': { id: '$member' } }], recuse: true, steps: [vote] },
-    amend: { may: ['rules'], steps: [vote] },
+    amend: { may: ['rules'], steps: [{ ...review, by: ['members'], objections: 'ignore' }, vote] },
   },
   meetings: { annual: { title: 'Annual meeting', at: Date.UTC(2040, 2, 1, 18), for_ms: 3_600_000, repeat: 'yearly' } },
 };
@@ -154,13 +154,38 @@ async function usePowers({ ada, bob, site, get }) {
   assert.deepEqual((await get('meetings/annual')).agenda, ['Boats']);
 }
 
+// Holds back the page's requests for a plan, until the returned function is called.
+async function holdPlans(page) {
+  const session = await page.createCDPSession();
+  await session.send('Fetch.enable', { patterns: [{ urlPattern: '*/api/v1/plan?*' }] });
+  return () => session.send('Fetch.disable');
+}
+
+async function sponsor(page, site, id) {
+  const release = await holdPlans(page);
+  await page.goto(`${site}/proposals/${id}`);
+  await click(page, 'I approve');
+  await page.waitForSelector('.next form input:checked');
+  assert.equal(await page.$eval('.next form button.main', (button) => button.disabled), true);
+  await release();
+  await page.waitForSelector('.next form button.main:enabled');
+  await press(page, 'Send the review');
+  await waitFor(page, 'the end of the review', () => !document.querySelector('.next form'));
+}
+
 async function amend({ ada, team, site, get }) {
   const replaces = Buffer.from((await get('constitution')).sha256, 'hex');
   const effects = [{ 'constitution.apply': { file: { ...file, powers: { ...file.powers, moderate: ['council'] } }, replaces } }];
   await team.submit('bob', 'proposal.submit', { id: 'order', title: 'Keep order', body: 'Somebody must.', effects });
+  await sponsor(ada, site, 'order');
+  const release = await holdPlans(ada);
   await ada.goto(`${site}/polls/order-vote`);
   await sees(ada, 'Abstain');
+  await click(ada, 'Yes');
+  assert.equal(await ada.$eval('.ballot button.main', (button) => button.disabled), true);
+  await release();
   await sees(ada, 'moderate');
+  await ada.waitForSelector('.ballot button.main:enabled');
   await look(ada, 'ballot');
   for (const member of ['ada', 'bob', 'chair']) await team.submit(member, 'ballot.cast', { poll: 'order-vote', answers: [{ q: 'order', a: 'yes' }] });
   await press(ada, 'Constitution');

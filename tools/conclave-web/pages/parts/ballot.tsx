@@ -19,7 +19,7 @@ import { own } from '../lib/own.ts';
 import { useProblem } from '../lib/problem.ts';
 import { prepare } from '../lib/sign.ts';
 import { Time } from '../lib/time.tsx';
-import { QuestionEffects } from './effects.tsx';
+import { QuestionEffects, useLacksPlan } from './effects.tsx';
 import { Failure } from './parts.tsx';
 import { QuestionFields, VetoWarning } from './question.tsx';
 import { ReceiptOf } from './receipt.tsx';
@@ -177,6 +177,8 @@ function Form({
   );
   const [isSaved, setIsSaved] = useState(true);
   const [failedChecks, setFailedChecks] = useState(0);
+  const [first] = poll.questions; // the vote on an amendment has no other question
+  const lacksPlan = useLacksPlan(first.proposal ?? '', first.proposal_revision, first.effects);
   const put = (id: string, values: Partial<Entry>) => {
     const next = { ...entries, [id]: { ...entries[id], ...values } };
     const left = problemsOf(poll.questions, next);
@@ -187,6 +189,7 @@ function Form({
   };
   const check = (event: Event) => {
     event.preventDefault();
+    if (lacksPlan) return;
     const found = problemsOf(poll.questions, entries);
     setProblems(found);
     if (Object.keys(found).length === 0) done();
@@ -223,7 +226,7 @@ function Form({
         <p class="note warn">Your vote is final: you cannot change it after you have sent it.</p>
       )}
       <p class="row">
-        <button class="main" type="submit">
+        <button class="main" type="submit" disabled={lacksPlan}>
           Continue
         </button>
         {ballot && (

@@ -11,13 +11,26 @@ export const EffectLines = ({ lines }: { lines: string[] }) => (
   </ul>
 );
 
-/** Shows the plan. It is not shortened, because any change can matter to a voter. */
-function Plan({ proposal, revision }: { proposal: string; revision: string }) {
-  const plan = useAnswer(
-    'plan',
+const amends = (effects: Api.Effect[] = []) =>
+  effects.some((effect) => effect['constitution.apply']);
+
+/** Loads the plan of an amendment. All parts of a page that name the same revision share it. */
+const usePlan = (proposal: string, revision: string, isWanted = true) =>
+  useAnswer(
+    isWanted ? 'plan' : null,
     { proposal, revision },
     (event) => event.type === 'constitution.adopted',
   );
+
+/** Returns true while the plan of an amendment is not shown. Until then nobody may sign for it. */
+export function useLacksPlan(proposal: string, revision: string, effects?: Api.Effect[]) {
+  const plan = usePlan(proposal, revision, amends(effects));
+  return amends(effects) && plan.value === undefined;
+}
+
+/** Shows the plan. It is not shortened, because any change can matter to a voter. */
+function Plan({ proposal, revision }: { proposal: string; revision: string }) {
+  const plan = usePlan(proposal, revision);
   return (
     <details open class="small">
       <summary>What changes, and who could do what</summary>
@@ -48,9 +61,7 @@ const Effects = ({
         <b>{lead}:</b>
       </p>
       <EffectLines lines={lines} />
-      {showsPlan && effects.some((effect) => effect['constitution.apply']) && (
-        <Plan proposal={proposal} revision={revision} />
-      )}
+      {showsPlan && amends(effects) && <Plan proposal={proposal} revision={revision} />}
     </div>
   );
 

@@ -8,7 +8,7 @@ import { nameWords } from '../lib/steps.ts';
 import { submitOnce } from '../lib/submit_once.ts';
 import { Time } from '../lib/time.tsx';
 import { Member } from './comment.tsx';
-import { EffectsOf } from './effects.tsx';
+import { EffectsOf, useLacksPlan } from './effects.tsx';
 import { Markdown } from './markdown.tsx';
 import { Badge, Failure } from './parts.tsx';
 import { bytesOf, Writing } from './writing.tsx';
@@ -32,11 +32,19 @@ export function ReviewForm({
   const [problem, setProblem] = useProblem();
   const [wrong, setWrong] = useState('');
   const [sending, setSending] = useState(false);
+  const lacksPlan = useLacksPlan(proposal.id, proposal.revision, proposal.effects);
   const send = async (event: Event) => {
     event.preventDefault();
     const missing = draft.verdict === 'object' && draft.reason.trim() === '';
     setWrong(missing ? 'Say why you object, so that the author can change it.' : '');
-    if (missing || sending || draft.verdict === '' || bytesOf(draft.reason) > REASON_MOST) return;
+    if (
+      missing ||
+      sending ||
+      lacksPlan ||
+      draft.verdict === '' ||
+      bytesOf(draft.reason) > REASON_MOST
+    )
+      return;
     setSending(true);
     setProblem(null);
     try {
@@ -87,7 +95,7 @@ export function ReviewForm({
       />
       {problem && <Failure problem={problem} />}
       <div class="row">
-        <button class="main" aria-busy={sending} disabled={draft.verdict === ''}>
+        <button class="main" aria-busy={sending} disabled={draft.verdict === '' || lacksPlan}>
           Send the review
         </button>
         {close && (
@@ -121,6 +129,7 @@ export const Reviews = ({
           </span>
         </p>
         {review.reason && <Markdown text={review.reason} level={4} />}
+        {review.revoked && <p class="small quiet">This member has been revoked since.</p>}
         {review.outdated && (
           <p class="small quiet">
             On revision {review.revision}.{' '}
