@@ -205,7 +205,7 @@ test('a chair renews the signers with a later key', { timeout: 600_000 }, async 
   ];
   const refused = await ask(commands[0]);
   assert.equal(refused.status, 1, refused.out);
-  assert.match(refused.error, /the signature of the chair "chair": set CONCLAVE_CHAIR_KEY to their key/);
+  assert.match(refused.error, /the signature of the member "chair": set CONCLAVE_CHAIR_KEY to their key/);
 
   const [key] = (await record.ok('key', 'show')).match(/ed25519:[\w-]+/);
   const trusting = { CONCLAVE_CHAIR_KEY: key };

@@ -13,6 +13,7 @@ import { pageModule } from './support/page_module.mjs';
 
 const { NotProven } = await pageModule('lib/verify/bytes.ts');
 const { isSignedBy, verifyReceipt } = await pageModule('lib/verify/receipt.ts');
+const { KeyNeeded } = await pageModule('lib/verify/signers.ts');
 
 const stored = fileURLToPath(new URL('../process/stored', import.meta.url));
 const sha256 = (...parts) => parts.reduce((hash, part) => hash.update(part), crypto.createHash('sha256')).digest();
@@ -31,13 +32,15 @@ test('stored receipts of all releases are proven', async (t) => {
 });
 
 // Returns a receipt of a log with one command. Nodes 2 and 3 of the second signer set have signed it, and `endorser` has signed that set.
-function makeReceipt({ author, old, next, endorser = old }) {
+// With `appointer`, the member bob has instead appointed the set with that key.
+function makeReceipt({ author, old, next, endorser = old, appointer }) {
   const genesis = encode([1, Buffer.alloc(16), 'chair', Buffer.alloc(16), 1, 'genesis',
     { name: 'test', nodes: [[1, 'a', 'b', publicBytes(old)]], chair: { id: 'chair', key: publicBytes(author) }, created: 1 }]);
   const cluster = sha256(genesis).subarray(0, 16);
   const origin = `conclave/${cluster.toString('hex')}`;
   const set = [1, next.map((key, i) => [i + 2, publicBytes(key)])];
-  const link = encode([4, set, [[1, sign(endorser, 'conclave signers v1\n', cluster, encode(set))]]]);
+  const renewal = encode([1, cluster, 'bob', Buffer.alloc(16, 2), 2, 'cluster.signers', { number: set[0], nodes: set[1] }]);
+  const link = appointer ? encode([renewal, sign(appointer, renewal)]) : encode([4, set, [[1, sign(endorser, 'conclave signers v1\n', cluster, encode(set))]]]);
   const envelope = encode([1, cluster, 'ada', Buffer.alloc(16, 1), 2, 'ballot.cast', { poll: 'tea', answers: [{ q: 'tea', a: 'yes' }] }]);
   const signature = sign(author, envelope);
   const leaf = encode([1, 1, 7, 0, 1000, 'ok', sha256(envelope), signature, sha256('')]);
@@ -63,4 +66,14 @@ test('a receipt whose signers replaced those of genesis', async () => {
     const changed = `${receipt.slice(0, at)}${receipt[at] === 'A' ? 'B' : 'A'}${receipt.slice(at + 1)}`;
     await assert.rejects(verifyReceipt(changed), NotProven, `character ${at}`);
   }
+});
+
+test('signers that a member appointed need the first key of the first chair, or a key that the reader names', async () => {
+  const [author, holder, old, ...next] = Array.from({ length: 6 }, newKey);
+  assert.equal((await verifyReceipt(makeReceipt({ author, old, next, appointer: author }))).byChair, true);
+  const receipt = makeReceipt({ author, old, next, appointer: holder });
+  const needsKey = (error) => error instanceof KeyNeeded && error instanceof NotProven && error.member === 'bob';
+  await assert.rejects(verifyReceipt(receipt), needsKey);
+  await assert.rejects(verifyReceipt(receipt, [publicBytes(old)]), needsKey);
+  assert.equal((await verifyReceipt(receipt, [publicBytes(holder)])).byChair, true);
 });

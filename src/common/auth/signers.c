@@ -305,7 +305,7 @@ static enum conclave_code check_chair(const struct signers_link *link,
         }
     }
     codec_error_set(error,
-                    "signer set %" PRIu64 " rests on the signature of the chair \"%s\": set "
+                    "signer set %" PRIu64 " rests on the signature of the member \"%s\": set "
                     "CONCLAVE_CHAIR_KEY to their key, which the cluster id does not prove",
                     link->set.number, link->chair);
     return CONCLAVE_NOT_PROVEN;

@@ -288,11 +288,10 @@ static const struct command cluster_commands[] = {
      .details = "The signers are the voters. When the voters change, the signers endorse the new "
                 "set automatically. If so many nodes were lost at once that no majority of the "
                 "signers is left, no checkpoint becomes final and no receipt is issued. Then a "
-                "chair, or a holder of the power nodes, must make the current voters the signers "
-                "with --renew. Whoever verifies a "
-                "receipt afterwards relies on this member's signature. If possible, the first "
-                "chair should do "
-                "it, because the cluster's id proves that chair's key.",
+                "chair, or under a constitution a holder of the power nodes, must make the current "
+                "voters the signers with --renew. Whoever verifies a receipt afterwards relies on "
+                "this member's signature. The cluster's id proves only the key of the first chair. "
+                "Verifiers name any other key in CONCLAVE_CHAIR_KEY.",
      .examples = "conclave cluster signers\nconclave cluster signers --renew\n",
      .options = cluster_signers_options,
      .run = cluster_run_signers},

@@ -221,7 +221,7 @@ static void print_signers(const struct output *output, struct scope *scope,
             output, "",
             scope_format(
                 scope,
-                "the signature of the chair \"%s\" made these nodes the signers, not signatures "
+                "the signature of the member \"%s\" made these nodes the signers, not signatures "
                 "of the former signers",
                 proven->signers.by_chair));
     }

@@ -37,8 +37,8 @@ static const struct args_option verify_options[] = {
              "checks the author's signature in the receipts"},
     {.name = "chair-key",
      .argument = "KEY",
-     .help = "The public key of a chair other than the first one, if that chair appointed the "
-             "signers (`conclave cluster signers --renew`)"},
+     .help = "The public key of the member who appointed the signers (`conclave cluster signers "
+             "--renew`), unless that was the first chair"},
     ARGS_END};
 
 static const struct command verify_commands[] = {

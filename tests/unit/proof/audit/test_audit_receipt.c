@@ -494,7 +494,7 @@ static void test_link_by_a_chair(void **state)
         making.receipt.link_count = 1;
         making.receipt.links = buffer_slice(&making.links);
         if (i == 1) {
-            assert_refused(NULL, "rests on the signature of the chair \"bob\"");
+            assert_refused(NULL, "rests on the signature of the member \"bob\"");
         }
         assert_int_equal(audit_receipt_open_with(&proven, make(), making.cluster_id,
                                                  i == 0 ? NULL : making.bob.key.public_key, &error),

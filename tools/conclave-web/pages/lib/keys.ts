@@ -39,6 +39,12 @@ export const fromBase64 = (text: string) =>
 /** Returns a public key in the notation of the API and the command line. */
 export const keyText = (key: Uint8Array) => `ed25519:${toBase64(key)}`;
 
+/** Reads a public key in that notation. Returns null if the text is none. */
+export function keyOfText(text: string) {
+  const [, key] = /^ed25519:([\w-]{43})$/.exec(text.trim()) ?? [];
+  return key ? fromBase64(key) : null;
+}
+
 /** Tells other tabs that the identity has changed. */
 const channel = new BroadcastChannel('conclave-identity');
 const listeners = new Set<() => void>();

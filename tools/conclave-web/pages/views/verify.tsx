@@ -6,13 +6,15 @@ import { useAnswer, useLoaded } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { get } from '../lib/api.ts';
 import type { Given } from '../lib/entries.ts';
-import { canSign, useIdentity, type Identity } from '../lib/keys.ts';
+import { canSign, keyOfText, keyText, useIdentity, type Identity } from '../lib/keys.ts';
 import { signedWords } from '../lib/option_entries.ts';
 import { useProblem } from '../lib/problem.ts';
 import { receiptFile, savedReceipts } from '../lib/receipts.ts';
 import { fromHex } from '../lib/sign.ts';
 import { Time } from '../lib/time.tsx';
 import { isSignedBy, verifyReceipt, type Proof } from '../lib/verify/receipt.ts';
+import { KeyNeeded } from '../lib/verify/signers.ts';
+import { IdInput } from '../parts/input.tsx';
 import { Failure, Loaded, Section } from '../parts/parts.tsx';
 
 /**
@@ -108,25 +110,61 @@ function Proven({ proof, signer }: { proof: Proof; signer: string }) {
           <code>conclave verify</code> with the receipt's file.
         </li>
         {proof.byChair && (
-          <li>
-            That the signing nodes were chosen by a majority: the first chair put them in force.
-          </li>
+          <li>That the signing nodes were chosen by a majority: one member appointed them.</li>
         )}
       </ul>
     </>
   );
 }
 
+/** Asks for the key of the member who appointed the signers. */
+function TrustedKey({ member, trust }: { member: string; trust: (key: Uint8Array) => void }) {
+  const [typed, setTyped] = useState('');
+  const key = keyOfText(typed);
+  return (
+    <>
+      <p class="note warn">
+        <strong>Not proven yet.</strong> The receipt says that {member} appointed the signing nodes,
+        but it cannot prove whose key that was. Name the key only if you know that {member} was a
+        chair, or held the power to manage the nodes.
+      </p>
+      <IdInput
+        label={`Public key of ${member}`}
+        help="It begins with ed25519:. Get it from somebody you trust, not with the receipt."
+        value={typed}
+        change={setTyped}
+      />
+      <p>
+        <button disabled={!key} onClick={() => key && trust(key)}>
+          Check with this key
+        </button>
+      </p>
+    </>
+  );
+}
+
 function Result({ text }: { text: string }) {
   const who = useIdentity();
-  const checked = useLoaded(who === undefined ? null : `receipt ${text}`, async () => {
-    const proof = await verifyReceipt(text);
+  const [trusted, setTrusted] = useState<Uint8Array[]>([]);
+  const name = `receipt ${trusted.map(keyText).join()} ${text}`;
+  const checked = useLoaded(who === undefined ? null : name, async () => {
+    const proof = await verifyReceipt(text, trusted);
     return { proof, signer: await signerOf(proof, who) };
   });
   return (
     <Section title="Result">
       <div role="status" class="stack">
-        {checked.problem ? (
+        {checked.problem instanceof KeyNeeded ? (
+          <>
+            {trusted.length > 0 && (
+              <p class="note bad">The keys that you named are not enough, or one is wrong.</p>
+            )}
+            <TrustedKey
+              member={checked.problem.member}
+              trust={(key) => setTrusted([...trusted, key])}
+            />
+          </>
+        ) : checked.problem ? (
           <p class="note bad">
             <strong>Not proven:</strong> {checked.problem.message}. The receipt was changed or is
             incomplete, or its log contradicts what was signed.

@@ -135,11 +135,14 @@ async function checkReply(bytes: Uint8Array, leaf: Leaf) {
   check(code === leaf.code && isInPlace, "the cluster's answer does not fit its place in the log");
 }
 
-/** Verifies the text of a receipt. Throws NotProven if a check fails. */
-export async function verifyReceipt(text: string): Promise<Proof> {
+/**
+ * Verifies the text of a receipt. Throws NotProven if a check fails. `trusted` are the keys of
+ * members who may have appointed the signers, besides that of the first chair.
+ */
+export async function verifyReceipt(text: string, trusted: Uint8Array[] = []): Promise<Proof> {
   try {
     const { leaf: bytes, genesis, command, reply, links, index, path, checkpoint } = read(text);
-    let signers = await firstSigners(genesis);
+    let signers = await firstSigners(genesis, trusted);
     for (const link of links) signers = await nextSigners(signers, link);
     const tree = await openCheckpoint(checkpoint, signers);
     check(

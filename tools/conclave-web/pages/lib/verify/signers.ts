@@ -1,22 +1,47 @@
 // Finds the signer set of a checkpoint: the nodes of the genesis command, or a later set that links
 // put in force (docs/reference/RECORD.md, "Signers").
 import { encode } from '@msgpack/msgpack';
-import { check, isEqual, isSigned, join, sha256, toHex, unpack, unpackShortest } from './bytes.ts';
+import {
+  check,
+  isEqual,
+  isSigned,
+  join,
+  NotProven,
+  sha256,
+  toHex,
+  unpack,
+  unpackShortest,
+} from './bytes.ts';
 import { asBytes, asList, asMap, asNumber, asText } from './values.ts';
 
 /**
  * `keys` are the public keys by node id. `byChair` is true if this or an earlier signer set was put
- * in force by a chair, not by a majority of the signers.
+ * in force by one member, not by a majority of the signers. `trusted` are the keys that may do so:
+ * that of the first chair, which the cluster's id proves, and those that the reader has named.
  */
 export type Signers = {
   cluster: Uint8Array;
   id: string;
   number: number;
   keys: Map<number, Uint8Array>;
-  chair: Uint8Array;
+  trusted: Uint8Array[];
   byChair: boolean;
 };
 
+/**
+ * The error for signers that a member appointed with a key that is not trusted. A receipt cannot
+ * show whose key that is, or that its owner was a chair or held the power `nodes`.
+ */
+export class KeyNeeded extends NotProven {
+  member: string;
+
+  constructor(member: string) {
+    super(`the signers were appointed by "${member}", whose key the cluster's id does not prove`);
+    this.member = member;
+  }
+}
+
+const AUTHOR = 2;
 const KIND = 5;
 const BODY = 6;
 
@@ -38,7 +63,7 @@ function keysOf(list: unknown) {
 }
 
 /** Reads the genesis command, whose hash is the cluster's id. */
-export async function firstSigners(genesis: Uint8Array): Promise<Signers> {
+export async function firstSigners(genesis: Uint8Array, named: Uint8Array[]): Promise<Signers> {
   const [envelope, signature] = asList(unpack(genesis, 'the genesis command')).map(asBytes);
   const parts = asList(unpack(envelope, 'the envelope of the genesis command'));
   const { nodes, chair } = asMap(parts[BODY]);
@@ -58,10 +83,17 @@ export async function firstSigners(genesis: Uint8Array): Promise<Signers> {
       .filter(([, , , key]) => key)
       .map(([id, , , key]) => [asNumber(id), asBytes(key)]),
   );
-  return { cluster, id: toHex(cluster), number: 0, keys, chair: chairKey, byChair: false };
+  return {
+    cluster,
+    id: toHex(cluster),
+    number: 0,
+    keys,
+    trusted: [chairKey, ...named],
+    byChair: false,
+  };
 }
 
-/** Applies a command with which a chair put the next set in force. */
+/** Applies a command with which a member put the next set in force. */
 async function followChair(signers: Signers, link: unknown[]) {
   const [envelope, signature] = link.map(asBytes);
   const parts = asList(unpack(envelope, 'a link to the signers'));
@@ -69,11 +101,8 @@ async function followChair(signers: Signers, link: unknown[]) {
     parts[KIND] === 'cluster.signers' && isEqual(asBytes(parts[1]), signers.cluster),
     'a link to the signers is another command',
   );
-  check(
-    await isSigned(signers.chair, signature, envelope),
-    'the signers were put in force by another chair than the first, ' +
-      'whose key is not in the receipt',
-  );
+  const valid = await Promise.all(signers.trusted.map((key) => isSigned(key, signature, envelope)));
+  if (!valid.includes(true)) throw new KeyNeeded(asText(parts[AUTHOR]));
   const { number, nodes } = asMap(parts[BODY]);
   return { number, nodes, byChair: true };
 }
