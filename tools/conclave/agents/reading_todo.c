@@ -12,9 +12,10 @@
 /* The tools with which an agent reads an item and settles it, by the item's kind
  * (common/schema/todo.h). Arguments are pairs of a name and a value. Values in braces are replaced
  * (argument_value): `{id}`, `{on}` and `{number}` by fields of the item, `{track}` by the track of
- * an application, and `{before}` by the cursor that makes a list begin with the item's comment.
+ * an application, `{poll}` by the subject of the item's poll, and `{before}` by the cursor that
+ * makes a list begin with the item's comment.
  *
- * Kinds that concern only chairs are missing, because chairs settle them at the command line. */
+ * `applicant` is missing, because no tool changes the status of a member. */
 static const struct todo_way {
     const char *kind;
     struct todo_call {
@@ -24,11 +25,18 @@ static const struct todo_way {
     /* Template of the subject whose title is shown with the item, such as "poll/{id}". NULL: the
      * subject in the item's field `on`. */
     const char *titled;
+    /* Without a constitution only chairs get the item, and they settle it at the command line. */
+    bool needs_constitution;
 } ways[] = {
     {.kind = "vote",
      .read = {"poll_get", {{"id", "{id}"}}},
      .settle = {"vote_cast", {{"poll", "{id}"}}},
      .titled = "poll/{id}"},
+    {.kind = "quorum",
+     .read = {"poll_get", {{"id", "{id}"}}},
+     .settle = {"comment_add", {{"on", "{poll}"}}},
+     .titled = "poll/{id}",
+     .needs_constitution = true},
     {.kind = "question",
      .read = {"comment_list", {{"on", "{on}"}, {"after", "{before}"}}},
      .settle = {"comment_add", {{"on", "{on}"}, {"reply_to", "{number}"}}}},
@@ -53,6 +61,10 @@ static const struct todo_way {
     {.kind = "repeat",
      .read = {"proposal_get", {{"id", "{id}"}}},
      .settle = {"proposal_manage", {{"id", "{id}"}, {"action", "repeat"}}}},
+    {.kind = "stuck",
+     .read = {"proposal_get", {{"id", "{id}"}, {"reviews", "{true}"}}},
+     .settle = {"proposal_manage", {{"id", "{id}"}}},
+     .needs_constitution = true},
     {.kind = "task",
      .read = {"task_get", {{"task", "{number}"}}},
      .settle = {"task_update", {{"task", "{number}"}}},
@@ -119,6 +131,7 @@ static json_t *argument_value(struct answer item, const char *value)
            : strcmp(value, "{number}") == 0 ? quote_integer(item, "id")
            : strcmp(value, "{before}") == 0 ? json_integer((json_int_t)answer_u64(item, "id") - 1)
            : strcmp(value, "{track}") == 0  ? json_string(todo_track(item))
+           : strcmp(value, "{poll}") == 0   ? json_sprintf("poll/%s", quote_word(item, "id"))
            : strcmp(value, "{true}") == 0   ? json_true()
                                             : json_string(value);
 }
@@ -141,11 +154,28 @@ static void add_call(const struct agent *agent, json_t *shown, const char *name,
 
 /* Returns how the agent can settle an item. Returns NULL if the item concerns only chairs, or is
  * about a hidden poll. */
-static const struct todo_way *find_visible_way(const struct agent *agent, struct answer item)
+static const struct todo_way *find_visible_way(const struct agent *agent, struct answer item,
+                                               bool has_constitution)
 {
     const struct todo_way *way = find_way(item);
-    const char *subject = answer_format(item, todo_is_vote(item) ? "poll/{id}" : "{on}");
-    return reading_sees_subject(agent, subject) ? way : NULL;
+    if (way == NULL || (way->needs_constitution && !has_constitution)) {
+        return NULL;
+    }
+    bool is_poll = todo_is_vote(item) || answer_is(item, "kind", "quorum");
+    return reading_sees_subject(agent, answer_format(item, is_poll ? "poll/{id}" : "{on}")) ? way
+                                                                                            : NULL;
+}
+
+/* Returns whether the cluster has a constitution, or false if no item depends on that. */
+static bool ask_has_constitution(struct agent *agent, struct answer todo, struct mcp_result *result)
+{
+    answer_foreach (item, todo, "items") {
+        const struct todo_way *way = find_way(item);
+        if (way != NULL && way->needs_constitution) {
+            return answer_has(agent_ask(agent, result, "cluster.get"), "constitution");
+        }
+    }
+    return false;
 }
 
 static json_t *show_item(struct agent *agent, const struct todo_way *way, struct answer item,
@@ -185,15 +215,16 @@ static bool has_item(struct answer items, struct answer item)
 /* Appends the items that the agent sees to `list`: all votes, the items in `preferred`, and the
  * soonest others up to TODO_ITEMS_MAX. Returns how many it left out. */
 static json_int_t show_items(struct agent *agent, struct answer todo, struct answer preferred,
-                             json_t *list)
+                             bool has_constitution, json_t *list)
 {
     json_int_t room = TODO_ITEMS_MAX;
     json_int_t left_out = 0;
     answer_foreach (item, preferred, "") {
-        room -= !todo_is_vote(item) && find_visible_way(agent, item) != NULL ? 1 : 0;
+        room -= !todo_is_vote(item) && find_visible_way(agent, item, has_constitution) != NULL ? 1
+                                                                                               : 0;
     }
     answer_foreach (item, todo, "items") {
-        const struct todo_way *way = find_visible_way(agent, item);
+        const struct todo_way *way = find_visible_way(agent, item, has_constitution);
         if (way != NULL && (todo_is_vote(item) || has_item(preferred, item) || room-- > 0)) {
             (void)json_array_append_new(list,
                                         show_item(agent, way, item, answer_u64(todo, "index")));
@@ -220,11 +251,12 @@ void reading_todo(struct agent *agent, const struct agent_tool *tool, const stru
     bool is_long = answer_count(todo, "items") > limit && limit < LIMIT_PAGE_ITEMS;
     struct answer fair = is_long ? ask(agent, member, limit, result)
                                  : answer_borrow(todo.scope, NULL);
+    bool has_constitution = ask_has_constitution(agent, todo, result);
     if (result->outcome != MCP_DONE) {
         return;
     }
     json_t *list = json_array();
-    json_int_t left_out = show_items(agent, todo, answer_at(fair, "items"), list);
+    json_int_t left_out = show_items(agent, todo, answer_at(fair, "items"), has_constitution, list);
     struct answer clock = answer_own(
         todo.scope, json_pack("{s:I}", "now", (json_int_t)own_clock_cluster_ms(agent->cli)));
     result->value = json_pack("{s:s, s:o}", "you_are", member, "items", list);
