@@ -70,6 +70,9 @@
     F(verdict, WORD, REQUIRED, 0, 0, "approve or object") \
     F(revision, NUMBER, REQUIRED, 0, 0, "The revision that was reviewed") \
     F(outdated, FLAG, REQUIRED, 0, 0, "Whether the proposal has been revised since") \
+    F(revoked, FLAG, REQUIRED, 0, 0, \
+      "Whether the reviewer has been revoked since. From version 5 on, the review then does " \
+      "not count, unless its step had ended before") \
     F(time, TIME, REQUIRED, 0, 0, "When it was given") \
     F(reason, TEXT, REQUIRED, 0, 0, "The reason, or empty")
 
@@ -145,7 +148,7 @@
       "repeated, restarted; or empty") \
     F(step, ID, REQUIRED, 0, 0, "The step that began; empty: none") \
     F(kind, TEXT, REQUIRED, 0, 0, "Its kind: review, discussion, vote, work, enact; or empty") \
-    F(by, TEXT, REQUIRED, 0, 0, "The class or role that reviews, or empty") \
+    F(by, TEXT, REQUIRED, 0, 0, "The group that reviews, or empty") \
     F(due, TIME, REQUIRED, 0, 0, "When it should end, or 0")
 
 #define PROPOSAL_STUCK(F) \

@@ -195,6 +195,7 @@ static enum conclave_code write_review(const struct query *query, void *context,
         .verdict = slice_of_text(review_verdict_name(review.verdict)),
         .revision = review.revision,
         .outdated = review.revision < history->revision,
+        .revoked = member.status == MEMBER_REVOKED,
         .time = review.time_ms,
         .reason = reason};
     query_put_item(query, &reviews_item, item);

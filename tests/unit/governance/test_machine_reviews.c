@@ -84,6 +84,10 @@ static void a_revoked_approval_stops_counting(void **state)
     machine_add(&fixture, "cy", "proposal.review", "{'id':'a','verdict':'approve'}");
     machine_apply_batch(&fixture, NULL);
     machine_expect_at(fixture.replies, "1.result.approvals", "1");
+    json_t *reviews = machine_ask(&fixture, "proposal.reviews", "{'id':'a'}");
+    machine_expect_at(reviews, "items.0.revoked", "true");
+    machine_expect_at(reviews, "items.1.revoked", "false");
+    json_decref(reviews);
     tracks_expect(&fixture, "a", "submitted: check 1 active");
     review("dee", "approve");
     tracks_expect(&fixture, "a", "voting: vote 2 active");

@@ -138,9 +138,10 @@ static void an_objection_returns_the_proposal(void **state)
     json_t *reviews = machine_ask(&fixture, "proposal.reviews", "{'id': 'a', 'after': '1/eve'}");
     machine_expect_at(reviews, "items",
                       "[{'id': '1/fay', 'member': 'fay', 'step': 'check', 'verdict': 'object', "
-                      "'revision': 1, 'outdated': true, 'time': 1000000, 'reason': 'because'}, "
-                      "{'id': '2/eve', 'member': 'eve', 'step': 'check', 'verdict': 'approve', "
-                      "'revision': 2, 'outdated': true, 'time': 1000000, 'reason': 'because'}]");
+                      "'revision': 1, 'outdated': true, 'revoked': false, 'time': 1000000, "
+                      "'reason': 'because'}, {'id': '2/eve', 'member': 'eve', 'step': 'check', "
+                      "'verdict': 'approve', 'revision': 2, 'outdated': true, 'revoked': false, "
+                      "'time': 1000000, 'reason': 'because'}]");
     json_decref(reviews);
 }
 

@@ -120,6 +120,9 @@ static bool add_reviews(struct agent *agent, json_t *shown, struct answer propos
         json_t *review = json_object();
         quote_words(review, item, "member verdict");
         quote_numbers(review, item, "revision");
+        if (json_is_true(answer_at(item, "revoked").json)) {
+            (void)json_object_set_new(review, "member_is_revoked", json_true());
+        }
         quote_texts(review, item, "reason", answer_text(item, "member"));
         (void)json_array_append_new(list, review);
     }

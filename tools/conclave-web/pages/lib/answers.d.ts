@@ -2333,7 +2333,7 @@ export type PollOpenBody = {
   closes_at?: number;
   /** How long the poll is open */
   open_for_ms?: number;
-  /** The classes whose members may vote */
+  /** The groups whose members may vote */
   classes?: Array<string>;
   /** The minutes that it was imported from */
   imported?: {
@@ -3862,7 +3862,7 @@ export type ProposalStepEvent = {
   step: string;
   /** Its kind: review, discussion, vote, work, enact; or empty */
   kind: string;
-  /** The class or role that reviews, or empty */
+  /** The group that reviews, or empty */
   by: string;
   /** When it should end, or 0 */
   due: Time;
@@ -4129,7 +4129,7 @@ export type PollOpenQuoted = {
   closes_at?: Time;
   /** How long the poll is open */
   open_for_ms?: Integer;
-  /** The classes whose members may vote */
+  /** The groups whose members may vote */
   classes?: Array<string>;
   /** The minutes that it was imported from */
   imported?: {
@@ -4793,7 +4793,7 @@ export type Step = {
   since: Time;
   due: Time;
   late: boolean;
-  /** The reviewing class or role */
+  /** The group that reviews */
   by: string | null;
   approvals: Integer;
   needed: Integer;
@@ -5014,6 +5014,8 @@ export type Review = {
   revision: Integer;
   /** Whether the proposal has been revised since */
   outdated: boolean;
+  /** Whether the reviewer has been revoked since. From version 5 on, the review then does not count, unless its step had ended before */
+  revoked: boolean;
   /** When it was given */
   time: Time;
   /** The reason, or empty */
