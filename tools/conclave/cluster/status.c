@@ -50,14 +50,19 @@ static void print_ballot_checks(const struct output *output, const struct cluste
     }
 }
 
-/* Prints nothing if the leader has not answered, or lets only members read. */
-static void print_constitution(const struct output *output, struct answer cluster)
+/* Prints nothing if the cluster does not work. `status` asks for no passphrase, so it cannot read
+ * the constitution with a locked key if only members may read. */
+static void print_constitution(const struct output *output, const struct cluster_view *view,
+                               struct answer cluster)
 {
-    if (cluster.json != NULL) {
-        output_print(output, OUTPUT_PLAIN, "\nconstitution: ");
-        output_words(output, strlen("constitution: "),
-                     words_constitution(answer_at(cluster, "constitution")));
+    bool is_working = view->leader != SIZE_MAX && cluster_view_halted(view).json == NULL;
+    if (cluster.json == NULL && !is_working) {
+        return;
     }
+    output_print(output, OUTPUT_PLAIN, "\nconstitution: ");
+    output_words(output, strlen("constitution: "),
+                 cluster.json != NULL ? words_constitution(answer_at(cluster, "constitution"))
+                                      : "could not be read: try `conclave cluster show`");
 }
 
 static int run_status(struct cli *cli)
@@ -80,7 +85,7 @@ static int run_status(struct cli *cli)
             print_json(&cli->output, &view, cluster);
         } else {
             cluster_view_print(&cli->output, &cli->scope, &view);
-            print_constitution(&cli->output, cluster);
+            print_constitution(&cli->output, &view, cluster);
             cluster_rules_print(&cli->output, &view);
             print_ballot_checks(&cli->output, &view);
             cluster_view_print_time(&cli->output, &cli->scope, &view);
