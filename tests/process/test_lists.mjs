@@ -144,7 +144,7 @@ test('members and proposals from files', { timeout: 1_500_000 }, async (t) => {
   await t.test('a policy whose experts do not exist', async () => {
     const policy = write('policy.json', '{"method": "yesno", "pass": [1, 2, ">"], "experts": {"domain": "law", "approvals": 1, "objections": 0}}');
     const { warnings } = await cluster.json(['policy', 'put', 'law', policy]);
-    assert.match(warnings[0], /no active member has the role expert:law/);
+    assert.match(warnings[0], /no active member is in the group expert:law/);
     await cluster.json(['member', 'update', 'bob', '--add-role', 'expert:law']);
     assert.equal((await cluster.json(['policy', 'put', 'law', policy])).warnings, undefined);
   });

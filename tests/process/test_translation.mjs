@@ -121,9 +121,9 @@ test('every front end shows the words of a translation', async (t) => {
   for (const poll of ['open', 'ended']) await cluster.json(['poll', 'open', poll, '--title', 'Logo', '--for', '1d', '--question', 'q,policy=marks,title=Logo']);
   await cluster.json(['vote', 'ended', 'q=1'], { key: ada });
   await cluster.json(['poll', 'close', 'ended']);
-  const RULE = `Á${accent(' score of at most 1 by a member of the class')} guard ${accent('is also a veto.')}`;
+  const RULE = `Á${accent(' score of at most 1 by a member of the group')} guard ${accent('is also a veto.')}`;
   const OUTCOME = accent('rejected by veto');
-  const REASON = `${accent('1 of 1 in the class')} guard ${accent('vetoed, 1 needed to reject it')}`;
+  const REASON = `${accent('1 of 1 in the group')} guard ${accent('vetoed, 1 needed to reject it')}`;
   const MISSING = accent('Your vote is missing');
 
   await t.test('the terminal', async () => {

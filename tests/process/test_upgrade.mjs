@@ -209,7 +209,7 @@ test('one version replaces another and is replaced again, under load', { timeout
       assert.equal(archive.status, 6, `${archive.out}${archive.error}`);
       assert.match(archive.error, /archiving needs state machine version 3, and the cluster runs version 2 .*\n.*upgrade the state machine first: conclave cluster upgrade/);
       const single = await cluster.conclave(['member', 'update', 'chair', '--add-class', 'x']);
-      assert.match(single.error, /changing single classes and roles needs state machine version 4, and the cluster runs version 2/);
+      assert.match(single.error, /changing single groups needs state machine version 4, and the cluster runs version 2/);
       const moved = await run(path.join(binaryDirectory, 'conclaved'), ['archive', '--before', '5', path.join(cluster.data, 'node2')]);
       assert.equal(moved.status, 2, `${moved.out}${moved.error}`);
       assert.match(moved.error, /nothing may be archived: a chair records more with conclave cluster upgrade, and then conclave cluster archive --before 5/);

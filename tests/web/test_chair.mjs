@@ -115,11 +115,11 @@ async function changeMembers({ ada, chair, site, get }) {
   await is('dan', 'active');
 
   await ada.goto(`${site}/members/gwen`);
-  await fillIn(ada, 'Roles', 'expert:law no!label');
-  await confirm(ada, 'Save roles and classes', 'This holds for polls that open from now on.');
+  await fillIn(ada, 'Groups', 'expert:law no!label');
+  await confirm(ada, 'Save the groups', 'This holds for polls that open from now on.');
   await sees(ada, '"no!label" is not a label');
-  await fillIn(ada, 'Roles', 'expert:law');
-  await confirm(ada, 'Save roles and classes', 'This holds for polls that open from now on.');
+  await fillIn(ada, 'Groups', 'expert:law');
+  await confirm(ada, 'Save the groups', 'This holds for polls that open from now on.');
   await until('the new role', async () => (await get('members/gwen')).roles.join() === 'expert:law');
 
   await chair.goto(`${site}/members/leo`);

@@ -59,10 +59,14 @@ const char *words_closed_early(struct answer object)
 
 const char *words_poll_kind(struct answer poll)
 {
-    return answer_has(poll, "straw") ? words_say(poll.scope, "outcome.straw")
-           : answer_u64(poll, "call") > 1
-               ? words_say(poll.scope, "outcome.call", "call", words_number(poll, "call"))
-               : "";
+    uint64_t call = answer_u64(poll, "call");
+    if (answer_has(poll, "straw") || call <= 1) {
+        return answer_has(poll, "straw") ? words_say(poll.scope, "outcome.straw") : "";
+    }
+    /* Each further call halves the absent members who count. */
+    unsigned long long share = 1ull << (call < 64 ? call - 1 : 63);
+    return words_say(poll.scope, "outcome.call", "call", words_number(poll, "call"), "share",
+                     scope_format(poll.scope, "%llu", share));
 }
 
 static const char *size_of(struct answer roll)

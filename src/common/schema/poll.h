@@ -16,7 +16,7 @@
     F(questions, LIST, REQUIRED, 0, 0, "Its questions") \
     F(closes_at, TIME, OPTIONAL, 0, UINT64_MAX, "The last moment for ballots") \
     F(open_for_ms, NUMBER, OPTIONAL, 0, 0, "How long the poll is open") \
-    F(classes, LABELS, OPTIONAL, 0, LIMIT_CLASSES, "The classes whose members may vote") \
+    F(classes, LABELS, OPTIONAL, 0, LIMIT_CLASSES, "The groups whose members may vote") \
     F(imported, MAP, OPTIONAL, 0, 0, "The minutes that it was imported from") \
     F(category, TEXT, OPTIONAL, 1, LIMIT_LABEL_BYTES, "The category, for delegations") \
     F(delegation, MAP, OPTIONAL, 0, 0, "Allows delegations")

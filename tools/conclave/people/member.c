@@ -2,6 +2,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "client/constitution/effect_preview.h"
 #include "client/words/group.h"
 #include "common/base/state_version.h"
 #include "frame/commands.h"
@@ -274,7 +275,7 @@ static int write_changes(struct cli *cli, struct change *change)
     }
     return status != 0 || change->body->count == before
                ? status
-               : check_version(cli, "changing single classes and roles",
+               : check_version(cli, "changing single groups",
                                "upgrade the state machine with `conclave cluster upgrade`, or "
                                "replace the whole set with --class or --role");
 }
@@ -317,18 +318,24 @@ static const struct listing_column columns[] = {
     {"KIND", OUTPUT_LEFT, "{kind}"},
     {"WEIGHT", OUTPUT_RIGHT, "{weight}"},
     {"STATUS", OUTPUT_LEFT, "{status}", .style = status_style},
-    {"CLASSES", OUTPUT_WRAP, "{classes:list}"},
-    {"ROLES", OUTPUT_WRAP, "{roles:list}"},
+    {"GROUPS", OUTPUT_WRAP, .text = member_words_groups},
     {NULL},
 };
 
 static int run_list(struct cli *cli)
 {
-    static const struct listing listing = {.method = "member.list",
-                                           .cursor = "id",
-                                           .schema = "members",
-                                           .nothing = "no members",
-                                           .columns = columns};
+    struct source *source = cli_source(cli);
+    struct answer file = cli->output.json ? answer_borrow(&cli->scope, NULL)
+                                          : effect_preview_file(source);
+    if (!cli->output.json && file.json == NULL && source->code != CONCLAVE_OK) {
+        return cli->status;
+    }
+    const struct listing listing = {.method = "member.list",
+                                    .cursor = "id",
+                                    .schema = "members",
+                                    .nothing = "no members",
+                                    .columns = columns,
+                                    .context = file.json};
     return listing_show(cli, &listing, NULL);
 }
 
@@ -347,15 +354,11 @@ static void print_other_keys(const struct output *output, struct answer member)
     }
 }
 
-/* Under a constitution, classes and roles that are not groups mean nothing, and are left out. */
 static void print_groups(const struct output *output, struct answer member)
 {
-    if (!answer_has(member, "powers")) {
-        output_field(output, "classes", answer_format(member, "{classes:list}"));
-        output_field(output, "roles", answer_format(member, "{roles:list}"));
-        return;
-    }
-    output_field(output, "groups", answer_format(member, "{groups:list|none}"));
+    output_field(output, "groups",
+                 answer_has(member, "powers") ? answer_format(member, "{groups:list|none}")
+                                              : member_words_groups(member, NULL));
     answer_foreach (power, member, "powers") {
         output_field(output, power_index == 0 ? "can alone" : "",
                      words_named_power(power.scope, answer_text(power, "")));
@@ -397,11 +400,11 @@ static int run_show(struct cli *cli)
                  "commas for several",                                                         \
          .repeatable = true},                                                                  \
         {.name = "class",                                                                      \
-         .argument = "CLASS",                                                                  \
+         .argument = "GROUP",                                                                  \
          .help = "Like --group, for the groups in `classes`",                                  \
          .repeatable = true},                                                                  \
     {                                                                                          \
-        .name = "role", .argument = "ROLE",                                                    \
+        .name = "role", .argument = "GROUP",                                                   \
         .help = "Like --group, for the groups in `roles`: chair and expert:DOMAIN",            \
         .repeatable = true                                                                     \
     }
@@ -435,23 +438,23 @@ static const struct args_option update_options[] = {
      .argument = "GROUP",
      .help = "Remove the member from a group",
      .repeatable = true},
-    {.name = "no-classes", .help = "Remove all classes"},
-    {.name = "no-roles", .help = "Remove all roles"},
+    {.name = "no-classes", .help = "Remove all groups in `classes`"},
+    {.name = "no-roles", .help = "Remove all groups in `roles`"},
     {.name = "add-class",
-     .argument = "CLASS",
-     .help = "Add a class, and keep the others",
+     .argument = "GROUP",
+     .help = "Like --add-group, for `classes`",
      .repeatable = true},
     {.name = "remove-class",
-     .argument = "CLASS",
-     .help = "Remove a class, and keep the others",
+     .argument = "GROUP",
+     .help = "Like --remove-group, for `classes`",
      .repeatable = true},
     {.name = "add-role",
-     .argument = "ROLE",
-     .help = "Add a role, and keep the others",
+     .argument = "GROUP",
+     .help = "Like --add-group, for `roles`",
      .repeatable = true},
     {.name = "remove-role",
-     .argument = "ROLE",
-     .help = "Remove a role, and keep the others",
+     .argument = "GROUP",
+     .help = "Like --remove-group, for `roles`",
      .repeatable = true},
     MEMBER_OPTIONS,
     ARGS_END};

@@ -18,6 +18,7 @@
 #include "frame/warnings.h"
 #include "common/json/convert.h"
 #include "people/key.h"
+#include "people/member_words.h"
 #include "frame/listing.h"
 
 struct admission {
@@ -385,8 +386,7 @@ static int show_missing(struct admission *admission)
         {"KIND", OUTPUT_LEFT, "{kind}"},
         {"STATUS", OUTPUT_LEFT, "{status}"},
         {"WEIGHT", OUTPUT_RIGHT, "{weight}"},
-        {"CLASSES", OUTPUT_SHRINK, "{classes:list}"},
-        {"ROLES", OUTPUT_SHRINK, "{roles:list}"},
+        {"GROUPS", OUTPUT_SHRINK, .text = member_words_groups},
         {"KEY", OUTPUT_LEFT, "{public_key|(to be made)}"},
         {NULL},
     };

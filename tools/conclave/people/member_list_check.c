@@ -445,7 +445,7 @@ static void check_row(struct checking *checking, const struct list_row *row)
         WRONG(checking, "the row has no id: write one, or remove the row");
     }
     if (checking->person.applies && labels_have(&checking->roles, "chair")) {
-        WRONG(checking, "an applicant cannot have the role chair");
+        WRONG(checking, "an applicant cannot be a chair");
     }
     if (checking->wrong) {
         return;

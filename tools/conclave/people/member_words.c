@@ -136,3 +136,19 @@ struct member_word member_words_group(struct scope *scope, struct slice text)
 {
     return parse_label(scope, "group", text);
 }
+
+const char *member_words_groups(struct answer member, void *file)
+{
+    static const char *const lists[] = {"classes", "roles"};
+    const json_t *groups = json_object_get(file, "groups");
+    struct builder text = builder_begin(member.scope);
+    for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
+        answer_foreach (label, member, lists[i]) {
+            const char *name = answer_text(label, "");
+            if (file == NULL || json_object_get(groups, name) != NULL) {
+                builder_format(&text, "%s%s", text.text[0] == '\0' ? "" : ", ", name);
+            }
+        }
+    }
+    return text.text;
+}

@@ -28,6 +28,10 @@ struct member_word member_words_class(struct scope *scope, struct slice text);
 /* Parses a group, likewise. */
 struct member_word member_words_group(struct scope *scope, struct slice text);
 
+/* Lists a member's groups, which are stored in `classes` and `roles`. `file` is the json_t of the
+ * constitution, or NULL. Labels that are not among its groups mean nothing, and are left out. */
+const char *member_words_groups(struct answer member, void *file);
+
 /* Returns whether a member has, or would have, a group in `roles` instead of `classes`. `member` is
  * the answer of member.get, and may be missing. */
 bool member_words_is_role(struct answer member, const char *group);

@@ -36,15 +36,14 @@ static void warn_of_nobody(struct cli *cli, const char *id, struct answer policy
         return; /* the policy is stored already, so the command has succeeded */
     }
     for (const struct member_search *search = searches; search < searches + count; search++) {
-        const char *what = search->is_role ? "role" : "class";
         const char *near = search->near == NULL
                                ? ""
-                               : scope_format(&cli->scope, " (somebody has %s)", search->near);
+                               : scope_format(&cli->scope, " (somebody is in %s)", search->near);
         if (!search->found) {
             warnings_add(&warnings,
-                         "policy %s: no active member has the %s %s%s: assign it with "
-                         "`conclave member update ID --add-%s %s`",
-                         id, what, search->label, near, what, search->label);
+                         "policy %s: no active member is in the group %s%s: add one with "
+                         "`conclave group add %s MEMBER`",
+                         id, search->label, near, search->label);
         }
     }
     warnings_give(cli, warnings, reply.json);

@@ -179,7 +179,7 @@ static const struct listing_column roll_columns[] = {
     {"WEIGHT", OUTPUT_RIGHT, .template = "{weight}"},
     {"VOTES", OUTPUT_LEFT, .text = right_of},
     {"HAS VOTED", OUTPUT_LEFT, .text = has_voted, .style = style_of_voter},
-    {"CLASSES", OUTPUT_WRAP, .template = "{classes:list}"},
+    {"GROUPS", OUTPUT_WRAP, .template = "{classes:list}"},
     {"EXPERT IN", OUTPUT_WRAP, .template = "{domains:list}"},
     {0},
 };
@@ -250,9 +250,9 @@ static const struct args_option open_options[] = {
     {.name = "group",
      .argument = "GROUP",
      .help = "Let only holders of one of these groups vote (default: all active members). Without "
-             "a constitution, the group must be a class",
+             "a constitution, chair and expert:DOMAIN cannot be named",
      .repeatable = true},
-    {.name = "class", .argument = "CLASS", .help = "The same as --group", .repeatable = true},
+    {.name = "class", .argument = "GROUP", .help = "The same as --group", .repeatable = true},
     {.name = "category",
      .argument = "NAME",
      .help = "The poll's category, for which members can have a delegate"},

@@ -128,7 +128,7 @@ static void check_classes(struct cli *cli, struct answer poll, json_t **warnings
         return;
     }
     answer_foreach (class, missing, "") {
-        warnings_add(warnings, "no active member has the class \"%s\"", answer_text(class, ""));
+        warnings_add(warnings, "no active member is in the group \"%s\"", answer_text(class, ""));
     }
 }
 

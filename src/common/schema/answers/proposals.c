@@ -77,7 +77,7 @@ const struct shape shapes_of_proposals[] = {
         F("since", TIME, ""),
         F("due", TIME, ""),
         F("late", FLAG, ""),
-        F("by", NULLABLE(TEXT), "The reviewing class or role"),
+        F("by", NULLABLE(TEXT), "The group that reviews"),
         F("approvals", NUMBER, ""),
         F("needed", NUMBER, ""),
         F("objections", NUMBER, ""),

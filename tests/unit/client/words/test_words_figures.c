@@ -86,14 +86,14 @@ static void vetoes_and_experts(void **state)
            "'revise': [50, 100]}, 'experts': {'domain': 'law', 'approvals': 2, 'objections': 0}}, "
            "'verdict': {'support': [64, 100], 'passes': true, 'veto': [5, 10], 'approvals': 1, "
            "'objections': 1}}",
-           "['10 of 10 voted (100 %)', '5 of 10 in the class general vetoed, 5 needed to return it "
+           "['10 of 10 voted (100 %)', '5 of 10 in the group general vetoed, 5 needed to return it "
            "and 8 to reject it', "
            "'64 of 100 points, 60 needed', "
            "'1 approval by experts in law, 2 needed, and 1 objection, 0 allowed']");
     expect("{'method': 'yesno', 'yes': [1, 1], 'roll': {'heads': 1, 'weight': 1}, "
            "'rule': {'pass': [1, 2, '>'], 'veto': {'class': 'board', 'reject': [1, 2], "
            "'revise': [1, 2]}}, 'verdict': {'support': [1, 1], 'passes': true, 'veto': [0, 0]}}",
-           "['1 of 1 voted (100 %)', 'nobody of class board could veto', "
+           "['1 of 1 voted (100 %)', 'nobody in the group board could veto', "
            "'1 of 1 in favour, 1 needed']");
 }
 

@@ -38,8 +38,8 @@ static void questions_without_options(void **state)
            "'core', 'share_of': 'roll', 'reject': ['1', '2'], 'revise': ['1', '3']}, 'experts': "
            "{'domain': 'law', 'approvals': '2', 'objections': '0'}}",
            "yes, no or abstain",
-           "Everybody who may vote must say yes. Members of the class core can veto it. If half of "
-           "the class core veto it, it is rejected; from a third on it goes back for revision. 2 "
+           "Everybody who may vote must say yes. Members of the group core can veto it. If half of "
+           "the group core veto it, it is rejected; from a third on it goes back for revision. 2 "
            "experts in law must approve it, and none may object.");
     expect("",
            "{'method': 'score', 'min': '1', 'max': '10', 'pass': ['60', '100', '>='], 'veto': "
@@ -47,8 +47,8 @@ static void questions_without_options(void **state)
            "'1'], 'revise': ['1', '1']}}",
            "a score from 1 to 10, or abstain",
            "Scores are from 1 to 10. The average score must be 6 or more. A score of at most 2 by "
-           "a member of the class core is also a veto, if its reason has at least 40 bytes. If all "
-           "of those of the class core who answer veto it, it is rejected.");
+           "a member of the group core is also a veto, if its reason has at least 40 bytes. If all "
+           "of those of the group core who answer veto it, it is rejected.");
 }
 
 static void approvals_and_scores(void **state)
@@ -95,8 +95,8 @@ static void rankings(void **state)
            "method). The one that wins these comparisons wins, if more than half prefer it to none "
            "of the options. Voters who want no option choose `none`. An option that a voter leaves "
            "out counts as worse than the ranked ones. A tie for a winner decides nothing, and a "
-           "new poll can ask again. Members of the class core can veto an option. If 80 % of the "
-           "class core veto it, it is rejected; from 5/7 on it goes back for revision. If the "
+           "new poll can ask again. Members of the group core can veto an option. If 80 % of the "
+           "group core veto it, it is rejected; from 5/7 on it goes back for revision. If the "
            "winner is vetoed, no other option wins. A vote cannot be changed.");
     expect(OPTIONS "'seats': '2', 'none': null, ", "{'method': 'stv', 'tie': 'listed'}",
            "the ids of options, the best first, such as x,y; or abstain",

@@ -195,7 +195,7 @@ static void every_problem_is_reported(void **state)
          {{2, "only active members and applicants are admitted"}}},
         {"a.csv",
          BYTES("id,status,chair\nlea,applicant,yes\n"),
-         {{2, "an applicant cannot have the role chair"}}},
+         {{2, "an applicant cannot be a chair"}}},
         {"a.csv",
          BYTES("id,status\nlea,aktiv\n"),
          {{2, "write active or applicant, or remove the row"}}},

@@ -1,4 +1,5 @@
 // Checks and texts about members that several pages share.
+import type * as Api from './answers.d.ts';
 import type { ClusterEvent } from './live.ts';
 import { urlOf } from './root.ts';
 import type { Tone } from './tone.ts';
@@ -36,7 +37,21 @@ export const STATUSES: Record<string, { tone: Tone; means: string }> = {
   revoked: { tone: 'bad', means: 'has no valid key, and can return only as a new member' },
 };
 
-/** Returns a role or class in words: "expert:technical" is "technical expert". */
+type Stored = Pick<Api.Member, 'classes' | 'roles'>;
+
+/** Divides groups between the two lists that store them. A member's present groups do not move. */
+export function storedGroups(groups: string[], now: Stored = { classes: [], roles: [] }): Stored {
+  const isNew = (group: string) => !now.classes.includes(group) && !now.roles.includes(group);
+  const isRole = (group: string) => group === 'chair' || group.startsWith('expert:');
+  return {
+    classes: groups.filter((group) =>
+      isNew(group) ? !isRole(group) : now.classes.includes(group),
+    ),
+    roles: groups.filter((group) => (isNew(group) ? isRole(group) : now.roles.includes(group))),
+  };
+}
+
+/** Returns a group in words: "expert:technical" is "technical expert". */
 export const labelWords = (label: string) =>
   label.startsWith('expert:') ? `${label.slice(7)} expert` : label;
 

@@ -59,7 +59,7 @@ export function consequences(
   }
   if (veto && veto.class !== 'members' && rollOf(roll, [veto.class], hasGroups).length === 0) {
     found.push({
-      text: `Nobody can veto: no member on the roll has the class ${veto.class}.`,
+      text: `Nobody can veto: no member on the roll is in the group ${veto.class}.`,
       never: false,
     });
   }

@@ -143,7 +143,7 @@ function Applicants() {
       )}
       {!bound && (
         <p>
-          To suspend somebody, or to change roles and classes, open the person in the{' '}
+          To suspend somebody, or to change their groups, open the person in the{' '}
           <a href="/members">list of members</a>.
         </p>
       )}

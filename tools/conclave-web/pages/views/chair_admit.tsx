@@ -3,9 +3,9 @@ import { useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
-import { fromBase64, keyText } from '../lib/keys.ts';
+import { keyOfText, keyText } from '../lib/keys.ts';
 import { findMember } from '../lib/member_id.ts';
-import { labelsOf, wrongId } from '../lib/people.ts';
+import { labelsOf, storedGroups, wrongId } from '../lib/people.ts';
 import { may, useReader } from '../lib/reader.ts';
 import { fromHex } from '../lib/sign.ts';
 import { Act } from '../parts/act.tsx';
@@ -27,16 +27,17 @@ function Form({
   const [name, setName] = useState(proposed);
   const [status, setStatus] = useState<'active' | 'applicant'>(admits ? 'active' : 'applicant');
   const [kind, setKind] = useState<Api.Member['kind']>('person');
-  const [classes, setClasses] = useState('');
+  const [groups, setGroups] = useState('');
   const votes = status === 'active';
-  const labels = labelsOf(classes);
+  const { classes, roles } = storedGroups(labelsOf(groups));
   const body = {
     id,
     key: publicKey,
     name: name.trim() || undefined,
     kind,
     status,
-    classes: labels.length > 0 ? labels : undefined,
+    classes: classes.length > 0 ? classes : undefined,
+    roles: roles.length > 0 ? roles : undefined,
   };
   return (
     <div class="narrow">
@@ -75,10 +76,10 @@ function Form({
         />
         {reader.chair && (
           <IdInput
-            label="Classes"
-            help="Can stay empty. Rules and polls can be for some classes only."
-            value={classes}
-            change={setClasses}
+            label="Groups"
+            help="Can stay empty. Rules and polls can be for some groups only."
+            value={groups}
+            change={setGroups}
           />
         )}
         <Act
@@ -118,7 +119,7 @@ function Admit(props: { id: string; name: string; publicKey: Uint8Array }) {
         </p>
         <p class="row">
           <a class="button" href={`/${pathOf('members', props.id)}`}>
-            {bound ? 'See the member' : 'Roles and classes'}
+            {bound ? 'See the member' : 'Groups'}
           </a>
           <a href="/chair">{bound ? 'Your powers' : 'For chairs'}</a>
         </p>
@@ -143,18 +144,14 @@ function Admit(props: { id: string; name: string; publicKey: Uint8Array }) {
 
 export function AdmitMember({ search }: { search: URLSearchParams }) {
   const id = search.get('id') ?? '';
-  const [, key] = /^ed25519:([\w-]{43})$/.exec(search.get('key') ?? '') ?? [];
+  const key = keyOfText(search.get('key') ?? '');
   const isWhole = key && !wrongId(id);
   return (
     <>
       <h1 tabindex={-1}>Admit a member</h1>
       <ChairsOnly powers={['membership', 'register']}>
         {isWhole ? (
-          <Admit
-            id={id}
-            name={(search.get('name') ?? '').slice(0, 60)}
-            publicKey={fromBase64(key)}
-          />
+          <Admit id={id} name={(search.get('name') ?? '').slice(0, 60)} publicKey={key} />
         ) : (
           <Failure
             problem={

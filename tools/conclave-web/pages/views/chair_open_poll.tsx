@@ -113,13 +113,11 @@ function Asked({
 }
 
 const Classes = ({
-  noun,
   allowsAll,
   classes,
   chosen,
   change,
 }: {
-  noun: string;
   allowsAll: boolean;
   classes: string[];
   chosen: string[];
@@ -149,7 +147,7 @@ const Classes = ({
             )
           }
         />
-        Only the {noun} {label}
+        Only the group {label}
       </label>
     ))}
   </fieldset>
@@ -353,7 +351,6 @@ function Form({
         />
         {classes.length > 0 && (
           <Classes
-            noun={reader.bound ? 'group' : 'class'}
             allowsAll={allowsAll}
             classes={classes}
             chosen={draft.classes}

@@ -61,8 +61,8 @@ function Standing({ decision }: { decision: Api.Decision }) {
 
 const CHANGES: Record<string, string> = {
   weight: 'got another weight',
-  classes: 'got other classes',
-  roles: 'got other roles',
+  classes: 'got other groups',
+  roles: 'got other groups (chair or expert)',
   revoked: 'lost the key',
   active: 'became active',
 };

@@ -2,7 +2,7 @@
 import { useState } from 'preact/hooks';
 import type * as Api from '../lib/answers.d.ts';
 import { keyText } from '../lib/keys.ts';
-import { labelsOf } from '../lib/people.ts';
+import { labelsOf, storedGroups } from '../lib/people.ts';
 import { may, type Reader } from '../lib/reader.ts';
 import { fromHex } from '../lib/sign.ts';
 import { Act } from '../parts/act.tsx';
@@ -73,31 +73,27 @@ function changes(name: string, before: string[], after: string[]) {
 }
 
 function Labels({ member, name }: { member: Api.MemberGetAnswer; name: string }) {
-  const [roles, setRoles] = useState(member.roles.join(' '));
-  const [classes, setClasses] = useState(member.classes.join(' '));
+  const [groups, setGroups] = useState(
+    [...new Set([...member.classes, ...member.roles])].join(' '),
+  );
+  const { classes, roles } = storedGroups(labelsOf(groups), member);
   const change = {
-    ...changes('roles', member.roles, labelsOf(roles)),
-    ...changes('classes', member.classes, labelsOf(classes)),
+    ...changes('roles', member.roles, roles),
+    ...changes('classes', member.classes, classes),
   };
-  const isChair = labelsOf(roles).includes('chair');
+  const isChair = roles.includes('chair');
   return (
     <>
       <IdInput
-        label="Roles"
-        help="chair, or expert: and a domain, such as expert:technical"
-        value={roles}
-        change={setRoles}
-      />
-      <IdInput
-        label="Classes"
-        help="A rule or a poll can be for some classes only."
-        value={classes}
-        change={setClasses}
+        label="Groups"
+        help="Such as board, chair or expert:technical. Rules and polls can name groups."
+        value={groups}
+        change={setGroups}
       />
       {Object.keys(change).length > 0 && (
         <Act
-          key={`${roles},${classes}`}
-          label="Save roles and classes"
+          key={groups}
+          label="Save the groups"
           command={() => ({ kind: 'member.update', body: { id: member.id, ...change } })}
         >
           <p>

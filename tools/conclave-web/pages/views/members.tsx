@@ -171,7 +171,7 @@ export function Members({ search }: { search: URLSearchParams }) {
           </div>
         </div>
         <details open={FILTERS.some((name) => search.has(name))} onToggle={() => setUsed(true)}>
-          <summary>Filter by status, kind, role or class</summary>
+          <summary>Filter by status, kind or group</summary>
           <div class="filters">
             <Filter
               name="status"
@@ -183,7 +183,7 @@ export function Members({ search }: { search: URLSearchParams }) {
             <Filter name="kind" title="Kind" values={values.kind} search={search} change={change} />
             <Filter
               name="label"
-              title="Role or class"
+              title="Group"
               values={values.label}
               search={search}
               change={change}

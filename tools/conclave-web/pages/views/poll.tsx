@@ -44,7 +44,7 @@ function NotOnRoll({ poll, member }: { poll: Api.Poll; member: Api.Member }) {
         : member.status === 'applicant'
           ? 'you are an applicant'
           : classes
-            ? `only members of the ${poll.constitution ? 'group' : 'class'} ${classes} can`
+            ? `only members of the group ${classes} can`
             : 'you were not an active member when it opened';
   return <p class="note">You cannot vote here, because {why}.</p>;
 }

@@ -315,8 +315,8 @@ static const struct command import_commands[] = {
          "The thresholds come from the minutes: approval_threshold and special_thresholds in any "
          "of the files, or the proposal's own threshold. Without one, a simple majority decides. "
          "If ballots have vetoes, a score of at most 2 with a reason is a veto, if the voter is in "
-         "the class general. With SUPPORT and REJECT, a veto is what the ballot calls one. If "
-         "80/100 of the class veto, the proposal is rejected, and with 50/100 it goes to revision. "
+         "the group general. With SUPPORT and REJECT, a veto is what the ballot calls one. If "
+         "80/100 of the group veto, the proposal is rejected, and with 50/100 it goes to revision. "
          "The report shows the rules that were used.\n\n"
          "Exit status 1: there are unsolved problems, and nothing was recorded.",
      .examples =

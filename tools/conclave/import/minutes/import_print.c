@@ -152,7 +152,7 @@ static void print_rule(const struct output *output, struct answer rule)
         }
     }
     if (answer_has(rule, "veto")) {
-        output_print(output, OUTPUT_DIM, "\n      veto by the %zu of class general: ",
+        output_print(output, OUTPUT_DIM, "\n      veto by the %zu of the group general: ",
                      answer_count(rule, "classes.general"));
         if (answer_is(rule, "method", "yesno")) {
             output_print(output, OUTPUT_DIM, "what a ballot calls one");
