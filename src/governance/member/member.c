@@ -260,6 +260,9 @@ enum conclave_code member_insert(struct machine_context *context, struct member 
     if (code == CONCLAVE_OK && member->status == MEMBER_APPLICANT) {
         code = applicant_add(context, member->number);
     }
+    if (code == CONCLAVE_OK && member->status == MEMBER_ACTIVE) {
+        code = reviews_changed(context);
+    }
     if (code != CONCLAVE_OK) {
         return code;
     }

@@ -4,7 +4,7 @@
 
 #define REVIEW(name_, approvals_)                                                           \
     "{'name':'" name_ "','kind':'review','by':'jury','approvals':" #approvals_ ",'within':" \
-                                                                               "86400000"
+    "86400000"
 #define KEPT ",'keep_reviews':true}"
 #define VOTE "{'name':'vote','kind':'vote','policy':'simple-majority','open_for':86400000}"
 
