@@ -5,6 +5,7 @@ import test from 'node:test';
 import { encode } from '../chaos/lib/rpc.mjs';
 import { Cluster, run, sourceDirectory } from '../process/support/cluster.mjs';
 import { choose, confirm, fieldOf, fillIn, inspect, launch, open, press, sees, signIn, waitFor } from './support/browser.mjs';
+import { makeReceipt, newKey, publicBytes } from './support/made_receipt.mjs';
 import { checker, packages } from './support/schemas.mjs';
 import { Team } from './support/world.mjs';
 
@@ -196,6 +197,23 @@ async function amend({ ada, team, site, get }) {
   assert.doesNotMatch(await textOf(ada, 'main'), /Hide comments/);
 }
 
+async function trustSigners({ ada, site }) {
+  const [author, holder, old, ...next] = Array.from({ length: 6 }, newKey);
+  await ada.goto(`${site}/verify`);
+  await (await fieldOf(ada, 'Or its text')).evaluate((field, text) => {
+    field.value = text;
+    field.dispatchEvent(new Event('input'));
+  }, makeReceipt({ author, old, next, appointer: holder }));
+  await press(ada, 'Check the text');
+  await sees(ada, 'bob appointed the signing nodes');
+  await look(ada, 'trust');
+  for (const [key, result] of [[old, 'or one is wrong'], [holder, 'one member appointed them']]) {
+    await fillIn(ada, 'Public key of bob', `ed25519:${publicBytes(key).toString('base64url')}`);
+    await press(ada, 'Check with this key');
+    await sees(ada, result);
+  }
+}
+
 async function askOverHttp({ site, get }) {
   await run(path.join(sourceDirectory, 'tools/dev/node-packages'), [packages]);
   const check = checker(await get('openapi.json'));
@@ -242,6 +260,7 @@ test('a cluster with a constitution', { timeout: 600_000 }, async (t) => {
   await t.test('a track fixes the effects', () => expel(world));
   await t.test('buttons follow the powers', () => usePowers(world));
   await t.test('voters see the plan of an amendment', () => amend(world));
+  await t.test('a reader names the key that appointed the signers', () => trustSigners(world));
   await t.test('answers over HTTP', () => askOverHttp(world));
   assert.deepEqual([ada.faults, bob.faults], [[], []]);
 });
