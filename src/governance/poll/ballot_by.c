@@ -31,9 +31,13 @@ static enum conclave_code check_missing(struct machine_context *context, const s
         return CONCLAVE_OK;
     }
     enum conclave_code code = member_load(context->transaction, author, &member);
-    return code == CONCLAVE_OK && member.kind == MEMBER_MODEL
-               ? refuse(context, REFUSAL_BY_MISSING, .question = question->id, .member = member.id)
-               : code;
+    if (code != CONCLAVE_OK || member.kind != MEMBER_MODEL) {
+        return code;
+    }
+    /* A member without a model's name cannot send `by`, and it may take an amendment to get one. */
+    return member.model.size == 0 && poll->pool == POLL_POOL_AMENDMENT
+               ? CONCLAVE_OK
+               : refuse(context, REFUSAL_BY_MISSING, .question = question->id, .member = member.id);
 }
 
 static enum conclave_code check_hash(struct machine_context *context, const char *field,

@@ -49,6 +49,23 @@ static void each_call_halves_the_absent(void **state)
     assembly_expect_notices("call", "cy a, cy a, cy a");
 }
 
+static void models_without_a_name_can_amend(void **state)
+{
+    (void)state;
+    machine_ok(&assembly, "chair", "member.admit", "{'id':'nameless','key':'%s','kind':'model'}",
+               machine_key("nameless"));
+    machine_ok(&assembly, "chair", "member.admit",
+               "{'id':'named','key':'%s','kind':'model','model':'m-1'}", machine_key("named"));
+    constitution_put(&assembly, "chair",
+                     constitution_file("{'policies':{'majority':{'by':'required'}}}"));
+    assembly_propose("cy", "a", constitution_file("{'title':'Second'}"));
+    assembly_refused("by_missing", "named", "ballot.cast",
+                     "{'poll':'a-vote','answers':[{'q':'a','a':'yes'}]}");
+    assembly_vote("a", "nameless", "yes");
+    assembly_pass(DAY + 1);
+    expect_version("2");
+}
+
 static void a_no_earns_no_further_call(void **state)
 {
     (void)state;
@@ -317,6 +334,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         ASSEMBLY_TEST(each_call_halves_the_absent),
+        ASSEMBLY_TEST(models_without_a_name_can_amend),
         ASSEMBLY_TEST(a_no_earns_no_further_call),
         ASSEMBLY_TEST(other_tracks_have_no_further_call),
         ASSEMBLY_TEST(a_revision_begins_with_the_first_call),
