@@ -121,7 +121,7 @@ struct pending_record *pending_enter(struct pending *pending, struct slice comma
     *record = (struct pending_record){.queued = true,
                                       .setting = slice_is_text(kind, "cluster.set"),
                                       .approval = upgrade_approval(kind),
-                                      .work = work_kind(kind),
+                                      .work = work_of(kind, command),
                                       .size = command.size};
     memcpy(record->id, id, sizeof record->id);
     memcpy(record->bytes, command.data, command.size);

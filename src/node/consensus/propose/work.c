@@ -3,6 +3,8 @@
 
 #include <conclave/limits.h>
 
+#include "common/codec/envelope.h"
+
 #define SMALL_US       10u
 #define ROLL_CHANGE_US 5u /* time to record a change of a member in one roll */
 #define OPEN_US        50u
@@ -21,8 +23,7 @@
 /* Under a constitution, even a small command can check the stored effects of a proposal. The
  * largest take about as long as an entry may, so an entry has at most two such commands. */
 #define EFFECTS_US (LIMIT_ENTRY_WORK_US / 3u)
-/* A command about a group changes one member for every NAME_BYTES after its first UNNAMED_BYTES.
- * Removing all holders takes longer, but can be repeated only after they were added again. */
+/* A command about a group changes one member for every NAME_BYTES after its first UNNAMED_BYTES. */
 #define UNNAMED_BYTES 160u
 #define NAME_BYTES    4u
 #define HOLDER_US     30u
@@ -52,6 +53,28 @@ enum work_kind work_kind(struct slice kind)
     return WORK_SMALL;
 }
 
+enum work_kind work_of(struct slice kind, struct slice command)
+{
+    static const struct codec_field field = {"all", CODEC_BOOL, false, 0, 0, 0};
+    struct envelope envelope;
+    struct codec_error error;
+    if (!slice_is_text(kind, "group.remove")) {
+        return work_kind(kind);
+    }
+    if (envelope_decode(&envelope, command, &error) != CONCLAVE_OK) {
+        return WORK_EMPTIES; /* the worst case */
+    }
+    bool all = false;
+    enum conclave_code code = codec_decode_map(envelope.body, &field, 1, false, &all, &error);
+    envelope_close(&envelope);
+    return code == CONCLAVE_OK && all ? WORK_EMPTIES : WORK_GROUP;
+}
+
+static uint32_t holders_us(uint32_t holders, const struct machine_times *times)
+{
+    return holders * (HOLDER_US + times->open_polls * ROLL_CHANGE_US);
+}
+
 static uint32_t open_us(size_t bytes, const struct machine_times *times)
 {
     return OPEN_US + times->members / MEMBERS_A_US + (uint32_t)bytes * POLICIES_BYTE_US;
@@ -74,8 +97,11 @@ uint32_t work_us(enum work_kind kind, size_t bytes, const struct machine_times *
     case WORK_CLOSES:
         return work_close_us(times);
     case WORK_GROUP:
-        return (1 + (uint32_t)(bytes > UNNAMED_BYTES ? bytes - UNNAMED_BYTES : 0) / NAME_BYTES) *
-               (HOLDER_US + times->open_polls * ROLL_CHANGE_US);
+        return holders_us(
+            1 + (uint32_t)(bytes > UNNAMED_BYTES ? bytes - UNNAMED_BYTES : 0) / NAME_BYTES, times);
+    case WORK_EMPTIES:
+        return holders_us(
+            times->members < LIMIT_NAMED_MEMBERS ? times->members : LIMIT_NAMED_MEMBERS, times);
     case WORK_MEMBER:
         return SMALL_US + times->open_polls * ROLL_CHANGE_US;
     }

@@ -25,11 +25,15 @@ enum work_kind {
     WORK_CLOSES,   /* poll.close, poll.cancel */
     WORK_MEMBER,   /* changes a member */
     WORK_GROUP,    /* changes the members that it names */
+    WORK_EMPTIES,  /* removes all holders of a group */
     WORK_CALLS     /* meeting.call and delegation.set */
 };
 
 /* Classifies a command by its kind. */
 enum work_kind work_kind(struct slice kind);
+
+/* Likewise, and also reads the body of `command` if its work depends on that. */
+enum work_kind work_of(struct slice kind, struct slice command);
 
 /* Return the longest time that the handler of one timer takes (it may open a poll), and the number
  * of timers that one entry may run. */

@@ -8,6 +8,7 @@
 #include <conclave/limits.h>
 
 #include "node/consensus/propose/work.h"
+#include "support/actors.h"
 
 /* To freeze a roll of 10,000 members takes 3 to 5 ms. These commands can begin the vote of a track,
  * and each of them needs a new roll if members change in between. A thousand of them in one entry
@@ -86,12 +87,42 @@ static void closings_that_may_read_all_ballots_are_long(void **state)
     assert_int_equal(work_closes_most(&many), 1);
 }
 
+static uint32_t removal_us(const char *packed_body, const struct machine_times *times)
+{
+    static const uint8_t cluster[16] = {0};
+    struct actor actor;
+    struct buffer command;
+    actor_init(&actor, "ann");
+    buffer_init(&command, LIMIT_FRAME_BYTES);
+    actor_command(&actor, &command, cluster, 1, "group.remove", slice_of_text(packed_body));
+    uint32_t us = work_us(work_of(slice_of_text("group.remove"), buffer_slice(&command)),
+                          command.size, times);
+    buffer_close(&command);
+    return us;
+}
+
+/* The command is as short as a resignation, but changes up to 1,000 members. */
+static void emptying_a_group_is_long(void **state)
+{
+    static const char all[] = "\x82\xa5group\xa1g\xa3"
+                              "all\xc3";
+    static const char one[] = "\x82\xa5group\xa1g\xa7members\x91\xa3"
+                              "ann";
+    const struct machine_times few = {.members = 10};
+    const struct machine_times many = {.members = 1000000, .open_polls = LIMIT_OPEN_POLLS};
+    (void)state;
+    assert_in_range(removal_us(all, &few), 100, 1000);
+    assert_true(removal_us(all, &(struct machine_times){.members = 1000}) > LIMIT_ENTRY_WORK_US);
+    assert_int_equal(removal_us(all, &many), LIMIT_NAMED_MEMBERS * removal_us(one, &many));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(commands_that_begin_a_vote_are_long),
         cmocka_unit_test(large_amendments_are_long),
         cmocka_unit_test(small_commands_can_check_large_effects),
+        cmocka_unit_test(emptying_a_group_is_long),
         cmocka_unit_test(calls_of_meetings_are_longer_than_ballots),
         cmocka_unit_test(delegations_are_longer_than_ballots),
         cmocka_unit_test(closings_that_may_read_all_ballots_are_long),
