@@ -9,6 +9,7 @@
  *   REFUSED     nonce, expiry, member   empty; refused for its author       rights.c
  *   ROLL_HASH   SHA-256 of the voters   number of the roll                  roll.c
  *   ROLL        roll, chunk             voters among 256 members            roll.c
+ *   COMPARED    roll, the state's roll  empty; they have the same voters    rolls.c
  *   BALLOT      poll, member            answers and marks                   ballot.c
  *   COUNT       poll, question          figures, and the written count      poll.c
  *   REVIEW      round, member           verdict                             reviews.c
@@ -32,7 +33,8 @@ enum audit_space {
     AUDIT_SPACE_COUNT,
     AUDIT_SPACE_REVIEW,
     AUDIT_SPACE_REVIEWER,
-    AUDIT_SPACE_PUBLISHED
+    AUDIT_SPACE_PUBLISHED,
+    AUDIT_SPACE_COMPARED
 };
 
 struct audit_note_key {

@@ -17,6 +17,7 @@
  * steps.c         how proposals move along their tracks
  * managers.c      commands by which managers and authors move them
  * votes.c         polls, their rolls and their results
+ * rolls.c         the comparison of a roll with that in the replayed state
  * enact.c         enacting a proposal
  * compare.c       the comparison with the replayed state
  *
@@ -155,7 +156,8 @@ enum conclave_code audit_place_check_replaces(struct audit *audit,
                                               const struct audit_authorship *proposal,
                                               const char *id) MUST_USE;
 
-/* Returns true if an amendment has changed the steps or the policy of the proposal's track. */
+/* Returns true if an amendment has changed the steps, the policy or the recusal of the proposal's
+ * track, or has taken the proposal's category from it. */
 bool audit_place_is_outdated(const struct audit_constitution *constitution,
                              const struct audit_authorship *proposal);
 
@@ -211,6 +213,12 @@ enum conclave_code audit_votes_opened(struct audit *audit, const struct audit_ev
 
 /* Handles the end of a poll that opened under a constitution. */
 void audit_votes_settle(struct audit *audit, const struct audit_poll *poll);
+
+/* --- rolls.c --- */
+
+/* Compares the roll of a new poll with that of `shown`, the answer to poll.get. */
+enum conclave_code audit_rolls_compare(struct audit *audit, const struct audit_poll *poll,
+                                       const msgpack_object *shown) MUST_USE;
 
 /* --- enact.c --- */
 

@@ -30,19 +30,13 @@ static struct audit_electorate electorate_of(const struct audit *audit,
                                      .voting.items = names};
 }
 
-/* Compares the size of a roll with that in `shown`, the answer to poll.get. A member who is
- * wrongly on a roll of the right size is found by their ballot. */
-static enum conclave_code compare_roll(struct audit *audit, const struct audit_poll *poll,
+/* Compares a new poll with `shown`, the answer to poll.get. */
+static enum conclave_code compare_poll(struct audit *audit, const struct audit_poll *poll,
                                        const msgpack_object *shown)
 {
-    unsigned long long heads = value_u64(value_get(value_get(shown, "roll"), "heads"), 0);
-    unsigned long long weight = value_u64(value_get(value_get(shown, "roll"), "weight"), 0);
-    if (heads != poll->roll_heads || weight != poll->roll_weight) {
-        return audit_break(audit, AUDIT_INVARIANT_ROLL,
-                           "the roll of poll \"%s\" has %llu voters of weight %llu; its groups had "
-                           "%llu of weight %llu",
-                           poll->id, heads, weight, (unsigned long long)poll->roll_heads,
-                           (unsigned long long)poll->roll_weight);
+    enum conclave_code code = audit_rolls_compare(audit, poll, shown);
+    if (code != CONCLAVE_OK) {
+        return code;
     }
     return value_true(value_get(shown, "straw")) == poll->straw
                ? CONCLAVE_OK
@@ -192,7 +186,7 @@ enum conclave_code audit_votes_opened(struct audit *audit, const struct audit_ev
         code = follow_vote(audit, id, &tree.root);
     }
     if (code == CONCLAVE_OK) {
-        code = compare_roll(audit, audit_polls_find(&audit->polls, id), &tree.root);
+        code = compare_poll(audit, audit_polls_find(&audit->polls, id), &tree.root);
     }
     codec_tree_close(&tree);
     buffer_close(&answer);

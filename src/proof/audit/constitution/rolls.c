@@ -1,0 +1,119 @@
+/* Compares the auditor's roll of a new poll with that in the replayed state, name by name. See
+ * constitution.h. */
+#include "proof/audit/core.h"
+#include "proof/audit/notes.h"
+#include "proof/audit/roll.h"
+#include "common/codec/writer.h"
+
+/* A comparison that goes through the pages of poll.roll. */
+struct comparison {
+    struct audit *audit;
+    const struct audit_poll *poll;
+    const struct audit_person *last; /* the last member so far, or NULL */
+    uint64_t electors;               /* so far */
+    bool more;
+};
+
+/* Checks an item of poll.roll. The items are in the order of admission, so none can count twice. */
+static enum conclave_code compare_voter(struct comparison *comparison, const msgpack_object *item)
+{
+    struct audit *audit = comparison->audit;
+    struct slice id = value_bytes(value_get(item, "member"));
+    unsigned long long weight = value_u64(value_get(item, "weight"), 0);
+    bool elector = value_true(value_get(item, "elector"));
+    const struct audit_person *person = audit_people_find(&audit->people, id);
+    struct audit_voter voter = {.elector = false};
+    enum conclave_code code = CONCLAVE_OK;
+    bool in_order = person != NULL &&
+                    (comparison->last == NULL || person->number > comparison->last->number);
+    if (in_order) {
+        code = audit_roll_voter(&audit->polls, comparison->poll, person->number, &voter);
+    }
+    if (audit_is_failure(code)) {
+        return code;
+    }
+    if (!in_order || (elector && (!voter.elector || voter.weight != weight))) {
+        return audit_break(audit, AUDIT_INVARIANT_ROLL,
+                           "the roll of poll \"%s\" has \"%.*s\" as a voter of weight %llu; its "
+                           "groups did not",
+                           comparison->poll->id, SHOWN(id), weight);
+    }
+    comparison->last = person;
+    comparison->electors += elector;
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code ask_page(const struct comparison *comparison, struct buffer *answer)
+{
+    struct buffer params;
+    buffer_init(&params, 4 * LIMIT_ID_BYTES);
+    codec_write_map(&params, comparison->last == NULL ? 2 : 3);
+    codec_write_text(&params, "id");
+    codec_write_text(&params, comparison->poll->id);
+    codec_write_text(&params, "limit");
+    codec_write_u64(&params, LIMIT_PAGE_ITEMS);
+    if (comparison->last != NULL) {
+        codec_write_text(&params, "after");
+        codec_write_text(&params, comparison->last->id);
+    }
+    enum conclave_code code = params.status;
+    if (code == CONCLAVE_OK) {
+        code = audit_query(comparison->audit, "poll.roll", buffer_slice(&params), answer);
+    }
+    buffer_close(&params);
+    return code;
+}
+
+static enum conclave_code compare_page(struct comparison *comparison)
+{
+    struct buffer answer;
+    struct codec_tree tree = {0};
+    buffer_init(&answer, LIMIT_ANSWER_BYTES);
+    enum conclave_code code = ask_page(comparison, &answer);
+    code = code == CONCLAVE_OK ? codec_parse(&tree, buffer_slice(&answer)) : code;
+    const msgpack_object *items = value_get(&tree.root, "items");
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(items); i++) {
+        paged_enforce_limit(comparison->audit->people.heap);
+        code = compare_voter(comparison, value_item(items, i));
+    }
+    comparison->more = value_count(items) > 0 && value_true(value_get(&tree.root, "more"));
+    codec_tree_close(&tree);
+    buffer_close(&answer);
+    return code;
+}
+
+static enum conclave_code compare_names(struct audit *audit, const struct audit_poll *poll)
+{
+    struct comparison comparison = {.audit = audit, .poll = poll, .more = true};
+    enum conclave_code code = CONCLAVE_OK;
+    while (code == CONCLAVE_OK && comparison.more) {
+        code = compare_page(&comparison);
+    }
+    return code != CONCLAVE_OK || comparison.electors == poll->roll_heads
+               ? code
+               : audit_break(audit, AUDIT_INVARIANT_ROLL,
+                             "the roll of poll \"%s\" lacks a holder of its groups", poll->id);
+}
+
+enum conclave_code audit_rolls_compare(struct audit *audit, const struct audit_poll *poll,
+                                       const msgpack_object *shown)
+{
+    unsigned long long heads = value_u64(value_get(value_get(shown, "roll"), "heads"), 0);
+    unsigned long long weight = value_u64(value_get(value_get(shown, "roll"), "weight"), 0);
+    if (heads != poll->roll_heads || weight != poll->roll_weight) {
+        return audit_break(audit, AUDIT_INVARIANT_ROLL,
+                           "the roll of poll \"%s\" has %llu voters of weight %llu; its groups had "
+                           "%llu of weight %llu",
+                           poll->id, heads, weight, (unsigned long long)poll->roll_heads,
+                           (unsigned long long)poll->roll_weight);
+    }
+    /* Many polls share a roll, whose names are compared only once. */
+    const struct audit_note_key key = audit_note_key(
+        AUDIT_SPACE_COMPARED, poll->roll, (uint32_t)value_u64(value_get(shown, "roll_number"), 0));
+    enum conclave_code code = audit_note_read(audit->replay.kv, key, NULL);
+    if (code != CONCLAVE_NOT_FOUND) {
+        return code;
+    }
+    code = compare_names(audit, poll);
+    return code == CONCLAVE_OK ? audit_note_write(audit->replay.kv, key, slice_of("", 0)) : code;
+}
