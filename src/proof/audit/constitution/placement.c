@@ -15,6 +15,15 @@ static bool has_categories(const msgpack_object *track)
     return value_names(value_get(track, "categories")) > 0;
 }
 
+/* Returns true if the proposal's category, or its lack of one, leads to the track `id`. */
+static bool fits_category(const struct audit_file *file, const struct audit_authorship *proposal,
+                          const char *id)
+{
+    return proposal->category_size > 0
+               ? slice_is_text(audit_file_track_of(file, category_of(proposal)), id)
+               : !has_categories(audit_file_track(file, slice_of_text(id)));
+}
+
 /* --- Amendments --- */
 
 static bool same_names(const msgpack_object *one, const msgpack_object *other)
@@ -26,6 +35,13 @@ static bool same_names(const msgpack_object *one, const msgpack_object *other)
     return same;
 }
 
+static bool same_delegation(const msgpack_object *one, const msgpack_object *other)
+{
+    return (one == NULL) == (other == NULL) &&
+           value_u64(value_get(one, "steps"), 1) == value_u64(value_get(other, "steps"), 1) &&
+           value_true(value_get(one, "quorum")) == value_true(value_get(other, "quorum"));
+}
+
 static bool same_step(const struct audit_step *one, const struct audit_step *other)
 {
     return one->kind == other->kind && one->at_least_ms == other->at_least_ms &&
@@ -35,6 +51,8 @@ static bool same_step(const struct audit_step *one, const struct audit_step *oth
            strcmp(one->name, other->name) == 0 &&
            value_u64(value_get(one->map, "open_for"), 0) ==
                value_u64(value_get(other->map, "open_for"), 0) &&
+           same_delegation(value_get(one->map, "delegation"),
+                           value_get(other->map, "delegation")) &&
            same_names(audit_file_by(one), audit_file_by(other));
 }
 
@@ -56,10 +74,12 @@ bool audit_place_is_outdated(const struct audit_constitution *constitution,
     if (run->file == constitution->file) {
         return false;
     }
-    bool same =
-        run->file != NULL && audit_file_steps(audit_steps_track(proposal), &before) &&
-        audit_file_steps(audit_file_track(constitution->file, slice_of_text(run->track)), &after) &&
-        before.count == after.count;
+    const msgpack_object *own = audit_steps_track(proposal);
+    const msgpack_object *current = audit_file_track(constitution->file, slice_of_text(run->track));
+    bool same = run->file != NULL && audit_file_steps(own, &before) &&
+                audit_file_steps(current, &after) && before.count == after.count &&
+                value_true(value_get(own, "recuse")) == value_true(value_get(current, "recuse")) &&
+                fits_category(constitution->file, proposal, run->track);
     for (uint32_t i = 0; same && i < before.count; i++) {
         same = same_step(&before.all[i], &after.all[i]) &&
                (before.all[i].kind != AUDIT_STEP_VOTE ||
@@ -217,9 +237,7 @@ static const char *object_to_track(const struct audit *audit,
     const struct audit_person *author = audit->people.all[proposal->author];
     bool replaces = audit_replaced_count(&audit->links, proposal->id) > 0;
     uint64_t now_ms = audit->times.now_ms;
-    if (proposal->category_size > 0
-            ? !slice_is_text(audit_file_track_of(constitution->file, category_of(proposal)), id)
-            : has_categories(track)) {
+    if (!fits_category(constitution->file, proposal, id)) {
         return "its category chooses another";
     }
     if (!audit_groups_include_any(&constitution->groups, audit_file_from(track), author, now_ms) &&
