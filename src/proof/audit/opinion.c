@@ -5,6 +5,8 @@
 
 #define RULES_EARLY_END 4u /* first state machine version that records early closing */
 
+#define AGAIN_AFTER_MS UINT64_C(86400000) /* until a timer that was set aside runs again */
+
 /* --- Commands --- */
 
 struct audit_action audit_case_action(struct audit_case *command)
@@ -215,14 +217,16 @@ static enum conclave_code close_due(struct audit *audit, struct audit_moment mom
     return code != CONCLAVE_OK || poll->state == AUDIT_POLL_OPEN ? code : audit_settle(audit, poll);
 }
 
-static bool sets_deadline_aside(const struct parts *parts)
+static void note_lost_timers(struct audit_times *times, const struct parts *parts)
 {
+    uint64_t again_ms = times->now_ms + AGAIN_AFTER_MS;
     for (uint32_t i = 0; i < parts->aside_count; i++) {
-        if (parts->aside[i].kind == PART_TIMER || parts->aside[i].kind == PART_CLOSING) {
-            return true;
+        enum part_kind kind = parts->aside[i].kind;
+        times->timers_lost |= kind == PART_TIMER || kind == PART_CLOSING;
+        if (kind == PART_TIMER && again_ms > times->again_ms) {
+            times->again_ms = again_ms;
         }
     }
-    return false;
 }
 
 enum conclave_code audit_opinion_begin(struct audit *audit, const struct audit_entry *entry)
@@ -235,7 +239,7 @@ enum conclave_code audit_opinion_begin(struct audit *audit, const struct audit_e
         code = close_due(audit, moment, i, entry->closes[i]);
         code = code == CONCLAVE_OK ? audit_part_end(audit) : code;
     }
-    audit->times.timers_lost |= sets_deadline_aside(&audit->replay.parts);
+    note_lost_timers(&audit->times, &audit->replay.parts);
     if (code == CONCLAVE_OK && audit->replay.follows_timers) {
         return audit->constitution.file != NULL ? audit_parts_of_timers(audit)
                                                 : audit_workflow_run_follow_timers(audit);

@@ -184,6 +184,20 @@ static enum conclave_code note_ended_step(struct audit_replay *replay, uint32_t 
     return CONCLAVE_OK;
 }
 
+/* Returns the part that has sent an event. Two things run outside of their parts: what makes up for
+ * a timer that was set aside, which sends no notice, and a restore, which sends one. */
+static struct part part_of(const struct replaying *replaying, struct slice event)
+{
+    const struct parts *parts = &replaying->replay->parts;
+    const struct part timer = {PART_TIMER, parts->timer_count - 1};
+    enum part_kind kind = parts->current.kind;
+    if ((kind == PART_ENTRY || kind == PART_INTERNAL) && parts->timer_count > 0 &&
+        parts_is_aside(parts, timer) && !audit_event_is(event, "notice.added")) {
+        return timer;
+    }
+    return kind == PART_ENTRY ? (struct part){PART_COMMAND, replaying->decided} : parts->current;
+}
+
 /* Records which polls were opened, and which steps of proposals ended or began; or under a
  * constitution, the events of events.h. Does not decode other events. */
 static void on_event(void *context, struct slice event)
@@ -194,12 +208,7 @@ static void on_event(void *context, struct slice event)
     if (audit_event_is(event, "ballot.in")) { /* by far the most frequent one */
         return;
     }
-    struct part part = replaying->replay->parts.current;
-    if (part.kind ==
-        PART_ENTRY) { /* a restore cannot be set aside, so it runs outside of any part */
-        part = (struct part){PART_COMMAND, replaying->decided};
-    }
-    enum conclave_code code = audit_events_add(events, part, event);
+    enum conclave_code code = audit_events_add(events, part_of(replaying, event), event);
     bool opened = audit_event_is(event, "poll.opened");
     replaying->failure = code == CONCLAVE_OK ? replaying->failure : code;
     bool late = replaying->replay->follows_timers && audit_event_is(event, "proposal.late");

@@ -45,7 +45,8 @@ struct audit_authorship *audit_run_find_forgotten(struct audit *audit)
         /* No event tells of a timer that finds an open concern, and reports are not followed. */
         bool had_to_end = run->step.kind == AUDIT_STEP_DISCUSSION && proposal->concerns == 0 &&
                           !audit->times.was_set;
-        if (audit->times.timers_lost) {
+        /* Under a constitution, a step whose timer is set aside becomes stuck. */
+        if (audit->times.timers_lost && (run->file == NULL || run->stuck)) {
             audit_deadlines_set(deadlines, first, AUDIT_NEVER);
         } else if (!had_to_end && first->time_ms < end_of(run)) {
             audit_deadlines_set(deadlines, first, end_of(run));

@@ -16,6 +16,8 @@ struct audit_times {
     uint64_t next_ms;   /* log time at `latest_ms`, after any cluster.time in the current entry */
     bool was_set;       /* a chair has set log time back, so `epoch` is valid */
     bool timers_lost;   /* a timer or a closing was set aside, so a deadline may never come */
+    /* Under a constitution, the timers that were set aside are due again by this time. */
+    uint64_t again_ms;
     uint8_t epoch[AUDIT_EPOCH_BYTES];
     /* A command that expires by this time needs a nonce that ends with `epoch`, to prove that it
      * was signed after log time was set back. */

@@ -175,12 +175,13 @@ enum conclave_code audit_compare_decision(struct audit *audit, const struct audi
 
 /* --- After an entry, and at the end --- */
 
-/* Requires a timer for the first seat that must change hands. */
+/* Requires a timer for the first seat that must change hands, unless one that was set aside is
+ * still to run again. */
 static enum conclave_code check_terms(struct audit *audit)
 {
     const struct audit_deadline *missed =
         audit_deadlines_before(&audit->constitution.groups.changes, audit->replay.next_due_ms - 1);
-    return missed == NULL || audit->times.timers_lost
+    return missed == NULL || audit->replay.next_due_ms - 1 <= audit->times.again_ms
                ? CONCLAVE_OK
                : audit_break(audit, AUDIT_INVARIANT_SEATS,
                              "no timer ends the first term in the group \"%s\" in time",

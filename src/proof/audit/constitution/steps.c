@@ -219,7 +219,8 @@ static bool can_fail_check(const struct change *change)
                           : run->step.kind == AUDIT_STEP_ENACT &&
                                 change->audit->times.now_ms >=
                                     run->since_ms + run->step.at_least_ms;
-    bool may_be_lost = run->step.kind == AUDIT_STEP_ENACT && change->audit->times.timers_lost;
+    bool may_be_lost = run->step.kind == AUDIT_STEP_ENACT &&
+                       parts_is_aside(&change->audit->replay.parts, change->event->part);
     return is_checked && (may_be_lost || change->proposal->effects != NULL ||
                           audit_replaced_count(&change->audit->links, change->proposal->id) > 0);
 }

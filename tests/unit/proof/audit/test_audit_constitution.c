@@ -11,6 +11,7 @@
 
 #include <cmocka.h>
 
+#include "common/auth/set_aside.h"
 #include "proof/audit/core.h"
 #include "support/constitution.h"
 #include "unit/support/machine_audit.h"
@@ -49,7 +50,14 @@ static json_t *file_with(const char *changes)
 static int set_up(void **state)
 {
     (void)state;
-    machine_audit_open(&fixture, NULL, 5);
+    /* The node has a real key, so that it can endorse a warrant. */
+    machine_audit_open_empty(&fixture, NULL);
+    machine_sign_with(&fixture, "chair", "chair");
+    fixture.later_batches = true;
+    machine_ok(&fixture, "chair", "genesis",
+               "{'name':'test','nodes':[[1,'127.0.0.1:7101','127.0.0.1:7001','%s']],'chair':{'id':"
+               "'chair','key':'%s'},'created':1000000,'rules':5}",
+               machine_real_key("node"), machine_real_key("chair"));
     for (size_t i = 1; i < 5; i++) {
         machine_sign_with(&fixture, members[i], members[i]);
         machine_ok(&fixture, "chair", "member.admit", "{'id':'%s','key':'%s'}", members[i],
@@ -274,6 +282,124 @@ static void a_succession_is_no_addition(void **state)
     expect_totals(1, 1, 5); /* two files, the election, and the ends of two terms */
 }
 
+#define TWO_TRACKS(one_, other_, vote_)                                 \
+    "'tracks':{'x':{'categories':[" one_ "],'steps':[" REVIEW "," vote_ \
+    "]},'y':{'categories':[" other_ "],'steps':[" CONSTITUTION_VOTE "]}}"
+#define DELEGATED_VOTE                                                                            \
+    "{'name':'vote','kind':'vote','policy':'majority','open_for':86400000,'delegation':{'steps':" \
+    "1}}"
+#define RECUSING(recuse_)                                                                        \
+    "'tracks':{'x':{'categories':['a'],'effects':[{'member.update':{'id':'$member','weight':1}}" \
+    "],'recuse':" #recuse_ ",'steps':[" REVIEW "," CONSTITUTION_VOTE "]}}"
+
+/* An amendment can change who decides, and leave all steps as they are. */
+static void a_proposal_must_start_again_under_other_voters(void **state)
+{
+    static const char before[] = TWO_TRACKS("'a','b'", "'c'", CONSTITUTION_VOTE);
+    static const struct {
+        const char *before, *after, *more;
+        bool outdated;
+    } cases[] = {
+        {before, TWO_TRACKS("'a','b'", "'d'", CONSTITUTION_VOTE), "", false},
+        {before, TWO_TRACKS("'b'", "'a','c'", CONSTITUTION_VOTE), "", true},
+        {before, TWO_TRACKS("'a','b'", "'c'", DELEGATED_VOTE), "", true},
+        {RECUSING(false), RECUSING(true), ",'member':'dee'", true},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        adopt(cases[i].before);
+        machine_ok(&fixture, "cy", "proposal.submit", SUBMIT("p", ",'category':'a'%s"),
+                   cases[i].more);
+        adopt(cases[i].after);
+        const struct audit_authorship *proposal =
+            audit_authorship_find(&auditor->rights, slice_of_text("p"));
+        assert_int_equal(audit_place_is_outdated(&auditor->constitution, proposal),
+                         cases[i].outdated);
+        tracks_pass(&fixture, 1);
+        assert_false(audit_place_is_outdated(&auditor->constitution, proposal));
+        expect_totals(0, 0, 2);
+        assert_int_equal(tear_down(state) + set_up(state), 0);
+    }
+}
+
+/* --- Timers that are set aside --- */
+
+/* Lets time pass, in an entry of which this part is set aside. */
+static void pass_without(const char *part, uint64_t ms)
+{
+    struct buffer command;
+    struct warrant warrant;
+    uint8_t statement[WARRANT_STATEMENT_BYTES];
+    char hex[2 * SET_ASIDE_COMMAND_BYTES + 1];
+    json_t *body =
+        machine_json("{'entry':%llu,'part':'%s'}", (unsigned long long)fixture.index + 1, part);
+    buffer_init(&command, LIMIT_FRAME_BYTES);
+    machine_command(&fixture, &command, "chair", NULL, 0, SET_ASIDE_KIND, body);
+    json_decref(body);
+    assert_int_equal(warrant_read_command(&warrant, buffer_slice(&command)), CONCLAVE_OK);
+    machine_add_internal_command(&fixture, "[%u,'hex:%s',[[1,'%s']]]", SET_ASIDE_INTERNAL_TYPE,
+                                 sodium_bin2hex(hex, sizeof hex, command.data, command.size),
+                                 machine_signature("node", warrant_statement(&warrant, statement)));
+    buffer_close(&command);
+    tracks_pass(&fixture, ms);
+}
+
+static void an_enactment_right_after_its_vote_is_set_aside(void **state)
+{
+    (void)state;
+    adopt("");
+    tracks_pass(&fixture, 1);
+    machine_ok(&fixture, "ann", "proposal.submit", SUBMIT("p", ""));
+    vote("p-vote", "p", 3);
+    pass_without("timer:0", DAY + 1);
+    tracks_expect(&fixture, "p", "revision: enact 2 returned");
+    expect_totals(0, 0, 1);
+}
+
+static void an_enactment_after_a_wait_is_set_aside(void **state)
+{
+    (void)state;
+    adopt(MOTION(CONSTITUTION_VOTE ",{'name':'wait','kind':'enact','after':5000}"));
+    machine_ok(&fixture, "ann", "proposal.submit", SUBMIT("p", ""));
+    vote("p-vote", "p", 3);
+    tracks_pass(&fixture, DAY + 1);
+    pass_without("timer:0", 5001);
+    tracks_expect(&fixture, "p", "revision: wait 2 returned");
+    expect_totals(0, 0, 1);
+}
+
+static void the_timer_of_a_step_is_set_aside(void **state)
+{
+    (void)state;
+    adopt(MOTION(TALK(1000, 9000) "," CONSTITUTION_VOTE));
+    tracks_pass(&fixture, 1);
+    machine_ok(&fixture, "ann", "proposal.submit", SUBMIT("p", ""));
+    pass_without("timer:0", 1001);
+    tracks_pass(&fixture, DAY);
+    tracks_expect(&fixture, "p", "submitted: talk 1 active late");
+    expect_totals(0, 0, 1);
+}
+
+static void the_end_of_a_term_is_set_aside(void **state)
+{
+    (void)state;
+    adopt("");
+    tracks_pass(&fixture, 1);
+    pass_without("timer:0", 100 * DAY);
+    tracks_pass(&fixture, DAY / 2);
+    assert_int_equal(auditor->summary.notices, 1);
+    tracks_pass(&fixture, DAY);
+    expect_totals(0, 0, 3);
+}
+
+/* Adopts a file, and sets the first timer after it aside. That runs a day later. */
+static void adopt_and_lose_a_timer(const char *changes)
+{
+    adopt(changes);
+    pass_without("timer:0", 1);
+    tracks_pass(&fixture, 2 * DAY);
+    assert_true(auditor->times.timers_lost);
+}
+
 /* --- Dishonest histories --- */
 
 /* Makes the nodes follow another file than that which the log has. */
@@ -450,6 +576,60 @@ static void a_step_has_its_timer(void **state)
     hold_back();
     machine_ok(&fixture, "cy", "proposal.submit", SUBMIT("p", ""));
     expect_broken(NULL, "progress", "has no timer for its deadline");
+}
+
+static void a_term_ends_although_another_timer_was_set_aside(void **state)
+{
+    (void)state;
+    adopt_and_lose_a_timer("");
+    amend_secretly("'groups':{'board':{'holdover':5000}}");
+    hold_back();
+    tracks_pass(&fixture, 1);
+    expect_broken(NULL, "seats", "no timer ends the first term");
+}
+
+static void a_step_has_its_timer_although_another_was_set_aside(void **state)
+{
+    (void)state;
+    adopt_and_lose_a_timer(MOTION(TALK(1000, 9000) "," CONSTITUTION_VOTE));
+    amend_secretly(MOTION(TALK(5000, 9000) "," CONSTITUTION_VOTE));
+    hold_back();
+    machine_ok(&fixture, "cy", "proposal.submit", SUBMIT("p", ""));
+    expect_broken(NULL, "progress", "has no timer for its deadline");
+}
+
+static void forget_the_warrant(struct audit_events *events)
+{
+    (void)events;
+    auditor->replay.parts.aside_count = 0;
+}
+
+static void only_its_own_warrant_stops_an_enactment(void **state)
+{
+    (void)state;
+    adopt_and_lose_a_timer(
+        MOTION(CONSTITUTION_VOTE ",{'name':'wait','kind':'enact','after':5000}"));
+    machine_ok(&fixture, "ann", "proposal.submit", SUBMIT("p", ""));
+    vote("p-vote", "p", 3);
+    tracks_pass(&fixture, DAY + 1);
+    hold_back();
+    pass_without("timer:0", 5001);
+    expect_broken(forget_the_warrant, "steps", "ended without a reason");
+}
+
+static void a_roll_of_the_right_size_has_the_right_names(void **state)
+{
+    (void)state;
+    adopt(MOTION(
+        "{'name':'vote','kind':'vote','by':['board'],'policy':'majority','open_for':86400000}"));
+    machine_ok(&fixture, "cy", "proposal.submit", SUBMIT("p", ""));
+    auditor->proof_only = true;
+    machine_ok(&fixture, "chair", "group.remove", "{'group':'board','members':['bob']}");
+    machine_ok(&fixture, "chair", "group.add", ADD_DEE);
+    auditor->proof_only = false;
+    hold_back();
+    machine_ok(&fixture, "cy", "proposal.submit", SUBMIT("q", ""));
+    expect_broken(NULL, "roll", "has \"dee\" as a voter of weight 1");
 }
 
 static void a_file_names_the_one_before(void **state)
@@ -643,6 +823,11 @@ int main(void)
         TEST(a_restore_starts_a_wait_again),
         TEST(revisions_and_revocations_change_reviews),
         TEST(a_succession_is_no_addition),
+        TEST(a_proposal_must_start_again_under_other_voters),
+        TEST(an_enactment_right_after_its_vote_is_set_aside),
+        TEST(an_enactment_after_a_wait_is_set_aside),
+        TEST(the_timer_of_a_step_is_set_aside),
+        TEST(the_end_of_a_term_is_set_aside),
         TEST(abuses_are_found),
         TEST(a_review_needs_its_approvals),
         TEST(a_revision_loses_its_reviews),
@@ -652,6 +837,10 @@ int main(void)
         TEST(a_vote_stays_open),
         TEST(a_term_ends),
         TEST(a_step_has_its_timer),
+        TEST(a_term_ends_although_another_timer_was_set_aside),
+        TEST(a_step_has_its_timer_although_another_was_set_aside),
+        TEST(only_its_own_warrant_stops_an_enactment),
+        TEST(a_roll_of_the_right_size_has_the_right_names),
         TEST(a_file_names_the_one_before),
         TEST(a_restore_needs_its_power),
         TEST(an_act_has_a_notice),
