@@ -1,5 +1,6 @@
 /* See machine_audit.h. */
 #include "unit/support/machine_audit.h"
+#include "common/auth/set_aside.h"
 #include "proof/audit/core.h"
 #include "support/actors.h"
 #include "support/shorthands.h"
@@ -23,6 +24,35 @@ void machine_audit_open(struct machine_fixture *fixture, const char *directory, 
     machine_audit_open_empty(fixture, directory);
     machine_sign_with(fixture, "chair", "chair");
     machine_found(fixture, rules, machine_real_key("chair"));
+}
+
+void machine_audit_open_endorsing(struct machine_fixture *fixture)
+{
+    machine_audit_open_empty(fixture, NULL);
+    machine_sign_with(fixture, "chair", "chair");
+    fixture->later_batches = true;
+    machine_ok(fixture, "chair", "genesis",
+               "{'name':'test','nodes':[[1,'127.0.0.1:7101','127.0.0.1:7001','%s']],'chair':{'id':"
+               "'chair','key':'%s'},'created':1000000,'rules':5}",
+               machine_real_key("node"), machine_real_key("chair"));
+}
+
+void machine_audit_set_aside(struct machine_fixture *fixture, const char *author, const char *part)
+{
+    struct buffer command;
+    struct warrant warrant;
+    uint8_t statement[WARRANT_STATEMENT_BYTES];
+    char hex[2 * SET_ASIDE_COMMAND_BYTES + 1];
+    json_t *body =
+        machine_json("{'entry':%llu,'part':'%s'}", (unsigned long long)fixture->index + 1, part);
+    buffer_init(&command, LIMIT_FRAME_BYTES);
+    machine_command(fixture, &command, author, NULL, 0, SET_ASIDE_KIND, body);
+    json_decref(body);
+    assert_int_equal(warrant_read_command(&warrant, buffer_slice(&command)), CONCLAVE_OK);
+    machine_add_internal_command(fixture, "[%u,'hex:%s',[[1,'%s']]]", SET_ASIDE_INTERNAL_TYPE,
+                                 sodium_bin2hex(hex, sizeof hex, command.data, command.size),
+                                 machine_signature("node", warrant_statement(&warrant, statement)));
+    buffer_close(&command);
 }
 
 static void expect_no_fault(const struct machine_fixture *fixture, enum conclave_code code)

@@ -32,6 +32,7 @@ static enum focus {
     FOCUS_TERMS,
     FOCUS_STEPS
 } focus;
+static bool sets_aside; /* timers and closings are set aside */
 
 static bool is_ok(const json_t *reply)
 {
@@ -380,6 +381,10 @@ static void pass_time(void)
             const char *kind = random_order(body);
             machine_add(&fixture, officer(), kind, "%s", body);
         }
+        if (sets_aside && random_one_in(6)) {
+            machine_audit_set_aside(&fixture, "chair",
+                                    PICK("timer:0", "timer:0", "timer:1", "closing:0"));
+        }
         (void)machine_close_due(&fixture);
         fixture.time_ms++;
     }
@@ -461,7 +466,7 @@ static void act(void)
 /* Founds a cluster that adopts its constitution while proposals are under way. */
 static void begin(void)
 {
-    machine_audit_open(&fixture, NULL, 5);
+    machine_audit_open_endorsing(&fixture);
     for (size_t i = 1; i < 8; i++) {
         machine_sign_with(&fixture, members[i], members[i]);
         machine_ok(&fixture, "chair", "member.admit", "{'id':'%s','key':'%s',%s}", members[i],
@@ -526,6 +531,7 @@ static void the_auditor_accepts_random_histories(void **state)
         }
         random_seed(seed);
         focus = (enum focus)(seed % 3);
+        sets_aside = seed % 4 == 0;
         begin();
         for (unsigned i = 0; i < ACTS; i++) {
             act();
