@@ -331,8 +331,10 @@ enum conclave_code audit_holders_apply(struct audit_case *command)
     bool was_taken = person != NULL && audit_groups_take(person);
     bool admits = slice_is_text(envelope->kind, "member.admit");
     bool by_effect = person != NULL && command->enacted != NULL;
-    if (by_effect && person->revoked) {
-        return CONCLAVE_OK; /* the aim is reached */
+    /* The aim is reached, so the member must stay the same. */
+    if (by_effect && (person->revoked || (admits && !person->applies))) {
+        audit_touch(audit, person);
+        return CONCLAVE_OK;
     }
     enum conclave_code code = by_effect && admits ? admit_again(audit, person, envelope->body)
                                                   : audit_record_member(command);

@@ -338,6 +338,30 @@ static void an_effect_needs_its_track(void **state)
     audited_expect_broken(NULL, "effects", "its track does not allow `membership`");
 }
 
+static void admitting_an_active_member_changes_nothing(void **state)
+{
+    (void)state;
+    audited_adopt("'powers':{'membership':['clerk']},'tracks':{'office':{'may':['member.admit']}}");
+    machine_ok(&audited, "cy", "proposal.submit",
+               SUBMIT("p", ",'effects':[{'member.admit':{'id':'dee','key':'%s'}}]"),
+               machine_real_key("dee"));
+    audited_vote("p-vote", "p", 3);
+    tracks_pass(&audited, DAY + 1);
+    assert_int_equal(auditor->summary.effects, 1);
+
+    /* The nodes take dee for an applicant, and the auditor does not. */
+    struct audit_person *dee = audit_people_find(&auditor->people, slice_of_text("dee"));
+    machine_ok(&audited, "chair", "member.update", "{'id':'dee','status':'applicant'}");
+    machine_ok(&audited, "cy", "proposal.submit",
+               SUBMIT("q", ",'effects':[{'member.admit':{'id':'dee','key':'%s','weight':9}}]"),
+               machine_real_key("dee"));
+    audited_vote("q-vote", "q", 3);
+    audit_people_vote_in(dee);
+    audited_hold_back();
+    tracks_pass(&audited, DAY + 1);
+    audited_expect_broken(NULL, "effects", "is active with weight 9");
+}
+
 static void a_discussion_takes_its_least_time(void **state)
 {
     (void)state;
@@ -603,6 +627,7 @@ int main(void)
         AUDITED_TEST(a_review_needs_its_approvals),
         AUDITED_TEST(a_revision_loses_its_reviews),
         AUDITED_TEST(an_effect_needs_its_track),
+        AUDITED_TEST(admitting_an_active_member_changes_nothing),
         AUDITED_TEST(a_discussion_takes_its_least_time),
         AUDITED_TEST(an_enactment_waits),
         AUDITED_TEST(a_vote_stays_open),
