@@ -77,6 +77,29 @@ is_signed() {
 conclave() {
     RECORDED_SEED="${case_seed-} $CONCLAVE_KEY $*" RECORDED_TIMER=${RECORDED_TIMER-stopped} \
         timeout --foreground 120 env LD_PRELOAD="$preload" "$programs/conclave" "$@"
+    local status=$?
+    case ${1-} in member | group | constitution) wait_for_timers ;; esac
+    return $status
+}
+
+# A change of members or rules starts timers, which must not race with the next command for their
+# places in the log. The leader proposes a due timer as soon as it has applied the entry before. So
+# none is left if the whole log is applied, and has not grown since the previous answer.
+wait_for_timers() {
+    local before now='' pattern='"(last|applied)": "([0-9]+)".*"(last|applied)": "([0-9]+)"'
+    local deadline=$((SECONDS + 120))
+    while before=$now && [[ $(conclave status --json </dev/null 2>&1) =~ $pattern ]]; do
+        now=${BASH_REMATCH[2]}/${BASH_REMATCH[4]}
+        if [ "$now" = "$before" ] && [ "${now%/*}" = "${now#*/}" ]; then break; fi
+        if [ "$SECONDS" -ge "$deadline" ]; then echo 'the timers do not end' >&2 && break; fi
+    done
+}
+
+# Withdraws the proposals in review. Each admission counts their reviews again, in timers that would
+# race with the next admission of the same command.
+end_reviews() {
+    local id
+    for id in A-1 T-late T-review; do conclave proposal withdraw $id -q || return; done
 }
 
 as() { # MEMBER COMMAND...: runs the command with the member's key
@@ -88,7 +111,7 @@ serial() { # COMMAND...: runs an import that sends one command at a time, so tha
 }
 
 terminal() { # COLUMNS COMMAND...: runs the command with its output on a terminal, in colour
-    export -f conclave as
+    export -f conclave as wait_for_timers
     case_seed=${case_seed-} script -qec "stty -opost cols $1; $(printf '%q ' "${@:2}") </dev/null" \
         /dev/null </dev/null
 }
@@ -101,7 +124,7 @@ was_asked() { # COUNT
 answering() { # ANSWER,... COMMAND...
     local answers i
     IFS=, read -ra answers <<<"$1"
-    export -f conclave as
+    export -f conclave as wait_for_timers
     : >.asked
     {
         for i in "${!answers[@]}"; do wait_for was_asked $((i + 1)) && echo "${answers[i]}"; done
