@@ -18,8 +18,7 @@
 #include "unit/support/client_calls.h"
 #include "unit/support/machine_json.h"
 
-/* The kinds that concern only chairs, who settle them at the command line. */
-static const char for_chairs[] = "quorum stuck applicant";
+static bool has_constitution;
 
 /* Returns the possible values of `kind` in the schema of the to-do list. */
 static json_t *kinds(void)
@@ -32,11 +31,18 @@ static json_t *kinds(void)
     return words;
 }
 
-/* Answers the query `todo` with one item. `context` is the item's kind. */
+/* Answers `cluster.get`, and the query `todo` with one item. `context` is the item's kind. */
 static enum conclave_code answer_todo(void *context, struct slice method, struct slice params,
                                       struct buffer *answer)
 {
     (void)params;
+    if (slice_is_text(method, "cluster.get")) {
+        json_t *cluster =
+            machine_json("{'constitution': %s}", has_constitution ? "{'version': 1}" : "null");
+        machine_pack(answer, cluster);
+        json_decref(cluster);
+        return CONCLAVE_OK;
+    }
     if (!slice_is_text(method, "todo")) {
         return CONCLAVE_UNKNOWN_METHOD;
     }
@@ -82,9 +88,9 @@ static void expect_call(const json_t *call)
     json_decref(schema);
 }
 
-static void every_kind_leads_to_a_tool(void **state)
+/* Expects tools for every kind except the `hidden` ones. */
+static void expect_tools(const char *hidden)
 {
-    (void)state;
     const char *kind = "";
     const struct fake_script script[] = {
         {.step = FAKE_COMPUTE, .compute = answer_todo, .context = &kind}};
@@ -107,7 +113,7 @@ static void every_kind_leads_to_a_tool(void **state)
         agent_finish(&agent, &result);
         assert_int_equal(result.outcome, MCP_DONE);
         const json_t *item = json_array_get(json_object_get(result.value, "items"), 0);
-        if ((item == NULL) != arguments_has(for_chairs, kind)) {
+        if ((item == NULL) != arguments_has(hidden, kind)) {
             fail_msg("reading_todo.c does not say how an agent settles \"%s\"", kind);
         }
         static const char *const calls[] = {"read", "settle"};
@@ -125,10 +131,26 @@ static void every_kind_leads_to_a_tool(void **state)
     fake_node_stop(node);
 }
 
+/* Chairs settle their own kinds at the command line. */
+static void every_kind_leads_to_a_tool(void **state)
+{
+    (void)state;
+    has_constitution = false;
+    expect_tools("quorum stuck applicant");
+}
+
+static void authors_and_managers_see_more_under_a_constitution(void **state)
+{
+    (void)state;
+    has_constitution = true;
+    expect_tools("applicant");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_kind_leads_to_a_tool),
+        cmocka_unit_test(authors_and_managers_see_more_under_a_constitution),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
