@@ -261,7 +261,7 @@ enum conclave_code member_insert(struct machine_context *context, struct member 
         code = applicant_add(context, member->number);
     }
     if (code == CONCLAVE_OK && member->status == MEMBER_ACTIVE) {
-        code = reviews_changed(context);
+        code = reviews_gained_member(context);
     }
     if (code != CONCLAVE_OK) {
         return code;
