@@ -200,8 +200,9 @@ static void copies_and_refusals_are_no_acts(void **state)
     struct buffer command;
     begin();
     buffer_init(&command, LIMIT_COMMAND_BYTES);
-    machine_command(&assembly, &command, "chair", NULL, 0, "member.update",
-                    machine_json("{'id':'ada','weight':2}"));
+    json_t *body = machine_json("{'id':'ada','weight':2}");
+    machine_command(&assembly, &command, "chair", NULL, 0, "member.update", body);
+    json_decref(body);
     machine_add_bytes(&assembly, buffer_slice(&command));
     machine_add_bytes(&assembly, buffer_slice(&command));
     machine_add(&assembly, "bob", "member.update", "{'id':'bob','weight':9}");

@@ -12,6 +12,7 @@
 #include "client/answer/pager.h"
 #include "client/report/report.h"
 #include "unit/support/json_source.h"
+#include "unit/support/report_source.h"
 
 struct asking {
     struct machine_fixture *fixture;
@@ -24,6 +25,9 @@ static json_t *ask(void *context, const char *method, json_t *params)
 {
     struct asking *asking = context;
     struct buffer packed, answer;
+    if (strcmp(method, "log.read") == 0) {
+        return report_source_ask_machine(asking->fixture, method, params);
+    }
     if (asking->ignores_filters) {
         (void)json_object_del(params, "recent");
         (void)json_object_del(params, "underway");
