@@ -54,8 +54,9 @@ static void draw_refused(struct history *history, struct slice params, const msg
         if (map == NULL) {
             history_fail(history, "constitution.check names a place that the file does not have");
         }
-        while (entry < map->via.map.size && !slice_equal(value_bytes(&map->via.map.ptr[entry].key),
-                                                         value_bytes(value_item(place, 1)))) {
+        while (map != NULL && entry < map->via.map.size &&
+               !slice_equal(value_bytes(&map->via.map.ptr[entry].key),
+                            value_bytes(value_item(place, 1)))) {
             entry++;
         }
     }

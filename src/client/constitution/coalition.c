@@ -432,8 +432,8 @@ struct coalition coalition_count(const struct census *census,
         .track = answer_borrow(&scope, question->track.json),
         .policy = answer_borrow(&scope, question->policy.json),
         .step_count = coalition_step_count(question->track),
-        .result = {.pass = COVER_NONE, .unopposed = COVER_NONE, .block = COVER_NONE},
-        .alone = alone};
+        .result = {.pass = COVER_NONE, .unopposed = COVER_NONE, .block = COVER_NONE}};
+    counting.alone = alone;
     const uint64_t *sets[COVER_SETS] = {NULL};
     find_sets(census, &counting, question->group, sets);
     counting.result.voters = census_count(census, sets[SET_VOTERS]);

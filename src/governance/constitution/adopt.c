@@ -52,7 +52,7 @@ static enum conclave_code adopt_policy(struct machine_context *context, struct a
     struct file *file = &adoption->file;
     const msgpack_object *map = &file->policies->via.map.ptr[index].val;
     struct slice id = file_name(file->policies, index);
-    struct policy policy;
+    struct policy policy = {0};
     place_entry(&file->place, "policies", id);
     enum conclave_code code = check_id(context, "policies", id);
     if (code == CONCLAVE_OK) {
@@ -176,7 +176,7 @@ static enum conclave_code adopt_tracks(struct machine_context *context, struct a
 static enum conclave_code adopt_reads(struct machine_context *context, struct file *file)
 {
     enum cluster_reads reads;
-    struct cluster_record cluster;
+    struct cluster_record cluster = {0};
     if (file->reads.data == NULL) {
         return CONCLAVE_OK;
     }

@@ -125,7 +125,8 @@ enum conclave_code meetings_adopt(struct machine_context *context, struct slice 
                                   const msgpack_object *meetings, struct slice *refused)
 {
     ASSERT(meetings == NULL || meetings->type == MSGPACK_OBJECT_MAP);
-    const msgpack_object_map map = meetings == NULL ? (msgpack_object_map){0} : meetings->via.map;
+    const msgpack_object_map none = {0};
+    const msgpack_object_map map = meetings == NULL ? none : meetings->via.map;
     struct buffer copy;
     *refused = (struct slice){0};
     if (map.size > LIMIT_CONSTITUTION_ITEMS) {

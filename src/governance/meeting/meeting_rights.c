@@ -7,7 +7,7 @@
 
 struct slice meeting_group_of(const struct meeting_call_body *body)
 {
-    return slice_is_text(body->group, GROUP_MEMBERS) ? (struct slice){0} : body->group;
+    return slice_is_text(body->group, GROUP_MEMBERS) ? slice_of(NULL, 0) : body->group;
 }
 
 enum conclave_code meeting_check_power(struct machine_context *context,

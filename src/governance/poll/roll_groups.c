@@ -182,7 +182,7 @@ static int compare_names(const void *first, const void *second)
 
 void roll_groups_pack(const struct roll_groups *groups, struct buffer *packed)
 {
-    struct counted_group sorted[GROUPS_MAX];
+    struct counted_group sorted[GROUPS_MAX] = {0};
     uint32_t count = 0;
     for (uint32_t i = 0; i < groups->count; i++) {
         if (groups->counted[i].heads > 0) {

@@ -31,7 +31,7 @@ enum conclave_code manager_relation(struct kv_transaction *transaction, struct s
                                     enum manager_relation *relation)
 {
     struct proposal proposal;
-    struct workflow_run run;
+    struct workflow_run run = {0};
     struct slice effects = slice_of("", 0);
     bool named = false;
     bool concerned = false;

@@ -175,7 +175,7 @@ enum conclave_code proposal_apply_reject(struct machine_context *context,
 {
     struct proposal_reject_body body = {0};
     struct workflow workflow;
-    struct proposal proposal;
+    struct proposal proposal = {0};
     enum conclave_code code = body_decode(context, command, &body);
     if (code != CONCLAVE_OK) {
         return code;

@@ -37,7 +37,8 @@ static enum conclave_code write_bound(struct kv_transaction *transaction, struct
     const struct track_step *step = &version.track.steps[run->step];
     bool is_everybody = step->kind == STEP_VOTE ? run->everybody != 0
                                                 : slice_is_text(run->by, GROUP_MEMBERS);
-    struct labels groups = is_everybody ? (struct labels){0} : step->classes;
+    struct labels groups = step->classes;
+    groups.count = is_everybody ? 0 : groups.count;
     if (groups.count == 0 && (step->kind == STEP_REVIEW || step->kind == STEP_VOTE)) {
         groups.items[groups.count++] = slice_of_text(GROUP_MEMBERS);
     }

@@ -62,7 +62,7 @@ static enum conclave_code is_asked(const struct todo *todo, const struct workflo
 {
     struct key key;
     struct slice value;
-    struct review review;
+    struct review review = {0};
     review_key(&key, run->number, run->round, todo->member->number);
     enum conclave_code code = store_get(todo->query->transaction, &key, &value);
     *asked = code == CONCLAVE_NOT_FOUND;
@@ -195,7 +195,7 @@ static enum conclave_code is_stuck(const struct todo *todo, struct reviewers_kno
                                    bool *waits)
 {
     struct reviewers reviewers;
-    struct review_tally tally;
+    struct review_tally tally = {0};
     *waits = run->stuck != STUCK_NOT && !step_has_other_poll(run, proposal);
     if (run->stuck != STUCK_NO_REVIEWERS) {
         return CONCLAVE_OK;

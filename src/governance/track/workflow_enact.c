@@ -52,7 +52,7 @@ static enum conclave_code carry_out(struct workflow *workflow, const struct prop
                                     uint64_t *count)
 {
     struct machine_context *context = workflow->context;
-    struct slice stored;
+    struct slice stored = {0};
     struct buffer effects;
     struct codec_tree tree = {0};
     *count = 0;

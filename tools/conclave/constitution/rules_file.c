@@ -235,9 +235,10 @@ static void pack_field(struct reading *reading, const struct form *table, struct
         codec_write_bool(reading->packed, true);
     } else {
         /* A key such as `for_ms` names its unit. */
+        static const struct form milliseconds = {.type = FORM_NUMBER};
         bool is_ms = field->wire_key != NULL && strcmp(value.key, field->wire_key) == 0;
         codec_write_text(reading->packed, field->wire_key == NULL ? field->key : field->wire_key);
-        pack(reading, is_ms ? &(const struct form){.type = FORM_NUMBER} : field, value);
+        pack(reading, is_ms ? &milliseconds : field, value);
     }
 }
 

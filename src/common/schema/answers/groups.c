@@ -1,6 +1,8 @@
 /* Answers about groups and notices. See rows.h. */
-#include "common/schema/answers/rows.h"
 #include "common/schema/notice.h"
+
+/* Last, because it defines short names such as TEXT. */
+#include "common/schema/answers/rows.h"
 
 /* clang-format off */
 const struct shape shapes_of_groups[] = {

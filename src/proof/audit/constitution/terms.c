@@ -93,7 +93,7 @@ static enum conclave_code elect(struct audit *audit, struct audit_group *group,
 enum conclave_code audit_terms_elect(struct audit *audit, struct audit_group *group,
                                      const msgpack_object *members)
 {
-    bool was_holder[LIMIT_NAMED_MEMBERS];
+    bool was_holder[LIMIT_NAMED_MEMBERS] = {false};
     enum conclave_code code = value_count(members) <= LIMIT_NAMED_MEMBERS ? CONCLAVE_OK
                                                                           : CONCLAVE_BAD_REQUEST;
     /* Holders come first, so that newcomers do not take their seats. */
