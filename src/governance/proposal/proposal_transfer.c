@@ -59,7 +59,7 @@ enum conclave_code proposal_apply_transfer(struct machine_context *context,
                                            const struct command *command)
 {
     struct proposal_transfer_body body = {0};
-    struct proposal proposal;
+    struct proposal proposal = {0};
     struct member author;
     struct buffer copy;
     struct buffer record;
