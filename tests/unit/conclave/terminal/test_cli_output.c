@@ -522,8 +522,9 @@ static void completions_are_up_to_date(void **state)
                  files[i][1]);
         FILE *file = fopen(path, "r");
         assert_non_null(file);
-        static char installed[200000];
+        static char installed[1024 * 1024];
         installed[fread(installed, 1, sizeof installed - 1, file)] = '\0';
+        assert_true(feof(file));
         (void)fclose(file);
         struct captured captured;
         struct cli cli = {0};
