@@ -260,9 +260,6 @@ enum conclave_code member_insert(struct machine_context *context, struct member 
     if (code == CONCLAVE_OK && member->status == MEMBER_APPLICANT) {
         code = applicant_add(context, member->number);
     }
-    if (code == CONCLAVE_OK && member->status == MEMBER_ACTIVE) {
-        code = reviews_gained_member(context);
-    }
     if (code != CONCLAVE_OK) {
         return code;
     }

@@ -95,18 +95,6 @@ enum conclave_code reviews_changed(struct machine_context *context)
     return save(context, &sweep);
 }
 
-enum conclave_code reviews_gained_member(struct machine_context *context)
-{
-    struct scan scan;
-    struct workflow_run run;
-    workflow_run_scan(&scan, LIST_STUCK, 0);
-    enum conclave_code code = workflow_run_next(context->transaction, &scan, &run);
-    if (code != CONCLAVE_OK) {
-        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
-    }
-    return reviews_changed(context);
-}
-
 enum conclave_code reviews_pending(struct kv_transaction *transaction, bool *pending)
 {
     struct key key;

@@ -8,9 +8,6 @@
 /* Reports that the reviewers of any step may have changed. Does nothing before STATE_VERSION_5. */
 enum conclave_code reviews_changed(struct machine_context *context) MUST_USE;
 
-/* Reports a new member. That can only help a stuck review, so most admissions start no sweep. */
-enum conclave_code reviews_gained_member(struct machine_context *context) MUST_USE;
-
 /* Sets `pending` to whether a sweep has begun and not ended. */
 enum conclave_code reviews_pending(struct kv_transaction *transaction, bool *pending) MUST_USE;
 

@@ -137,18 +137,6 @@ static void reviewers_who_leave_are_noticed(void **state)
     tracks_expect_todo(&fixture, "chair", "");
 }
 
-static void a_reviewer_who_is_admitted_is_noticed(void **state)
-{
-    (void)state;
-    put_track(CHECK("'by':'wise','approvals':4"));
-    submit();
-    tracks_expect(&fixture, "a", "submitted: check 1 active no_reviewers");
-    machine_ok(&fixture, "chair", "member.admit", "{'id':'new','key':'%s','classes':['wise']}",
-               machine_key("new"));
-    tracks_pass(&fixture, 1);
-    tracks_expect(&fixture, "a", "submitted: check 1 active");
-}
-
 /* The second change comes when the sweep has passed the proposal `a`. */
 static void a_sweep_starts_again_after_another_change(void **state)
 {
@@ -422,7 +410,6 @@ int main(void)
         MACHINE_TEST(under_version_4_it_still_counts, &fixture, 4),
         MACHINE_TEST(the_upgrade_notices_reviewers_who_have_left, &fixture, 4),
         TEST(reviewers_who_leave_are_noticed),
-        TEST(a_reviewer_who_is_admitted_is_noticed),
         TEST(a_sweep_starts_again_after_another_change),
         TEST(a_kept_objection_is_asked_again),
         TEST(a_late_review_is_on_the_objectors_list),
