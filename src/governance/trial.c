@@ -25,8 +25,10 @@ enum conclave_code trial_run(struct machine_context *context, trial_function *fu
      * context points to is replaced, and the whole struct is restored afterwards. */
     struct machine_context outer = *context;
     struct parts parts = *context->parts;
+    /* cppcheck-suppress autoVariables ; restored below */
     context->transaction = &overlay.base;
     context->sink = &SILENT_SINK;
+    /* cppcheck-suppress autoVariables ; restored below */
     context->parts = &parts;
     context->in_trial = true;
     code = context_allocate(context);
