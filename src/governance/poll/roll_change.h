@@ -7,8 +7,9 @@
 
 #define ROLL_CHANGES_MAX 100u /* number of changes that are kept for one roll */
 
-/* Under a constitution one command or timer can change 1,000 members while 1,024 rolls are open. It
- * looks for a member on a roll at most this often, and leaves further changes to its notices. */
+/* The most lookups of a member on a roll in one command or timer. Without a limit, changing 1,000
+ * members while 1,024 polls are open would take a million. Changes beyond the limit are not noted
+ * in the polls, but the notices still list them. */
 #define ROLL_LOOKUPS_MOST 8192u
 
 enum roll_change_kind {

@@ -34,7 +34,7 @@ static bool parse(struct agent *agent, struct rules_file *file, const char *text
     return result->outcome == MCP_DONE;
 }
 
-/* Writes the array with the one effect constitution.apply. */
+/* Packs the effects of an amendment: a list whose only item is constitution.apply. */
 static void write_amendment(struct agent *agent, const struct rules_file *file,
                             struct buffer *packed, struct mcp_result *result)
 {

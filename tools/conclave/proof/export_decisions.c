@@ -67,8 +67,9 @@ void export_collect_polls(struct export *export, const msgpack_object *entry)
     }
 }
 
-/* Under a constitution, a manager's rejection or an effect can end a poll that no entry names. Each
- * has a notice. Sets `all_polls` if the written entries have such a notice. */
+/* A manager's rejection or an effect can end a poll without the poll's id appearing in the log
+ * entry. Both leave a notice. Sets `all_polls` if one of the exported entries left such a notice.
+ */
 static int find_unnamed_polls(struct export *export)
 {
     struct scope scope = {.parent = &export->cli->scope};
