@@ -1,4 +1,4 @@
-/* The vocabulary of scenarios. A scenario shows that one clause of docs/reference/CLAUSES.md works,
+/* Helpers for scenarios. A scenario shows that one clause of docs/reference/CLAUSES.md works,
  * and that its breach is refused or fails. It runs on a new state machine with a virtual clock,
  * under a template of `conclave constitution new`. The auditor checks its whole log.
  *

@@ -274,7 +274,8 @@ static bool wait_for_next(struct history *history)
     return code == CONCLAVE_OK;
 }
 
-/* Submits the amendment. A proposal cannot be withdrawn during its vote, so this may take time. */
+/* Submits the amendment. This can take several rounds, because an earlier proposal that is in the
+ * way cannot be withdrawn until its vote has ended. */
 static bool submit(struct campaign *campaign)
 {
     for (unsigned round = 0; round < ROUNDS_MOST; round++) {

@@ -25,10 +25,10 @@ json_t *constitution_file(const char *format, ...) __attribute__((format(printf,
 json_t *constitution_team(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
 /* Returns the body of a constitution.apply that replaces the file in force, as JSON text for the
- * format "%s". Takes over `file`. The text is valid until the next call. */
+ * format "%s". Takes the reference to `file`. The text is valid until the next call. */
 const char *constitution_body(struct machine_fixture *fixture, json_t *file);
 
-/* Adopts a file by hand, and expects success. Takes over `file`. For example:
+/* Adopts a file by hand, and expects success. Takes the reference to `file`. For example:
  *     constitution_put(&fixture, "chair", constitution_file("{}")); */
 void constitution_put(struct machine_fixture *fixture, const char *author, json_t *file);
 
