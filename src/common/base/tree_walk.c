@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "common/base/memory.h"
+#include "common/base/slice_order.h"
 #include "common/base/tree_meta.h"
 
 #define DEPTH_MAX 32u
@@ -112,9 +113,7 @@ static int compare(const struct walk *walk, struct slice a, struct slice b)
         uint64_t x = tree_load64(a.data), y = tree_load64(b.data);
         return x < y ? -1 : x > y;
     }
-    size_t size = a.size < b.size ? a.size : b.size;
-    int order = size == 0 ? 0 : memcmp(a.data, b.data, size);
-    return order != 0 ? order : (a.size > b.size) - (a.size < b.size);
+    return slice_compare(a, b);
 }
 
 /* The range of allowed keys: `from` <= key < `to`. A slice with NULL data means no bound. */

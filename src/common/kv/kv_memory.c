@@ -4,6 +4,7 @@
 #include <xxhash.h>
 
 #include "common/base/memory.h"
+#include "common/base/slice_order.h"
 
 /* A pair: the bytes of the key, then those of the value. Immutable, and shared by all nodes that
  * refer to it. */
@@ -159,16 +160,6 @@ static void rotate_right_child_up(struct node **link)
     *link = child;
 }
 
-static int compare(struct slice a, struct slice b)
-{
-    size_t size = a.size < b.size ? a.size : b.size;
-    int order = size == 0 ? 0 : memcmp(a.data, b.data, size);
-    if (order != 0) {
-        return order;
-    }
-    return (a.size > b.size) - (a.size < b.size);
-}
-
 /* Stores `item`. The tree takes over its reference only on success. */
 static enum conclave_code node_insert(struct node **link, struct item *item)
 {
@@ -187,7 +178,7 @@ static enum conclave_code node_insert(struct node **link, struct item *item)
         return rv;
     }
     struct node *node = *link;
-    int order = compare(item_key(item), item_key(node->item));
+    int order = slice_compare(item_key(item), item_key(node->item));
     if (order == 0) {
         item_release(node->item);
         node->item = item;
@@ -234,7 +225,7 @@ static enum conclave_code node_cut(struct node **link)
 static const struct node *node_find(const struct node *node, struct slice key)
 {
     while (node != NULL) {
-        int order = compare(key, item_key(node->item));
+        int order = slice_compare(key, item_key(node->item));
         if (order == 0) {
             return node;
         }
@@ -307,7 +298,7 @@ static enum conclave_code memory_seek(struct kv_transaction *base, struct slice 
     const struct node *found = NULL;
     const struct node *node = transaction_of(base)->root;
     while (node != NULL) {
-        if (compare(item_key(node->item), from) >= 0) {
+        if (slice_compare(item_key(node->item), from) >= 0) {
             found = node;
             node = node->left;
         } else {
@@ -324,7 +315,7 @@ static enum conclave_code memory_seek_last(struct kv_transaction *base, struct s
     const struct node *found = NULL;
     const struct node *node = transaction_of(base)->root;
     while (node != NULL) {
-        if (compare(item_key(node->item), before) < 0) {
+        if (slice_compare(item_key(node->item), before) < 0) {
             found = node;
             node = node->right;
         } else {
@@ -371,7 +362,7 @@ static enum conclave_code memory_remove(struct kv_transaction *base, struct slic
         if (rv != CONCLAVE_OK) {
             goto err;
         }
-        order = compare(key, item_key((*link)->item));
+        order = slice_compare(key, item_key((*link)->item));
         if (order != 0) {
             link = order < 0 ? &(*link)->left : &(*link)->right;
         }

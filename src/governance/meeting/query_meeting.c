@@ -2,6 +2,7 @@
 #include <stdlib.h>
 
 #include "common/base/memory.h"
+#include "common/base/slice_order.h"
 #include "governance/meeting/meeting.h"
 #include "governance/state/query.h"
 #include "governance/state/recent.h"
@@ -194,9 +195,7 @@ static int compare(const void *left, const void *right)
     if (a->next_ms != b->next_ms) {
         return a->next_ms < b->next_ms ? -1 : 1;
     }
-    size_t size = a->id.size < b->id.size ? a->id.size : b->id.size;
-    int order = memcmp(a->id.data, b->id.data, size);
-    return order != 0 ? order : (a->id.size > b->id.size) - (a->id.size < b->id.size);
+    return slice_compare(a->id, b->id);
 }
 
 /* Finds the place in the list after which the page starts: that of the meeting `id`. A meeting that
