@@ -96,7 +96,7 @@ const programOf = ({ file }) => file.split('/', 2).join('/');
 
 // Returns "file:line: path" for each unknown path, and the number of all paths.
 function check(sources, exists) {
-  const readers = positionsOf(sources, /^struct answer \w+$/, /^const char \* path$/).set('answer_foreach', 2);
+  const readers = positionsOf(sources, /^struct answer \w+$/, /^const char \* path$/).set('answer_foreach', 2).set('answer_foreach_field', 3);
   const writers = positionsOf(sources, /^(struct answer \w+|json_t \* \w+|)$/, /^const char \* (key|name)$/);
   for (const name of writers.keys()) if (!/(^|_)(set|put|add|compose|param)(_|$)/.test(name)) writers.delete(name);
   writers.set('json_object_set', 1).set('json_object_set_new', 1);

@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "client/constitution/planning.h"
-#include "client/words/words.h"
 #include "client/words/group.h"
 
 #define CLASSES_MAX 20u
@@ -46,10 +45,7 @@ static void find_abilities(struct abilities *abilities)
 {
     const struct planning *planning = abilities->planning;
     const struct census *census = &planning->census;
-    const char *power;
-    json_t *groups;
-    json_object_foreach(answer_at(census->file, "powers").json, power, groups)
-    {
+    answer_foreach_field (power, groups, census->file, "powers") {
         bool is_group = strncmp(power, "group:", strlen("group:")) == 0;
         add_ability(abilities, is_group ? ABILITY_GROUP : ABILITY_POWER,
                     is_group ? power + strlen("group:") : power, powers_holders(planning, power));

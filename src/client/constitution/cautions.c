@@ -17,11 +17,8 @@ static void add_names(json_t *set, struct answer names)
 static json_t *find_needed(const struct planning *planning)
 {
     struct answer needed = answer_own(planning->scope, json_object());
-    const char *power;
-    json_t *groups;
-    json_object_foreach(answer_at(planning->census.file, "powers").json, power, groups)
-    {
-        add_names(needed.json, answer_borrow(needed.scope, groups));
+    answer_foreach_field (power, groups, planning->census.file, "powers") {
+        add_names(needed.json, groups);
     }
     for (size_t i = 0; i < planning->route_count; i++) {
         struct coalition_question question = planning->routes[i].question;
@@ -44,11 +41,7 @@ static void warn_of_groups(const struct planning *planning, struct answer list)
     struct answer empty = words_list(list.scope);
     struct answer unused = words_list(list.scope);
     const json_t *needed = find_needed(planning);
-    const char *name;
-    json_t *json;
-    json_object_foreach(answer_at(census->file, "groups").json, name, json)
-    {
-        struct answer group = answer_borrow(list.scope, json);
+    answer_foreach_field (name, group, census->file, "groups") {
         struct answer old = answer_field(answer_at(census->before, "groups"), name);
         uint32_t count = census_holder_count(census, name);
         if (count == 0) {
@@ -300,11 +293,8 @@ static void warn_of_powers(const struct planning *planning, struct answer list)
 struct answer cautions_sentences(const struct planning *planning)
 {
     struct answer list = words_list(planning->scope);
-    const char *name;
-    json_t *group;
     warn_of_powers(planning, list);
-    json_object_foreach(answer_at(planning->census.file, "groups").json, name, group)
-    {
+    answer_foreach_field (name, group, planning->census.file, "groups") {
         if (census_holder_count(&planning->census, name) > 0) {
             warn_of_purge(planning, list, name);
         }

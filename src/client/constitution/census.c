@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "client/answer/fields.h"
 #include "client/words/words.h"
 
 #define NAMES_SHOWN 6u
@@ -30,10 +31,8 @@ static void add_initial(struct census *census, struct answer group, uint32_t num
 {
     answer_foreach (holder, group, "initial") {
         const char *id = answer_text(holder, json_is_object(holder.json) ? "id" : "");
-        if (json_object_get(census->initial, id) == NULL) {
-            (void)json_object_set_new(census->initial, id, json_array());
-        }
-        if (json_array_append_new(json_object_get(census->initial, id), json_integer(number))) {
+        struct answer numbers = answer_field_array(answer_borrow(group.scope, census->initial), id);
+        if (json_array_append_new(numbers.json, json_integer(number)) != 0) {
             scope_fail(census->scope);
         }
     }
@@ -51,10 +50,7 @@ void census_begin(struct census *census, struct answer before, struct answer fil
         .labels = scope_json(scope, json_object()),
         .records = scope_buffer(scope, (size_t)LIMIT_MEMBERS * sizeof(struct census_member))};
     uint32_t number = 0;
-    const char *name;
-    json_t *group;
-    json_object_foreach(answer_at(file, "groups").json, name, group)
-    {
+    answer_foreach_field (name, group, file, "groups") {
         if (++number > LIMIT_CONSTITUTION_ITEMS) {
             break; /* the node refuses such a file */
         }
@@ -62,7 +58,7 @@ void census_begin(struct census *census, struct answer before, struct answer fil
             scope_fail(scope);
         }
         if (is_new_group(census, name)) {
-            add_initial(census, answer_borrow(scope, group), number);
+            add_initial(census, group, number);
         }
     }
 }

@@ -2,6 +2,7 @@
  * does not know, and cuts nothing but the offsets of time zones. See planner.h. */
 #include <string.h>
 
+#include "client/answer/fields.h"
 #include "client/constitution/planner.h"
 #include "client/words/effect.h"
 #include "client/words/group.h"
@@ -55,8 +56,6 @@ static const char *key_text(struct scope *scope, const char *key)
 static const char *value_text(const char *key, struct answer value)
 {
     struct builder text = builder_begin(value.scope);
-    const char *name;
-    json_t *inner;
     if (json_is_array(value.json) && strcmp(key, "changes") == 0) { /* of a time zone */
         return words_count(value.scope, "plan.offsets", answer_count(value, ""));
     }
@@ -69,11 +68,10 @@ static const char *value_text(const char *key, struct answer value)
     if (!json_is_object(value.json)) {
         return scalar_text(key, value);
     }
-    json_object_foreach(value.json, name, inner)
-    {
+    answer_foreach_field (name, inner, value, "") {
         builder_add_item(&text, ", ",
                          scope_format(value.scope, "%s: %s", key_text(value.scope, name),
-                                      value_text(name, answer_borrow(value.scope, inner))));
+                                      value_text(name, inner)));
     }
     return scope_format(value.scope, "{%s}", text.text);
 }
@@ -159,11 +157,7 @@ static struct answer all_keys(struct answer before, struct answer after)
 static void compare_map(struct answer list, const char *place, struct answer before,
                         struct answer after)
 {
-    json_t *keys = all_keys(before, after).json;
-    const char *key;
-    json_t *value;
-    json_object_foreach(keys, key, value)
-    {
+    answer_foreach_field (key, value, all_keys(before, after), "") {
         compare_value(list, place, key, answer_field(before, key), answer_field(after, key));
     }
 }
@@ -260,11 +254,7 @@ static void compare_section(struct answer list, const struct section *section, s
                             struct answer after)
 {
     struct scope *scope = list.scope;
-    json_t *names = all_keys(before, after).json;
-    const char *name;
-    json_t *value;
-    json_object_foreach(names, name, value)
-    {
+    answer_foreach_field (name, value, all_keys(before, after), "") {
         const char *place = words_say(scope, section->place_id, "name", name);
         struct answer old = answer_field(before, name);
         struct answer new = answer_field(after, name);
@@ -282,11 +272,7 @@ static void compare_section(struct answer list, const struct section *section, s
 static void compare_powers(struct answer list, struct answer before, struct answer after)
 {
     struct scope *scope = list.scope;
-    json_t *powers = all_keys(before, after).json;
-    const char *power;
-    json_t *value;
-    json_object_foreach(powers, power, value)
-    {
+    answer_foreach_field (power, value, all_keys(before, after), "") {
         struct answer old = answer_field(before, power);
         struct answer new = answer_field(after, power);
         if (!json_equal(old.json, new.json)) {
@@ -301,10 +287,7 @@ static void list_first(struct answer list, struct answer file)
 {
     for (size_t i = 0; i < SECTION_COUNT; i++) {
         struct answer names = words_list(list.scope);
-        const char *name;
-        json_t *value;
-        json_object_foreach(answer_field(file, sections[i].key).json, name, value)
-        {
+        answer_foreach_field (name, value, file, sections[i].key) {
             words_add(names, name);
         }
         if (answer_count(names, "") > 0) {
@@ -316,11 +299,7 @@ static void list_first(struct answer list, struct answer file)
 
 static void compare_files(struct answer list, struct answer before, struct answer after)
 {
-    json_t *keys = all_keys(before, after).json;
-    const char *key;
-    json_t *value;
-    json_object_foreach(keys, key, value)
-    {
+    answer_foreach_field (key, value, all_keys(before, after), "") {
         struct answer old = answer_field(before, key);
         struct answer new = answer_field(after, key);
         size_t i = 0;

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "client/answer/fields.h"
 #include "client/words/words.h"
 
 struct answer effect_preview_file(struct source *source)
@@ -31,13 +32,10 @@ static const char *given(struct answer command, struct answer present, const cha
 
 static struct answer track_of_category(struct answer file, const char *category)
 {
-    const char *id;
-    json_t *track;
-    json_object_foreach(answer_at(file, "tracks").json, id, track)
-    {
-        answer_foreach (own, answer_borrow(file.scope, track), "categories") {
+    answer_foreach_field (id, track, file, "tracks") {
+        answer_foreach (own, track, "categories") {
             if (strcasecmp(answer_text(own, ""), category) == 0) {
-                return answer_borrow(file.scope, track);
+                return track;
             }
         }
     }

@@ -9,11 +9,8 @@
 
 const char *planner_amending_track(struct answer file)
 {
-    const char *name;
-    json_t *track;
-    json_object_foreach(answer_at(file, "tracks").json, name, track)
-    {
-        if (answer_contains(answer_borrow(file.scope, track), "may", "rules")) {
+    answer_foreach_field (name, track, file, "tracks") {
+        if (answer_contains(track, "may", "rules")) {
             return name;
         }
     }

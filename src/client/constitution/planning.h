@@ -10,6 +10,7 @@
 #ifndef CONSTITUTION_PLANNING_H
 #define CONSTITUTION_PLANNING_H
 
+#include "client/answer/fields.h"
 #include "client/answer/source.h"
 #include "client/constitution/coalition.h"
 #include "client/words/words.h"

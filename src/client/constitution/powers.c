@@ -143,21 +143,17 @@ struct answer powers_rows(const struct planning *planning)
     struct answer rows = words_list(planning->scope);
     struct answer file = planning->census.file;
     unsigned recounts = 0;
-    const char *name;
-    json_t *value;
     for (const char *const *power = powers_general; *power != NULL; power++) {
         add_power(planning, rows, *power, way_to_use(planning, *power));
     }
-    json_object_foreach(answer_at(file, "powers").json, name, value)
-    {
+    answer_foreach_field (name, holders, file, "powers") {
         if (strchr(name, ':') != NULL && strncmp(name, "group:", strlen("group:")) != 0) {
             struct way way = way_to_use(planning, name);
             prefer(&way, way_to_use(planning, name[0] == 'p' ? "polls" : "meetings"));
             add_power(planning, rows, name, way);
         }
     }
-    json_object_foreach(answer_at(file, "groups").json, name, value)
-    {
+    answer_foreach_field (name, group, file, "groups") {
         const char *power = scope_format(planning->scope, "group:%s", name);
         struct way way = way_to_change(planning, name, ROUTES_ADD | ROUTES_REMOVE, &recounts);
         prefer(&way, way_to_use(planning, power));
@@ -251,7 +247,7 @@ struct answer powers_detours(const struct planning *planning)
     struct scope *scope = planning->scope;
     struct answer sentences = words_list(scope);
     struct detours *detours = scope_allocate(scope, 1, sizeof *detours);
-    json_t *undercut = scope_json(scope, json_object()); /* lists of routes, by detour */
+    struct answer undercut = answer_own(scope, json_object()); /* lists of routes, by detour */
     const struct detour amendment = {way_to_use(planning, "rules"),
                                      words_say(scope, "plan.deed.amend")};
     for (size_t i = 0; i < planning->route_count && detours != NULL; i++) {
@@ -259,19 +255,12 @@ struct answer powers_detours(const struct planning *planning)
         detours->planning = planning;
         struct detour detour = find_detour(detours, route, amendment);
         if (detour.way.figures.pass < route->figures.pass && route->figures.pass != COVER_NONE) {
-            const char *text = detour_text(planning, detour);
-            if (json_object_get(undercut, text) == NULL) {
-                (void)json_object_set_new(undercut, text, json_array());
-            }
-            words_add(answer_borrow(scope, json_object_get(undercut, text)), route->label);
+            words_add(answer_field_array(undercut, detour_text(planning, detour)), route->label);
         }
     }
-    const char *text;
-    json_t *labels;
-    json_object_foreach(undercut, text, labels)
-    {
-        words_add(sentences, words_say(scope, "plan.detour", "detour", text, "tracks",
-                                       words_and(answer_borrow(scope, labels))));
+    answer_foreach_field (text, labels, undercut, "") {
+        words_add(sentences,
+                  words_say(scope, "plan.detour", "detour", text, "tracks", words_and(labels)));
     }
     if (answer_count(sentences, "") == 0) {
         words_add(sentences, words_say(scope, "plan.detour.none"));

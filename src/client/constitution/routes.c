@@ -3,7 +3,6 @@
 #include <strings.h>
 
 #include "client/constitution/planning.h"
-#include "client/words/words.h"
 
 /* The budget of all searches together, and the least of one (struct cover). With these a plan takes
  * a few seconds at the limits of a file. */
@@ -12,12 +11,9 @@
 
 const char *routes_policy_for(struct answer vote, const char *category)
 {
-    const char *key;
-    json_t *policy;
-    json_object_foreach(answer_at(vote, "policies").json, key, policy)
-    {
-        if (strcasecmp(key, category) == 0 && json_is_string(policy)) {
-            return json_string_value(policy);
+    answer_foreach_field (key, policy, vote, "policies") {
+        if (strcasecmp(key, category) == 0 && json_is_string(policy.json)) {
+            return answer_text(policy, "");
         }
     }
     return answer_text(vote, "policy");
@@ -99,21 +95,16 @@ static void count_routes(struct planning *planning)
 
 bool planning_find_routes(struct planning *planning)
 {
-    json_t *tracks = answer_at(planning->census.file, "tracks").json;
     size_t most = 1;
-    const char *name;
-    json_t *track;
-    json_object_foreach(tracks, name, track)
-    {
-        most += 1 + answer_count(answer_borrow(planning->scope, track), "categories");
+    answer_foreach_field (name, track, planning->census.file, "tracks") {
+        most += 1 + answer_count(track, "categories");
     }
     planning->routes = scope_allocate(planning->scope, most, sizeof *planning->routes);
     if (planning->routes == NULL) {
         return false;
     }
-    json_object_foreach(tracks, name, track)
-    {
-        add_track(planning, name, answer_borrow(planning->scope, track));
+    answer_foreach_field (name, track, planning->census.file, "tracks") {
+        add_track(planning, name, track);
     }
     count_routes(planning);
     return !planning->scope->failed;

@@ -9,7 +9,7 @@
 static void say_chairs(const struct planning *planning, struct answer list)
 {
     const struct census *census = &planning->census;
-    json_t *chairs = scope_json(list.scope, json_object()); /* their ids, by what they lose */
+    struct answer chairs = answer_own(list.scope, json_object()); /* their ids, by what they lose */
     const uint64_t *holders[8] = {NULL};
     for (size_t i = 0; powers_general[i] != NULL; i++) {
         ASSERT(i < sizeof holders / sizeof holders[0]);
@@ -26,18 +26,11 @@ static void say_chairs(const struct planning *planning, struct answer list)
             }
         }
         builder_add(&lost, lost.size == 0 ? words_say(list.scope, "plan.chair.no_power") : "");
-        if (json_object_get(chairs, lost.text) == NULL) {
-            (void)json_object_set_new(chairs, lost.text, json_array());
-        }
-        words_add(answer_borrow(list.scope, json_object_get(chairs, lost.text)),
-                  census->members[rank].id);
+        words_add(answer_field_array(chairs, lost.text), census->members[rank].id);
     }
-    const char *lost;
-    json_t *ids;
-    json_object_foreach(chairs, lost, ids)
-    {
-        words_add(list, words_count(list.scope, "plan.chair", json_array_size(ids), "names",
-                                    words_and(answer_borrow(list.scope, ids)), "powers", lost));
+    answer_foreach_field (lost, ids, chairs, "") {
+        words_add(list, words_count(list.scope, "plan.chair", answer_count(ids, ""), "names",
+                                    words_and(ids), "powers", lost));
     }
     words_add(list, words_say(list.scope, "plan.chair.overrule"));
 }
@@ -45,13 +38,10 @@ static void say_chairs(const struct planning *planning, struct answer list)
 static void say_lost_labels(const struct planning *planning, struct answer list)
 {
     const struct census *census = &planning->census;
-    struct answer old_groups = answer_at(census->before, "groups");
+    struct answer old = census->before.json == NULL ? answer_borrow(list.scope, census->labels)
+                                                    : answer_at(census->before, "groups");
     struct answer names = words_list(list.scope);
-    const char *label;
-    json_t *value;
-    json_object_foreach(census->before.json == NULL ? census->labels : old_groups.json, label,
-                        value)
-    {
+    answer_foreach_field (label, value, old, "") {
         if (json_object_get(census->group_numbers, label) == NULL) {
             words_add(names, label);
         }
@@ -63,10 +53,7 @@ static void say_lost_labels(const struct planning *planning, struct answer list)
 static void say_new_groups(const struct planning *planning, struct answer list)
 {
     const struct census *census = &planning->census;
-    const char *name;
-    json_t *group;
-    json_object_foreach(answer_at(census->file, "groups").json, name, group)
-    {
+    answer_foreach_field (name, group, census->file, "groups") {
         bool is_label = json_object_get(census->labels, name) != NULL;
         if (answer_field(answer_at(census->before, "groups"), name).json != NULL) {
             continue;

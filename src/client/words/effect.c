@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "client/answer/fields.h"
 #include "client/answer/phrase.h"
 #include "client/words/time.h"
 #include "common/base/decimal.h"
@@ -190,16 +191,13 @@ static const char *fields_words(struct answer texts, struct answer body,
 {
     struct scope *scope = body.scope;
     struct builder fields = builder_begin(scope);
-    const char *key;
-    json_t *value;
-    json_object_foreach(body.json, key, value)
-    {
+    answer_foreach_field (key, value, body, "") {
         if (!is_shown(shown, key)) {
             const char *name = words_lookup(scope, "effect.field.", key, NULL);
             name = name != NULL ? name : name_words(texts, key);
             builder_add_item(&fields, "; ",
                              words_say(scope, "effect.pair", "name", name, "value",
-                                       value_words(texts, key, answer_borrow(scope, value))));
+                                       value_words(texts, key, value)));
         }
     }
     return fields.text;
@@ -251,11 +249,8 @@ const char *words_effect_for_agent(struct answer effect, struct answer texts)
         return words_say(effect.scope, "effect.command", "kind", value_words(texts, "", effect));
     }
     struct answer commands = words_list(effect.scope);
-    const char *kind;
-    json_t *body;
-    json_object_foreach(effect.json, kind, body)
-    {
-        words_add(commands, command_words(texts, kind, answer_borrow(effect.scope, body)));
+    answer_foreach_field (kind, body, effect, "") {
+        words_add(commands, command_words(texts, kind, body));
     }
     return words_and_all(commands);
 }

@@ -4,6 +4,7 @@
 #include "agents/agent_effects.h"
 #include "agents/quote.h"
 #include "agents/reading.h"
+#include "client/answer/fields.h"
 #include "client/words/effect.h"
 #include "client/words/group.h"
 #include "client/words/notice.h"
@@ -41,14 +42,11 @@ static void show_track(struct agent *agent, const char *id, struct mcp_result *r
     uint64_t index = answer_u64(version, "applied");
     bool is_bound = words_track_is_bound(track);
     answer_foreach (step, track, "steps") {
-        const char *category;
-        json_t *policy;
         words_add(steps, scope_format(scope, "%s: %s", quote_word(step, "name"),
                                       words_track_step(step, is_bound)));
         add_policy(agent, policies, answer_at(step, "policy"), index, result);
-        json_object_foreach(answer_at(step, "policies").json, category, policy)
-        {
-            add_policy(agent, policies, answer_borrow(scope, policy), index, result);
+        answer_foreach_field (category, policy, step, "policies") {
+            add_policy(agent, policies, policy, index, result);
         }
     }
     if (result->outcome != MCP_DONE) {
@@ -65,11 +63,7 @@ static void show_track(struct agent *agent, const char *id, struct mcp_result *r
 static json_t *show_tracks(struct answer file, struct answer texts)
 {
     json_t *tracks = json_object();
-    const char *id;
-    json_t *value;
-    json_object_foreach(answer_at(file, "tracks").json, id, value)
-    {
-        struct answer track = answer_borrow(file.scope, value);
+    answer_foreach_field (id, track, file, "tracks") {
         struct answer effects = words_list(file.scope);
         json_t *shown = json_object();
         quote_words(shown, track, "from categories may admits");
@@ -87,12 +81,8 @@ static json_t *show_tracks(struct answer file, struct answer texts)
 static json_t *show_powers(struct answer file)
 {
     json_t *powers = json_object();
-    const char *power;
-    json_t *groups;
-    json_object_foreach(answer_at(file, "powers").json, power, groups)
-    {
-        (void)json_object_set_new(powers, words_label(power),
-                                  json_string(words_holders(answer_borrow(file.scope, groups))));
+    answer_foreach_field (power, groups, file, "powers") {
+        (void)json_object_set_new(powers, words_label(power), json_string(words_holders(groups)));
     }
     return powers;
 }

@@ -5,6 +5,7 @@
 #include <strings.h>
 #include <yaml.h>
 
+#include "client/answer/fields.h"
 #include "constitution/form.h"
 
 #define WIDTH 100
@@ -70,10 +71,7 @@ static int add_map(yaml_document_t *document, const struct form *form, struct an
 {
     int node = yaml_document_add_mapping(
         document, NULL, is_flow ? YAML_FLOW_MAPPING_STYLE : YAML_BLOCK_MAPPING_STYLE);
-    const char *key;
-    json_t *json;
-    json_object_foreach(map.json, key, json)
-    {
+    answer_foreach_field (key, field, map, "") {
         struct form fields[SCHEMA_FIELDS_MAX + 1];
         struct form inner = {.key = key, .type = FORM_ANY};
         if (form->type == FORM_EFFECT && form_of_command(key, fields)) {
@@ -86,7 +84,7 @@ static int add_map(yaml_document_t *document, const struct form *form, struct an
             inner = *form_find(form->inner, key);
         }
         int name = node == 0 ? 0 : add_text(document, inner.key);
-        int value = add_value(document, &inner, answer_borrow(map.scope, json), is_flow);
+        int value = add_value(document, &inner, field, is_flow);
         if (name == 0 || value == 0 ||
             yaml_document_append_mapping_pair(document, node, name, value) == 0) {
             return 0;

@@ -5,6 +5,7 @@
 
 #include "arguments/nearest.h"
 #include "arguments/until.h"
+#include "client/answer/fields.h"
 #include "client/words/time.h"
 #include "constitution/rules_file.h"
 #include "frame/session.h"
@@ -29,10 +30,7 @@ static void offer(struct suggestion *suggestion, const char *name)
 /* Offers the keys of a section of the file, each after `prefix`. */
 static void offer_keys(struct suggestion *suggestion, struct answer section, const char *prefix)
 {
-    const char *key;
-    json_t *value;
-    json_object_foreach(section.json, key, value)
-    {
+    answer_foreach_field (key, value, section, "") {
         offer(suggestion, scope_format(suggestion->scope, "%s%s", prefix, key));
     }
 }
@@ -65,11 +63,8 @@ static void offer_members(struct cli *cli, struct suggestion *suggestion)
 
 static void offer_categories(struct suggestion *suggestion, struct answer file)
 {
-    const char *name;
-    json_t *track;
-    json_object_foreach(answer_at(file, "tracks").json, name, track)
-    {
-        answer_foreach (category, answer_borrow(file.scope, track), "categories") {
+    answer_foreach_field (name, track, file, "tracks") {
+        answer_foreach (category, track, "categories") {
             offer(suggestion, answer_text(category, ""));
         }
     }

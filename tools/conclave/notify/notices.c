@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "client/answer/fields.h"
 #include "client/words/notice.h"
 #include "common/base/decimal.h"
 #include "frame/session.h"
@@ -12,11 +13,8 @@
 uint64_t notices_told(struct answer items)
 {
     static const char prefix[] = "notices  ";
-    const char *key;
-    json_t *value;
     uint64_t told = 0;
-    json_object_foreach(items.json, key, value)
-    {
+    answer_foreach_field (key, item, items, "") {
         uint64_t number;
         if (strncmp(key, prefix, strlen(prefix)) == 0 &&
             decimal_parse_u64(key + strlen(prefix), &number) && number > told) {

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "client/answer/fields.h"
 #include "client/answer/phrase.h"
 #include "client/report/compose.h"
 #include "client/words/effect.h"
@@ -26,14 +27,11 @@ static const char *shared_fields(const struct act *act)
 {
     struct scope *scope = act->body.scope;
     struct answer shared = compose_object(scope, NULL);
-    const char *key;
-    json_t *value;
-    json_object_foreach(act->body.json, key, value)
-    {
+    answer_foreach_field (key, value, act->body, "") {
         if (act->batch->ignored != NULL && strcmp(key, act->batch->subject) != 0 &&
             strcmp(key, "group") != 0 &&
             strstr(act->batch->ignored, scope_format(scope, " %s ", key)) == NULL) {
-            compose_set(shared, PARAMS(param_json(key, value)));
+            compose_set(shared, PARAMS(param_json(key, value.json)));
         }
     }
     return words_effect_fields(shared);
@@ -102,10 +100,7 @@ static const char *describe_batch(struct answer draft)
     struct scope *scope = draft.scope;
     struct answer names = words_list(scope);
     struct answer notice = answer_at(draft, "notice");
-    const char *name;
-    json_t *unused;
-    json_object_foreach(answer_at(draft, "subjects").json, name, unused)
-    {
+    answer_foreach_field (name, unused, draft, "subjects") {
         words_add(names, name);
     }
     const char *id = words_id(scope, "process.many.", answer_text(draft, "message"));
@@ -132,12 +127,9 @@ static const char *cut(struct scope *scope, const char *text)
 struct answer lines_finish(const struct lines *lines)
 {
     struct answer finished = compose_array(lines->drafts.scope);
-    const char *key;
-    json_t *json;
-    json_object_foreach(lines->drafts.json, key, json)
-    {
+    answer_foreach_field (key, stored, lines->drafts, "") {
         struct scope round = {.parent = finished.scope};
-        struct answer draft = answer_borrow(&round, json);
+        struct answer draft = answer_borrow(&round, stored.json);
         const char *text = answer_count(draft, "subjects") > 1 ? describe_batch(draft)
                                                                : answer_text(draft, "text");
         compose_add(finished, PARAMS(compose_text_at("topic", draft, "topic"),

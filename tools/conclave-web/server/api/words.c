@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "client/answer/fields.h"
 #include "client/words/catalogue.h"
 #include "client/words/count.h"
 #include "client/words/delegation.h"
@@ -177,12 +178,9 @@ static void set_part(struct answer words, struct answer file, const char *part,
                      void (*describe)(struct answer words, const char *name, struct answer entry))
 {
     struct answer entries = answer_own(words.scope, json_object());
-    const char *name;
-    json_t *entry;
-    json_object_foreach(answer_at(file, part).json, name, entry)
-    {
+    answer_foreach_field (name, entry, file, part) {
         struct answer described = answer_own(words.scope, json_object());
-        describe(described, name, answer_borrow(words.scope, entry));
+        describe(described, name, entry);
         set(entries, name, described);
     }
     set(words, part, entries);
