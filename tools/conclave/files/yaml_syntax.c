@@ -29,6 +29,32 @@ static const char *explain_line(struct slice text, size_t line)
                : "";
 }
 
+/* Returns a hint if the reported line, or the line before it, begins like a comment of another
+ * language or like a list item of a word processor. Otherwise returns "". */
+static const char *explain_start(struct slice text, size_t line)
+{
+    static const char list[] = "; begin each item of a list with a hyphen (-) and a space";
+    static const char *const starts[][2] = {
+        {"//", "; a comment begins with # in YAML, and JSON has none"},
+        {"* ", list},
+        {"• ", list},
+        {"– ", list},
+        {"— ", list}};
+    bool is_indent = true;
+    for (size_t i = 0, current = 0; i < text.size && current <= line; i++) {
+        for (size_t k = 0; is_indent && current + 1 >= line && k < sizeof starts / sizeof starts[0];
+             k++) {
+            size_t size = strlen(starts[k][0]);
+            if (text.size - i >= size && memcmp(text.data + i, starts[k][0], size) == 0) {
+                return starts[k][1];
+            }
+        }
+        current += text.data[i] == '\n';
+        is_indent = text.data[i] == '\n' || (is_indent && text.data[i] == ' ');
+    }
+    return "";
+}
+
 static bool problem_begins(const yaml_parser_t *parser, const char *start)
 {
     return strncmp(parser->problem, start, strlen(start)) == 0;
@@ -37,7 +63,11 @@ static bool problem_begins(const yaml_parser_t *parser, const char *start)
 /* Returns a hint for a syntax error, or "". */
 static const char *explain_syntax(const yaml_parser_t *parser, struct slice text, size_t line)
 {
-    const char *hint = explain_line(text, line);
+    const char *hint = explain_start(text, line);
+    if (hint[0] != '\0') {
+        return hint;
+    }
+    hint = explain_line(text, line);
     if (problem_begins(parser, "mapping values") && strstr(hint, "no-break") == NULL) {
         return "; put quotes around a value that contains a colon, or correct the indentation";
     }
@@ -49,6 +79,13 @@ static const char *explain_syntax(const yaml_parser_t *parser, struct slice text
     }
     if (problem_begins(parser, NO_COLON)) {
         return "; write a name, a colon, a space and the value";
+    }
+    if (problem_begins(parser, "did not find expected key") ||
+        problem_begins(parser, "did not find expected '-'")) {
+        return "; check the indentation and the quotes of this line, and of the line before it";
+    }
+    if (problem_begins(parser, "did not find expected ','")) {
+        return "; close the bracket, or put quotes around a value that contains brackets";
     }
     return problem_begins(parser, "found character that cannot start") ||
                    problem_begins(parser, "did not find expected alphabetic")
