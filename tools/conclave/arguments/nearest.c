@@ -3,6 +3,7 @@
 
 #include <stdint.h>
 #include <string.h>
+#include <strings.h>
 
 #include "common/base/assert.h"
 
@@ -51,6 +52,8 @@ const char *nearest_word(const char *word, const char *const *words, size_t coun
         size_t distance = nearest_distance(word, words[i]);
         if (size >= 2 && strncmp(word, words[i], size) == 0) {
             distance = 1;
+        } else if (strcasecmp(word, words[i]) == 0) {
+            distance = least(distance, 1);
         }
         if (distance < best) {
             best = distance;

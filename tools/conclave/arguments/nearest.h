@@ -6,7 +6,7 @@
 
 /* Returns the word with the smallest Damerau-Levenshtein distance (optimal string alignment).
  * Returns NULL if more than a third of the letters differ, unless `word` is the beginning of the
- * known word. */
+ * known word, or differs from it only in case. */
 const char *nearest_word(const char *word, const char *const *words, size_t count);
 
 /* Returns the distance of two words, or at least 64 if a word is longer than 64 bytes. */
