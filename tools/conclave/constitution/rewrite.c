@@ -30,7 +30,7 @@ static const char *duration_text(struct scope *scope, uint64_t ms)
     static const struct {
         uint64_t ms;
         const char *name;
-    } units[] = {{86400000, "d"}, {3600000, "h"}, {60000, "m"}, {1000, "s"}, {1, "ms"}};
+    } units[] = {{86400000, "d"}, {3600000, "h"}, {60000, "min"}, {1000, "s"}, {1, "ms"}};
     size_t i = 0;
     while (ms % units[i].ms != 0) {
         i++;

@@ -15,7 +15,8 @@
 #include "files/saved_text.h"
 #include "frame/session.h"
 
-#define KEYS_MAX 32u /* in one table of the form */
+#define KEYS_MAX       32u   /* in one table of the form */
+#define EFFECT_EXAMPLE "an effect such as {member.revoke: {id: $member}}"
 
 struct reading {
     const struct tree *tree;
@@ -53,6 +54,15 @@ static const struct tree_node *child_named(const struct tree *tree, const struct
         }
     }
     return NULL;
+}
+
+static uint32_t count_children(const struct tree *tree, const struct tree_node *node)
+{
+    uint32_t count = 0;
+    children_foreach (child, tree, node) {
+        count++;
+    }
+    return count;
 }
 
 static const char *text_of(const struct reading *reading, const struct tree_node *node)
@@ -142,6 +152,13 @@ static void pack_bytes(struct reading *reading, struct value value)
     }
 }
 
+/* Returns whether a term of office is written like `6m`, which looks like months. */
+static bool looks_like_months(struct value value, const char *text)
+{
+    return (strcmp(value.key, "term") == 0 || strcmp(value.key, "holdover") == 0) &&
+           strcmp(text + strspn(text, "0123456789 "), "m") == 0;
+}
+
 static void pack_scalar(struct reading *reading, enum form_type type, struct value value)
 {
     const char *text = text_of(reading, value.node);
@@ -156,13 +173,19 @@ static void pack_scalar(struct reading *reading, enum form_type type, struct val
         if (expect(reading, value, is_true || strcasecmp(text, "false") == 0, "true or false")) {
             codec_write_bool(reading->packed, is_true);
         }
+    } else if (type == FORM_DURATION && looks_like_months(value, text)) {
+        problems_add(reading->problems, value.node->line,
+                     "%s: \"%.100s\" could be months or minutes: write days, such as 180d, or end "
+                     "it with min",
+                     value.key, text);
     } else if (type == FORM_NUMBER
                    ? expect(reading, value, read_number(reading, value.node, &number),
                             "a whole number, such as 2")
-                   : expect(reading, value, read_ms(reading, type, value, &number),
-                            type == FORM_TIME
-                                ? "a time, such as 2027-01-04 10:00Z"
-                                : "a duration with its unit, such as 90m, 12h or 365d")) {
+                   : expect(
+                         reading, value, read_ms(reading, type, value, &number),
+                         type == FORM_TIME
+                             ? "a time, such as 2027-01-04 10:00Z"
+                             : "a duration in minutes, hours or days, such as 90m, 12h or 365d")) {
         codec_write_u64(reading->packed, number);
     }
 }
@@ -171,20 +194,19 @@ static void pack_scalar(struct reading *reading, enum form_type type, struct val
 
 static void pack_list(struct reading *reading, const struct form *item, struct value value)
 {
-    if (value.node->kind != TREE_LIST) {
+    if (item->type == FORM_TEXT && value.node->kind == TREE_TEXT &&
+        strchr(text_of(reading, value.node), ',') != NULL) {
+        (void)expect(reading, value, false, "a list in brackets, such as [a, b]");
+    } else if (value.node->kind != TREE_LIST) {
         codec_write_array(reading->packed, value.node->kind != TREE_EMPTY);
         if (value.node->kind != TREE_EMPTY) {
             pack(reading, item, value);
         }
-        return;
-    }
-    uint32_t count = 0;
-    children_foreach (child, reading->tree, value.node) {
-        count++;
-    }
-    codec_write_array(reading->packed, count);
-    children_foreach (child, reading->tree, value.node) {
-        pack(reading, item, (struct value){child, value.map, value.key});
+    } else {
+        codec_write_array(reading->packed, count_children(reading->tree, value.node));
+        children_foreach (child, reading->tree, value.node) {
+            pack(reading, item, (struct value){child, value.map, value.key});
+        }
     }
 }
 
@@ -245,8 +267,13 @@ static void pack_field(struct reading *reading, const struct form *table, struct
 static void pack_command(struct reading *reading, struct value value)
 {
     struct form fields[SCHEMA_FIELDS_MAX + 1];
+    bool is_first = value.node == node_at(reading->tree, value.map->first);
     codec_write_text(reading->packed, value.key);
     if (form_of_command(value.key, fields)) {
+        if (!is_first) {
+            problems_add(reading->problems, value.node->key_line,
+                         "%s needs a list item of its own: put a hyphen before it", value.key);
+        }
         pack(reading, &(const struct form){.type = FORM_MAP, .inner = fields}, value);
         return;
     }
@@ -264,21 +291,21 @@ static void pack_command(struct reading *reading, struct value value)
     problems_add(reading->problems, value.node->key_line, "\"%.100s\" is not a command: %s",
                  value.key,
                  near != NULL ? scope_format(reading->scope, "did you mean %s?", near)
-                              : "write an effect such as {member.revoke: {id: $member}}");
+                 : is_first   ? "write " EFFECT_EXAMPLE
+                              : "if it is a field of the command above, indent it further");
 }
 
 static void pack_map(struct reading *reading, const struct form *form, struct value value)
 {
     const struct tree *tree = reading->tree;
-    if (!expect(reading, value, value.node->kind == TREE_MAP || value.node->kind == TREE_EMPTY,
-                "names with values, each as `name: value`")) {
+    bool is_map = value.node->kind == TREE_MAP;
+    if (form->type == FORM_EFFECT
+            ? !expect(reading, value, is_map, EFFECT_EXAMPLE)
+            : !expect(reading, value, is_map || value.node->kind == TREE_EMPTY,
+                      "names with values, each as `name: value`")) {
         return;
     }
-    uint32_t count = 0;
-    children_foreach (child, tree, value.node) {
-        count++;
-    }
-    codec_write_map(reading->packed, count);
+    codec_write_map(reading->packed, count_children(tree, value.node));
     json_t *lines = json_object(); /* of the keys so far */
     children_foreach (child, tree, value.node) {
         struct slice key = tree_key(tree, child);
@@ -314,10 +341,10 @@ static void pack(struct reading *reading, const struct form *form, struct value 
     if (type == FORM_HOLDER) {
         type = node->kind == TREE_MAP ? FORM_MAP : FORM_TEXT;
     } else if (type == FORM_ANY) {
-        type = node->kind == TREE_MAP                ? FORM_MAP
-               : node->kind == TREE_LIST             ? FORM_LIST
-               : node->type == TREE_BOOLEAN          ? FORM_FLAG
-               : node->type == TREE_FLOAT            ? FORM_NUMBER
+        type = node->kind == TREE_MAP       ? FORM_MAP
+               : node->kind == TREE_LIST    ? FORM_LIST
+               : node->type == TREE_BOOLEAN ? FORM_FLAG
+
                : read_number(reading, node, &number) ? FORM_NUMBER
                                                      : FORM_TEXT;
     }

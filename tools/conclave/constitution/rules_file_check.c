@@ -35,19 +35,19 @@ static void offer_keys(struct suggestion *suggestion, struct answer section, con
     }
 }
 
-/* Offers the words of a list with spaces. */
+/* Offers the words of a list with commas. */
 static void offer_words(struct suggestion *suggestion, const char *words)
 {
     while (*words != '\0') {
-        size_t size = strcspn(words, " ");
+        size_t size = strcspn(words, ",");
         offer(suggestion, scope_copy(suggestion->scope, slice_of(words, size)));
-        words += size + strspn(words + size, " ");
+        words += size + strspn(words + size, ", ");
     }
 }
 
 static void offer_powers(struct suggestion *suggestion, struct answer file)
 {
-    offer_words(suggestion, "rules membership register polls meetings moderate nodes");
+    offer_words(suggestion, "rules, membership, register, polls, meetings, moderate, nodes");
     offer_keys(suggestion, answer_at(file, "groups"), "group:");
     offer_keys(suggestion, answer_at(file, "groups"), "polls:");
     offer_keys(suggestion, answer_at(file, "groups"), "meetings:");
@@ -70,26 +70,39 @@ static void offer_categories(struct suggestion *suggestion, struct answer file)
     }
 }
 
+/* Returns the words that a key can have as its value, or NULL if they are not fixed. */
+static const char *choices_of(const char *key)
+{
+    static const char *const choices[][2] = {
+        {"kind", "review, discussion, vote, work, enact"},
+        {"late", "remind, escalate, return, next, reject"},
+        {"method", "yesno, score, approval, ranked, stv"},
+        {"base", "decisive, cast, eligible"},
+        {"unranked", "last, skip"},
+        {"tie", "said, listed"},
+        {"share_of", "roll, answered"},
+        {"mode", "none, optional, required"},
+        {"revote", "final, allowed"},
+        {"repeat", "weekly, monthly, quarterly, yearly, never"},
+        {"reads", "public, members"}};
+    for (size_t i = 0; i < sizeof choices / sizeof choices[0]; i++) {
+        if (strcmp(key, choices[i][0]) == 0) {
+            return choices[i][1];
+        }
+    }
+    return NULL;
+}
+
 /* Offers the names that can stand at a place. Replaces `typed` if the mistake is in a key. */
 static void offer_names(struct cli *cli, struct suggestion *suggestion, struct answer file,
                         struct answer place)
 {
-    static const char *const choices[][2] = {{"kind", "review discussion vote work enact"},
-                                             {"late", "remind escalate return next reject"},
-                                             {"method", "yesno score approval ranked stv"},
-                                             {"base", "decisive cast eligible"},
-                                             {"repeat", "weekly monthly quarterly yearly never"},
-                                             {"reads", "public members"}};
     size_t depth = answer_count(place, "");
     const char *last = answer_text(answer_item(place, depth - 1), "");
     bool is_track = answer_is(place, "0", "tracks");
-    for (size_t i = 0; i < sizeof choices / sizeof choices[0]; i++) {
-        if (strcmp(last, choices[i][0]) == 0) {
-            offer_words(suggestion, choices[i][1]);
-            return;
-        }
-    }
-    if (answer_is(place, "0", "powers") && depth == 2) {
+    if (choices_of(last) != NULL) {
+        offer_words(suggestion, choices_of(last));
+    } else if (answer_is(place, "0", "powers") && depth == 2) {
         suggestion->typed = last;
         offer_powers(suggestion, file);
     } else if (is_track && answer_is(place, "2", "may")) {
@@ -109,9 +122,41 @@ static void offer_names(struct cli *cli, struct suggestion *suggestion, struct a
     } else if (answer_is(place, "0", "powers") || answer_is(place, "2", "from") ||
                answer_is(place, "2", "managers") || answer_is(place, "4", "by") ||
                strcmp(last, "group") == 0 || strcmp(last, "class") == 0) {
-        offer_words(suggestion, "members applicants author");
+        offer_words(suggestion, "members, applicants, author");
         offer_keys(suggestion, answer_at(file, "groups"), "");
     }
+}
+
+/* Returns what to do about a refusal whose message does not say it, or "". */
+static const char *advice_for(struct answer refusal, const char *key)
+{
+    const char *message = answer_text(refusal, "message");
+    bool is_unknown = answer_is(refusal, "reason", "policy_value");
+    bool is_misshapen = is_unknown || answer_is(refusal, "reason", "policy_share_form") ||
+                        answer_is(refusal, "reason", "field_not_array");
+    if (strstr(message, "“") != NULL || strstr(message, "‘") != NULL) {
+        return "replace the curly quotes with straight ones";
+    }
+    if (strstr(message, "\xc2\xa0") != NULL) {
+        return "remove the no-break space";
+    }
+    if (is_misshapen && strcmp(key, "pass") == 0) {
+        return "write [1, 2, \">\"] for more than half, or [2, 3, \">=\"] for at least two thirds";
+    }
+    if (is_misshapen && strcmp(key, "quorum") == 0) {
+        return "write [1, 2, heads] for half of the voters, or [1, 2, weight] for half of their "
+               "weight";
+    }
+    if (is_unknown && choices_of(key) != NULL) {
+        return scope_format(refusal.scope, "write one of %s", choices_of(key));
+    }
+    if (answer_is(refusal, "reason", "group_unknown")) {
+        return "add it to `groups`, or write `members` for everybody";
+    }
+    return answer_is(refusal, "reason", "field_missing") ? "add it"
+           : answer_is(refusal, "code", "unknown_member")
+               ? "admit the member first, or correct the id"
+               : "";
 }
 
 /* Returns the message of a refusal. Rewords those that are meant for programs: they count in
@@ -129,11 +174,7 @@ static const char *message_of(struct answer refusal, const char *key, const char
                             words_length_short(scope, strtoull(range + strlen(outside), NULL, 10)),
                             words_length_short(scope, strtoull(strstr(range, "..") + 2, NULL, 10)));
     }
-    return scope_join(scope, ": ", message,
-                      answer_is(refusal, "reason", "field_missing") ? "add it"
-                      : answer_is(refusal, "code", "unknown_member")
-                          ? "admit the member first, or correct the id"
-                          : "");
+    return scope_join(scope, ": ", message, advice_for(refusal, key));
 }
 
 static int refuse(struct cli *cli, const struct rules_file *draft, struct answer refusal)
@@ -143,8 +184,11 @@ static int refuse(struct cli *cli, const struct rules_file *draft, struct answer
     const struct tree_node *node = rules_file_find(draft, place);
     struct suggestion suggestion = {.scope = scope,
                                     .typed = scope_copy(scope, tree_text(&draft->tree, node))};
-    const char *message =
-        message_of(refusal, scope_copy(scope, tree_key(&draft->tree, node)), suggestion.typed);
+    const char *key = scope_copy(scope, tree_key(&draft->tree, node));
+    if (key[0] == '\0') { /* an item of a list */
+        key = answer_text(answer_item(place, answer_count(place, "") - 2), "");
+    }
+    const char *message = message_of(refusal, key, suggestion.typed);
     bool has_place = answer_count(place, "") > 0;
     if (has_place) {
         offer_names(cli, &suggestion, draft->file, place);

@@ -29,7 +29,7 @@ static int read_members(struct cli *cli, const char *text, struct answer members
         const char *id = scope_safe(&cli->scope, scope_copy(&cli->scope, slice_of(text, size)));
         status = size == 0 ? 0 : member_id_resolve_to_sign(cli, &id);
         words_add(members, id);
-        text += size + (text[size] == ',');
+        text += size + strspn(text + size, ", ");
     }
     return status;
 }

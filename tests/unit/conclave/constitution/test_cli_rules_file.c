@@ -95,14 +95,14 @@ static void all_mistakes_are_reported_with_their_lines(void **state)
     assert_string_equal(
         read_text("title: [a]\n"
                   "policies:\n"
-                  "  p: {pass: [0.5, 1], hidden: sealed}\n"
+                  "  p: {min: 0.5, hidden: sealed}\n"
                   "  q: {hidden: sealed, title: One, two}\n"
                   "tracks:\n"
                   "  t: {recuse: yes, max_open: , steps: [vote]}\n"
                   "meetings: {m: {zone: Mars/Olympus}}\n")
             .problems,
         "1: title: a list does not fit: write a text, in quotes if it has a colon or brackets\n"
-        "3: pass: \"0.5\" does not fit: write a whole number, such as 2\n"
+        "3: min: \"0.5\" does not fit: write a whole number, such as 2\n"
         "3: this release does not support `hidden` yet: remove it everywhere, and write the rule "
         "into `text` instead\n"
         "4: \"two\" is not a key here: if it is part of a text with a comma, put quotes around the "
@@ -114,6 +114,33 @@ static void all_mistakes_are_reported_with_their_lines(void **state)
         "(package tzdata), such as Europe/Berlin");
     assert_non_null(strstr(read_text(scope_format(&scope, "text: a%*sz", 66000, "")).problems,
                            "more than 64 KiB"));
+}
+
+static void what_could_be_misread_is_refused(void **state)
+{
+    (void)state;
+    assert_string_equal(read_text("groups: {g: {term: 12m, holdover: 12min}}").problems,
+                        "1: term: \"12m\" could be months or minutes: write days, such as 180d, or "
+                        "end it with min");
+    assert_string_equal(
+        read_text("tracks:\n t:\n  categories: general, other").problems,
+        "3: categories: \"general, other\" does not fit: write a list in brackets, such as [a, b]");
+    assert_rewritten("groups: {g: {term: 12 minutes}}\nmeetings: {m: {agenda: ['One, two']}}");
+}
+
+static void a_misplaced_key_gets_advice(void **state)
+{
+    (void)state;
+    assert_string_equal(read_text("GROUPS: {}").problems,
+                        "1: \"GROUPS\" is not a key here: did you mean groups?");
+    assert_string_equal(
+        read_text("tracks:\n t:\n  effects:\n  - member.revoke:\n    id: ada").problems,
+        "5: \"id\" is not a command: if it is a field of the command above, indent it further");
+    assert_string_equal(
+        read_text("tracks:\n t:\n  effects:\n  - group.add: {}\n    group.remove: {}\n  -")
+            .problems,
+        "5: group.remove needs a list item of its own: put a hyphen before it\n"
+        "6: effects: the value is missing: write an effect such as {member.revoke: {id: $member}}");
 }
 
 static void a_rewritten_file_has_the_same_map(void **state)
@@ -154,6 +181,8 @@ int main(void)
         cmocka_unit_test_teardown(values_get_the_types_of_the_command, clear_scope),
         cmocka_unit_test_teardown(a_meeting_has_the_local_time_of_its_zone, clear_scope),
         cmocka_unit_test_teardown(all_mistakes_are_reported_with_their_lines, clear_scope),
+        cmocka_unit_test_teardown(what_could_be_misread_is_refused, clear_scope),
+        cmocka_unit_test_teardown(a_misplaced_key_gets_advice, clear_scope),
         cmocka_unit_test_teardown(a_rewritten_file_has_the_same_map, clear_scope),
         cmocka_unit_test_teardown(the_stored_text_is_shown_only_if_it_is_true_and_safe,
                                   clear_scope),
