@@ -8,7 +8,6 @@
 #include "client/words/effect.h"
 #include "common/base/sha256.h"
 #include "common/codec/writer.h"
-#include "common/json/convert.h"
 #include "constitution/rules_file.h"
 
 #define SEEN_BYTES 16u
@@ -34,31 +33,22 @@ static bool parse(struct agent *agent, struct rules_file *file, const char *text
     return result->outcome == MCP_DONE;
 }
 
-/* Packs the effects of an amendment: a list whose only item is constitution.apply. */
-static void write_amendment(struct agent *agent, const struct rules_file *file,
-                            struct buffer *packed, struct mcp_result *result)
+static void write_amendment(struct agent *agent, const struct rules_file *file, struct body *body,
+                            struct mcp_result *result)
 {
-    uint8_t hash[SHA256_BYTES];
     struct answer in_force = agent_ask_fresh(agent, result, "constitution.get");
-    if (!convert_hex_parse(answer_text(in_force, "sha256"), hash, sizeof hash)) {
+    struct body *apply = body_new(agent_scope(agent));
+    if (in_force.json == NULL) {
         if (result->outcome == MCP_DONE) {
             agent_fail(result, "nothing was sent: the cluster has no constitution to amend");
         }
         return;
     }
-    /* Half of a command is left for the proposal's text. */
-    bool has_source = file->packed.size + file->text.size <= LIMIT_COMMAND_BYTES / 2;
-    codec_write_array(packed, 1);
-    codec_write_map(packed, 1);
-    codec_write_text(packed, "constitution.apply");
-    codec_write_map(packed, has_source ? 3 : 2);
-    codec_write_text(packed, "file");
-    codec_write_raw(packed, buffer_slice(&file->packed));
-    codec_write_text(packed, "replaces");
-    codec_write_bytes(packed, slice_of(hash, sizeof hash));
-    if (has_source) {
-        codec_write_text(packed, "source");
-        codec_write_string(packed, buffer_slice(&file->text));
+    if (apply != NULL) { /* half of a command is left for the proposal's text */
+        (void)rules_file_write(file, in_force, LIMIT_COMMAND_BYTES / 2, apply);
+    }
+    if (apply == NULL || rules_file_write_amendment(apply, body) != CONCLAVE_OK) {
+        agent_fail(result, "out of memory");
     }
 }
 
@@ -81,10 +71,10 @@ bool agent_effects_write(struct agent *agent, struct answer arguments, struct bo
     file.form = amends ? &form_of_file : &form_of_effects;
     if (parse(agent, &file,
               amends ? answer_text(arguments, "constitution") : quote_dump(effects, 0), result)) {
-        body_key(body, "effects");
         if (amends) {
-            write_amendment(agent, &file, &body->pairs, result);
+            write_amendment(agent, &file, body, result);
         } else {
+            body_key(body, "effects");
             codec_write_raw(&body->pairs, buffer_slice(&file.packed));
         }
     }

@@ -5,17 +5,11 @@
 
 #include "client/constitution/planner.h"
 #include "common/base/state_version.h"
-#include "common/codec/writer.h"
-#include "common/json/convert.h"
 #include "constitution/rules_file.h"
 #include "constitution/plan_print.h"
 #include "frame/session.h"
 #include "frame/warnings.h"
 #include "proposals/consent.h"
-
-/* Room in a command for everything but the file, its text and a proposal's text. */
-#define ENVELOPE_BYTES 4096u
-#define HASH_BYTES     32u
 
 struct adoption {
     struct rules_file draft;
@@ -136,20 +130,7 @@ static struct body *apply_body(struct cli *cli, const struct adoption *adoption,
 {
     const struct rules_file *draft = &adoption->draft;
     struct body *body = body_new(&cli->scope);
-    uint8_t hash[HASH_BYTES];
-    if (body == NULL) {
-        return NULL;
-    }
-    body_key(body, "file");
-    buffer_append(&body->pairs, draft->packed.data, draft->packed.size);
-    if (convert_hex_parse(answer_text(adoption->in_force, "sha256"), hash, sizeof hash)) {
-        body_bytes(body, "replaces", slice_of(hash, sizeof hash));
-    }
-    if (draft->text.size <= LIMIT_CONSTITUTION_BYTES &&
-        draft->text.size + draft->packed.size + other_bytes + ENVELOPE_BYTES <=
-            LIMIT_COMMAND_BYTES) {
-        body_text(body, "source", scope_copy(&cli->scope, buffer_slice(&draft->text)));
-    } else {
+    if (body != NULL && !rules_file_write(draft, adoption->in_force, other_bytes, body)) {
         warnings_now(cli, "%s is too large to be stored with its comments: keep your copy",
                      draft->path);
     }
@@ -203,30 +184,15 @@ static int find_free_id(struct cli *cli, const char **id)
     return proposals.code == CONCLAVE_OK ? 0 : cli->status;
 }
 
-/* Returns the fields of a proposal whose only effect is constitution.apply, or NULL if memory runs
- * out. */
-static struct body *effects_body(struct cli *cli, const struct adoption *adoption,
-                                 size_t other_bytes)
-{
-    struct body *effect = apply_body(cli, adoption, other_bytes);
-    struct body *body = body_new(&cli->scope);
-    if (effect == NULL || body == NULL) {
-        return NULL;
-    }
-    body_key(body, "effects");
-    codec_write_array(&body->pairs, 1);
-    codec_write_map(&body->pairs, 1);
-    codec_write_text(&body->pairs, "constitution.apply");
-    return body_finish(effect, &body->pairs) == CONCLAVE_OK ? body : NULL;
-}
-
 static int submit(struct cli *cli, const struct adoption *adoption, const char *id)
 {
     bool revises = args_given(&cli->args, "revise");
     const char *title = args_text(&cli->args, "title");
     const char *reason = args_text(&cli->args, "reason");
-    struct body *effects = effects_body(cli, adoption, reason == NULL ? 0 : strlen(reason));
-    if (effects == NULL) {
+    struct body *apply = apply_body(cli, adoption, reason == NULL ? 0 : strlen(reason));
+    struct body *effects = body_new(&cli->scope);
+    if (apply == NULL || effects == NULL ||
+        rules_file_write_amendment(apply, effects) != CONCLAVE_OK) {
         return cli_no_memory(cli);
     }
     if (!revises) {

@@ -8,6 +8,7 @@
 #include "arguments/until.h"
 #include "client/answer/format.h"
 #include "common/base/decimal.h"
+#include "common/base/sha256.h"
 #include "common/codec/writer.h"
 #include "common/json/convert.h"
 #include "discussion/meeting_clock.h"
@@ -16,6 +17,7 @@
 #include "frame/session.h"
 
 #define KEYS_MAX       32u   /* in one table of the form */
+#define ENVELOPE_BYTES 4096u /* of a command, apart from the file and long texts */
 #define EFFECT_EXAMPLE "an effect such as {member.revoke: {id: $member}}"
 
 struct reading {
@@ -423,6 +425,34 @@ int rules_file_read(struct cli *cli, struct rules_file *draft)
     }
     problems_close(&problems);
     return status;
+}
+
+bool rules_file_write(const struct rules_file *draft, struct answer in_force, size_t other_bytes,
+                      struct body *apply)
+{
+    uint8_t hash[SHA256_BYTES];
+    body_key(apply, "file");
+    codec_write_raw(&apply->pairs, buffer_slice(&draft->packed));
+    if (convert_hex_parse(answer_text(in_force, "sha256"), hash, sizeof hash)) {
+        body_bytes(apply, "replaces", slice_of(hash, sizeof hash));
+    }
+    bool fits = draft->text.size <= LIMIT_CONSTITUTION_BYTES &&
+                draft->text.size + draft->packed.size + other_bytes + ENVELOPE_BYTES <=
+                    LIMIT_COMMAND_BYTES;
+    if (fits) {
+        body_key(apply, "source");
+        codec_write_string(&apply->pairs, buffer_slice(&draft->text));
+    }
+    return fits;
+}
+
+enum conclave_code rules_file_write_amendment(const struct body *apply, struct body *proposal)
+{
+    body_key(proposal, "effects");
+    codec_write_array(&proposal->pairs, 1);
+    codec_write_map(&proposal->pairs, 1);
+    codec_write_text(&proposal->pairs, "constitution.apply");
+    return body_finish(apply, &proposal->pairs);
 }
 
 /* Returns the child that a key or an index of a command's map stands for, or NULL. */

@@ -5,6 +5,7 @@
 #ifndef CONCLAVE_RULES_FILE_H
 #define CONCLAVE_RULES_FILE_H
 
+#include "client/answer/body.h"
 #include "constitution/form.h"
 #include "files/tree.h"
 
@@ -35,6 +36,16 @@ int rules_file_read(struct cli *cli, struct rules_file *draft) MUST_USE;
 /* Asks the node whether the file can be adopted, and reports a refusal with its line
  * (rules_file_check.c). Returns 0 or the exit status. */
 int rules_file_check(struct cli *cli, const struct rules_file *draft) MUST_USE;
+
+/* Writes the fields of a constitution.apply that replaces `in_force`, an answer of constitution.get
+ * that may be missing. Returns false if it omits the file's text, because that does not fit into a
+ * command beside `other_bytes`. */
+bool rules_file_write(const struct rules_file *draft, struct answer in_force, size_t other_bytes,
+                      struct body *apply);
+
+/* Writes the field `effects` of a proposal whose only effect is `apply`. */
+enum conclave_code rules_file_write_amendment(const struct body *apply, struct body *proposal)
+    MUST_USE;
 
 /* Returns the node at a `place` of constitution.check, or else the nearest one around it. */
 const struct tree_node *rules_file_find(const struct rules_file *draft, struct answer place);
