@@ -13,6 +13,7 @@ const { signedWords } = await pageModule('lib/option_entries.ts');
 const { shuffledFor } = await pageModule('lib/option_order.ts');
 const { joinAbove, moveDown, moveUp, placeAt, putBeside } = await pageModule('lib/ranking.ts');
 const { tableOf } = await pageModule('lib/save.ts');
+const { listedCategory } = await pageModule('lib/steps.ts');
 const { groupsOf } = await pageModule('lib/thread.ts');
 const { isTooComplex, markdownElements } = await pageModule('parts/markdown_tree.ts');
 
@@ -180,4 +181,9 @@ test('a receipt shows every kind of answer', () => {
     [{ a: { friday: 4, monday: 2 } }, 'friday:4,monday:2'],
     [{ a: [['fox', 'owl'], 'cat'], veto: ['elk'], review: { fox: 'approve' } }, 'fox=owl,cat, with a veto of elk, fox:approve as an expert']];
   for (const [answer, words] of cases) assert.equal(signedWords(answer), words);
+});
+
+test('a track is found for a category in any case', () => {
+  const track = { track: { categories: ['routine', 'Money'] } };
+  assert.deepEqual(['Routine', 'money ', 'other', ''].map((typed) => listedCategory(track, typed)), ['routine', 'Money', undefined, undefined]);
 });

@@ -2,6 +2,10 @@
 import type * as Api from './answers.d.ts';
 import type { Tone } from './tone.ts';
 
+/** Returns a category as the track spells it, if the track lists it. The cluster ignores case. */
+export const listedCategory = ({ track }: Api.Track, category: string) =>
+  track.categories.find((name) => name.toLowerCase() === category.trim().toLowerCase());
+
 /** The phases of all tracks, in their order. */
 export const PHASES: [string, string][] = [
   ['review', 'In review'],

@@ -12,7 +12,7 @@ import { preview, type ProposalCommand } from '../lib/preview.ts';
 import { useProblem } from '../lib/problem.ts';
 import { isAmong, useReader } from '../lib/reader.ts';
 import { navigate } from '../lib/router.ts';
-import { nameWords } from '../lib/steps.ts';
+import { listedCategory, nameWords } from '../lib/steps.ts';
 import { submitOnce } from '../lib/submit_once.ts';
 import { Diff } from '../parts/diff.tsx';
 import { EffectLines } from '../parts/effects.tsx';
@@ -55,12 +55,9 @@ function faultsIn({ code, message }: Problem): Faults {
 
 /** Returns the track of a new proposal: the chosen one, or that of its category. */
 function trackOf(tracks: Api.Track[], { track, category }: Draft) {
-  const wanted = category.trim().toLowerCase();
-  const lists = (each: Api.Track) =>
-    each.track.categories.some((name) => name.toLowerCase() === wanted);
   return (
     tracks.find(({ id }) => id === track) ??
-    tracks.find(lists) ??
+    tracks.find((each) => listedCategory(each, category)) ??
     tracks.find(({ id }) => id === 'direct')
   );
 }

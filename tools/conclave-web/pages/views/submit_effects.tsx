@@ -4,7 +4,7 @@ import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { needMember } from '../lib/member_id.ts';
 import { groupsUnder } from '../lib/reader.ts';
-import { nameWords } from '../lib/steps.ts';
+import { listedCategory, nameWords } from '../lib/steps.ts';
 import { Choice, IdInput } from '../parts/input.tsx';
 
 /** An effect as it is typed. `what` is a key of `offers`. */
@@ -59,7 +59,7 @@ const namesMember = (track?: Api.Track) =>
 
 /** Returns the track that a draft has chosen. */
 export const chosenTrack = (tracks: Api.Track[], { category, track }: Placed) =>
-  tracks.find((each) => (category ? each.track.categories.includes(category) : each.id === track));
+  tracks.find((each) => (category ? listedCategory(each, category) : each.id === track));
 
 /** Returns the fields `member` and `effects` of the command. Throws if an input is missing. */
 export async function effectFields(track: Api.Track | undefined, { member, rows = [] }: Placed) {
@@ -159,13 +159,14 @@ export function Placement({
       rows: [],
     });
   const may = chosen?.track.may ?? [];
+  const listed = chosen && listedCategory(chosen, draft.category);
   return (
     <>
       <Choice
         label="Kind of proposal"
         help="It decides who reviews the proposal, and how many must agree."
         wrong={wrong}
-        value={!chosen ? '' : draft.category ? `category ${draft.category}` : `track ${chosen.id}`}
+        value={!chosen ? '' : listed ? `category ${listed}` : `track ${chosen.id}`}
         change={choose}
         options={options}
       />
