@@ -1,4 +1,4 @@
-/* Finds what is allowed, but probably not meant. See planning.h. */
+/* Warns of rules that are valid, but probably not what their author meant. See planning.h. */
 #include <string.h>
 
 #include "client/constitution/planning.h"
@@ -120,7 +120,7 @@ static const char *why_impossible(const struct planning *planning, const struct 
                : words_say(planning->scope, "plan.never.authors");
 }
 
-/* Nobody manages a proposal whose effects name them, and on this track the author writes those. */
+/* Warns if authors can exclude a manager by naming that member in an effect. */
 static void warn_of_managers(struct answer list, const struct route *route)
 {
     struct answer track = route->question.track;

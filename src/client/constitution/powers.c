@@ -4,7 +4,7 @@
 #include "client/constitution/planning.h"
 #include "client/words/time.h"
 
-/* How often a track is counted again, because some of its managers hold the group concerned. */
+/* The most searches that are repeated without the managers whom an effect on a group excludes. */
 #define RECOUNTS_MAX 256u
 
 const char *const powers_general[] = {"rules",    "membership", "register", "polls",
@@ -226,7 +226,8 @@ static const char *detour_text(const struct planning *planning, struct detour de
                            census_names(&planning->census, powers_holders(planning, way->power)));
 }
 
-/* Says that further calls get round the absent, unless an amendment does not need them anyway. */
+/* Says that further calls can amend the file without the absent. Returns "" if one member can
+ * already do that in the first call. */
 static const char *calls_text(const struct planning *planning)
 {
     uint64_t call_ms = answer_u64(planning->census.file, "second_call");

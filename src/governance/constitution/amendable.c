@@ -46,7 +46,7 @@ static enum conclave_code check_authors(struct machine_context *context, struct 
     if (missing.size > 0) {
         return refuse(context, REFUSAL_AMENDING_FROM, .group = missing, .track = id);
     }
-    /* Whoever registers applicants could fill the polls that are kept for amendments. */
+    /* An officer could register applicants, and let them use up the amendments' open polls. */
     return labels_have(&track->from, slice_of_text(GROUP_APPLICANTS))
                ? refuse(context, REFUSAL_AMENDING_APPLICANTS, .track = id)
                : CONCLAVE_OK;
@@ -136,7 +136,7 @@ static enum conclave_code check_appointments(struct machine_context *context, st
     return code;
 }
 
-/* Refuses a policy that needs experts, or whose veto an officer could hand out. */
+/* Refuses a policy that needs experts, or whose veto group an officer could fill by hand. */
 static enum conclave_code check_policy(struct machine_context *context, struct file *file,
                                        const struct labels *rulers, struct slice id)
 {

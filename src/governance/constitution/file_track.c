@@ -132,7 +132,7 @@ static enum conclave_code check_may(struct reading *reading, struct slice name)
                    ? CONCLAVE_OK
                    : refuse(reading->context, REFUSAL_FILE_GROUP_UNKNOWN, .group = group);
     }
-    /* This command would make a second amending track that keeps none of the rules. */
+    /* Allowing this command would make a second amending track that amendable.c never checks. */
     if (slice_is_text(name, "constitution.apply")) {
         return refuse(reading->context, REFUSAL_FILE_MAY_APPLY, .track = reading->id);
     }

@@ -143,8 +143,8 @@ enum conclave_code holder_elect(struct holders *holders, const struct member *me
 
 /* --- The timer --- */
 
-/* Seats the successor from the end of the last term on. `renews`: the seat has not lost a holder,
- * so no notice tells of that end yet. */
+/* Seats the successor, whose term begins at the end of the last one. `renews` is true if no holder
+ * has just left the seat, so that no notice has reported the change yet. */
 static enum conclave_code seat_successor(struct holders *holders, struct seat *seat, bool renews)
 {
     struct member successor;

@@ -53,7 +53,8 @@ enum conclave_code holders_check_room(struct holders *holders)
     struct group_counts counts;
     enum conclave_code code = group_counts_load(holders->context->transaction, group, &counts);
     uint32_t taken = counts.taken;
-    /* Without terms a new holder would stay, so a promised seat is not free. */
+    /* If the group has no terms, a new holder would never leave the seat to its elected
+     * successor. So such a seat counts as taken. */
     for (uint32_t i = 0; group->term_ms == 0 && i < holders->seats.count; i++) {
         taken += holders->seats.items[i].holder == 0 && holders->seats.items[i].successor != 0;
     }

@@ -13,7 +13,7 @@ static enum conclave_code decode(struct machine_context *context, struct slice i
         {codec_text_object(slice_of_text("id")), codec_text_object(id)}};
     msgpack_object whole = *map;
     if (map->type == MSGPACK_OBJECT_MAP) {
-        /* A map that is cut here still has a field too many, which the decoder refuses. */
+        /* Cutting a longer map hides no mistake: the decoder still finds too many fields. */
         uint32_t count = map->via.map.size < SCHEMA_FIELDS_MAX ? map->via.map.size
                                                                : SCHEMA_FIELDS_MAX;
         for (uint32_t i = 0; i < count; i++) {

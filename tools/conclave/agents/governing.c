@@ -1,8 +1,8 @@
 /* The tools that act under a constitution, and their table. See agent.h.
  *
- * They are refused without a constitution, because there the same commands are those of a chair,
- * whose key an agent may use only to take part. The cluster refuses each of them if it is repeated,
- * or it changes nothing, so none needs `stands` (outbox.h). */
+ * Without a constitution they are refused: only chairs could use them, and an agent must not use a
+ * chair's powers. A repeated command is refused by the cluster or changes nothing, so no tool needs
+ * `stands` (outbox.h). */
 #include <string.h>
 
 #include "agents/contributing.h"

@@ -24,6 +24,7 @@ static bool is_printable(struct scope *scope, const char *text)
     return is_safe;
 }
 
+/* Returns whether the stored text is safe to print, and has the same meaning as the stored map. */
 static bool source_is_true(struct answer version)
 {
     const char *source = answer_text(version, "source");
