@@ -9,6 +9,7 @@
 #include "governance/poll/roll_change.h"
 #include "governance/state/labels.h"
 #include "governance/state/replies.h"
+#include "governance/state/set_pack.h"
 #include "governance/task/task_record.h"
 #include "governance/track/track_store.h"
 #include "governance/track/workflow_step.h"
@@ -71,6 +72,12 @@ static enum conclave_code load_class_set(const struct record *record)
 {
     struct labels labels;
     return class_set_load(record->transaction, load_be32(record->rest.data), &labels);
+}
+
+static enum conclave_code load_set_pack(const struct record *record)
+{
+    struct set_pack pack;
+    return set_pack_load(record->transaction, load_be32(record->rest.data), &pack);
 }
 
 static enum conclave_code load_member_table(const struct record *record)
@@ -236,6 +243,7 @@ enum conclave_code loaders_load(struct kv_transaction *transaction, struct slice
         [KEY_MEMBER_KEY] = load_member_key,
         [KEY_CLASS_SET_HASH] = load_class_set_hash,
         [KEY_CLASS_SET] = load_class_set,
+        [KEY_SET_PACK] = load_set_pack,
         [KEY_MEMBER_TABLE] = load_member_table,
         [KEY_ROLL_CHANGE] = load_roll_change,
         [KEY_ROLL_SHARED] = load_shared_roll,

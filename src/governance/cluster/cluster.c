@@ -1,4 +1,5 @@
 /* See cluster.h. */
+#include "governance/state/set_pack.h"
 #include "governance/cluster/cluster.h"
 
 #include <sodium.h>
@@ -203,14 +204,19 @@ static enum conclave_code enter_version(struct machine_context *context, struct 
                                         uint32_t version)
 {
     bool had_tables = context->head.state_version >= STATE_VERSION_4;
+    bool begins_packs = context->head.state_version < STATE_VERSION_5 && version >= STATE_VERSION_5;
     context->head.state_version = version;
+    enum conclave_code code = begins_packs ? set_packs_begin(context) : CONCLAVE_OK;
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
     if (had_tables) {
         return reviews_changed(context); /* reviewers may have left unnoticed */
     }
     if (version < STATE_VERSION_4) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = member_table_begin(context);
+    code = member_table_begin(context);
     if (code == CONCLAVE_OK) {
         code = roll_open_begin(context);
     }

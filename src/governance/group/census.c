@@ -3,16 +3,10 @@
 
 #include <stdlib.h>
 
+#include "common/base/memory.h"
 #include "common/base/slice_order.h"
 #include "governance/member/member_table.h"
-
-_Static_assert(LIMIT_CONSTITUTION_ITEMS <= UINT8_MAX + 1, "a place in a census is one byte");
-
-/* The wanted labels in one class set (state/labels.h), as places in the census. */
-struct matches {
-    uint8_t count;
-    uint8_t places[LABELS_MAX];
-};
+#include "governance/state/set_reader.h"
 
 static int compare_labels(const void *left, const void *right)
 {
@@ -27,73 +21,30 @@ struct census_label *census_find(struct census *census, struct slice name)
     return bsearch(&wanted, census->labels, census->count, sizeof wanted, compare_labels);
 }
 
-/* Finds labels faster than census_find, because 100,000 members can have a million labels in their
- * class sets. Names with the same hash fall back to the binary search. */
-#define INDEX_SLOTS   4096u
-#define INDEX_SEVERAL UINT16_MAX
-struct index {
-    uint16_t slots[INDEX_SLOTS]; /* 0: no label; otherwise 1 + its place, or INDEX_SEVERAL */
+/* A census while it is taken. */
+struct search {
+    struct census *census;
+    bool found; /* some class set has a wanted label */
+    bool more;  /* census_choose had no room for a label */
+    struct slice after;
 };
 
-static uint16_t *index_slot(struct index *index, struct slice name)
+static enum conclave_code find_place(void *context, struct slice name, uint16_t *place)
 {
-    uint32_t hash = 0;
-    for (size_t i = 0; i < name.size; i++) {
-        hash = hash * 31 + name.data[i];
-    }
-    return &index->slots[hash % INDEX_SLOTS];
-}
-
-static void index_build(struct index *index, const struct census *census)
-{
-    *index = (struct index){0};
-    for (uint32_t i = 0; i < census->count; i++) {
-        uint16_t *slot = index_slot(index, census->labels[i].name);
-        *slot = *slot == 0 ? (uint16_t)(i + 1) : INDEX_SEVERAL;
-    }
-}
-
-static const struct census_label *index_find(struct index *index, struct census *census,
-                                             struct slice name)
-{
-    uint16_t slot = *index_slot(index, name);
-    if (slot == INDEX_SEVERAL) {
-        return census_find(census, name);
-    }
-    return slot > 0 && slice_equal(census->labels[slot - 1].name, name) ? &census->labels[slot - 1]
-                                                                        : NULL;
-}
-
-/* Fills `sets`, which has an item for each class set, and sets `any` if a set has a wanted label.
- */
-static enum conclave_code match_sets(struct census *census, struct matches *sets, bool *any)
-{
-    struct index index;
-    index_build(&index, census);
-    *any = false;
-    for (uint32_t set = 1; census->count > 0 && set <= census->head->class_sets; set++) {
-        struct labels labels;
-        enum conclave_code code = class_set_load_near(census->transaction, set, &labels);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
-        for (uint32_t i = 0; i < labels.count; i++) {
-            const struct census_label *label = index_find(&index, census, labels.items[i]);
-            if (label != NULL) {
-                sets[set].places[sets[set].count++] = (uint8_t)(label - census->labels);
-                *any = true;
-            }
-        }
-    }
+    struct search *search = context;
+    const struct census_label *label = census_find(search->census, name);
+    *place = label == NULL ? PLACE_NONE : (uint16_t)(label - search->census->labels);
+    search->found = search->found || label != NULL;
     return CONCLAVE_OK;
 }
 
-static enum conclave_code note(struct census *census, const struct matches *matches,
+static enum conclave_code note(struct census *census, const struct places *places,
                                const struct member_row *row, bool roles)
 {
-    for (uint32_t i = 0; i < matches->count; i++) {
-        struct census_label *label = &census->labels[matches->places[i]];
-        if (label->bitmap == NULL && (label->bitmap = calloc(1, census->bitmap_bytes)) == NULL) {
+    for (uint32_t i = 0; i < places->count; i++) {
+        struct census_label *label = &census->labels[places->items[i]];
+        if (label->bitmap == NULL &&
+            (label->bitmap = memory_allocate_zeroed(1, census->bitmap_bytes)) == NULL) {
             return CONCLAVE_NO_MEMORY;
         }
         uint8_t *byte = &label->bitmap[row->member / 8];
@@ -108,34 +59,38 @@ static enum conclave_code note(struct census *census, const struct matches *matc
     return CONCLAVE_OK;
 }
 
-static enum conclave_code count_row(struct census *census, const struct matches *sets,
+static enum conclave_code count_row(struct census *census, struct set_reader *reader,
                                     const struct member_row *row)
 {
-    if (row->class_set > census->head->class_sets || row->role_set > census->head->class_sets) {
-        return CONCLAVE_CORRUPT;
+    struct places classes;
+    struct places roles;
+    enum conclave_code code = set_reader_read(reader, row->class_set, &classes);
+    if (code == CONCLAVE_OK) {
+        code = set_reader_read(reader, row->role_set, &roles);
     }
-    const struct matches *classes = &sets[row->class_set];
-    const struct matches *roles = &sets[row->role_set];
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
     census->active += row->active;
-    if (!row->active && classes->count + roles->count > 0) {
+    if (!row->active && classes.count + roles.count > 0) {
         struct member member;
-        enum conclave_code code = member_load(census->transaction, row->member, &member);
+        code = member_load(census->transaction, row->member, &member);
         if (code != CONCLAVE_OK || !member_may_hold(&member)) {
             return code;
         }
     }
-    enum conclave_code code = note(census, classes, row, false);
-    return code == CONCLAVE_OK ? note(census, roles, row, true) : code;
+    code = note(census, &classes, row, false);
+    return code == CONCLAVE_OK ? note(census, &roles, row, true) : code;
 }
 
-static enum conclave_code count_rows(struct census *census, const struct matches *sets)
+static enum conclave_code count_rows(struct census *census, struct set_reader *reader)
 {
     enum conclave_code code = CONCLAVE_OK;
     for (uint32_t chunk = 0; code == CONCLAVE_OK; chunk++) {
         struct member_rows rows;
         code = member_table_read(census->transaction, chunk, &rows);
         for (uint32_t i = 0; code == CONCLAVE_OK && i < rows.count; i++) {
-            code = count_row(census, sets, &rows.rows[i]);
+            code = count_row(census, reader, &rows.rows[i]);
         }
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
@@ -145,23 +100,25 @@ enum conclave_code census_take(struct census *census, bool count_all)
 {
     qsort(census->labels, census->count, sizeof census->labels[0], compare_labels);
     census->bitmap_bytes = group_bitmap_bytes(census->head->members);
-    struct matches *sets = calloc((size_t)census->head->class_sets + 1, sizeof *sets);
-    if (sets == NULL) {
+    struct search search = {.census = census};
+    struct set_reader *reader = set_reader_new(census->transaction, find_place, &search);
+    if (reader == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
-    bool any;
-    enum conclave_code code = match_sets(census, sets, &any);
-    if (code == CONCLAVE_OK && (any || count_all)) {
-        code = count_rows(census, sets);
+    enum conclave_code code = count_all || census->count == 0
+                                  ? CONCLAVE_OK
+                                  : set_reader_visit(reader, census->head->class_sets);
+    if (code == CONCLAVE_OK && (search.found || count_all)) {
+        code = count_rows(census, reader);
     }
-    free(sets);
+    set_reader_free(reader);
     return code;
 }
 
 static void release_kept(void *kept)
 {
     census_close(kept);
-    free(kept);
+    memory_free(kept);
 }
 
 enum conclave_code census_take_once(struct census *census, bool count_all, struct trial_memo *memo)
@@ -172,7 +129,7 @@ enum conclave_code census_take_once(struct census *census, bool count_all, struc
     qsort(census->labels, census->count, sizeof census->labels[0], compare_labels);
     struct census *kept = memo->value;
     if (kept == NULL) {
-        kept = malloc(sizeof *kept);
+        kept = memory_allocate(sizeof *kept);
         if (kept == NULL) {
             return CONCLAVE_NO_MEMORY;
         }
@@ -225,28 +182,31 @@ static void choose(struct census *census, struct slice name, bool *more)
     census->labels[place] = (struct census_label){.name = name};
 }
 
+static enum conclave_code offer(void *context, struct slice name, uint16_t *place)
+{
+    struct search *search = context;
+    if (search->after.size == 0 || slice_compare(name, search->after) > 0) {
+        choose(search->census, name, &search->more);
+    }
+    *place = PLACE_NONE;
+    return CONCLAVE_OK;
+}
+
 enum conclave_code census_choose(struct census *census, struct slice after, bool *more)
 {
-    *more = false;
-    for (uint32_t set = 1; set <= census->head->class_sets; set++) {
-        struct labels labels;
-        enum conclave_code code = class_set_load_near(census->transaction, set, &labels);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
-        for (uint32_t i = 0; i < labels.count; i++) {
-            if (after.size == 0 || slice_compare(labels.items[i], after) > 0) {
-                choose(census, labels.items[i], more);
-            }
-        }
-    }
-    return CONCLAVE_OK;
+    struct search search = {.census = census, .after = after};
+    struct set_reader *reader = set_reader_new(census->transaction, offer, &search);
+    enum conclave_code code = reader == NULL ? CONCLAVE_NO_MEMORY
+                                             : set_reader_visit(reader, census->head->class_sets);
+    set_reader_free(reader);
+    *more = search.more;
+    return code;
 }
 
 void census_close(struct census *census)
 {
     for (uint32_t i = 0; !census->is_lent && i < census->count; i++) {
-        free(census->labels[i].bitmap);
+        memory_free(census->labels[i].bitmap);
     }
     census->count = 0;
 }

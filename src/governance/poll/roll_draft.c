@@ -259,7 +259,7 @@ static enum conclave_code enrol_groups(struct machine_context *context, struct p
         code = enrol_holders(context->transaction, poll, draft, groups);
     }
     roll_groups_pack(groups, &draft->groups);
-    memory_free(groups);
+    roll_groups_free(groups);
     return code == CONCLAVE_OK ? draft->groups.status : code;
 }
 

@@ -8,12 +8,11 @@
 #include "governance/group/group.h"
 #include "governance/poll/roll.h"
 #include "governance/state/query.h"
+#include "governance/state/set_reader.h"
 
 #define GROUPS_MAX  LIMIT_CONSTITUTION_ITEMS
 #define OTHERS_MAX  256u /* labels that are remembered not to be groups */
 #define LABEL_SLOTS (4u * (GROUPS_MAX + OTHERS_MAX))
-#define CACHED_SETS 1024u
-#define NOT_A_GROUP UINT16_MAX
 
 struct counted_group {
     struct slice name;
@@ -23,15 +22,7 @@ struct counted_group {
 
 struct label_slot {
     struct slice label; /* empty: the slot is free */
-    uint16_t group;     /* index into `counted`, or NOT_A_GROUP */
-};
-
-/* The groups in one set of labels (state/labels.h), and all their rights. */
-struct cached_set {
-    uint32_t number; /* 0: unused */
-    uint32_t count;
-    uint16_t groups[LABELS_MAX];
-    struct roll_rights rights;
+    uint16_t group;     /* index into `counted`, or PLACE_NONE */
 };
 
 struct roll_groups {
@@ -40,18 +31,9 @@ struct roll_groups {
     uint32_t count, others;
     struct counted_group counted[GROUPS_MAX];
     struct label_slot slots[LABEL_SLOTS];
-    struct cached_set classes[CACHED_SETS], roles[CACHED_SETS];
+    struct set_reader *reader;
     enum conclave_code code; /* the first error of count_voter */
 };
-
-struct roll_groups *roll_groups_new(struct kv_transaction *transaction)
-{
-    struct roll_groups *groups = memory_allocate_zeroed(1, sizeof *groups);
-    if (groups != NULL) {
-        groups->transaction = transaction;
-    }
-    return groups;
-}
 
 /* Returns the slot that has the label, or the free one where it belongs (FNV-1a, linear probing).
  */
@@ -68,9 +50,9 @@ static struct label_slot *slot_of(struct roll_groups *groups, struct slice label
     return slot;
 }
 
-static enum conclave_code find_group(struct roll_groups *groups, struct slice label,
-                                     uint16_t *group)
+static enum conclave_code find_group(void *context, struct slice label, uint16_t *group)
 {
+    struct roll_groups *groups = context;
     struct label_slot *slot = slot_of(groups, label);
     bool counts = groups->count < GROUPS_MAX;
     if (slot->label.size > 0) {
@@ -80,16 +62,37 @@ static enum conclave_code find_group(struct roll_groups *groups, struct slice la
     enum conclave_code code = counts && !groups->by_class
                                   ? group_exists(groups->transaction, label, &counts)
                                   : CONCLAVE_OK;
-    *group = NOT_A_GROUP;
+    *group = PLACE_NONE;
     if (code == CONCLAVE_OK && counts) {
         *group = (uint16_t)groups->count++;
         groups->counted[*group].name = label;
         *slot = (struct label_slot){.label = label, .group = *group};
     } else if (code == CONCLAVE_OK && groups->others < OTHERS_MAX) {
         groups->others++;
-        *slot = (struct label_slot){.label = label, .group = NOT_A_GROUP};
+        *slot = (struct label_slot){.label = label, .group = PLACE_NONE};
     }
     return code;
+}
+
+struct roll_groups *roll_groups_new(struct kv_transaction *transaction)
+{
+    struct roll_groups *groups = memory_allocate_zeroed(1, sizeof *groups);
+    if (groups == NULL) {
+        return NULL;
+    }
+    groups->transaction = transaction;
+    groups->reader = set_reader_new(transaction, find_group, groups);
+    if (groups->reader == NULL) {
+        memory_free(groups);
+        return NULL;
+    }
+    return groups;
+}
+
+void roll_groups_free(struct roll_groups *groups)
+{
+    set_reader_free(groups->reader);
+    memory_free(groups);
 }
 
 static void add_rights(struct roll_rights *rights, const struct roll_rights *more)
@@ -104,37 +107,16 @@ enum conclave_code roll_groups_grant(struct roll_groups *groups, struct slice na
 {
     uint16_t group;
     enum conclave_code code = find_group(groups, name, &group);
-    if (code == CONCLAVE_OK && group != NOT_A_GROUP) {
+    if (code == CONCLAVE_OK && group != PLACE_NONE) {
         add_rights(&groups->counted[group].rights, rights);
     }
     return code;
 }
 
-/* Makes `set` hold the set with this number. */
-static enum conclave_code load_set(struct roll_groups *groups, uint32_t number,
-                                   struct cached_set *set)
-{
-    struct labels labels;
-    if (set->number == number) {
-        return CONCLAVE_OK;
-    }
-    *set = (struct cached_set){.number = number};
-    enum conclave_code code = class_set_load_near(groups->transaction, number, &labels);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < labels.count; i++) {
-        uint16_t group;
-        code = find_group(groups, labels.items[i], &group);
-        if (group != NOT_A_GROUP) {
-            set->groups[set->count++] = group;
-            add_rights(&set->rights, &groups->counted[group].rights);
-        }
-    }
-    return code;
-}
-
-static bool set_has(const struct cached_set *set, uint16_t group)
+static bool set_has(const struct places *set, uint16_t group)
 {
     for (uint32_t i = 0; i < set->count; i++) {
-        if (set->groups[i] == group) {
+        if (set->items[i] == group) {
             return true;
         }
     }
@@ -142,31 +124,40 @@ static bool set_has(const struct cached_set *set, uint16_t group)
 }
 
 /* Counts a voter in the groups of `set`, except in those of `done`, which may be NULL. */
-static void count_in(struct roll_groups *groups, const struct cached_set *set,
-                     const struct cached_set *done, uint32_t weight)
+static void count_in(struct roll_groups *groups, const struct places *set,
+                     const struct places *done, uint32_t weight)
 {
     for (uint32_t i = 0; i < set->count; i++) {
-        if (done == NULL || !set_has(done, set->groups[i])) {
-            groups->counted[set->groups[i]].heads++;
-            groups->counted[set->groups[i]].weight += weight;
+        if (done == NULL || !set_has(done, set->items[i])) {
+            groups->counted[set->items[i]].heads++;
+            groups->counted[set->items[i]].weight += weight;
         }
     }
+}
+
+/* Reads the groups in a set of labels, and adds their rights. */
+static enum conclave_code read_set(struct roll_groups *groups, uint32_t number, struct places *set,
+                                   struct roll_rights *rights)
+{
+    enum conclave_code code = set_reader_read(groups->reader, number, set);
+    for (uint32_t i = 0; i < set->count; i++) {
+        add_rights(rights, &groups->counted[set->items[i]].rights);
+    }
+    return code;
 }
 
 enum conclave_code roll_groups_enrol(struct roll_groups *groups, const struct member_row *row,
                                      struct roll_rights *rights)
 {
-    struct cached_set *classes = &groups->classes[row->class_set % CACHED_SETS];
-    struct cached_set *roles = &groups->roles[row->role_set % CACHED_SETS];
-    enum conclave_code code = load_set(groups, row->class_set, classes);
+    struct places classes;
+    struct places roles;
+    enum conclave_code code = read_set(groups, row->class_set, &classes, rights);
     if (code == CONCLAVE_OK) {
-        code = load_set(groups, row->role_set, roles);
+        code = read_set(groups, row->role_set, &roles, rights);
     }
-    add_rights(rights, &classes->rights);
-    add_rights(rights, &roles->rights);
-    if (rights->elector) {
-        count_in(groups, classes, NULL, row->weight);
-        count_in(groups, roles, classes, row->weight);
+    if (code == CONCLAVE_OK && rights->elector) {
+        count_in(groups, &classes, NULL, row->weight);
+        count_in(groups, &roles, &classes, row->weight);
     }
     return code;
 }
@@ -202,10 +193,10 @@ void roll_groups_pack(const struct roll_groups *groups, struct buffer *packed)
 static void count_voter(void *context, const struct roll_voter *voter)
 {
     struct roll_groups *groups = context;
-    struct cached_set *classes = &groups->classes[voter->class_set % CACHED_SETS];
+    struct places classes;
     if (voter->elector && groups->code == CONCLAVE_OK) {
-        groups->code = load_set(groups, voter->class_set, classes);
-        count_in(groups, classes, NULL, voter->weight);
+        groups->code = set_reader_read(groups->reader, voter->class_set, &classes);
+        count_in(groups, &classes, NULL, voter->weight);
     }
 }
 
@@ -220,7 +211,7 @@ static enum conclave_code write_by_class(struct kv_transaction *transaction, uin
     enum conclave_code code = roll_visit_all(transaction, roll, count_voter, groups);
     code = code == CONCLAVE_OK ? groups->code : code;
     roll_groups_pack(groups, buffer);
-    memory_free(groups);
+    roll_groups_free(groups);
     return code;
 }
 

@@ -4,8 +4,8 @@
  * only the classes of its voters, and a group can be a role. For other rolls a query counts the
  * classes.
  *
- * This runs for every member. So labels are found in a hash table, and sets of labels in a cache.
- * Both point into the store, so nothing may be written while the struct is in use. */
+ * This runs for every member. So labels are found in a hash table, and sets of labels by a
+ * set_reader. Both point into the store, so nothing may be written while the struct is in use. */
 #ifndef GOVERNANCE_ROLL_GROUPS_H
 #define GOVERNANCE_ROLL_GROUPS_H
 
@@ -20,8 +20,9 @@ struct roll_rights {
 
 struct roll_groups;
 
-/* Returns NULL if memory runs out. The caller frees the result with memory_free. */
+/* Returns NULL if memory runs out. */
 struct roll_groups *roll_groups_new(struct kv_transaction *transaction);
+void roll_groups_free(struct roll_groups *groups);
 
 /* Gives these rights to the holders of a group. Call it before roll_groups_enrol. */
 enum conclave_code roll_groups_grant(struct roll_groups *groups, struct slice group,

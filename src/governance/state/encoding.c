@@ -97,11 +97,15 @@ void decode_bytes(struct decoder *decoder, void *bytes, size_t size)
     }
 }
 
-struct slice decode_slice(struct decoder *decoder)
+struct slice decode_view(struct decoder *decoder, size_t size)
 {
-    size_t size = decode_u16(decoder);
     const uint8_t *bytes = consume(decoder, size);
     return bytes == NULL ? slice_of("", 0) : slice_of(bytes, size);
+}
+
+struct slice decode_slice(struct decoder *decoder)
+{
+    return decode_view(decoder, decode_u16(decoder));
 }
 
 bool decoder_done(const struct decoder *decoder)

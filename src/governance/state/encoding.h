@@ -65,6 +65,7 @@ uint64_t decode_u64(struct decoder *decoder);
 void decode_bytes(struct decoder *decoder, void *bytes,
                   size_t size);                     /* zeros if the record is too short */
 struct slice decode_slice(struct decoder *decoder); /* points into the record */
+struct slice decode_view(struct decoder *decoder, size_t size); /* likewise, of a known size */
 
 /* Returns true if the record was long enough and no bytes are left. */
 bool decoder_done(const struct decoder *decoder);

@@ -35,6 +35,7 @@
  *   APPLICANT       member u32                  start time, latest proposal      applicant.c
  *   CLASS_SET_HASH  SHA-256 of the labels       set u32                          labels.c
  *   CLASS_SET       set u32                     labels                           labels.c
+ *   SET_PACK        pack u32                    a copy of 1,024 class sets       set_pack.c
  *   POLICY_ID       id                          newest version u32               policy_store.c
  *   POLICY          id, 0, version u32          one version of a policy          policy_store.c
  *   PROPOSAL        id                          a proposal as it is now          proposal.c
@@ -154,6 +155,7 @@ enum key_space {
     KEY_MEMBER_TABLE = 0x26,
     KEY_APPLICANT = 0x27,
     KEY_MEMBER_KEYS = 0x28,
+    KEY_SET_PACK = 0x29,
     KEY_SHARE = 0x2c,
     KEY_SHARE_ITEM = 0x2d,
     KEY_POLICY_ID = 0x30,

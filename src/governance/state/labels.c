@@ -3,6 +3,9 @@
 
 #include <sodium.h>
 
+#include "common/base/state_version.h"
+#include "governance/state/set_pack.h"
+
 #define CLASS_SET_VERSION 1u
 
 enum conclave_code labels_parse(struct machine_context *context, const char *field,
@@ -205,6 +208,10 @@ enum conclave_code class_set_number(struct machine_context *context, const struc
     struct key key;
     key_of_u32(&key, KEY_CLASS_SET, *number);
     code = store_put(context->transaction, &key, record);
+    if (code == CONCLAVE_OK && *number % PACK_SETS == 0 &&
+        context->head.state_version >= STATE_VERSION_5) {
+        code = set_pack_write(context->transaction, *number / PACK_SETS - 1);
+    }
     if (code != CONCLAVE_OK) {
         return code;
     }

@@ -1,0 +1,184 @@
+/* See set_reader.h. */
+#include "governance/state/set_reader.h"
+
+#include "common/base/memory.h"
+#include "governance/state/set_pack.h"
+
+#define CACHED_SETS   1024u
+#define PLACE_UNKNOWN (UINT16_MAX - 1u)
+
+struct name {
+    struct slice label;
+    uint16_t place; /* or PLACE_UNKNOWN, until a set needs it */
+};
+
+struct open_pack {
+    bool is_loaded;
+    struct set_pack stored;
+    struct name *names; /* NULL: there is no such pack */
+};
+
+struct set_reader {
+    struct kv_transaction *transaction;
+    place_function *find_place;
+    void *context;
+    uint32_t pack_count;
+    struct open_pack *packs;
+    struct cached_set {
+        uint32_t number; /* 0: unused */
+        struct places places;
+    } cache[CACHED_SETS]; /* of the sets without a pack */
+};
+
+struct set_reader *set_reader_new(struct kv_transaction *transaction, place_function *find_place,
+                                  void *context)
+{
+    struct set_reader *reader = memory_allocate_zeroed(1, sizeof *reader);
+    if (reader != NULL) {
+        reader->transaction = transaction;
+        reader->find_place = find_place;
+        reader->context = context;
+    }
+    return reader;
+}
+
+void set_reader_free(struct set_reader *reader)
+{
+    if (reader == NULL) {
+        return;
+    }
+    for (uint32_t i = 0; i < reader->pack_count; i++) {
+        memory_free(reader->packs[i].names);
+    }
+    memory_free(reader->packs);
+    memory_free(reader);
+}
+
+/* Makes `packs[number]` ready for use. */
+static enum conclave_code open_pack(struct set_reader *reader, uint32_t number)
+{
+    if (number >= reader->pack_count) {
+        uint32_t count = 2 * number + 1;
+        struct open_pack *packs = memory_resize(reader->packs, count * sizeof *packs);
+        if (packs == NULL) {
+            return CONCLAVE_NO_MEMORY;
+        }
+        memset(&packs[reader->pack_count], 0, (count - reader->pack_count) * sizeof *packs);
+        reader->packs = packs;
+        reader->pack_count = count;
+    }
+    struct open_pack *pack = &reader->packs[number];
+    if (pack->is_loaded) {
+        return CONCLAVE_OK;
+    }
+    pack->is_loaded = true;
+    enum conclave_code code = set_pack_load(reader->transaction, number, &pack->stored);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    pack->names = memory_allocate_zeroed((size_t)pack->stored.name_count + 1, sizeof *pack->names);
+    if (pack->names == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    for (uint32_t i = 0; i < pack->stored.name_count; i++) {
+        pack->names[i] = (struct name){decode_slice(&pack->stored.names), PLACE_UNKNOWN};
+    }
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code resolve(const struct set_reader *reader, struct name *name)
+{
+    return name->place == PLACE_UNKNOWN
+               ? reader->find_place(reader->context, name->label, &name->place)
+               : CONCLAVE_OK;
+}
+
+static enum conclave_code add_place(const struct set_reader *reader, struct name *name,
+                                    struct places *places)
+{
+    enum conclave_code code = resolve(reader, name);
+    if (code == CONCLAVE_OK && name->place != PLACE_NONE) {
+        places->items[places->count++] = name->place;
+    }
+    return code;
+}
+
+static enum conclave_code read_packed(const struct set_reader *reader, const struct open_pack *pack,
+                                      size_t row, struct places *places)
+{
+    const uint8_t *start = pack->stored.starts + row * sizeof(uint16_t);
+    size_t end = load_be16(start + sizeof(uint16_t));
+    enum conclave_code code = CONCLAVE_OK;
+    for (size_t i = load_be16(start); code == CONCLAVE_OK && i < end; i++) {
+        uint16_t position = load_be16(pack->stored.labels + i * sizeof(uint16_t));
+        code = add_place(reader, &pack->names[position], places);
+    }
+    return code;
+}
+
+static enum conclave_code read_record(struct set_reader *reader, uint32_t number,
+                                      struct places *places)
+{
+    struct labels labels;
+    enum conclave_code code = class_set_load_near(reader->transaction, number, &labels);
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < labels.count; i++) {
+        struct name name = {labels.items[i], PLACE_UNKNOWN};
+        code = add_place(reader, &name, places);
+    }
+    if (code == CONCLAVE_OK) {
+        reader->cache[number % CACHED_SETS] = (struct cached_set){number, *places};
+    }
+    return code;
+}
+
+enum conclave_code set_reader_read(struct set_reader *reader, uint32_t number,
+                                   struct places *places)
+{
+    const struct cached_set *cached = &reader->cache[number % CACHED_SETS];
+    places->count = 0;
+    if (number == 0) {
+        return CONCLAVE_CORRUPT;
+    }
+    if (cached->number == number) {
+        *places = cached->places;
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = open_pack(reader, (number - 1) / PACK_SETS);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    const struct open_pack *pack = &reader->packs[(number - 1) / PACK_SETS];
+    return pack->names != NULL ? read_packed(reader, pack, (number - 1) % PACK_SETS, places)
+                               : read_record(reader, number, places);
+}
+
+/* Visits the labels of a pack, or of its sets up to `last` if it was not written. */
+static enum conclave_code visit_pack(struct set_reader *reader, uint32_t number, uint32_t last)
+{
+    enum conclave_code code = open_pack(reader, number);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    const struct open_pack *pack = &reader->packs[number];
+    if (pack->names != NULL) {
+        for (uint32_t i = 0; code == CONCLAVE_OK && i < pack->stored.name_count; i++) {
+            code = resolve(reader, &pack->names[i]);
+        }
+        return code;
+    }
+    for (uint32_t set = number * PACK_SETS + 1; code == CONCLAVE_OK && set <= last; set++) {
+        struct places ignored;
+        code = set_reader_read(reader, set, &ignored);
+    }
+    return code;
+}
+
+enum conclave_code set_reader_visit(struct set_reader *reader, uint32_t sets)
+{
+    enum conclave_code code = CONCLAVE_OK;
+    for (uint32_t done = 0; code == CONCLAVE_OK && done < sets; done += PACK_SETS) {
+        code =
+            visit_pack(reader, done / PACK_SETS, sets - done < PACK_SETS ? sets : done + PACK_SETS);
+    }
+    return code;
+}
