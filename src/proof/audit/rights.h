@@ -272,10 +272,9 @@ enum conclave_code audit_comment_apply(const struct audit_action *action) MUST_U
 enum conclave_code audit_task_apply(const struct audit_action *action) MUST_USE;
 enum conclave_code audit_meeting_apply(const struct audit_action *action) MUST_USE;
 
-/* Calls the meetings of a constitution, and cancels those that only the `earlier` one has. Each is
- * the map `meetings` of a file, or NULL. */
+/* Calls the meetings of a constitution, and cancels the others of earlier files, unless they are
+ * over. `meetings` is the file's map, or NULL. */
 enum conclave_code audit_meetings_adopt(const struct audit_action *adoption,
-                                        const msgpack_object *earlier,
                                         const msgpack_object *meetings) MUST_USE;
 
 #endif

@@ -27,6 +27,12 @@ static bool can_begin(const struct audit_action *action, int64_t at_ms)
     return at_ms > now_ms && (uint64_t)(at_ms - now_ms) <= LIMIT_MEETING_AHEAD_MS;
 }
 
+static bool is_over(const struct audit_action *action, const struct audit_series *series)
+{
+    return series->repeat == AUDIT_MEETING_ONCE &&
+           audit_series_ended(series, series->at_ms, time_of(action->time_ms));
+}
+
 /* --- Whole meetings --- */
 
 /* Checks that all references on the agenda name something that existed. */
@@ -214,14 +220,14 @@ static enum conclave_code call(const struct audit_action *action, struct slice i
 }
 
 enum conclave_code audit_meetings_adopt(const struct audit_action *adoption,
-                                        const msgpack_object *earlier,
                                         const msgpack_object *meetings)
 {
     struct audit_action action = *adoption;
     enum conclave_code code = CONCLAVE_OK;
     action.origin = AUDIT_BY_FILE;
-    for (uint32_t i = 0; i < value_pairs(earlier); i++) {
-        audit_meeting_find(action.rights, value_key(earlier, i))->cancelled = true;
+    for (struct audit_meeting *was = action.rights->first_meeting; was != NULL; was = was->next) {
+        paged_enforce_limit(action.rights->heap);
+        was->cancelled |= was->origin == AUDIT_BY_FILE && !is_over(&action, &was->series);
     }
     for (uint32_t i = 0; code == CONCLAVE_OK && i < value_pairs(meetings); i++) {
         action.body = value_at(meetings, i);
@@ -307,11 +313,8 @@ enum conclave_code audit_meeting_apply(const struct audit_action *action)
     if (meeting == NULL) {
         return audit_action_wrong(action, "there was no such meeting");
     }
-    const struct audit_series *series = &meeting->series;
     bool cancels = audit_action_is(action, "meeting.cancel");
-    if (meeting->cancelled ||
-        (series->repeat == AUDIT_MEETING_ONCE &&
-         audit_series_ended(series, series->at_ms, time_of(action->time_ms)))) {
+    if (meeting->cancelled || is_over(action, &meeting->series)) {
         return cancels && action->origin == AUDIT_BY_EFFECT
                    ? CONCLAVE_OK
                    : audit_action_wrong(action, "the meeting was over or cancelled");

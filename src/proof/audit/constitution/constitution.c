@@ -279,9 +279,7 @@ enum conclave_code audit_constitution_apply(struct audit_case *command)
         code = audit_holders_adopt(audit, file->earlier);
     }
     if (code == CONCLAVE_OK) {
-        code = audit_meetings_adopt(
-            &action, file->earlier == NULL ? NULL : value_get(file->earlier->map, "meetings"),
-            value_get(file->map, "meetings"));
+        code = audit_meetings_adopt(&action, value_get(file->map, "meetings"));
     }
     const struct audit_notice notice = {
         .kind = "constitution", .by = file->by, .proposal = file->proposal};

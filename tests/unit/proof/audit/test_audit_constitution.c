@@ -151,6 +151,22 @@ static void a_restore_starts_a_wait_again(void **state)
     audited_expect_totals(1, 0, 2);
 }
 
+/* An amendment cancels only the meetings that are not over. */
+static void an_omitted_meeting_comes_back_with_log_time(void **state)
+{
+    (void)state;
+    char changes[200];
+    (void)snprintf(changes, sizeof changes,
+                   "'meetings':{'m':{'title':'M','at':%llu,'for_ms':1000}}",
+                   (unsigned long long)(audited.time_ms + DAY));
+    audited_adopt(changes);
+    tracks_pass(&audited, 3 * DAY);
+    audited_adopt("'powers':{'meetings':['clerk']}");
+    machine_set_back(&audited, 3 * DAY);
+    machine_ok(&audited, "chair", "meeting.update", "{'id':'m','agenda':['Budget']}");
+    machine_audit_finish(&audited);
+}
+
 static void review(const char *member, const char *verdict)
 {
     machine_ok(&audited, member, "proposal.review", "{'id':'p','verdict':'%s','reason':'r'}",
@@ -620,6 +636,7 @@ int main(void)
         AUDITED_TEST(a_restore_starts_a_wait_of_the_same_instant_again),
         AUDITED_TEST(an_applicant_with_the_power_restores),
         AUDITED_TEST(a_restore_starts_a_wait_again),
+        AUDITED_TEST(an_omitted_meeting_comes_back_with_log_time),
         AUDITED_TEST(revisions_and_revocations_change_reviews),
         AUDITED_TEST(a_succession_is_no_addition),
         AUDITED_TEST(a_proposal_must_start_again_under_other_voters),
