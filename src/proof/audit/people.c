@@ -193,6 +193,35 @@ static enum conclave_code insert(struct audit_people *people, struct audit_perso
     return CONCLAVE_OK;
 }
 
+enum conclave_code audit_people_copy(struct audit_people *people, const struct audit_people *from)
+{
+    ASSERT(people->count == 0);
+    for (size_t i = 0; i < from->count; i++) {
+        const struct audit_person *person = from->all[i];
+        struct audit_person *made = paged_allocate(people->heap, 1, sizeof *made);
+        if (made == NULL) {
+            return CONCLAVE_NO_MEMORY;
+        }
+        *made = *person;
+        made->classes = made->roles = (struct audit_labels){0};
+        made->model = NULL;
+        made->touched = false;
+        made->keys = paged_allocate(people->heap, person->key_count, sizeof *made->keys);
+        made->groups.items =
+            paged_allocate(people->heap, person->groups.count + 1u, sizeof *made->groups.items);
+        if (made->keys == NULL || made->groups.items == NULL ||
+            insert(people, made) != CONCLAVE_OK) {
+            person_free(people->heap, made);
+            return CONCLAVE_NO_MEMORY;
+        }
+        memcpy(made->keys, person->keys, person->key_count * sizeof *made->keys);
+        for (uint32_t j = 0; j < person->groups.count; j++) {
+            memcpy(made->groups.items[j], person->groups.items[j], sizeof *made->groups.items);
+        }
+    }
+    return CONCLAVE_OK;
+}
+
 /* Appends a key in force. */
 static enum conclave_code append_key(struct paged *heap, struct audit_person *person,
                                      struct slice key)

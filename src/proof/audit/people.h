@@ -52,6 +52,11 @@ struct audit_people {
 
 void audit_people_close(struct audit_people *people);
 
+/* Fills an empty register with the members of another, without their classes, roles and models.
+ * Errors: NO_MEMORY, after which the caller still closes it. */
+enum conclave_code audit_people_copy(struct audit_people *people, const struct audit_people *from)
+    MUST_USE;
+
 struct audit_person *audit_people_find(const struct audit_people *people, struct slice id);
 
 /* Returns the status as member.get has it. */

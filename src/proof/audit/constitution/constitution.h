@@ -19,6 +19,7 @@
  * votes.c         polls, their rolls and their results
  * rolls.c         the comparison of a roll with that in the replayed state
  * enact.c         enacting a proposal
+ * trial.c         whether a proposal that was returned could have been enacted
  * compare.c       the comparison with the replayed state
  *
  * Functions that return a code return NOT_PROVEN after they have recorded a fault. They can also
@@ -97,6 +98,9 @@ bool audit_has_power(const struct audit_constitution *constitution,
 
 /* Returns true if the person has the power `nodes`, or nobody has it. */
 bool audit_may_restore(const struct audit *audit, const struct audit_person *person);
+
+/* Returns true if the track of an effect gives it this power. */
+bool audit_track_allows(const struct audit_case *effect, const char *power, struct slice group);
 
 /* Checks that the author of an accepted command had the powers that it needs, or that the track of
  * an effect allows them. Expects the notice of an act by hand. */
@@ -227,6 +231,20 @@ enum conclave_code audit_enact(struct audit *audit, const struct audit_event *ev
 
 /* Returns true if the wait of the proposal's step `enact` must start again. */
 bool audit_enact_is_void(const struct audit *audit, const struct audit_workflow_run *run);
+
+/* --- trial.c --- */
+
+/* When the cluster checks a proposal that it has accepted before. */
+enum audit_trial_kind {
+    AUDIT_TRIAL_RESTART, /* after an amendment */
+    AUDIT_TRIAL_VOTE,
+    AUDIT_TRIAL_ENACT
+};
+
+/* Sets `may_fail` to false if the proposal certainly passes that check now. Changes nothing. Takes
+ * time in proportion to the number of members, as the roll of a vote does. */
+enum conclave_code audit_trial(const struct audit *audit, const struct audit_authorship *proposal,
+                               enum audit_trial_kind kind, bool *may_fail) MUST_USE;
 
 /* --- compare.c --- */
 

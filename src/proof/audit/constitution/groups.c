@@ -40,6 +40,53 @@ enum conclave_code audit_groups_add(struct audit_groups *groups, struct slice na
                                : code;
 }
 
+static struct audit_person *copy_of(const struct audit_groups *groups,
+                                    const struct audit_person *person)
+{
+    return person == NULL ? NULL : groups->people->all[person->number];
+}
+
+static enum conclave_code copy_group(struct audit_groups *groups, const struct audit_group *group)
+{
+    struct audit_group *made;
+    enum conclave_code code = audit_groups_add(groups, slice_of_text(group->name), &made);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    struct audit_group *next = made->next;
+    *made = *group;
+    made->next = next;
+    made->change = (struct audit_deadline){.owner = made};
+    made->joined_capacity = group->joined_count + 1;
+    made->seat_capacity = group->seat_count + 1;
+    made->joined = paged_allocate(groups->heap, made->joined_capacity, sizeof *made->joined);
+    made->seats = paged_allocate(groups->heap, made->seat_capacity, sizeof *made->seats);
+    if (made->joined == NULL || made->seats == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    for (size_t i = 0; i < group->joined_count; i++) {
+        made->joined[i] = group->joined[i];
+    }
+    for (size_t i = 0; i < group->seat_count; i++) {
+        made->seats[i] = group->seats[i];
+        made->seats[i].holder = copy_of(groups, group->seats[i].holder);
+        made->seats[i].successor = copy_of(groups, group->seats[i].successor);
+    }
+    audit_seats_settle(groups, made);
+    return CONCLAVE_OK;
+}
+
+enum conclave_code audit_groups_copy(struct audit_groups *groups, const struct audit_groups *from)
+{
+    ASSERT(groups->count == 0 && groups->people->count == from->people->count);
+    enum conclave_code code = CONCLAVE_OK;
+    for (const struct audit_group *group = from->first; code == CONCLAVE_OK && group != NULL;
+         group = group->next) {
+        code = group->in_force ? copy_group(groups, group) : CONCLAVE_OK;
+    }
+    return code;
+}
+
 struct audit_group *audit_groups_find(const struct audit_groups *groups, struct slice name)
 {
     struct audit_group *group = audit_index_find(&groups->by_name, name);

@@ -48,6 +48,11 @@ void audit_groups_close(struct audit_groups *groups);
 enum conclave_code audit_groups_add(struct audit_groups *groups, struct slice name,
                                     struct audit_group **group) MUST_USE;
 
+/* Fills an empty `groups` with the groups in force of `from`. Its people must be a copy of those of
+ * `from`. Errors: NO_MEMORY, after which the caller still closes it. */
+enum conclave_code audit_groups_copy(struct audit_groups *groups, const struct audit_groups *from)
+    MUST_USE;
+
 /* Returns the group in force with this name, or NULL. */
 struct audit_group *audit_groups_find(const struct audit_groups *groups, struct slice name);
 

@@ -73,16 +73,18 @@ static bool lists_power(const msgpack_object *may, const char *power, struct sli
     return false;
 }
 
+bool audit_track_allows(const struct audit_case *effect, const char *power, struct slice group)
+{
+    const msgpack_object *may = value_get(effect->track, "may");
+    return audit_file_fixes_effects(effect->track) || audit_file_amends(effect->track) ||
+           value_lists(may, effect->envelope->kind) || lists_power(may, power, group);
+}
+
 static bool has(const struct use *use, const char *power, struct slice group)
 {
-    const struct audit_case *command = use->command;
-    if (!is_effect(use)) {
-        return audit_has_power(&use->audit->constitution, command->author, power, group,
-                               use->audit->times.now_ms);
-    }
-    const msgpack_object *may = value_get(command->track, "may");
-    return audit_file_fixes_effects(command->track) || audit_file_amends(command->track) ||
-           value_lists(may, command->envelope->kind) || lists_power(may, power, group);
+    return is_effect(use) ? audit_track_allows(use->command, power, group)
+                          : audit_has_power(&use->audit->constitution, use->command->author, power,
+                                            group, use->audit->times.now_ms);
 }
 
 static void need(struct use *use, const char *power, struct slice group)

@@ -2,7 +2,6 @@
  * a cause: a turn that a command or a vote has given the proposal in the same part of the entry, a
  * condition or a deadline of the step, or an amendment. See constitution.h. */
 #include "proof/audit/core.h"
-#include "proof/audit/replaced.h"
 #include "proof/audit/run.h"
 
 /* One event about a proposal. */
@@ -208,21 +207,34 @@ static enum conclave_code take_turn(struct change *change)
     UNREACHABLE("turn");
 }
 
-/* Returns true if the effects or a repeal are checked now, so that a failure returns the proposal.
- * The auditor does not repeat that check: a return changes nothing but the proposal. An enactment
- * that is set aside fails too. */
-static bool can_fail_check(const struct change *change)
+/* Returns true if the cluster checks now whether the proposal could be enacted. */
+static bool is_tried(const struct change *change)
 {
     const struct audit_workflow_run *run = change->run;
-    bool is_checked = run->step.kind == AUDIT_STEP_VOTE
-                          ? run->poll == NULL && run->lack == AUDIT_LACK_POLL
-                          : run->step.kind == AUDIT_STEP_ENACT &&
-                                change->audit->times.now_ms >=
-                                    run->since_ms + run->step.at_least_ms;
-    bool may_be_lost = run->step.kind == AUDIT_STEP_ENACT &&
-                       parts_is_aside(&change->audit->replay.parts, change->event->part);
-    return is_checked && (may_be_lost || change->proposal->effects != NULL ||
-                          audit_replaced_count(&change->audit->links, change->proposal->id) > 0);
+    return run->step.kind == AUDIT_STEP_VOTE
+               ? run->poll == NULL && run->lack == AUDIT_LACK_POLL
+               : run->step.kind == AUDIT_STEP_ENACT &&
+                     change->audit->times.now_ms >= run->since_ms + run->step.at_least_ms;
+}
+
+/* Follows the return of a proposal that failed that check. An enactment that is set aside fails
+ * too. */
+static enum conclave_code fail_trial(struct change *change)
+{
+    bool enacts = change->run->step.kind == AUDIT_STEP_ENACT;
+    bool may_fail = enacts && parts_is_aside(&change->audit->replay.parts, change->event->part);
+    enum conclave_code code = may_fail ? CONCLAVE_OK
+                                       : audit_trial(change->audit, change->proposal,
+                                                     enacts ? AUDIT_TRIAL_ENACT : AUDIT_TRIAL_VOTE,
+                                                     &may_fail);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    return may_fail ? stop(change, AUDIT_RUN_RETURNED)
+           : change->proposal->effects == NULL
+               ? unfounded(change, "ended without a reason")
+               : wrong(change->audit, change->proposal, AUDIT_INVARIANT_EFFECTS,
+                       "returned it to its author, although it could be enacted");
 }
 
 static enum conclave_code finish(struct change *change)
@@ -263,9 +275,11 @@ static enum conclave_code end_by_itself(struct change *change)
         return stop(change, AUDIT_RUN_REJECTED);
     }
     if (ends_as(change, "returned") && undecided &&
-        ((run->late && run->step.late == AUDIT_LATE_RETURNS) || audit_run_is_objected(run) ||
-         can_fail_check(change))) {
+        ((run->late && run->step.late == AUDIT_LATE_RETURNS) || audit_run_is_objected(run))) {
         return stop(change, AUDIT_RUN_RETURNED);
+    }
+    if (ends_as(change, "returned") && undecided && is_tried(change)) {
+        return fail_trial(change);
     }
     if (ends_as(change, "restarted") && run->step.kind == AUDIT_STEP_ENACT &&
         audit_enact_is_void(change->audit, run)) {
@@ -284,7 +298,12 @@ static enum conclave_code follow_step(struct change *change)
         return start(change);
     }
     if (is_exposed_now && !is_revised && ends_as(change, "returned")) {
-        return stop(change, AUDIT_RUN_RETURNED);
+        bool may_fail;
+        enum conclave_code code =
+            audit_trial(change->audit, change->proposal, AUDIT_TRIAL_RESTART, &may_fail);
+        if (code != CONCLAVE_OK || may_fail) {
+            return code == CONCLAVE_OK ? stop(change, AUDIT_RUN_RETURNED) : code;
+        }
     }
     if (is_exposed_now && ends_as(change, "withdrawn") &&
         audit_file_track(constitution->file, slice_of_text(change->run->track)) == NULL) {

@@ -1,0 +1,291 @@
+/* Repeats the check by which the cluster returns a proposal that could not be enacted. See
+ * constitution.h.
+ *
+ * The trial runs on a copy of the audit, so its faults and changes are thrown away. It finds only
+ * what can have changed since the submission, at which the effects passed all checks of their form.
+ * If the auditor's records cannot tell whether an effect would run, the effect counts as failed, so
+ * that an honest return is never disputed. Functions return OK if the trial goes on. */
+#include "common/base/memory.h"
+#include "proof/audit/core.h"
+#include "proof/audit/replaced.h"
+
+#define MAY_FAIL CONCLAVE_BAD_REQUEST
+
+static enum conclave_code require(bool condition)
+{
+    return condition ? CONCLAVE_OK : MAY_FAIL;
+}
+
+static bool is(const struct audit_case *effect, const char *kind)
+{
+    return slice_is_text(effect->envelope->kind, kind);
+}
+
+static const msgpack_object *field(const struct audit_case *effect, const char *name)
+{
+    return value_get(effect->envelope->body, name);
+}
+
+/* --- Groups --- */
+
+/* Returns true if the group exists, and the effect may change it. An addition can also fail because
+ * of seats that an amendment has abolished. */
+static bool can_change(const struct audit_case *effect, struct slice name, bool adds)
+{
+    const struct audit_group *group = audit_groups_find(&effect->audit->constitution.groups, name);
+    return group != NULL && audit_track_allows(effect, "group", name) &&
+           (!adds || group->seat_count <= (group->term_ms > 0 ? group->seat_limit : 0));
+}
+
+static bool has_too_many_groups(const struct audit *trial, const struct audit_person *person)
+{
+    uint32_t classes = 0;
+    uint32_t roles = 0;
+    for (uint32_t i = 0; i < person->groups.count; i++) {
+        const struct audit_group *group =
+            audit_groups_find(&trial->constitution.groups, slice_of_text(person->groups.items[i]));
+        classes += group != NULL && !group->in_roles;
+        roles += group != NULL && group->in_roles;
+    }
+    return classes > LIMIT_CLASSES || roles > LIMIT_ROLES;
+}
+
+/* Adds the members whom the effect changes to `members`. */
+static enum conclave_code try_group(struct audit_case *effect, uint64_t *members)
+{
+    struct slice name = value_bytes(field(effect, "group"));
+    if (!can_change(effect, name, !is(effect, "group.remove")) ||
+        (is(effect, "group.elect") && !audit_file_fixes_effects(effect->track))) {
+        return MAY_FAIL;
+    }
+    *members += value_true(field(effect, "all"))
+                    ? audit_groups_find(&effect->audit->constitution.groups, name)->taken
+                    : value_count(field(effect, "members"));
+    return audit_holders_apply(effect);
+}
+
+/* --- Members --- */
+
+/* Returns the member who has or had this key, or NULL. */
+static const struct audit_person *owner_of(const struct audit_people *people, struct slice key)
+{
+    for (size_t i = 0; i < people->count; i++) {
+        paged_enforce_limit(people->heap);
+        for (uint32_t j = 0; j < people->all[i]->key_count; j++) {
+            if (slice_equal(key, slice_of(people->all[i]->keys[j].bytes, AUDIT_KEY_BYTES))) {
+                return people->all[i];
+            }
+        }
+    }
+    return NULL;
+}
+
+static enum conclave_code try_remove_key(const struct audit_case *effect)
+{
+    const struct audit_people *people = &effect->audit->people;
+    const msgpack_object *id = field(effect, "id");
+    struct slice key = value_bytes(field(effect, "key"));
+    const struct audit_person *owner = owner_of(people, key);
+    if (owner == NULL || (id == NULL ? owner != effect->author : !value_is(id, owner->id)) ||
+        !audit_track_allows(effect, "membership", slice_of("", 0))) {
+        return MAY_FAIL;
+    }
+    return audit_people_has_key(owner, key.data)
+               ? audit_people_remove_key(people, effect->author, effect->envelope->body)
+               : CONCLAVE_OK;
+}
+
+/* Returns true if member.admit, member.update or member.revoke fits the member as it is now. */
+static bool fits_member(const struct audit_case *effect, const struct audit_person *person)
+{
+    const struct audit_people *people = &effect->audit->people;
+    if (is(effect, "member.admit")) {
+        return person != NULL ? person->applies
+                              : people->count < LIMIT_MEMBERS &&
+                                    owner_of(people, value_bytes(field(effect, "key"))) == NULL;
+    }
+    /* A whole list also concerns labels that are no groups, which the trial does not follow. */
+    return person != NULL && field(effect, "classes") == NULL && field(effect, "roles") == NULL &&
+           !(person->revoked && (value_is(field(effect, "status"), "active") ||
+                                 value_is(field(effect, "status"), "applicant")));
+}
+
+static enum conclave_code try_member(struct audit_case *effect)
+{
+    static const char *const lists[] = {"classes",   "roles",          "add_classes",
+                                        "add_roles", "remove_classes", "remove_roles"};
+    const size_t adding = 4;
+    struct slice id = value_bytes(field(effect, "id"));
+    bool only_groups = is(effect, "member.update") && field(effect, "status") == NULL &&
+                       field(effect, "weight") == NULL && field(effect, "name") == NULL &&
+                       field(effect, "model") == NULL;
+    uint32_t named = 0;
+    bool fits = fits_member(effect, audit_people_find(&effect->audit->people, id));
+    for (size_t list = 0; list < sizeof lists / sizeof lists[0]; list++) {
+        const msgpack_object *names = field(effect, lists[list]);
+        for (uint32_t i = 0; i < value_count(names); i++, named++) {
+            fits = fits && can_change(effect, value_name(names, i), list < adding);
+        }
+    }
+    if (!fits || !((only_groups && named > 0) ||
+                   audit_track_allows(effect, "membership", slice_of("", 0)))) {
+        return MAY_FAIL;
+    }
+    enum conclave_code code = audit_holders_apply(effect);
+    const struct audit_person *person = audit_people_find(&effect->audit->people, id);
+    for (size_t list = 0; list < adding; list++) {
+        const msgpack_object *names = field(effect, lists[list]);
+        for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(names); i++) {
+            code = require(audit_labels_have(&person->groups, "", value_name(names, i)));
+        }
+    }
+    return code;
+}
+
+/* --- Amendments --- */
+
+/* Puts the file in force for the later effects. `next` must outlive them. */
+static enum conclave_code try_amendment(const struct audit_case *effect, struct audit_file *next)
+{
+    struct audit *trial = effect->audit;
+    const struct audit_file *file = trial->constitution.file;
+    const msgpack_object *groups = value_get(field(effect, "file"), "groups");
+    const msgpack_object *meetings = value_get(field(effect, "file"), "meetings");
+    bool fits = audit_file_amends(effect->track) && field(effect, "file") != NULL &&
+                slice_equal(value_bytes(field(effect, "replaces")),
+                            slice_of(file->sha256, sizeof file->sha256));
+    for (uint32_t i = 0; fits && i < value_pairs(groups); i++) {
+        /* A new group also concerns labels that are no groups. */
+        const struct audit_group *group =
+            audit_groups_find(&trial->constitution.groups, value_key(groups, i));
+        fits = group != NULL && (value_get(value_at(groups, i), "seats") == NULL ||
+                                 group->taken + group->seat_count <= LIMIT_SEATS);
+    }
+    for (uint32_t i = 0; fits && i < value_pairs(meetings); i++) { /* log time can be set back */
+        fits = value_u64(value_get(value_at(meetings, i), "at"), 0) <=
+               trial->times.now_ms + LIMIT_MEETING_AHEAD_MS;
+    }
+    if (!fits) {
+        return MAY_FAIL;
+    }
+    *next->map = *field(effect, "file");
+    trial->constitution.file = next;
+    return audit_holders_adopt(trial, file);
+}
+
+/* --- A proposal --- */
+
+static enum conclave_code try_effects(struct audit *trial, const struct audit_authorship *proposal,
+                                      const msgpack_object *track, struct audit_file *next)
+{
+    uint64_t members = 0;
+    enum conclave_code code = CONCLAVE_OK;
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(proposal->effects); i++) {
+        const msgpack_object *item = value_item(proposal->effects, i);
+        const struct envelope envelope = {.kind = value_key(item, 0), .body = value_at(item, 0)};
+        struct audit_case effect = {.audit = trial,
+                                    .envelope = &envelope,
+                                    .author = trial->people.all[proposal->author],
+                                    .enacted = proposal,
+                                    .track = track};
+        members += audit_kind_begins(envelope.kind, "member.");
+        code = audit_kind_begins(envelope.kind, "group.") ? try_group(&effect, &members)
+               : audit_changes_member(envelope.kind)      ? try_member(&effect)
+               : is(&effect, "member.remove-key")         ? try_remove_key(&effect)
+               : is(&effect, "constitution.apply")        ? try_amendment(&effect, next)
+                                                          : MAY_FAIL;
+        for (const struct audit_person *person = trial->constitution.first_touched;
+             code == CONCLAVE_OK && person != NULL; person = person->next_touched) {
+            code = require(!has_too_many_groups(trial, person));
+        }
+    }
+    return code == CONCLAVE_OK ? require(members <= LIMIT_NAMED_MEMBERS) : code;
+}
+
+/* Gives the trial its own copy of all that the effects change, and runs them. */
+static enum conclave_code try_on_copy(struct audit *trial, const struct audit *audit,
+                                      const struct audit_authorship *proposal,
+                                      const msgpack_object *track)
+{
+    msgpack_object map = {0};
+    struct audit_file next = {.map = &map};
+    struct audit_constitution *constitution = &trial->constitution;
+    trial->polls.delegations = (struct audit_delegations){0};
+    trial->people = (struct audit_people){.heap = audit->people.heap};
+    *constitution = (struct audit_constitution){
+        .file = audit->constitution.file,
+        .groups = {.heap = audit->people.heap, .people = &trial->people}};
+    enum conclave_code code = audit_people_copy(&trial->people, &audit->people);
+    if (code == CONCLAVE_OK) {
+        code = audit_groups_copy(&constitution->groups, &audit->constitution.groups);
+    }
+    if (code == CONCLAVE_OK) {
+        code = try_effects(trial, proposal, track, &next);
+    }
+    constitution->file = NULL;
+    audit_constitution_close(constitution);
+    audit_people_close(&trial->people);
+    return code;
+}
+
+static bool replaces_are_in_force(const struct audit_links *links, const char *id)
+{
+    const struct audit_proposal *proposal = audit_index_find(&links->proposals, slice_of_text(id));
+    for (uint32_t i = 0; proposal != NULL && i < proposal->replaces_count; i++) {
+        const struct audit_proposal *old =
+            audit_index_find(&links->proposals, slice_of_text(proposal->replaces[i]));
+        if (old == NULL || old->accepted_by == NULL || old->replaced_by != NULL) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static bool same_fixed_effects(const msgpack_object *one, const msgpack_object *other)
+{
+    const msgpack_object *before = value_get(one, "effects");
+    const msgpack_object *after = value_get(other, "effects");
+    return audit_file_fixes_effects(one) == audit_file_fixes_effects(other) &&
+           (before == NULL || after == NULL ? before == after
+                                            : msgpack_object_equal(*before, *after));
+}
+
+/* Checks the proposal against its track in the file in force. Only reads the records. */
+static enum conclave_code try_track(struct audit *trial, const struct audit_authorship *proposal,
+                                    const msgpack_object *track, enum audit_trial_kind kind)
+{
+    const char *id = proposal->run.track;
+    if (kind == AUDIT_TRIAL_RESTART) {
+        const msgpack_object *own = audit_steps_track(proposal);
+        return own != NULL && same_fixed_effects(own, track)
+                   ? audit_place_check(trial, proposal, id)
+                   : MAY_FAIL;
+    }
+    enum conclave_code code = require(replaces_are_in_force(&trial->links, proposal->id));
+    if (code == CONCLAVE_OK && kind == AUDIT_TRIAL_VOTE) {
+        code = audit_place_check_replaces(trial, proposal, id);
+    }
+    return code == CONCLAVE_OK && proposal->effects != NULL
+               ? audit_place_check_effects(trial, proposal, track)
+               : code;
+}
+
+enum conclave_code audit_trial(const struct audit *audit, const struct audit_authorship *proposal,
+                               enum audit_trial_kind kind, bool *may_fail)
+{
+    const msgpack_object *track =
+        audit_file_track(audit->constitution.file, slice_of_text(proposal->run.track));
+    struct audit *trial = memory_allocate_zeroed(1, sizeof *trial);
+    *may_fail = false;
+    if (trial == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    *trial = *audit;
+    enum conclave_code code = try_track(trial, proposal, track, kind);
+    if (code == CONCLAVE_OK && proposal->effects != NULL) {
+        code = try_on_copy(trial, audit, proposal, track);
+    }
+    memory_free(trial);
+    *may_fail = code != CONCLAVE_OK;
+    return audit_is_failure(code) ? code : CONCLAVE_OK;
+}
