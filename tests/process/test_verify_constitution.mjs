@@ -16,7 +16,7 @@ tracks:
   motion:
     categories: [motion]
     managers: [clerk]
-    steps: [{name: vote, kind: vote, policy: all, open_for: 1d}]
+    steps: [{name: vote, kind: vote, policy: all, open_for: 1d}, {name: wait, kind: enact, after: 1s}]
   amend:
     may: [rules]
     steps: [{name: vote, kind: vote, policy: all, open_for: 1d}]
@@ -78,6 +78,23 @@ test('verify proves the constitution', { timeout: 600_000 }, async (t) => {
   await t.test('a whole export passes too', async () => {
     await conclave(0, 'backup', 'save', '--timeout', '100s', 'whole.backup');
     await conclave(0, 'backup', 'verify', 'whole.backup');
+  });
+
+  await t.test('an export can end between the vote on a repeal and its enactment', async () => {
+    await conclave(0, 'proposal', 'submit', 'repeal', '--title', 'T', '--body', 'B', '--replaces', 'later');
+    await carry('repeal');
+    const decision = await cluster.json(['decision', 'show', 'repeal-vote', 'repeal']);
+    const linkUpTo = async (index) => {
+      await conclave(0, 'export', '--out', `${index}.jsonl`, '--to', index);
+      const file = path.join(cluster.directory, `${index}.jsonl`);
+      // The status is 8 if no checkpoint ends with that entry.
+      const result = await run(path.join(binaryDirectory, 'conclave'), ['verify', '--export', file]);
+      assert.ok([0, 8].includes(result.status), result.out + result.error);
+      const lines = fs.readFileSync(file, 'utf8').trimEnd().split('\n');
+      return lines.map((line) => JSON.parse(line)).find(({ id }) => id === 'later-vote/later').superseded_by;
+    };
+    assert.equal(await linkUpTo(decision.index), null);
+    assert.equal(await linkUpTo(decision.enacted_index), 'repeal-vote/repeal');
   });
 
   await t.test('a disputed log proves nothing about it', async () => {

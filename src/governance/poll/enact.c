@@ -17,6 +17,14 @@ enum conclave_code decision_check_enact(struct machine_context *context, struct 
     return code;
 }
 
+static enum conclave_code note_enactment(struct machine_context *context, struct slice proposal)
+{
+    struct standing standing;
+    enum conclave_code code = standing_load(context->transaction, proposal, &standing);
+    standing.enacted_index = context->index;
+    return code == CONCLAVE_OK ? standing_save(context, proposal, &standing) : code;
+}
+
 enum conclave_code decision_enact(struct machine_context *context, struct slice id)
 {
     uint32_t number;
@@ -29,6 +37,9 @@ enum conclave_code decision_enact(struct machine_context *context, struct slice 
     if (code == CONCLAVE_OK) {
         ASSERT(poll->constitution > 0 && !poll_is_straw(poll) && poll->question_count == 1);
         code = in_force_decided(context, poll, &poll->questions[0], TALLY_PASSED);
+    }
+    if (code == CONCLAVE_OK) {
+        code = note_enactment(context, poll->questions[0].proposal);
     }
     if (code == CONCLAVE_OK) {
         code = replace_settle(context, poll, &poll->questions[0], TALLY_PASSED);

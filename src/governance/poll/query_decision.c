@@ -157,6 +157,24 @@ static enum conclave_code write_pairs(const struct query *query, struct buffer *
     return code == CONCLAVE_OK ? write_changes(query, buffer, poll) : code;
 }
 
+/* Sets `index` to the log entry that enacted the poll's decision, or to 0. */
+static enum conclave_code find_enactment(const struct query *query, const struct poll *poll,
+                                         struct slice id, uint64_t *index)
+{
+    struct standing standing;
+    struct slice accepted_in;
+    struct slice question;
+    enum conclave_code code =
+        poll->constitution == 0
+            ? CONCLAVE_NOT_FOUND
+            : standing_load(query->transaction, poll->questions[0].proposal, &standing);
+    bool enacted = code == CONCLAVE_OK &&
+                   decision_id_split(slice_of_text(standing.decision), &accepted_in, &question) &&
+                   slice_equal(accepted_in, id);
+    *index = enacted ? standing.enacted_index : 0;
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
 static enum conclave_code get_decision(const struct query *query,
                                        const struct decision_get_params *params, struct poll *poll)
 {
@@ -174,11 +192,16 @@ static enum conclave_code get_decision(const struct query *query,
         return query_refuse(query, code, "poll \"%.*s\" is open: nothing is decided yet",
                             TEXT_ARGUMENTS(params->poll));
     }
+    uint64_t enacted_index = 0;
+    code = code == CONCLAVE_OK ? find_enactment(query, poll, params->poll, &enacted_index) : code;
     if (code != CONCLAVE_OK) {
         return code;
     }
-    query_begin_shape(query, count_pairs(poll) + 1);
+    query_begin_shape(query, count_pairs(poll) + 1 + (enacted_index != 0));
     code = write_pairs(query, query->answer, &decision, poll);
+    if (enacted_index != 0) {
+        pair_u64(query->answer, "enacted_index", enacted_index);
+    }
     return code == CONCLAVE_OK ? roll_groups_write(query->transaction, poll, query->answer) : code;
 }
 

@@ -3,7 +3,8 @@
 
 #include "governance/proposal/proposal.h"
 
-#define STANDING_VERSION 1u
+#define STANDING_VERSION         1u
+#define STANDING_VERSION_ENACTED 2u /* ends with `enacted_index` */
 
 /* Copies a text of the record. Fails the decoder if it is too long. */
 static void decode_text(struct decoder *decoder, char *text, size_t size_max)
@@ -45,18 +46,26 @@ enum conclave_code standing_load(struct kv_transaction *transaction, struct slic
     decode_text(&decoder, standing->replaced_by, LIMIT_ID_BYTES);
     decode_text(&decoder, standing->upheld_by, STANDING_ID_BYTES);
     standing->upheld = decode_u32(&decoder);
-    return decoder_done(&decoder) && version == STANDING_VERSION ? CONCLAVE_OK : CONCLAVE_CORRUPT;
+    bool is_enacted = version == STANDING_VERSION_ENACTED;
+    standing->enacted_index = is_enacted ? decode_u64(&decoder) : 0;
+    return decoder_done(&decoder) && (is_enacted || version == STANDING_VERSION) ? CONCLAVE_OK
+                                                                                 : CONCLAVE_CORRUPT;
 }
 
 enum conclave_code standing_save(struct machine_context *context, struct slice proposal,
                                  const struct standing *standing)
 {
     struct key key;
-    struct buffer *record = record_begin(context, STANDING_VERSION);
+    bool is_enacted = standing->enacted_index != 0;
+    struct buffer *record =
+        record_begin(context, is_enacted ? STANDING_VERSION_ENACTED : STANDING_VERSION);
     encode_slice(record, slice_of_text(standing->decision));
     encode_slice(record, slice_of_text(standing->replaced_by));
     encode_slice(record, slice_of_text(standing->upheld_by));
     encode_u32(record, standing->upheld);
+    if (is_enacted) {
+        encode_u64(record, standing->enacted_index);
+    }
     key_of_id(&key, KEY_STANDING, proposal);
     return store_put(context->transaction, &key, record);
 }

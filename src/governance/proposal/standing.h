@@ -15,7 +15,8 @@ struct standing {
     /* The latest failed attempt to overturn the proposal: the id of a proposal that was to replace
      * it, or "poll/question" of a new vote on the proposal itself; "": none. */
     char upheld_by[STANDING_ID_BYTES + 1];
-    uint32_t upheld; /* number of such attempts */
+    uint32_t upheld;        /* number of such attempts */
+    uint64_t enacted_index; /* the log entry that enacted it under a constitution, or 0 */
 };
 
 /* Loads the standing of a proposal. Returns NOT_FOUND if it is not accepted. */

@@ -96,7 +96,8 @@ static int find_unnamed_polls(struct export *export)
 /* --- Links --- */
 
 /* Finds out whether one of the exported entries made the decision that `link` names as
- * "poll/question". */
+ * "poll/question". Under a constitution, the enactment of a decision sets its links, so that must
+ * be among these entries too. */
 static int is_written(const struct export *export, struct answer link, bool *written)
 {
     struct cli *cli = export->cli;
@@ -111,7 +112,8 @@ static int is_written(const struct export *export, struct answer link, bool *wri
     struct answer decision = cli_ask(
         cli, "decision.get", PARAMS(param_text("poll", poll), param_text("question", slash + 1)),
         .scope = &scope);
-    *written = decision.json != NULL && answer_u64(decision, "index") < export->from;
+    *written = decision.json != NULL && answer_u64(decision, "index") < export->from &&
+               answer_u64(decision, "enacted_index") < export->from;
     scope_clear(&scope);
     return decision.json == NULL ? cli->status : 0;
 }

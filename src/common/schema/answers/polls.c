@@ -100,6 +100,7 @@ const struct shape shapes_of_polls[] = {
     SHAPE("waiting_poll", "", ITEM_OF("poll.waiting")),
 
     ANSWER("decision.get", APPLIED_INDEX, ALL_OF("decision"),
+        MAY("enacted_index", NUMBER, "Under a constitution: the log entry that enacted it"),
         F("roll_groups", LIST(OBJECT(F("group", TEXT, ""), F("heads", NUMBER, ""),
                                      F("weight", NUMBER, ""))),
           "Who could vote, by group; without a constitution by class. At most 256")),

@@ -651,6 +651,8 @@ export type DecisionGetAnswer = {
   }>;
   /** With the parameter `words` */
   words?: DecisionWords;
+  /** Under a constitution: the log entry that enacted it */
+  enacted_index?: Integer;
   /** Who could vote, by group; without a constitution by class. At most 256 */
   roll_groups: Array<{
     group: string;
