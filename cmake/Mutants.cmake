@@ -105,7 +105,10 @@ set(MUTANTS
     "track_classes_ignored|governance/poll/poll_request.c|all members vote in the poll of a track that names classes"
     "carried_never_in_track_quorum|governance/poll/poll_request.c|carried votes never count for the quorum of a track's vote"
     "chair_poll_does_not_advance|governance/track/workflow.c|a chair's poll that passes does not move a proposal on its track"
-    # Under a constitution. The first word is the rule that the bug breaks (src/proof/audit/invariant.h).
+)
+
+# Bugs that show only under a constitution, so all their runs adopt one. The first word is the rule that the bug breaks (src/proof/audit/invariant.h).
+set(CONSTITUTION_MUTANTS
     "update_joins_without_power|governance/member/member_power.c|cause: member.update adds to a group without its power"
     "revision_keeps_reviews|governance/track/workflow_start.c|steps: under a constitution, a revision repeats no step"
     "effects_without_trial|governance/effect/effect_run.c|effects: those before a refused one stay"
@@ -123,7 +126,11 @@ set(MUTANTS
 
 add_custom_target(mutants)
 set(MUTANT_TABLE "")
-foreach(MUTANT IN LISTS MUTANTS)
+foreach(MUTANT IN LISTS MUTANTS CONSTITUTION_MUTANTS)
+    set(OPTION "")
+    if(MUTANT IN_LIST CONSTITUTION_MUTANTS)
+        set(OPTION --constitution)
+    endif()
     string(REPLACE "|" ";" MUTANT "${MUTANT}")
     list(GET MUTANT 0 BUG)
     list(GET MUTANT 1 FILE)
@@ -143,7 +150,7 @@ foreach(MUTANT IN LISTS MUTANTS)
     set_target_properties(${NAME} PROPERTIES EXPORT_COMPILE_COMMANDS OFF)
     target_link_libraries(${NAME} PRIVATE conclave_sim PkgConfig::RAFT PkgConfig::SODIUM)
     add_dependencies(mutants ${NAME})
-    string(APPEND MUTANT_TABLE "${BUG}\t${FILE}\t${WHAT}\n")
+    string(APPEND MUTANT_TABLE "${BUG}\t${FILE}\t${WHAT}\t${OPTION}\n")
 endforeach()
 file(GENERATE OUTPUT "${PROJECT_BINARY_DIR}/mutants.tsv" CONTENT "${MUTANT_TABLE}")
 
