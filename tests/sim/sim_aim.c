@@ -11,7 +11,18 @@
 /* Faults are planned at most this long before a poll opens, and hit within 30 ms. */
 #define VOTE_NEAR_MS 10u
 
+#define OVERTAKE_MS (5u * SIM_ELECTION_MS) /* enough to elect another leader */
+
+/* The stages of sim_aim_overtake. */
+struct overtaking {
+    uint64_t cut_ms;  /* when `leader` and `follower` are cut off; 0: not planned */
+    uint64_t heal_ms; /* when the links heal at the latest; 0: not planned */
+    unsigned leader;
+    unsigned follower; /* 0: none */
+};
+
 struct sim_aim {
+    struct overtaking overtaking;
     unsigned alertness; /* how many of 10,000 such moments get a fault */
     uint64_t strike_ms; /* when a fault hits `leader`; 0: none is planned */
     unsigned leader;
@@ -215,6 +226,59 @@ void sim_aim_reshuffle(struct sim *sim)
     sim_say(sim, "%u changes of the members are to come", aim->rounds);
 }
 
+/* --- Writes that a new leader overtakes --- */
+
+/* Demotes a voter other than the leader. Returns its id, or 0 if the leader refuses. */
+static unsigned demote_any(struct sim *sim, unsigned leader)
+{
+    unsigned others = sim_electable_voters(sim, leader) & ~(1u << leader);
+    unsigned server = (unsigned)__builtin_ffs((int)(others >> 1));
+    sim->membership_changed = true;
+    return server != 0 && change(sim, leader, server, SIM_ROLE_STANDBY) ? server : 0;
+}
+
+void sim_aim_overtake(struct sim *sim)
+{
+    struct overtaking *overtaking = &sim->aim->overtaking;
+    unsigned leader = sim_leader(sim);
+    if (leader == 0 || sim->node_count < 3) {
+        return;
+    }
+    sim_faults_heal_links(sim);
+    sim_faults_rest(sim, 2u * OVERTAKE_MS);
+    *overtaking = (struct overtaking){.cut_ms = sim->now_ms + 100, .leader = leader};
+    /* After the demotion, the other voters must still be a majority without the leader. */
+    if (!sim->by_command && __builtin_popcount(sim_electable_voters(sim, leader)) >= 4) {
+        overtaking->follower = demote_any(sim, leader);
+        sim->nodes[overtaking->follower].stalled_until_ms = overtaking->cut_ms + OVERTAKE_MS;
+    }
+}
+
+static void run_overtaking(struct sim *sim)
+{
+    struct overtaking *overtaking = &sim->aim->overtaking;
+    unsigned leader = overtaking->leader;
+    if (overtaking->cut_ms != 0 && sim->now_ms >= overtaking->cut_ms) {
+        overtaking->cut_ms = 0;
+        overtaking->heal_ms = sim->now_ms + OVERTAKE_MS;
+        sim->nodes[leader].stalled_until_ms = overtaking->heal_ms;
+        sim_faults_cut(sim, 1u << leader | 1u << overtaking->follower);
+        if (overtaking->follower != 0 && sim_leader(sim) == leader) {
+            (void)demote_any(sim, leader);
+        }
+    } else if (overtaking->heal_ms != 0) {
+        unsigned next = sim_leader(sim);
+        bool is_elected = next != 0 && next != leader;
+        if (is_elected || sim->now_ms >= overtaking->heal_ms) {
+            overtaking->heal_ms = 0;
+            sim_faults_heal_links(sim);
+            SOMETIMES(sim, is_elected && sim->nodes[leader].write != NULL, write_overtaken);
+        }
+    }
+}
+
+/* --- Planned faults --- */
+
 /* Sometimes plans a fault for the moment when a timer opens a poll, or effects may run. */
 static void aim_at_vote(struct sim *sim)
 {
@@ -237,6 +301,7 @@ void sim_aim_run(struct sim *sim)
 {
     struct sim_aim *aim = sim->aim;
     aim_at_vote(sim);
+    run_overtaking(sim);
     if (aim->strike_ms != 0 && sim->now_ms >= aim->strike_ms) {
         aim->strike_ms = 0;
         strike(sim, aim->leader);

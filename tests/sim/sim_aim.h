@@ -18,6 +18,10 @@ void sim_aim_run(struct sim *sim);
 void sim_aim_members(struct sim *sim);
 void sim_aim_reshuffle(struct sim *sim);
 
+/* Lets a new leader replace entries that a slow disk is still writing. Where it can, the last of
+ * them is a configuration that follows another one which the node has not applied yet. */
+void sim_aim_overtake(struct sim *sim);
+
 /* Called when `leader` has just proposed a change of the configuration, was just elected, or was
  * just asked to transfer leadership. */
 void sim_aim_proposed(struct sim *sim, unsigned leader);

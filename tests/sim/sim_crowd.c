@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include "common/codec/writer.h"
 #include "sim/sim_commands.h"
 #include "sim/sim_model.h"
 #include "sim/sim_op.h"
@@ -53,6 +54,21 @@ void sim_crowd_gather(struct sim *sim, unsigned node, uint64_t until_ms, bool ru
     sim->crowd->until_ms = until_ms;
 }
 
+static void write_stray_ballot(struct buffer *body)
+{
+    buffer_clear(body);
+    codec_write_map(body, 2);
+    codec_write_text(body, "poll");
+    codec_write_text(body, "no-such-poll");
+    codec_write_text(body, "answers");
+    codec_write_array(body, 1);
+    codec_write_map(body, 2);
+    codec_write_text(body, "q");
+    codec_write_text(body, "q");
+    codec_write_text(body, "a");
+    codec_write_text(body, "yes");
+}
+
 static void send_one(struct sim *sim)
 {
     struct sim_crowd *crowd = sim->crowd;
@@ -63,16 +79,21 @@ static void send_one(struct sim *sim)
            strcmp(model->members[member].id, sim_op_actor(sim, actor)->id) != 0) {
         member++;
     }
-    if (member == model->member_count || model->poll_count == 0 ||
-        crowd->sent >= (crowd->rushes ? RUSHING : COMMANDS)) {
+    bool can_vote = member < model->member_count && model->poll_count > 0;
+    if ((!can_vote && !crowd->rushes) || crowd->sent >= (crowd->rushes ? RUSHING : COMMANDS)) {
         return;
     }
-    const struct sim_poll *poll =
-        model->polls[sim_random_below(&sim->client_random, model->poll_count)];
-    const char *kind = sim_command_ballot(sim, &crowd->body, member, poll->id);
+    if (can_vote) {
+        const struct sim_poll *poll =
+            model->polls[sim_random_below(&sim->client_random, model->poll_count)];
+        (void)sim_command_ballot(sim, &crowd->body, member, poll->id);
+    } else { /* many runs have no poll yet, and refused commands fill the log too */
+        actor = 0;
+        write_stray_ballot(&crowd->body);
+    }
     struct waiting *waiting = &crowd->waiting[crowd->count++];
     crowd->sent++;
-    waiting->op = sim_op_make(sim, actor, kind, buffer_slice(&crowd->body), 3600000);
+    waiting->op = sim_op_make(sim, actor, "ballot.cast", buffer_slice(&crowd->body), 3600000);
     waiting->token =
         sim_submit(sim, crowd->node, slice_of(waiting->op->bytes, waiting->op->size), 2000);
 }

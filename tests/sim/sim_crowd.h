@@ -1,5 +1,6 @@
 /* Overload: for a while, one node gets a new ballot about every millisecond, from clients that do
- * not wait for answers. The answers are still checked. */
+ * not wait for answers. The answers are still checked. A crowd that rushes sends enough for the
+ * leader to reach its limit of uncommitted entries. */
 #ifndef TESTS_SIM_CROWD_H
 #define TESTS_SIM_CROWD_H
 

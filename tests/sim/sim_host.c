@@ -14,6 +14,7 @@
 #include "sim/sim_refused.h"
 #include "sim/sim_signatures.h"
 #include "sim/sim_terms.h"
+#include "sim/sim_votes.h"
 
 #define RECEIPT_TOKEN UINT64_MAX
 #define RECEIPT_EVERY 4u /* one of so many reads also waits for a checkpoint */
@@ -175,6 +176,7 @@ static void host_send(void *context, uint64_t node_id, struct slice message)
     sim_lost_sent(node, message);
     sim_progress_sent(node->sim, node->id, (unsigned)node_id, message);
     sim_terms_sent(node, (unsigned)node_id, message);
+    sim_votes_sent(node, (unsigned)node_id, message);
     sim_refused_sent(node->sim, node->id, (unsigned)node_id, message);
     sim_host_transmit(node, (unsigned)node_id, message);
     (void)sim_doom(node, SIM_crash_after_send);

@@ -7,6 +7,7 @@
 
 #include "common/codec/writer.h"
 #include "sim/sim_members.h"
+#include "sim/sim_progress.h"
 #include "sim/sim_unpack.h"
 
 #define VOTES          1
@@ -109,6 +110,16 @@ static const char *make_spare(struct sim *sim, struct buffer *body)
     codec_write_text(body, "spare");
     codec_write_bool(body, true);
     return "node.update";
+}
+
+bool sim_membership_cannot_replace(const struct sim *sim)
+{
+    const struct sim_membership *membership = sim->membership;
+    bool has_spare = false;
+    for (unsigned id = 1; id <= SIM_NODES; id++) {
+        has_spare |= membership->wanted[id] == SIM_WANTED_STANDBY && !membership->held_back[id];
+    }
+    return membership->auto_replace_s == 0 || !has_spare;
 }
 
 const char *sim_membership_command(struct sim *sim, struct buffer *body)
@@ -263,6 +274,9 @@ static void replace_voter(struct sim *sim, const msgpack_object *internal_comman
         sim->now_ms < membership->taken_ms[voter] + AFTER_S * 1000 / 3) {
         sim_break(sim, "node %" PRIu64 " loses the seat that it took %" PRIu64 " ms ago", voter,
                   sim->now_ms - membership->taken_ms[voter]);
+    }
+    if (sim_progress_standstill_ms(sim, (unsigned)voter) < AFTER_S * 1000 / 2) {
+        sim_break(sim, "node %" PRIu64 " is replaced, but was never silent for long", voter);
     }
     SOMETIMES(sim, membership->taken_ms[voter] != 0, seat_taken_again);
     SOMETIMES(sim, sim->nodes[voter].up, seat_taken_of_one_up);

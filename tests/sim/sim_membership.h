@@ -4,7 +4,7 @@
  * longer, and nodes are away for longer.
  *
  *   I8  when all faults have ended, the cluster has the commanded configuration
- *   and a voter that has replaced another is not replaced too early
+ *   and a voter is replaced only after a long silence, and not soon after it has replaced another
  */
 #ifndef TESTS_SIM_MEMBERSHIP_H
 #define TESTS_SIM_MEMBERSHIP_H
@@ -31,6 +31,9 @@ struct sim_membership {
 
 void sim_membership_open(struct sim *sim);
 void sim_membership_close(struct sim *sim);
+
+/* Returns true if automatic replacement is off, or no standby is eligible. */
+bool sim_membership_cannot_replace(const struct sim *sim);
 
 /* Writes the chair's next command that changes the nodes. Returns its kind. A new node is created
  * too; it may start before it has been added. */

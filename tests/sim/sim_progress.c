@@ -10,12 +10,15 @@
 /* A node after its last event. */
 struct view {
     uint64_t term;
+    bool leads;
     /* a leader's match index for each node; 0: not a member, or unknown */
     uint64_t match[SIM_NODES + 1];
+    uint64_t rose_ms[SIM_NODES + 1]; /* when that index last rose, or the leadership began */
 };
 
 struct sim_progress {
     struct view views[SIM_NODES + 1];
+    uint64_t standstill_ms[SIM_NODES + 1];
 };
 
 void sim_progress_open(struct sim *sim)
@@ -28,12 +31,28 @@ void sim_progress_close(struct sim *sim)
     free(sim->progress);
 }
 
+static void note_standstills(struct sim *sim, const struct view *before, struct view *view)
+{
+    bool goes_on = before->leads && before->term == view->term;
+    for (unsigned id = 1; id <= SIM_NODES; id++) {
+        uint64_t *longest_ms = &sim->progress->standstill_ms[id];
+        uint64_t since_ms = goes_on ? before->rose_ms[id] : sim->now_ms;
+        *longest_ms = sim->now_ms - since_ms > *longest_ms ? sim->now_ms - since_ms : *longest_ms;
+        view->rose_ms[id] = view->match[id] > before->match[id] ? sim->now_ms : since_ms;
+    }
+}
+
+uint64_t sim_progress_standstill_ms(const struct sim *sim, unsigned node)
+{
+    return sim->progress->standstill_ms[node];
+}
+
 void sim_progress_check(struct sim *sim, unsigned node, const struct replica_status *status)
 {
     struct view *view = &sim->progress->views[node];
     const struct view before = *view;
-    *view = (struct view){.term = status->term};
-    if (status->state != REPLICA_LEADER) {
+    *view = (struct view){.term = status->term, .leads = status->state == REPLICA_LEADER};
+    if (!view->leads) {
         return;
     }
     for (unsigned i = 0; i < status->peer_count; i++) {
@@ -47,6 +66,7 @@ void sim_progress_check(struct sim *sim, unsigned node, const struct replica_sta
                       node, peer->node_id, known, view->match[peer->node_id]);
         }
     }
+    note_standstills(sim, &before, view);
 }
 
 void sim_progress_sent(struct sim *sim, unsigned node, unsigned to, struct slice message)

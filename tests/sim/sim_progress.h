@@ -16,6 +16,10 @@ void sim_progress_close(struct sim *sim);
 /* Called after each event of a node. */
 void sim_progress_check(struct sim *sim, unsigned node, const struct replica_status *status);
 
+/* Returns the longest time so far in which some leader's match index for the node did not rise. No
+ * leader can have been without contact with the node for longer. */
+uint64_t sim_progress_standstill_ms(const struct sim *sim, unsigned node);
+
 /* Called for each message that a node sends. */
 void sim_progress_sent(struct sim *sim, unsigned node, unsigned to, struct slice message);
 

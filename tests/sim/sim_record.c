@@ -50,7 +50,8 @@ struct sim_record {
     uint64_t *leaves; /* number of leaves up to each entry */
     size_t leaves_capacity;
     uint64_t last_index;
-    unsigned fault; /* rate of failed writes, of 10,000 */
+    unsigned keyless; /* the node that has lost its key; 0: none */
+    unsigned fault;   /* rate of failed writes, of 10,000 */
     struct signing_node nodes[SIM_NODES + 1];
     unsigned *sets; /* signer sets, as bits; the last one is in force */
     size_t set_count;
@@ -153,7 +154,7 @@ static void sign(void *context, struct slice message, uint8_t signature[64])
 
 const struct replica_signer *sim_record_signer(struct sim_node *node)
 {
-    return &signing(node)->signer;
+    return node->id == node->sim->record->keyless ? NULL : &signing(node)->signer;
 }
 
 /* --- Writing the file --- */
@@ -472,7 +473,9 @@ bool sim_record_final(struct sim *sim)
     }
     unsigned signers = sim->record->sets[sim->record->set_count - 1];
     bool possible = has_majority(signers, members);
-    SOMETIMES(sim, possible && final && (signers >> sim_leader(sim) & 1) == 0, leader_without_key);
+    SOMETIMES(sim, possible && final && (signers >> sim_leader(sim) & 1) == 0, leader_is_no_signer);
+    SOMETIMES(sim, final && sim->record->keyless != 0 && sim->record->keyless == sim_leader(sim),
+              leader_without_key);
     return final || !possible;
 }
 
@@ -496,6 +499,11 @@ void sim_record_open(struct sim *sim)
     sim->record = sim_checked(calloc(1, sizeof *sim->record));
     add_set(sim->record, ((1u << sim->genesis_count) - 1) << 1);
     sim->record->fault = sim_random_rate(&sim->fault_random, KEPT_FAULTS);
+    /* Without commands the signers never change, so the others stay a majority. */
+    if (!sim->by_command && sim->node_count >= 3 && sim_random_below(&sim->fault_random, 3) == 0) {
+        sim->record->keyless = 1 + (unsigned)sim_random_below(&sim->fault_random, sim->node_count);
+        sim_count(sim, SIM_key_lost);
+    }
     for (unsigned id = 1; id <= SIM_NODES; id++) {
         struct signing_node *signer = &sim->record->nodes[id];
         actor_node_key(&signer->key, id);

@@ -18,7 +18,7 @@
 void sim_record_open(struct sim *sim);
 void sim_record_close(struct sim *sim);
 
-/* Returns the signer for a replica's configuration. */
+/* Returns the signer for a replica's configuration, or NULL if the node has lost its key. */
 const struct replica_signer *sim_record_signer(struct sim_node *node);
 struct slice sim_record_kept(const struct sim_node *node);
 

@@ -10,7 +10,7 @@
 static bool has_term(uint8_t type)
 {
     return type == MESSAGE_APPEND || type == MESSAGE_APPEND_RESULT || type == MESSAGE_VOTE ||
-           type == MESSAGE_VOTE_RESULT || type == MESSAGE_TIMEOUT_NOW;
+           type == MESSAGE_VOTE_RESULT || type == MESSAGE_TIMEOUT_NOW || type == MESSAGE_READ_PONG;
 }
 
 void sim_terms_sent(const struct sim_node *node, unsigned to, struct slice message)

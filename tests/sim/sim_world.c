@@ -15,6 +15,7 @@
 #include "sim/sim_record.h"
 #include "sim/sim_signatures.h"
 #include "sim/sim_rules.h"
+#include "sim/sim_votes.h"
 #include "support/replica_change.h"
 
 /* 2026-01-01, the start of the wall clocks. */
@@ -407,6 +408,7 @@ static void deliver(struct sim *sim, struct sim_event *event)
         struct slice message = slice_of(event->bytes, event->size);
         sim_say(sim, "%u -> %u  message of %zu bytes", event->from, event->to, event->size);
         sim_trace_bytes(sim, message);
+        sim_votes_receive(node, event->from, message);
         sim_host_enter(node);
         if (sim->wired) {
             sim_door_deliver(node->door, event->from, message, event->broken);
