@@ -72,6 +72,14 @@ static const char *hint_for_right(struct answer reply)
            "to a vote";
 }
 
+static const char *hint_for_value(struct answer reply)
+{
+    return answer_is(reply, "reason", "category_missing") ||
+                   answer_is(reply, "reason", "category_unknown")
+               ? "`conclave track list` shows the categories; choose one with --category"
+               : "";
+}
+
 /* Returns the default hint for an error code, used if the command gives no hint. */
 static const char *hint_for(const struct cli *cli, struct scope *scope, enum conclave_code code,
                             const json_t *reply)
@@ -127,6 +135,8 @@ static const char *hint_for(const struct cli *cli, struct scope *scope, enum con
                "ballots are affected; \"Forks\" in docs/reference/RECORD.md says how to go on";
     case CONCLAVE_NOT_CHAIR:
         return hint_for_right(answer_borrow(scope, reply));
+    case CONCLAVE_BAD_VALUE:
+        return hint_for_value(answer_borrow(scope, reply));
     case CONCLAVE_NOT_ON_ROLL:
         return "`conclave poll roll POLL` shows who may vote";
     case CONCLAVE_RATIONALE_MISSING:

@@ -1,6 +1,7 @@
 /* conclave track: creates and shows tracks. */
 #include <stdio.h>
 
+#include "client/answer/fields.h"
 #include "client/words/step.h"
 #include "client/words/time.h"
 #include "client/words/track.h"
@@ -84,13 +85,32 @@ static const char *step_names(struct answer track)
     return names.text;
 }
 
+/* Returns what chooses the track: "categories: budget, events; effects: group:board". */
+static const char *purpose(struct answer track)
+{
+    struct builder effects = builder_begin(track.scope);
+    struct builder all = builder_begin(track.scope);
+    builder_add(&effects, answer_format(track, "{may:list}"));
+    answer_foreach (effect, track, "effects") {
+        answer_foreach_field (kind, body, effect, "") {
+            builder_add_item(&effects, ", ", kind);
+        }
+    }
+    builder_add(&all, answer_format(track, "[categories: {categories:list}]"));
+    if (effects.text[0] != '\0') {
+        builder_add_item(&all, "; ", scope_format(track.scope, "effects: %s", effects.text));
+    }
+    return all.text;
+}
+
 static int run_list(struct cli *cli)
 {
     static const struct version_list list = {.method = "track.list",
                                              .items = "tracks",
                                              .item = "track",
                                              .column = "STEPS",
-                                             .describe = step_names};
+                                             .describe = step_names,
+                                             .purpose = purpose};
     return version_list_run(cli, &list);
 }
 

@@ -11,13 +11,21 @@ static const char *description_cell(struct answer item, void *context)
     return text[0] == '\0' ? "none" : text;
 }
 
+static const char *purpose_cell(struct answer item, void *context)
+{
+    const struct version_list *list = context;
+    struct answer content = answer_at(item, list->item);
+    const char *text = answer_format(content, "{for}");
+    return text[0] == '\0' && list->purpose != NULL ? list->purpose(content) : text;
+}
+
 int version_list_run(struct cli *cli, const struct version_list *list)
 {
     const struct listing_column columns[] = {
         {"ID", OUTPUT_LEFT, "{id}"},
         {"VERSION", OUTPUT_RIGHT, "{version}"},
         {list->column, OUTPUT_WRAP, .text = description_cell},
-        {"FOR", OUTPUT_SHRINK, scope_format(&cli->scope, "{%s.for}", list->item)},
+        {"FOR", OUTPUT_SHRINK, .text = purpose_cell},
         {NULL},
     };
     struct version_list context = *list;

@@ -10,6 +10,8 @@ struct version_list {
     const char *item;   /* the field of an item that has the content: "track" */
     const char *column; /* title of the column for `describe` */
     const char *(*describe)(struct answer content);
+    /* Says what an item is for, if it has no text `for`. May be NULL. */
+    const char *(*purpose)(struct answer content);
 };
 
 /* Prints the newest versions as a table. Returns the exit status. */
