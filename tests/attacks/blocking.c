@@ -60,14 +60,24 @@ ATTACK(keep_a_concern_open)
     expect_status("a", "voting at vote");
 }
 
-/* Not defended on a track without managers and without `late: next`. `plan` warns. */
+/* The template has `late: next`. Without it and without managers, the attack is not defended, and
+ * `plan` warns. */
 ATTACK(keep_a_concern_open_as_an_applicant)
 {
     admit("bob eve");
     seat("lang", "ada bob");
+    seat("council", "ada");
     act("ada", "member.admit", "{'id':'fay','status':'applicant','key':'%s'}",
         machine_real_key("fay"));
     adopt("rust");
+    propose("eve", "delayed", CATEGORY("T-lang"));
+    comment("fay", "concern", "delayed");
+    wait_for(90 * DAY + 1);
+    expect_status("delayed", "voting at vote");
+
+    propose("ada", "remind", AMENDMENT, amended("tracks.lang.steps.0", "late", "'remind'"));
+    wait_for(10 * DAY + 1);
+    decide("remind", "ada", "");
     propose("eve", "a", CATEGORY("T-lang"));
     comment("fay", "concern", "a");
     wait_for(365 * DAY);

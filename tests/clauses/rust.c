@@ -42,7 +42,7 @@ CLAUSE(R6)
     REFUSED("comment_not_managed", act("gus", "comment.resolve", "{'comment':1}"));
     REFUSED("comment_not_managed", act("ada", "comment.resolve", "{'comment':1}"));
     act("ada", "comment.hide", "{'comment':1,'reason':'In the way'}");
-    wait_for(365 * DAY);
+    wait_for(89 * DAY);
     expect_status("syntax", "submitted at comments");
     act("cy", "comment.resolve", "{'comment':1}");
     expect_status("syntax", "voting at vote");

@@ -1,6 +1,7 @@
 # Teams that decide on requests for comments (RFCs), after the RFC process of the Rust project.
 # Left out: sign-offs by several teams, and postponing. A vote of the team stands for the sign-off,
-# and follows the comment period. Anybody's concern blocks, and not only that of a team member.
+# and follows the comment period. Anybody's concern delays the vote, and not only that of a team
+# member. So the vote begins after 90 days even if a concern is open (`late: next`).
 #
 # Admit your members first, and change the places that are marked with EDIT. `initial` lists the ids
 # of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains the format.
@@ -32,14 +33,14 @@ tracks: # without managers, only the member who raised a concern can resolve it
     categories: [T-lang]
     from: [members, applicants]
     steps:
-      - {name: comments, kind: discussion, at_least: 10d, at_most: 90d, late: remind}
+      - {name: comments, kind: discussion, at_least: 10d, at_most: 90d, late: next}
       - {name: vote, kind: vote, by: [lang], policy: majority, open_for: 7d}
 
   compiler:
     categories: [T-compiler]
     from: [members, applicants]
     steps:
-      - {name: comments, kind: discussion, at_least: 10d, at_most: 90d, late: remind}
+      - {name: comments, kind: discussion, at_least: 10d, at_most: 90d, late: next}
       - {name: vote, kind: vote, by: [compiler], policy: majority, open_for: 7d}
 
   staff:
