@@ -1,4 +1,6 @@
 /* conclave group: shows groups, and adds and removes their holders. */
+#include "client/answer/pager.h"
+#include "client/report/compose.h"
 #include "client/words/group.h"
 #include "frame/commands.h"
 #include "frame/listing.h"
@@ -53,11 +55,27 @@ static int list_holders(struct cli *cli)
     return listing_show(cli, &listing, PARAMS(param_text("group", args_word(&cli->args, 0))));
 }
 
+/* Adds all holders to the JSON of a group. Returns false if a query failed. */
+static bool add_holders(struct cli *cli, struct answer group)
+{
+    struct answer members = compose_array(&cli->scope);
+    struct pager holders = pager_open(cli_source(cli), "id", "group.holders",
+                                      PARAMS(param_text("group", answer_text(group, "id"))));
+    pager_foreach (holder, &holders) {
+        compose_add_value(members, holder);
+    }
+    compose_set(group, PARAMS(compose_value("members", members)));
+    return holders.code == CONCLAVE_OK;
+}
+
 static int run_show(struct cli *cli)
 {
     const struct output *output = &cli->output;
     struct answer group =
         cli_ask(cli, "group.get", PARAMS(param_text("group", args_word(&cli->args, 0))));
+    if (group.json != NULL && output->json && !add_holders(cli, group)) {
+        return cli->status;
+    }
     if (cli_printed(cli, "group", group)) {
         return cli->status;
     }
@@ -215,7 +233,7 @@ static const struct command group_commands[] = {
     {.verb = "show",
      .summary = "Show a group, its powers and its holders",
      .usage = "GROUP",
-     .details = "With --json, `conclave group holders` lists the holders.",
+     .details = "With --json, `holders` is their number, and `members` lists them.",
      .examples = "conclave group show leader\n",
      .words_min = 1,
      .words_max = 1,
