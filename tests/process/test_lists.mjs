@@ -69,7 +69,7 @@ test('members and proposals from files', { timeout: 1_500_000 }, async (t) => {
     await update('--remove-class', 'a');
     const again = await cluster.conclave(['member', 'update', 'bob', '--remove-class', 'a']);
     assert.equal(again.status, 6);
-    assert.match(again.error, /"bob" does not have the class "a"/);
+    assert.match(again.error, /"bob" is not in the group "a"/);
     await update('--remove-role', 'CHAIR');
     assert.deepEqual((await member('bob')).roles, []);
   });

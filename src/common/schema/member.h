@@ -10,8 +10,8 @@
     F(name, TEXT, OPTIONAL, 1, LIMIT_NAME_BYTES, "Name for people") \
     F(kind, WORD, OPTIONAL, 0, 0, "model, person or service") \
     F(weight, NUMBER, OPTIONAL, 1, LIMIT_WEIGHT, "The weight of the member's vote") \
-    F(classes, LABELS, OPTIONAL, 0, LIMIT_CLASSES, "The member's classes") \
-    F(roles, LABELS, OPTIONAL, 0, LIMIT_ROLES, "The member's roles") \
+    F(classes, LABELS, OPTIONAL, 0, LIMIT_CLASSES, "Groups, except those in `roles`") \
+    F(roles, LABELS, OPTIONAL, 0, LIMIT_ROLES, "The groups `chair` and `expert:DOMAIN`") \
     F(status, WORD, OPTIONAL, 0, 0, "active, applicant, suspended, retired or historic") \
     F(model, TEXT, OPTIONAL, 1, LIMIT_MODEL_BYTES, "The model that the member is")
 

@@ -370,8 +370,9 @@ static void single_labels_refused(void **state)
     static const struct {
         const char *code, *rest, *names;
     } cases[] = {
-        {"bad_value", "'remove_classes': ['z']", "\"ann\" does not have the class \"z\""},
-        {"bad_value", "'remove_roles': ['chair']", "\"ann\" does not have the role \"chair\""},
+        {"bad_value", "'remove_classes': ['z']", "\"ann\" is not in the group \"z\" (as a class)"},
+        {"bad_value", "'remove_roles': ['chair']",
+         "\"ann\" is not in the group \"chair\" (as a role)"},
         {"bad_value", "'add_classes': ['a b']", "\"a b\" is not a label"},
         {"bad_value", "'add_roles': ['x'], 'remove_roles': ['x']", "both added and removed"},
         {"bad_value", "'classes': [], 'add_classes': ['x']", "not both"},

@@ -94,9 +94,8 @@ static void a_poll_needs_its_experts(void **state)
     machine_ok(&fixture, "chair", "member.update", "{'id': 'ann', 'status': 'suspended'}");
     const char *message =
         machine_refused(&fixture, "bad_value", "chair", "poll.open", POLL, "p", question);
-    assert_string_equal(message,
-                        "question \"q\" needs 2 approvals; active members with the role "
-                        "\"expert:technical\": 1. Give it to more, or take another policy");
+    assert_string_equal(message, "question \"q\" needs 2 approvals; active members in the group "
+                                 "\"expert:technical\": 1. Add more, or take another policy");
     machine_ok(&fixture, "chair", "member.update", "{'id': 'ann', 'status': 'active'}");
     machine_ok(&fixture, "chair", "poll.open", POLL, "p", question);
 }

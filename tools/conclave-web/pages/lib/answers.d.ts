@@ -2008,9 +2008,9 @@ export type MemberAdmitBody = {
   kind?: 'model' | 'person' | 'service';
   /** The weight of the member's vote */
   weight?: number;
-  /** The member's classes */
+  /** Groups, except those in `roles` */
   classes?: Array<string>;
-  /** The member's roles */
+  /** The groups `chair` and `expert:DOMAIN` */
   roles?: Array<string>;
   status?: 'active' | 'applicant' | 'suspended' | 'retired' | 'historic';
   /** The model that the member is */
@@ -2961,9 +2961,9 @@ export type MemberAdmitQuoted = {
   kind?: 'model' | 'person' | 'service';
   /** The weight of the member's vote */
   weight?: Integer;
-  /** The member's classes */
+  /** Groups, except those in `roles` */
   classes?: Array<string>;
-  /** The member's roles */
+  /** The groups `chair` and `expert:DOMAIN` */
   roles?: Array<string>;
   status?: 'active' | 'applicant' | 'suspended' | 'retired' | 'historic';
   /** The model that the member is */

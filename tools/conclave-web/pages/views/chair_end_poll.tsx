@@ -70,7 +70,7 @@ function Ending({ poll }: { poll: Api.Poll }) {
           <p>
             <strong>The poll ends without a decision, and cannot be opened again.</strong>{' '}
             {isProposal
-              ? 'Its proposal waits for a chair, who can put it to another vote.'
+              ? 'Its proposal stays undecided until it is put to another vote.'
               : 'You can open a new one under another id.'}
           </p>
         </Act>

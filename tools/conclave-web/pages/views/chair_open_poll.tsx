@@ -175,7 +175,7 @@ function Preview({
   return (
     <Section title="Preview">
       {roll.length === 0 ? (
-        <p class="note bad">Nobody could vote. Choose other classes.</p>
+        <p class="note bad">Nobody could vote. Choose other groups.</p>
       ) : (
         <p>
           <strong>

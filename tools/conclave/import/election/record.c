@@ -186,7 +186,7 @@ static int cancel(struct recording *recording)
     return status != 0 ? status
                        : cli_error(recording->cli, CONCLAVE_DUPLICATE_ID,
                                    "import the election with another --id",
-                                   "%s was cancelled: other members have the class %s",
+                                   "%s was cancelled: other members are in the group %s",
                                    recording->id, recording->id);
 }
 

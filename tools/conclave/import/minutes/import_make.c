@@ -291,7 +291,7 @@ static int check_roll(struct import *import, uint64_t heads)
                                    "import them again with --new-version, which has a roll of its "
                                    "own",
                                    "%s was cancelled: members without a ballot in these minutes "
-                                   "have the class %s",
+                                   "are in the group %s",
                                    import->poll, import->voters_class);
 }
 

@@ -236,7 +236,7 @@ static void print_head(const struct import *import, struct answer questions)
         output_print(
             output, OUTPUT_NOTICE,
             active ? "members admitted: %" PRIu64 ", on the roll of every poll that is opened "
-                     "from now on without --class\n"
+                     "from now on without --group\n"
                    : "members admitted: %" PRIu64 ", historic: on the roll of imported polls "
                      "only\n",
             import->members_made);
