@@ -141,7 +141,7 @@ static enum fate fate_of(const struct planning *planning, struct answer proposal
                        answer_is(proposal, "id", planning->proposal);
         return is_this ? FATE_NONE : FATE_OUTDATED;
     }
-    if (census->before.json != NULL && answer_at(proposal, "step.managers").json == NULL) {
+    if (census->before.json != NULL && !answer_has(proposal, "constitution")) {
         return FATE_NONE; /* it is from before the first constitution, which settles its fate */
     }
     const char *policy =

@@ -18,8 +18,8 @@ static enum conclave_code load_revision(const struct query *query, const struct 
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
-static enum conclave_code write_pairs(const struct query *query, struct buffer *buffer,
-                                      const struct proposal *proposal)
+static enum conclave_code write_pairs(const struct query *query, struct reviewers_known *known,
+                                      struct buffer *buffer, const struct proposal *proposal)
 {
     struct proposal_revision revision;
     struct slice effects;
@@ -46,7 +46,7 @@ static enum conclave_code write_pairs(const struct query *query, struct buffer *
     effects_write(buffer, effects);
     pair_string_or_nil(buffer, "member", revision.member);
     code = query_write_standing(query, buffer, proposal);
-    return code == CONCLAVE_OK ? workflow_write(query->transaction, proposal, buffer) : code;
+    return code == CONCLAVE_OK ? workflow_write(query, known, proposal, buffer) : code;
 }
 
 /* Writes the body of a revision, from the command that contains it. With `brief`, writes nil. */
@@ -145,7 +145,7 @@ enum conclave_code query_proposal_get(const struct query *query)
     uint32_t newest = proposal.revision;
     proposal.revision = params.revision == 0 ? newest : (uint32_t)params.revision;
     query_begin_shape(query, PROPOSAL_PAIRS + 2);
-    code = write_pairs(query, query->answer, &proposal);
+    code = write_pairs(query, NULL, query->answer, &proposal);
     if (code == CONCLAVE_OK) {
         code = write_body(query, &revision, params.brief);
     }
@@ -162,6 +162,7 @@ struct proposal_items {
     bool underway;       /* only proposals that are underway */
     uint64_t since_ms;   /* only proposals that were submitted at this time or later */
     uint64_t until_ms;   /* only proposals that were submitted before this time */
+    struct reviewers_known reviewers;
 };
 
 static bool has_text(struct slice text, struct slice wanted)
@@ -201,7 +202,7 @@ static enum conclave_code write_proposal(const struct query *query, void *contex
     if (code == CONCLAVE_OK && wanted && proposal.time_ms >= items->since_ms &&
         proposal.time_ms < items->until_ms && is_found(&proposal, items->search)) {
         codec_write_map(item, PROPOSAL_PAIRS);
-        code = write_pairs(query, item, &proposal);
+        code = write_pairs(query, &items->reviewers, item, &proposal);
     }
     return code;
 }

@@ -4,6 +4,7 @@
 #include "governance/poll/poll_request.h"
 #include "governance/state/body.h"
 #include "governance/track/manager.h"
+#include "governance/track/reviewers.h"
 #include "governance/track/workflow_step.h"
 #include "common/schema/track.h"
 
@@ -45,9 +46,14 @@ static enum conclave_code open_bound(struct workflow *workflow, struct machine_c
     return workflow_open_named(workflow, context, id, proposal);
 }
 
-static bool is_stuck(const struct workflow_run *run)
+static enum conclave_code is_stuck(const struct workflow *workflow, bool *stuck)
 {
-    return run->state == RUN_ACTIVE && run->stuck != STUCK_NOT;
+    const struct machine_context *context = workflow->context;
+    *stuck = false;
+    return workflow->run.state != RUN_ACTIVE
+               ? CONCLAVE_OK
+               : reviewers_confirm_stuck(context->transaction, context->head.time_ms,
+                                         context->head.state_version, &workflow->run, NULL, stuck);
 }
 
 /* --- proposal.move --- */
@@ -71,7 +77,12 @@ static enum conclave_code check_managers_move(const struct workflow *workflow,
 {
     const struct workflow_run *run = &workflow->run;
     bool ends_work = run->state == RUN_ACTIVE && run->kind == STEP_WORK && to == run->step + 1u;
-    if (!ends_work && !(is_stuck(run) && to == run->step)) {
+    bool stuck;
+    enum conclave_code code = is_stuck(workflow, &stuck);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    if (!ends_work && !(stuck && to == run->step)) {
         return refuse(workflow->context, REFUSAL_MOVE_SKIPS, .proposal = run->id,
                       .step = run->name);
     }
@@ -228,13 +239,18 @@ static enum conclave_code repeat(struct workflow *workflow, const struct command
     const struct workflow_run *run = &workflow->run;
     const struct departure departure = {.end = END_REPEATED, .by = command->envelope->author};
     bool is_author = run->author == command->author;
-    if (!is_stuck(run)) {
+    bool stuck;
+    enum conclave_code code = is_stuck(workflow, &stuck);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    if (!stuck) {
         return refuse(context, REFUSAL_REPEAT_NOT_STUCK, .proposal = run->id);
     }
     if (is_author && workflow_run_author_repeats(run)) {
         return repeat_as_author(workflow, &departure, reason);
     }
-    enum conclave_code code = check_manager(workflow, command);
+    code = check_manager(workflow, command);
     if (code == CONCLAVE_NOT_CHAIR && is_author && run->stuck == STUCK_NO_QUORUM) {
         return refuse(context, REFUSAL_REPEATS_USED, .proposal = run->id,
                       .limit = LIMIT_VOTE_REPEATS);

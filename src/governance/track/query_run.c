@@ -1,6 +1,7 @@
 /* The track and step of a proposal in the answers of proposal.get and proposal.list. */
 #include "governance/group/group.h"
 #include "governance/state/query.h"
+#include "governance/track/reviewers.h"
 #include "governance/track/step_counts.h"
 #include "governance/track/workflow.h"
 
@@ -53,6 +54,19 @@ static enum conclave_code write_bound(struct kv_transaction *transaction, struct
     return CONCLAVE_OK;
 }
 
+/* Writes the managers of a proposal from before the first constitution. They are those of its track
+ * in the file in force, which may lack the track. */
+static enum conclave_code write_new_managers(struct kv_transaction *transaction,
+                                             struct buffer *buffer, const struct workflow_run *run)
+{
+    static const struct labels none;
+    struct track_version version;
+    enum conclave_code code = track_load(transaction, run->track, 0, NULL, &version);
+    codec_write_text(buffer, "managers");
+    labels_write(buffer, code == CONCLAVE_OK ? &version.track.managers : &none);
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
 /* A new constitution can also return or withdraw a proposal that is older than the first one. */
 static bool has_why(const struct workflow_run *run)
 {
@@ -60,11 +74,10 @@ static bool has_why(const struct workflow_run *run)
 }
 
 static void write_step(struct buffer *buffer, const struct workflow_run *run,
-                       const struct step_counts *counts)
+                       const struct step_counts *counts, uint32_t more_pairs)
 {
     const char *stuck = workflow_run_stuck_name(run->stuck);
-    codec_write_map(buffer, STEP_PAIRS + (run->constitution != 0 ? STEP_BOUND_PAIRS : 0) +
-                                (has_why(run) ? 1 : 0));
+    codec_write_map(buffer, STEP_PAIRS + more_pairs + (has_why(run) ? 1 : 0));
     pair_u64(buffer, "version", run->version);
     pair_string(buffer, "name", run->name);
     pair_text(buffer, "kind", step_kind_name(run->kind));
@@ -86,11 +99,35 @@ static void write_step(struct buffer *buffer, const struct workflow_run *run,
     pair_u64(buffer, "report_due", run->report_ms);
 }
 
-enum conclave_code workflow_write(struct kv_transaction *transaction,
+/* Clears the mark of a review that has enough reviewers again. */
+static enum conclave_code confirm_stuck(const struct query *query, struct reviewers_known *known,
+                                        struct workflow_run *run)
+{
+    uint64_t now_ms = 0;
+    uint32_t state_version = 0;
+    bool stuck = true;
+    if (run->state != RUN_ACTIVE || run->stuck != STUCK_NO_REVIEWERS) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = query_now(query, &now_ms);
+    if (code == CONCLAVE_OK) {
+        code = machine_state_version(query->transaction, &state_version);
+    }
+    if (code == CONCLAVE_OK) {
+        code =
+            reviewers_confirm_stuck(query->transaction, now_ms, state_version, run, known, &stuck);
+    }
+    run->stuck = stuck ? run->stuck : STUCK_NOT;
+    return code;
+}
+
+enum conclave_code workflow_write(const struct query *query, struct reviewers_known *known,
                                   const struct proposal *proposal, struct buffer *buffer)
 {
+    struct kv_transaction *transaction = query->transaction;
     struct workflow_run run;
     struct step_counts counts;
+    bool is_older = false; /* than the first constitution */
     enum conclave_code code = workflow_run_load(transaction, proposal->number, NULL, &run);
     if (code == CONCLAVE_NOT_FOUND) {
         pair_text(buffer, "track", TRACK_DIRECT);
@@ -103,6 +140,12 @@ enum conclave_code workflow_write(struct kv_transaction *transaction,
     if (code == CONCLAVE_OK) {
         code = step_count(transaction, proposal, &counts);
     }
+    if (code == CONCLAVE_OK) {
+        code = confirm_stuck(query, known, &run);
+    }
+    if (code == CONCLAVE_OK && run.constitution == 0) {
+        code = groups_in_force(transaction, &is_older);
+    }
     if (code != CONCLAVE_OK) {
         return code;
     }
@@ -112,9 +155,11 @@ enum conclave_code workflow_write(struct kv_transaction *transaction,
     }
     pair_string(buffer, "track", run.track);
     codec_write_text(buffer, "step");
-    write_step(buffer, &run, &counts);
+    write_step(buffer, &run, &counts, run.constitution != 0 ? STEP_BOUND_PAIRS : is_older ? 1 : 0);
     if (run.constitution != 0) {
         code = write_bound(transaction, buffer, &run);
+    } else if (is_older) {
+        code = write_new_managers(transaction, buffer, &run);
     }
     if (code == CONCLAVE_OK && has_why(&run)) {
         code = write_why(buffer, &run.why);

@@ -275,3 +275,21 @@ enum conclave_code reviewers_tally(const struct reviewers *reviewers, uint32_t s
                               .can_end = possible >= needed && final.objections <= run->allowed};
     return code;
 }
+
+enum conclave_code reviewers_confirm_stuck(struct kv_transaction *transaction, uint64_t now_ms,
+                                           uint32_t state_version, const struct workflow_run *run,
+                                           struct reviewers_known *known, bool *stuck)
+{
+    struct reviewers reviewers;
+    struct review_tally tally = {0};
+    *stuck = run->stuck != STUCK_NOT;
+    if (run->stuck != STUCK_NO_REVIEWERS) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = reviewers_find(transaction, now_ms, run, NULL, &reviewers);
+    if (code == CONCLAVE_OK) {
+        code = reviewers_tally(&reviewers, state_version, run, known, &tally);
+    }
+    *stuck = !tally.can_end;
+    return code;
+}

@@ -57,4 +57,11 @@ enum conclave_code reviewers_tally(const struct reviewers *reviewers, uint32_t s
                                    const struct workflow_run *run, struct reviewers_known *known,
                                    struct review_tally *tally) MUST_USE;
 
+/* Sets `stuck` to whether the run is marked as stuck, and still is. An admission does not clear
+ * STUCK_NO_REVIEWERS, because that would cost log entries, so this counts the reviewers again.
+ * `known` may be NULL. */
+enum conclave_code reviewers_confirm_stuck(struct kv_transaction *transaction, uint64_t now_ms,
+                                           uint32_t state_version, const struct workflow_run *run,
+                                           struct reviewers_known *known, bool *stuck) MUST_USE;
+
 #endif

@@ -189,27 +189,6 @@ static const char *reason_of(const struct workflow_run *run)
     UNREACHABLE("workflow run that is not stuck");
 }
 
-/* Sets `waits` to whether a workflow run that is marked as stuck still is. */
-static enum conclave_code is_stuck(const struct todo *todo, struct reviewers_known *known,
-                                   const struct workflow_run *run, const struct proposal *proposal,
-                                   bool *waits)
-{
-    struct reviewers reviewers;
-    struct review_tally tally = {0};
-    *waits = run->stuck != STUCK_NOT && !step_has_other_poll(run, proposal);
-    if (run->stuck != STUCK_NO_REVIEWERS) {
-        return CONCLAVE_OK;
-    }
-    /* Count the reviewers again, because there may be new ones. */
-    enum conclave_code code =
-        reviewers_find(todo->query->transaction, todo->now_ms, run, NULL, &reviewers);
-    if (code == CONCLAVE_OK) {
-        code = reviewers_tally(&reviewers, todo->state_version, run, known, &tally);
-    }
-    *waits = code == CONCLAVE_OK && !tally.can_end;
-    return code;
-}
-
 /* Adds the proposal with the reason why it is stuck, if it is. */
 static enum conclave_code add_stuck(const struct todo *todo, struct reviewers_known *known,
                                     const char *kind, const struct workflow_run *run)
@@ -218,8 +197,9 @@ static enum conclave_code add_stuck(const struct todo *todo, struct reviewers_kn
     char detail[DETAIL_BYTES];
     bool waits = false;
     enum conclave_code code = load_proposal(todo, run, &proposal);
-    if (code == CONCLAVE_OK) {
-        code = is_stuck(todo, known, run, &proposal, &waits);
+    if (code == CONCLAVE_OK && !step_has_other_poll(run, &proposal)) {
+        code = reviewers_confirm_stuck(todo->query->transaction, todo->now_ms, todo->state_version,
+                                       run, known, &waits);
     }
     if (code != CONCLAVE_OK || !waits) {
         return code;

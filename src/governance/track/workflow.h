@@ -12,6 +12,7 @@
 
 #include "governance/state/context.h"
 #include "governance/tally/tally.h"
+#include "governance/track/reviewers.h"
 
 struct member;
 struct placement;
@@ -102,9 +103,11 @@ enum conclave_code workflow_task_finished(struct machine_context *context, struc
 enum conclave_code workflow_commented(struct machine_context *context, struct slice proposal,
                                       uint32_t author) MUST_USE;
 
-/* Writes the pairs `track`, `step` and `constitution` of a proposal in an answer. */
+/* Writes the pairs `track`, `step` and `constitution` of a proposal in an answer. `known` is a
+ * cache for a list of proposals (reviewers.h), or NULL. */
 #define WORKFLOW_PAIRS 3u
-enum conclave_code workflow_write(struct kv_transaction *transaction,
+struct query;
+enum conclave_code workflow_write(const struct query *query, struct reviewers_known *known,
                                   const struct proposal *proposal, struct buffer *buffer) MUST_USE;
 
 #endif

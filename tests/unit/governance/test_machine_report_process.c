@@ -355,6 +355,35 @@ static void nothing_waits_for_a_chair(void **state)
     expect_text("process.lines.1.text", "bob proposed to amend the constitution: A (reason: “T”)");
 }
 
+/* An accepted proposal stays on the track that it had before the adoption. */
+static void older_work_waits_for_no_chair(void **state)
+{
+    (void)state;
+    begin();
+    machine_ok(&assembly, "chair", "track.put",
+               "{'id':'motion','track':{'steps':[{'name':'vote','kind':'vote','policy':"
+               "'simple-majority','open_for':86400000},{'name':'work','kind':'work',"
+               "'within':86400000,'late':'escalate'}]}}");
+    assembly_submit("bob", "A", "'track':'motion'");
+    assembly_carry("A");
+    assembly_pass(DAY_MS + 1);
+    make();
+    expect_written("a chair");
+    adopt();
+    make();
+    assert_non_null(
+        strstr(json_string_value(machine_at(report, "alerts.0.text")), "waits for a manager"));
+    assembly_expect("A", "step.managers", "['board']");
+    assembly_propose(
+        "bob", "B",
+        constitution_file("{'default_category':'other','tracks':{'motion':null,'other':"
+                          "{'categories':['other'],'steps':[" CONSTITUTION_VOTE "]}}}"));
+    assembly_carry("B");
+    make();
+    assert_non_null(
+        strstr(json_string_value(machine_at(report, "alerts.0.text")), "waits for its author"));
+}
+
 /* --- Without memory --- */
 
 static json_t *tape; /* the answers to the queries of a report, in order */
@@ -416,6 +445,7 @@ int main(void)
         TEST(a_straw_poll_is_no_decision),
         TEST(a_decision_replaces_when_it_is_enacted),
         TEST(nothing_waits_for_a_chair),
+        TEST(older_work_waits_for_no_chair),
         TEST(memory_may_end),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

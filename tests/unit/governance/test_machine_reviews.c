@@ -137,6 +137,34 @@ static void reviewers_who_leave_are_noticed(void **state)
     tracks_expect_todo(&fixture, "chair", "");
 }
 
+static void a_reviewer_who_is_admitted_counts_at_once(void **state)
+{
+    (void)state;
+    put_track(CHECK("'by':'wise','approvals':4"));
+    submit();
+    tracks_expect(&fixture, "a", "submitted: check 1 active no_reviewers");
+    machine_ok(&fixture, "chair", "member.admit", "{'id':'new','key':'%s','classes':['wise']}",
+               machine_key("new"));
+    tracks_expect(&fixture, "a", "submitted: check 1 active");
+    json_t *list = machine_ask(&fixture, "proposal.list", "{}");
+    machine_expect_at(list, "items.0.step.stuck", "null");
+    json_decref(list);
+    tracks_expect_todo(&fixture, "chair", "");
+    tracks_expect_todo(&fixture, "new", "review a");
+}
+
+static void a_review_with_a_new_reviewer_cannot_be_repeated(void **state)
+{
+    (void)state;
+    adopt("'wise':{}", CHECK("'by':'members','approvals':6"));
+    submit();
+    machine_ok(&fixture, "chair", "proposal.repeat", "{'id':'a','reason':'Stuck'}");
+    tracks_admit(&fixture, "new");
+    machine_refused(&fixture, "wrong_stage", "chair", "proposal.repeat",
+                    "{'id':'a','reason':'No'}");
+    tracks_expect(&fixture, "a", "submitted: check 1 active");
+}
+
 /* The second change comes when the sweep has passed the proposal `a`. */
 static void a_sweep_starts_again_after_another_change(void **state)
 {
@@ -410,6 +438,8 @@ int main(void)
         MACHINE_TEST(under_version_4_it_still_counts, &fixture, 4),
         MACHINE_TEST(the_upgrade_notices_reviewers_who_have_left, &fixture, 4),
         TEST(reviewers_who_leave_are_noticed),
+        TEST(a_reviewer_who_is_admitted_counts_at_once),
+        TEST(a_review_with_a_new_reviewer_cannot_be_repeated),
         TEST(a_sweep_starts_again_after_another_change),
         TEST(a_kept_objection_is_asked_again),
         TEST(a_late_review_is_on_the_objectors_list),

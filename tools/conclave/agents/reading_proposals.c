@@ -29,7 +29,7 @@ static json_t *show_step(struct answer step)
     if (answer_has(step, "waits")) {
         quote_words(shown, step, "waits");
     }
-    if (words_step_is_bound(step) && words_author_repeats(step)) {
+    if (words_author_repeats(step)) {
         (void)json_object_set_new(shown, "author_can_repeat", json_true());
     }
     quote_texts(shown, step, "why", QUOTE_SOMEBODY);

@@ -267,7 +267,8 @@ static const char *way_out(struct answer proposal)
                              ? "conclave proposal move {id} --to {step.name} --why TEXT"
                          : words_author_repeats(step) || answer_count(step, "managers") > 0
                              ? "conclave proposal repeat {id}"
-                             : "conclave proposal revise {id}");
+                         : answer_is(step, "kind", "work") ? "conclave task list --on proposal/{id}"
+                                                           : "conclave proposal revise {id}");
 }
 
 /* Prints the proposal's track and step. Prints nothing if the track has no steps. */

@@ -254,7 +254,7 @@ static void the_heaviest_member_can_pass_alone(void **state)
 #define TRACK(name_, ms_) \
     "'" name_ "':{'categories':['" name_ "'],'steps':[" VOTE("members", ms_) "]}"
 #define PROPOSAL(id_, track_, stage_) \
-    "{'id':'" id_ "','track':'" track_ "','stage':'" stage_ "','step':{'managers':[]}}"
+    "{'id':'" id_ "','track':'" track_ "','stage':'" stage_ "','constitution':1}"
 
 static void an_amendment_says_what_happens_to_proposals_and_labels(void **state)
 {

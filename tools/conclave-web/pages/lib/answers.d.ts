@@ -4807,9 +4807,9 @@ export type Step = {
   tasks: Integer;
   poll: string | null;
   report_due: Time;
-  /** This field and the following need a constitution */
+  /** Only under a constitution */
   managers?: Array<string>;
-  /** Those that review or vote */
+  /** Those that review or vote. This field and the following need a constitution's track */
   groups?: Array<string>;
   /** The review only collects approvals */
   sponsors?: boolean;

@@ -15,7 +15,8 @@ const GONE = ['retired', 'revoked', 'historic'];
 type Props = { proposal: Api.Proposal; step: Api.Step; reason: string };
 
 const authorRepeats = ({ stuck, repeats }: Api.Step) =>
-  stuck === 'absent' || stuck === 'no_poll' || (stuck === 'no_quorum' && Number(repeats) > 0);
+  repeats !== undefined &&
+  (stuck === 'absent' || stuck === 'no_poll' || (stuck === 'no_quorum' && Number(repeats) > 0));
 
 function needed(reason: string) {
   if (reason === '') throw new Error('Enter the reason first.');

@@ -23,7 +23,7 @@ import { Thread } from '../parts/thread.tsx';
 import { Way } from '../parts/way.tsx';
 
 function Standing({
-  proposal: { standing, replaces, poll, stage, step },
+  proposal: { standing, replaces, poll, stage, step, constitution },
 }: {
   proposal: Api.ProposalGetAnswer;
 }) {
@@ -60,7 +60,7 @@ function Standing({
     poll && (
       <p>
         <a href={`/${pathOf('polls', poll)}`}>
-          {stage === 'voting' && (!step?.managers || step.poll)
+          {stage === 'voting' && (!constitution || step?.poll)
             ? 'The open poll about it'
             : 'The latest poll about it'}
         </a>
