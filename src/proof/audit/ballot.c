@@ -197,7 +197,10 @@ static enum conclave_code check_provenance(const struct audit_poll *poll,
                                            const msgpack_object *body, struct codec_error *error)
 {
     const msgpack_object *by = value_get(body, "by");
-    if (by == NULL && author->is_model && wants_provenance(poll, value_get(body, "answers"))) {
+    /* A model without a name cannot say `by`, and may need an amendment to get one. */
+    bool is_excused = poll->amends && author->model == NULL;
+    if (by == NULL && author->is_model && !is_excused &&
+        wants_provenance(poll, value_get(body, "answers"))) {
         codec_error_set(error, "a ballot of a model was accepted that does not say `by`");
         return CONCLAVE_BAD_REQUEST;
     }

@@ -166,6 +166,7 @@ static enum conclave_code take_electorate(struct paged *heap, struct audit_poll 
     poll->straw = electorate->opener != NULL;
     poll->opener = electorate->opener;
     poll->call = electorate->call;
+    poll->amends = electorate->amends;
     poll->questions[0].rule.early &= poll->call < 2; /* a further call never closes early */
     poll->groups.items = paged_allocate(heap, voting->count + 1u, sizeof voting->items[0]);
     if (poll->groups.items == NULL) {

@@ -75,6 +75,7 @@ struct audit_poll {
     /* Only for a poll that opened under a constitution: */
     uint32_t constitution; /* the version in force then; 0: there was none */
     bool straw;
+    bool amends;                       /* it is a vote of the amending track */
     const struct audit_person *opener; /* of a straw poll */
     struct audit_labels groups;        /* those that vote; none: all members */
     uint64_t roll_heads, roll_weight;  /* of the electors */
@@ -92,6 +93,7 @@ struct audit_electorate {
     const struct audit_person *opener;  /* NULL: it is the vote of a track */
     const struct audit_person *recused; /* or NULL */
     uint32_t call;
+    bool amends;
 };
 
 struct audit_polls {

@@ -128,9 +128,10 @@ static enum conclave_code open_vote(struct audit *audit, struct audit_authorship
     char names[LIMIT_CLASSES][LIMIT_LABEL_BYTES + 1];
     struct audit_electorate electorate = electorate_of(audit, names);
     electorate.call = run->call;
+    electorate.amends = audit_file_amends(audit_steps_track(proposal));
     electorate.recused = audit_steps_recused(audit, proposal);
     if (!run->everybody && !choose_voters(&electorate, audit_file_by(&run->step)) &&
-        !audit_file_amends(audit_steps_track(proposal))) {
+        !electorate.amends) {
         return audit_break(audit, AUDIT_INVARIANT_ROLL, "no group of poll \"%.*s\" could vote",
                            SHOWN(id));
     }
