@@ -5,6 +5,7 @@
 #include "generator/queries.h"
 
 #define CHECKS_MOST 60u
+#define EDGE_CHECKS 4u
 
 const char *const files_section_names[FILES_SECTIONS] = {"groups", "powers", "policies", "tracks",
                                                          "meetings"};
@@ -64,6 +65,21 @@ static void draw_refused(struct history *history, struct slice params, const msg
     draw_again(history, section, entry);
 }
 
+/* Checks the file with values at their edges. Commands alone reach few of them, because a file has
+ * far more fields than a history has amendments. */
+static void check_edges(struct draft *draft, struct buffer *params)
+{
+    for (unsigned i = 0; i < EDGE_CHECKS; i++) {
+        struct query_answer answer;
+        draft_move_to_edge(draft, params);
+        if (draft->history->options.verbose) {
+            history_show("  ? constitution.check", buffer_slice(params));
+        }
+        (void)queries_ask(draft->history, draft->name, buffer_slice(params), &answer);
+        queries_close(&answer);
+    }
+}
+
 void files_change(struct history *history)
 {
     const struct schema_query *check = schema_find_query(slice_of_text("constitution.check"));
@@ -95,6 +111,9 @@ void files_change(struct history *history)
             draw_refused(history, buffer_slice(&params), value_get(refusal, "place"));
         }
         queries_close(&answer);
+    }
+    if (!refused) {
+        check_edges(&draft, &params);
     }
     buffer_close(&params);
 }

@@ -34,7 +34,7 @@ struct files_seeds {
 void files_begin(struct history *history);
 
 /* Draws a few seeds again, and then those of refused entries, until constitution.check accepts the
- * file. Gives up after some tries. */
+ * file. Gives up after some tries. An accepted file is also checked with values at their edges. */
 void files_change(struct history *history);
 
 #endif

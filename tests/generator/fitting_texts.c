@@ -55,7 +55,9 @@ static bool suits(struct draft *draft, const char *topic, const struct name *nam
     (void)snprintf(method, sizeof method, "%.*s.get", (int)strcspn(topic, "."), topic);
     bool is_poll = same(method, "poll.get");
     bool is_policy = same(method, "policy.get");
-    if (!is_poll && !is_policy && !same(method, "proposal.get")) {
+    bool is_series = draft->history->times.has_constitution &&
+                     same(topic, "meeting.set-occurrence");
+    if (!is_poll && !is_policy && !is_series && !same(method, "proposal.get")) {
         return true;
     }
     const msgpack_object *object = queries_get(draft->history, method, name->id, &answer);
@@ -63,6 +65,10 @@ static bool suits(struct draft *draft, const char *topic, const struct name *nam
     bool suitable;
     if (is_poll) {
         suitable = value_is(value_get(object, "state"), "open");
+    } else if (is_series) {
+        suitable = value_bytes(value_get(object, "repeat")).size > 0 &&
+                   value_is(value_get(object, "status"), "called") &&
+                   !value_is(value_get(object, "origin"), "constitution");
     } else if (is_policy) {
         suitable = has_field(draft->fields, "options")
                        ? !value_is(counting, "yesno")
@@ -172,7 +178,8 @@ static void append_place(struct draft *draft, struct buffer *text)
     }
 }
 
-/* Appends the day of a coming occurrence of the draft's meeting. */
+/* Appends the day of a coming occurrence of the draft's meeting. Under a constitution it is often a
+ * late one, which has not ended yet when an effect runs. */
 static void append_day(struct draft *draft, struct buffer *text)
 {
     struct query_answer answer;
@@ -180,7 +187,9 @@ static void append_day(struct draft *draft, struct buffer *text)
         value_get(queries_get(draft->history, "meeting.occurrences",
                               draft->subject == NULL ? "" : draft->subject->id, &answer),
                   "items");
-    const msgpack_object *item = value_item(items, (uint32_t)sim_random_below(&draft->random, 4));
+    bool may_be_late = draft->history->times.has_constitution && value_count(items) > 0;
+    uint64_t place = sim_random_below(&draft->random, may_be_late ? value_count(items) : 4);
+    const msgpack_object *item = value_item(items, (uint32_t)place);
     struct slice day = item == NULL ? slice_of_text("2026-01-08")
                                     : value_bytes(value_get(item, "day"));
     buffer_append(text, day.data, day.size);
