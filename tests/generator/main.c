@@ -153,13 +153,16 @@ int main(int argc, char **argv)
     ASSERT(unsetenv("CONCLAVE_CLUSTER") == 0); /* `conclave verify` would expect this cluster */
     counts_init();
     play_all(&run);
+    bool complete = true;
+    if (run.faults == 0 || run.keep_going) {
+        counts_print(&run.sum);
+        complete &= !run.all_kinds || counts_have_all_kinds(&run.sum);
+        complete &= !run.all_limits || counts_have_all_limits(&run.sum);
+    }
     if (run.faults > 0) {
         printf("histories with a fault: %" PRIu64 " of %" PRIu64 "\n", run.faults,
                run.faults + run.sum.histories);
         return 1;
     }
-    counts_print(&run.sum);
-    bool complete = !run.all_kinds || counts_have_all_kinds(&run.sum);
-    complete &= !run.all_limits || counts_have_all_limits(&run.sum);
     return complete ? 0 : 3;
 }
