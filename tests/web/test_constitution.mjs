@@ -88,6 +88,20 @@ async function recall({ ada, bob, team, site, get }) {
   await look(ada, 'decision');
 }
 
+async function floodHome({ ada, team, site }) {
+  const openStraw = (id) => team.submit('bob', 'poll.open', { id, title: 'Noise', open_for_ms: DAY_MS / 2, questions: [{ id: 'q', title: 'Noise', policy: 'most' }] });
+  const ids = Array.from({ length: 30 }, (_, i) => `noise-${i}`);
+  for (const id of ids) {
+    await openStraw(id);
+    await team.submit('bob', 'poll.close', { id });
+  }
+  for (const id of ids.slice(0, 6)) await openStraw(`open-${id}`);
+  const guest = await open(await ada.browser().createBrowserContext(), site);
+  await sees(guest, 'Recall cy');
+  await sees(guest, 'Expel cy');
+  await guest.close();
+}
+
 async function readNotices({ bob, site, get }) {
   await bob.goto(site);
   await press(bob, 'Read them');
@@ -259,6 +273,7 @@ test('a cluster with a constitution', { timeout: 600_000 }, async (t) => {
   await t.test('read notices', () => readNotices(world));
   await t.test('a track fixes the effects', () => expel(world));
   await t.test('buttons follow the powers', () => usePowers(world));
+  await t.test('straw polls push no vote off the home page', () => floodHome(world));
   await t.test('voters see the plan of an amendment', () => amend(world));
   await t.test('a reader names the key that appointed the signers', () => trustSigners(world));
   await t.test('answers over HTTP', () => askOverHttp(world));

@@ -45,7 +45,8 @@
     F(until, TIME, OPTIONAL, 0, 0, "Only polls that are open or ended before this time") \
     F(newest, FLAG, OPTIONAL, 0, 0, \
       "The polls that opened last first, instead of the order of ids") \
-    F(recent, FLAG, OPTIONAL, 0, 0, "Open polls first, then those that ended last")
+    F(recent, FLAG, OPTIONAL, 0, 0, "Open polls first, then those that ended last") \
+    F(binding, FLAG, OPTIONAL, 0, 0, "Leave out straw polls")
 
 #define POLL_ROLL(F) \
     F(id, ID, REQUIRED, 0, 0, "The poll") \

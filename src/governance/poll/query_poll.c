@@ -159,6 +159,7 @@ struct poll_items {
     uint32_t member;    /* only polls with this member on their roll; 0: all */
     uint32_t roll;      /* number of the roll for which `on_roll` was looked up; 0: none yet */
     bool on_roll;
+    bool binding; /* leave out straw polls */
 };
 
 /* Sets `on_roll` to whether the member is on the roll of the poll. Keeps the result for the next
@@ -184,6 +185,7 @@ static enum conclave_code write_matching(const struct query *query, struct poll_
     bool wanted = poll->state == POLL_STATE_OPEN ||
                   (poll->closed_at_ms >= items->since_ms && poll->closed_at_ms < items->until_ms);
     wanted = wanted && (items->state == 0 || (int)poll->state == items->state);
+    wanted = wanted && !(items->binding && poll_is_straw(poll));
     if (code == CONCLAVE_OK && wanted && items->member != 0) {
         code = find_on_roll(query->transaction, items);
         wanted = items->on_roll;
@@ -313,6 +315,7 @@ enum conclave_code query_poll_list(const struct query *query)
     }
     items.since_ms = params.since == SCHEMA_ABSENT ? 0 : params.since;
     items.until_ms = params.until;
+    items.binding = params.binding;
     items.poll = poll_new();
     if (items.poll == NULL) {
         return CONCLAVE_NO_MEMORY;

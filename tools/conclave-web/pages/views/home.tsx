@@ -126,6 +126,10 @@ async function loadOpen(member: string | undefined) {
   return own.items.filter(({ id }) => !waits.has(id));
 }
 
+/** Orders polls by deadline, but straw polls last, so that they cannot displace a binding vote. */
+const byUrgency = (a: Api.PollSummary, b: Api.PollSummary) =>
+  Number(a.straw ?? false) - Number(b.straw ?? false) || Number(a.closes_at) - Number(b.closes_at);
+
 function OpenPolls({ member }: { member?: string }) {
   const polls = useLoaded(
     `open polls on the first page ${member}`,
@@ -137,7 +141,7 @@ function OpenPolls({ member }: { member?: string }) {
     <Section title={member ? 'You have voted' : 'Open votes'}>
       <Loaded from={polls}>
         {(items) => {
-          const soonest = [...items].sort((a, b) => Number(a.closes_at) - Number(b.closes_at));
+          const soonest = [...items].sort(byUrgency);
           return (
             <>
               {items.length === 0 && <Empty>No vote is open.</Empty>}
@@ -157,9 +161,15 @@ function OpenPolls({ member }: { member?: string }) {
   );
 }
 
-/** Returns the decisions of the most recently closed polls. */
+/** Returns the latest decisions. Straw polls are left out, or any member could bury these. */
 async function loadDecisions() {
-  const { items } = await get('polls', { newest: true, state: 'closed', limit: 4 * SHOWN });
+  const params = { newest: true, binding: true, state: 'closed', limit: 4 * SHOWN };
+  let page = await get('polls', params);
+  const { items } = page;
+  while (page.next && items.length < SHOWN) {
+    page = await get('polls', { ...params, after: page.next });
+    items.push(...page.items);
+  }
   const latest = items.sort((a, b) => Number(b.closed_at) - Number(a.closed_at)).slice(0, SHOWN);
   return { items: (await decisionsOf(latest)).flat().slice(0, SHOWN) };
 }
@@ -177,7 +187,7 @@ function Decided() {
           <>
             {items.length === 0 && <Empty>Nothing was decided yet.</Empty>}
             <ul class="list">
-              {items.map(({ poll, question, outcome, time, tally, straw, words }) => (
+              {items.map(({ poll, question, outcome, time, tally, words }) => (
                 <li key={`${poll}/${question}`}>
                   <p>
                     <a href={`/${pathOf('decisions', poll, question)}`}>{tally.title}</a>
@@ -185,7 +195,6 @@ function Decided() {
                   <p class="small">{words?.reason}</p>
                   <p class="row small">
                     <Badge tone={outcomeTone(outcome)}>{words?.outcome}</Badge>
-                    {straw && <Badge>Straw poll</Badge>}
                     <span class="quiet">
                       <Time at={time} />
                     </span>
