@@ -202,7 +202,7 @@
 #define LIMIT_NAMED_MEMBERS      1000u /* in one command, or in the effects of a proposal */
 #define LIMIT_REGISTERED_A_DAY   100u  /* applicants that one member registers in 24 hours */
 #define LIMIT_STRAW_POLLS        8u    /* open straw polls of one member */
-#define LIMIT_STRAW_ROLLS_A_DAY  100u  /* new rolls for the straw polls of one member in 24 hours */
+#define LIMIT_STRAW_A_DAY        128u  /* questions in the straw polls of one member in 24 hours */
 #define LIMIT_MAX_OPEN           200u  /* the highest `max_open` of a track */
 #define LIMIT_VOTE_REPEATS       2u /* how often an author can repeat a vote that had no quorum */
 #define LIMIT_KEPT_POLLS \

@@ -352,13 +352,13 @@ enum conclave_code member_change_apply(struct machine_context *context,
         return check_admitted(context, &plan);
     }
     bool is_counted = registers && before == NULL && command->enactment == NULL;
-    code = is_counted ? daily_check(context, command, DAILY_APPLICANTS) : CONCLAVE_OK;
+    code = is_counted ? daily_check(context, command, DAILY_APPLICANTS, 1) : CONCLAVE_OK;
     if (code == CONCLAVE_OK) {
         /* Only an addition to a group can be refused after the first write. */
         code = plan.joins.count > 0 ? trial_all_or_none(context, write_change, &plan)
                                     : write_change(context, &plan);
     }
-    return code == CONCLAVE_OK && is_counted ? daily_count(context, command, DAILY_APPLICANTS)
+    return code == CONCLAVE_OK && is_counted ? daily_count(context, command, DAILY_APPLICANTS, 1)
                                              : code;
 }
 

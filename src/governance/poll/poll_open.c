@@ -236,10 +236,10 @@ static enum conclave_code parse_poll(struct machine_context *context, const stru
         code = parse_electorate(context, body.classes, poll);
     }
     if (code == CONCLAVE_OK) {
-        code = poll_draft_roll(context, poll, roll);
+        code = straw_check_day(context, command, poll);
     }
     if (code == CONCLAVE_OK) {
-        code = straw_check_roll(context, command, poll);
+        code = poll_draft_roll(context, poll, roll);
     }
     poll->id = body.id;
     poll->title = body.title;

@@ -97,12 +97,12 @@ static bool is_limited(const struct command *command, const struct poll *poll)
     return poll->constitution > 0 && command->enactment == NULL;
 }
 
-enum conclave_code straw_check_roll(struct machine_context *context, const struct command *command,
-                                    const struct poll *poll)
+enum conclave_code straw_check_day(struct machine_context *context, const struct command *command,
+                                   const struct poll *poll)
 {
-    bool is_shared = poll->roll != 0;
-    return is_limited(command, poll) && !is_shared ? daily_check(context, command, DAILY_ROLLS)
-                                                   : CONCLAVE_OK;
+    return is_limited(command, poll)
+               ? daily_check(context, command, DAILY_STRAW, poll->question_count)
+               : CONCLAVE_OK;
 }
 
 enum conclave_code straw_opened(struct machine_context *context, const struct command *command,
@@ -115,8 +115,8 @@ enum conclave_code straw_opened(struct machine_context *context, const struct co
     }
     share_key(&share, SHARE_STRAW_POLLS, command->author);
     enum conclave_code code = share_hold(context, &share, &item);
-    bool is_shared = poll->roll != poll->number;
-    return code == CONCLAVE_OK && !is_shared ? daily_count(context, command, DAILY_ROLLS) : code;
+    return code == CONCLAVE_OK ? daily_count(context, command, DAILY_STRAW, poll->question_count)
+                               : code;
 }
 
 enum conclave_code straw_ended(struct machine_context *context, const struct poll *poll)

@@ -13,10 +13,11 @@ enum conclave_code straw_check_open(struct machine_context *context, const struc
  * constitution. */
 enum conclave_code straw_refuse_field(struct machine_context *context, const char *field) MUST_USE;
 
-/* Refuses a poll with a drafted roll if its author has stored too many rolls within a day. A roll
- * stays for ever, and can be far larger than the command. */
-enum conclave_code straw_check_roll(struct machine_context *context, const struct command *command,
-                                    const struct poll *poll) MUST_USE;
+/* Refuses a poll if its author has asked too many questions within a day. The disk quota is not
+ * enough, because it charges for the size of a command. The roll, and each question's policy and
+ * result, are far larger. They stay for ever, and every report of the period loads the results. */
+enum conclave_code straw_check_day(struct machine_context *context, const struct command *command,
+                                   const struct poll *poll) MUST_USE;
 
 /* Counts a straw poll that has opened towards the limit of its author, or no longer counts it. */
 enum conclave_code straw_opened(struct machine_context *context, const struct command *command,

@@ -124,7 +124,7 @@ static enum conclave_code write_revision(struct machine_context *context,
         code = replaces_save(context, proposal->id, proposal->revision, replaces);
     }
     if (code == CONCLAVE_OK && placement->amends) {
-        code = daily_count(context, command, DAILY_AMENDMENTS);
+        code = daily_count(context, command, DAILY_AMENDMENTS, 1);
     }
     return code == CONCLAVE_OK && has_constitution(context)
                ? effects_save(context, proposal->id, proposal->revision, effects)
@@ -225,7 +225,7 @@ enum conclave_code proposal_apply_submit(struct machine_context *context,
             workflow_check_submit(context, command, body.category, body.track, replaces.count > 0);
     }
     if (code == CONCLAVE_OK && placement.amends) {
-        code = daily_check(context, command, DAILY_AMENDMENTS);
+        code = daily_check(context, command, DAILY_AMENDMENTS, 1);
     }
     if (code == CONCLAVE_OK) {
         code = insert(context, command, &body, &replaces, &placement);
@@ -290,7 +290,7 @@ static enum conclave_code revise(struct machine_context *context, const struct c
         code = workflow_check_category(context, proposal);
     }
     if (code == CONCLAVE_OK && placement->amends) {
-        code = daily_check(context, command, DAILY_AMENDMENTS);
+        code = daily_check(context, command, DAILY_AMENDMENTS, 1);
     }
     if (code != CONCLAVE_OK) {
         return code;

@@ -3,10 +3,10 @@
 
 #define DAILY_VERSION    1u
 #define DAY_MS           (UINT64_C(24) * 3600 * 1000)
-#define TIMES_MAX        100u
+#define TIMES_MAX        128u
 #define AMENDMENTS_A_DAY 20u
 
-_Static_assert(LIMIT_REGISTERED_A_DAY <= TIMES_MAX && LIMIT_STRAW_ROLLS_A_DAY <= TIMES_MAX,
+_Static_assert(LIMIT_REGISTERED_A_DAY <= TIMES_MAX && LIMIT_STRAW_A_DAY <= TIMES_MAX,
                "a day has room for each limit");
 
 static const struct {
@@ -14,11 +14,11 @@ static const struct {
     enum refusal_reason refusal;
 } KINDS[] = {
     [DAILY_APPLICANTS] = {LIMIT_REGISTERED_A_DAY, REFUSAL_REGISTER_DAY_FULL},
-    [DAILY_ROLLS] = {LIMIT_STRAW_ROLLS_A_DAY, REFUSAL_STRAW_DAY_FULL},
+    [DAILY_STRAW] = {LIMIT_STRAW_A_DAY, REFUSAL_STRAW_DAY_FULL},
     [DAILY_AMENDMENTS] = {AMENDMENTS_A_DAY, REFUSAL_AMENDMENTS_DAY_FULL},
 };
 
-/* The times of one member's commands of one kind in the last 24 hours, oldest first. */
+/* The times of all that was counted for one member and kind in the last 24 hours, oldest first. */
 struct day {
     struct key key;
     uint32_t count;
@@ -49,26 +49,32 @@ static enum conclave_code load(struct machine_context *context, uint32_t member,
 }
 
 enum conclave_code daily_check(struct machine_context *context, const struct command *command,
-                               enum daily_kind kind)
+                               enum daily_kind kind, uint32_t count)
 {
     struct day day;
+    uint32_t limit = KINDS[kind].limit;
+    ASSERT(count <= limit);
     enum conclave_code code = load(context, command->author, kind, &day);
-    return code == CONCLAVE_OK && day.count == KINDS[kind].limit
-               ? refuse(context, KINDS[kind].refusal, .member = command->envelope->author,
-                        .limit = day.count, .time = day.times_ms[0] + DAY_MS)
-               : code;
+    if (code != CONCLAVE_OK || day.count + count <= limit) {
+        return code;
+    }
+    uint32_t excess = day.count + count - limit;
+    return refuse(context, KINDS[kind].refusal, .member = command->envelope->author, .limit = limit,
+                  .time = day.times_ms[excess - 1] + DAY_MS);
 }
 
 enum conclave_code daily_count(struct machine_context *context, const struct command *command,
-                               enum daily_kind kind)
+                               enum daily_kind kind, uint32_t count)
 {
     struct day day;
     enum conclave_code code = load(context, command->author, kind, &day);
     if (code != CONCLAVE_OK) {
         return code;
     }
-    ASSERT(day.count < KINDS[kind].limit);
-    day.times_ms[day.count++] = context->head.time_ms;
+    ASSERT(day.count + count <= KINDS[kind].limit);
+    for (uint32_t i = 0; i < count; i++) {
+        day.times_ms[day.count++] = context->head.time_ms;
+    }
     struct buffer *record = record_begin(context, DAILY_VERSION);
     encode_u32(record, day.count);
     for (uint32_t i = 0; i < day.count; i++) {

@@ -6,16 +6,16 @@
 
 enum daily_kind {
     DAILY_APPLICANTS = 1, /* applicants registered; LIMIT_REGISTERED_A_DAY */
-    DAILY_ROLLS,          /* straw polls that store a roll; LIMIT_STRAW_ROLLS_A_DAY */
+    DAILY_STRAW,          /* questions of straw polls; LIMIT_STRAW_A_DAY */
     DAILY_AMENDMENTS /* submitted or revised. Each is a notice, and a flood would bury others */
 };
 
-/* Refuses the command if its author has reached the limit. Writes nothing. */
+/* Refuses the command if `count` more would take its author above the limit. Writes nothing. */
 enum conclave_code daily_check(struct machine_context *context, const struct command *command,
-                               enum daily_kind kind) MUST_USE;
+                               enum daily_kind kind, uint32_t count) MUST_USE;
 
 /* Counts the command, which has passed daily_check. */
 enum conclave_code daily_count(struct machine_context *context, const struct command *command,
-                               enum daily_kind kind) MUST_USE;
+                               enum daily_kind kind, uint32_t count) MUST_USE;
 
 #endif

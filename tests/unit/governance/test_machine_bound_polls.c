@@ -170,20 +170,64 @@ static void straw_with_new_roll(const char *author, unsigned number)
     straw(author, id, "");
 }
 
-static void a_member_stores_a_hundred_rolls_a_day(void **state)
+/* Returns the body of a straw poll, which is valid until the next call. */
+static const char *survey(const char *id, unsigned questions)
+{
+    static char body[4096];
+    size_t size = (size_t)snprintf(body, sizeof body,
+                                   "{'id':'%s','title':'S','open_for_ms':1000,'questions':[", id);
+    for (unsigned i = 0; i < questions; i++) {
+        size += (size_t)snprintf(body + size, sizeof body - size,
+                                 "{'id':'q%u','title':'Q','policy':'majority'}%s", i,
+                                 i + 1 < questions ? "," : "]}");
+    }
+    return body;
+}
+
+static void expect_no_survey_before(unsigned questions, json_int_t time_ms)
+{
+    machine_refused(&fixture, "limit_reached", "ann", "poll.open", "%s", survey("no", questions));
+    bound_expect_reason(&fixture, "straw_day_full");
+    assert_int_equal(json_integer_value(machine_at(fixture.replies, "0.details.time")), time_ms);
+}
+
+/* Opens a straw poll of ann. Returns the time at which its questions stop counting. */
+static json_int_t open_survey(const char *id, unsigned questions)
+{
+    machine_ok(&fixture, "ann", "poll.open", "%s", survey(id, questions));
+    json_t *poll = machine_ask(&fixture, "poll.get", "{'id':'%s'}", id);
+    json_int_t opened_ms = json_integer_value(machine_at(poll, "opened_at"));
+    json_decref(poll);
+    return opened_ms + (json_int_t)DAY;
+}
+
+static void a_member_asks_128_questions_a_day(void **state)
 {
     (void)state;
-    prepare("{'groups':{'club':{}},'powers':{'polls':['members'],'group:club':['members']}}");
-    for (unsigned i = 0; i < 100; i++) {
-        straw_with_new_roll("ann", i);
-        machine_ok(&fixture, "ann", "poll.cancel", "{'id':'s%u','reason':'Again'}", i);
-    }
-    straw("ann", "shared", "");
-    machine_ok(&fixture, "ann", "group.add", "{'group':'club','members':['cy']}");
-    straw_refused("limit_reached", "straw_day_full", "ann", "", "");
-    straw_with_new_roll("bob", 100);
-    tracks_pass(&fixture, DAY);
-    straw_with_new_roll("ann", 101);
+    prepare("{'powers':{'polls':['members']}}");
+    json_int_t first_ms = open_survey("first", 2);
+    tracks_pass(&fixture, DAY / 2);
+    json_int_t second_ms = open_survey("second", 64);
+    (void)open_survey("third", 61);
+    expect_no_survey_before(3, first_ms);
+    expect_no_survey_before(4, second_ms);
+    (void)open_survey("last", 1);
+    expect_no_survey_before(1, first_ms);
+    straw("bob", "other", "");
+    tracks_pass(&fixture, DAY / 2);
+    expect_no_survey_before(3, second_ms);
+    (void)open_survey("again", 2);
+}
+
+static void a_list_can_leave_out_straw_polls(void **state)
+{
+    (void)state;
+    prepare("{'powers':{'polls':['members']}}");
+    bound_submit(&fixture, "chair", "P", "motion", "");
+    straw("ann", "A", "");
+    bound_expect(&fixture, "poll.list", "{'newest':true}", "items.0.id", "'A'");
+    bound_expect(&fixture, "poll.list", "{'newest':true,'binding':true}", "items.0.id", "'P-vote'");
+    bound_expect(&fixture, "poll.list", "{'binding':true}", "items.0.id", "'P-vote'");
 }
 
 static size_t count_roll_changes(const char *id)
@@ -248,8 +292,9 @@ static void straw_polls_cannot_take_the_id_of_a_vote(void **state)
         }
         machine_add(&fixture, "bob", "poll.open", STRAW, id, "", "");
         machine_add(&fixture, "bob", "poll.close", "{'id':'%s'}", id);
-        if (i % 500 == 0) {
+        if (i % 125 == 0) {
             machine_apply_batch(&fixture, NULL);
+            tracks_pass(&fixture, DAY);
         }
     }
     bound_submit(&fixture, "ann", "P", "amend", RENAME);
@@ -526,7 +571,8 @@ int main(void)
         MACHINE_TEST(straw_polls_need_their_power, &fixture, 5),
         MACHINE_TEST(a_member_has_eight_straw_polls_and_ends_no_other, &fixture, 5),
         MACHINE_TEST(nobody_ends_a_binding_poll, &fixture, 5),
-        MACHINE_TEST(a_member_stores_a_hundred_rolls_a_day, &fixture, 5),
+        MACHINE_TEST(a_member_asks_128_questions_a_day, &fixture, 5),
+        MACHINE_TEST(a_list_can_leave_out_straw_polls, &fixture, 5),
         MACHINE_TEST(one_command_notes_a_limited_number_of_roll_changes, &fixture, 5),
         MACHINE_TEST(a_closing_that_was_set_aside_needs_nodes, &fixture, 5),
         MACHINE_TEST(straw_polls_cannot_take_the_id_of_a_vote, &fixture, 5),
