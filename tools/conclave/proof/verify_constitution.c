@@ -15,13 +15,15 @@ struct decisions {
 
 /* Collects the decisions of a version, or those before the first if `version` is 0. Polls are in
  * the order of their versions, so `poll` is left at the first one of a later version. */
-static struct decisions collect(struct scope *scope, const struct audit_poll **poll,
-                                uint32_t version)
+static struct decisions collect(struct scope *scope, struct paged *heap,
+                                const struct audit_poll **poll, uint32_t version)
 {
     const struct decisions found = {scope_json(scope, json_array()),
                                     scope_json(scope, json_array())};
+    paged_enforce_limit(heap); /* the callers read each version of the file */
     for (; *poll != NULL && (*poll)->constitution == version; *poll = (*poll)->next) {
         const struct audit_poll *one = *poll;
+        paged_enforce_limit(heap);
         for (unsigned q = 0; one->state != AUDIT_POLL_OPEN && q < one->question_count; q++) {
             if (json_array_append_new(one->straw ? found.straw : found.binding,
                                       json_sprintf("%s/%s", one->id, one->questions[q].id)) != 0) {
@@ -57,10 +59,11 @@ static void print_ids(const struct output *output, const json_t *ids, const char
     output_print(output, OUTPUT_PLAIN, "\n");
 }
 
-static void print_version(const struct output *output, struct scope *scope,
+static void print_version(const struct verify *verify, struct scope *scope,
                           const struct audit_file *file, const struct audit_poll **poll)
 {
-    const struct decisions decisions = collect(scope, poll, file->version);
+    const struct output *output = &verify->cli->output;
+    const struct decisions decisions = collect(scope, verify->scratch.heap, poll, file->version);
     bool by_hand = file->proposal[0] == '\0';
     output_print(output, OUTPUT_PLAIN, "    version %" PRIu32 ", \"", file->version);
     output_safe(output, OUTPUT_PLAIN, title_of(scope, file));
@@ -100,7 +103,7 @@ void verify_print_constitution(const struct verify *verify, const struct audit_s
     output_print(output, OUTPUT_PLAIN,
                  "  the versions of the constitution, and their decisions:\n");
     struct scope *scope = scope_child(&verify->cli->scope);
-    const struct decisions before = collect(scope, &poll, 0);
+    const struct decisions before = collect(scope, verify->scratch.heap, &poll, 0);
     if (json_array_size(before.binding) > 0) {
         output_print(output, OUTPUT_NOTICE,
                      "    before version 1, when the chairs could overrule everything\n");
@@ -109,7 +112,7 @@ void verify_print_constitution(const struct verify *verify, const struct audit_s
     for (const struct audit_file *file = audit_first_file(verify->audit); file != NULL;
          file = file->later) {
         scope_clear(scope);
-        print_version(output, scope, file, &poll);
+        print_version(verify, scope, file, &poll);
     }
 }
 
@@ -120,10 +123,10 @@ static json_t *number_json(uint64_t number)
     return json_sprintf("%" PRIu64, number);
 }
 
-static json_t *version_json(struct scope *scope, const struct audit_file *file,
-                            const struct audit_poll **poll)
+static json_t *version_json(const struct verify *verify, struct scope *scope,
+                            const struct audit_file *file, const struct audit_poll **poll)
 {
-    const struct decisions decisions = collect(scope, poll, file->version);
+    const struct decisions decisions = collect(scope, verify->scratch.heap, poll, file->version);
     return json_pack("{s:o, s:s, s:s, s:o, s:s?, s:s?, s:O, s:O}", "version",
                      number_json(file->version), "title", title_of(scope, file), "sha256",
                      scope_hex(scope, slice_of(file->sha256, sizeof file->sha256)), "index",
@@ -145,10 +148,10 @@ json_t *verify_constitution_json(const struct verify *verify, const struct audit
          verify->dispute == NULL && i < AUDIT_INVARIANT_COUNT; i++) {
         (void)json_array_append_new(proven, json_string(audit_invariant_name(i)));
     }
-    const struct decisions before = collect(scope, &poll, 0);
+    const struct decisions before = collect(scope, verify->scratch.heap, &poll, 0);
     for (const struct audit_file *file = audit_first_file(verify->audit); file != NULL;
          file = file->later) {
-        (void)json_array_append_new(versions, version_json(scope, file, &poll));
+        (void)json_array_append_new(versions, version_json(verify, scope, file, &poll));
     }
     return json_pack("{s:o, s:o, s:o, s:o, s:O, s:o}", "proven", proven, "enacted",
                      number_json(summary->enacted), "effects", number_json(summary->effects),
