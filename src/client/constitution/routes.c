@@ -3,6 +3,7 @@
 #include <strings.h>
 
 #include "client/constitution/planning.h"
+#include "client/words/words.h"
 
 /* The budget of all searches together, and the least of one (struct cover). With these a plan takes
  * a few seconds at the limits of a file. */
