@@ -315,10 +315,11 @@ static int run_show(struct cli *cli)
     output_field(output, "constitution", answer_format(answer, "[version {constitution}]"));
     output_field(output, "sha256", answer_text(answer, "sha256"));
     discussion_print(cli, "proposal", answer_text(answer, "id"));
-    bool is_undecided = words_is_undecided(answer);
+    bool is_latest = revision == 0 || revision == answer_count(answer, "history");
+    bool is_undecided = is_latest && words_is_undecided(answer);
     consent_print_effects(output,
                           is_undecided ? "\nIf it is enacted, it"
-                          : answer_is(answer, "stage", "accepted")
+                          : is_latest && answer_is(answer, "stage", "accepted")
                               ? "\nIts effects, which have run:"
                               : "\nIts effects, which have not run:",
                           answer_at(answer, "effects"));
