@@ -32,8 +32,12 @@ static bool is_for_sponsors(struct answer step)
 static const char *reviewers(struct answer step)
 {
     static const char expert[] = "expert:";
-    if (answer_count(groups_of(step, "groups"), "") > 0) {
-        return words_holders(groups_of(step, "groups"));
+    struct answer groups = groups_of(step, "groups");
+    if (answer_count(groups, "") == 1 && answer_is(groups, "0", "members")) {
+        return words_say(step.scope, "step.by_members"); /* "all" would mean that each must */
+    }
+    if (answer_count(groups, "") > 0) {
+        return words_holders(groups);
     }
     const char *by = words_label(answer_text(step, "by"));
     if (strncmp(by, expert, strlen(expert)) == 0) {
