@@ -10,6 +10,7 @@ struct faulty {
     struct kv base;
     struct kv *inner;
     uint64_t countdown; /* 0: no fault is planned */
+    uint64_t gets;
     bool hit, full;
 };
 
@@ -63,6 +64,7 @@ static enum conclave_code faulty_begin(struct kv *kv, bool write,
 static enum conclave_code faulty_get(struct kv_transaction *base, struct slice key,
                                      struct slice *value)
 {
+    faulty_of(base->kv)->gets++;
     return kv_get(inner_of(base), key, value);
 }
 
@@ -162,6 +164,11 @@ bool kv_faulty_hit(const struct kv *kv)
 {
     ASSERT(kv->operations == &operations);
     return ((const struct faulty *)kv)->hit;
+}
+
+uint64_t kv_faulty_gets(struct kv *kv)
+{
+    return faulty_of(kv)->gets;
 }
 
 void kv_faulty_fill(struct kv *kv, bool full)

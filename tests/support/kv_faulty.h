@@ -15,4 +15,7 @@ bool kv_faulty_hit(const struct kv *kv);
 /* Makes all commits and reservations fail with DISK_FULL while `full` is set. */
 void kv_faulty_fill(struct kv *kv, bool full);
 
+/* Returns how many values were read by their keys. A test can bound the cost of a query by this. */
+uint64_t kv_faulty_gets(struct kv *kv);
+
 #endif

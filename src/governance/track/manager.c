@@ -6,6 +6,7 @@
 #include "governance/group/group.h"
 #include "governance/notice/notice.h"
 #include "governance/proposal/proposal.h"
+#include "governance/state/in_file.h"
 #include "governance/track/track_store.h"
 #include "governance/track/workflow_run.h"
 
@@ -71,6 +72,42 @@ enum conclave_code manager_is(struct kv_transaction *transaction, struct slice p
     }
     *manages = relation == MANAGER_IS;
     return code;
+}
+
+enum conclave_code manager_find_tracks(struct kv_transaction *transaction,
+                                       const struct member *member, uint64_t now_ms,
+                                       struct manager_tracks *tracks)
+{
+    struct scan scan;
+    struct slice id;
+    tracks->count = 0;
+    enum conclave_code code = in_file_scan(transaction, KEY_TRACK_ID, &scan);
+    while (code == CONCLAVE_OK &&
+           (code = scan_next(transaction, &scan, &id, NULL)) == CONCLAVE_OK) {
+        struct track_version version;
+        bool named = false;
+        code = track_load(transaction, id, 0, NULL, &version);
+        if (code == CONCLAVE_NOT_FOUND || tracks->count == LIMIT_CONSTITUTION_ITEMS) {
+            return CONCLAVE_CORRUPT;
+        }
+        if (code == CONCLAVE_OK) {
+            code = groups_include(transaction, &version.track.managers, member, now_ms, &named);
+        }
+        if (named) {
+            tracks->ids[tracks->count++] = id;
+        }
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+bool manager_tracks_have(const struct manager_tracks *tracks, struct slice id)
+{
+    for (uint32_t i = 0; i < tracks->count; i++) {
+        if (slice_equal(tracks->ids[i], id)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 enum conclave_code manager_acted(struct machine_context *context, const struct command *command,

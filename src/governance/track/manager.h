@@ -20,6 +20,19 @@ enum conclave_code manager_relation(struct kv_transaction *transaction, struct s
                                     const struct member *member, uint64_t now_ms,
                                     enum manager_relation *relation) MUST_USE;
 
+/* Tracks of the constitution in force. The ids point into the store. */
+struct manager_tracks {
+    uint32_t count;
+    struct slice ids[LIMIT_CONSTITUTION_ITEMS];
+};
+
+/* Finds the tracks whose managers include a group of the member. Of other members' proposals, the
+ * member can manage only those on these tracks. Only under a constitution. */
+enum conclave_code manager_find_tracks(struct kv_transaction *transaction,
+                                       const struct member *member, uint64_t now_ms,
+                                       struct manager_tracks *tracks) MUST_USE;
+bool manager_tracks_have(const struct manager_tracks *tracks, struct slice id);
+
 /* Adds the notice that the author of the command has acted as a manager of the proposal. */
 enum conclave_code manager_acted(struct machine_context *context, const struct command *command,
                                  struct slice proposal, struct slice reason) MUST_USE;

@@ -316,19 +316,25 @@ static enum conclave_code add_of_other(const struct todo *todo, const struct wor
     return code == CONCLAVE_OK ? add(todo, "stuck", run, proposal.title, detail) : code;
 }
 
-enum conclave_code todo_stuck(const struct todo *todo)
+/* Returns false if the proposal can be skipped without reading more about it. There can be
+ * thousands, because each applicant can leave one behind. */
+static bool may_be_listed(const struct todo *todo, const struct manager_tracks *tracks,
+                          const struct workflow_run *run)
+{
+    return (!todo->has_constitution || manager_tracks_have(tracks, run->track)) &&
+           todo_has_room(todo, run->author, run->due_ms, run->since_ms);
+}
+
+static enum conclave_code add_managed(const struct todo *todo, const struct manager_tracks *tracks)
 {
     struct scan scan;
     struct workflow_run run;
     struct reviewers_known known = {0};
     enum conclave_code code;
-    if (todo->has_constitution ? todo->member->status != MEMBER_ACTIVE : !todo->is_chair) {
-        return CONCLAVE_OK;
-    }
     workflow_run_scan(&scan, LIST_STUCK, 0);
     while ((code = workflow_run_next(todo->query->transaction, &scan, &run)) == CONCLAVE_OK) {
         bool manages = false;
-        code = is_managed(todo, &run, &manages);
+        code = may_be_listed(todo, tracks, &run) ? is_managed(todo, &run, &manages) : CONCLAVE_OK;
         if (code == CONCLAVE_OK && manages) {
             code = add_stuck(todo, &known, "stuck", &run);
         }
@@ -341,10 +347,21 @@ enum conclave_code todo_stuck(const struct todo *todo)
     }
     workflow_run_scan(&scan, LIST_AUTHOR, 0);
     while ((code = workflow_run_next(todo->query->transaction, &scan, &run)) == CONCLAVE_OK) {
-        code = add_of_other(todo, &run);
+        code = may_be_listed(todo, tracks, &run) ? add_of_other(todo, &run) : CONCLAVE_OK;
         if (code != CONCLAVE_OK) {
             return code;
         }
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+enum conclave_code todo_stuck(const struct todo *todo)
+{
+    struct manager_tracks tracks = {0};
+    enum conclave_code code = CONCLAVE_OK;
+    if (todo->has_constitution && todo->member->status == MEMBER_ACTIVE) {
+        code = manager_find_tracks(todo->query->transaction, todo->member, todo->now_ms, &tracks);
+    }
+    return code == CONCLAVE_OK && (todo->is_chair || tracks.count > 0) ? add_managed(todo, &tracks)
+                                                                       : code;
 }

@@ -3,10 +3,12 @@
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
+#include <stdio.h>
 
 #include <cmocka.h>
 
 #include "support/constitution.h"
+#include "support/kv_faulty.h"
 #include "unit/support/tracks.h"
 
 static struct machine_fixture fixture;
@@ -255,6 +257,41 @@ static void applicants_wait_for_registrars_and_managers(void **state)
     tracks_expect_todo(&fixture, "max", "plan j");
 }
 
+/* Registers 50 applicants, who apply. Then their first step gets late. */
+static void add_applications(unsigned first)
+{
+    for (unsigned i = first; i < first + 50; i++) {
+        char id[16];
+        snprintf(id, sizeof id, "new%u", i);
+        machine_ok(&fixture, "mod", "member.admit", "{'id':'%s','key':'%s','status':'applicant'}",
+                   id, machine_key(id));
+        machine_ok(&fixture, id, "proposal.submit",
+                   "{'id':'%s','title':'J','body':'','track':'join'}", id);
+    }
+    tracks_pass(&fixture, 2 * DAY);
+}
+
+/* Returns how many values the first five items of a to-do list need. */
+static uint64_t count_todo_gets(const char *member)
+{
+    uint64_t before = kv_faulty_gets(fixture.stores[0]);
+    json_decref(machine_ask(&fixture, "todo", "{'member':'%s','limit':5}", member));
+    return kv_faulty_gets(fixture.stores[0]) - before;
+}
+
+static void applications_cost_only_their_managers_and_little(void **state)
+{
+    (void)state;
+    adopt(WORK ",");
+    add_applications(0);
+    uint64_t of_member = count_todo_gets("bob");
+    uint64_t of_manager = count_todo_gets("max");
+    add_applications(50);
+    assert_int_equal(count_todo_gets("bob"), of_member);
+    /* An application is in at most two lists: those of stuck and of undecided proposals. */
+    assert_in_range(count_todo_gets("max"), of_manager, of_manager + 2 * UINT64_C(50));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -269,6 +306,7 @@ int main(void)
         TEST(a_missing_quorum_goes_to_the_author_and_the_managers),
         TEST(the_author_of_an_amendment_is_asked_for_the_next_call),
         TEST(applicants_wait_for_registrars_and_managers),
+        TEST(applications_cost_only_their_managers_and_little),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
