@@ -121,6 +121,24 @@ static bool is_corrected(struct slice kind, struct outcome before, struct outcom
     return false;
 }
 
+/* Returns whether the item at this offset says that a review lacks reviewers. Version 4 says so
+ * only once. Version 5 notices new reviewers, and says it again when they are no longer enough. */
+static bool lacks_reviewers(const struct output *output, size_t offset)
+{
+    for (size_t at = 0, size; at < output->bytes.size; at += sizeof size + size) {
+        memcpy(&size, output->bytes.data + at, sizeof size);
+        if (offset < at + sizeof size + size) {
+            struct codec_tree tree;
+            struct slice item = slice_of(output->bytes.data + at + sizeof size, size);
+            ASSERT(codec_parse(&tree, item) == CONCLAVE_OK);
+            bool lacks = value_is(value_get(&tree.root, "why"), "no_reviewers");
+            codec_tree_close(&tree);
+            return lacks;
+        }
+    }
+    return false;
+}
+
 static void show(const char *label, const struct output *output)
 {
     for (size_t at = 0, size; at < output->bytes.size; at += sizeof size + size) {
@@ -148,6 +166,9 @@ static void compare(struct history *history, const struct batch_parts *parts,
     if (position < parts->command_count &&
         is_corrected(envelope_kind(parts->commands[position]), before->commands[position].outcome,
                      after->commands[position].outcome)) {
+        return;
+    }
+    if (lacks_reviewers(after, alike)) {
         return;
     }
     show("before the upgrade:", before);
