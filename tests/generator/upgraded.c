@@ -105,8 +105,12 @@ static bool is_corrected(struct slice kind, struct outcome before, struct outcom
         /* Mentions ignore letter case. */
         {"comment.add", REFUSAL_NONE, REFUSAL_NONE},
         {"comment.edit", REFUSAL_NONE, REFUSAL_NONE},
+        /* The review of a revoked member stops counting. */
+        {"proposal.review", REFUSAL_NONE, REFUSAL_NONE},
         /* A revision returns to the first review. */
         {"proposal.revise", REFUSAL_NONE, REFUSAL_NONE},
+        /* An application replaces nothing. */
+        {NULL, REFUSAL_NONE, REFUSAL_APPLICATION_REPLACES},
         /* A reviewer cannot become the author. */
         {"proposal.transfer", REFUSAL_NONE, REFUSAL_TRANSFER_REVIEWER},
         /* The trial has upgraded already. */
