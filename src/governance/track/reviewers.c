@@ -36,7 +36,7 @@ static enum conclave_code find_groups(const struct track *track, const struct tr
     reviewers->by = step->by;
     reviewers->approvals = step->approvals;
     reviewers->sponsors = step->sponsors;
-    reviewers->capped = track->amends;
+    reviewers->capped = track->amends && step->sponsors;
     enum conclave_code code = are_voters_replaced(reviewers, track, &replaced);
     if (code == CONCLAVE_OK && step->classes.count > 0 && !replaced) {
         return groups_voting(reviewers->transaction, &step->classes, reviewers->now_ms,
