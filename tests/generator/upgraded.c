@@ -102,6 +102,10 @@ static bool is_corrected(struct slice kind, struct outcome before, struct outcom
         {NULL, REFUSAL_NONE, REFUSAL_FIELD_HIGH},
         /* Epochs are counted. */
         {"cluster.time", REFUSAL_NONE, REFUSAL_NONE},
+        /* Repairs have an event. */
+        {"cluster.restore", REFUSAL_NONE, REFUSAL_NONE},
+        {"cluster.set-aside", REFUSAL_NONE, REFUSAL_NONE},
+        {"cluster.signers", REFUSAL_NONE, REFUSAL_NONE},
         /* Mentions ignore letter case. */
         {"comment.add", REFUSAL_NONE, REFUSAL_NONE},
         {"comment.edit", REFUSAL_NONE, REFUSAL_NONE},

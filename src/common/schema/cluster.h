@@ -86,6 +86,10 @@
 
 #define CHECKS_CHANGED(F) F(ballot_checks, WORD, REQUIRED, 0, 0, "every_node or receiver")
 
+#define CLUSTER_REPAIRED(F) \
+    F(command, WORD, REQUIRED, 0, 0, "cluster.restore, cluster.set-aside or cluster.signers") \
+    F(by, ID, REQUIRED, 0, 0, "Its author")
+
 #define CLUSTER_UPGRADED(F) F(rules, NUMBER, REQUIRED, 0, 0, "The state machine version in force")
 
 #define ARCHIVE_ALLOWED(F) \
@@ -97,6 +101,8 @@
     E(archive_allowed, ARCHIVE_ALLOWED, "archive.allowed", "entries may be archived") \
     E(checks_changed, CHECKS_CHANGED, "checks.changed", "`ballot_checks` was set") \
     E(cluster_changed, CLUSTER_CHANGED, "cluster.changed", "settings were changed") \
+    E(cluster_repaired, CLUSTER_REPAIRED, "cluster.repaired", \
+      "a member has repaired the cluster by hand (from version 5 on)") \
     E(cluster_upgraded, CLUSTER_UPGRADED, "cluster.upgraded", \
       "a later state machine version is in force") \
     E(time_set, TIME_SET, "time.set", "log time was set back")

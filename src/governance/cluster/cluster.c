@@ -303,7 +303,11 @@ enum conclave_code cluster_apply_upgrade(struct machine_context *context,
         return refuse(context, REFUSAL_VERSION_NOT_LATER, .got = body.rules,
                       .current = context->head.state_version);
     }
+    bool had_repairs = context->head.state_version >= STATE_VERSION_5;
     code = enter_version(context, command->envelope->author, (uint32_t)body.rules);
+    if (code == CONCLAVE_OK && !had_repairs && body.rules >= STATE_VERSION_5) {
+        code = events_begin_repairs(context);
+    }
     if (code != CONCLAVE_OK) {
         return code;
     }

@@ -8,6 +8,7 @@
 #include "governance/group/power.h"
 #include "governance/member/member_key.h"
 #include "governance/notice/notice.h"
+#include "governance/state/events.h"
 #include "governance/track/manager.h"
 
 #define RESTORE_VERSION   1u
@@ -221,6 +222,9 @@ enum conclave_code restore_apply(struct machine_context *context, struct command
     }
     if (code == CONCLAVE_OK) {
         memcpy(context->cluster_id, genesis.cluster_id, ENVELOPE_CLUSTER_BYTES);
+        code = event_cluster_repaired(context, command);
+    }
+    if (code == CONCLAVE_OK) {
         code = notice_add(context, &(struct notice){.kind = NOTICE_RESTORE, .by = genesis.chair});
     }
     return code == CONCLAVE_OK && has_constitution(context) ? workflow_restored(context) : code;

@@ -5,6 +5,7 @@
 #include "governance/cluster/signers.h"
 #include "governance/group/power.h"
 #include "governance/state/body.h"
+#include "governance/state/events.h"
 #include "common/schema/cluster.h"
 
 /* --- Validity --- */
@@ -268,7 +269,7 @@ enum conclave_code set_aside_begin(struct machine_context *context, const struct
     return CONCLAVE_OK;
 }
 
-/* Applies cluster.set-aside, which changes no state. The reply tells the chair whether this
+/* Applies cluster.set-aside, which only sends an event. The reply tells the chair whether this
  * command's warrant has set the part aside. */
 enum conclave_code set_aside_apply(struct machine_context *context, const struct command *command)
 {
@@ -290,5 +291,6 @@ enum conclave_code set_aside_apply(struct machine_context *context, const struct
     }
     bool used = code == CONCLAVE_OK &&
                 slice_equal(hash, slice_of(context->envelope_hash, REPLY_HASH_BYTES));
-    return used ? CONCLAVE_OK : refuse(context, REFUSAL_NOT_HALTED, .entry = body.entry);
+    return used ? event_cluster_repaired(context, command)
+                : refuse(context, REFUSAL_NOT_HALTED, .entry = body.entry);
 }

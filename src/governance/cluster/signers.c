@@ -4,6 +4,7 @@
 
 #include "common/base/memory.h"
 #include "governance/cluster/cluster.h"
+#include "governance/state/events.h"
 
 #define SIGNERS_VERSION 1u
 
@@ -442,6 +443,9 @@ enum conclave_code signers_apply_command(struct machine_context *context,
     }
     if (code == CONCLAVE_OK) {
         code = put_in_force(context, link.set.number, buffer_slice(&bytes));
+    }
+    if (code == CONCLAVE_OK) {
+        code = event_cluster_repaired(context, command);
     }
 
 out:

@@ -147,6 +147,23 @@ static enum conclave_code find_place(const struct query *query,
     return event_search(query, first, params->since, &next->index);
 }
 
+static enum conclave_code write_repairs_since(const struct query *query)
+{
+    uint32_t version = 0;
+    uint64_t time_ms = 0;
+    enum conclave_code code = machine_state_version(query->transaction, &version);
+    if (code == CONCLAVE_OK) {
+        code = events_first_repair(query->transaction, &time_ms);
+    }
+    codec_write_text(query->answer, "repairs_since");
+    if (version >= STATE_VERSION_5) {
+        codec_write_u64(query->answer, time_ms);
+    } else {
+        codec_write_nil(query->answer);
+    }
+    return code;
+}
+
 enum conclave_code query_event_list(const struct query *query)
 {
     struct event_list_params params;
@@ -175,11 +192,12 @@ enum conclave_code query_event_list(const struct query *query)
     code = fill_page(query, end, &page, &next);
     page.more = next.index < end;
     if (code == CONCLAVE_OK) {
-        code = page_write(&page, query, 2);
+        code = page_write(&page, query, 3);
     }
     if (code == CONCLAVE_OK) {
         pair_two(query->answer, "next", next.index, next.position);
         pair_u64(query->answer, "stored_since", stored_ms);
+        code = write_repairs_since(query);
     }
     page_close(&page);
     return code;

@@ -1,6 +1,7 @@
 /* See events.h. */
 #include "governance/state/events.h"
 
+#include "common/base/state_version.h"
 #include "common/schema/all.h"
 
 #define COMMON_PAIRS 4u /* map pairs in every event: type, index, time, position */
@@ -72,7 +73,8 @@ enum conclave_code events_begin(struct machine_context *context)
     return store_put(context->transaction, &key, &context->record);
 }
 
-enum conclave_code events_first(struct kv_transaction *transaction, uint64_t *index)
+static enum conclave_code load_begin(struct kv_transaction *transaction, uint64_t *index,
+                                     uint64_t *repairs_ms)
 {
     struct key key;
     key_begin(&key, KEY_EVENTS);
@@ -83,7 +85,35 @@ enum conclave_code events_first(struct kv_transaction *transaction, uint64_t *in
     }
     struct decoder decoder = decoder_of(value);
     *index = decode_u64(&decoder);
+    *repairs_ms = value.size > sizeof *index ? decode_u64(&decoder) : 0;
     return decoder_done(&decoder) ? CONCLAVE_OK : CONCLAVE_CORRUPT;
+}
+
+enum conclave_code events_first(struct kv_transaction *transaction, uint64_t *index)
+{
+    uint64_t repairs_ms;
+    return load_begin(transaction, index, &repairs_ms);
+}
+
+enum conclave_code events_begin_repairs(struct machine_context *context)
+{
+    struct key key;
+    uint64_t index;
+    enum conclave_code code = events_first(context->transaction, &index);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+    }
+    key_begin(&key, KEY_EVENTS);
+    buffer_clear(&context->record);
+    encode_u64(&context->record, index);
+    encode_u64(&context->record, context->head.time_ms);
+    return store_put(context->transaction, &key, &context->record);
+}
+
+enum conclave_code events_first_repair(struct kv_transaction *transaction, uint64_t *time_ms)
+{
+    uint64_t index;
+    return load_begin(transaction, &index, time_ms);
 }
 
 enum conclave_code event_emit(struct machine_context *context, const char *type, const void *event)
@@ -125,6 +155,16 @@ enum conclave_code event_archive_allowed(struct machine_context *context, uint64
 {
     const struct archive_allowed_event event = {.before = before};
     return event_emit(context, "archive.allowed", &event);
+}
+
+enum conclave_code event_cluster_repaired(struct machine_context *context,
+                                          const struct command *command)
+{
+    const struct cluster_repaired_event event = {.command = command->envelope->kind,
+                                                 .by = command->envelope->author};
+    return context->head.state_version < STATE_VERSION_5
+               ? CONCLAVE_OK
+               : event_emit(context, "cluster.repaired", &event);
 }
 
 enum conclave_code event_cluster_upgraded(struct machine_context *context, uint32_t rules)

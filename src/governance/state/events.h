@@ -18,6 +18,9 @@ enum conclave_code event_emit_list(struct machine_context *context, const char *
 enum conclave_code event_cluster_changed(struct machine_context *context, const char *reads,
                                          uint32_t auto_replace_s) MUST_USE;
 enum conclave_code event_archive_allowed(struct machine_context *context, uint64_t before) MUST_USE;
+/* Reports a command that has no other event. Does nothing before STATE_VERSION_5. */
+enum conclave_code event_cluster_repaired(struct machine_context *context,
+                                          const struct command *command) MUST_USE;
 enum conclave_code event_cluster_upgraded(struct machine_context *context, uint32_t rules) MUST_USE;
 /* Log time is set back to `back_to_ms` from the next entry on. */
 enum conclave_code event_time_set(struct machine_context *context, uint64_t back_to_ms) MUST_USE;
@@ -51,5 +54,12 @@ enum conclave_code events_begin(struct machine_context *context) MUST_USE;
 /* Reads the log index from which events are stored. Returns NOT_FOUND before state machine version
  * 4. */
 enum conclave_code events_first(struct kv_transaction *transaction, uint64_t *index) MUST_USE;
+
+/* Records the log time of an upgrade to STATE_VERSION_5. Call it after events_begin. */
+enum conclave_code events_begin_repairs(struct machine_context *context) MUST_USE;
+
+/* Reads that time, or 0 if there was no such upgrade. Returns NOT_FOUND as events_first does. */
+enum conclave_code events_first_repair(struct kv_transaction *transaction, uint64_t *time_ms)
+    MUST_USE;
 
 #endif

@@ -37,7 +37,8 @@ void machine_audit_open_endorsing(struct machine_fixture *fixture)
                machine_real_key("node"), machine_real_key("chair"));
 }
 
-void machine_audit_set_aside(struct machine_fixture *fixture, const char *author, const char *part)
+static void add_warrant(struct machine_fixture *fixture, const char *author, const char *part,
+                        bool with_command)
 {
     struct buffer command;
     struct warrant warrant;
@@ -52,7 +53,21 @@ void machine_audit_set_aside(struct machine_fixture *fixture, const char *author
     machine_add_internal_command(fixture, "[%u,'hex:%s',[[1,'%s']]]", SET_ASIDE_INTERNAL_TYPE,
                                  sodium_bin2hex(hex, sizeof hex, command.data, command.size),
                                  machine_signature("node", warrant_statement(&warrant, statement)));
+    if (with_command) {
+        machine_add_bytes(fixture, buffer_slice(&command));
+    }
     buffer_close(&command);
+}
+
+void machine_audit_set_aside(struct machine_fixture *fixture, const char *author, const char *part)
+{
+    add_warrant(fixture, author, part, false);
+}
+
+void machine_audit_add_set_aside(struct machine_fixture *fixture, const char *author,
+                                 const char *part)
+{
+    add_warrant(fixture, author, part, true);
 }
 
 static void expect_no_fault(const struct machine_fixture *fixture, enum conclave_code code)

@@ -18,6 +18,10 @@ void machine_audit_open(struct machine_fixture *fixture, const char *directory, 
 void machine_audit_open_endorsing(struct machine_fixture *fixture);
 void machine_audit_set_aside(struct machine_fixture *fixture, const char *author, const char *part);
 
+/* Like machine_audit_set_aside, and adds the warrant's command too, as a leader does. */
+void machine_audit_add_set_aside(struct machine_fixture *fixture, const char *author,
+                                 const char *part);
+
 /* Gives the last batch to the auditor, with the result codes of the state machine. Called by
  * machine_apply_batch. */
 void machine_audit_batch(struct machine_fixture *fixture);

@@ -90,9 +90,9 @@ static json_t *answer_page(const json_t *items, const json_t *params)
     for (; i < end && i < json_array_size(items); i++) {
         assert_int_equal(json_array_append(page, json_array_get(items, i)), 0);
     }
-    json_t *answer = json_pack("{s:o, s:b, s:[I, i], s:i}", "items", page, "more",
+    json_t *answer = json_pack("{s:o, s:b, s:[I, i], s:i, s:i}", "items", page, "more",
                                i < json_array_size(items), "next", (json_int_t)i + 1, 0,
-                               "stored_since", 0);
+                               "stored_since", 0, "repairs_since", 0);
     assert_non_null(answer);
     return answer;
 }

@@ -135,7 +135,8 @@ static void add_process(struct agent *agent, json_t *shown, struct answer report
         }
         copy_list(agent, process.json, topics[i], lines, index, show_act);
     }
-    if (!answer_has(report, "process.has_events") || answer_u64(report, "process.archived") > 0) {
+    if (!answer_has(report, "process.has_events") || !answer_has(report, "process.has_repairs") ||
+        answer_u64(report, "process.archived") > 0) {
         (void)json_object_set_new(process.json, "incomplete", json_true());
     }
     if (answer_count(process, "") > 0) {

@@ -195,6 +195,9 @@ static bool count_events(struct facts *facts)
     bool good = true;
     while (good && facts->has_version_4 && pager_next(&events)) {
         stored_ms = answer_u64(events.page, "stored_since");
+        facts->traces.has_repairs = answer_has(events.page, "repairs_since") &&
+                                    answer_u64(events.page, "repairs_since") <=
+                                        facts->period->since_ms;
         answer_foreach (event, events.page, "items") {
             good = good && count_event(facts, event);
         }
@@ -252,7 +255,8 @@ bool facts_open(struct facts *facts, struct source *source, struct scope *scope,
                             .enacted = compose_array(scope),
                             .traces = {.indexes = compose_array(scope),
                                        .events = compose_object(scope, NULL),
-                                       .transfers = compose_object(scope, NULL)}};
+                                       .transfers = compose_object(scope, NULL),
+                                       .accepted = compose_object(scope, NULL)}};
     counts_open(&facts->periods[PERIOD_NOW], scope, period->zone, period->since_ms,
                 period->until_ms);
     counts_open(&facts->periods[PERIOD_BEFORE], scope, NULL, before_ms, period->since_ms);

@@ -54,18 +54,25 @@ void layout_write_process(struct layout *layout)
     write_topic(layout, "members", "Members and offices");
     write_topic(layout, "votes", "Polls and proposals");
     write_topic(layout, "other", "Meetings, comments, tasks and nodes");
+    if (answer_has(process, "has_events") && archived + answer_count(process, "lines") == 0) {
+        layout_paragraph(layout, "%s, and no rule, member or office changed.",
+                         answer_has(process, "has_repairs") ? "Nobody acted by hand"
+                                                            : "No act by hand was found");
+    }
     if (!answer_has(process, "has_events")) {
         layout_paragraph(layout, "Acts before the upgrade to state machine version 4 are missing. "
                                  "`conclave log` shows them.");
+    }
+    if (!answer_has(process, "has_repairs")) {
+        layout_paragraph(layout, "Before state machine version 5, reports lack changes of the "
+                                 "signers by hand, entries that were set aside, and all restores "
+                                 "but the last. `conclave log` shows them.");
     }
     if (archived > 0) {
         layout_paragraph(layout,
                          "Acts may be missing, because the node cannot read %s from its "
                          "archive.",
                          phrase_count(layout->scope, archived, "log entry", "log entries"));
-    }
-    if (answer_has(process, "has_events") && archived + answer_count(process, "lines") == 0) {
-        layout_paragraph(layout, "Nobody acted by hand, and no rule, member or office changed.");
     }
     layout->form->section_end(layout);
 }

@@ -125,6 +125,12 @@ static void describe_restore(struct draft *draft)
 
 /* --- Members --- */
 
+/* Takes the command's event, which acts_add_admissions would otherwise attribute to a vote. */
+static void describe_member(struct draft *draft)
+{
+    (void)take_event(draft, "member", "id");
+}
+
 static void describe_key(struct draft *draft)
 {
     draft->is_ordinary = id_of(draft)[0] == '\0' || strcmp(id_of(draft), draft->act.by) == 0;
@@ -221,17 +227,22 @@ static const char *proposal_of(struct draft *draft, const char *on)
         "tally.proposal");
 }
 
+static struct answer find_proposal(struct draft *draft, const char *id)
+{
+    struct answer proposal = facts_proposal(draft->acts->facts, id);
+    return proposal.json != NULL || id[0] == '\0'
+               ? proposal
+               : ask(draft, "proposal.get",
+                     PARAMS(param_text("id", id), param_flag("brief", true)));
+}
+
 /* Returns whether the sender was the author of a subject's proposal. */
 static bool is_author(struct draft *draft, const char *on)
 {
     struct answer authors = draft->acts->authors;
     if (answer_field(authors, on).json == NULL) {
         const char *id = proposal_of(draft, on);
-        struct answer proposal = facts_proposal(draft->acts->facts, id);
-        if (proposal.json == NULL && id[0] != '\0') {
-            proposal =
-                ask(draft, "proposal.get", PARAMS(param_text("id", id), param_flag("brief", true)));
-        }
+        struct answer proposal = find_proposal(draft, id);
         struct answer known = compose_object(
             draft->scope,
             PARAMS(param_text("proposal", id), compose_text_at("author", proposal, "author")));
@@ -297,10 +308,13 @@ static const struct kind {
     {.prefix = "group.elect", "members", NULL, {"elect", "members", ""}},
     {.prefix = "group.remove", "members", describe_resignation, {"remove", "members", ""}},
     {.prefix = "meeting.", "other"},
-    {.prefix = "member.admit", "members", NULL, {"admit", "id", " key kind model name "}},
+    {.prefix = "member.admit",
+     "members",
+     describe_member,
+     {"admit", "id", " key kind model name "}},
     {.prefix = "member.remove-key", "members", describe_key},
     {.prefix = "member.revoke", "members", NULL, {"revoke", "id", ""}},
-    {.prefix = "member.update", "members", NULL, {"update", "id", ""}},
+    {.prefix = "member.update", "members", describe_member, {"update", "id", ""}},
     {.prefix = "node.", "other"},
     {.prefix = "policy.put", "rules", describe_policy},
     {.prefix = "poll.cancel", "votes", describe_ending},
@@ -393,6 +407,45 @@ bool acts_add_command(struct acts *acts, const struct act_place *place, struct a
     draft.act.short_text = scope_join(scope, " ", draft.act.by, short_phrase);
     lines_add(&acts->lines, &draft.act);
     return true;
+}
+
+static bool became_active(const struct draft *draft, const char *member)
+{
+    struct answer events =
+        answer_field(draft->acts->facts->traces.events,
+                     acts_event_key(draft->scope, draft->place->index, "member", member));
+    answer_foreach (event, events, "") {
+        if (answer_is(event, "type", "member.changed") && answer_is(event, "status", "active")) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool acts_add_admissions(struct acts *acts, const struct act_place *place, struct scope *scope)
+{
+    struct draft draft = {.acts = acts, .place = place, .scope = scope};
+    struct answer accepted =
+        answer_field(acts->facts->traces.accepted, scope_number(scope, place->index));
+    answer_foreach (event, accepted, "") {
+        const char *id = answer_text(event, "proposal");
+        struct answer proposal = find_proposal(&draft, id);
+        const char *author = answer_text(proposal, "author");
+        if (!answer_has(proposal, "constitution") && became_active(&draft, author)) {
+            const char *text =
+                words_say(scope, "process.admitted", "member", author, "proposal", id);
+            lines_add(&acts->lines, &(struct act){.index = place->index,
+                                                  .time_ms = place->time_ms,
+                                                  .topic = "members",
+                                                  .by = "",
+                                                  .command = "",
+                                                  .body = answer_borrow(scope, NULL),
+                                                  .notice = answer_borrow(scope, NULL),
+                                                  .text = text,
+                                                  .short_text = text});
+        }
+    }
+    return !draft.failed;
 }
 
 static const char *topic_of_notice(struct answer notice, const struct kind *kind)

@@ -28,6 +28,11 @@ const char *acts_event_key(struct scope *scope, uint64_t index, const char *fiel
 bool acts_add_command(struct acts *acts, const struct act_place *place, struct answer command)
     MUST_USE;
 
+/* Adds the applicants whom a vote has admitted in this log entry, unless a constitution gives them
+ * a notice. Call it after the entry's commands. Returns false if a query failed. */
+bool acts_add_admissions(struct acts *acts, const struct act_place *place, struct scope *scope)
+    MUST_USE;
+
 void acts_add_notice(struct acts *acts, struct answer notice);
 
 #endif

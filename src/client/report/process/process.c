@@ -22,7 +22,7 @@ static const struct trace {
     {"comment.changed", "comment"},
     {"group.", NULL},
     {"meeting.", NULL},
-    {"member.", NULL},
+    {"member.", "member"},
     {"node.", NULL},
     {"policy.", "policy"},
     {"poll.", NULL},
@@ -69,14 +69,20 @@ static void add_index(struct answer indexes, uint64_t index)
 
 /* --- Events --- */
 
+static void add_event(struct answer lists, const char *key, struct answer event)
+{
+    if (answer_field(lists, key).json == NULL) {
+        compose_set(lists, PARAMS(compose_value(key, compose_array(event.scope))));
+    }
+    compose_add_value(answer_field(lists, key), event);
+}
+
 static void keep_event(const struct facts *facts, struct answer event, const char *subject)
 {
-    const char *key = acts_event_key(event.scope, answer_u64(event, "index"), subject,
-                                     answer_text(event, subject));
-    if (answer_field(facts->traces.events, key).json == NULL) {
-        compose_set(facts->traces.events, PARAMS(compose_value(key, compose_array(event.scope))));
-    }
-    compose_add_value(answer_field(facts->traces.events, key), event);
+    add_event(facts->traces.events,
+              acts_event_key(event.scope, answer_u64(event, "index"), subject,
+                             answer_text(event, subject)),
+              event);
 }
 
 void process_note_event(struct facts *facts, struct answer event)
@@ -91,6 +97,8 @@ void process_note_event(struct facts *facts, struct answer event)
     } else if (strcmp(type, "proposal.transferred") == 0) {
         compose_set(facts->traces.transfers,
                     PARAMS(param_number(answer_format(event, "{proposal}/{from}"), index)));
+    } else if (strcmp(type, "proposal.changed") == 0 && answer_is(event, "stage", "accepted")) {
+        add_event(facts->traces.accepted, answer_format(event, "{index}"), event);
     }
     for (size_t i = 0; i < sizeof traces / sizeof traces[0]; i++) {
         if (strncmp(type, traces[i].prefix, strlen(traces[i].prefix)) == 0) {
@@ -207,7 +215,7 @@ static bool add_entry(struct walk *walk, struct answer entry)
             return false;
         }
     }
-    return true;
+    return acts_add_admissions(&walk->acts, &place, entry.scope);
 }
 
 /* Reads the next wanted entry, and those that follow it closely. Returns false if a query
@@ -244,7 +252,8 @@ static bool read_run(struct walk *walk, struct wanted *wanted, struct scope *sco
     return true;
 }
 
-/* Returns the entries that events point to, and that of the last restore, which has no event. */
+/* Returns the entries that events point to, and that of the last restore, which has no event before
+ * state machine version 5. */
 static struct answer find_wanted(const struct facts *facts, struct scope *scope)
 {
     struct answer indexes = compose_array(scope);
@@ -293,9 +302,12 @@ struct answer process_make(const struct facts *facts)
         return answer_borrow(facts->scope, NULL);
     }
     const struct counts *counts = &facts->periods[PERIOD_NOW];
-    return compose_object(
-        facts->scope, PARAMS(param_flag("has_events", counts->has_all_events || !counts->exists),
-                             param_number("archived", walk.archived),
-                             compose_value("lines", lines_finish(&walk.acts.lines)),
-                             compose_value("acts", walk.acts.lines.acts)));
+    /* A restored cluster has a history before its creation. */
+    bool is_empty = !counts->exists && !answer_has(facts->cluster, "restored");
+    return compose_object(facts->scope,
+                          PARAMS(param_flag("has_events", counts->has_all_events || is_empty),
+                                 param_flag("has_repairs", facts->traces.has_repairs || is_empty),
+                                 param_number("archived", walk.archived),
+                                 compose_value("lines", lines_finish(&walk.acts.lines)),
+                                 compose_value("acts", walk.acts.lines.acts)));
 }

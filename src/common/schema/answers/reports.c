@@ -97,6 +97,8 @@ const struct shape shapes_of_reports[] = {
         MAY("effects", LIST(TEXT), "In words")),
     GATEWAY("report_process", "Acts by hand, and changes of rules, members and offices.",
         F("has_events", FLAG, "False: acts before state machine version 4 are missing"),
+        F("has_repairs", FLAG, "False: `cluster.signers`, `cluster.set-aside` and earlier restores "
+                               "before state machine version 5 are missing"),
         N("archived", "Log entries that may have acts, and that the node cannot read"),
         F("lines", LIST(OBJECT(
             ALL_OF("report_act"),

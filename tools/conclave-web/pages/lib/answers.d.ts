@@ -418,6 +418,8 @@ export type EventListAnswer = {
   next: [index: Integer, position: Integer];
   /** The time of the first stored events; 0 if all are stored */
   stored_since: Time;
+  /** Likewise for `cluster.repaired`. Nil before state machine version 5 */
+  repairs_since: Time | null;
 };
 
 export type GroupGetAnswer = {
@@ -1073,6 +1075,8 @@ export type ReportPerson = {
 export type ReportProcess = {
   /** False: acts before state machine version 4 are missing */
   has_events: boolean;
+  /** False: `cluster.signers`, `cluster.set-aside` and earlier restores before state machine version 5 are missing */
+  has_repairs: boolean;
   /** Log entries that may have acts, and that the node cannot read */
   archived: number;
   /** For people: similar acts share a line, and long texts are cut */
@@ -3277,6 +3281,20 @@ export type ClusterChangedEvent = {
   auto_replace_s: Integer;
 };
 
+/** a member has repaired the cluster by hand (from version 5 on) */
+export type ClusterRepairedEvent = {
+  type: 'cluster.repaired';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  command: 'cluster.restore' | 'cluster.set-aside' | 'cluster.signers';
+  /** Its author */
+  by: string;
+};
+
 /** a later state machine version is in force */
 export type ClusterUpgradedEvent = {
   type: 'cluster.upgraded';
@@ -3914,6 +3932,7 @@ export type Event =
   | ArchiveAllowedEvent
   | ChecksChangedEvent
   | ClusterChangedEvent
+  | ClusterRepairedEvent
   | ClusterUpgradedEvent
   | TimeSetEvent
   | CommentAddedEvent

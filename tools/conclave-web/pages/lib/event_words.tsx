@@ -59,6 +59,12 @@ const outcomesOf = (decisions: [question: string, outcome: string][]) =>
 /** Maps each value of `type` to the TypeScript type of that event. */
 type Events = { [Event in Api.Event as Event['type']]: Event };
 
+const REPAIRS = {
+  'cluster.restore': 'restored the cluster from a backup',
+  'cluster.set-aside': 'set aside a part of a log entry',
+  'cluster.signers': 'changed the signers of checkpoints by hand',
+};
+
 const SENTENCES: { [Type in keyof Events]?: (event: Events[Type]) => ComponentChildren } = {
   'ballot.in': (event) => (
     <>
@@ -197,6 +203,11 @@ const SENTENCES: { [Type in keyof Events]?: (event: Events[Type]) => ComponentCh
     `Node ${event.node} is ${event.role === 'removed' ? 'removed' : `a ${event.role}`} now`,
   'seat.taken': (event) => `Node ${event.by} has replaced node ${event.node}`,
   'cluster.changed': () => 'Settings of the cluster were changed',
+  'cluster.repaired': (event) => (
+    <>
+      {member(event.by)} {REPAIRS[event.command]}
+    </>
+  ),
   'cluster.upgraded': (event) => `State machine version ${event.rules} is in force`,
   'checks.changed': (event) =>
     event.ballot_checks === 'receiver'

@@ -41,18 +41,27 @@ function Topic({ title, lines }: { title: string; lines: Api.ReportProcess['line
 }
 
 export function Process({ process }: { process: Api.ReportProcess }) {
-  const { lines, has_events, archived } = process;
+  const { lines, has_events, has_repairs, archived } = process;
   const whole = has_events && archived === 0;
   return (
     <Section title="Process">
       {whole && lines.length === 0 && (
-        <Empty>Nobody acted by hand, and no rule, member or office changed.</Empty>
+        <Empty>
+          {has_repairs ? 'Nobody acted by hand' : 'No act by hand was found'}, and no rule, member
+          or office changed.
+        </Empty>
       )}
       {TOPICS.map(([topic, title]) => (
         <Topic title={title} lines={lines.filter((line) => line.topic === topic)} />
       ))}
       {!whole && (
         <p class="note warn">Acts may be missing, because a part of the log is too old to read.</p>
+      )}
+      {!has_repairs && (
+        <p class="quiet">
+          Before state machine version 5, reports lack changes of the signers by hand, entries that
+          were set aside, and all restores but the last.
+        </p>
       )}
     </Section>
   );

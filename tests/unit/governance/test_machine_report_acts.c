@@ -1,0 +1,368 @@
+/* Sends every command of the schema that needs a chair or a power, with and without a constitution,
+ * and expects it in the section of a report on the process. */
+#include <stdio.h>
+#include <string.h>
+
+#include <sodium.h>
+
+#include "common/auth/statement.h"
+#include "common/schema/schema.h"
+#include "unit/support/assembly.h"
+#include "unit/support/machine_audit.h"
+#include "unit/support/report_source.h"
+
+#define KEY   "'hex:646f72610000000000000000000000000000000000000000000000000000000a'"
+#define TOKEN "'hex:0102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f20'"
+#define NODE(id_)                                                                                  \
+    "{'id':" id_ ",'peer':'127.0.0.1:710" id_ "','client':'127.0.0.1:720" id_ "','role':'standby'" \
+    ","
+#define MEETING(id_) "{'id':'" id_ "','title':'M','at':1800000000000,'for_ms':3600000"
+#define POLL(id_)                                         \
+    "{'id':'" id_ "','title':'T','open_for_ms':86400000," \
+    "'questions':[{'id':'q','title':'Q','policy':'majority'}]}"
+#define MAJORITY "{'method':'yesno','pass':[1,2,'>']}"
+/* No member can end this review, so its proposals are stuck. */
+#define STEPS                                                                         \
+    "[{'name':'check','kind':'review','by':'board','approvals':5,'within':864000000}" \
+    "," CONSTITUTION_VOTE "]"
+
+static json_t *report;
+static uint64_t since_ms;
+
+static void begin(void)
+{
+    assembly.time_ms += REPORT_HOUR_MS;
+    since_ms = assembly.time_ms;
+}
+
+static void make_until(uint64_t until_ms)
+{
+    struct json_source fake;
+    const struct report_period period = {.name = "", .since_ms = since_ms, .until_ms = until_ms};
+    struct source *source = json_source_open(&fake, report_source_ask_machine, &assembly);
+    json_decref(report);
+    report = json_source_close(&fake, report_make(source, &period));
+    assert_non_null(report);
+}
+
+static void make(void)
+{
+    make_until(assembly.time_ms + 1);
+}
+
+static int close_all(void **state)
+{
+    json_decref(report);
+    report = NULL;
+    return assembly_close(state);
+}
+
+/* Expects whether each format for people has this text, which must fit into a line. */
+static void expect_written(const char *part, bool expected)
+{
+    void (*const writers[])(struct answer, struct buffer *) = {
+        report_write_text, report_write_markdown, report_write_html};
+    for (size_t i = 0; i < sizeof writers / sizeof writers[0]; i++) {
+        struct scope scope = {0};
+        struct buffer *text = scope_buffer(&scope, LIMIT_ANSWER_BYTES);
+        writers[i](answer_borrow(&scope, report), text);
+        if ((strstr(scope_copy(&scope, buffer_slice(text)), part) != NULL) != expected) {
+            fail_msg("\"%s\" in:\n%s", part, scope_copy(&scope, buffer_slice(text)));
+        }
+        scope_clear(&scope);
+    }
+}
+
+/* --- Commands whose bodies depend on the cluster --- */
+
+static void send_restore(void)
+{
+    machine_audit_restore(&assembly, "chair");
+}
+
+static void send_set_aside(void)
+{
+    machine_audit_add_set_aside(&assembly, "chair", "closing:0");
+    machine_apply_batch(&assembly, NULL);
+}
+
+static void send_signers(void)
+{
+    machine_ok(&assembly, "chair", "cluster.signers", "{'number':1,'nodes':[[1,'%s']]}",
+               machine_real_key("node"));
+}
+
+static void send_time(void)
+{
+    machine_set_back(&assembly, 1);
+}
+
+static void send_file(void)
+{
+    constitution_put(&assembly, "chair", constitution_file("{}"));
+}
+
+/* Adds a second key first, because the last key of a member cannot be removed. */
+static void send_remove_key(void)
+{
+    struct buffer statement;
+    buffer_init(&statement, LIMIT_COMMAND_BYTES);
+    uint8_t key[AUTH_PUBLIC_KEY_BYTES];
+    assert_int_equal(sodium_hex2bin(key, sizeof key, machine_real_key("phone") + 4, 2 * sizeof key,
+                                    NULL, NULL, NULL),
+                     0);
+    statement_new_key(&statement, assembly.cluster, slice_of_text("ada"), key);
+    machine_ok(&assembly, "ada", "member.add-key", "{'key':'%s','proof':'%s'}",
+               machine_real_key("phone"), machine_signature("phone", buffer_slice(&statement)));
+    buffer_close(&statement);
+    machine_submit(&assembly, "chair", "member.remove-key", "{'id':'ada','key':'%s'}",
+                   machine_real_key("ada"));
+}
+
+/* --- All commands --- */
+
+enum possible {
+    ALWAYS,
+    UNBOUND, /* only without a constitution */
+    BOUND    /* only under one */
+};
+
+/* The chair sends each command in the cluster of `prepare`. */
+static const struct row {
+    const char *kind;
+    const char *text; /* a part of its line */
+    const char *body;
+    enum possible possible;
+    void (*send)(void); /* instead of `body` */
+} rows[] = {
+    {"cluster.archive", "archive the log", .body = "{'before':2}"},
+    {"cluster.restore", "from a backup", .send = send_restore},
+    {"cluster.set", "changes the settings", .body = "{'auto_replace_s':60}"},
+    {"cluster.set-aside", "sets aside closing:0", .send = send_set_aside},
+    {"cluster.signers", "makes the nodes", .send = send_signers},
+    {"cluster.time", "sets the time", .send = send_time},
+    {"comment.hide", "hides comment 1", .body = "{'comment':1,'reason':'R'}"},
+    {"comment.reopen", "reopens comment 2", "{'comment':2}", .possible = UNBOUND},
+    {"comment.resolve", "resolves comment 1", .body = "{'comment':1}"},
+    {"comment.unhide", "hidden comment 3", .body = "{'comment':3}"},
+    {"constitution.apply", "of the constitution in force", .send = send_file},
+    {"group.add", "adds bob to", "{'group':'board','members':['bob']}", .possible = BOUND},
+    {"group.remove", "removes ada from", "{'group':'board','members':['ada']}", .possible = BOUND},
+    {"meeting.call", "calls the meeting n", .body = MEETING("n") "}"},
+    {"meeting.cancel", "cancels the meeting m", .body = "{'id':'m','reason':'R'}"},
+    {"meeting.set-occurrence", "changes the meeting m of",
+     .body = "{'id':'m','day':'2027-01-22','status':'cancelled'}"},
+    {"meeting.update", "changes the meeting m", .body = "{'id':'m','title':'N'}"},
+    {"member.admit", "admits the new member", .body = "{'id':'dora','key':" KEY "}"},
+    {"member.remove-key", "removes the key", .possible = UNBOUND, .send = send_remove_key},
+    {"member.revoke", "revokes all keys", "{'id':'bob','reason':'R'}", .possible = UNBOUND},
+    {"member.update", "sets the voting", .body = "{'id':'bob','weight':2}"},
+    {"node.add", "adds node 3", .body = NODE("3") "'token':" KEY "}"},
+    {"node.lead", "makes node 1", .body = "{'id':1}"},
+    {"node.remove", "removes node 2", .body = "{'id':2}"},
+    {"node.update", "changes node 2", .body = "{'id':2,'client':'127.0.0.1:7209'}"},
+    {"policy.put", "creates the policy p", "{'id':'p','policy':" MAJORITY "}", .possible = UNBOUND},
+    {"poll.cancel", "chair cancels the", .body = "{'id':'tea','reason':'R'}"},
+    {"poll.close", "chair closes the", .body = "{'id':'tea'}"},
+    {"poll.open", "chair opens the", .body = POLL("cake")},
+    {"proposal.move", "moves the proposal A", .body = "{'id':'A','to':'check','why':'R'}"},
+    {"proposal.reject", "rejects the proposal A", "{'id':'A','reason':'R'}", .possible = BOUND},
+    {"proposal.repeat", "repeats the step", "{'id':'A','reason':'R'}", .possible = BOUND},
+    {"proposal.revise", "revises A", "{'id':'A','body':'Other'}", .possible = UNBOUND},
+    {"proposal.transfer", "makes bob the author", .body = "{'id':'B','to':'bob'}"},
+    {"proposal.withdraw", "withdraws A", "{'id':'A','reason':'R'}", .possible = UNBOUND},
+    {"task.add", "gives bob a task", .body = "{'on':'proposal/A','title':'T','owner':'bob'}"},
+    {"task.update", "changes task 1", .body = "{'task':1,'status':'dropped'}"},
+    {"track.put", "of the track t", "{'id':'t','track':{'steps':" STEPS "}}", .possible = UNBOUND},
+};
+
+/* Chairs and powers have no special right to these commands. `group.elect` is only an effect. */
+static const char ordinary[] =
+    " ballot.cast comment.acknowledge comment.add comment.edit delegation.end delegation.set"
+    " group.elect member.add-key member.rotate-key notice.acknowledge proposal.review"
+    " proposal.submit ";
+
+/* These need a younger cluster: see the_report_says_what_version_4_lacks. */
+static const char early[] = " cluster.upgrade genesis ";
+
+static void admit(const char *id, const char *more)
+{
+    machine_ok(&assembly, "chair", "member.admit", "{'id':'%s','key':'%s'%s}", id,
+               machine_real_key(id), more);
+    machine_sign_with(&assembly, id, id);
+}
+
+static void put_rules(bool is_bound)
+{
+    if (!is_bound) {
+        machine_ok(&assembly, "chair", "policy.put", "{'id':'majority','policy':" MAJORITY "}");
+        machine_ok(&assembly, "chair", "track.put", "{'id':'motion','track':{'steps':" STEPS "}}");
+        return;
+    }
+    constitution_put(
+        &assembly, "chair",
+        constitution_file("{'groups':{'root':{'initial':['chair']},'board':{'initial':['ada']}},"
+                          "'powers':{'rules':['root'],'membership':['root'],'group:board':['root'],"
+                          "'polls':['root'],'meetings':['root'],'moderate':['root'],"
+                          "'nodes':['root']},"
+                          "'tracks':{'motion':{'managers':['root'],'steps':" STEPS "}}}"));
+}
+
+/* Founds a cluster in which the chair has all powers, and there is something for each to act on. */
+static void prepare(bool is_bound)
+{
+    static const char *const commands[][3] = {
+        {"ada", "proposal.submit", "{'id':'A','title':'A','body':'','track':'motion'}"},
+        {"cy", "proposal.submit", "{'id':'B','title':'B','body':'','track':'motion'}"},
+        {"chair", "member.update", "{'id':'cy','status':'retired'}"},
+        {"bob", "comment.add", "{'on':'proposal/A','body':'1','kind':'concern'}"},
+        {"bob", "comment.add", "{'on':'proposal/A','body':'2','kind':'concern'}"},
+        {"bob", "comment.add", "{'on':'proposal/A','body':'3'}"},
+        {"bob", "comment.resolve", "{'comment':2}"},
+        {"chair", "comment.hide", "{'comment':3,'reason':'R'}"},
+        {"ada", "task.add", "{'on':'proposal/A','title':'T','owner':'bob'}"},
+        {"chair", "meeting.call", MEETING("m") ",'repeat':'weekly'}"},
+        {"chair", "node.add", NODE("2") "'token':" TOKEN "}"},
+        {"chair", "poll.open", POLL("tea")},
+    };
+    machine_audit_open_endorsing(&assembly);
+    assembly.time_ms = REPORT_START_MS;
+    admit("ada", "");
+    admit("bob", "");
+    admit("cy", "");
+    put_rules(is_bound);
+    for (size_t i = 0; i < sizeof commands / sizeof commands[0]; i++) {
+        machine_ok(&assembly, commands[i][0], commands[i][1], "%s", commands[i][2]);
+    }
+    assembly_pass(1);
+}
+
+static void check(const struct row *row, bool is_bound)
+{
+    prepare(is_bound);
+    begin();
+    if (row->send != NULL) {
+        row->send();
+    } else {
+        machine_submit(&assembly, "chair", row->kind, "%s", row->body);
+    }
+    const char *code = json_string_value(machine_at(assembly.replies, "0.code"));
+    bool is_possible = row->possible != (is_bound ? UNBOUND : BOUND);
+    if ((strcmp(code, "ok") == 0) != is_possible) {
+        fail_msg("%s, %s a constitution: %s", row->kind, is_bound ? "under" : "without", code);
+    }
+    make();
+    size_t acts = json_array_size(machine_at(report, "process.acts"));
+    if (acts != (is_possible ? 1u : 0u)) {
+        fail_msg("%s, %s a constitution: %zu acts", row->kind, is_bound ? "under" : "without",
+                 acts);
+    }
+    if (is_possible) {
+        machine_expect_at(report, "process.acts.0.by", "'chair'");
+        expect_written(row->text, true);
+    }
+    close_all(NULL);
+}
+
+static void each_act_is_listed_once(void **state)
+{
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        check(&rows[i], false);
+        check(&rows[i], true);
+    }
+}
+
+static void no_command_is_forgotten(void **state)
+{
+    (void)state;
+    size_t count;
+    const struct schema_command *commands = schema_commands(&count);
+    for (size_t i = 0; i < count; i++) {
+        const struct role_rule *rule = &commands[i].rule;
+        char word[64];
+        (void)snprintf(word, sizeof word, " %s ", rule->name);
+        bool is_known = strstr(early, word) != NULL ||
+                        (strstr(ordinary, word) != NULL && (rule->allowed & ROLES_CHAIRS) == 0);
+        for (size_t j = 0; j < sizeof rows / sizeof rows[0]; j++) {
+            is_known |= strcmp(rows[j].kind, rule->name) == 0;
+        }
+        if (!is_known) {
+            fail_msg("add %s to `rows`, or to `ordinary` if it never needs a power", rule->name);
+        }
+    }
+}
+
+static void every_restore_is_listed(void **state)
+{
+    (void)state;
+    prepare(false);
+    begin();
+    send_restore();
+    assembly.time_ms += REPORT_HOUR_MS;
+    send_restore();
+    make();
+    assert_int_equal(json_array_size(machine_at(report, "process.acts")), 2);
+}
+
+static void the_report_says_what_version_4_lacks(void **state)
+{
+    static const char note[] = "Before state machine version 5";
+    (void)state;
+    machine_open_rules(&assembly, NULL, 4);
+    since_ms = 1;
+    make();
+    expect_written("chair founds the cluster", true);
+    begin();
+    assembly_submit("chair", "A", "");
+    make();
+    expect_written("No act by hand was found", true);
+    expect_written(note, true);
+    uint64_t before_ms = since_ms;
+    begin();
+    assembly.time_ms++;
+    machine_ok(&assembly, "chair", "cluster.upgrade", "{'rules':5}");
+    make();
+    expect_written("chair upgrades the cluster", true);
+    expect_written(note, true);
+    begin();
+    machine_ok(&assembly, "chair", "cluster.set", "{'reads':'public'}");
+    make();
+    expect_written(note, false);
+    since_ms = before_ms;
+    make_until(before_ms + 1);
+    expect_written(note, true);
+}
+
+static void a_vote_admits_without_a_constitution(void **state)
+{
+    (void)state;
+    assembly_open_in(NULL);
+    machine_ok(&assembly, "chair", "policy.put", "{'id':'majority','policy':" MAJORITY "}");
+    machine_ok(&assembly, "chair", "track.put",
+               "{'id':'join','track':{'admits':true,'steps':[" CONSTITUTION_VOTE "]}}");
+    machine_ok(&assembly, "chair", "track.put",
+               "{'id':'motion','track':{'steps':[" CONSTITUTION_VOTE "]}}");
+    begin();
+    assembly_submit("ada", "M", "'track':'motion'");
+    assembly_carry("M");
+    assembly_submit("new", "J", "'track':'join'");
+    assembly_carry("J");
+    make();
+    assert_int_equal(json_array_size(machine_at(report, "process.acts")), 1);
+    expect_written("new becomes an active member, by the vote on the application J", true);
+}
+
+#define TEST(name_) cmocka_unit_test_teardown(name_, close_all)
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(no_command_is_forgotten),
+        cmocka_unit_test(each_act_is_listed_once),
+        TEST(every_restore_is_listed),
+        TEST(the_report_says_what_version_4_lacks),
+        TEST(a_vote_admits_without_a_constitution),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
