@@ -36,7 +36,7 @@ enum conclave_code effects_make(struct machine_context *context, struct slice tr
  * only effects_check finds out whether the track has all the powers that they need. */
 enum conclave_code effects_allowed(struct machine_context *context, struct slice track_id,
                                    const struct track *track, struct slice author,
-                                   struct slice packed) MUST_USE;
+                                   struct slice member, struct slice packed) MUST_USE;
 
 /* Refuses effects that would not all succeed now. Changes nothing. */
 enum conclave_code effects_check(struct machine_context *context, const struct enactment *enactment,

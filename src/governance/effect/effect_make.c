@@ -80,21 +80,15 @@ static void pack(struct buffer *packed, const msgpack_object *value,
     }
 }
 
-/* Returns whether `value` is `fixed` with its variables replaced. Sets an empty `variables->member`
- * to the first text that stands for it. */
+/* Returns whether `value` is `fixed` with its variables replaced. */
 static bool matches(const msgpack_object *fixed, const msgpack_object *value,
-                    struct variables *variables)
+                    const struct variables *variables)
 {
-    struct slice *variable = codec_is_text(fixed, VARIABLE_AUTHOR)   ? &variables->author
-                             : codec_is_text(fixed, VARIABLE_MEMBER) ? &variables->member
-                                                                     : NULL;
-    if (variable != NULL) {
-        struct slice text;
-        if (codec_get_string(value, &text) != CONCLAVE_OK) {
-            return false;
-        }
-        *variable = variable->size == 0 ? text : *variable;
-        return slice_equal(*variable, text);
+    if (codec_is_text(fixed, VARIABLE_AUTHOR)) {
+        return codec_is_text(value, variables->author);
+    }
+    if (codec_is_text(fixed, VARIABLE_MEMBER)) {
+        return variables->member.size > 0 && codec_is_text(value, variables->member);
     }
     if (count_children(fixed) == 0) {
         return msgpack_object_equal(*fixed, *value);
@@ -302,7 +296,7 @@ enum conclave_code effects_make(struct machine_context *context, struct slice tr
 
 enum conclave_code effects_allowed(struct machine_context *context, struct slice track_id,
                                    const struct track *track, struct slice author,
-                                   struct slice packed)
+                                   struct slice member, struct slice packed)
 {
     struct codec_tree effects;
     struct codec_tree fixed;
@@ -313,7 +307,8 @@ enum conclave_code effects_allowed(struct machine_context *context, struct slice
     if (track->may.count > 0) {
         code = check_written(context, track_id, track, &effects.root);
     } else if (packed.size > 0 && (code = effects_parse(track->effects, &fixed)) == CONCLAVE_OK) {
-        if (!matches(&fixed.root, &effects.root, &(struct variables){.author = author})) {
+        if (!matches(&fixed.root, &effects.root,
+                     &(struct variables){.author = author, .member = member})) {
             code = refuse(context, REFUSAL_EFFECTS_CHANGED, .track = track_id);
         }
         codec_tree_close(&fixed);

@@ -25,13 +25,20 @@ static enum conclave_code within_track(struct workflow *workflow, const struct p
     struct machine_context *context = workflow->context;
     struct slice id = workflow->run.track;
     struct track_version version;
+    struct proposal_revision revision;
     struct buffer copy;
+    enum conclave_code code = proposal_revision_load(context->transaction, proposal->number,
+                                                     proposal->revision, &revision);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+    }
     buffer_init(&copy, KV_VALUE_BYTES);
-    enum conclave_code code = track_load(context->transaction, id, 0, &copy, &version);
+    code = track_load(context->transaction, id, 0, &copy, &version);
     if (code == CONCLAVE_NOT_FOUND) {
         code = refuse(context, REFUSAL_TRACK_NOT_IN_CONSTITUTION, .track = id);
     } else if (code == CONCLAVE_OK) {
-        code = effects_allowed(context, id, &version.track, proposal->author, effects);
+        code = effects_allowed(context, id, &version.track, proposal->author, revision.member,
+                               effects);
     }
     if (code == CONCLAVE_OK) {
         const struct enactment enactment = {.proposal = proposal->id,
