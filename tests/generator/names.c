@@ -1,6 +1,7 @@
 /* See names.h. */
 #include "generator/names.h"
 
+#include "common/schema/schema.h"
 #include "proof/audit/value.h"
 
 static uint32_t place_of(const struct names *names, const char *topic)
@@ -65,10 +66,8 @@ uint32_t names_word(const char *help, uint32_t place, struct slice *word)
 {
     uint32_t count = 0;
     *word = slice_of_text("");
-    for (const char *at = help; *at != '\0'; at += strspn(at, ", ")) {
-        struct slice found = slice_of(at, strcspn(at, ", "));
-        at += found.size;
-        if (!slice_is_text(found, "or") && count++ == place) {
+    for (struct slice found; schema_next_word(&help, &found);) {
+        if (count++ == place) {
             *word = found;
         }
     }

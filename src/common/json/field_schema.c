@@ -6,12 +6,8 @@
 json_t *field_schema_words(const char *list)
 {
     json_t *words = json_array();
-    while (*list != '\0') {
-        const char *comma = strstr(list, ", ");
-        const char *end = comma != NULL ? comma : strstr(list, " or ");
-        size_t size = end != NULL ? (size_t)(end - list) : strlen(list);
-        (void)json_array_append_new(words, json_stringn(list, size));
-        list += size + (end == NULL ? 0 : strlen(comma != NULL ? ", " : " or "));
+    for (struct slice word; schema_next_word(&list, &word);) {
+        (void)json_array_append_new(words, json_stringn((const char *)word.data, word.size));
     }
     return json_pack("{s:s, s:o}", "type", "string", "enum", words);
 }

@@ -205,3 +205,12 @@ void schema_write(const struct schema_field *fields, const void *source, struct 
         }
     }
 }
+
+bool schema_next_word(const char **list, struct slice *word)
+{
+    const char *separator = strstr(*list, ", ") != NULL ? ", " : " or ";
+    const char *end = strstr(*list, separator);
+    *word = slice_of(*list, end != NULL ? (size_t)(end - *list) : strlen(*list));
+    *list += word->size + (end != NULL ? strlen(separator) : 0);
+    return word->size > 0;
+}

@@ -33,7 +33,8 @@
  *
  * `min` and `max` limit the bytes of a text, the value of a number, or the number of labels. If
  * `max` is 0, there is no upper limit. The help of a WORD lists the allowed words: "active,
- * suspended or retired". shape.h describes the value of a LIST or MAP. */
+ * suspended or retired". Fixed effects are checked against them, so a new word in a command that
+ * can be one changes the state machine. shape.h describes the value of a LIST or MAP. */
 #define SCHEMA_TYPES(T) \
     T(ID, struct slice, CODEC_STRING, "id", "ID")       /* of an existing object */ \
     T(NEW_ID, struct slice, CODEC_STRING, "id", "ID")   /* of a new object */ \
@@ -133,6 +134,10 @@ enum conclave_code schema_decode(const struct schema_field *fields, const msgpac
  * schema_count pairs. Does not support fields of the types LABELS, LIST and MAP. */
 void schema_write(const struct schema_field *fields, const void *source, struct buffer *buffer);
 uint32_t schema_count(const struct schema_field *fields);
+
+/* Takes the first word from the help of a WORD, and moves `list` to the next. Returns false if no
+ * word is left. */
+bool schema_next_word(const char **list, struct slice *word);
 
 /* Return whether a field of this type is stored as a uint64_t, or as a slice of text or bytes. */
 bool schema_is_number(enum schema_type type);

@@ -5,6 +5,7 @@
 #include "governance/effect/effect.h"
 #include "governance/group/group.h"
 #include "governance/group/power.h"
+#include "governance/meeting/meeting_adopt.h"
 
 #define COUNT_OF(array_) (sizeof(array_) / sizeof((array_)[0]))
 
@@ -191,7 +192,7 @@ static enum conclave_code check_effects(struct reading *reading)
                       .limit = LIMIT_EFFECTS);
     }
     uint32_t refused = 0;
-    enum conclave_code code = effects_check_fixed(context, effects, &refused);
+    enum conclave_code code = effects_check_fixed(context, effects, meeting_check_zone, &refused);
     place_index(&reading->file->place, IN_TRACK + 1, refused);
     return code;
 }

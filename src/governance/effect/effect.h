@@ -14,10 +14,15 @@
 #include "governance/effect/effect_store.h"
 #include "governance/track/track.h"
 
+/* Refuses a malformed `zone` of a meeting. */
+typedef enum conclave_code effects_zone_check(struct machine_context *context,
+                                              const msgpack_object *map);
+
 /* Refuses the fixed effects of a track if they are malformed, or can never run. `effects` is the
  * array in the file, with `$author` and `$member`. On a refusal, sets `refused` to the index. */
 enum conclave_code effects_check_fixed(struct machine_context *context,
-                                       const msgpack_object *effects, uint32_t *refused) MUST_USE;
+                                       const msgpack_object *effects,
+                                       effects_zone_check *check_zone, uint32_t *refused) MUST_USE;
 
 /* Returns whether fixed effects, which passed effects_check_fixed, have `$member`. */
 bool effects_have_member(const msgpack_object *effects);

@@ -6,6 +6,7 @@
 #include "governance/effect/effect_kind.h"
 #include "governance/group/group.h"
 #include "governance/state/body.h"
+#include "governance/state/labels.h"
 #include "governance/state/query.h"
 
 #define VARIABLE_AUTHOR slice_of_text("$author")
@@ -174,22 +175,114 @@ static enum conclave_code read_list(struct machine_context *context, const msgpa
 
 /* --- Fixed effects --- */
 
-/* Refuses a fixed effect whose fields do not fit its command, or whose group does not exist. */
-static enum conclave_code check_fields(struct machine_context *context, const struct effect *effect)
+static enum conclave_code check_group(struct machine_context *context, const struct effect *effect,
+                                      struct slice group)
+{
+    bool exists = false;
+    enum conclave_code code = group_exists(context->transaction, group, &exists);
+    return code == CONCLAVE_OK && !exists
+               ? refuse(context, REFUSAL_EFFECT_GROUP_UNKNOWN, .kind = effect->name, .group = group)
+               : code;
+}
+
+static enum conclave_code check_word(struct machine_context *context,
+                                     const struct schema_field *field, struct slice text)
+{
+    struct slice word;
+    for (const char *list = field->help; schema_next_word(&list, &word);) {
+        if (slice_equal(word, text)) {
+            return CONCLAVE_OK;
+        }
+    }
+    return refuse(context, REFUSAL_EFFECT_WORD, .field = slice_of_text(field->name), .value = text);
+}
+
+static enum conclave_code check_id_or_variable(struct machine_context *context,
+                                               const struct schema_field *field, struct slice text)
+{
+    return slice_equal(text, VARIABLE_AUTHOR) || slice_equal(text, VARIABLE_MEMBER)
+               ? CONCLAVE_OK
+               : check_id(context, field->name, text);
+}
+
+/* Checks a list of classes or roles. A label that is removed need not be a group, because members
+ * can have labels from before the constitution. */
+static enum conclave_code check_labels(struct machine_context *context, const struct effect *effect,
+                                       const struct schema_field *field, const msgpack_object *list)
+{
+    struct labels labels;
+    bool removes = strncmp(field->name, "remove_", strlen("remove_")) == 0;
+    enum conclave_code code = labels_parse(context, field->name, list, LABELS_MAX, &labels);
+    for (uint32_t i = 0; code == CONCLAVE_OK && !removes && i < labels.count; i++) {
+        code = check_group(context, effect, labels.items[i]);
+    }
+    return code;
+}
+
+/* Checks `members` or `agenda`, the only other lists that fixed effects have. */
+static enum conclave_code check_list(struct machine_context *context,
+                                     const struct schema_field *field, const msgpack_object *list)
+{
+    const struct slice name = slice_of_text(field->name);
+    uint32_t count = list->via.array.size;
+    if (count < field->min) {
+        return refuse(context, REFUSAL_FIELD_FEW, .field = name, .got = count, .least = field->min);
+    }
+    if (count > field->max) {
+        return refuse(context, REFUSAL_FIELD_MANY, .field = name, .got = count,
+                      .limit = field->max);
+    }
+    enum conclave_code code = CONCLAVE_OK;
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < count; i++) {
+        struct slice text;
+        if (codec_get_string(&list->via.array.ptr[i], &text) != CONCLAVE_OK) {
+            return refuse(context, REFUSAL_FIELD_NOT_TEXTS, .field = name);
+        }
+        code = slice_is_text(name, "members")
+                   ? check_id_or_variable(context, field, text)
+                   : check_text(context, field->name, text, 1, LIMIT_TITLE_BYTES);
+    }
+    return code;
+}
+
+/* Checks the form of a value that body_decode leaves to the handler. */
+static enum conclave_code check_value(struct machine_context *context, const struct effect *effect,
+                                      const struct schema_field *field, const msgpack_object *value,
+                                      effects_zone_check *check_zone)
+{
+    switch (field->type) {
+    case SCHEMA_WORD:
+        return check_word(context, field, effect_text(effect, field->name));
+    case SCHEMA_ID:
+        return check_id_or_variable(context, field, effect_text(effect, field->name));
+    case SCHEMA_LABELS:
+        return check_labels(context, effect, field, value);
+    case SCHEMA_LIST:
+        return check_list(context, field, value);
+    case SCHEMA_MAP: /* `zone` is the only one */
+        return check_zone(context, value);
+    default:
+        return CONCLAVE_OK;
+    }
+}
+
+/* Refuses a fixed effect whose fields do not fit its command, or whose groups do not exist. The
+ * handler cannot do this, because it first runs when a proposal is submitted. */
+static enum conclave_code check_fields(struct machine_context *context, const struct effect *effect,
+                                       effects_zone_check *check_zone)
 {
     struct slice body[SCHEMA_FIELDS_MAX] = {0}; /* no field of a body is larger than a slice */
     const struct envelope envelope = {.kind = effect->name, .body = effect->body};
     const struct command command = {.envelope = &envelope,
                                     .schema = schema_find_command(effect->name)};
     struct slice group = effect_text(effect, "group");
-    bool exists = true;
     enum conclave_code code = body_decode(context, &command, body);
-    if (code == CONCLAVE_OK && group.size > 0) {
-        code = group_exists(context->transaction, group, &exists);
+    for (const struct schema_field *field = command.schema->fields();
+         code == CONCLAVE_OK && field->name != NULL; field++) {
+        const msgpack_object *value = query_map_value(effect->body, field->name);
+        code = value == NULL ? CONCLAVE_OK : check_value(context, effect, field, value, check_zone);
     }
-    return code == CONCLAVE_OK && !exists
-               ? refuse(context, REFUSAL_EFFECT_GROUP_UNKNOWN, .kind = effect->name, .group = group)
-               : code;
+    return code == CONCLAVE_OK && group.size > 0 ? check_group(context, effect, group) : code;
 }
 
 /* Refuses a text that looks like a variable, but is none. */
@@ -210,7 +303,7 @@ static enum conclave_code check_variables(struct machine_context *context,
 }
 
 enum conclave_code effects_check_fixed(struct machine_context *context, const msgpack_object *list,
-                                       uint32_t *refused)
+                                       effects_zone_check *check_zone, uint32_t *refused)
 {
     struct effect effects[LIMIT_EFFECTS];
     enum conclave_code code = read_list(context, list, true, effects, refused);
@@ -219,7 +312,7 @@ enum conclave_code effects_check_fixed(struct machine_context *context, const ms
         *refused = i;
         code = check_variables(context, effects[i].body);
         if (code == CONCLAVE_OK) {
-            code = check_fields(context, &effects[i]);
+            code = check_fields(context, &effects[i], check_zone);
         }
     }
     return code;

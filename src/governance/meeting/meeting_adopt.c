@@ -144,3 +144,13 @@ enum conclave_code meetings_adopt(struct machine_context *context, struct slice 
     buffer_close(&copy);
     return code;
 }
+
+enum conclave_code meeting_check_zone(struct machine_context *context, const msgpack_object *map)
+{
+    struct buffer offsets;
+    struct meeting_zone zone;
+    buffer_init(&offsets, LIMIT_FRAME_BYTES);
+    enum conclave_code code = meeting_zone_parse(context, map, &offsets, &zone);
+    buffer_close(&offsets);
+    return code;
+}

@@ -10,4 +10,8 @@
 enum conclave_code meetings_adopt(struct machine_context *context, struct slice author,
                                   const msgpack_object *meetings, struct slice *refused) MUST_USE;
 
+/* Refuses a malformed `zone`, for a fixed effect in the file. */
+enum conclave_code meeting_check_zone(struct machine_context *context, const msgpack_object *map)
+    MUST_USE;
+
 #endif

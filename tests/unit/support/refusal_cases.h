@@ -553,6 +553,7 @@ static const struct {
     {REFUSAL_EFFECT_ONLY_FIXED, "bad_value", "effect_only_fixed", "{'kind':'poll.open'}"},
     {REFUSAL_EFFECT_TWICE, "limit_reached", "effect_twice", "{'kind':'poll.open'}"},
     {REFUSAL_EFFECT_VARIABLE, "bad_value", "effect_variable", "{'value':'mauve'}"},
+    {REFUSAL_EFFECT_WORD, "bad_value", "effect_word", "{'field':'title','value':'mauve'}"},
     {REFUSAL_EFFECT_GROUP_UNKNOWN, "bad_value", "effect_group_unknown",
      "{'kind':'poll.open','group':'council'}"},
     {REFUSAL_EFFECT_NOT_ALLOWED, "not_chair", "effect_not_allowed",
