@@ -122,7 +122,7 @@ static bool work_on(struct campaign *campaign, const msgpack_object *step)
         begin_body(campaign, 2, campaign->id);
         put_text(&campaign->body, "verdict", "approve");
         (void)send_as_members(campaign, "proposal.review", UINT32_MAX);
-        wait_until(campaign, now_ms);
+        wait_until(campaign, now_ms + 1);      /* a timer ends a review that needs no approval */
     } else if (value_is(kind, "discussion")) { /* it is often over long before it is due */
         uint64_t soon_ms = value_u64(value_get(step, "since"), 0) + MINUTE_MS + 1;
         wait_until(campaign, now_ms < soon_ms ? soon_ms : over_ms);

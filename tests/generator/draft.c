@@ -224,6 +224,7 @@ static void write_draft(struct draft *draft, struct buffer *out)
     draft->fields = draft->described;
     draft->subject = NULL;
     draft->new_key = NULL;
+    draft->at_ms = draft->local_ms = 0;
     draft->key_count = 0;
     draft->value_count = 0;
     buffer_clear(out);

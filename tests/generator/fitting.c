@@ -115,6 +115,9 @@ unsigned fitting_presence(struct draft *draft, const struct schema_field *field)
     if (bound_presence(draft, field, &percent)) {
         return percent;
     }
+    if (same(field->name, "local") && draft->local_ms != 0) {
+        return 50;
+    }
     const struct range *known = find(presences, COUNT_OF(presences), draft, field);
     percent = known == NULL ? 35 : (unsigned)known->low;
     return draft->rich && percent < 50 ? 2 * percent + 10 : percent;
@@ -185,7 +188,7 @@ static void load_wanted_signers(const struct history *history, struct signer_set
     kv_abort(transaction);
 }
 
-uint64_t fitting_number(struct draft *draft, const struct schema_field *field)
+static uint64_t choose_number(struct draft *draft, const struct schema_field *field)
 {
     const struct history *history = draft->history;
     const struct range *range = find(ranges, COUNT_OF(ranges), draft, field);
@@ -218,6 +221,20 @@ uint64_t fitting_number(struct draft *draft, const struct schema_field *field)
         return sim_random_between(&draft->random, (history->index + 1) / 2, history->index);
     }
     return is_duration(field) ? duration(draft) : field->min + sim_random_below(&draft->random, 4);
+}
+
+/* A meeting's `local` is accepted only if it agrees with `at` and the zone, which come before it.
+ */
+uint64_t fitting_number(struct draft *draft, const struct schema_field *field)
+{
+    uint64_t number = choose_number(draft, field);
+    if (same(field->name, "at")) {
+        draft->at_ms = number;
+        draft->local_ms = 0;
+    } else if (same(draft->owner, "zone") && draft->at_ms != 0) {
+        draft->local_ms = draft->at_ms + 1000u * number;
+    }
+    return same(field->name, "local") && draft->local_ms != 0 ? draft->local_ms : number;
 }
 
 uint64_t fitting_limit(struct draft *draft, const struct schema_field *field)
