@@ -8,6 +8,9 @@
 #include "governance/member/member_table.h"
 #include "governance/state/set_reader.h"
 
+#define WINDOW_BYTES 64u
+_Static_assert(GROUP_BLOCK_BYTES % WINDOW_BYTES == 0, "the last window ends within a bitmap");
+
 static int compare_labels(const void *left, const void *right)
 {
     struct slice a = ((const struct census_label *)left)->name;
@@ -38,62 +41,114 @@ static enum conclave_code find_place(void *context, struct slice name, uint16_t 
     return CONCLAVE_OK;
 }
 
-static enum conclave_code note(struct census *census, const struct places *places,
-                               const struct member_row *row, bool roles)
+/* The next bytes of all bitmaps. Setting bits here is several times faster than in the bitmaps
+ * themselves, each of which is on another page of memory. */
+struct window {
+    size_t offset; /* of its first byte in a bitmap */
+    uint8_t active[WINDOW_BYTES];
+    uint8_t labels[LIMIT_CONSTITUTION_ITEMS][WINDOW_BYTES];
+    bool in_classes[LIMIT_CONSTITUTION_ITEMS];
+    bool in_roles[LIMIT_CONSTITUTION_ITEMS];
+};
+
+/* Counts the bits that are set in both. */
+static uint32_t count_bits(const uint8_t one[WINDOW_BYTES], const uint8_t other[WINDOW_BYTES])
 {
-    for (uint32_t i = 0; i < places->count; i++) {
-        struct census_label *label = &census->labels[places->items[i]];
+    uint32_t count = 0;
+    for (size_t at = 0; at < WINDOW_BYTES; at += sizeof(uint64_t)) {
+        uint64_t words[2];
+        memcpy(&words[0], one + at, sizeof words[0]);
+        memcpy(&words[1], other + at, sizeof words[1]);
+        count += (uint32_t)__builtin_popcountll(words[0] & words[1]);
+    }
+    return count;
+}
+
+/* Moves the window's bits into the census. */
+static enum conclave_code flush(struct census *census, struct window *window)
+{
+    for (uint32_t i = 0; i < census->count; i++) {
+        struct census_label *label = &census->labels[i];
+        uint8_t *bits = window->labels[i];
+        uint32_t taken = count_bits(bits, bits);
+        if (taken == 0) {
+            continue;
+        }
         if (label->bitmap == NULL &&
             (label->bitmap = memory_allocate_zeroed(1, census->bitmap_bytes)) == NULL) {
             return CONCLAVE_NO_MEMORY;
         }
-        uint8_t *byte = &label->bitmap[row->member / 8];
-        uint8_t bit = (uint8_t)(1u << row->member % 8);
-        bool known = (*byte & bit) != 0; /* the member has it as a class and as a role */
-        *byte |= bit;
-        label->in_classes |= !roles;
-        label->in_roles |= roles;
-        label->counts.taken += !known;
-        label->counts.active += !known && row->active;
+        label->in_classes = window->in_classes[i];
+        label->in_roles = window->in_roles[i];
+        label->counts.taken += taken;
+        label->counts.active += count_bits(bits, window->active);
+        memcpy(label->bitmap + window->offset, bits, WINDOW_BYTES);
+        memset(bits, 0, WINDOW_BYTES);
     }
+    memset(window->active, 0, WINDOW_BYTES);
     return CONCLAVE_OK;
 }
 
+static enum conclave_code note(struct census *census, struct window *window,
+                               const struct member_row *row, const struct places *classes,
+                               const struct places *roles)
+{
+    size_t byte = row->member / 8 % WINDOW_BYTES;
+    size_t offset = row->member / 8 - byte;
+    uint8_t bit = (uint8_t)(1u << row->member % 8);
+    enum conclave_code code = offset == window->offset ? CONCLAVE_OK : flush(census, window);
+    window->offset = offset;
+    window->active[byte] |= row->active ? bit : 0;
+    for (uint32_t i = 0; i < classes->count; i++) {
+        window->labels[classes->items[i]][byte] |= bit;
+        window->in_classes[classes->items[i]] = true;
+    }
+    for (uint32_t i = 0; i < roles->count; i++) {
+        window->labels[roles->items[i]][byte] |= bit;
+        window->in_roles[roles->items[i]] = true;
+    }
+    return code;
+}
+
 static enum conclave_code count_row(struct census *census, struct set_reader *reader,
-                                    const struct member_row *row)
+                                    struct window *window, const struct member_row *row)
 {
     struct places classes;
     struct places roles;
+    if (row->member > census->head->members || row->class_set > census->head->class_sets ||
+        row->role_set > census->head->class_sets) {
+        return CONCLAVE_CORRUPT;
+    }
     enum conclave_code code = set_reader_read(reader, row->class_set, &classes);
     if (code == CONCLAVE_OK) {
         code = set_reader_read(reader, row->role_set, &roles);
     }
-    if (code != CONCLAVE_OK) {
+    census->active += row->active;
+    if (code != CONCLAVE_OK || classes.count + roles.count == 0) {
         return code;
     }
-    census->active += row->active;
-    if (!row->active && classes.count + roles.count > 0) {
+    if (!row->active) {
         struct member member;
         code = member_load(census->transaction, row->member, &member);
         if (code != CONCLAVE_OK || !member_may_hold(&member)) {
             return code;
         }
     }
-    code = note(census, &classes, row, false);
-    return code == CONCLAVE_OK ? note(census, &roles, row, true) : code;
+    return note(census, window, row, &classes, &roles);
 }
 
 static enum conclave_code count_rows(struct census *census, struct set_reader *reader)
 {
+    struct window window = {0};
     enum conclave_code code = CONCLAVE_OK;
     for (uint32_t chunk = 0; code == CONCLAVE_OK; chunk++) {
         struct member_rows rows;
         code = member_table_read(census->transaction, chunk, &rows);
         for (uint32_t i = 0; code == CONCLAVE_OK && i < rows.count; i++) {
-            code = count_row(census, reader, &rows.rows[i]);
+            code = count_row(census, reader, &window, &rows.rows[i]);
         }
     }
-    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    return code == CONCLAVE_NOT_FOUND ? flush(census, &window) : code;
 }
 
 enum conclave_code census_take(struct census *census, bool count_all)

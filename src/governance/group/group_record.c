@@ -207,9 +207,12 @@ enum conclave_code group_counts_save(struct machine_context *context, const stru
 
 /* Stores a block without the zeros at its end. An empty block has no key. */
 static enum conclave_code save_block(struct machine_context *context, const struct key *key,
-                                     const uint8_t block[GROUP_BLOCK_BYTES])
+                                     const uint8_t *block, size_t size)
 {
-    size_t size = GROUP_BLOCK_BYTES;
+    static const uint8_t zeros[64] = {0};
+    while (size >= sizeof zeros && memcmp(block + size - sizeof zeros, zeros, sizeof zeros) == 0) {
+        size -= sizeof zeros;
+    }
     while (size > 0 && block[size - 1] == 0) {
         size--;
     }
@@ -224,7 +227,7 @@ enum conclave_code group_bitmap_save(struct machine_context *context, const stru
     enum conclave_code code = CONCLAVE_OK;
     for (size_t at = 0; code == CONCLAVE_OK && at < bitmap.size; at += GROUP_BLOCK_BYTES) {
         const struct key key = key_of_block(group, (uint32_t)(at / GROUP_BLOCK_BYTES));
-        code = save_block(context, &key, bitmap.data + at);
+        code = save_block(context, &key, bitmap.data + at, GROUP_BLOCK_BYTES);
     }
     return code;
 }
@@ -234,6 +237,8 @@ enum conclave_code group_bitmap_mark(struct machine_context *context, const stru
 {
     const struct key key = key_of_block(group, member / GROUP_BLOCK_MEMBERS);
     uint8_t block[GROUP_BLOCK_BYTES] = {0};
+    size_t at = member % GROUP_BLOCK_MEMBERS / 8;
+    size_t size = at + 1;
     struct slice value;
     enum conclave_code code = store_get(context->transaction, &key, &value);
     if (code == CONCLAVE_OK && value.size > sizeof block) {
@@ -241,13 +246,14 @@ enum conclave_code group_bitmap_mark(struct machine_context *context, const stru
     }
     if (code == CONCLAVE_OK) {
         memcpy(block, value.data, value.size);
+        size = value.size > size ? value.size : size;
     } else if (code != CONCLAVE_NOT_FOUND) {
         return code;
     }
-    uint8_t *byte = &block[member % GROUP_BLOCK_MEMBERS / 8];
+    uint8_t *byte = &block[at];
     uint8_t bit = (uint8_t)(1u << member % 8);
     *byte = (uint8_t)(has_place ? *byte | bit : *byte & ~bit);
-    return save_block(context, &key, block);
+    return save_block(context, &key, block, size);
 }
 
 enum conclave_code group_next_member(struct kv_transaction *transaction, const struct group *group,

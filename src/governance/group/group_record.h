@@ -81,7 +81,7 @@ enum conclave_code group_counts_load(struct kv_transaction *transaction, const s
 enum conclave_code group_counts_save(struct machine_context *context, const struct group *group,
                                      const struct group_counts *counts) MUST_USE;
 
-#define GROUP_BLOCK_BYTES   1024u
+#define GROUP_BLOCK_BYTES   4032u /* with its header and checksum, one page of the store */
 #define GROUP_BLOCK_MEMBERS (GROUP_BLOCK_BYTES * 8u)
 
 /* Returns the size of a whole bitmap for this many members. Bit N stands for member N. */

@@ -276,16 +276,16 @@ static void a_member_of_several_groups_counts_once(void **state)
 static void holders_are_found_among_many_members(void **state)
 {
     (void)state;
-    offices_admit_many(8200, ""); /* m8186 is member 8192, the first of the second block */
-    update("m8185", "'classes':['board']");
-    update("m8186", "'classes':['board']");
-    adopt(",'board':{'initial':['m8199','m1','m2']}");
-    offices_expect_holders("board", "m1, m2, m8185, m8186, m8199");
-    const char *page = "{'group':'board','after':'m8185','limit':1}";
-    offices_expect("group.holders", page, "items.0.id", "'m8186'");
+    offices_admit_many(32264, ""); /* m32250 is member 32,256, the first of the second block */
+    update("m32249", "'classes':['board']");
+    update("m32250", "'classes':['board']");
+    adopt(",'board':{'initial':['m32263','m1','m2']}");
+    offices_expect_holders("board", "m1, m2, m32249, m32250, m32263");
+    const char *page = "{'group':'board','after':'m32249','limit':1}";
+    offices_expect("group.holders", page, "items.0.id", "'m32250'");
     offices_expect("group.holders", page, "more", "true");
-    machine_ok(&fixture, "chair", "group.remove", BOARD("'m8186','m8199'"));
-    offices_expect_holders("board", "m1, m2, m8185");
+    machine_ok(&fixture, "chair", "group.remove", BOARD("'m32250','m32263'"));
+    offices_expect_holders("board", "m1, m2, m32249");
 }
 
 static void groups_are_listed_with_their_powers(void **state)
