@@ -15,15 +15,17 @@ const DAY_MS = 86_400_000;
 const ADMITTED_AT_ONCE = 5000;
 const VOTING_GROUPS = 16;
 
-const usage = `usage: bench/constitution [--members N] [--groups-each N] [--term-s N] [--port N]
+const usage = `usage: bench/constitution [--members N] [--groups-each N] [--first-terms N] [--term-s N] [--port N]
 
-Starts a separate cluster (three nodes on this machine), and admits members who belong to ${GROUPS} groups at random. Then it checks and adopts a
-constitution, replaces it, opens votes, and lets ${TERMS} terms end at the same time. For each it prints the longest time that any node took to
-answer "status" (limit: ${LIMIT_MS} ms), and the most processor time that the node's event loop used meanwhile. The second figure is the one to read on
-a busy machine. At the end, bench/budget/run counts the instructions of a ballot with and without a constitution.
+Starts a separate cluster (three nodes on this machine), and admits members who belong to ${GROUPS} groups at random. Then it checks and
+adopts a constitution, replaces it with one that seats a council, opens votes, and lets ${TERMS} terms end at the same time. For each it
+prints the longest time that any node took to answer "status" (limit: ${LIMIT_MS} ms), and the most processor time that the node's event
+loop used meanwhile. The second figure is the one to read on a busy machine. At the end, bench/budget/run counts the instructions of a
+ballot with and without a constitution.
 
   --members N      members, at least ${TERMS} (default 100000)
   --groups-each N  groups of each member, at most 15 (default 8)
+  --first-terms N  holders whom the first file seats as well, at most ${TERMS} (default 0)
   --term-s N       time from the adoption to the end of the terms (default 15)
   --port N         first port of the cluster (default: a free one)
 
@@ -32,7 +34,7 @@ exit status: 0 within the limits, 1 above a limit or failed, 2 wrong usage
 
 const times = (count, make) => Array.from({ length: count }, (_, i) => make(i));
 const member = (i) => `m${i}`;
-const teams = times(GROUPS - 2, (i) => `team-${i}`); // the other two groups are `officers` and `council`
+const teams = times(GROUPS - 2, (i) => `team-${i}`); // the other two groups are `officers` and a council
 
 function admission(i, random, groupsEach) {
   const key = generateKeyPairSync('ed25519', { publicKeyEncoding: { type: 'spki', format: 'der' } }).publicKey.subarray(-32);
@@ -41,15 +43,15 @@ function admission(i, random, groupsEach) {
   return { kind: 'member.admit', body: { id: member(i), key, classes: [...classes] } };
 }
 
-// Returns a constitution. The chair can replace it by hand, and all terms of the council end at `untilMs`.
-function constitution(title, untilMs, groups = teams) {
+// Returns a constitution. The chair can replace it by hand, and all terms of its council end at `untilMs`.
+function constitution(title, council, holders, untilMs) {
   const vote = (by) => [{ name: 'vote', kind: 'vote', by, policy: 'majority', open_for: DAY_MS }];
   return {
     title,
     groups: {
       officers: {},
-      council: { seats: TERMS, term: 365 * DAY_MS, initial: times(TERMS, (i) => ({ id: member(i), until: untilMs })) },
-      ...Object.fromEntries(groups.map((name) => [name, {}])),
+      [council]: { seats: TERMS, term: 365 * DAY_MS, initial: times(holders, (i) => ({ id: member(i), until: untilMs })) },
+      ...Object.fromEntries(teams.map((name) => [name, {}])),
     },
     powers: { rules: ['officers'] },
     policies: { majority: { method: 'yesno', pass: [1, 2, '>'] } },
@@ -106,10 +108,11 @@ async function measure(options, undo) {
   console.log('| what happens | silent, ms | processor time, ms | elections |\n| --- | --- | --- | --- |');
   await row('nothing', () => pause(1000));
   const untilMs = Date.now() + options['term-s'] * 1000;
-  await row('the first file is checked', () => ask(leader, 'constitution.check', { file: constitution('First', untilMs) }));
-  await row('the first file is adopted', () => adopt(constitution('First', untilMs)));
+  const first = constitution('First', 'founders', options['first-terms'], untilMs + DAY_MS);
+  await row('the first file is checked', () => ask(leader, 'constitution.check', { file: first }));
+  await row('the first file is adopted', () => adopt(first));
   const replaces = (await ask(leader, 'cluster.get', {})).constitution.sha256;
-  await row('a file with a new group is adopted', () => adopt(constitution('Second', untilMs, [...teams.slice(0, -1), 'new-team']), { replaces }));
+  await row(`a file that seats ${TERMS} holders is adopted`, () => adopt(constitution('Second', 'council', TERMS, untilMs), { replaces }));
   await row('a vote of all members opens', () => openVote('all'));
   await row(`a vote of ${VOTING_GROUPS} groups opens`, () => openVote('teams'));
   await row(`${TERMS} terms end`, async () => {
@@ -121,9 +124,10 @@ async function measure(options, undo) {
   return worstMs <= LIMIT_MS;
 }
 
-const options = parseOptions('bench/constitution', usage, { members: 100_000, 'groups-each': 8, 'term-s': 15, port: 0 });
-if (options.members < TERMS || options['groups-each'] > 15) {
-  console.error(`bench/constitution: needs at least ${TERMS} members, each in at most 15 groups`);
+const options = parseOptions('bench/constitution', usage,
+  { members: 100_000, 'groups-each': 8, 'first-terms': 0, 'term-s': 15, port: 0 });
+if (options.members < TERMS || options['groups-each'] > 15 || options['first-terms'] > TERMS) {
+  console.error(`bench/constitution: needs at least ${TERMS} members, in at most 15 groups each, and at most ${TERMS} first terms`);
   process.exit(2);
 }
 const undo = [];
