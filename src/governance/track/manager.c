@@ -74,26 +74,49 @@ enum conclave_code manager_is(struct kv_transaction *transaction, struct slice p
     return code;
 }
 
+/* Sets `named` to whether the member is among the managers of the track in force. A removed track
+ * may still have proposals, so then any of its versions counts. */
+static enum conclave_code may_manage(struct kv_transaction *transaction, struct slice id,
+                                     uint32_t newest, const struct member *member, uint64_t now_ms,
+                                     bool *named)
+{
+    enum conclave_code code = in_file_find(transaction, KEY_TRACK_ID, id);
+    uint32_t oldest = code == CONCLAVE_OK ? newest : 1;
+    code = code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    *named = false;
+    for (uint32_t number = newest; code == CONCLAVE_OK && !*named && number >= oldest; number--) {
+        struct track_version version;
+        code = track_load(transaction, id, number, NULL, &version);
+        if (code == CONCLAVE_OK) {
+            code = groups_include(transaction, &version.track.managers, member, now_ms, named);
+        }
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+}
+
 enum conclave_code manager_find_tracks(struct kv_transaction *transaction,
                                        const struct member *member, uint64_t now_ms,
                                        struct manager_tracks *tracks)
 {
+    struct key prefix;
     struct scan scan;
     struct slice id;
-    tracks->count = 0;
-    enum conclave_code code = in_file_scan(transaction, KEY_TRACK_ID, &scan);
-    while (code == CONCLAVE_OK &&
-           (code = scan_next(transaction, &scan, &id, NULL)) == CONCLAVE_OK) {
-        struct track_version version;
+    struct slice newest;
+    enum conclave_code code;
+    *tracks = (struct manager_tracks){0};
+    key_begin(&prefix, KEY_TRACK_ID);
+    scan_begin(&scan, &prefix);
+    while ((code = scan_next(transaction, &scan, &id, &newest)) == CONCLAVE_OK) {
         bool named = false;
-        code = track_load(transaction, id, 0, NULL, &version);
-        if (code == CONCLAVE_NOT_FOUND || tracks->count == LIMIT_CONSTITUTION_ITEMS) {
-            return CONCLAVE_CORRUPT;
+        code = newest.size == sizeof(uint32_t) && load_be32(newest.data) > 0
+                   ? may_manage(transaction, id, load_be32(newest.data), member, now_ms, &named)
+                   : CONCLAVE_CORRUPT;
+        if (code != CONCLAVE_OK) {
+            return code;
         }
-        if (code == CONCLAVE_OK) {
-            code = groups_include(transaction, &version.track.managers, member, now_ms, &named);
-        }
-        if (named) {
+        if (named && tracks->count == LIMIT_CONSTITUTION_ITEMS) {
+            tracks->has_more = true;
+        } else if (named) {
             tracks->ids[tracks->count++] = id;
         }
     }
@@ -107,7 +130,7 @@ bool manager_tracks_have(const struct manager_tracks *tracks, struct slice id)
             return true;
         }
     }
-    return false;
+    return tracks->has_more;
 }
 
 enum conclave_code manager_acted(struct machine_context *context, const struct command *command,

@@ -20,9 +20,10 @@ enum conclave_code manager_relation(struct kv_transaction *transaction, struct s
                                     const struct member *member, uint64_t now_ms,
                                     enum manager_relation *relation) MUST_USE;
 
-/* Tracks of the constitution in force. The ids point into the store. */
+/* Some tracks. The ids point into the store. */
 struct manager_tracks {
     uint32_t count;
+    bool has_more; /* there was no room for all, so every track counts */
     struct slice ids[LIMIT_CONSTITUTION_ITEMS];
 };
 

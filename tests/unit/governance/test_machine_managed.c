@@ -257,6 +257,25 @@ static void applicants_wait_for_registrars_and_managers(void **state)
     tracks_expect_todo(&fixture, "max", "plan j");
 }
 
+static void managers_of_a_removed_track_still_see_its_proposals(void **state)
+{
+    (void)state;
+    static const char file[] = "{'groups':{'clerks':{'initial':['max']}},"
+                               "'powers':{'rules':['members']},'tracks':{%s}}";
+    tracks_admit(&fixture, "ann max");
+    constitution_put(&fixture, "chair",
+                     constitution_file(file, "'old':{'categories':['old'],'managers':['clerks'],"
+                                             "'steps':[" CONSTITUTION_VOTE ",{'name':'work',"
+                                             "'kind':'work','within':1000,'late':'escalate'}]}"));
+    machine_ok(&fixture, "ann", "proposal.submit",
+               "{'id':'a','title':'A','body':'','category':'old'}");
+    machine_ok(&fixture, "ann", "ballot.cast", "{'poll':'a-vote','answers':[{'q':'a','a':'yes'}]}");
+    tracks_pass(&fixture, DAY + 1);
+    constitution_put(&fixture, "chair", constitution_file(file, ""));
+    tracks_pass(&fixture, DAY);
+    tracks_expect_todo(&fixture, "max", "stuck a");
+}
+
 /* Registers 50 applicants, who apply. Then their first step gets late. */
 static void add_applications(unsigned first)
 {
@@ -306,6 +325,7 @@ int main(void)
         TEST(a_missing_quorum_goes_to_the_author_and_the_managers),
         TEST(the_author_of_an_amendment_is_asked_for_the_next_call),
         TEST(applicants_wait_for_registrars_and_managers),
+        TEST(managers_of_a_removed_track_still_see_its_proposals),
         TEST(applications_cost_only_their_managers_and_little),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
