@@ -94,9 +94,10 @@ struct audit_authorship {
     uint8_t sha256[32];              /* hash of that revision, with its effects */
     msgpack_object *effects;         /* owned; those of the newest revision, or NULL */
     char member[LIMIT_ID_BYTES + 1]; /* for whom `$member` stands, or "" */
-    bool recategorized;              /* the newest revision has another category */
     uint8_t category[LIMIT_NAME_BYTES];
     size_t category_size;
+    uint8_t former_category[LIMIT_NAME_BYTES]; /* that of the revision before */
+    size_t former_category_size;
     bool withdrawn;
     bool rejected; /* under a constitution, also without a vote */
     bool admits;   /* an application for membership that has not passed a vote yet */

@@ -83,10 +83,8 @@ static enum conclave_code note_text(const struct audit_action *action,
         return audit_action_wrong(action, "the category is too long");
     }
     proposal->revision++;
-    proposal->recategorized =
-        category != NULL &&
-        !audit_same_category(value_bytes(category),
-                             slice_of(proposal->category, proposal->category_size));
+    proposal->former_category_size = proposal->category_size;
+    memcpy(proposal->former_category, proposal->category, proposal->category_size);
     if (category != NULL) {
         proposal->category_size = value_bytes(category).size;
         memcpy(proposal->category, value_bytes(category).data, proposal->category_size);

@@ -293,17 +293,20 @@ enum conclave_code audit_place_revision(struct audit_case *command,
     const struct audit_event *event = audit_part_find(audit, AUDIT_EVENT_STEP, proposal->id);
     const char *id = event != NULL ? event->track : proposal->run.track;
     const msgpack_object *track = audit_file_track(file, slice_of_text(id));
-    bool starts = proposal->recategorized || strcmp(id, proposal->run.track) != 0 ||
-                  audit_place_is_outdated(&audit->constitution, proposal) ||
-                  (member != NULL && !value_is(member, proposal->member) &&
-                   value_true(value_get(track, "recuse")));
+    take_default_category(file, track, proposal);
+    bool starts =
+        !audit_same_category(category_of(proposal),
+                             slice_of(proposal->former_category, proposal->former_category_size)) ||
+        strcmp(id, proposal->run.track) != 0 ||
+        audit_place_is_outdated(&audit->constitution, proposal) ||
+        (member != NULL && !value_is(member, proposal->member) &&
+         value_true(value_get(track, "recuse")));
     if (written == NULL && !audit_file_fixes_effects(audit_steps_track(proposal))) {
         written = proposal->effects;
     }
     if (member != NULL && !value_copy_id(proposal->member, value_bytes(member))) {
         proposal->member[0] = '\0';
     }
-    take_default_category(file, track, proposal);
     enum conclave_code code = take_effects(audit, proposal, track, written);
     code = code == CONCLAVE_OK ? audit_place_check(audit, proposal, id) : code;
     code = code == CONCLAVE_OK ? audit_steps_revised(audit, proposal, starts) : code;
