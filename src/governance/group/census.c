@@ -114,7 +114,7 @@ static enum conclave_code count_row(struct census *census, struct set_reader *re
                                     struct window *window, const struct member_row *row)
 {
     struct places classes;
-    struct places roles;
+    struct places roles = {0};
     if (row->member > census->head->members || row->class_set > census->head->class_sets ||
         row->role_set > census->head->class_sets) {
         return CONCLAVE_CORRUPT;
