@@ -25,7 +25,7 @@ ballot with and without a constitution.
 
   --members N      members, at least ${TERMS} (default 100000)
   --groups-each N  groups of each member, at most 15 (default 8)
-  --first-terms N  holders whom the first file seats as well, at most ${TERMS} (default 0)
+  --first-terms N  holders whom the first file seats as well, 1 to ${TERMS} (default ${TERMS})
   --term-s N       time from the adoption to the end of the terms (default 15)
   --port N         first port of the cluster (default: a free one)
 
@@ -125,7 +125,7 @@ async function measure(options, undo) {
 }
 
 const options = parseOptions('bench/constitution', usage,
-  { members: 100_000, 'groups-each': 8, 'first-terms': 0, 'term-s': 15, port: 0 });
+  { members: 100_000, 'groups-each': 8, 'first-terms': TERMS, 'term-s': 15, port: 0 });
 if (options.members < TERMS || options['groups-each'] > 15 || options['first-terms'] > TERMS) {
   console.error(`bench/constitution: needs at least ${TERMS} members, in at most 15 groups each, and at most ${TERMS} first terms`);
   process.exit(2);
