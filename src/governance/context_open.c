@@ -52,6 +52,22 @@ enum conclave_code context_open(struct machine_context *context, struct kv_trans
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
+void context_take_resources(struct machine_context *context, const struct machine_context *from)
+{
+    context->transaction = from->transaction;
+    context->sink = from->sink;
+    context->parts = from->parts;
+    context->result = from->result;
+    context->reply = from->reply;
+    context->event = from->event;
+    context->ballot_head_bytes = from->ballot_head_bytes;
+    context->events = from->events;
+    context->record = from->record;
+    context->replies = from->replies;
+    context->refusals = from->refusals;
+    context->poll = from->poll;
+}
+
 void context_close(struct machine_context *context)
 {
     poll_free(context->poll);

@@ -13,6 +13,10 @@ enum conclave_code context_open(struct machine_context *context, struct kv_trans
  * has. The caller calls context_close also after an error. */
 enum conclave_code context_allocate(struct machine_context *context) MUST_USE;
 
+/* Gives the context the transaction, sink and parts of `from`, and all that context_allocate gave
+ * to `from`. Frees nothing. */
+void context_take_resources(struct machine_context *context, const struct machine_context *from);
+
 void context_close(struct machine_context *context);
 
 #endif

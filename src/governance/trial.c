@@ -4,6 +4,7 @@
 #include "common/kv/kv_overlay.h"
 #include "governance/context_open.h"
 #include "governance/poll/poll.h"
+#include "governance/state/events.h"
 
 static void drop_event(void *context, struct slice event)
 {
@@ -13,65 +14,92 @@ static void drop_event(void *context, struct slice event)
 
 static const struct machine_sink SILENT_SINK = {.event = drop_event};
 
-enum conclave_code trial_run(struct machine_context *context, trial_function *function,
-                             void *argument)
-{
+/* A trial uses the caller's struct, because the argument of its function may point to it. All that
+ * the context points to is replaced meanwhile. */
+struct trial {
+    struct machine_context outer;
     struct kv_overlay overlay;
-    enum conclave_code code = kv_overlay_open(&overlay, context->transaction);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    /* The trial uses the same struct, because `argument` may point to it. Everything that the
-     * context points to is replaced, and the whole struct is restored afterwards. */
-    struct machine_context outer = *context;
-    struct parts parts = *context->parts;
-    /* cppcheck-suppress autoVariables ; restored below */
-    context->transaction = &overlay.base;
+    struct parts parts;
+};
+
+/* Runs the function on the overlay, which is open. The caller then discards or keeps the trial. */
+static enum conclave_code run(struct trial *trial, struct machine_context *context,
+                              trial_function *function, void *argument)
+{
+    trial->outer = *context;
+    trial->parts = *context->parts;
+    context->transaction = &trial->overlay.base;
     context->sink = &SILENT_SINK;
-    /* cppcheck-suppress autoVariables ; restored below */
-    context->parts = &parts;
-    context->in_trial = true;
-    code = context_allocate(context);
+    context->parts = &trial->parts;
+    enum conclave_code code = context_allocate(context);
+    context->events.count = trial->outer.events.count; /* an event contains its position */
     if (code == CONCLAVE_OK) {
-        code = poll_save_copy(context, outer.poll);
+        code = poll_save_copy(context, trial->outer.poll);
     }
-    if (code == CONCLAVE_OK) {
-        code = function(context, argument);
-    }
+    return code == CONCLAVE_OK ? function(context, argument) : code;
+}
+
+static void discard(struct trial *trial, struct machine_context *context)
+{
+    trial->outer.error = context->error;
+    trial->outer.timer_load = context->timer_load;
     context_close(context);
-    kv_overlay_close(&overlay);
-    outer.error = context->error;
-    outer.timer_load = context->timer_load;
-    *context = outer;
+    *context = trial->outer;
+}
+
+/* Passes on the writes, events and result of a trial whose poll is saved. Returns only failures. */
+static enum conclave_code keep(struct trial *trial, struct machine_context *context)
+{
+    struct machine_context inner = *context;
+    context_take_resources(context, &trial->outer);
+    context->poll->held = false; /* the trial may have changed that poll */
+    enum conclave_code code = kv_overlay_write_down(&trial->overlay);
+    if (code == CONCLAVE_OK) {
+        code = events_pass_on(context, &inner.events);
+    }
+    if (code == CONCLAVE_OK && inner.result.status != CONCLAVE_OK) {
+        code = store_buffer_failure(&inner.result);
+    }
+    buffer_append(&context->result, inner.result.data, inner.result.size);
+    context_close(&inner);
     return code;
 }
 
-static enum conclave_code run_twice(struct machine_context *context, trial_function *function,
-                                    void *argument)
+enum conclave_code trial_run(struct machine_context *context, trial_function *function,
+                             void *argument)
 {
-    enum conclave_code code = trial_run(context, function, argument);
+    struct trial trial;
+    enum conclave_code code = kv_overlay_open(&trial.overlay, context->transaction);
     if (code != CONCLAVE_OK) {
         return code;
     }
-    code = function(context, argument);
-    /* A refusal now would leave half of the writes behind, so the entry must not be committed. */
-    return code == CONCLAVE_OK || store_failed(code) ? code : CONCLAVE_INTERNAL;
+    code = run(&trial, context, function, argument);
+    discard(&trial, context);
+    kv_overlay_close(&trial.overlay);
+    return code;
 }
 
 enum conclave_code trial_all_or_none(struct machine_context *context, trial_function *function,
                                      void *argument)
 {
-    if (context->in_trial) {
-        return function(context, argument);
+    struct trial trial;
+    enum conclave_code code = poll_flush(context);
+    if (code == CONCLAVE_OK) {
+        code = kv_overlay_open(&trial.overlay, context->transaction);
     }
-    struct trial_memo memo = {0};
-    struct trial_memo *outer = context->memo;
-    context->memo = outer != NULL ? outer : &memo;
-    enum conclave_code code = run_twice(context, function, argument);
-    context->memo = outer;
-    if (memo.value != NULL) {
-        memo.release(memo.value);
+    if (code != CONCLAVE_OK) {
+        return code;
     }
+    code = run(&trial, context, function, argument);
+    if (code == CONCLAVE_OK) {
+        code = poll_flush(context);
+    }
+    if (code == CONCLAVE_OK) {
+        code = keep(&trial, context);
+    } else {
+        discard(&trial, context);
+    }
+    kv_overlay_close(&trial.overlay);
     return code;
 }
 

@@ -115,6 +115,29 @@ static const struct kv_operations overlay_operations = {
     .seek_last = overlay_seek_last,
 };
 
+/* Puts all pairs of a layer into `below`, or removes their keys from it. */
+static enum conclave_code write_layer(struct kv_transaction *layer, struct kv_transaction *below,
+                                      bool remove)
+{
+    uint8_t next[KV_KEY_BYTES + 1];
+    struct found pair = seek_in(layer, slice_of("", 0), true);
+    while (pair.code == CONCLAVE_OK) {
+        enum conclave_code code = remove ? kv_remove(below, pair.key)
+                                         : kv_put(below, pair.key, pair.value);
+        if (code != CONCLAVE_OK && code != CONCLAVE_NOT_FOUND) { /* only the overlay had the key */
+            return code;
+        }
+        pair = seek_in(layer, kv_key_after(pair.key, next), true);
+    }
+    return pair.code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : pair.code;
+}
+
+enum conclave_code kv_overlay_write_down(struct kv_overlay *overlay)
+{
+    enum conclave_code code = write_layer(overlay->removed, overlay->below, true);
+    return code == CONCLAVE_OK ? write_layer(overlay->written, overlay->below, false) : code;
+}
+
 /* --- Opening and closing --- */
 
 /* Begins a write transaction in a new, empty store. */

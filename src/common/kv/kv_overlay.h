@@ -1,8 +1,9 @@
-/* A write transaction on top of another transaction, which it only reads. It keeps its writes in
- * memory, and discards them when it is closed.
+/* A write transaction on top of another transaction. It keeps its writes in memory, until it writes
+ * them down or discards them.
  *
  * LMDB's nested transactions cannot do this job: the transaction below may be read-only, or belong
- * to a backend that cannot undo writes, and a digest (kv_digest.h) must never see the writes.
+ * to a backend that cannot undo writes, and a digest (kv_digest.h) must never see discarded
+ * writes.
  */
 #ifndef KV_KV_OVERLAY_H
 #define KV_KV_OVERLAY_H
@@ -21,7 +22,11 @@ struct kv_overlay {
 enum conclave_code kv_overlay_open(struct kv_overlay *overlay, struct kv_transaction *below)
     MUST_USE;
 
-/* Discards the writes. Never call commit or abort on an overlay. */
+/* Makes the writes in `below`: first the removals, then the last put of each key, both in the order
+ * of the keys. Afterwards the overlay must be closed. Errors: those of kv_put and kv_remove. */
+enum conclave_code kv_overlay_write_down(struct kv_overlay *overlay) MUST_USE;
+
+/* Frees the overlay. Never call commit or abort on an overlay. */
 void kv_overlay_close(struct kv_overlay *overlay);
 
 #endif

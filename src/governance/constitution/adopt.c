@@ -285,7 +285,6 @@ enum conclave_code constitution_adopt(struct machine_context *context, void *arg
 {
     struct adoption *adoption = argument;
     struct buffer packed;
-    adoption->constitution = (struct constitution){0};
     adoption->file = (struct file){.map = adoption->map};
     buffer_init(&packed, KV_VALUE_BYTES);
     codec_write_object(&packed, adoption->map);

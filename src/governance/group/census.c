@@ -170,42 +170,6 @@ enum conclave_code census_take(struct census *census, bool count_all)
     return code;
 }
 
-static void release_kept(void *kept)
-{
-    census_close(kept);
-    memory_free(kept);
-}
-
-enum conclave_code census_take_once(struct census *census, bool count_all, struct trial_memo *memo)
-{
-    if (memo == NULL) {
-        return census_take(census, count_all);
-    }
-    qsort(census->labels, census->count, sizeof census->labels[0], compare_labels);
-    struct census *kept = memo->value;
-    if (kept == NULL) {
-        kept = memory_allocate(sizeof *kept);
-        if (kept == NULL) {
-            return CONCLAVE_NO_MEMORY;
-        }
-        *kept = *census;
-        *memo = (struct trial_memo){.value = kept, .release = release_kept};
-        enum conclave_code code = census_take(kept, count_all);
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
-    }
-    ASSERT(kept->count == census->count);
-    for (uint32_t i = 0; i < census->count; i++) {
-        kept->labels[i].name = census->labels[i].name; /* the trial's names have been freed */
-        census->labels[i] = kept->labels[i];
-    }
-    census->bitmap_bytes = kept->bitmap_bytes;
-    census->active = kept->active;
-    census->is_lent = true;
-    return CONCLAVE_OK;
-}
-
 bool census_next(const struct census *census, const struct census_label *label, uint32_t *member)
 {
     while (label->bitmap != NULL && *member < census->head->members) {
@@ -260,7 +224,7 @@ enum conclave_code census_choose(struct census *census, struct slice after, bool
 
 void census_close(struct census *census)
 {
-    for (uint32_t i = 0; !census->is_lent && i < census->count; i++) {
+    for (uint32_t i = 0; i < census->count; i++) {
         memory_free(census->labels[i].bitmap);
     }
     census->count = 0;

@@ -4,7 +4,6 @@
 #define GOVERNANCE_CENSUS_H
 
 #include "governance/group/group_record.h"
-#include "governance/state/trial.h"
 
 /* What a census finds about one label. Only active and suspended members count. */
 struct census_label {
@@ -22,17 +21,11 @@ struct census {
     struct census_label labels[LIMIT_CONSTITUTION_ITEMS];
     size_t bitmap_bytes;
     uint32_t active; /* all active members; counted only with `count_all` */
-    bool is_lent;    /* a memo owns the bitmaps */
 };
 
 /* Takes the census for the distinct names that the caller has set, and sorts them. Without
  * `count_all`, reads the members only if some member has ever had one of the labels. */
 enum conclave_code census_take(struct census *census, bool count_all) MUST_USE;
-
-/* Like census_take, but reads the members only once for a trial and its real run. These have at
- * most one adoption, so the names are the same. `memo` may be NULL. */
-enum conclave_code census_take_once(struct census *census, bool count_all, struct trial_memo *memo)
-    MUST_USE;
 
 /* Sets the names of the census to the first labels after `after`, in the order of memcmp, that any
  * member has or has had. Sets `more` if there are later ones. */

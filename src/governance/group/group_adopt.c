@@ -385,7 +385,7 @@ static enum conclave_code count_members(struct adoption *adoption)
     enum conclave_code code = group_totals_load(transaction, &adoption->totals);
     adoption->first = code == CONCLAVE_NOT_FOUND;
     if (code == CONCLAVE_OK || adoption->first) {
-        code = census_take_once(&adoption->census, adoption->first, adoption->context->memo);
+        code = census_take(&adoption->census, adoption->first);
     }
     if (code != CONCLAVE_OK || !adoption->first) {
         return code;

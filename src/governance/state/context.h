@@ -86,9 +86,7 @@ struct machine_context {
     struct buffer refusals;   /* the codes of refused commands, for machine_codes */
     uint32_t refusal_count;
     struct codec_error error;
-    struct trial_memo *memo; /* NULL except in trial_all_or_none (state/trial.h) */
 
-    bool in_trial;         /* the writes will be discarded, and nobody gets the events (trial.h) */
     bool in_effect;        /* the handler of an effect is running */
     bool in_timer;         /* the current part of the entry is a timer */
     bool timer_built_roll; /* a timer of this entry has built a roll, so no other one may */

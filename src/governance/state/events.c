@@ -143,6 +143,23 @@ enum conclave_code event_emit_list(struct machine_context *context, const char *
     return end(context);
 }
 
+enum conclave_code events_pass_on(struct machine_context *context, const struct event_list *list)
+{
+    if (list->stored.status != CONCLAVE_OK) {
+        return store_buffer_failure(&list->stored);
+    }
+    struct event_reader reader = {.decoder = decoder_of(buffer_slice(&list->stored))};
+    struct stored_event event;
+    enum conclave_code code;
+    while ((code = event_reader_next(&reader, &event)) == CONCLAVE_OK) {
+        ASSERT(event.packed.size > 0);
+        context->sink->event(context->sink->context, event.packed);
+        event_list_add(&context->events, event.packed);
+    }
+    ASSERT(code == CONCLAVE_NOT_FOUND && context->events.count == list->count);
+    return CONCLAVE_OK;
+}
+
 enum conclave_code event_cluster_changed(struct machine_context *context, const char *reads,
                                          uint32_t auto_replace_s)
 {

@@ -15,6 +15,10 @@ enum conclave_code event_emit(struct machine_context *context, const char *type,
 enum conclave_code event_emit_list(struct machine_context *context, const char *type,
                                    const void *event, struct slice list) MUST_USE;
 
+/* Sends the events of a trial, whose positions follow those of the context. None is a ballot. */
+enum conclave_code events_pass_on(struct machine_context *context, const struct event_list *list)
+    MUST_USE;
+
 enum conclave_code event_cluster_changed(struct machine_context *context, const char *reads,
                                          uint32_t auto_replace_s) MUST_USE;
 enum conclave_code event_archive_allowed(struct machine_context *context, uint64_t before) MUST_USE;

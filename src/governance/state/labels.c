@@ -208,8 +208,7 @@ enum conclave_code class_set_number(struct machine_context *context, const struc
     struct key key;
     key_of_u32(&key, KEY_CLASS_SET, *number);
     code = store_put(context->transaction, &key, record);
-    /* A trial needs no pack, because a pack is only a faster way to the same sets. */
-    if (code == CONCLAVE_OK && *number % PACK_SETS == 0 && !context->in_trial &&
+    if (code == CONCLAVE_OK && *number % PACK_SETS == 0 &&
         context->head.state_version >= STATE_VERSION_5) {
         code = set_pack_write(context->transaction, *number / PACK_SETS - 1);
     }

@@ -1,4 +1,4 @@
-/* Trials: running a function of the state machine without keeping anything that it does.
+/* Trials: running a function of the state machine on an overlay, which can be thrown away.
  *
  * A handler finishes its checks before its first write. That is impossible for a series of
  * commands in which each depends on those before it, such as the effects of a proposal. A trial
@@ -9,14 +9,7 @@
 #include "governance/state/context.h"
 #include "governance/state/query.h"
 
-/* May refuse after it has written. Must decide alike each time that it runs on the same state. */
-/* Both runs of trial_all_or_none read the same state. So the trial can leave one costly result here
- * for the real run. `release` is called after both, if there is a value. */
-struct trial_memo {
-    void *value;
-    void (*release)(void *value);
-};
-
+/* May refuse after it has written. Must not cast a ballot. */
 typedef enum conclave_code trial_function(struct machine_context *context, void *argument);
 
 /* Runs the function and returns its code. Changes only context->error and context->timer_load, so
@@ -24,7 +17,8 @@ typedef enum conclave_code trial_function(struct machine_context *context, void 
 enum conclave_code trial_run(struct machine_context *context, trial_function *function,
                              void *argument) MUST_USE;
 
-/* Runs the function in a trial and, if that succeeds, for real. Within a trial, runs it once. */
+/* Runs the function in a trial, and keeps all that it did if it succeeds. Saves the current poll
+ * first, so the caller must hold it again afterwards (poll_hold). */
 enum conclave_code trial_all_or_none(struct machine_context *context, trial_function *function,
                                      void *argument) MUST_USE;
 

@@ -1,4 +1,4 @@
-/* Tests trials (governance/state/trial.h): nothing that happens in one may remain. */
+/* Tests trials (governance/state/trial.h): all that happens in one remains, or nothing. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -46,7 +46,7 @@ static enum conclave_code try_and_refuse(struct machine_context *context, void *
     enum conclave_code code = trial_all_or_none(context, count_twice, context);
     assert_int_equal(context->error.refusal.reason, REFUSAL_ROLL_EMPTY);
     assert_int_equal(context->result.size + context->events.count + context->head.ballots, 0);
-    assert_false(context->in_trial || context->enactment_due);
+    assert_false(context->enactment_due);
     return code;
 }
 
@@ -73,33 +73,45 @@ static void a_trial_leaves_only_its_refusal(void **state)
 
 static enum conclave_code run_all(struct machine_context *context, void *argument)
 {
-    return trial_all_or_none(context, count_twice, argument);
+    assert_int_equal(count_run(context, NULL), CONCLAVE_OK);
+    context->enactment_due = false;
+    enum conclave_code code = trial_all_or_none(context, count_twice, argument);
+    assert_int_equal(context->result.size, 3);
+    assert_int_equal(context->head.ballots, 3);
+    assert_true(context->enactment_due);
+    return code == CONCLAVE_OK ? count_run(context, NULL) : code;
 }
 
 static void a_series_that_succeeds_happens_once(void **state)
 {
     (void)state;
     assert_int_equal(machine_direct(&fixture, run_all, NULL), CONCLAVE_OK);
-    assert_int_equal(json_array_size(fixture.events), 2);
-    machine_expect_at(fixture.events, "0.before", "1");
-    machine_expect_at(fixture.events, "1.before", "2");
+    assert_int_equal(json_array_size(fixture.events), 4);
+    for (size_t i = 0; i < 4; i++) {
+        json_t *event = json_array_get(fixture.events, i);
+        assert_int_equal(json_integer_value(json_object_get(event, "position")), i);
+        assert_int_equal(json_integer_value(json_object_get(event, "before")), i + 1);
+    }
 }
 
-static enum conclave_code refuse_for_real(struct machine_context *context, void *argument)
+static enum conclave_code ignore_a_refusal(struct machine_context *context, void *argument)
 {
-    (void)argument;
-    return context->in_trial ? CONCLAVE_OK : refuse(context, REFUSAL_ROLL_EMPTY);
+    assert_int_equal(trial_all_or_none(context, count_run, context),
+                     refusal_code(REFUSAL_ROLL_EMPTY));
+    return count_run(context, argument);
 }
 
-static enum conclave_code run_fickle(struct machine_context *context, void *argument)
+static enum conclave_code run_ignoring(struct machine_context *context, void *argument)
 {
-    return trial_all_or_none(context, refuse_for_real, argument);
+    return trial_all_or_none(context, ignore_a_refusal, argument);
 }
 
-static void a_refusal_after_the_trial_is_a_failure(void **state)
+static void a_refused_series_leaves_nothing_in_one_that_succeeds(void **state)
 {
     (void)state;
-    assert_int_equal(machine_direct(&fixture, run_fickle, NULL), CONCLAVE_INTERNAL);
+    assert_int_equal(machine_direct(&fixture, run_ignoring, NULL), CONCLAVE_OK);
+    assert_int_equal(json_array_size(fixture.events), 1);
+    machine_expect_at(fixture.events, "0.before", "1");
 }
 
 static enum conclave_code cancel_poll(struct machine_context *context, void *argument)
@@ -112,26 +124,51 @@ static enum conclave_code cancel_poll(struct machine_context *context, void *arg
                                  slice_of_text("No"));
 }
 
-static enum conclave_code change_and_try(struct machine_context *context, void *argument)
+static enum conclave_code add_voter(struct machine_context *context, void *argument)
 {
+    (void)argument;
     struct poll *poll;
     assert_int_equal(poll_hold(context, slice_of_text("p"), &poll), CONCLAVE_OK);
-    poll->voters = 1;
+    poll->voters++;
     poll->dirty = true;
+    return CONCLAVE_OK;
+}
+
+static void expect_poll_after(trial_function *function, const char *ballots)
+{
+    machine_ok(&fixture, "chair", "poll.open",
+               "{'id':'p','title':'P','open_for_ms':1000,"
+               "'questions':[{'id':'q','title':'Q','policy':'simple-majority'}]}");
+    assert_int_equal(machine_direct(&fixture, function, NULL), CONCLAVE_OK);
+    json_t *poll = machine_ask(&fixture, "poll.get", "{'id':'p'}");
+    machine_expect_at(poll, "state", "'open'");
+    machine_expect_at(poll, "ballots", "%s", ballots);
+    json_decref(poll);
+}
+
+static enum conclave_code change_and_try(struct machine_context *context, void *argument)
+{
+    assert_int_equal(add_voter(context, NULL), CONCLAVE_OK);
     return trial_run(context, cancel_poll, argument);
 }
 
 static void a_trial_sees_the_unsaved_poll_and_leaves_it(void **state)
 {
     (void)state;
-    machine_ok(&fixture, "chair", "poll.open",
-               "{'id':'p','title':'P','open_for_ms':1000,"
-               "'questions':[{'id':'q','title':'Q','policy':'simple-majority'}]}");
-    assert_int_equal(machine_direct(&fixture, change_and_try, NULL), CONCLAVE_OK);
-    json_t *poll = machine_ask(&fixture, "poll.get", "{'id':'p'}");
-    machine_expect_at(poll, "state", "'open'");
-    machine_expect_at(poll, "ballots", "1");
-    json_decref(poll);
+    expect_poll_after(change_and_try, "1");
+}
+
+static enum conclave_code change_around_a_series(struct machine_context *context, void *argument)
+{
+    assert_int_equal(add_voter(context, NULL), CONCLAVE_OK);
+    assert_int_equal(trial_all_or_none(context, add_voter, NULL), CONCLAVE_OK);
+    return add_voter(context, argument);
+}
+
+static void changes_of_a_poll_before_in_and_after_a_series_add_up(void **state)
+{
+    (void)state;
+    expect_poll_after(change_around_a_series, "3");
 }
 
 int main(void)
@@ -139,7 +176,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         MACHINE_TEST(a_trial_leaves_only_its_refusal, &fixture, 5),
         MACHINE_TEST(a_series_that_succeeds_happens_once, &fixture, 5),
-        MACHINE_TEST(a_refusal_after_the_trial_is_a_failure, &fixture, 5),
+        MACHINE_TEST(a_refused_series_leaves_nothing_in_one_that_succeeds, &fixture, 5),
+        MACHINE_TEST(changes_of_a_poll_before_in_and_after_a_series_add_up, &fixture, 5),
         MACHINE_TEST(a_trial_sees_the_unsaved_poll_and_leaves_it, &fixture, 5),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -112,6 +112,26 @@ static void nested_overlays_read_like_a_store_and_leave_no_trace(void **state)
     }
 }
 
+static void an_overlay_that_is_written_down_leaves_the_same_pairs(void **state)
+{
+    (void)state;
+    uint64_t seed = 1;
+    struct kv_transaction *below = open_store();
+    struct kv_transaction *model = open_store();
+    for (int round = 0; round < 50; round++) {
+        struct kv_overlay overlay;
+        assert_int_equal(kv_overlay_open(&overlay, below), CONCLAVE_OK);
+        for (int i = 0; i < 2 * round; i++) {
+            write_to((struct kv_transaction *[]){&overlay.base, model}, 2, &seed);
+        }
+        assert_int_equal(kv_overlay_write_down(&overlay), CONCLAVE_OK);
+        kv_overlay_close(&overlay);
+        expect_same(below, model);
+    }
+    close_store(below);
+    close_store(model);
+}
+
 /* Also passes a write the slices of the pair that it replaces, as kv.h allows. */
 static void every_allocation_can_fail(void **state)
 {
@@ -143,6 +163,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(nested_overlays_read_like_a_store_and_leave_no_trace),
+        cmocka_unit_test(an_overlay_that_is_written_down_leaves_the_same_pairs),
         cmocka_unit_test(every_allocation_can_fail),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
