@@ -33,7 +33,7 @@
  *                                               key in force)
  *   MEMBER_TABLE    chunk u32                   what rolls need of 256 members   member_table.c
  *   APPLICANT       member u32                  start time, latest proposal      applicant.c
- *   CLASS_SET_HASH  SHA-256 of the labels       set u32                          labels.c
+ *   CLASS_SET_HASH  [last label,] their SHA-256 set u32                          labels.c
  *   CLASS_SET       set u32                     labels                           labels.c
  *   SET_PACK        pack u32                    a copy of 1,024 class sets       set_pack.c
  *   POLICY_ID       id                          newest version u32               policy_store.c

@@ -188,6 +188,23 @@ void labels_write(struct buffer *buffer, const struct labels *labels)
     }
 }
 
+/* Returns the key under which a set's number is found. From STATE_VERSION_5 on it begins with the
+ * last label, so the sets of 1,000 members who join a group are on a few pages and not on 1,000.
+ * A set from an earlier version is then stored once more, which does no harm. */
+static struct key key_of_set(const struct machine_context *context, const struct labels *labels,
+                             struct slice encoded)
+{
+    uint8_t hash[crypto_hash_sha256_BYTES];
+    struct key key;
+    crypto_hash_sha256(hash, encoded.data, encoded.size);
+    key_begin(&key, KEY_CLASS_SET_HASH);
+    if (context->head.state_version >= STATE_VERSION_5 && labels->count > 0) {
+        key_bytes(&key, labels->items[labels->count - 1]);
+    }
+    key_bytes(&key, slice_of(hash, sizeof hash));
+    return key;
+}
+
 enum conclave_code class_set_number(struct machine_context *context, const struct labels *labels,
                                     uint32_t *number)
 {
@@ -196,10 +213,7 @@ enum conclave_code class_set_number(struct machine_context *context, const struc
     if (record->status != CONCLAVE_OK) {
         return record->status;
     }
-    uint8_t hash[crypto_hash_sha256_BYTES];
-    crypto_hash_sha256(hash, record->data, record->size);
-    struct key hash_key;
-    key_of_id(&hash_key, KEY_CLASS_SET_HASH, slice_of(hash, sizeof hash));
+    const struct key hash_key = key_of_set(context, labels, buffer_slice(record));
     enum conclave_code code = store_get_u32(context->transaction, &hash_key, number);
     if (code != CONCLAVE_NOT_FOUND) {
         return code;

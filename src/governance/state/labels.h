@@ -1,7 +1,7 @@
 /* Lists of labels, such as the classes and roles of members and the electorate of a poll.
  *
- * Each list of classes that a member has is stored once and has a number (class set). So a poll's
- * roll can freeze a member's classes in four bytes.
+ * Each list of classes that a member has is stored under a number (class set). So a poll's roll can
+ * freeze a member's classes in four bytes. Equal lists usually share a number, but need not.
  */
 #ifndef GOVERNANCE_LABELS_H
 #define GOVERNANCE_LABELS_H
