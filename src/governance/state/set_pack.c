@@ -1,91 +1,71 @@
 /* See set_pack.h. */
 #include "governance/state/set_pack.h"
 
-#include "common/base/slice_order.h"
+#include <xxhash.h>
 
 #define PACK_VERSION 1u
 
 _Static_assert(UINT16_MAX >= PACK_SETS * LABELS_MAX, "a position in a pack is a u16");
 
-/* The different labels of a pack's sets, sorted. */
+#define NAME_SLOTS 2048u
+_Static_assert(NAME_SLOTS > PACK_NAMES, "a search ends at an empty slot");
+
+/* The different labels of a pack's sets, in the order of their first use. */
 struct names {
     uint32_t count;
     struct slice items[PACK_NAMES];
+    uint16_t slots[NAME_SLOTS]; /* a hash table of positions in `items`, plus 1 */
 };
 
-/* Returns the position of the first name that is not less than `label`. */
-static uint32_t position_of(const struct names *names, struct slice label)
+/* Finds the position of a label, and adds the label if it is new. Returns false if it has no room.
+ */
+static bool find_name(struct names *names, struct slice label, uint16_t *position)
 {
-    uint32_t low = 0;
-    uint32_t high = names->count;
-    while (low < high) {
-        uint32_t middle = low + (high - low) / 2;
-        if (slice_compare(names->items[middle], label) < 0) {
-            low = middle + 1;
-        } else {
-            high = middle;
+    size_t slot = XXH3_64bits(label.data, label.size) % NAME_SLOTS;
+    while (names->slots[slot] != 0 && !slice_equal(names->items[names->slots[slot] - 1], label)) {
+        slot = (slot + 1) % NAME_SLOTS;
+    }
+    if (names->slots[slot] == 0) {
+        if (names->count == PACK_NAMES) {
+            return false;
         }
+        names->items[names->count++] = label;
+        names->slots[slot] = (uint16_t)names->count;
     }
-    return low;
-}
-
-/* Adds a label unless it is there. Returns false if there is no room. */
-static bool add_name(struct names *names, struct slice label)
-{
-    uint32_t at = position_of(names, label);
-    if (at < names->count && slice_equal(names->items[at], label)) {
-        return true;
-    }
-    if (names->count == PACK_NAMES) {
-        return false;
-    }
-    memmove(&names->items[at + 1], &names->items[at], (names->count++ - at) * sizeof label);
-    names->items[at] = label;
+    *position = (uint16_t)(names->slots[slot] - 1u);
     return true;
 }
 
-/* Collects the names of the sets from `first` on, and encodes where each set begins. Returns
- * LIMIT_REACHED if there are too many names. */
-static enum conclave_code encode_starts(struct kv_transaction *transaction, uint32_t first,
-                                        struct names *names, struct buffer *record)
+/* Returns LIMIT_REACHED if the sets from `first` on have too many names. */
+static enum conclave_code encode_pack(struct kv_transaction *transaction, uint32_t first,
+                                      struct buffer *record)
 {
-    uint32_t start = 0;
+    struct names names = {0};
+    uint16_t positions[PACK_SETS * LABELS_MAX];
+    uint32_t count = 0;
+    encode_u8(record, PACK_VERSION);
     for (uint32_t set = first; set < first + PACK_SETS; set++) {
         struct labels labels;
         enum conclave_code code = class_set_load_near(transaction, set, &labels);
         if (code != CONCLAVE_OK) {
             return code;
         }
+        encode_u16(record, (uint16_t)count);
         for (uint32_t i = 0; i < labels.count; i++) {
-            if (!add_name(names, labels.items[i])) {
+            if (!find_name(&names, labels.items[i], &positions[count++])) {
                 return CONCLAVE_LIMIT_REACHED;
             }
         }
-        encode_u16(record, (uint16_t)start);
-        start += labels.count;
     }
-    encode_u16(record, (uint16_t)start);
-    return CONCLAVE_OK;
-}
-
-static enum conclave_code encode_pack(struct kv_transaction *transaction, uint32_t first,
-                                      struct buffer *record)
-{
-    struct names names = {0};
-    encode_u8(record, PACK_VERSION);
-    enum conclave_code code = encode_starts(transaction, first, &names, record);
-    for (uint32_t set = first; code == CONCLAVE_OK && set < first + PACK_SETS; set++) {
-        struct labels labels;
-        code = class_set_load_near(transaction, set, &labels);
-        for (uint32_t i = 0; code == CONCLAVE_OK && i < labels.count; i++) {
-            encode_u16(record, (uint16_t)position_of(&names, labels.items[i]));
-        }
+    encode_u16(record, (uint16_t)count);
+    for (uint32_t i = 0; i < count; i++) {
+        encode_u16(record, positions[i]);
     }
     encode_u16(record, (uint16_t)names.count);
     for (uint32_t i = 0; i < names.count; i++) {
         encode_slice(record, names.items[i]);
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code set_pack_write(struct kv_transaction *transaction, uint32_t number)
@@ -140,9 +120,6 @@ enum conclave_code set_pack_load(struct kv_transaction *transaction, uint32_t nu
     for (size_t i = 0; valid && i < PACK_SETS; i++) {
         const uint8_t *start = pack->starts + i * sizeof(uint16_t);
         valid = (uint32_t)(load_be16(start + sizeof(uint16_t)) - load_be16(start)) <= LABELS_MAX;
-    }
-    for (size_t i = 0; valid && i < total; i++) {
-        valid = load_be16(pack->labels + i * sizeof(uint16_t)) < pack->name_count;
     }
     return valid ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }

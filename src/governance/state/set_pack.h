@@ -17,7 +17,7 @@
 /* A stored pack. It points into the store. */
 struct set_pack {
     uint32_t name_count;
-    struct decoder names;  /* the different labels, sorted; read them with decode_slice */
+    struct decoder names;  /* the different labels; read them with decode_slice */
     const uint8_t *starts; /* u16 for each set and for the end: where it begins in `labels` */
     const uint8_t *labels; /* u16 for each label of each set: its position in `names` */
 };
@@ -28,8 +28,7 @@ enum conclave_code set_pack_write(struct kv_transaction *transaction, uint32_t n
 /* Writes the packs of the existing sets when STATE_VERSION_5 comes into force. */
 enum conclave_code set_packs_begin(struct machine_context *context) MUST_USE;
 
-/* Loads a pack, and checks that all its positions are in range. Returns NOT_FOUND if there is none.
- */
+/* Loads a pack, or returns NOT_FOUND. Checks `starts`. The reader checks the positions. */
 enum conclave_code set_pack_load(struct kv_transaction *transaction, uint32_t number,
                                  struct set_pack *pack) MUST_USE;
 

@@ -1,10 +1,13 @@
 /* See set_reader.h. */
 #include "governance/state/set_reader.h"
 
+#include <xxhash.h>
+
 #include "common/base/memory.h"
 #include "governance/state/set_pack.h"
 
 #define CACHED_SETS   1024u
+#define CACHED_NAMES  2048u
 #define PLACE_UNKNOWN (UINT16_MAX - 1u)
 
 struct name {
@@ -27,7 +30,8 @@ struct set_reader {
     struct cached_set {
         uint32_t number; /* 0: unused */
         struct places places;
-    } cache[CACHED_SETS]; /* of the sets without a pack */
+    } cache[CACHED_SETS];            /* of the sets without a pack */
+    struct name names[CACHED_NAMES]; /* by the hash of the label, because packs repeat names */
 };
 
 struct set_reader *set_reader_new(struct kv_transaction *transaction, place_function *find_place,
@@ -86,24 +90,33 @@ static enum conclave_code open_pack(struct set_reader *reader, uint32_t number)
     return CONCLAVE_OK;
 }
 
-static enum conclave_code resolve(const struct set_reader *reader, struct name *name)
+/* Sets the place of a name. */
+static enum conclave_code resolve(struct set_reader *reader, struct name *name)
 {
-    return name->place == PLACE_UNKNOWN
-               ? reader->find_place(reader->context, name->label, &name->place)
-               : CONCLAVE_OK;
+    struct name *known =
+        &reader->names[XXH3_64bits(name->label.data, name->label.size) % CACHED_NAMES];
+    if (known->label.size > 0 && slice_equal(known->label, name->label)) {
+        name->place = known->place;
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = reader->find_place(reader->context, name->label, &name->place);
+    if (code == CONCLAVE_OK) {
+        *known = *name;
+    }
+    return code;
 }
 
-static enum conclave_code add_place(const struct set_reader *reader, struct name *name,
-                                    struct places *places)
+static inline enum conclave_code add_place(struct set_reader *reader, struct name *name,
+                                           struct places *places)
 {
-    enum conclave_code code = resolve(reader, name);
+    enum conclave_code code = name->place == PLACE_UNKNOWN ? resolve(reader, name) : CONCLAVE_OK;
     if (code == CONCLAVE_OK && name->place != PLACE_NONE) {
         places->items[places->count++] = name->place;
     }
     return code;
 }
 
-static enum conclave_code read_packed(const struct set_reader *reader, const struct open_pack *pack,
+static enum conclave_code read_packed(struct set_reader *reader, const struct open_pack *pack,
                                       size_t row, struct places *places)
 {
     const uint8_t *start = pack->stored.starts + row * sizeof(uint16_t);
@@ -111,7 +124,9 @@ static enum conclave_code read_packed(const struct set_reader *reader, const str
     enum conclave_code code = CONCLAVE_OK;
     for (size_t i = load_be16(start); code == CONCLAVE_OK && i < end; i++) {
         uint16_t position = load_be16(pack->stored.labels + i * sizeof(uint16_t));
-        code = add_place(reader, &pack->names[position], places);
+        code = position < pack->stored.name_count
+                   ? add_place(reader, &pack->names[position], places)
+                   : CONCLAVE_CORRUPT;
     }
     return code;
 }

@@ -1,7 +1,7 @@
 /* Reads the class sets (labels.h) of many members quickly, from packs (set_pack.h) or from a cache.
  *
  * The caller's function turns each label into a place in a table of its own. It is called about
- * once for each name in a pack, and not once for each member. A reader points into the store, so
+ * once for each name, and not once for each member. A reader points into the store, so
  * nothing may be written while it is in use. */
 #ifndef GOVERNANCE_SET_READER_H
 #define GOVERNANCE_SET_READER_H
