@@ -115,19 +115,21 @@ static const struct kv_operations overlay_operations = {
     .seek_last = overlay_seek_last,
 };
 
-/* Puts all pairs of a layer into `below`, or removes their keys from it. */
+/* Puts all pairs of a layer into `below`, or removes their keys from it. Empties the layer as it
+ * goes, so that `below` can reuse the memory. */
 static enum conclave_code write_layer(struct kv_transaction *layer, struct kv_transaction *below,
                                       bool remove)
 {
-    uint8_t next[KV_KEY_BYTES + 1];
-    struct found pair = seek_in(layer, slice_of("", 0), true);
-    while (pair.code == CONCLAVE_OK) {
+    struct found pair;
+    while ((pair = seek_in(layer, slice_of("", 0), true)).code == CONCLAVE_OK) {
         enum conclave_code code = remove ? kv_remove(below, pair.key)
                                          : kv_put(below, pair.key, pair.value);
-        if (code != CONCLAVE_OK && code != CONCLAVE_NOT_FOUND) { /* only the overlay had the key */
+        if (code == CONCLAVE_OK || code == CONCLAVE_NOT_FOUND) { /* only the overlay had the key */
+            code = kv_remove(layer, pair.key);
+        }
+        if (code != CONCLAVE_OK) {
             return code;
         }
-        pair = seek_in(layer, kv_key_after(pair.key, next), true);
     }
     return pair.code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : pair.code;
 }

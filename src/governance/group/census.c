@@ -45,68 +45,55 @@ static enum conclave_code find_place(void *context, struct slice name, uint16_t 
  * themselves, each of which is on another page of memory. */
 struct window {
     size_t offset; /* of its first byte in a bitmap */
-    uint8_t active[WINDOW_BYTES];
     uint8_t labels[LIMIT_CONSTITUTION_ITEMS][WINDOW_BYTES];
-    bool in_classes[LIMIT_CONSTITUTION_ITEMS];
-    bool in_roles[LIMIT_CONSTITUTION_ITEMS];
 };
-
-/* Counts the bits that are set in both. */
-static uint32_t count_bits(const uint8_t one[WINDOW_BYTES], const uint8_t other[WINDOW_BYTES])
-{
-    uint32_t count = 0;
-    for (size_t at = 0; at < WINDOW_BYTES; at += sizeof(uint64_t)) {
-        uint64_t words[2];
-        memcpy(&words[0], one + at, sizeof words[0]);
-        memcpy(&words[1], other + at, sizeof words[1]);
-        count += (uint32_t)__builtin_popcountll(words[0] & words[1]);
-    }
-    return count;
-}
 
 /* Moves the window's bits into the census. */
 static enum conclave_code flush(struct census *census, struct window *window)
 {
     for (uint32_t i = 0; i < census->count; i++) {
         struct census_label *label = &census->labels[i];
-        uint8_t *bits = window->labels[i];
-        uint32_t taken = count_bits(bits, bits);
-        if (taken == 0) {
+        if (label->counts.taken == 0) {
             continue;
         }
         if (label->bitmap == NULL &&
             (label->bitmap = memory_allocate_zeroed(1, census->bitmap_bytes)) == NULL) {
             return CONCLAVE_NO_MEMORY;
         }
-        label->in_classes = window->in_classes[i];
-        label->in_roles = window->in_roles[i];
-        label->counts.taken += taken;
-        label->counts.active += count_bits(bits, window->active);
-        memcpy(label->bitmap + window->offset, bits, WINDOW_BYTES);
-        memset(bits, 0, WINDOW_BYTES);
+        memcpy(label->bitmap + window->offset, window->labels[i], WINDOW_BYTES);
     }
-    memset(window->active, 0, WINDOW_BYTES);
+    memset(window->labels, 0, census->count * sizeof window->labels[0]);
     return CONCLAVE_OK;
+}
+
+/* Counts a member once for each of the labels, which can be both a class and a role. */
+static void mark(struct census *census, struct window *window, struct member_row row,
+                 const struct places *places, bool are_roles)
+{
+    const size_t byte = row.member / 8 % WINDOW_BYTES;
+    const uint8_t bit = (uint8_t)(1u << row.member % 8);
+    const uint32_t count = places->count;
+    for (uint32_t i = 0; i < count; i++) {
+        struct census_label *label = &census->labels[places->items[i]];
+        uint8_t *bits = &window->labels[places->items[i]][byte];
+        if ((*bits & bit) == 0) {
+            label->counts.taken++;
+            label->counts.active += row.active;
+            *bits |= bit;
+        }
+        *(are_roles ? &label->in_roles : &label->in_classes) = true;
+    }
 }
 
 static enum conclave_code note(struct census *census, struct window *window,
                                const struct member_row *row, const struct places *classes,
                                const struct places *roles)
 {
-    size_t byte = row->member / 8 % WINDOW_BYTES;
-    size_t offset = row->member / 8 - byte;
-    uint8_t bit = (uint8_t)(1u << row->member % 8);
+    size_t offset = (size_t)row->member / 8 / WINDOW_BYTES * WINDOW_BYTES;
     enum conclave_code code = offset == window->offset ? CONCLAVE_OK : flush(census, window);
     window->offset = offset;
-    window->active[byte] |= row->active ? bit : 0;
-    for (uint32_t i = 0; i < classes->count; i++) {
-        window->labels[classes->items[i]][byte] |= bit;
-        window->in_classes[classes->items[i]] = true;
-    }
-    for (uint32_t i = 0; i < roles->count; i++) {
-        window->labels[roles->items[i]][byte] |= bit;
-        window->in_roles[roles->items[i]] = true;
-    }
+    mark(census, window, *row, classes, false);
+    mark(census, window, *row, roles, true);
     return code;
 }
 
@@ -222,10 +209,16 @@ enum conclave_code census_choose(struct census *census, struct slice after, bool
     return code;
 }
 
+void census_release(struct census_label *label)
+{
+    memory_free(label->bitmap);
+    label->bitmap = NULL;
+}
+
 void census_close(struct census *census)
 {
     for (uint32_t i = 0; i < census->count; i++) {
-        memory_free(census->labels[i].bitmap);
+        census_release(&census->labels[i]);
     }
     census->count = 0;
 }

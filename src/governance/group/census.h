@@ -37,6 +37,10 @@ bool census_next(const struct census *census, const struct census_label *label, 
 /* Returns the label with this name after census_take, or NULL. */
 struct census_label *census_find(struct census *census, struct slice name);
 
+/* Frees the bitmap of one label early. Reusing its memory is much faster than touching new pages.
+ */
+void census_release(struct census_label *label);
+
 void census_close(struct census *census);
 
 #endif

@@ -306,7 +306,7 @@ static enum conclave_code check_change(struct machine_context *context, const st
 static enum conclave_code define(struct adoption *adoption, const struct written *written)
 {
     struct machine_context *context = adoption->context;
-    const struct census_label *label = census_find(&adoption->census, written->name);
+    struct census_label *label = census_find(&adoption->census, written->name);
     struct group old = {0};
     enum conclave_code code = label == NULL ? group_load(context->transaction, written->name, &old)
                                             : CONCLAVE_OK;
@@ -319,6 +319,9 @@ static enum conclave_code define(struct adoption *adoption, const struct written
     memcpy(group.title, written->title.data, written->title.size);
     if (code == CONCLAVE_OK) {
         code = label == NULL ? check_change(context, &group) : create(adoption, label, &group);
+    }
+    if (label != NULL) {
+        census_release(label);
     }
     if (code == CONCLAVE_OK) {
         code = group_save(context, &group);
