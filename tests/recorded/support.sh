@@ -78,13 +78,14 @@ conclave() {
     RECORDED_SEED="${case_seed-} $CONCLAVE_KEY $*" RECORDED_TIMER=${RECORDED_TIMER-stopped} \
         timeout --foreground 120 env LD_PRELOAD="$preload" "$programs/conclave" "$@"
     local status=$?
-    case ${1-} in member | group | constitution) wait_for_timers ;; esac
+    case ${1-} in member | group | constitution | decision | mcp) wait_for_timers ;; esac
     return $status
 }
 
-# A change of members or rules starts timers, which must not race with the next command for their
-# places in the log. The leader proposes a due timer as soon as it has applied the entry before. So
-# none is left if the whole log is applied, and has not grown since the previous answer.
+# A change of members or rules starts timers, and so do the effects of a decision. They must not
+# race with the next command for their places in the log. The leader proposes a due timer as soon as
+# it has applied the entry before. So none is left if the whole log is applied, and has not grown
+# since the previous answer.
 wait_for_timers() {
     local before now='' pattern='"(last|applied)": "([0-9]+)".*"(last|applied)": "([0-9]+)"'
     local deadline=$((SECONDS + 120))
@@ -95,8 +96,8 @@ wait_for_timers() {
     done
 }
 
-# Withdraws the proposals in review. Each admission counts their reviews again, in timers that would
-# race with the next admission of the same command.
+# Withdraws the proposals in review. Each change of a member counts their reviews again, in timers
+# that would race with the next change of the same command.
 end_reviews() {
     local id
     for id in A-1 T-late T-review; do conclave proposal withdraw $id -q || return; done
