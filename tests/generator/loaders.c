@@ -10,6 +10,7 @@
 #include "governance/state/labels.h"
 #include "governance/state/replies.h"
 #include "governance/state/set_pack.h"
+#include "governance/state/set_reader.h"
 #include "governance/task/task_record.h"
 #include "governance/track/track_store.h"
 #include "governance/track/workflow_step.h"
@@ -74,10 +75,25 @@ static enum conclave_code load_class_set(const struct record *record)
     return class_set_load(record->transaction, load_be32(record->rest.data), &labels);
 }
 
+static enum conclave_code want_no_label(void *context, struct slice label, uint16_t *place)
+{
+    (void)context;
+    (void)label;
+    *place = PLACE_NONE;
+    return CONCLAVE_OK;
+}
+
 static enum conclave_code load_set_pack(const struct record *record)
 {
-    struct set_pack pack;
-    return set_pack_load(record->transaction, load_be32(record->rest.data), &pack);
+    const uint32_t first = load_be32(record->rest.data) * PACK_SETS + 1;
+    struct set_reader *reader = set_reader_new(record->transaction, want_no_label, NULL);
+    enum conclave_code code = reader == NULL ? CONCLAVE_NO_MEMORY : CONCLAVE_OK;
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < PACK_SETS; i++) {
+        struct places places;
+        code = set_reader_read(reader, first + i, &places);
+    }
+    set_reader_free(reader);
+    return code;
 }
 
 static enum conclave_code load_member_table(const struct record *record)

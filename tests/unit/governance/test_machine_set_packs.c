@@ -1,5 +1,7 @@
 /* Tests that groups and rolls are the same, whether class sets are read from packs or from their
  * own records (state/set_pack.h). */
+#include "governance/group/census.h"
+#include "governance/state/head.h"
 #include "governance/state/set_pack.h"
 #include "unit/support/offices.h"
 
@@ -79,10 +81,45 @@ static void packs_change_no_group_and_no_roll(void **state)
               "{'group':'row50','heads':50,'weight':100},{'group':'row65','heads':1,'weight':2}]");
 }
 
+/* Makes the first label of the first pack point behind its names. */
+static void damage_pack(struct kv_transaction *transaction)
+{
+    struct key key;
+    struct slice value;
+    struct set_pack pack;
+    struct buffer copy;
+    key_of_u32(&key, KEY_SET_PACK, 0);
+    assert_int_equal(store_get(transaction, &key, &value), CONCLAVE_OK);
+    assert_int_equal(set_pack_load(transaction, 0, &pack), CONCLAVE_OK);
+    size_t at = (size_t)(pack.labels - value.data);
+    buffer_init(&copy, KV_VALUE_BYTES);
+    buffer_append(&copy, value.data, at);
+    encode_u16(&copy, (uint16_t)pack.name_count);
+    buffer_append(&copy, value.data + at + 2, value.size - at - 2);
+    assert_int_equal(store_put(transaction, &key, &copy), CONCLAVE_OK);
+    buffer_close(&copy);
+}
+
+static void a_position_outside_a_packs_names_is_corruption(void **state)
+{
+    (void)state;
+    struct kv_transaction *transaction;
+    struct machine_head head;
+    admit(0, PACK_SETS);
+    assert_int_equal(kv_begin(fixture.stores[0], true, &transaction), CONCLAVE_OK);
+    assert_int_equal(head_load(transaction, &head), CONCLAVE_OK);
+    struct census census = {.transaction = transaction, .head = &head};
+    assert_int_equal(census_take(&census, true), CONCLAVE_OK);
+    damage_pack(transaction);
+    assert_int_equal(census_take(&census, true), CONCLAVE_CORRUPT);
+    kv_abort(transaction);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         MACHINE_TEST(packs_change_no_group_and_no_roll, &fixture, 4),
+        MACHINE_TEST(a_position_outside_a_packs_names_is_corruption, &fixture, 5),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
