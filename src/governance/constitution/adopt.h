@@ -1,5 +1,5 @@
 /* Adopts a file as the constitution. Each part is checked while it is written, against the parts
- * before it: groups, powers, policies, tracks, meetings. So an adoption runs in a trial first
+ * before it: groups, powers, policies, tracks, meetings. So an adoption runs in a trial
  * (state/trial.h), and constitution.check needs no rules of its own. */
 #ifndef GOVERNANCE_ADOPT_H
 #define GOVERNANCE_ADOPT_H

@@ -216,7 +216,7 @@ enum conclave_code poll_hold(struct machine_context *context, struct slice id, s
 enum conclave_code poll_flush(struct machine_context *context) MUST_USE;
 
 /* Writes the unsaved progress of `poll`, if it has any, and leaves it marked as unsaved. For a
- * trial, whose writes are discarded. */
+ * trial that will be discarded. */
 enum conclave_code poll_save_copy(struct machine_context *context, struct poll *poll) MUST_USE;
 
 /* Return the totals of the roll for one question, and the totals of the members who can still

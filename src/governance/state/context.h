@@ -6,7 +6,8 @@
  * - OK: the command had its effect.
  * - A failure (store_failed) ends the batch, and halts or stops the node.
  * - Any other code is a refusal, which `error` explains. A refused command must not have written
- *   anything. So every handler finishes its checks before its first write.
+ *   anything of its own (it may save the poll that earlier commands changed). So every handler
+ *   finishes its checks before its first write, or runs in a trial (trial.h).
  *
  * The digest of the state covers every write, in order (common/kv/kv_digest.h). So under a released
  * state machine version, every later program must write the same records in the same order.
