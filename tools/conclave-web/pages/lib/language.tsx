@@ -1,0 +1,82 @@
+// The language of the pages, and their sentences in it.
+//
+// Sources have each sentence in English, as a literal in a call of `t` or `tx`. The English text is
+// also its key in the catalogues (../languages). A key may end with `##` and a note that tells equal
+// words apart: 'Open##a state'.
+import type { ComponentChildren } from 'preact';
+
+/** The languages of the pages, each with its own name for itself. */
+export const LANGUAGES = { en: 'English', de: 'Deutsch', pt: 'Português', ar: 'العربية' };
+export type Language = keyof typeof LANGUAGES;
+
+const CHOICE = 'conclave-language';
+
+const isLanguage = (tag: string): tag is Language => Object.hasOwn(LANGUAGES, tag);
+
+function storedChoice() {
+  try {
+    return localStorage.getItem(CHOICE) ?? '';
+  } catch {
+    return ''; // the browser allows no storage
+  }
+}
+
+const wishes = [storedChoice(), ...(globalThis.navigator?.languages ?? [])];
+
+/** The member's choice, else the browser's, else English. */
+export const language: Language =
+  wishes.map((tag) => tag.split('-')[0] ?? '').find(isLanguage) ?? 'en';
+
+/** The argument for `Intl`: the language, with the browser's region if it has one for it. */
+export const locale = wishes.find((tag) => tag.startsWith(`${language}-`)) ?? language;
+
+/** Stores the member's choice, and loads the page again in that language. */
+export function chooseLanguage(chosen: Language) {
+  localStorage.setItem(CHOICE, chosen);
+  location.reload();
+}
+
+type Forms = Partial<Record<Intl.LDMLPluralRule, string>> & { other: string };
+/** A sentence, or its plural forms, of which the value `count` chooses one. */
+type Message = string | { one: string; other: string };
+
+const catalogue = new Map<string, string | Forms>();
+const plurals = new Intl.PluralRules(language);
+const numbers = new Intl.NumberFormat(locale);
+
+/** Returns the message's texts at even places, and the names of its placeholders between them. */
+function partsOf(message: Message, count: unknown) {
+  const found: string | Forms =
+    catalogue.get(typeof message === 'string' ? message : message.other) ?? message;
+  const text =
+    typeof found === 'string' ? found : (found[plurals.select(Number(count))] ?? found.other);
+  return text.replace(/##.*/, '').split(/\{(\w+)\}/);
+}
+
+/**
+ * Returns a sentence as a string: t('Remove {name}', { name }), or
+ * t({ one: '{count} vote', other: '{count} votes' }, { count }). Call it while rendering, not while
+ * a module is loaded.
+ */
+export const t = (message: Message, values: Record<string, string | number> = {}) =>
+  partsOf(message, values.count)
+    .map((part, at) => {
+      const value = at % 2 === 0 ? part : values[part];
+      return typeof value === 'number' ? numbers.format(value) : value;
+    })
+    .join('');
+
+/**
+ * Like `t`, for the content of an element. Values may be elements, and strings keep their own
+ * direction. So use this for every sentence with a name or a member's text.
+ */
+export const tx = (message: Message, values: Record<string, ComponentChildren>) => (
+  <>
+    {partsOf(message, values.count).map((part, at) => {
+      if (at % 2 === 0) return part;
+      const value = values[part];
+      if (typeof value === 'number') return numbers.format(value);
+      return typeof value === 'string' ? <bdi>{value}</bdi> : value;
+    })}
+  </>
+);
