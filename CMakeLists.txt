@@ -55,10 +55,11 @@ conclave_layer(proof/audit
 conclave_layer(common/json DEPENDS conclave_schema conclave_codec conclave_base PkgConfig::JANSSON PkgConfig::YAJL PkgConfig::SODIUM)
 conclave_layer(client/answer DEPENDS conclave_json conclave_schema conclave_codec conclave_base PkgConfig::JANSSON)
 conclave_layer(client/words DEPENDS conclave_answer conclave_json conclave_base PkgConfig::JANSSON PkgConfig::UTF8PROC)
-add_custom_command(OUTPUT english.c
-    COMMAND "${CMAKE_COMMAND}" "-DINPUT=${PROJECT_SOURCE_DIR}/src/client/words/en.json" -DOUTPUT=english.c -P "${PROJECT_SOURCE_DIR}/cmake/Catalogue.cmake"
-    DEPENDS src/client/words/en.json cmake/Catalogue.cmake)
-target_sources(conclave_words PRIVATE english.c)
+file(GLOB CATALOGUES CONFIGURE_DEPENDS src/client/words/*.json)
+add_custom_command(OUTPUT catalogues.c
+    COMMAND "${CMAKE_COMMAND}" "-DFOLDER=${PROJECT_SOURCE_DIR}/src/client/words" -DOUTPUT=catalogues.c -P "${PROJECT_SOURCE_DIR}/cmake/Catalogue.cmake"
+    DEPENDS ${CATALOGUES} cmake/Catalogue.cmake)
+target_sources(conclave_words PRIVATE catalogues.c)
 conclave_layer(client/history
     DEPENDS conclave_answer conclave_audit conclave_record conclave_json conclave_library conclave_codec conclave_base
             PkgConfig::JANSSON PkgConfig::SODIUM)

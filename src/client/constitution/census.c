@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "client/answer/fields.h"
+#include "client/words/name.h"
 #include "client/words/words.h"
 
 #define NAMES_SHOWN 6u
@@ -217,7 +218,7 @@ const char *census_names(const struct census *census, const uint64_t *set)
     uint32_t shown = count > NAMES_SHOWN ? NAMES_SHOWN / 2 : count;
     for (uint32_t rank = 0, found = 0; found < shown; rank++) {
         if (census_has(set, rank)) {
-            words_add(names, census->members[rank].id);
+            words_add(names, words_name(census->scope, WORDS_MEMBER, census->members[rank].id));
             found++;
         }
     }

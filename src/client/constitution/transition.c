@@ -3,6 +3,7 @@
 #include "client/answer/pager.h"
 #include "client/constitution/planning.h"
 #include "client/words/effect.h"
+#include "client/words/name.h"
 
 /* --- Chairs and labels --- */
 
@@ -26,7 +27,8 @@ static void say_chairs(const struct planning *planning, struct answer list)
             }
         }
         builder_add(&lost, lost.size == 0 ? words_say(list.scope, "plan.chair.no_power") : "");
-        words_add(answer_field_array(chairs, lost.text), census->members[rank].id);
+        words_add(answer_field_array(chairs, lost.text),
+                  words_name(census->scope, WORDS_MEMBER, census->members[rank].id));
     }
     answer_foreach_field (lost, ids, chairs, "") {
         words_add(list, words_count(list.scope, "plan.chair", answer_count(ids, ""), "names",

@@ -18,7 +18,8 @@ static const char *const forms[] = {"zero", "one", "two", "few", "many", "other"
 
 #define FORMS (sizeof forms / sizeof forms[0])
 
-static json_t *translation; /* NULL: English */
+static json_t *translation;                          /* from catalogue_load, or NULL */
+static _Thread_local const struct catalogue *chosen; /* takes the place of `translation` */
 
 /* --- Finding messages --- */
 
@@ -27,16 +28,22 @@ static int compare_id(const void *id, const void *message)
     return strcmp(id, ((const struct catalogue_message *)message)->id);
 }
 
-static const char *find_english(const char *id)
+static const char *find_in(const struct catalogue *catalogue, const char *id)
 {
     const struct catalogue_message *message =
-        bsearch(id, catalogue_english, catalogue_english_count, sizeof *message, compare_id);
+        bsearch(id, catalogue->messages, catalogue->count, sizeof *message, compare_id);
     return message == NULL ? NULL : message->text;
+}
+
+static const char *find_english(const char *id)
+{
+    return find_in(&catalogues[0], id);
 }
 
 static const char *find_translated(const char *id)
 {
-    const char *text = json_string_value(json_object_get(translation, id));
+    const char *text = chosen != NULL ? find_in(chosen, id)
+                                      : json_string_value(json_object_get(translation, id));
     return text != NULL && text[0] != '\0' ? text : NULL;
 }
 
@@ -87,7 +94,8 @@ static const char *find_form(const char *(*find)(const char *id), const char *id
 
 const char *catalogue_find_plural(const char *id, uint64_t count)
 {
-    const char *text = translation == NULL ? NULL : find_form(find_translated, id, count);
+    const char *text =
+        translation == NULL && chosen == NULL ? NULL : find_form(find_translated, id, count);
     return text != NULL ? text : find_form(find_english, id, count);
 }
 
@@ -108,6 +116,42 @@ bool catalogue_has(const char *id)
         return false;
     }
     return find_english(id) != NULL || find_joined(find_english, id, '_', "other") != NULL;
+}
+
+/* --- Built-in languages --- */
+
+const struct catalogue *catalogue_of(const char *language)
+{
+    struct slice first = slice_of(language, strcspn(language, "-"));
+    for (const struct catalogue *each = catalogues; each->language != NULL; each++) {
+        if (slice_is_text(first, each->language)) {
+            return each;
+        }
+    }
+    return NULL;
+}
+
+static void restore_language(void *saved)
+{
+    chosen = *(const struct catalogue **)saved;
+}
+
+bool words_set_language(struct scope *scope, const char *language)
+{
+    const struct catalogue *catalogue = catalogue_of(language);
+    const char *loaded = json_string_value(json_object_get(translation, "language"));
+    if (catalogue == NULL) {
+        return false;
+    }
+    const struct catalogue **saved = scope_allocate(scope, 1, sizeof(const struct catalogue *));
+    if (saved != NULL) {
+        bool yields = catalogue == &catalogues[0] ||
+                      (loaded != NULL && catalogue_of(loaded) == catalogue);
+        *saved = chosen;
+        chosen = yields ? NULL : catalogue;
+        (void)scope_own(scope, saved, restore_language);
+    }
+    return true;
 }
 
 /* --- Checking a translation --- */
@@ -268,8 +312,8 @@ const char *catalogue_load(struct scope *scope, const char *path)
 json_t *catalogue_export(struct scope *scope, const char *prefix)
 {
     json_t *messages = scope_json(scope, json_object());
-    for (size_t i = 0; i < catalogue_english_count; i++) {
-        const char *english_id = catalogue_english[i].id;
+    for (size_t i = 0; i < catalogues[0].count; i++) {
+        const char *english_id = catalogues[0].messages[i].id;
         if (strncmp(english_id, prefix, strlen(prefix)) != 0) {
             continue;
         }

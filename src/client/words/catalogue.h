@@ -5,9 +5,10 @@
  * on a number has one id for each plural form of Unicode CLDR, such as "time.days_one" and
  * "time.days_other". This is the JSON format of i18next v4, which translation tools know.
  *
- * A translation is a file of the same format. Missing and empty messages stay English. Two kinds of
- * entries describe its language: "language" is a tag of BCP 47, and "plural.FORM" lists the numbers
- * that take a form as shell patterns, such as "[2-4] *[!1][2-4]" for the Polish form `few`.
+ * A translation is a file of the same format. Those beside en.json are compiled in too. Missing and
+ * empty messages stay English. Two kinds of entries describe its language: "language" is a tag of
+ * BCP 47, and "plural.FORM" lists the numbers that take a form as shell patterns, such as "[2-4]
+ * *[!1][2-4]" for the Polish form `few`.
  *
  * words.h fills in the values. */
 #ifndef WORDS_CATALOGUE_H
@@ -23,8 +24,22 @@ struct catalogue_message {
     const char *text;
 };
 
-extern const struct catalogue_message catalogue_english[]; /* sorted by id */
-extern const size_t catalogue_english_count;
+/* The messages of one language, as the build has compiled them in. */
+struct catalogue {
+    const char *language;
+    const struct catalogue_message *messages; /* sorted by id */
+    size_t count;
+};
+
+extern const struct catalogue catalogues[]; /* English first; the last has no language */
+
+/* Returns the built-in catalogue for a tag such as "pt" or "pt-BR", or NULL. */
+const struct catalogue *catalogue_of(const char *language);
+
+/* Uses a built-in language in this thread, until `scope` is cleared. Returns false, and changes
+ * nothing, if there is no such language. A translation from catalogue_load takes the place of its
+ * own language, and of English. */
+bool words_set_language(struct scope *scope, const char *language);
 
 /* Uses the translation in a file until `scope` is cleared. Does nothing if `path` is NULL or "".
  * Returns NULL, or a message for the user that says why the file cannot be used.

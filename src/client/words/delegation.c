@@ -1,6 +1,8 @@
 /* See delegation.h. */
 #include "client/words/delegation.h"
 
+#include "client/words/name.h"
+
 #define CARRIERS_SHOWN 10u
 
 /* Appends the weight to `text`, unless the weight equals the number of members. */
@@ -22,8 +24,8 @@ static const char *carriers(struct answer delegation)
             return words_say(scope, "delegation.more_carriers", "carriers", text.text);
         }
         const char *one = words_say(scope, "delegation.carrier", "member",
-                                    words_label(answer_text(carrier, "member")), "heads",
-                                    words_number(carrier, "heads"));
+                                    words_name(scope, WORDS_MEMBER, answer_text(carrier, "member")),
+                                    "heads", words_number(carrier, "heads"));
         builder_add_item(
             &text, words_comma(),
             with_weight(one, answer_at(carrier, "heads"), answer_at(carrier, "weight")));

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "client/answer/fields.h"
-#include "client/answer/phrase.h"
+#include "client/words/name.h"
 #include "client/words/time.h"
 #include "common/base/decimal.h"
 #include "common/base/memory.h"
@@ -133,7 +133,7 @@ static const char *scalar_words(struct answer texts, const char *key, struct ans
         if (is_listed(scope, DURATION_FIELDS, key)) {
             return words_length(scope, number);
         }
-        return is_listed(scope, AMOUNT_FIELDS, key) ? phrase_number(scope, number) : text;
+        return is_listed(scope, AMOUNT_FIELDS, key) ? words_figure(scope, number) : text;
     }
     if (json_is_integer(value.json)) {
         return text;
@@ -217,6 +217,47 @@ static const struct headline *find_headline(const char *kind, struct answer body
     return NULL;
 }
 
+/* The fields of headlines that are ids. `kinds` is the beginning of the kinds of commands. */
+static const struct named_field {
+    const char *kinds;
+    const char *key;
+    enum words_object object;
+} named_fields[] = {
+    {"member.", "id", WORDS_MEMBER},  {"group.", "members", WORDS_MEMBER},
+    {"group.", "group", WORDS_GROUP}, {"meeting.", "id", WORDS_MEETING},
+    {"poll.", "id", WORDS_POLL},      {"proposal.", "id", WORDS_PROPOSAL},
+    {"task.", "owner", WORDS_MEMBER}, {"proposal.transfer", "to", WORDS_MEMBER},
+};
+
+static const char *named_words(struct answer texts, const struct named_field *field,
+                               struct answer value)
+{
+    if (json_is_string(value.json) && is_label(answer_text(value, ""))) {
+        return words_name(value.scope, field->object, answer_text(value, ""));
+    }
+    if (!json_is_array(value.json) || answer_count(value, "") == 0) {
+        return value_words(texts, field->key, value);
+    }
+    struct answer names = words_list(value.scope);
+    answer_foreach (item, value, "") {
+        words_add(names, named_words(texts, field, item));
+    }
+    return words_and_all(names);
+}
+
+static const char *headline_value(struct answer texts, const char *kind, const char *key,
+                                  struct answer value)
+{
+    for (size_t i = 0; i < sizeof named_fields / sizeof named_fields[0]; i++) {
+        const struct named_field *field = &named_fields[i];
+        if (words_have_names() && strcmp(key, field->key) == 0 &&
+            strncmp(kind, field->kinds, strlen(field->kinds)) == 0) {
+            return named_words(texts, field, value);
+        }
+    }
+    return value_words(texts, key, value);
+}
+
 static const char *headline_words(struct answer texts, const struct headline *headline,
                                   struct answer body)
 {
@@ -224,9 +265,10 @@ static const char *headline_words(struct answer texts, const struct headline *he
     for (size_t i = 0; i < HEADLINE_FIELDS && headline->fields[i] != NULL; i++) {
         const char *key = headline->fields[i];
         id_and_values[1 + 2 * i] = key;
-        id_and_values[2 + 2 * i] = strcmp(key, "file") == 0
-                                       ? words_member_text(texts, answer_text(body, "file.title"))
-                                       : value_words(texts, key, answer_field(body, key));
+        id_and_values[2 + 2 * i] =
+            strcmp(key, "file") == 0
+                ? words_member_text(texts, answer_text(body, "file.title"))
+                : headline_value(texts, headline->kind, key, answer_field(body, key));
     }
     return words_fill(body.scope, NULL, id_and_values);
 }

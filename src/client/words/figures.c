@@ -15,7 +15,7 @@ static uint64_t least(struct answer tally, const char *share, const char *of)
 
 const char *words_voted(struct scope *scope, uint64_t voted, uint64_t roll)
 {
-    return words_count(scope, "count.voted", voted, "roll", phrase_number(scope, roll));
+    return words_count(scope, "count.voted", voted, "roll", words_figure(scope, roll));
 }
 
 const char *words_voted_share(struct scope *scope, uint64_t voted, uint64_t roll)
@@ -39,7 +39,7 @@ const char *words_turnout(struct answer tally)
     bool is_met = answer_has(tally, "verdict.quorum_met");
     return words_say(scope, is_met ? "figures.quorum_met" : "figures.quorum_missed", "text", text,
                      "needed",
-                     phrase_number(scope, least(tally, "rule.quorum", "verdict.quorum.1")));
+                     words_figure(scope, least(tally, "rule.quorum", "verdict.quorum.1")));
 }
 
 const char *words_support(struct answer tally)
@@ -54,7 +54,7 @@ const char *words_support(struct answer tally)
     needed = needed == 0 ? 1 : needed; /* zero support never passes */
     const char *text = words_say(scope, id, "have", words_number(tally, "verdict.support.0"), "of",
                                  words_number(tally, "verdict.support.1"), "needed",
-                                 phrase_number(scope, needed));
+                                 words_figure(scope, needed));
     if (answer_u64(tally, "verdict.support.0") >= needed && !answer_has(tally, "verdict.passes")) {
         text = words_say(scope, "figures.tie", "text", text);
     }
@@ -78,7 +78,7 @@ const char *words_vetoes(struct answer tally)
     return words_count(scope, revise < reject ? "figures.vetoes_revise" : "figures.vetoes",
                        answer_u64(tally, "verdict.veto.0"), "of",
                        words_number(tally, "verdict.veto.1"), "class", class, "revise",
-                       phrase_number(scope, revise), "reject", phrase_number(scope, reject));
+                       words_figure(scope, revise), "reject", words_figure(scope, reject));
 }
 
 const char *words_experts(struct answer tally)
@@ -108,7 +108,7 @@ static const char *sums(struct words_question question)
     for (size_t i = 0; i < ids.count && i < FIGURES_SHOWN; i++) {
         words_add(figures,
                   words_say(scope, "figures.option", "option", words_option(question, ids.ids[i]),
-                            "votes", phrase_number(scope, result_votes(tally, ids.ids[i]))));
+                            "votes", words_figure(scope, result_votes(tally, ids.ids[i]))));
     }
     const char *items = words_list_join(figures, words_comma());
     if (ids.count > FIGURES_SHOWN) {
@@ -117,7 +117,7 @@ static const char *sums(struct words_question question)
     }
     return words_say(scope, result_is(tally, "score") ? "figures.sums" : "figures.approvals",
                      "items", items, "of", words_number(tally, "result.of"), "needed",
-                     phrase_number(scope, result_needed(tally)));
+                     words_figure(scope, result_needed(tally)));
 }
 
 /* Returns "in this order: fox, owl = cat, bear". */

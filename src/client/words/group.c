@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "client/words/effect.h"
+#include "client/words/name.h"
 #include "client/words/time.h"
 
 const char *words_power(struct scope *scope, const char *power)
@@ -14,7 +15,7 @@ const char *words_power(struct scope *scope, const char *power)
                          : words_id(scope, "power.over.",
                                     scope_copy(scope, slice_of(power, (size_t)(colon - power))));
     if (id != NULL) {
-        return words_say(scope, id, "group", words_label(colon + 1));
+        return words_say(scope, id, "group", words_name(scope, WORDS_GROUP, colon + 1));
     }
     return words_lookup(scope, "power.to.", power,
                         words_say(scope, "power.command", "kind", words_label(power)));
@@ -42,7 +43,7 @@ const char *words_holders(struct answer groups)
         if (special != NULL) {
             all = either(scope, all, special);
         } else {
-            named = either(scope, named, words_label(name));
+            named = either(scope, named, words_name(scope, WORDS_GROUP, name));
         }
     }
     if (named[0] != '\0') {

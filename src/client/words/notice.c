@@ -2,6 +2,7 @@
 #include "client/words/notice.h"
 
 #include "client/words/effect.h"
+#include "client/words/name.h"
 
 const char *words_notice_kind(struct answer notice)
 {
@@ -20,10 +21,10 @@ static const char *ended_term(struct answer notice)
     struct answer body = effect_body(notice);
     struct answer members = words_list(notice.scope);
     answer_foreach (member, body, "members") {
-        words_add(members, words_label(answer_text(member, "")));
+        words_add(members, words_name(notice.scope, WORDS_MEMBER, answer_text(member, "")));
     }
     return words_say(notice.scope, "notices.term", "members", words_and_all(members), "group",
-                     words_label(answer_text(body, "group")));
+                     words_name(notice.scope, WORDS_GROUP, answer_text(body, "group")));
 }
 
 /* Describes a notice that is not about an effect or an act. Returns NULL for the others. */
@@ -54,8 +55,9 @@ static const char *event_words(struct answer notice, const char *by, const char 
 const char *words_notice_act(struct answer notice, const char *effect)
 {
     struct scope *scope = notice.scope;
-    const char *by = words_label(answer_text(notice, "by"));
-    const char *proposal = words_label(answer_text(notice, "proposal"));
+    const char *by = words_name(notice.scope, WORDS_MEMBER, answer_text(notice, "by"));
+    const char *proposal =
+        words_name(notice.scope, WORDS_PROPOSAL, answer_text(notice, "proposal"));
     if (answer_is(notice, "kind", "effect")) {
         return words_say(scope, "notices.effect", "proposal", proposal, "effect", effect);
     }
@@ -72,8 +74,9 @@ const char *words_notice_act(struct answer notice, const char *effect)
 
 const char *words_notice_for_agent(struct answer notice, struct answer texts)
 {
-    const char *by = words_label(answer_text(notice, "by"));
-    const char *proposal = words_label(answer_text(notice, "proposal"));
+    const char *by = words_name(notice.scope, WORDS_MEMBER, answer_text(notice, "by"));
+    const char *proposal =
+        words_name(notice.scope, WORDS_PROPOSAL, answer_text(notice, "proposal"));
     const char *reason = answer_text(notice, "reason");
     const char *text = event_words(notice, by, proposal);
     if (text == NULL) {

@@ -4,6 +4,7 @@
 #include "client/answer/phrase.h"
 #include "client/words/count.h"
 #include "client/words/figures.h"
+#include "client/words/name.h"
 #include "client/words/result.h"
 
 const char *words_outcome(struct scope *scope, const char *outcome)
@@ -51,10 +52,10 @@ const char *words_closed_early(struct answer object)
     if (!answer_has(object, "closed_early")) {
         return "";
     }
-    return words_say(object.scope,
-                     is_cancelled ? "outcome.cancelled_early" : "outcome.closed_early", "member",
-                     words_label(answer_text(object, "closed_early.by")), "duration",
-                     phrase_duration(object.scope, answer_u64(object, "closed_early.before_end")));
+    return words_say(
+        object.scope, is_cancelled ? "outcome.cancelled_early" : "outcome.closed_early", "member",
+        words_name(object.scope, WORDS_MEMBER, answer_text(object, "closed_early.by")), "duration",
+        phrase_duration(object.scope, answer_u64(object, "closed_early.before_end")));
 }
 
 const char *words_poll_kind(struct answer poll)
@@ -84,11 +85,12 @@ struct answer words_voters(struct answer decision)
     words_add(lines, size_of(answer_at(decision, "tally.roll")));
     answer_foreach (group, decision, "roll_groups") {
         words_add(lines, words_say(scope, "outcome.in_group", "size", size_of(group), "group",
-                                   words_label(answer_text(group, "group"))));
+                                   words_name(scope, WORDS_GROUP, answer_text(group, "group"))));
     }
     if (!answer_is(decision, "recused", "")) {
-        words_add(lines, words_say(scope, "outcome.recused", "member",
-                                   words_label(answer_text(decision, "recused"))));
+        words_add(lines,
+                  words_say(scope, "outcome.recused", "member",
+                            words_name(scope, WORDS_MEMBER, answer_text(decision, "recused"))));
     }
     return lines;
 }

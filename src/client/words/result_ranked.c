@@ -1,7 +1,6 @@
 /* Says why an option won a ranked count (Schulze's method), and which options could not win. */
 #include <string.h>
 
-#include "client/answer/phrase.h"
 #include "client/words/count.h"
 #include "client/words/result_parts.h"
 #include "client/words/share.h"
@@ -16,7 +15,7 @@ static bool beats(struct answer tally, const char *first, const char *second)
 /* Returns how many voters prefer the first option to the second. */
 static const char *votes_for(struct answer tally, const char *first, const char *second)
 {
-    return phrase_number(tally.scope, result_pair(tally, first, second));
+    return words_figure(tally.scope, result_pair(tally, first, second));
 }
 
 /* Returns "fox beats owl 25 to 20". */

@@ -64,21 +64,21 @@ static const char *with_transfers(const struct stage *stage, const char *text)
         if (gain >= least) {
             words_add(gains,
                       words_say(scope, "stv.gain", "option", words_option(stage->question, id),
-                                "votes", phrase_units(scope, gain)));
+                                "votes", words_units(scope, gain)));
         } else if (gain > 0) {
             others++;
             rest += gain;
         }
     }
     if (others > 0) {
-        words_add(gains, words_count(scope, "stv.gain_others", others, "votes",
-                                     phrase_units(scope, rest)));
+        words_add(gains,
+                  words_count(scope, "stv.gain_others", others, "votes", words_units(scope, rest)));
     }
     if (answer_count(gains, "") == 0) {
         return spent > 0 ? words_say(scope, "stv.exhausted", "text", text) : text;
     }
     if (spent > 0) {
-        words_add(gains, words_say(scope, "stv.gain_nobody", "votes", phrase_units(scope, spent)));
+        words_add(gains, words_say(scope, "stv.gain_nobody", "votes", words_units(scope, spent)));
     }
     return words_say(scope, "stv.moves", "text", text, "gains",
                      words_list_join(gains, words_comma()));
@@ -129,14 +129,14 @@ static const char *transfer(const struct stage *stage)
     if (id != NULL) {
         const char *text =
             words_say(scope, "stv.surplus", "option", words_option(stage->question, id), "votes",
-                      phrase_units(scope, votes_of(stage->before, id) - stage->quota));
+                      words_units(scope, votes_of(stage->before, id) - stage->quota));
         return with_transfers(stage, with_tie(stage, id, text));
     }
     id = result_transferred(stage->now, "exclusion");
     if (id == NULL) {
         return NULL;
     }
-    const char *votes = with_tie(stage, id, phrase_units(scope, votes_of(stage->before, id)));
+    const char *votes = with_tie(stage, id, words_units(scope, votes_of(stage->before, id)));
     return with_transfers(stage, words_say(scope, "stv.exclusion", "option",
                                            words_option(stage->question, id), "votes", votes));
 }

@@ -18,7 +18,7 @@ static const char *short_decimal(struct answer share, uint64_t of)
     uint64_t denominator = answer_u64(share, "1");
     return denominator == 0 || hundredths % denominator != 0
                ? NULL
-               : phrase_units(share.scope, hundredths / denominator * (PHRASE_VOTE_UNITS / 100));
+               : words_units(share.scope, hundredths / denominator * (PHRASE_VOTE_UNITS / 100));
 }
 
 const char *words_share(struct answer share)

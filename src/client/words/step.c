@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "client/words/group.h"
+#include "client/words/name.h"
 #include "client/words/time.h"
 
 static const char *with_spaces(struct scope *scope, const char *name)
@@ -176,7 +177,7 @@ const char *words_waits_for(struct answer proposal)
 {
     struct scope *scope = proposal.scope;
     struct answer step = answer_at(proposal, "step");
-    const char *author = words_label(answer_text(proposal, "author"));
+    const char *author = words_name(proposal.scope, WORDS_MEMBER, answer_text(proposal, "author"));
     bool is_active = answer_is(step, "state", "active");
     bool is_voting = answer_is(proposal, "stage", "voting");
     if (answer_is(proposal, "stage", "revision") || answer_is(step, "state", "returned")) {

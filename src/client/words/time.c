@@ -31,7 +31,7 @@ const char *words_length(struct scope *scope, uint64_t duration_ms)
             return words_count(scope, units[i].id, duration_ms / units[i].ms);
         }
     }
-    return scope_format(scope, "%s ms", phrase_number(scope, duration_ms));
+    return scope_format(scope, "%s ms", words_figure(scope, duration_ms));
 }
 
 const char *words_length_short(struct scope *scope, uint64_t duration_ms)

@@ -19,7 +19,7 @@ static const char *find_value(struct scope *scope, struct slice name, const uint
         }
     }
     ASSERT(count != NULL && slice_is_text(name, "count")); /* catalogue_load checks translations */
-    return phrase_number(scope, *count);
+    return words_figure(scope, *count);
 }
 
 const char *words_fill(struct scope *scope, const uint64_t *count, const char *const *id_and_values)
@@ -58,9 +58,35 @@ const char *words_label(const char *text)
     return text[strspn(text, letters)] == '\0' ? text : "?";
 }
 
+/* Replaces the English marks between the digits of a number. */
+static const char *with_marks(struct scope *scope, const char *number)
+{
+    if (strpbrk(number, ",.") == NULL) {
+        return number;
+    }
+    struct builder text = builder_begin(scope);
+    for (const char *at = number; *at != '\0'; at++) {
+        const char digit[] = {*at, '\0'};
+        builder_add(&text, *at == ','   ? catalogue_find("text.thousands")
+                           : *at == '.' ? catalogue_find("text.decimal_point")
+                                        : digit);
+    }
+    return text.text;
+}
+
+const char *words_figure(struct scope *scope, uint64_t number)
+{
+    return with_marks(scope, phrase_number(scope, number));
+}
+
+const char *words_units(struct scope *scope, uint64_t units)
+{
+    return with_marks(scope, phrase_units(scope, units));
+}
+
 const char *words_number(struct answer answer, const char *path)
 {
-    return phrase_number(answer.scope, answer_u64(answer, path));
+    return words_figure(answer.scope, answer_u64(answer, path));
 }
 
 /* --- Sentences --- */

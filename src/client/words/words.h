@@ -42,6 +42,10 @@ const char *words_lookup(struct scope *scope, const char *family, const char *wo
  * member from injecting a sentence into a text for an AI agent. */
 const char *words_label(const char *text);
 
+/* Like phrase_number and phrase_units, with the language's marks between the digits. */
+const char *words_figure(struct scope *scope, uint64_t number);
+const char *words_units(struct scope *scope, uint64_t units);
+
 /* Returns the number at `path`: "12,345". */
 const char *words_number(struct answer answer, const char *path);
 

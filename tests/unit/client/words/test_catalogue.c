@@ -72,6 +72,34 @@ static void a_translation_has_its_own_plural_forms(void **state)
     assert_string_equal(catalogue_find("language"), "en");
 }
 
+static void a_language_lasts_as_long_as_its_scope(void **state)
+{
+    (void)state;
+    struct scope outer = {0};
+    struct scope inner = {.parent = &outer};
+    assert_true(words_set_language(&outer, "de-AT"));
+    assert_string_equal(words_units(&outer, 123450000), "1.234,5");
+    assert_false(words_set_language(&inner, "tlh"));
+    assert_true(words_set_language(&inner, "en"));
+    assert_string_equal(words_units(&inner, 123450000), "1,234.5");
+    scope_clear(&inner);
+    assert_string_equal(catalogue_find("language"), "de");
+    scope_clear(&outer);
+    assert_string_equal(catalogue_find("language"), "en");
+}
+
+static void a_loaded_translation_takes_the_place_of_english(void **state)
+{
+    (void)state;
+    struct scope scope = {0};
+    assert_null(load(&scope, POLISH));
+    assert_true(words_set_language(&scope, "pt"));
+    assert_string_equal(catalogue_find("language"), "pt");
+    assert_true(words_set_language(&scope, "en"));
+    assert_string_equal(words_count(&scope, "time.hours", 1), "godzina");
+    scope_clear(&scope);
+}
+
 static void missing_and_empty_messages_stay_english(void **state)
 {
     (void)state;
@@ -137,6 +165,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(values_are_not_expanded_again),
         cmocka_unit_test(a_translation_has_its_own_plural_forms),
+        cmocka_unit_test(a_language_lasts_as_long_as_its_scope),
+        cmocka_unit_test(a_loaded_translation_takes_the_place_of_english),
         cmocka_unit_test(missing_and_empty_messages_stay_english),
         cmocka_unit_test(bad_translations_are_refused),
         cmocka_unit_test(a_byte_order_mark_is_skipped),

@@ -1,0 +1,81 @@
+/* See name.h. */
+#include "client/words/name.h"
+
+#include "client/words/words.h"
+
+struct names {
+    struct source *source;
+    json_t *known; /* by "METHOD ID", so that a list asks once for each object */
+    struct names *outer;
+};
+
+static _Thread_local struct names *current;
+
+static const struct lookup {
+    const char *method;
+    const char *param;
+    const char *field;
+    bool is_quoted;
+} lookups[] = {
+    [WORDS_MEMBER] = {"member.get", "id", "name", false},
+    [WORDS_GROUP] = {"group.get", "group", "title", false},
+    [WORDS_PROPOSAL] = {"proposal.get", "id", "title", true},
+    [WORDS_POLL] = {"poll.get", "id", "title", true},
+    [WORDS_MEETING] = {"meeting.get", "id", "title", true},
+};
+
+static void release(void *data)
+{
+    const struct names *names = data;
+    current = names->outer;
+}
+
+void words_use_names(struct scope *scope, struct source *source)
+{
+    struct names *names = scope_allocate(scope, 1, sizeof *names);
+    json_t *known = scope_json(scope, json_object());
+    if (names != NULL && known != NULL) {
+        *names = (struct names){source, known, current};
+        current = names;
+        (void)scope_own(scope, names, release);
+    }
+}
+
+bool words_have_names(void)
+{
+    return current != NULL;
+}
+
+/* Returns "" if the object has no name. A name is an ornament, so a failed query fails nothing. */
+static const char *ask(struct scope *scope, const struct lookup *lookup, const char *id)
+{
+    struct scope round = {.parent = scope};
+    enum conclave_code before = current->source->code;
+    struct answer found = source_ask(current->source, lookup->method,
+                                     PARAMS(param_text(lookup->param, id)), .scope = &round,
+                                     .is_quiet = true);
+    current->source->code = before;
+    const char *name = scope_safe(scope, answer_text(found, lookup->field));
+    scope_clear(&round);
+    return name;
+}
+
+const char *words_name(struct scope *scope, enum words_object object, const char *id)
+{
+    if (current == NULL || id[0] == '\0') {
+        return words_label(id);
+    }
+    const struct lookup *lookup = &lookups[object];
+    const char *key = scope_join(scope, " ", lookup->method, id);
+    const char *name = json_string_value(json_object_get(current->known, key));
+    if (name == NULL) {
+        name = ask(scope, lookup, id);
+        if (json_object_set_new(current->known, key, json_string(name)) != 0) {
+            scope_fail(scope);
+        }
+    }
+    if (name[0] == '\0') {
+        return words_label(id);
+    }
+    return lookup->is_quoted ? words_say(scope, "text.title", "title", name) : name;
+}

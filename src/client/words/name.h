@@ -1,0 +1,27 @@
+/* Names members and other objects in sentences. A terminal and an agent get ids, which they can use
+ * in the next command. Pages and mails get names and titles. */
+#ifndef WORDS_NAME_H
+#define WORDS_NAME_H
+
+#include "client/answer/source.h"
+
+enum words_object {
+    WORDS_MEMBER,
+    WORDS_GROUP,
+    WORDS_PROPOSAL,
+    WORDS_POLL,
+    WORDS_MEETING
+};
+
+/* Makes words_name ask `source` in this thread, until `scope` is cleared. The source must last that
+ * long. Sentences then contain texts of members, so never use this for an agent. */
+void words_use_names(struct scope *scope, struct source *source);
+
+/* Returns whether words_use_names is in force. */
+bool words_have_names(void);
+
+/* Returns a member's name, or the title of another object. Returns the id (words_label) if it has
+ * none, or if words_use_names is not in force. */
+const char *words_name(struct scope *scope, enum words_object object, const char *id);
+
+#endif
