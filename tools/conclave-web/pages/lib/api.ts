@@ -1,5 +1,6 @@
 // Requests to the gateway's HTTP API.
 import type * as Api from './answers.d.ts';
+import { language } from './language.tsx';
 import { ROOT, urlOf } from './root.ts';
 
 /** The route of a query, such as "polls/{id}". answers.d.ts has the type of each answer. */
@@ -120,6 +121,9 @@ const WORDED = [
   'tracks',
 ];
 
+/** These documents always have sentences. */
+const WORDED_DOCUMENTS = ['calendar', 'insights', 'plan', 'reports'];
+
 /** Fills in the placeholders of a route, and appends the other parameters as a query string. */
 function addressOf(route: string, params: Params) {
   const query = new URLSearchParams();
@@ -139,7 +143,10 @@ function addressOf(route: string, params: Params) {
  */
 export async function get<R extends Route>(route: R, params: ParamsOf<R>): Promise<Api.Paths[R]> {
   const words = WORDED.includes(route.split('/')[0]) || undefined;
-  const response = await request(addressOf(route, { words, ...params }));
+  const isWorded = words ?? ('words' in params || WORDED_DOCUMENTS.includes(route));
+  const response = await request(
+    addressOf(route, { words, language: isWorded ? language : undefined, ...params }),
+  );
   if (!response.ok) throw await problemOf(response);
   return (await response.json()) as Api.Paths[R];
 }

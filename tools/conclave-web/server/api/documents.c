@@ -12,6 +12,7 @@
 #include "client/words/effect.h"
 #include "common/base/decimal.h"
 #include "server/api/health.h"
+#include "server/api/routes.h"
 
 /* Fails the job because of a wrong parameter. */
 static void fail(struct api_job *job, const char *problem)
@@ -180,7 +181,7 @@ static bool is_parameter(void *context, const char *name, const char *value)
             return true;
         }
     }
-    return http_parameter_is_ignorable(value);
+    return strcmp(name, LANGUAGE_PARAMETER) == 0 || http_parameter_is_ignorable(value);
 }
 
 const char *documents_params(const struct document *document, const struct http_request *request,

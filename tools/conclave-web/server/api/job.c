@@ -5,8 +5,11 @@
 #include <string.h>
 #include <stdio.h>
 
+#include "client/words/catalogue.h"
+#include "client/words/name.h"
 #include "common/json/convert.h"
 #include "server/api/api.h"
+#include "server/client_source.h"
 #include "server/http/problem.h"
 #include "server/limits.h"
 
@@ -102,6 +105,17 @@ static void report_failure(void *context, enum conclave_code code, const char *p
     } else {
         job_refuse(job, code, problem);
     }
+}
+
+void job_use_language(struct api_job *job, struct conclave_client *client)
+{
+    if (job->language == NULL) {
+        return;
+    }
+    job->names = client_source(client, &job->scope);
+    job->names.follows_first = true;
+    (void)words_set_language(&job->scope, job->language);
+    words_use_names(&job->scope, &job->names);
 }
 
 struct source *job_source(struct api_job *job, struct conclave_client *client)

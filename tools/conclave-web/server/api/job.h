@@ -12,7 +12,8 @@ struct api_job {
     struct upstream_job job;
     struct gateway *gateway;
     struct buffer params;
-    uint64_t resets; /* api->resets when the job began */
+    uint64_t resets;      /* api->resets when the job began */
+    const char *language; /* routes_language of the request */
 
     enum conclave_code code;
     struct conclave_failure failure;
@@ -23,6 +24,7 @@ struct api_job {
     /* Only for the job's thread. */
     struct scope scope; /* owns answers and texts until the job has run */
     struct source source;
+    struct source names; /* its failures are not the job's */
     struct conclave_client *client;
 };
 
@@ -45,6 +47,9 @@ void job_fail(struct api_job *job, enum conclave_code code, const struct conclav
 
 /* Sets the code and a message. */
 void job_refuse(struct api_job *job, enum conclave_code code, const char *message);
+
+/* If the job has a language, words are in it and have names for ids, until its scope is cleared. */
+void job_use_language(struct api_job *job, struct conclave_client *client);
 
 /* Returns the source of the job's queries. A failure that it reports sets `code` and `failure`. The
  * first answer sets `index`. */

@@ -80,6 +80,11 @@ static json_t *parameters_of(const struct route *route)
                                   "query", "required", false, "description",
                                   "Add sentences for people, in the fields `words`", "schema",
                                   "type", "boolean"));
+        (void)json_array_append_new(
+            parameters, json_pack("{s:s, s:s, s:b, s:s, s:{s:s}}", "name", LANGUAGE_PARAMETER, "in",
+                                  "query", "required", false, "description",
+                                  "The language of the sentences, which then have names for ids",
+                                  "schema", "type", "string"));
     }
     return parameters;
 }

@@ -8,6 +8,7 @@
 #include "common/json/convert.h"
 #include "server/api/api.h"
 #include "server/api/job.h"
+#include "server/api/routes.h"
 #include "server/http/problem.h"
 
 struct preview {
@@ -48,6 +49,7 @@ static void run(struct upstream_job *job, struct conclave_client *client)
 {
     struct preview *preview = (struct preview *)job;
     preview->job.code = CONCLAVE_OK;
+    job_use_language(&preview->job, client);
     describe(preview, job_source(&preview->job, client));
     scope_clear(&preview->job.scope);
 }
@@ -82,6 +84,7 @@ static void start(struct gateway *gateway, struct http_request *request, const c
     }
     job_open(&preview->job, gateway, &params);
     preview->job.job = (struct upstream_job){.run = run, .done = done};
+    preview->job.language = routes_language(request);
     preview->request = request;
     preview->is_revision = is_revision;
     memcpy(preview->author, author, strlen(author) + 1);

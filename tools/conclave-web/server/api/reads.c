@@ -149,6 +149,7 @@ static void run(struct upstream_job *job, struct conclave_client *client)
         memory_free(read->answer);
         read->answer = NULL;
     }
+    job_use_language(&read->job, client);
     if (read->job.code == CONCLAVE_OK && read->source.document != NULL) {
         read->source.document->make(&read->job, client);
     } else if (read->job.code == CONCLAVE_OK) {
@@ -252,7 +253,9 @@ static void start_again(struct read *read)
     memory_free(read->answer);
     read->answer = NULL;
     buffer_close(&read->job.answer);
+    const char *language = read->job.language;
     job_open(&read->job, read->job.gateway, &read->job.params);
+    read->job.language = language;
     start(read);
 }
 
@@ -347,6 +350,7 @@ static void ask(struct gateway *gateway, struct http_request *request, const cha
     }
     waiter->needed = 0; /* a new query shows everything that was acknowledged so far */
     job_open(&read->job, gateway, &params.pairs);
+    read->job.language = routes_language(request);
     read->param_count = params.count;
     read->source = *source;
     read->waiters = waiter;

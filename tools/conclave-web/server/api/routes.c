@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "client/words/catalogue.h"
 #include "common/base/decimal.h"
 #include "common/codec/writer.h"
 #include "common/json/convert.h"
@@ -157,11 +158,21 @@ bool routes_wants_words(const struct http_request *request)
     return value != NULL && is_true(value);
 }
 
+const char *routes_language(const struct http_request *request)
+{
+    const char *tag = http_parameter(request, LANGUAGE_PARAMETER);
+    if (tag == NULL || tag[0] == '\0') {
+        return NULL;
+    }
+    const struct catalogue *catalogue = catalogue_of(tag);
+    return catalogue == NULL ? "en" : catalogue->language;
+}
+
 static bool is_words(void *context, const char *name, const char *value)
 {
     (void)context;
     (void)value;
-    return strcmp(name, WORDS_PARAMETER) == 0;
+    return strcmp(name, WORDS_PARAMETER) == 0 || strcmp(name, LANGUAGE_PARAMETER) == 0;
 }
 
 bool routes_has_parameters(const struct http_request *request)
@@ -224,7 +235,7 @@ static bool is_known(void *context, const char *name, const char *value)
             return true;
         }
     }
-    if (!http_parameter_is_ignorable(value)) {
+    if (strcmp(name, LANGUAGE_PARAMETER) != 0 && !http_parameter_is_ignorable(value)) {
         given->problem = scope_format(
             given->scope, "there is no parameter \"%.64s\" here; docs/reference/HTTP.md lists them",
             name);

@@ -9,6 +9,9 @@
 /* The parameter that asks the gateway for sentences (words.h). Every route accepts it. */
 #define WORDS_PARAMETER "words"
 
+/* The parameter that chooses the language of sentences. Every route and document accepts it. */
+#define LANGUAGE_PARAMETER "language"
+
 struct route {
     const char *path; /* "polls/{poll}/tally", below /api/v1/ */
     const struct schema_query *query;
@@ -22,7 +25,10 @@ bool routes_in_path(const struct route *route, const struct schema_field *field)
 
 bool routes_wants_words(const struct http_request *request);
 
-/* Returns whether the request has a parameter besides WORDS_PARAMETER. */
+/* Returns the built-in language that the request asks for, "en" for any other, or NULL. */
+const char *routes_language(const struct http_request *request);
+
+/* Returns whether the request has a parameter besides those for words and their language. */
 bool routes_has_parameters(const struct http_request *request);
 
 /* Finds the route of a path such as "polls/lunch/tally". Returns false if none fits.
