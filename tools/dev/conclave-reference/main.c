@@ -39,6 +39,7 @@ static const struct block blocks[] = {
     {"docs/reference/PROTOCOL.md", protocol_print, "roles", false},
     {"docs/reference/HTTP.md", http_print, "routes", false},
     {"tools/conclave-web/pages/lib/answers.d.ts", types_print, "types", true},
+    {"tools/conclave-web/pages/lib/templates.json", templates_print, "templates", true},
     {"docs/guides/AGENTS.md", agents_print, "tools", false},
     {"docs/guides/AGENTS.md", agents_print, "prompts", false},
     {"docs/man/conclave.1", manual_print, "voting", false},

@@ -16,6 +16,9 @@ void http_print(FILE *file, const char *table);
 /* Prints tools/conclave-web/pages/lib/answers.d.ts. */
 void types_print(FILE *file, const char *name);
 
+/* Prints tools/conclave-web/pages/lib/templates.json. */
+void templates_print(FILE *file, const char *name);
+
 /* Prints the tables "tools" and "prompts" of docs/guides/AGENTS.md. */
 void agents_print(FILE *file, const char *table);
 
