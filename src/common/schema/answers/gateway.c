@@ -53,7 +53,16 @@ const struct shape shapes_of_gateway[] = {
 
     GATEWAY("plan", "",
         F("lines", LIST(TEXT), "Each change, then who could do what. Empty if it amends nothing")),
-    GATEWAY("preview", "", F("effects", LIST(TEXT), "A line for each effect")),
+    GATEWAY("preview", "",
+        F("effects", LIST(TEXT), "A line for each effect, or for each change of the constitution"),
+        MAY("refusal", OBJECT(
+            F("place", LIST(ONE_OF(OR(TEXT), OR(NUMBER))), ""),
+            F("code", TEXT, ""),
+            F("reason", TEXT, ""),
+            F("message", TEXT, "")), "As in `constitution.check`"),
+        MAY("warnings", LIST(TEXT), "Of a constitution"),
+        MAY("plan", LIST(TEXT), "Of a constitution: its changes, and who could do what"),
+        WORDS("constitution_words")),
 
     GATEWAY("event_message", "The data of a message in the stream of events.",
         F("index", NUMBER, "The log entry"),

@@ -5237,8 +5237,21 @@ export type Problem = {
 };
 
 export type Preview = {
-  /** A line for each effect */
+  /** A line for each effect, or for each change of the constitution */
   effects: Array<string>;
+  /** As in `constitution.check` */
+  refusal?: {
+    place: Array<string | Integer>;
+    code: string;
+    reason: string;
+    message: string;
+  };
+  /** Of a constitution */
+  warnings?: Array<string>;
+  /** Of a constitution: its changes, and who could do what */
+  plan?: Array<string>;
+  /** With the parameter `words` */
+  words?: ConstitutionWords;
 };
 
 /** The data of a message in the stream of events. */

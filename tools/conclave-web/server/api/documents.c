@@ -11,8 +11,10 @@
 #include "client/report/timezone.h"
 #include "client/words/effect.h"
 #include "common/base/decimal.h"
+#include "common/codec/writer.h"
 #include "server/api/health.h"
 #include "server/api/routes.h"
+#include "server/limits.h"
 
 /* Fails the job because of a wrong parameter. */
 static void fail(struct api_job *job, const char *problem)
@@ -121,6 +123,42 @@ static void make_plan(struct api_job *job, struct conclave_client *client)
     job_answer_json(job, answer_own(&job->scope, json_pack("{s:O}", "lines", lines.json)));
 }
 
+/* --- packed?of=policies --- */
+
+/* Passes a node's answer on as MessagePack. In JSON, numbers and texts look alike, so a program
+ * could not edit the rules and sign them again. */
+static void make_packed(struct api_job *job, struct conclave_client *client)
+{
+    const char *of = (const char *)job->params.data;
+    bool is_file = strcmp(of, "constitution") == 0;
+    const char *method = is_file                       ? "constitution.get"
+                         : strcmp(of, "policies") == 0 ? "policy.list"
+                         : strcmp(of, "tracks") == 0   ? "track.list"
+                                                       : NULL;
+    uint64_t version;
+    if (method == NULL || !decimal_parse_u64(of + strlen(of) + 1, &version)) {
+        fail(job, "name the constitution, policies or tracks, such as packed?of=constitution");
+        return;
+    }
+    struct buffer *params = scope_buffer(&job->scope, LIMIT_QUERY_BYTES);
+    if (params == NULL) {
+        job->code = CONCLAVE_NO_MEMORY;
+        return;
+    }
+    codec_write_map(params, 1);
+    codec_write_text(params, is_file ? "version" : "limit");
+    codec_write_u64(params, is_file ? version : LIMIT_PAGE_ITEMS);
+    struct source *source = job_source(job, client);
+    struct slice answer;
+    enum conclave_code code = source->send(source->context, method, buffer_slice(params), &answer);
+    if (code != CONCLAVE_OK) {
+        job_fail(job, code, client);
+        return;
+    }
+    job->type = "application/msgpack";
+    buffer_append(&job->answer, answer.data, answer.size);
+}
+
 /* --- calendar?member=ada&format=json --- */
 
 static void make_calendar(struct api_job *job, struct conclave_client *client)
@@ -159,6 +197,7 @@ static const struct document documents[] = {
      make_report},
     {"insights", {"poll"}, {""}, UPSTREAM_REPORTS, false, make_insight},
     {"plan", {"proposal", "revision"}, {"", "0"}, UPSTREAM_REPORTS, false, make_plan},
+    {"packed", {"of", "version"}, {"", "0"}, UPSTREAM_QUERIES, false, make_packed},
     {"calendar", {"member", "format"}, {"", "ics"}, UPSTREAM_REPORTS, false, make_calendar},
     {"health", {NULL}, {NULL}, UPSTREAM_WAITS, true, health_make},
 };

@@ -46,6 +46,13 @@ const struct openapi_route openapi_own_routes[] = {
      .parameters = {{"proposal", "The proposal", true},
                     {"revision", "By default the newest", false}},
      .shape = "plan"},
+    {.path = "packed",
+     .summary = "Get the rules as MessagePack, to edit and sign them",
+     .details = "The node's answer to `constitution.get`, `policy.list` or `track.list`. In JSON, "
+                "numbers and texts look alike.",
+     .parameters = {{"of", "constitution, policies or tracks", true},
+                    {"version", "An earlier constitution", false}},
+     .types = {"application/msgpack"}},
     {.path = "calendar",
      .summary = "Get meetings and deadlines",
      .details = "Calendar programs can subscribe to this address.",
@@ -244,12 +251,13 @@ static void add_commands(json_t *paths, json_t *named)
 static void add_preview(json_t *paths, json_t *named)
 {
     static const struct openapi_route route = {
-        .parameters = {{"author", "The member who will sign the command", true},
-                       {"kind", "proposal.submit (default) or proposal.revise", false}}};
+        .parameters = {
+            {"author", "The member who will sign the command", true},
+            {"kind", "proposal.submit (default), proposal.revise or constitution.apply", false}}};
     json_t *operation = add(
         paths, "post", "preview", "Describe the effects of a proposal before it is signed",
         "The request's body is the body of the command, in MessagePack. The answer includes the "
-        "effects that the track fixes. Nothing is checked or changed.",
+        "effects that the track fixes. Nothing is changed, and only a constitution is checked.",
         own_parameters_of(&route), as_json(shape_schema_named(named, "preview")));
     json_t *bytes =
         json_pack("{s:s, s:s}", "type", "string", "contentMediaType", "application/msgpack");

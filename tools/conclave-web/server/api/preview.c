@@ -2,6 +2,7 @@
 #include "server/api/preview.h"
 
 #include "client/constitution/effect_preview.h"
+#include "client/constitution/planner.h"
 #include "client/words/effect.h"
 #include "common/base/memory.h"
 #include "common/codec/envelope.h"
@@ -9,14 +10,58 @@
 #include "server/api/api.h"
 #include "server/api/job.h"
 #include "server/api/routes.h"
+#include "server/api/words.h"
 #include "server/http/problem.h"
+
+enum subject {
+    SUBJECT_SUBMISSION,
+    SUBJECT_REVISION,
+    SUBJECT_CONSTITUTION,
+    SUBJECTS
+};
+
+static const char *const kinds[SUBJECTS] = {"proposal.submit", "proposal.revise",
+                                            "constitution.apply"};
 
 struct preview {
     struct api_job job; /* its params are the command's body */
     struct http_request *request;
-    bool is_revision;
+    enum subject subject;
     char author[];
 };
+
+/* Returns the node's verdict on the file in the body of constitution.apply. */
+static struct answer check_file(struct api_job *job, struct source *source)
+{
+    struct slice verdict;
+    enum conclave_code code =
+        source->send(source->context, "constitution.check", buffer_slice(&job->params), &verdict);
+    if (code != CONCLAVE_OK) {
+        job_fail(job, code, job->client);
+        return answer_borrow(&job->scope, NULL);
+    }
+    return answer_own(&job->scope, convert_packed_to_json(verdict));
+}
+
+/* Answers with the node's refusal of a file, or else with its plan and its rules in words. */
+static void describe_constitution(struct api_job *job, struct source *source, struct answer before,
+                                  struct answer body)
+{
+    struct answer verdict = check_file(job, source);
+    json_t *answer = NULL;
+    if (answer_has(verdict, "refusal")) {
+        answer = json_pack("{s:[], s:O}", "effects", "refusal", answer_at(verdict, "refusal").json);
+    } else if (verdict.json != NULL) {
+        struct answer plan = planner_make(source, before, answer_at(body, "file"), "");
+        if (plan.json != NULL) {
+            api_add_words("constitution.get", body);
+            answer = json_pack("{s:O, s:O, s:O, s:O}", "effects", answer_at(plan, "changes").json,
+                               "warnings", answer_at(plan, "warnings").json, "plan",
+                               planner_summary(plan).json, "words", answer_at(body, "words").json);
+        }
+    }
+    job_answer_json(job, answer_own(&job->scope, answer));
+}
 
 static void describe(struct preview *preview, struct source *source)
 {
@@ -28,7 +73,7 @@ static void describe(struct preview *preview, struct source *source)
         return;
     }
     struct answer present = answer_borrow(&job->scope, NULL);
-    if (preview->is_revision) {
+    if (preview->subject == SUBJECT_REVISION) {
         present =
             source_ask(source, "proposal.get", PARAMS(param_text("id", answer_text(body, "id"))));
     }
@@ -38,6 +83,10 @@ static void describe(struct preview *preview, struct source *source)
     struct answer file =
         answer_at(source_ask(source, "constitution.get", .may_be_missing = true), "file");
     if (job->code != CONCLAVE_OK) {
+        return;
+    }
+    if (preview->subject == SUBJECT_CONSTITUTION) {
+        describe_constitution(job, source, file, body);
         return;
     }
     struct answer lines = words_effects(effect_preview(file, body, present, preview->author));
@@ -69,7 +118,7 @@ static void done(struct upstream_job *job)
 }
 
 static void start(struct gateway *gateway, struct http_request *request, const char *author,
-                  bool is_revision)
+                  enum subject subject)
 {
     struct slice body = http_body(request);
     struct preview *preview = memory_allocate_zeroed(1, sizeof *preview + strlen(author) + 1);
@@ -86,9 +135,11 @@ static void start(struct gateway *gateway, struct http_request *request, const c
     preview->job.job = (struct upstream_job){.run = run, .done = done};
     preview->job.language = routes_language(request);
     preview->request = request;
-    preview->is_revision = is_revision;
+    preview->subject = subject;
     memcpy(preview->author, author, strlen(author) + 1);
-    if (!upstream_start(gateway->upstream, UPSTREAM_QUERIES, &preview->job.job)) {
+    /* A plan reads all members. */
+    enum upstream_lane lane = subject == SUBJECT_CONSTITUTION ? UPSTREAM_REPORTS : UPSTREAM_QUERIES;
+    if (!upstream_start(gateway->upstream, lane, &preview->job.job)) {
         job_refuse(&preview->job, CONCLAVE_BUSY, "the gateway has too many requests in progress");
         done(&preview->job.job);
     }
@@ -98,15 +149,18 @@ void preview_answer(struct gateway *gateway, struct http_request *request)
 {
     const char *author = http_parameter(request, "author");
     const char *kind = http_parameter(request, "kind");
-    bool is_revision = kind != NULL && strcmp(kind, "proposal.revise") == 0;
+    enum subject subject = SUBJECT_SUBMISSION;
+    while (kind != NULL && subject < SUBJECTS && strcmp(kind, kinds[subject]) != 0) {
+        subject++;
+    }
     if (author == NULL || !envelope_id_valid(slice_of_text(author))) {
         problem_answer(request, CONCLAVE_BAD_REQUEST, "the parameter \"author\" must be an id");
-    } else if (kind != NULL && !is_revision && strcmp(kind, "proposal.submit") != 0) {
+    } else if (subject == SUBJECTS) {
         problem_answer(request, CONCLAVE_BAD_REQUEST,
-                       "the kind is proposal.submit or proposal.revise");
+                       "the kind is proposal.submit, proposal.revise or constitution.apply");
     } else if (http_body(request).size == 0) {
         problem_answer(request, CONCLAVE_BAD_REQUEST, "the body of the command is missing");
     } else if (access_check(gateway, request, access_readers())) {
-        start(gateway, request, author, is_revision);
+        start(gateway, request, author, subject);
     }
 }
