@@ -3,12 +3,13 @@
 import { render, type ComponentType } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { useArrival } from './lib/arrival.ts';
+import { t } from './lib/language.tsx';
 import { follow, watchState } from './lib/live.ts';
-import { followLinks, match, useLocation } from './lib/router.ts';
+import { followLinks, match, navigate, useLocation } from './lib/router.ts';
 import { useToken } from './lib/token.ts';
 import { showInvisible } from './lib/visible.ts';
 import { loadWords, wordsLoaded } from './lib/words.ts';
-import { Boundary, Frame } from './parts/frame.tsx';
+import { Boundary, Frame, isDoor } from './parts/frame.tsx';
 import { NewKeys } from './parts/new_keys.tsx';
 import { Heading } from './parts/parts.tsx';
 import { Home } from './views/home.tsx';
@@ -17,14 +18,28 @@ import { Home } from './views/home.tsx';
 type View = ComponentType<Record<'id' | 'poll' | 'question', string> & { search: URLSearchParams }>;
 type Values = Record<string, string>;
 
+/** Returns the view of an old address. It leads to `pattern`, with the same values and query. */
+const moved = (pattern: string): View =>
+  function Moved({ id }) {
+    useEffect(() => {
+      const path = pattern.replace(':id', encodeURIComponent(id));
+      navigate(path + location.search + location.hash, { replace: true });
+    }, []);
+    return null;
+  };
+
 /** The path of each page, and its component. */
 const VIEWS: [string, () => Promise<View>][] = [
   ['/', async () => Home],
+  ['/search', async () => (await import('./views/decisions.tsx')).Decisions],
+  ['/new', async () => (await import('./views/chair.tsx')).Chair],
   ['/polls', async () => (await import('./views/polls.tsx')).Polls],
   ['/polls/:id', async () => (await import('./views/poll.tsx')).Poll],
   ['/decisions', async () => (await import('./views/decisions.tsx')).Decisions],
   ['/decisions/:poll/:question', async () => (await import('./views/decision.tsx')).Decision],
   ['/verify', async () => (await import('./views/verify.tsx')).Verify],
+  ['/sign-in', async () => (await import('./views/keys.tsx')).Keys],
+  ['/account', async () => (await import('./views/keys.tsx')).Keys],
   ['/keys', async () => (await import('./views/keys.tsx')).Keys],
   ['/reports', async () => (await import('./views/reports.tsx')).Reports],
   ['/calendar', async () => (await import('./views/calendar.tsx')).Calendar],
@@ -37,14 +52,16 @@ const VIEWS: [string, () => Promise<View>][] = [
   ['/proposals/:id/revise', async () => (await import('./views/submit.tsx')).Revise],
   ['/submit', async () => (await import('./views/submit.tsx')).Submit],
   ['/tasks', async () => (await import('./views/tasks.tsx')).AllTasks],
+  ['/people', async () => (await import('./views/members.tsx')).Members],
   ['/members', async () => (await import('./views/members.tsx')).Members],
   ['/members/:id', async () => (await import('./views/member.tsx')).Member],
   ['/groups', async () => (await import('./views/groups.tsx')).Groups],
   ['/groups/:id', async () => (await import('./views/groups.tsx')).Group],
+  ['/rules', async () => (await import('./views/constitution.tsx')).Constitution],
   ['/constitution', async () => (await import('./views/constitution.tsx')).Constitution],
   ['/notices', async () => (await import('./views/notices.tsx')).Notices],
   ['/policies', async () => (await import('./views/policies.tsx')).Policies],
-  ['/chair', async () => (await import('./views/chair.tsx')).Chair],
+  ['/chair', async () => moved('/new')],
   ['/chair/admit', async () => (await import('./views/chair_admit.tsx')).AdmitMember],
   ['/chair/open-poll', async () => (await import('./views/chair_open_poll.tsx')).OpenPoll],
   ['/chair/meeting', async () => (await import('./views/chair_meeting.tsx')).NewMeeting],
@@ -63,15 +80,16 @@ function find(path: string): { load: () => Promise<View>; values: Values } | nul
 
 const NotFound = () => (
   <>
-    <Heading title="There is no such page">
-      Perhaps the address has a typing error, or the page has moved.
+    <Heading title={t('There is no such page')}>
+      {t('Perhaps the address has a typing error, or the page has moved.')}
     </Heading>
     <p class="row">
       <a class="button main" href="/">
-        Go to the first page
+        {t('Go to Home')}
       </a>
-      <a href="/polls">All polls</a>
-      <a href="/proposals">All proposals</a>
+      <a class="button" href="/search">
+        {t('Search')}
+      </a>
     </p>
   </>
 );
@@ -82,12 +100,12 @@ const NotFound = () => (
  */
 const NotLoaded = () => (
   <>
-    <Heading title="This page could not be loaded">
-      The server may have been updated, or the connection is lost.
+    <Heading title={t('This page could not be loaded')}>
+      {t('The server may have been updated, or the connection is lost.')}
     </Heading>
     <p>
       <button class="main" onClick={() => location.reload()}>
-        Load it again
+        {t('Load it again')}
       </button>
     </p>
   </>
@@ -116,8 +134,8 @@ function App() {
   }, []);
   useArrival(shown?.path);
   return (
-    <Frame path={path}>
-      <NewKeys />
+    <Frame path={shown?.path ?? path}>
+      {!isDoor(shown?.path ?? path) && <NewKeys />}
       {shown && (
         <Boundary key={shown.path}>
           <shown.View {...NO_VALUES} {...shown.values} search={search} />

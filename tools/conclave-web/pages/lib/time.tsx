@@ -1,7 +1,8 @@
-// Formats times for people, in the time zone and the date format of their browser. All times are
+// Formats times for people, in the time zone and the language of their browser. All times are
 // milliseconds since 1970.
 import { useEffect, useState } from 'preact/hooks';
-import { capital, counted, message } from './words.ts';
+import { locale, t } from './language.tsx';
+import { capital, message } from './words.ts';
 
 const UNITS = [
   ['year', 31_557_600_000],
@@ -12,67 +13,83 @@ const UNITS = [
   ['second', 1000],
 ] as const;
 const EXACT_UNITS = UNITS.slice(2);
-/** The reader's variant of English if the browser names one, because the pages are in English. */
-const LANGUAGE = navigator.languages.find((language) => language.startsWith('en-')) ?? 'en-GB';
+/** English without a region would write the month before the day. */
+const LANGUAGE = locale === 'en' ? 'en-GB' : locale;
 
-const absolute = new Intl.DateTimeFormat(LANGUAGE, { dateStyle: 'medium', timeStyle: 'short' });
-const exact = new Intl.DateTimeFormat(LANGUAGE, {
-  weekday: 'short',
-  day: 'numeric',
-  month: 'short',
-  hour: 'numeric',
-  minute: '2-digit',
-});
-const clock = new Intl.DateTimeFormat(LANGUAGE, { timeStyle: 'short' });
-const date = new Intl.DateTimeFormat(LANGUAGE, { dateStyle: 'medium' });
-const short = new Intl.DateTimeFormat(LANGUAGE, { day: 'numeric', month: 'short' });
-const day = new Intl.DateTimeFormat(LANGUAGE, { weekday: 'long', day: 'numeric', month: 'long' });
+/** Returns a function that formats times. It prepares itself at its first use, which is slow. */
+function formatter(options: Intl.DateTimeFormatOptions) {
+  let format: Intl.DateTimeFormat | undefined;
+  return (ms: number) => (format ??= new Intl.DateTimeFormat(LANGUAGE, options)).format(ms);
+}
 
-/** Returns "3 days". Falls back to the browser's formatting if the catalogue is not loaded. */
+const CLOCK = { hour: 'numeric', minute: '2-digit' } as const;
+const LONG_DAY = { weekday: 'long', day: 'numeric', month: 'long' } as const;
+const relative = new Intl.RelativeTimeFormat(LANGUAGE);
+const named = new Intl.RelativeTimeFormat(LANGUAGE, { numeric: 'auto' });
+
+/** Returns "3 days". */
 const countOf = (count: number, unit: string) =>
-  counted(`time.${unit}s`, count) ??
   count.toLocaleString(LANGUAGE, { style: 'unit', unit, unitDisplay: 'long' });
 
 /** Formats a time relative to now: "in 2 hours", "3 days ago". */
 export function fromNow(ms: number) {
-  const distance = Math.abs(ms - Date.now());
-  const [unit, size] = UNITS.find(([, each]) => distance >= each) ?? ['second', 1000];
-  const count = Math.round(distance / size);
-  const id = count === 0 ? 'time.now' : ms > Date.now() ? 'time.in' : 'time.ago';
-  return message(id, { duration: countOf(count, unit) }) ?? absolute.format(ms);
+  const ahead = ms - Date.now();
+  const [unit, size] = UNITS.find(([, each]) => Math.abs(ahead) >= each) ?? ['second', 1000];
+  const count = Math.round(Math.abs(ahead) / size);
+  return count === 0 ? named.format(0, 'second') : relative.format(Math.sign(ahead) * count, unit);
 }
 
 /** Formats "22 Dec 2026, 14:30". */
-export const dateTime = (ms: number) => absolute.format(ms);
+export const dateTime = formatter({ dateStyle: 'medium', timeStyle: 'short' });
 
 /** Formats "Tue 22 Dec, 14:30". */
-export const dayAndTime = (ms: number) => exact.format(ms);
+export const dayAndTime = formatter({ weekday: 'short', day: 'numeric', month: 'short', ...CLOCK });
+
+/** Formats "Tuesday 22 December at 14:30". */
+export const deadlineOf = formatter({ ...LONG_DAY, ...CLOCK });
+
+/** Formats "22 December 2026 at 14:30 CET", for records and for paper. */
+export const fullTime = formatter({
+  day: 'numeric',
+  month: 'long',
+  year: 'numeric',
+  ...CLOCK,
+  timeZoneName: 'short',
+});
 
 /** Formats "14:30". */
-export const clockTime = (ms: number) => clock.format(ms);
+export const clockTime = formatter({ timeStyle: 'short' });
 
 /** Formats "22 Dec 2026". */
-export const dateOf = (ms: number) => date.format(ms);
+export const dateOf = formatter({ dateStyle: 'medium' });
+
+/** Formats "22 December 2026". */
+export const longDate = formatter({ dateStyle: 'long' });
 
 /** Formats "22 Dec". */
-export const dayAndMonth = (ms: number) => short.format(ms);
+export const dayAndMonth = formatter({ day: 'numeric', month: 'short' });
+
+const longDay = formatter(LONG_DAY);
+const monthOf = formatter({ month: 'short' });
 
 /** Formats a day: "Today", "Tomorrow" or "Thursday 24 December". */
 export function dayOf(ms: number) {
   const midnight = (at: number) => new Date(at).setHours(0, 0, 0, 0);
   // A day may have 23 or 25 hours.
   const days = Math.round((midnight(ms) - midnight(Date.now())) / 86_400_000);
-  const id = ['time.yesterday', 'time.today', 'time.tomorrow'][days + 1];
-  const name = id && message(id);
-  return name ? capital(name) : day.format(ms);
+  return Math.abs(days) <= 1 ? capital(named.format(days, 'day')) : longDay(ms);
 }
 
 /** Formats a duration in its largest unit: "3 hours", "2 days". */
 export function lengthOf(ms: number) {
   const [unit, size] = UNITS.find(([, each]) => ms >= 2 * each) ??
     UNITS.find(([, each]) => ms >= each) ?? ['second', 1000];
-  return (ms < 1000 && message('time.under_a_second')) || countOf(Math.round(ms / size), unit);
+  return ms < 1000 ? t('< 1 second') : countOf(Math.round(ms / size), unit);
 }
+
+/** Formats the time until a deadline: "3 days left". */
+export const timeLeft = (ms: number) =>
+  ms > Date.now() ? t('{duration} left', { duration: lengthOf(ms - Date.now()) }) : t('Overdue');
 
 /** Formats a duration without rounding: "90 days". */
 export function exactLength(ms: number) {
@@ -88,7 +105,7 @@ export const toLocalInput = (ms: number) =>
   new Date(ms - new Date(ms).getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
 
 /** The reader's time zone, such as "Europe/Berlin". */
-export const timeZone = () => absolute.resolvedOptions().timeZone;
+export const timeZone = () => new Intl.DateTimeFormat().resolvedOptions().timeZone;
 
 /** Returns the reader's present offset from UTC, such as "+05:30". */
 export function zoneOffset() {
@@ -98,8 +115,8 @@ export function zoneOffset() {
 }
 
 /**
- * Shows a time relative to now, and the exact time as its tooltip. The text is updated while the
- * page is open.
+ * Shows a time relative to now, and the exact time as its tooltip and on paper. The text is updated
+ * while the page is open.
  */
 export function Time({ at }: { at: string | number }) {
   const ms = Number(at);
@@ -111,11 +128,19 @@ export function Time({ at }: { at: string | number }) {
     return () => clearInterval(timer);
   }, [untilNext]);
   return (
-    <time dateTime={new Date(ms).toISOString()} title={absolute.format(ms)}>
-      {fromNow(ms)}
+    <time dateTime={new Date(ms).toISOString()} title={fullTime(ms)} data-full={fullTime(ms)}>
+      <span>{fromNow(ms)}</span>
     </time>
   );
 }
+
+/** Shows a day as a leaf of a calendar. It only decorates, so a text must give the date too. */
+export const DateTile = ({ at }: { at: number }) => (
+  <span class="date" aria-hidden="true">
+    {monthOf(at)}
+    <b>{new Date(at).getDate().toLocaleString(LANGUAGE)}</b>
+  </span>
+);
 
 /** Shows a text of the catalogue with a time in the place of `{time}`: "closes in 2 hours". */
 export function TimeIn({

@@ -1,9 +1,10 @@
-// A button for important commands. It first shows the effect and the command to be signed, and asks
-// for confirmation.
+// A button for important commands. It first shows the effect, and asks for confirmation. The
+// command to be signed is folded away below it.
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type * as Api from '../lib/answers.d.ts';
 import { keyText } from '../lib/keys.ts';
+import { t } from '../lib/language.tsx';
 import { useProblem } from '../lib/problem.ts';
 import type { Command, Kind } from '../lib/sign.ts';
 import { submitOnce } from '../lib/submit_once.ts';
@@ -14,15 +15,26 @@ const isList = (value: unknown): value is unknown[] => Array.isArray(value);
 
 /** Shows the value of the field `name` of a command. */
 function readable(name: string, value: unknown): ComponentChildren {
-  if (value === null) return 'nobody';
+  if (value === null) return t('nobody');
   if (value instanceof Uint8Array)
-    return <span class="id">{name === 'key' ? keyText(value) : `${value.length} bytes`}</span>;
+    return (
+      <span class="id">
+        {name === 'key'
+          ? keyText(value)
+          : t({ one: '{count} byte', other: '{count} bytes' }, { count: value.length })}
+      </span>
+    );
   if (isList(value)) {
-    if (value.length === 0) return 'none';
+    if (value.length === 0) return t('none');
     if (name === 'changes')
       return (
         <details>
-          <summary>{value.length} changes of the clocks</summary>
+          <summary>
+            {t(
+              { one: '{count} change of the clocks', other: '{count} changes of the clocks' },
+              { count: value.length },
+            )}
+          </summary>
           {value.filter(isList).map(([at, offset]) => (
             <div>
               {dateTime(Number(at))}: {String(offset)}
@@ -44,7 +56,7 @@ export function Signed({ kind, body }: { kind?: string; body: object }) {
     <dl class="facts small">
       {kind && (
         <>
-          <dt>command</dt>
+          <dt>{t('command')}</dt>
           <dd class="id">{kind}</dd>
         </>
       )}
@@ -53,7 +65,7 @@ export function Signed({ kind, body }: { kind?: string; body: object }) {
         .map(([name, value]) => (
           <>
             <dt>{name}</dt>
-            <dd>{readable(name, value)}</dd>
+            <dd dir="auto">{readable(name, value)}</dd>
           </>
         ))}
     </dl>
@@ -116,7 +128,14 @@ export function Act<K extends Kind>({
   return (
     <div class="stack">
       <div>
-        <button ref={opener} class={look} hidden={asked !== null} disabled={busy} onClick={ask}>
+        <button
+          type="button"
+          ref={opener}
+          class={look}
+          hidden={asked !== null}
+          disabled={busy}
+          onClick={ask}
+        >
           {label}
         </button>
       </div>
@@ -129,20 +148,21 @@ export function Act<K extends Kind>({
           ref={panel}
         >
           <div class="stack">{children}</div>
-          <details open>
-            <summary>What you sign</summary>
+          <details>
+            <summary>{t('What you sign')}</summary>
             <Signed {...asked} />
           </details>
           <div class="row">
             <button
+              type="button"
               class={danger ? 'danger filled' : 'main'}
               disabled={busy}
               onClick={() => send(asked)}
             >
-              {busy ? 'Sending …' : confirm}
+              {busy ? t('Sending …') : confirm}
             </button>
-            <button disabled={busy} onClick={close}>
-              Not now
+            <button type="button" disabled={busy} onClick={close}>
+              {t('Not now')}
             </button>
           </div>
         </div>

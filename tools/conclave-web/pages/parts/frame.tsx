@@ -4,22 +4,36 @@ import { Component, type ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { reloadAll, useAnswer } from '../lib/answer.ts';
 import { useIdentity } from '../lib/keys.ts';
+import { locale, t, tx } from '../lib/language.tsx';
 import { watchState, type State } from '../lib/live.ts';
-import { useReader } from '../lib/reader.ts';
+import { reloadNames } from '../lib/names.ts';
+import { useReader, type Reader } from '../lib/reader.ts';
+import { Brand, LanguageChoice, useHello } from './brand.tsx';
+import { Icon, type IconName } from './icon.tsx';
 import { Heading } from './parts.tsx';
+import { Face } from './person.tsx';
 
-const PLACES = [
-  ['/', 'Home'],
-  ['/polls', 'Polls'],
-  ['/proposals', 'Proposals'],
-  ['/tasks', 'Tasks'],
-  ['/decisions', 'Decisions'],
-  ['/calendar', 'Calendar'],
-  ['/members', 'Members'],
-  ['/reports', 'Reports'],
+/** The five places. Each has its own address first, and then those of the pages that lie in it. */
+const places = (): [IconName, string, string[]][] => [
+  ['home', t('Home'), ['/']],
+  ['vote', t('Proposals'), ['/proposals', '/polls', '/submit']],
+  ['decided', t('Decisions'), ['/decisions']],
+  ['people', t('People'), ['/people', '/members', '/groups']],
+  ['rules', t('Rules'), ['/rules', '/constitution', '/policies']],
 ];
+const morePages = () => [
+  ['/calendar', t('Calendar')],
+  ['/tasks', t('Tasks')],
+  ['/reports', t('Reports')],
+  ['/history', t('History')],
+  ['/verify', t('Check a receipt')],
+  ['/cluster', t('Servers')],
+  ['/licenses.txt', t('Licences')],
+];
+/** Pages that show a `Door` in place of the frame. */
+const DOORS = ['/join', '/lost'];
 /** Pages that work without reading the cluster. */
-const OPEN_PLACES = ['/keys', '/verify'];
+const OPEN_PLACES = ['/sign-in', '/account', '/keys', '/verify', '/mail'];
 /**
  * Shorter outages are not shown, because a restart or the election of a leader takes about a
  * second.
@@ -29,6 +43,8 @@ const FOUND_MS = 5000;
 
 const isWithin = (place: string, path: string) =>
   place === '/' ? path === '/' : path === place || path.startsWith(`${place}/`);
+
+export const isDoor = (path: string) => DOORS.some((door) => isWithin(door, path));
 
 /** Shows a message in place of a page whose code has thrown an error. */
 export class Boundary extends Component<object, { problem?: Error }> {
@@ -45,17 +61,17 @@ export class Boundary extends Component<object, { problem?: Error }> {
     if (!problem) return this.props.children;
     return (
       <>
-        <Heading title="This page has failed">
-          This is a fault of the page, not yours. Nothing was sent because of it.
+        <Heading title={t('This page has failed')}>
+          {t('This is a fault of the page, not yours. Nothing was sent because of it.')}
         </Heading>
         <p class="row">
           <button class="main" onClick={() => location.reload()}>
-            Load it again
+            {t('Load it again')}
           </button>
-          <a href="/">Go to the first page</a>
+          <a href="/">{t('Go to Home')}</a>
         </p>
         <details>
-          <summary>For a report of the fault</summary>
+          <summary>{t('For a report of the fault')}</summary>
           <pre>{problem.stack ?? problem.message}</pre>
         </details>
       </>
@@ -98,14 +114,16 @@ function Connection({ leaderless }: { leaderless: boolean }) {
     <div class="connection" role="status">
       {lost && (
         <p class="note warn">
-          The connection is lost. What you see may be old; this page tries to reconnect.
+          {t('The connection is lost. What you see may be old; this page tries to reconnect.')}
         </p>
       )}
-      {found && !lost && <p class="note good">Connected again. This page is up to date.</p>}
+      {found && !lost && <p class="note good">{t('Connected again. This page is up to date.')}</p>}
       {halted && !lost && (
         <p class="note warn">
-          You can read everything, but votes are not counted at the moment, because too few servers
-          of the cluster run. <a href="/cluster">See the cluster</a>
+          {t(
+            'Too few of our servers run, so votes are not counted now. You can still read.',
+          )}{' '}
+          <a href="/cluster">{t('See the servers')}</a>
         </p>
       )}
     </div>
@@ -115,108 +133,125 @@ function Connection({ leaderless }: { leaderless: boolean }) {
 /** Shows how many items of the to-do list wait for the member. */
 const Count = ({ count, more }: { count: number; more: boolean }) =>
   count > 0 && (
-    <>
-      {' '}
-      <span class="count">
-        {count}
+    <span class="count">
+      <span aria-hidden="true">
+        {count.toLocaleString(locale)}
         {more && '+'}
-        <span class="hidden"> {count === 1 ? 'thing waits' : 'things wait'} for you</span>
       </span>
-    </>
+      <span class="unseen">
+        {t({ one: '{count} thing needs you', other: '{count} things need you' }, { count })}
+      </span>
+    </span>
   );
 
 /** Shown in place of pages that this reader may not see. */
 const MembersOnly = () => (
   <>
-    <Heading title="For members">Only members can read here.</Heading>
+    <Heading title={t('For members')}>{t('Only members can read here.')}</Heading>
     <p>
-      <a class="button main" href="/keys">
-        Sign in or make a key
+      <a class="button main" href="/sign-in">
+        {t('Sign in')}
       </a>
     </p>
-    <p>If you are new, make a key: the page then gives you a link for whoever admits members.</p>
+    <p>{t('If you are new, ask a member for an invitation.')}</p>
   </>
 );
 
+/** Shows who is signed in, as a link to their account. */
+function Me({ reader: { id, member, chair, applicant }, path }: { reader: Reader; path: string }) {
+  const name = member?.name || id;
+  return (
+    <a
+      class="me row"
+      href="/account"
+      aria-current={isWithin('/account', path) ? 'page' : undefined}
+    >
+      <Face id={id} name={name} />
+      <span class="grow">
+        <b aria-hidden="true">
+          <bdi>{name}</bdi>
+        </b>
+        <span class="unseen">{tx('Signed in as {name}', { name })}</span>
+        <small>{chair ? t('Chair') : applicant ? t('Applicant') : t('Your account')}</small>
+      </span>
+    </a>
+  );
+}
+
 export function Frame({ path, children }: { path: string; children?: ComponentChildren }) {
-  const { id: member, member: me, chair, bound, powers } = useReader();
+  const reader = useReader();
+  const member = reader.id;
   const isVisitor = useIdentity() === null;
-  const [menu, setMenu] = useState(false);
   const known = useRef(member);
-  useEffect(() => setMenu(false), [path]);
   useEffect(() => {
-    if (known.current !== member) reloadAll();
+    if (known.current === member) return;
     known.current = member;
+    reloadAll();
+    reloadNames();
   }, [member]);
-  const start = useAnswer(
-    '',
-    {},
-    (event) => event.type === 'cluster.changed' || event.type === 'leader.changed',
-  ).value;
+  const hello = useHello();
   const todo = useAnswer(
     member ? 'todo' : null,
     { member },
     (event) => event.type !== 'ballot.in' || event.member === member,
   ).value;
-  const count = <Count count={todo?.items.length ?? 0} more={todo?.more ?? false} />;
-  const isClosed =
-    isVisitor && start?.reads === 'members' && !OPEN_PLACES.some((place) => isWithin(place, path));
-  const places = [
-    ...PLACES,
-    ...(bound ? [['/constitution', 'Constitution']] : []),
-    ...(chair || powers.length > 0 ? [['/chair', chair ? 'Chair' : 'Powers']] : []),
-  ];
+  const isIn = (pages: string[]) => pages.some((page) => isWithin(page, path));
+  const current = (...pages: string[]) => (isIn(pages) ? 'page' : undefined);
+  if (isDoor(path)) return <>{children}</>;
+  const isClosed = isVisitor && hello?.reads === 'members' && !isIn(OPEN_PLACES);
   return (
-    <>
-      <a class="skip" href="#main">
-        Skip to the content
-      </a>
-      <header class="top" onKeyDown={({ key }) => key === 'Escape' && setMenu(false)}>
-        <div>
-          <a class="brand" href="/">
-            {start?.name ?? 'Conclave'}
+    <div class="app">
+      <header>
+        <a class="skip" href="#main">
+          {t('Skip to the content')}
+        </a>
+        <Brand />
+        <div class="tools">
+          <a class="button" href="/search">
+            <Icon name="search" />
+            <span>{t('Search')}</span>
           </a>
-          <button
-            class="menu"
-            aria-expanded={menu}
-            aria-controls="pages"
-            onClick={() => setMenu(!menu)}
-          >
-            Menu{!menu && count}
-          </button>
-          <nav id="pages" class={menu ? 'open' : ''} aria-label="Pages">
-            {places.map(([place, name]) => (
-              <a href={place} aria-current={isWithin(place, path) ? 'page' : undefined}>
+          {member && (
+            <a class="button" href="/new">
+              <Icon name="plus" />
+              <span>{t('New')}</span>
+            </a>
+          )}
+        </div>
+        <nav class="places" aria-label={t('Main')}>
+          {places().map(([icon, name, pages]) => (
+            <a href={pages[0]} aria-current={current(...pages)}>
+              <Icon name={icon} />
+              {name}
+              {icon === 'home' && (
+                <Count count={todo?.items.length ?? 0} more={todo?.more ?? false} />
+              )}
+            </a>
+          ))}
+        </nav>
+        {member && <Me reader={reader} path={path} />}
+        {isVisitor && (
+          <a class="button" href="/sign-in">
+            {t('Sign in')}
+          </a>
+        )}
+      </header>
+      <div class="sheet">
+        <main id="main" tabindex={-1}>
+          <Connection leaderless={hello?.leader === '0'} />
+          {isClosed ? <MembersOnly /> : children}
+        </main>
+        <footer>
+          <nav aria-label={t('More pages')}>
+            {morePages().map(([page, name]) => (
+              <a href={page} aria-current={current(page)}>
                 {name}
-                {place === '/' && count}
               </a>
             ))}
           </nav>
-          <a class="who" href="/keys" aria-current={isWithin('/keys', path) ? 'page' : undefined}>
-            {member ? (
-              <>
-                <span class="hidden">Signed in as </span>
-                {me?.name || member}
-              </>
-            ) : (
-              'Sign in'
-            )}
-          </a>
-        </div>
-      </header>
-      <main id="main" tabindex={-1}>
-        <Connection leaderless={start?.leader === '0'} />
-        {isClosed ? <MembersOnly /> : children}
-      </main>
-      <footer>
-        <nav aria-label="More pages">
-          {!bound && <a href="/constitution">Constitution</a>}
-          <a href="/history">History</a>
-          <a href="/cluster">Cluster</a>
-          <a href="/verify">Check a receipt</a>
-          <a href="/licenses.txt">Licences</a>
-        </nav>
-      </footer>
-    </>
+          <LanguageChoice />
+        </footer>
+      </div>
+    </div>
   );
 }

@@ -3,8 +3,13 @@ import type { ComponentChildren } from 'preact';
 import { useId, useState } from 'preact/hooks';
 import type { Loading } from '../lib/answer.ts';
 import { isNotFound, Problem } from '../lib/api.ts';
+import { useIdentity } from '../lib/keys.ts';
+import { t } from '../lib/language.tsx';
 import { useProblem } from '../lib/problem.ts';
+import { adviceFor } from '../lib/refusals.ts';
 import type { Tone } from '../lib/tone.ts';
+import { capital } from '../lib/words.ts';
+import { Icon, type IconName } from './icon.tsx';
 
 /**
  * Renders `children(value)` when the answer has arrived. Until then it shows that the page is
@@ -23,39 +28,46 @@ export function Loaded<T>({
       <Failure problem={from.problem} retry={isNotFound(from.problem) ? undefined : from.reload} />
     );
   return (
-    <p class="quiet loading" role="status">
-      Loading …
+    <p class="soft loading" role="status">
+      {t('Loading …')}
     </p>
   );
 }
 
+/** The refusals that the page of the account explains. */
+const ABOUT_ACCOUNT = ['key_revoked', 'bad_signature', 'not_active', 'unknown_author'];
+
 /** Shows an error, with a button to try again if `retry` is given. */
 export function Failure({ problem, retry }: { problem: Error; retry?: () => void }) {
   const code = problem instanceof Problem ? problem.code : '';
+  const isSignedIn = Boolean(useIdentity());
+  const wayIn = isSignedIn ? (
+    <a href="/account">{t('See your account')}</a>
+  ) : (
+    <a href="/sign-in">{t('Sign in')}</a>
+  );
   if (code === 'proof_needed')
     return (
-      <div class="note">
-        <p>
-          Only members can read this. <a href="/keys">Sign in</a>
-        </p>
-      </div>
-    );
-  if (code === 'not_active')
-    return (
-      <div class="note warn" role="alert">
-        <p>You are not an active member at the moment.</p>
-      </div>
-    );
-  return (
-    <div class="note bad" role="alert">
-      <p>
-        {problem.message.slice(0, 1).toUpperCase()}
-        {problem.message.slice(1)}
+      <p class="note">
+        {t('Only members can read this.')} {wayIn}
       </p>
+    );
+  const advice = adviceFor(code);
+  const sentence = <p dir="auto">{capital(problem.message)}</p>;
+  return (
+    <div class={code === 'not_active' ? 'note warn' : 'note bad'} role="alert">
+      {advice ? <p>{advice}</p> : sentence}
+      {ABOUT_ACCOUNT.includes(code) && <p>{wayIn}</p>}
+      {advice && code !== 'unreachable' && (
+        <details>
+          <summary>{t('What the server said')}</summary>
+          {sentence}
+        </details>
+      )}
       {retry && (
         <p>
           <button type="button" onClick={retry}>
-            Try again
+            {t('Try again')}
           </button>
         </p>
       )}
@@ -73,8 +85,8 @@ export const Heading = ({
   children?: ComponentChildren;
   actions?: ComponentChildren;
 }) => (
-  <header class="heading">
-    <div>
+  <header class="head">
+    <div class="stack tight">
       <h1 tabindex={-1}>{title}</h1>
       {children && <p class="lead">{children}</p>}
     </div>
@@ -83,27 +95,120 @@ export const Heading = ({
 );
 
 export const Badge = ({ tone = '', children }: { tone?: Tone; children?: ComponentChildren }) => (
-  <span class={`badge ${tone}`}>{children}</span>
+  <span class={`tag ${tone}`}>{children}</span>
 );
 
-/** Shows a section of a page with a heading. */
+/** Shows a section of a page with a heading. `aside` stands at the end of the heading's line. */
 export function Section({
   title,
+  aside,
+  card = false,
   children,
   id,
 }: {
   title: ComponentChildren;
+  aside?: ComponentChildren;
+  card?: boolean;
   children?: ComponentChildren;
   id?: string;
 }) {
   const own = useId();
   return (
-    <section class="card" aria-labelledby={id ?? own}>
-      <h2 id={id ?? own}>{title}</h2>
+    <section class={card ? 'card' : 'stack tight'} aria-labelledby={id ?? own}>
+      <div class="title">
+        <h2 id={id ?? own}>{title}</h2>
+        {aside}
+      </div>
       {children}
     </section>
   );
 }
+
+/** Shows one sentence about the state of something, and perhaps what to do about it. */
+export const Status = ({
+  tone = '',
+  icon,
+  action,
+  children,
+}: {
+  tone?: Tone;
+  icon: IconName;
+  action?: ComponentChildren;
+  children?: ComponentChildren;
+}) => (
+  <div class={`status ${tone}`}>
+    <Icon name={icon} />
+    <p class="grow">{children}</p>
+    {action}
+  </div>
+);
+
+/** Shows a list of `Fact`. */
+export const Facts = ({ children }: { children?: ComponentChildren }) => (
+  <ul class="facts">{children}</ul>
+);
+
+export const Fact = ({
+  icon,
+  title,
+  children,
+}: {
+  icon: IconName;
+  title: ComponentChildren;
+  children?: ComponentChildren;
+}) => (
+  <li>
+    <Icon name={icon} />
+    <div class="grow">
+      <b>{title}</b>
+      {children && <small>{children}</small>}
+    </div>
+  </li>
+);
+
+/**
+ * Shows a row of a `ul.list` that leads to a page. `lead` is a face or a glyph, `children` are a
+ * line below the title, and `end` stands at the end.
+ */
+export const Item = ({
+  lead,
+  href,
+  title,
+  end,
+  children,
+}: {
+  lead?: ComponentChildren;
+  href: string;
+  title: ComponentChildren;
+  end?: ComponentChildren;
+  children?: ComponentChildren;
+}) => (
+  <li>
+    {lead}
+    <a class="grow" href={href}>
+      <b>{typeof title === 'string' ? <bdi>{title}</bdi> : title}</b>
+      {children && <small>{children}</small>}
+    </a>
+    {end}
+  </li>
+);
+
+/** Shows links that choose what a list has. */
+export const Tabs = ({
+  label,
+  items,
+}: {
+  label: string;
+  items: { href: string; text: ComponentChildren; current: boolean }[];
+}) => (
+  <nav class="tabs" aria-label={label}>
+    {items.map(({ href, text, current }) => (
+      <a href={href} aria-current={current ? 'true' : undefined}>
+        {text}
+      </a>
+    ))}
+  </nav>
+);
 
 /** Shows a message for an empty list, with a suggested action. */
 export const Empty = ({
@@ -119,16 +224,16 @@ export const Empty = ({
   </div>
 );
 
-/** Renders `children(shown)` for the first `step` items, and a button that shows `step` more. */
+/** Renders `children(shown)` for the first `step` items, and the button `more` for the next. */
 export function Shortened<T>({
   items,
   step,
-  noun,
+  more,
   children,
 }: {
   items: T[];
   step: number;
-  noun: string;
+  more: string;
   children: (shown: T[]) => ComponentChildren;
 }) {
   const [most, setMost] = useState(step);
@@ -138,7 +243,7 @@ export function Shortened<T>({
       {items.length > most && (
         <div>
           <button type="button" onClick={() => setMost(most + step)}>
-            Show more {noun}
+            {more}
           </button>
         </div>
       )}
@@ -166,7 +271,7 @@ export function Table({
   );
   return (
     <table class="blocks" role="table">
-      <caption class={showCaption ? '' : 'hidden'}>{caption}</caption>
+      <caption class={showCaption ? '' : 'unseen'}>{caption}</caption>
       <thead role="rowgroup">
         <tr role="row">
           {heads.map(({ name, number }) => (
@@ -212,7 +317,7 @@ export const Figures = ({
         <dt>{name}</dt>
         <dd>
           <b>{value}</b>
-          {note && <span class="quiet small">{note}</span>}
+          {note && <span class="small">{note}</span>}
         </dd>
       </div>
     ))}
@@ -269,7 +374,7 @@ export function Action({
   disabled = false,
 }: {
   run: () => Promise<unknown>;
-  kind?: '' | 'main' | 'danger';
+  kind?: '' | 'main' | 'main big' | 'danger' | 'link';
   children?: ComponentChildren;
   disabled?: boolean;
 }) {

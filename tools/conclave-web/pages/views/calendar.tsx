@@ -199,7 +199,7 @@ export function Calendar({ search }: { search: URLSearchParams }) {
         <div class="stack">
           <Loaded from={events}>
             {(items) => (
-              <Shortened items={items} step={EVENTS_STEP} noun="events">
+              <Shortened items={items} step={EVENTS_STEP} more="Show more events">
                 {(shown) => <Days items={shown} />}
               </Shortened>
             )}

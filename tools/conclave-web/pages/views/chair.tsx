@@ -128,7 +128,7 @@ function Applicants() {
       {applicants.length > 0 && (
         <>
           <h3>Applicants</h3>
-          <Shortened items={applicants} step={APPLICANTS_STEP} noun="applicants">
+          <Shortened items={applicants} step={APPLICANTS_STEP} more="Show more applicants">
             {(shown) => (
               <ul class="list">
                 {shown.map((member) => (

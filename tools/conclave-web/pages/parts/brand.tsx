@@ -1,0 +1,39 @@
+// What the frame and the door share: the group's name and logo, and the choice of a language.
+import { useAnswer } from '../lib/answer.ts';
+import { chooseLanguage, language, LANGUAGES, t, type Language } from '../lib/language.tsx';
+
+/** Returns what everybody may know of the cluster. */
+export const useHello = () =>
+  useAnswer('', {}, ({ type }) => type.startsWith('cluster.') || type === 'leader.changed').value;
+
+export function Brand() {
+  const hello = useHello();
+  return (
+    <a class="brand" href="/">
+      <svg class="logo" viewBox="0 0 32 32" aria-hidden="true">
+        {[0, 1, 2, 3, 4, 5, 6, 7].map((seat) => (
+          <circle cx="16" cy="8" r="2" transform={`rotate(${45 * seat} 16 16)`} />
+        ))}
+      </svg>
+      <bdi>{hello?.name || 'Conclave'}</bdi>
+    </a>
+  );
+}
+
+export function LanguageChoice() {
+  const tags = Object.keys(LANGUAGES) as Language[];
+  return (
+    <select
+      class="language"
+      aria-label={t('Language')}
+      value={language}
+      onChange={({ currentTarget }) => chooseLanguage(tags[currentTarget.selectedIndex])}
+    >
+      {tags.map((tag) => (
+        <option value={tag} lang={tag}>
+          {LANGUAGES[tag]}
+        </option>
+      ))}
+    </select>
+  );
+}
