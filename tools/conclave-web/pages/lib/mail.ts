@@ -133,8 +133,8 @@ export async function mailInvitations(people: Invitee[]) {
   return handed;
 }
 
-/** Corrects the address of somebody who has not joined, and mails the invitation there. */
-export const correctAddress = (id: string, address: string) =>
+/** Mails an invitation again, to a corrected address if one is given. Only its inviter may. */
+export const correctAddress = (id: string, address?: string) =>
   postSigned<Handed>('correct', { id, address });
 
 /** Returns the addresses of the members `ids` (1,000 at most), or of all who have one. */
@@ -152,17 +152,14 @@ export async function memberAddresses(ids?: string[]) {
 // --- Without a key ---
 
 /**
- * Asks for a mail with the link `/lost#id=ID&ticket=TICKET`. The answer is the same for an address
+ * Asks for a mail with the link `/lost?member=ID&ticket=TICKET`. The answer is the same for an address
  * that nobody has.
  */
 export const mailLostLink = (address: string) => post<object>('lost', JSON.stringify({ address }));
 
-/** Mails the officers the link `/recover#id=ID&key=KEY&proof=PROOF`, all in base64url but the id. */
-export const mailRecoveryRequest = (ticket: string, key: Uint8Array, proof: Uint8Array) =>
-  post<{ emailed: number }>(
-    'recover',
-    JSON.stringify({ ticket, key: toBase64(key), proof: toBase64(proof) }),
-  );
+/** Mails the officers the request of a new key (device.ts). `ticket` is from the link above. */
+export const mailRecoveryRequest = (ticket: string, request: string) =>
+  post<{ emailed: number }>('recover', JSON.stringify({ ticket, request }));
 
 export const confirmAddress = (token: string) =>
   post<{ address: string }>('confirm', JSON.stringify({ token }));
