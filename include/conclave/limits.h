@@ -210,4 +210,14 @@
 #define LIMIT_SECOND_CALL_LEAST_MS (30ull * 24u * 3600u * 1000u)
 #define LIMIT_SECOND_CALL_MOST_MS  (365ull * 24u * 3600u * 1000u)
 
+/* Recoveries and open links */
+#define LIMIT_RECOVERY_OFFICERS      8u /* that a constitution can require */
+#define LIMIT_RECOVERY_WAIT_LEAST_MS (2ull * 24u * 3600u * 1000u)
+#define LIMIT_RECOVERY_WAIT_MOST_MS  (90ull * 24u * 3600u * 1000u)
+#define LIMIT_CONFIRMATIONS          16u   /* for one member at a time */
+#define LIMIT_CONFIRMED_A_DAY        10u   /* keys that one officer confirms in 24 hours */
+#define LIMIT_LINKS_A_DAY            8u    /* open links that one officer opens in 24 hours */
+#define LIMIT_LINK_ASKS              1000u /* requests to join with one open link */
+#define LIMIT_LINK_MS                (366ull * 24u * 3600u * 1000u)
+
 #endif

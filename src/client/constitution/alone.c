@@ -46,6 +46,9 @@ static void find_abilities(struct abilities *abilities)
     const struct planning *planning = abilities->planning;
     const struct census *census = &planning->census;
     answer_foreach_field (power, groups, census->file, "powers") {
+        if (strcmp(power, "recover") == 0 && powers_recovery_officers(planning) > 1) {
+            continue;
+        }
         bool is_group = strncmp(power, "group:", strlen("group:")) == 0;
         add_ability(abilities, is_group ? ABILITY_GROUP : ABILITY_POWER,
                     is_group ? power + strlen("group:") : power, powers_holders(planning, power));

@@ -45,6 +45,9 @@ enum routes_change {
 /* The powers that name no group. The list ends with NULL. */
 extern const char *const powers_general[];
 
+/* Returns how many holders of `recover` must confirm a new key. */
+uint64_t powers_recovery_officers(const struct planning *planning);
+
 /* Adds the message `id` about a list of names, unless that is empty. */
 void planning_say_names(struct answer list, const char *id, struct answer names);
 

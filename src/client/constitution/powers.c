@@ -3,11 +3,12 @@
 
 #include "client/constitution/planning.h"
 #include "client/words/time.h"
+#include "common/schema/recovery.h"
 
 /* The most searches that are repeated without the managers whom an effect on a group excludes. */
 #define RECOUNTS_MAX 256u
 
-const char *const powers_general[] = {"rules",    "membership", "register", "polls",
+const char *const powers_general[] = {"rules",    "membership", "register", "recover", "polls",
                                       "meetings", "moderate",   "nodes",    NULL};
 
 /* A way to do something: by hand, or on a route. */
@@ -25,6 +26,34 @@ uint64_t *powers_holders(const struct planning *planning, const char *power)
     const struct census *census = &planning->census;
     return census_groups(census, answer_field(answer_at(census->file, "powers"), power),
                          CENSUS_ACTING);
+}
+
+uint64_t powers_recovery_officers(const struct planning *planning)
+{
+    uint64_t officers = answer_u64(planning->census.file, "recovery.officers");
+    return officers > 0 ? officers : DEFAULT_RECOVERY_OFFICERS;
+}
+
+/* Returns the way to recover a seat by hand, which takes several officers. */
+static struct way by_officers(const struct planning *planning)
+{
+    struct way way = no_way;
+    uint64_t officers = powers_recovery_officers(planning);
+    if (census_count(&planning->census, powers_holders(planning, "recover")) >= officers) {
+        way.power = "recover";
+        way.figures.pass = (uint32_t)officers;
+    }
+    return way;
+}
+
+/* Fills in a message about recoveries by hand. */
+static const char *recovery_text(const struct planning *planning, const char *id)
+{
+    struct scope *scope = planning->scope;
+    uint64_t wait_ms = answer_u64(planning->census.file, "recovery.wait");
+    return words_say(scope, id, "count", scope_number(scope, powers_recovery_officers(planning)),
+                     "names", census_names(&planning->census, powers_holders(planning, "recover")),
+                     "time", words_length(scope, wait_ms > 0 ? wait_ms : DEFAULT_RECOVERY_WAIT_MS));
 }
 
 static struct way by_hand(const struct planning *planning, const char *power)
@@ -91,7 +120,8 @@ static struct way way_to_change(const struct planning *planning, const char *gro
 /* Returns the easiest way to use a whole power. The amending track has all powers. */
 static struct way way_to_use(const struct planning *planning, const char *power)
 {
-    struct way best = by_hand(planning, power);
+    struct way best = strcmp(power, "recover") == 0 ? by_officers(planning)
+                                                    : by_hand(planning, power);
     for (size_t i = 0; i < planning->route_count; i++) {
         struct answer track = planning->routes[i].question.track;
         if (answer_contains(track, "may", power) || answer_contains(track, "may", "rules")) {
@@ -107,6 +137,9 @@ static const char *way_text(const struct planning *planning, struct way way)
 {
     if (way.route != NULL) {
         return words_say(planning->scope, "plan.way.track", "track", way.route->label);
+    }
+    if (way.power != NULL && strcmp(way.power, "recover") == 0) {
+        return recovery_text(planning, "plan.way.recover");
     }
     if (way.power != NULL &&
         answer_contains(answer_field(answer_at(planning->census.file, "powers"), way.power), "",
@@ -265,6 +298,11 @@ struct answer powers_detours(const struct planning *planning)
     }
     if (answer_count(sentences, "") == 0) {
         words_add(sentences, words_say(scope, "plan.detour.none"));
+    }
+    if (answer_count(planning->census.file, "powers.recover") > 0) {
+        words_add(sentences, recovery_text(planning, by_officers(planning).power != NULL
+                                                         ? "plan.detour.recover"
+                                                         : "plan.detour.recover_few"));
     }
     words_add(sentences, calls_text(planning));
     return sentences;

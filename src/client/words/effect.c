@@ -40,6 +40,10 @@ static const struct headline {
     {"meeting.set-occurrence", "effect.occurrence", {"id", "day"}},
     {"meeting.update", "effect.change_meeting", {"id"}},
     {"member.admit", "effect.admit", {"id"}},
+    {"member.answer", "effect.answer", {"id", "status"}},
+    {"member.recover", "effect.recover", {"id", "key"}},
+    {"member.replace-keys", "effect.replace_keys", {"id", "key"}},
+    {"member.stop", "effect.stop", {"key"}},
     {"member.remove-key", "effect.remove_key", {"id", "key"}},
     {"member.revoke", "effect.revoke", {"id"}},
     {"member.update", "effect.status", {"id", "status"}},
@@ -56,6 +60,7 @@ static const struct headline {
     {"proposal.reject", "effect.reject", {"id"}},
     {"proposal.repeat", "effect.repeat", {"id"}},
     {"proposal.transfer", "effect.transfer", {"id", "to"}},
+    {"recovery.withdraw", "effect.withdraw_confirmation", {"id"}},
     {"task.add", "effect.add_task", {"owner", "on"}},
     {"task.update", "effect.change_task", {"task"}},
 };
@@ -123,7 +128,7 @@ static const char *scalar_words(struct answer texts, const char *key, struct ans
     const char *text = json_is_string(value.json) ? answer_text(value, "")
                                                   : answer_format(value, "{}");
     uint64_t number;
-    if (strcmp(key, "key") == 0) {
+    if (strcmp(key, "key") == 0 || strcmp(key, "by") == 0) {
         return key_words(texts, text);
     }
     if (decimal_parse_u64(text, &number)) {
@@ -192,7 +197,8 @@ static const char *fields_words(struct answer texts, struct answer body,
     struct scope *scope = body.scope;
     struct builder fields = builder_begin(scope);
     answer_foreach_field (key, value, body, "") {
-        if (!is_shown(shown, key)) {
+        /* The cluster has verified a proof, and it tells a reader nothing. */
+        if (!is_shown(shown, key) && (shown == NULL || strcmp(key, "proof") != 0)) {
             const char *name = words_lookup(scope, "effect.field.", key, NULL);
             name = name != NULL ? name : name_words(texts, key);
             builder_add_item(&fields, "; ",

@@ -13,10 +13,12 @@
 #include "common/schema/member.h"
 #include "common/schema/node.h"
 #include "common/schema/notice.h"
+#include "common/schema/open_link.h"
 #include "common/schema/policy.h"
 #include "common/schema/poll.h"
 #include "common/schema/proposal.h"
 #include "common/schema/record.h"
+#include "common/schema/recovery.h"
 #include "common/schema/session.h"
 #include "common/schema/task.h"
 #include "common/schema/todo.h"
@@ -33,9 +35,11 @@
     MEMBER_COMMANDS(C) \
     NODE_COMMANDS(C) \
     NOTICE_COMMANDS(C) \
+    OPEN_LINK_COMMANDS(C) \
     POLICY_COMMANDS(C) \
     POLL_COMMANDS(C) \
     PROPOSAL_COMMANDS(C) \
+    RECOVERY_COMMANDS(C) \
     TASK_COMMANDS(C) \
     TRACK_COMMANDS(C)
 
@@ -52,10 +56,12 @@
     MEMBER_QUERIES(Q) \
     NODE_QUERIES(Q) \
     NOTICE_QUERIES(Q) \
+    OPEN_LINK_QUERIES(Q) \
     POLICY_QUERIES(Q) \
     POLL_QUERIES(Q) \
     PROPOSAL_QUERIES(Q) \
     RECORD_QUERIES(Q) \
+    RECOVERY_QUERIES(Q) \
     TASK_QUERIES(Q) \
     TODO_QUERIES(Q) \
     TRACK_QUERIES(Q)
@@ -77,9 +83,11 @@
     MEMBER_EVENTS(E) \
     NODE_EVENTS(E) \
     NOTICE_EVENTS(E) \
+    OPEN_LINK_EVENTS(E) \
     POLICY_EVENTS(E) \
     POLL_EVENTS(E) \
     PROPOSAL_EVENTS(E) \
+    RECOVERY_EVENTS(E) \
     TASK_EVENTS(E) \
     TRACK_EVENTS(E)
 

@@ -11,11 +11,11 @@
 #define TODO_ITEM(F) \
     F(kind, WORD, REQUIRED, 0, 0, \
       "vote, quorum, question, answered, mention, concern, task, reassign, review, discuss, " \
-      "revise, plan, report, repeat, stuck, apply, applicant, notices, moved, cancelled or " \
-      "meeting") \
+      "revise, plan, report, repeat, stuck, apply, applicant, notices, recovery, recover, asks, " \
+      "moved, cancelled or meeting") \
     F(id, TEXT, REQUIRED, 0, 0, \
-      "What to act on: the poll, proposal or meeting, or the number of the comment, task or " \
-      "latest notice") \
+      "What to act on: the poll, proposal, meeting or member, or the number of the comment, " \
+      "task or latest notice") \
     F(on, TEXT, REQUIRED, 0, 0, \
       "Its subject, such as proposal/P-001, or empty. For `apply` under a constitution: track/ID") \
     F(title, TEXT, REQUIRED, 0, 0, "Its title") \

@@ -231,6 +231,8 @@ static enum conclave_code publish(struct machine_context *context, struct adopti
     constitution->title = adoption->file.title;
     constitution->default_category = adoption->file.default_category;
     constitution->second_call_ms = adoption->file.second_call_ms;
+    constitution->recovery_officers = (uint32_t)adoption->file.recovery_officers;
+    constitution->recovery_wait_ms = adoption->file.recovery_wait_ms;
     constitution->by = enactment == NULL ? adoption->author : none;
     constitution->proposal = enactment != NULL ? enactment->proposal : none;
     constitution->decision = enactment != NULL ? enactment->decision : none;

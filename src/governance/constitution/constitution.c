@@ -9,6 +9,8 @@
     FIELD(SLICE, default_category) \
     FIELD(SLICE, amending_track)   \
     FIELD(U64, second_call_ms)     \
+    FIELD(U32, recovery_officers)  \
+    FIELD(U64, recovery_wait_ms)   \
     FIELD(SLICE, by)               \
     FIELD(SLICE, proposal)         \
     FIELD(SLICE, decision)         \

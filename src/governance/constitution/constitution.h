@@ -24,6 +24,8 @@ struct constitution {
     struct slice default_category; /* empty: none */
     struct slice amending_track;
     uint64_t second_call_ms;
+    uint32_t recovery_officers;
+    uint64_t recovery_wait_ms;
     struct slice by;       /* the member who applied it by hand, or empty */
     struct slice proposal; /* the proposal that enacted it, or empty */
     struct slice decision; /* "poll/question" of that proposal, or empty */

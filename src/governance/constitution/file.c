@@ -1,6 +1,7 @@
 /* See file.h. */
 #include "governance/constitution/file.h"
 
+#include "common/schema/recovery.h"
 #define COUNT_OF(array_) (sizeof(array_) / sizeof((array_)[0]))
 
 #define DEFAULT_SECOND_CALL_MS (90ull * 24u * 3600u * 1000u)
@@ -134,6 +135,36 @@ static enum conclave_code check_sections(struct machine_context *context, struct
         (name_), CODEC_##type_, (required_), offsetof(struct file, member_), 0, 0 \
     }
 
+static enum conclave_code read_recovery(struct machine_context *context, struct file *file)
+{
+    static const struct codec_field fields[] = {
+        FIELD("officers", U64, false, recovery_officers),
+        FIELD("wait", U64, false, recovery_wait_ms),
+    };
+    file->recovery_officers = DEFAULT_RECOVERY_OFFICERS;
+    file->recovery_wait_ms = DEFAULT_RECOVERY_WAIT_MS;
+    if (file->recovery == NULL) {
+        return CONCLAVE_OK;
+    }
+    place_text(&file->place, 0, "recovery");
+    enum conclave_code code =
+        codec_decode_map(file->recovery, fields, COUNT_OF(fields), true, file, &context->error);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    if (file->recovery_officers < 1 || file->recovery_officers > LIMIT_RECOVERY_OFFICERS) {
+        place_text(&file->place, 1, "officers");
+        return refuse(context, REFUSAL_FILE_RECOVERY_OFFICERS, .got = file->recovery_officers,
+                      .limit = LIMIT_RECOVERY_OFFICERS);
+    }
+    if (file->recovery_wait_ms < LIMIT_RECOVERY_WAIT_LEAST_MS ||
+        file->recovery_wait_ms > LIMIT_RECOVERY_WAIT_MOST_MS) {
+        place_text(&file->place, 1, "wait");
+        return refuse(context, REFUSAL_FILE_RECOVERY_WAIT, .got_ms = file->recovery_wait_ms);
+    }
+    return CONCLAVE_OK;
+}
+
 enum conclave_code file_read(struct machine_context *context, const msgpack_object *map,
                              struct file *file)
 {
@@ -143,6 +174,7 @@ enum conclave_code file_read(struct machine_context *context, const msgpack_obje
         FIELD("reads", STRING, false, reads),
         FIELD("default_category", STRING, false, default_category),
         FIELD("second_call", U64, false, second_call_ms),
+        FIELD("recovery", MAP, false, recovery),
         FIELD("groups", MAP, false, groups),
         FIELD("powers", MAP, false, powers),
         FIELD("policies", MAP, false, policies),
@@ -159,6 +191,9 @@ enum conclave_code file_read(struct machine_context *context, const msgpack_obje
                                 file->second_call_ms > LIMIT_SECOND_CALL_MOST_MS)) {
         place_text(&file->place, 0, "second_call");
         return refuse(context, REFUSAL_FILE_SECOND_CALL, .got_ms = file->second_call_ms);
+    }
+    if (code == CONCLAVE_OK) {
+        code = read_recovery(context, file);
     }
     return code == CONCLAVE_OK ? check_sections(context, file) : code;
 }

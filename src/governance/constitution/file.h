@@ -32,6 +32,8 @@ struct file {
     struct slice reads; /* no data: the setting stays */
     struct slice default_category;
     uint64_t second_call_ms;
+    const msgpack_object *recovery; /* a map with the next two fields, or NULL */
+    uint64_t recovery_officers, recovery_wait_ms;
     /* The sections: maps whose keys are distinct texts, or NULL. */
     const msgpack_object *groups, *powers, *policies, *tracks, *meetings;
     struct place place;

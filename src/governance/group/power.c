@@ -13,7 +13,7 @@
 static const char *const NAMES[] = {
     [POWER_RULES] = "rules",       [POWER_MEMBERSHIP] = "membership", [POWER_REGISTER] = "register",
     [POWER_GROUP] = "group",       [POWER_POLLS] = "polls",           [POWER_MEETINGS] = "meetings",
-    [POWER_MODERATE] = "moderate", [POWER_NODES] = "nodes",
+    [POWER_MODERATE] = "moderate", [POWER_NODES] = "nodes",           [POWER_RECOVER] = "recover",
 };
 
 /* What the file says about one power. The slices point into the store. */
@@ -146,6 +146,10 @@ static enum conclave_code adopt_power(struct machine_context *context, struct sl
         if (!slice_is_text(holder, GROUP_MEMBERS) && !slice_is_text(holder, GROUP_APPLICANTS)) {
             code = check_group(context, holder);
         }
+    }
+    if (code == CONCLAVE_OK && power == POWER_RECOVER &&
+        labels_have(&grant.groups, slice_of_text(GROUP_APPLICANTS))) {
+        return refuse(context, REFUSAL_FILE_RECOVERY_APPLICANTS);
     }
     return code == CONCLAVE_OK ? grant_save(context, name, &grant) : code;
 }
@@ -316,7 +320,8 @@ enum conclave_code power_require(struct machine_context *context, const struct c
     if (!allowed) {
         return refuse_author(context, envelope->author, power, name);
     }
-    bool is_noticed = power == POWER_MEMBERSHIP || power == POWER_GROUP || power == POWER_NODES;
+    bool is_noticed = power == POWER_MEMBERSHIP || power == POWER_GROUP || power == POWER_NODES ||
+                      power == POWER_RECOVER;
     if (is_noticed && context->power_used[0] == '\0') {
         _Static_assert(sizeof context->power_used == sizeof text, "room for the name");
         memcpy(context->power_used, text, name.size + 1);

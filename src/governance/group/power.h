@@ -12,7 +12,8 @@ enum power {
     POWER_POLLS,    /* for all members, or for one group */
     POWER_MEETINGS, /* likewise */
     POWER_MODERATE,
-    POWER_NODES
+    POWER_NODES,
+    POWER_RECOVER
 };
 
 /* Reads a name such as `polls` or `group:council`. `group` is empty or a part of `name`. Returns

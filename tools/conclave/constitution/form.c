@@ -60,6 +60,7 @@ const struct form form_of_file = MAP("",
     NESTED("groups", NAMED, &group), NESTED("powers", NAMED, &texts),
     NESTED("policies", NAMED, &policy), NESTED("tracks", NAMED, &track),
     KEY("default_category", TEXT), KEY("second_call", DURATION),
+    MAP("recovery", KEY("officers", NUMBER), KEY("wait", DURATION)),
     NESTED("meetings", NAMED, &meeting), KEY("trustees", LATER));
 
 const struct form form_of_effects = NESTED("", LIST, &effect);

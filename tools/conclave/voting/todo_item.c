@@ -34,6 +34,9 @@ static const struct {
     {"moved", "meeting show {id}"},
     {"cancelled", "meeting show {id}"},
     {"notices", "notice acknowledge {id}"},
+    {"recovery", "recovery list"},
+    {"recover", "recovery confirm {id}"},
+    {"asks", "link asks"},
     {"apply", "proposal submit {id} --track {track} --title Application --file application.md"},
     {"applicant", "member show {id}"},
 };

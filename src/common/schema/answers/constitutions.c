@@ -37,6 +37,8 @@ const struct shape shapes_of_constitutions[] = {
         MAY("reads", WORD("public or members"), "Default: the setting stays"),
         MAY("default_category", TEXT, ""),
         MAY("second_call", NUMBER, "30 to 365 days; default 90"),
+        MAY("recovery", OBJECT(MAY("officers", NUMBER, "1 to 8; default 2"),
+            MAY("wait", NUMBER, "2 to 90 days; default 7")), "How the power `recover` works"),
         MAY("groups", BY_KEY(NAMED("file_group")), ""),
         MAY("powers", BY_KEY(LIST(TEXT)), "The groups that can use each power by hand"),
         MAY("policies", BY_KEY(AS_SENT("policy_map")), ""),

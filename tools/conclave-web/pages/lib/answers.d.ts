@@ -27,6 +27,8 @@ export interface Paths {
   'members': MemberListAnswer;
   'nodes': NodeListAnswer;
   'notices': NoticeListAnswer;
+  'asks': AskListAnswer;
+  'links': LinkListAnswer;
   'policies/{id}': PolicyGetAnswer;
   'policies': PolicyListAnswer;
   'decisions/{poll}/{question}': DecisionGetAnswer;
@@ -44,6 +46,7 @@ export interface Paths {
   'record/receipt': RecordReceiptAnswer;
   'record/signers': RecordSignersAnswer;
   'commands/{author}/{nonce}': RequestAnswer;
+  'recoveries': RecoveryListAnswer;
   'tasks/{task}': TaskGetAnswer;
   'tasks/{task}/history': TaskHistoryAnswer;
   'tasks': TaskListAnswer;
@@ -100,6 +103,10 @@ export interface Bodies {
   'node.remove': NodeRemoveBody;
   'node.update': NodeUpdateBody;
   'notice.acknowledge': NoticeAcknowledgeBody;
+  'link.close': LinkCloseBody;
+  'link.open': LinkOpenBody;
+  'member.answer': MemberAnswerBody;
+  'member.ask': MemberAskBody;
   'policy.put': PolicyPutBody;
   'poll.cancel': PollCancelBody;
   'poll.close': PollCloseBody;
@@ -108,6 +115,10 @@ export interface Bodies {
   'proposal.submit': ProposalSubmitBody;
   'proposal.transfer': ProposalTransferBody;
   'proposal.withdraw': ProposalWithdrawBody;
+  'member.recover': MemberRecoverBody;
+  'member.replace-keys': MemberReplaceKeysBody;
+  'member.stop': MemberStopBody;
+  'recovery.withdraw': RecoveryWithdrawBody;
   'task.add': TaskAddBody;
   'task.update': TaskUpdateBody;
   'proposal.move': ProposalMoveBody;
@@ -155,6 +166,10 @@ export interface Results {
   'node.remove': EmptyResult;
   'node.update': EmptyResult;
   'notice.acknowledge': EmptyResult;
+  'link.close': EmptyResult;
+  'link.open': LinkOpenResult;
+  'member.answer': EmptyResult;
+  'member.ask': EmptyResult;
   'policy.put': PolicyPutResult;
   'poll.cancel': EmptyResult;
   'poll.close': PollCloseResult;
@@ -163,6 +178,10 @@ export interface Results {
   'proposal.submit': ProposalSubmitResult;
   'proposal.transfer': EmptyResult;
   'proposal.withdraw': EmptyResult;
+  'member.recover': EmptyResult;
+  'member.replace-keys': EmptyResult;
+  'member.stop': EmptyResult;
+  'recovery.withdraw': EmptyResult;
   'task.add': TaskAddResult;
   'task.update': EmptyResult;
   'proposal.move': EmptyResult;
@@ -580,6 +599,30 @@ export type NoticeListAnswer = {
   recent?: boolean;
 };
 
+export type AskListAnswer = {
+  items: Array<Ask>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+};
+
+export type LinkListAnswer = {
+  items: Array<OpenLink>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+};
+
 export type PolicyGetAnswer = {
   /** The log index of the state that is shown */
   applied: Integer;
@@ -839,6 +882,18 @@ export type RequestAnswer = {
   state: 'committed' | 'absent' | 'unknown';
   /** If it is committed */
   reply?: Reply;
+};
+
+export type RecoveryListAnswer = {
+  items: Array<Recovery>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
 };
 
 export type TaskGetAnswer = {
@@ -2217,6 +2272,13 @@ export type ConstitutionFileInput = {
   default_category?: string;
   /** 30 to 365 days; default 90 */
   second_call?: number;
+  /** How the power `recover` works */
+  recovery?: {
+    /** 1 to 8; default 2 */
+    officers?: number;
+    /** 2 to 90 days; default 7 */
+    wait?: number;
+  };
   groups?: Record<string, FileGroupInput>;
   /** The groups that can use each power by hand */
   powers?: Record<string, Array<string>>;
@@ -2279,6 +2341,47 @@ export type MemberRotateKeyBody = {
 export type NoticeAcknowledgeBody = {
   /** The number of the latest notice that you have read */
   through: number;
+};
+
+/** Close an open link */
+export type LinkCloseBody = {
+  /** The link's public key */
+  key: Bytes;
+  /** Also refuse all who asked with it and still wait */
+  refuse?: boolean;
+};
+
+/** Open a link with which anybody can ask to join */
+export type LinkOpenBody = {
+  /** The link's public key */
+  key: Bytes;
+  /** When it expires; at most 366 days ahead */
+  until: number;
+  /** How many people can ask with it */
+  most: number;
+  /** The link's name, such as poster */
+  name?: string;
+};
+
+/** Admit or refuse somebody who has asked to join */
+export type MemberAnswerBody = {
+  /** The person who asked */
+  id: string;
+  status: 'active' | 'applicant' | 'refused';
+};
+
+/** Ask to join, with an open link */
+export type MemberAskBody = {
+  /** The open link's key, which signs this command */
+  by: Bytes;
+  /** `m-` and 12 random digits and lower-case letters */
+  id: string;
+  /** The name of the person who asks */
+  name: string;
+  /** Their public key */
+  key: Bytes;
+  /** That key's signature over the statement for new keys */
+  proof: Bytes;
 };
 
 /** Make a policy, or the next version of one */
@@ -2355,6 +2458,18 @@ export type PollOpenBody = {
   };
 };
 
+/** Replace all keys of a member by one new key */
+export type MemberReplaceKeysBody = {
+  /** The member */
+  id: string;
+  /** The member's new public key */
+  key: Bytes;
+  /** The new key's signature over the statement for new keys */
+  proof: Bytes;
+  /** The reason, stored in the log */
+  reason?: string;
+};
+
 /** A command that runs when its proposal is enacted. It has exactly one pair. Authors cannot write `group.elect`, and no effect can set `ballot_checks`. */
 export type EffectInput = {
   'cluster.archive'?: ClusterArchiveBody;
@@ -2378,6 +2493,7 @@ export type EffectInput = {
   'node.update'?: NodeUpdateBody;
   'task.update'?: TaskUpdateBody;
   'constitution.apply'?: ConstitutionApplyBody;
+  'member.replace-keys'?: MemberReplaceKeysBody;
   'poll.cancel'?: PollCancelBody;
   'poll.close'?: PollCloseBody;
   'poll.open'?: PollOpenBody;
@@ -2435,6 +2551,30 @@ export type ProposalWithdrawBody = {
   id: string;
   /** The reason */
   reason?: string;
+};
+
+/** Confirm a new key for a member who has lost all keys */
+export type MemberRecoverBody = {
+  /** The member */
+  id: string;
+  /** The member's new public key */
+  key: Bytes;
+  /** The new key's signature over the statement for new keys */
+  proof: Bytes;
+};
+
+/** Stop the recovery of your own seat */
+export type MemberStopBody = {
+  /** The device key or spare key that signs this command */
+  by: Bytes;
+  /** The key that the recovery adds */
+  key: Bytes;
+};
+
+/** Withdraw your confirmation of a member's new key */
+export type RecoveryWithdrawBody = {
+  /** The member whose key you confirmed */
+  id: string;
 };
 
 /** Add a task that carries out a decision, a proposal or what a meeting agreed on */
@@ -2623,6 +2763,10 @@ export type MemberAdmitResult = {
 
 export type MemberRotateKeyResult = {
   keys: Integer;
+};
+
+export type LinkOpenResult = {
+  link: Integer;
 };
 
 export type PolicyPutResult = {
@@ -3162,6 +3306,13 @@ export type ConstitutionFile = {
   default_category?: string;
   /** 30 to 365 days; default 90 */
   second_call?: Integer;
+  /** How the power `recover` works */
+  recovery?: {
+    /** 1 to 8; default 2 */
+    officers?: Integer;
+    /** 2 to 90 days; default 7 */
+    wait?: Integer;
+  };
   groups?: Record<string, FileGroup>;
   /** The groups that can use each power by hand */
   powers?: Record<string, Array<string>>;
@@ -3641,6 +3792,38 @@ export type NoticeAddedEvent = {
   command: string;
 };
 
+/** somebody asked to join, or got an answer */
+export type AskChangedEvent = {
+  type: 'ask.changed';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The id of the person who asked */
+  ask: string;
+  state: 'waiting' | 'active' | 'applicant' | 'refused';
+  /** The member who answered, or empty */
+  by: string;
+};
+
+/** an open link was opened or closed */
+export type LinkChangedEvent = {
+  type: 'link.changed';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** Its number, from 1 */
+  link: Integer;
+  change: 'opened' | 'closed';
+  /** The member who acted */
+  by: string;
+};
+
 /** a policy has a new version */
 export type PolicyChangedEvent = {
   type: 'policy.changed';
@@ -3752,6 +3935,33 @@ export type ProposalTransferredEvent = {
   from: string;
   /** Its author from now on */
   to: string;
+};
+
+/** the recovery of a seat began, went on or ended */
+export type RecoveryChangedEvent = {
+  type: 'recovery.changed';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The member */
+  member: string;
+  change:
+    | 'confirmed'
+    | 'withdrawn'
+    | 'waiting'
+    | 'granted'
+    | 'stopped'
+    | 'lapsed'
+    | 'replaced';
+  /** The new key */
+  key: Hex;
+  /** The member who acted, or empty */
+  by: string;
+  /** The recovery's `until` after the change, or 0 if it is over */
+  until: Time;
 };
 
 /** a task was added */
@@ -3951,6 +4161,8 @@ export type Event =
   | NodeChangedEvent
   | SeatTakenEvent
   | NoticeAddedEvent
+  | AskChangedEvent
+  | LinkChangedEvent
   | PolicyChangedEvent
   | PollClosedEvent
   | PollOpenedEvent
@@ -3958,6 +4170,7 @@ export type Event =
   | ProposalEnactedEvent
   | ProposalReplacedEvent
   | ProposalTransferredEvent
+  | RecoveryChangedEvent
   | TaskAddedEvent
   | TaskChangedEvent
   | ProposalLateEvent
@@ -4103,6 +4316,17 @@ export type ConstitutionApplyQuoted = {
   reason?: string;
 };
 
+export type MemberReplaceKeysQuoted = {
+  /** The member */
+  id: string;
+  /** The member's new public key */
+  key: Hex;
+  /** The new key's signature over the statement for new keys */
+  proof: Hex;
+  /** The reason, stored in the log */
+  reason?: string;
+};
+
 export type PollCancelQuoted = {
   /** The poll */
   id: string;
@@ -4200,6 +4424,33 @@ export type CommentResolveQuoted = {
   comment: Integer;
 };
 
+export type MemberAnswerQuoted = {
+  /** The person who asked */
+  id: string;
+  status: 'active' | 'applicant' | 'refused';
+};
+
+export type MemberRecoverQuoted = {
+  /** The member */
+  id: string;
+  /** The member's new public key */
+  key: Hex;
+  /** The new key's signature over the statement for new keys */
+  proof: Hex;
+};
+
+export type MemberStopQuoted = {
+  /** The device key or spare key that signs this command */
+  by: Hex;
+  /** The key that the recovery adds */
+  key: Hex;
+};
+
+export type RecoveryWithdrawQuoted = {
+  /** The member whose key you confirmed */
+  id: string;
+};
+
 export type ProposalMoveQuoted = {
   /** The proposal */
   id: string;
@@ -4266,6 +4517,7 @@ export type Act = {
   'node.update'?: NodeUpdateQuoted;
   'task.update'?: TaskUpdateQuoted;
   'constitution.apply'?: ConstitutionApplyQuoted;
+  'member.replace-keys'?: MemberReplaceKeysQuoted;
   'poll.cancel'?: PollCancelQuoted;
   'poll.close'?: PollCloseQuoted;
   'poll.open'?: PollOpenQuoted;
@@ -4275,6 +4527,10 @@ export type Act = {
   'cluster.upgrade'?: ClusterUpgradeQuoted;
   'comment.reopen'?: CommentReopenQuoted;
   'comment.resolve'?: CommentResolveQuoted;
+  'member.answer'?: MemberAnswerQuoted;
+  'member.recover'?: MemberRecoverQuoted;
+  'member.stop'?: MemberStopQuoted;
+  'recovery.withdraw'?: RecoveryWithdrawQuoted;
   'proposal.move'?: ProposalMoveQuoted;
   'proposal.reject'?: ProposalRejectQuoted;
   'proposal.repeat'?: ProposalRepeatQuoted;
@@ -4314,6 +4570,36 @@ export type Notice = {
   time: Time;
   /** With the parameter `words` */
   words?: NoticeWords;
+};
+
+/** A request to join. */
+export type Ask = {
+  /** The id that the person will have */
+  id: string;
+  /** Unchecked: a stranger wrote it */
+  name: string;
+  key: Hex;
+  /** The number of the link */
+  link: Integer;
+  time: Time;
+  /** When it lapses */
+  until: Time;
+};
+
+export type OpenLink = {
+  /** Its number, as a text */
+  id: string;
+  key: Hex;
+  name: string | null;
+  /** The member who opened it */
+  by: string;
+  /** `powerless`: that member no longer has the power */
+  state: 'open' | 'full' | 'expired' | 'closed' | 'powerless';
+  /** How many have asked with it */
+  asked: Integer;
+  most: Integer;
+  time: Time;
+  until: Time;
 };
 
 /** Answers have the defaults filled in. From version 4 on, settings that [can never work](SEMANTICS.md#what-can-never-work) are refused. */
@@ -4429,6 +4715,7 @@ export type Effect = {
   'node.update'?: NodeUpdateQuoted;
   'task.update'?: TaskUpdateQuoted;
   'constitution.apply'?: ConstitutionApplyQuoted;
+  'member.replace-keys'?: MemberReplaceKeysQuoted;
   'poll.cancel'?: PollCancelQuoted;
   'poll.close'?: PollCloseQuoted;
   'poll.open'?: PollOpenQuoted;
@@ -4931,6 +5218,7 @@ export type Reply = {
     | ConstitutionApplyResult
     | MemberAdmitResult
     | MemberRotateKeyResult
+    | LinkOpenResult
     | PolicyPutResult
     | PollCloseResult
     | PollOpenResult
@@ -4943,6 +5231,35 @@ export type Reply = {
   reason?: string;
   /** The values in the sentence; texts have at most 64 bytes */
   details?: Record<string, string | Integer>;
+};
+
+export type Confirmation = {
+  /** The officer */
+  by: string;
+  key: Hex;
+  time: Time;
+  /** False if the officer could not confirm it now */
+  counts: boolean;
+};
+
+export type Recovery = {
+  /** The member */
+  id: string;
+  state: 'confirming' | 'waiting' | 'granted' | 'stopped';
+  /** The new key. While confirming, the one with most confirmations */
+  key: Hex;
+  /** As in `member.recover` */
+  proof: Hex;
+  /** The confirmations of `key` that count now */
+  confirmed: Integer;
+  /** The confirmations that a key needs */
+  needed: Integer;
+  /** Of all keys, the oldest first */
+  confirmations: Array<Confirmation>;
+  /** When this state began */
+  since: Time;
+  /** When it ends: the last confirmation lapses, the key is added, a stop is no longer possible, or officers can begin again */
+  until: Time;
 };
 
 export type Task = {
@@ -5004,10 +5321,13 @@ export type TodoItem = {
     | 'apply'
     | 'applicant'
     | 'notices'
+    | 'recovery'
+    | 'recover'
+    | 'asks'
     | 'moved'
     | 'cancelled'
     | 'meeting';
-  /** What to act on: the poll, proposal or meeting, or the number of the comment, task or latest notice */
+  /** What to act on: the poll, proposal, meeting or member, or the number of the comment, task or latest notice */
   id: string;
   /** Its subject, such as proposal/P-001, or empty. For `apply` under a constitution: track/ID */
   on: string;

@@ -185,6 +185,18 @@ const SENTENCES: { [Type in keyof Events]?: (event: Events[Type]) => ComponentCh
       A key of {member(event.member)} was {event.ended}
     </>
   ),
+  'recovery.changed': (event) => (
+    <>
+      The recovery of {member(event.member)} changed ({event.change})
+    </>
+  ),
+  'link.changed': (event) => (
+    <>
+      {member(event.by)} {event.change} an open link
+    </>
+  ),
+  'ask.changed': (event) =>
+    event.state === 'waiting' ? 'Somebody asked to join' : 'A request to join was answered',
   'leader.changed': (event) => `Node ${event.leader} is the leader now`,
   'delegation.changed': (event) => (
     <>
