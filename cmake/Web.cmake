@@ -9,7 +9,7 @@ if(NOT EXISTS "${PAGES_FILE}")
     set(PAGES_FILE "${PROJECT_BINARY_DIR}/page_files.c")
     set(PAGES_INSTALLED "${PROJECT_BINARY_DIR}/pages-installed")
     file(GLOB_RECURSE PAGES_SOURCES CONFIGURE_DEPENDS "${PAGES_DIR}/*.ts" "${PAGES_DIR}/*.tsx" "${PAGES_DIR}/*.mjs"
-        "${PAGES_DIR}/*.css" "${PAGES_DIR}/*.html")
+        "${PAGES_DIR}/*.css" "${PAGES_DIR}/*.html" "${PAGES_DIR}/lib/*.json" "${PAGES_DIR}/languages/*.json")
     list(FILTER PAGES_SOURCES EXCLUDE REGEX "/node_modules/")
     add_custom_command(OUTPUT "${PAGES_INSTALLED}"
         COMMAND "${PROJECT_SOURCE_DIR}/tools/dev/node-packages" "${PAGES_DIR}"

@@ -37,7 +37,8 @@ export default [
       ...typescript.configs.eslintRecommended.rules, // turns off what tsc checks
       'no-unused-vars': 'off',
       // Prettier does not wrap comments and strings.
-      'max-len': ['error', { code: 100 }],
+      // A sentence stays one literal, and Prettier puts a space of JSX beyond the last column.
+      'max-len': ['error', { code: 100, ignorePattern: String.raw`^\s*(one: |other: )?('.*'|".*"),?$|\{' '\}$` }],
       // No value has the type `any`, and nothing silences the type checker.
       ...Object.fromEntries(['no-explicit-any', 'no-non-null-assertion', 'no-unsafe-argument', 'no-unsafe-assignment',
         'no-unsafe-call', 'no-unsafe-function-type', 'no-unsafe-member-access', 'no-unsafe-return', 'no-wrapper-object-types',
@@ -49,6 +50,10 @@ export default [
       }, {
         selector: 'JSXAttribute[name.name=/^(innerHTML|outerHTML|dangerouslySetInnerHTML)$/]',
         message: 'Text would become HTML: use JSX.',
+      }, {
+        selector: 'CallExpression[callee.name=/^tx?$/] > .arguments:first-child:not(Literal, ObjectExpression), '
+          + 'CallExpression[callee.name=/^tx?$/] > ObjectExpression:first-child > Property[value.type!="Literal"]',
+        message: 'Write the sentence as a literal, so that sentences.mjs finds it.',
       }],
       'no-restricted-properties': ['error', ...['innerHTML', 'outerHTML', 'insertAdjacentHTML', 'dangerouslySetInnerHTML']
         .map((property) => ({ property, message: 'Text would become HTML: use JSX.' }))],

@@ -10,11 +10,13 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import zlib from 'node:zlib';
+import { catalogueOf, isSource, languages, sentencesOf, sources } from './sentences.mjs';
 
 const here = path.dirname(fileURLToPath(import.meta.url));
 const types = {
   '.js': 'text/javascript',
   '.css': 'text/css',
+  '.json': 'application/json',
   '.html': 'text/html; charset=utf-8',
   '.txt': 'text/plain; charset=utf-8',
   '.svg': 'image/svg+xml',
@@ -59,15 +61,50 @@ const need = (name) => {
     need(other);
   }
 };
-need(
+const outputOf = (source) =>
   Object.keys(bundle.metafile.outputs).find(
-    (name) => bundle.metafile.outputs[name].entryPoint === 'app.tsx',
-  ),
-);
+    (name) => bundle.metafile.outputs[name].entryPoint === source,
+  );
+need(outputOf('app.tsx'));
 const preloads = [...needed].map(
   (name) => `    <link rel="modulepreload" href="/${path.relative('out', name)}">\n`,
 );
 page = page.replace('  </head>', `${preloads.join('')}  </head>`);
+
+// A catalogue has more bytes than a first page may have. So the pages with which people arrive get
+// a part of it, with the sentences of their own scripts. lib/language.tsx chooses the part.
+function sourcesOf(entries) {
+  const reached = new Set(entries.map(outputOf));
+  for (const name of reached) {
+    for (const { path: other, kind } of bundle.metafile.outputs[name]?.imports ?? []) {
+      const isView = bundle.metafile.outputs[other].entryPoint?.startsWith('views/');
+      if (kind === 'import-statement' || !isView) reached.add(other);
+    }
+  }
+  return [...reached].flatMap((name) => Object.keys(bundle.metafile.outputs[name]?.inputs ?? {}));
+}
+const parts = {
+  home: sourcesOf(['app.tsx']),
+  join: sourcesOf(['app.tsx', 'views/join.tsx']),
+  poll: sourcesOf(['app.tsx', 'views/poll.tsx']),
+  all: sources(),
+};
+const catalogues = languages().flatMap((language) =>
+  Object.entries(parts).map(([part, inputs]) => {
+    const keys = new Set(inputs.filter(isSource).flatMap((file) => [...sentencesOf(file).keys()]));
+    const entries = [...catalogueOf(language)].filter(([key]) => keys.has(key));
+    return [`${language}-${part}`, JSON.stringify(Object.fromEntries(entries))];
+  }),
+);
+const edition = createHash('sha256').update(catalogues.join()).digest('hex').slice(0, 8);
+for (const [name, text] of catalogues)
+  files.push({
+    path: `/assets/${name}-${edition}.json`,
+    contents: Buffer.from(text),
+    constant: true,
+  });
+page = page.replace('data-sentences=""', `data-sentences="${edition}"`);
+
 files.push({ path: '/', type: types['.html'], contents: Buffer.from(page), constant: false });
 files.push({
   path: '/icon.svg',

@@ -1,9 +1,10 @@
 // The language of the pages, and their sentences in it.
 //
 // Sources have each sentence in English, as a literal in a call of `t` or `tx`. The English text is
-// also its key in the catalogues (../languages). A key may end with `##` and a note that tells equal
-// words apart: 'Open##a state'.
+// also its key in the catalogues (../languages). A key may end with `##` and a note that tells
+// equal words apart: 'Open##a state'.
 import type { ComponentChildren } from 'preact';
+import { ROOT } from './root.ts';
 
 /** The languages of the pages, each with its own name for itself. */
 export const LANGUAGES = { en: 'English', de: 'Deutsch', pt: 'Português', ar: 'العربية' };
@@ -43,6 +44,39 @@ type Message = string | { one: string; other: string };
 const catalogue = new Map<string, string | Forms>();
 const plurals = new Intl.PluralRules(language);
 const numbers = new Intl.NumberFormat(locale);
+
+const loads = new Map<string, Promise<void>>();
+
+async function loadPart(part: string) {
+  const edition = document.documentElement.dataset.sentences;
+  const response = await fetch(
+    `${location.origin}${ROOT}/assets/${language}-${part}-${edition}.json`,
+  );
+  if (!response.ok) throw new Error(`the catalogue "${language}": status ${response.status}`);
+  const messages = (await response.json()) as Record<string, string | Forms>;
+  for (const [key, message] of Object.entries(messages)) catalogue.set(key, message);
+}
+
+/**
+ * Loads the part of the catalogue that the page at `path` needs (build.mjs). If that fails, the
+ * page is in English, and the next one tries again.
+ */
+export async function loadSentences(path: string) {
+  Object.assign(document.documentElement, {
+    lang: language,
+    dir: language === 'ar' ? 'rtl' : 'ltr',
+  });
+  if (language === 'en') return;
+  const own =
+    path === '/' ? 'home' : path === '/join' ? 'join' : path.startsWith('/polls/') ? 'poll' : 'all';
+  const part = loads.has('all') ? 'all' : own;
+  const load = loads.get(part) ?? loadPart(part);
+  loads.set(part, load);
+  await load.catch((error: unknown) => {
+    loads.delete(part);
+    console.warn(error);
+  });
+}
 
 /** Returns the message's texts at even places, and the names of its placeholders between them. */
 function partsOf(message: Message, count: unknown) {
