@@ -3,8 +3,9 @@
 import { render, type ComponentType } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { useArrival } from './lib/arrival.ts';
-import { t } from './lib/language.tsx';
+import { loadSentences, t } from './lib/language.tsx';
 import { follow, watchState } from './lib/live.ts';
+import { ROOT } from './lib/root.ts';
 import { followLinks, match, navigate, useLocation } from './lib/router.ts';
 import { useToken } from './lib/token.ts';
 import { showInvisible } from './lib/visible.ts';
@@ -57,10 +58,11 @@ const VIEWS: [string, () => Promise<View>][] = [
   ['/members/:id', async () => (await import('./views/member.tsx')).Member],
   ['/groups', async () => (await import('./views/groups.tsx')).Groups],
   ['/groups/:id', async () => (await import('./views/groups.tsx')).Group],
-  ['/rules', async () => (await import('./views/constitution.tsx')).Constitution],
-  ['/constitution', async () => (await import('./views/constitution.tsx')).Constitution],
+  ['/rules', async () => (await import('./views/rules.tsx')).Rules],
+  ['/rules/start', async () => (await import('./views/rules_start.tsx')).RulesStart],
+  ['/constitution', async () => moved('/rules')],
   ['/notices', async () => (await import('./views/notices.tsx')).Notices],
-  ['/policies', async () => (await import('./views/policies.tsx')).Policies],
+  ['/policies', async () => moved('/rules')],
   ['/chair', async () => moved('/new')],
   ['/chair/admit', async () => (await import('./views/chair_admit.tsx')).AdmitMember],
   ['/chair/open-poll', async () => (await import('./views/chair_open_poll.tsx')).OpenPoll],
@@ -119,9 +121,11 @@ function App() {
   useEffect(() => {
     const { load, values } = find(path) ?? { load: async () => NotFound, values: {} };
     let left = false;
-    Promise.all([load().catch(() => NotLoaded), loadWords()]).then(([View]) => {
-      if (!left) show({ path, View, values });
-    });
+    Promise.all([load().catch(() => NotLoaded), loadWords(), loadSentences(path)]).then(
+      ([View]) => {
+        if (!left) show({ path, View, values });
+      },
+    );
     return () => {
       left = true;
     };
@@ -150,4 +154,6 @@ followLinks();
 useToken();
 follow();
 const root = document.getElementById('app');
-if (root) render(<App />, root);
+loadSentences(location.pathname.slice(ROOT.length) || '/').then(
+  () => root && render(<App />, root),
+);

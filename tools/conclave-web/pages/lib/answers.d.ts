@@ -208,6 +208,8 @@ export type HelloAnswer = {
   clock: Time;
   /** The last 6 bytes of new nonces, or empty */
   epoch: Hex;
+  /** Only over HTTP: the gateway can read if only members may */
+  gateway_key?: boolean;
   /** With the parameter `words` */
   words?: Catalogue;
 };

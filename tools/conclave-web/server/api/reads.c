@@ -86,7 +86,10 @@ static const char *ask_query(struct read *read, struct conclave_client *client, 
     const char *name = answer_at(answer, "applied").json != NULL ? "applied" : "index";
     *link = paging_link(query, read->target, answer);
     bool has_index = json_object_del(answer.json, name) == 0;
-    (void)json_object_del(answer.json, "challenge"); /* part of hello, only for the gateway */
+    if (json_object_del(answer.json, "challenge") == 0) { /* of hello, only for the gateway */
+        bool has_key = job->gateway->cluster->identify != NULL;
+        (void)json_object_set_new(answer.json, "gateway_key", json_boolean(has_key));
+    }
     if (read->wants_words) {
         api_add_words(query->rule.name, answer);
     }

@@ -1,0 +1,173 @@
+// A group's rules with the exact types that commands need, and drafts that change them.
+import { decode, encode } from '@msgpack/msgpack';
+import type * as Api from './answers.d.ts';
+import { problemOf, request } from './api.ts';
+import { useKept } from './kept.ts';
+import { fromBase64, toBase64 } from './keys.ts';
+import { language } from './language.tsx';
+
+/** A numerator, a denominator, and `>` or `>=`; for a quorum `heads` or `weight`. */
+export type Share = [number, number, string];
+
+// These types name what the pages can edit. Other keys are carried along unchanged.
+export type Policy = {
+  title?: string;
+  method: Api.Method;
+  min?: number;
+  max?: number;
+  base?: string;
+  pass?: Share;
+  quorum?: Share;
+  revote?: string;
+  rationale?: { mode?: string };
+  veto?: { class: string };
+  experts?: { domain: string };
+};
+export type Step = {
+  name: string;
+  kind: Api.FileStep['kind'];
+  by?: string[] | string;
+  classes?: string[];
+  approvals?: number;
+  objections?: number | string;
+  within?: number;
+  at_least?: number;
+  at_most?: number;
+  late?: string;
+  policy?: string;
+  policies?: Record<string, string>;
+  open_for?: number;
+  delegation?: object | null;
+  after?: number;
+};
+export type Track = {
+  title?: string;
+  for?: string;
+  categories?: string[];
+  from?: string[];
+  may?: string[];
+  admits?: boolean;
+  steps: Step[];
+};
+export type Group = {
+  title?: string;
+  seats?: number;
+  term?: number;
+  initial?: (string | { id: string })[];
+};
+/** The file of a constitution. A group without one has only policies and tracks. */
+export type Rules = {
+  title?: string;
+  text?: string;
+  reads?: string;
+  groups?: Record<string, Group>;
+  powers?: Record<string, string[]>;
+  policies?: Record<string, Policy>;
+  tracks?: Record<string, Track>;
+  recovery?: { officers?: number; wait?: number };
+  confirm_joins?: boolean;
+};
+/** `sha256` is missing unless the rules are a constitution. */
+export type InForce = { file: Rules; sha256?: Uint8Array };
+
+export const DAY_MS = 86_400_000;
+
+const pack = (value: unknown) => new Uint8Array(encode(value, { ignoreUndefined: true }));
+
+export const packedText = (value: unknown) => toBase64(pack(value));
+
+export const rulesOfText = (text: string) => {
+  return decode(fromBase64(text)) as Rules;
+};
+
+async function loadPacked<T>(query: Record<string, string>) {
+  const response = await request(`packed?${new URLSearchParams(query)}`);
+  if (!response.ok) throw await problemOf(response);
+  return decode(await response.arrayBuffer()) as T;
+}
+
+export const loadConstitution = (version: string) =>
+  loadPacked<InForce>({ of: 'constitution', version });
+
+/** Loads the policies and tracks of a group that has no constitution. */
+export async function loadLooseRules(): Promise<InForce> {
+  const [policies, tracks] = await Promise.all([
+    loadPacked<{ items: { id: string; policy: Policy }[] }>({ of: 'policies' }),
+    loadPacked<{ items: { id: string; track: Track }[] }>({ of: 'tracks' }),
+  ]);
+  return {
+    file: {
+      policies: Object.fromEntries(policies.items.map(({ id, policy }) => [id, policy])),
+      tracks: Object.fromEntries(tracks.items.map(({ id, track }) => [id, track])),
+    },
+  };
+}
+
+/** Asks whether a file can be adopted, and what it would change. */
+export async function checkRules(author: string, file: Rules) {
+  const query = new URLSearchParams({ author, kind: 'constitution.apply', language });
+  const response = await request(`preview?${query}`, {
+    method: 'POST',
+    body: pack({ file }),
+    headers: { 'Content-Type': 'application/octet-stream' },
+  });
+  if (!response.ok) throw await problemOf(response);
+  return (await response.json()) as Api.Preview;
+}
+
+/** The keys and indexes that lead to a value of the rules. */
+export type Path = (string | number)[];
+
+const isRecord = (value: unknown): value is Record<string | number, unknown> =>
+  typeof value === 'object' && value !== null;
+
+export const valueAt = (root: unknown, path: Path) =>
+  path.reduce<unknown>(
+    (value, key) => (isRecord(value) && Object.hasOwn(value, key) ? value[key] : undefined),
+    root,
+  );
+
+export const isSame = (one: unknown, other: unknown) =>
+  packedText(one ?? null) === packedText(other ?? null);
+
+/** Returns a copy of the rules with another value. `undefined` removes the key or the item. */
+export function withValue(rules: Rules, path: Path, value: unknown): Rules {
+  const put = (within: unknown, [key, ...rest]: Path): unknown => {
+    if (key === undefined) return value;
+    const inner = put(valueAt(within, [key]), rest);
+    if (Array.isArray(within))
+      return within.flatMap((item: unknown, at) =>
+        at !== key ? [item] : inner === undefined ? [] : [inner],
+      );
+    const entries = Object.entries({ ...(isRecord(within) ? within : {}), [key]: inner });
+    return Object.fromEntries(entries.filter(([, each]) => each !== undefined));
+  };
+  return put(rules, path) as Rules;
+}
+
+/** Makes a name for a new group, policy or track. Its title is what people see. */
+export function freeName(title: string, taken: object = {}) {
+  const letters = title.normalize('NFKD').toLowerCase().replace(/\p{M}/gu, '');
+  const stem = (letters.match(/[a-z0-9]+/g) ?? ['part']).join('-').slice(0, 24).replace(/-$/, '');
+  const isFree = (name: string) =>
+    /^[a-z]/.test(name) &&
+    !Object.hasOwn(taken, name) &&
+    !['members', 'applicants', 'author'].includes(name);
+  let name = stem;
+  for (let number = 2; !isFree(name); number++)
+    name = `${/^[a-z]/.test(stem) ? stem : 'part'}-${number}`;
+  return name;
+}
+
+/**
+ * Returns a draft that survives a reload, and a function that replaces or (null) discards it. A
+ * draft of other rules than `base` is ignored, or it would undo what has changed since.
+ */
+export function useRulesDraft(name: string, base: Rules): [Rules, (next: Rules | null) => void] {
+  const of = packedText(base);
+  const [kept, setKept] = useKept(`rules ${name}`, { of: '', draft: '' });
+  return [
+    kept.of === of ? rulesOfText(kept.draft) : base,
+    (next) => setKept(next && { of, draft: packedText(next) }),
+  ];
+}

@@ -1,0 +1,88 @@
+// The first steps of a new group, which its chairs see on Home until it has a constitution.
+import type { ComponentChildren } from 'preact';
+import { useAnswer } from '../lib/answer.ts';
+import { useKept } from '../lib/kept.ts';
+import { locale, t } from '../lib/language.tsx';
+import { changesMember } from '../lib/people.ts';
+import { useReader } from '../lib/reader.ts';
+import { Icon } from './icon.tsx';
+import { Item, Section } from './parts.tsx';
+
+function Step({
+  isDone,
+  number,
+  ...item
+}: {
+  isDone: boolean;
+  number: number;
+  href: string;
+  title: string;
+  children: ComponentChildren;
+}) {
+  const lead = (
+    <span class={isDone ? 'glyph good' : 'glyph'} aria-hidden="true">
+      {isDone ? <Icon name="check" /> : number.toLocaleString(locale)}
+    </span>
+  );
+  return <Item {...item} lead={lead} end={isDone && <span class="tag good">{t('Done')}</span>} />;
+}
+
+export function FirstRun() {
+  const { chair, member } = useReader();
+  const [isHidden, hide] = useKept('first steps hidden', false);
+  const [hasChosen] = useKept('privacy chosen', false);
+  const isShown = chair === true && !isHidden;
+  const start = useAnswer('', {}, ({ type }) => type.startsWith('cluster.')).value;
+  const members = useAnswer(isShown ? 'members' : null, { limit: 10 }, changesMember).value;
+  if (!isShown || !member || !start || !members) return null;
+  const people = members.items.filter(({ kind }) => kind !== 'service');
+  const isPrivate = start.reads === 'members';
+  const close = (
+    <button class="link" onClick={() => hide(true)}>
+      {t('Hide this list')}
+    </button>
+  );
+  return (
+    <Section title={t('Set up your group')} aside={close}>
+      <ol class="list">
+        <Step
+          number={1}
+          isDone={member.name !== '' && member.name !== member.id}
+          href="/settings"
+          title={t('Name the group, and yourself')}
+        >
+          {t('Invitations show both names.')}
+        </Step>
+        <Step
+          number={2}
+          isDone={isPrivate || hasChosen}
+          href="/settings#reads"
+          title={t('Choose who may read')}
+        >
+          {isPrivate
+            ? t('Only members can read.')
+            : t('At the moment anybody can read, also who voted how.')}
+        </Step>
+        <Step
+          number={3}
+          isDone={(member.spares ?? []).some(({ purpose }) => purpose !== 'link')}
+          href="/account"
+          title={t('Keep a way back in')}
+        >
+          {t('A passkey or a recovery code helps if you lose this device.')}
+        </Step>
+        <Step
+          number={4}
+          isDone={people.length > 1}
+          href="/people/invite"
+          title={t('Invite your people')}
+        >
+          {t('Paste a list of names and addresses.')}
+        </Step>
+        <Step number={5} isDone={false} href="/rules/start" title={t('Choose a constitution')}>
+          {t('Until then, any chair can overrule everything.')}
+        </Step>
+      </ol>
+    </Section>
+  );
+}

@@ -1,0 +1,89 @@
+// What stands beside the rules: what it takes to change them, and their history.
+import { useAnswer, useLoaded } from '../../lib/answer.ts';
+import type * as Api from '../../lib/answers.d.ts';
+import { locale, t, tx } from '../../lib/language.tsx';
+import { list } from '../../lib/pages.ts';
+import type { Rules, Share } from '../../lib/rules.ts';
+import { longDate } from '../../lib/time.tsx';
+import { pageOf } from '../../lib/todo.ts';
+import { Fact, Facts, Loaded, Section } from '../parts.tsx';
+import { Name } from '../person.tsx';
+import { Seats } from '../seats.tsx';
+import { amendingTrack } from './review.tsx';
+
+/** Returns the least number that is this share of `whole`. */
+const leastOf = ([numerator, denominator, comparison]: Share, whole: number) =>
+  comparison === '>'
+    ? Math.floor((numerator * whole) / denominator) + 1
+    : Math.ceil((numerator * whole) / denominator);
+
+/** Pictures the vote on an amendment, if it is a vote of yes and no among all members. */
+export function Hurdle({ rules }: { rules: Rules }) {
+  const members = Number(useAnswer('groups/{group}', { group: 'members' }).value?.holders ?? 0);
+  const vote = amendingTrack(rules)?.[1].steps.find(({ kind }) => kind === 'vote');
+  const policy = rules.policies?.[vote?.policy ?? ''];
+  const isGeneral = [vote?.by ?? 'members'].flat().includes('members') && !vote?.policies;
+  if (members === 0 || !isGeneral || policy?.method !== 'yesno' || !policy.pass) return null;
+  const needed = leastOf(policy.pass, members);
+  const label = t('If all {members} vote yes or no with equal weight, {needed} must say yes.', {
+    members,
+    needed,
+  });
+  return (
+    <section class="card flat stack">
+      <h2>{t('What it takes to change a rule')}</h2>
+      <Seats
+        groups={[
+          ['yes', needed],
+          ['no', members - needed],
+        ]}
+        figure={needed.toLocaleString(locale)}
+        caption={t({ one: 'of {count} vote', other: 'of {count} votes' }, { count: members })}
+        label={label}
+      />
+      <p class="small" aria-hidden="true">
+        {label}
+      </p>
+    </section>
+  );
+}
+
+function Adopted({ by, decision, time }: Api.Constitution) {
+  const date = longDate(Number(time));
+  return decision ? (
+    <a class="link" href={pageOf(`decision/${decision}`)}>
+      {t('Adopted by our vote on {date}.', { date })}
+    </a>
+  ) : (
+    tx('{name} put it in force on {date}.', { name: <Name id={by ?? ''} />, date })
+  );
+}
+
+export function Versions({ shown, latest }: { shown: string; latest: string }) {
+  const versions = useLoaded(`constitutions up to ${latest}`, () =>
+    list('constitution/versions', {}, 'id'),
+  );
+  const titleOf = ({ version }: Api.Constitution) => {
+    const number = Number(version);
+    const text =
+      version === latest
+        ? t('Version {number}, in force', { number })
+        : t('Version {number}', { number });
+    return version === shown ? text : <a href={`/rules?version=${version}`}>{text}</a>;
+  };
+  return (
+    <Section title={t('History')}>
+      <Loaded from={versions}>
+        {(items) => (
+          <Facts>
+            {[...items].reverse().map((each) => (
+              <Fact icon={each.version === latest ? 'decided' : 'clock'} title={titleOf(each)}>
+                <Adopted {...each} />
+              </Fact>
+            ))}
+          </Facts>
+        )}
+      </Loaded>
+    </Section>
+  );
+}

@@ -1,0 +1,188 @@
+// The groups of a constitution and their powers, as sentences.
+import { t, tx } from '../../lib/language.tsx';
+import { DAY_MS, freeName, isSame, withValue, type Group, type Rules } from '../../lib/rules.ts';
+import { ChoiceValue, DurationValue, GroupsValue, NumberValue, Several } from './editors.tsx';
+import { FirstHolders } from './holders.tsx';
+import { Add, Rule, RuleSection } from './row.tsx';
+import { useEditing, Value } from './value.tsx';
+import { allOf, anyOf, powersOf, powerWords, titleOf } from './words.ts';
+
+const heldBy = (rules: Rules, name: string) =>
+  powersOf(rules).filter((power) => rules.powers?.[power]?.includes(name));
+
+/** Returns the rules in which a group has exactly these powers. */
+const withPowers = (rules: Rules, name: string, chosen: string[]) =>
+  powersOf(rules).reduce((changed, power) => {
+    const holders = rules.powers?.[power] ?? [];
+    if (holders.includes(name) === chosen.includes(power)) return changed;
+    const next = chosen.includes(power)
+      ? [...holders, name]
+      : holders.filter((each) => each !== name);
+    return withValue(changed, ['powers', power], next.length > 0 ? next : undefined);
+  }, rules);
+
+function Powers({ name }: { name: string }) {
+  const { rules, base } = useEditing();
+  const held = heldBy(rules, name);
+  const question = t('What can each of them do alone?');
+  const words = allOf(held.map((power) => powerWords(rules, power)));
+  return tx('Without a vote, each of them can {powers}.', {
+    powers: (
+      <Value
+        path={['powers']}
+        isChanged={!isSame(held, heldBy(base, name))}
+        question={question}
+        words={words || t('do nothing for the group')}
+        start={held}
+        apply={(chosen) => withPowers(rules, name, chosen)}
+        editor={(chosen, set) => (
+          <Several
+            label={question}
+            choices={powersOf(rules).map((power) => [power, powerWords(rules, power)])}
+            chosen={chosen}
+            set={set}
+          />
+        )}
+      />
+    ),
+  });
+}
+
+function Office({ name, group, isNew }: { name: string; group: Group; isNew: boolean }) {
+  const path = ['groups', name];
+  const count = group.seats;
+  const seats = (
+    <NumberValue
+      path={[...path, 'seats']}
+      question={t('How many seats are there?')}
+      value={count}
+      words={
+        count
+          ? t({ one: '{count} seat', other: '{count} seats' }, { count })
+          : t('any number of seats')
+      }
+      empty={t('Leave it empty for any number.')}
+    />
+  );
+  const term = (
+    <DurationValue
+      path={[...path, 'term']}
+      question={t('How long is a term?')}
+      value={group.term}
+      none={t('an unlimited time')}
+    />
+  );
+  return (
+    <Rule title={titleOf(name, group)} path={path}>
+      <div class="sentences">
+        {tx('It has {seats}, held for {term}.', { seats, term })} <Powers name={name} />{' '}
+        {isNew && <FirstHolders name={name} group={group} />}
+      </div>
+    </Rule>
+  );
+}
+
+function LostAccess() {
+  const { rules } = useEditing();
+  const count = rules.recovery?.officers ?? 2;
+  return (
+    <Rule title={t('Lost access')}>
+      <div class="sentences">
+        {tx('{officers} from {groups} must confirm who is asking.', {
+          officers: (
+            <NumberValue
+              path={['recovery', 'officers']}
+              question={t('How many must confirm?')}
+              value={count}
+              words={t({ one: '{count} person', other: '{count} people' }, { count })}
+            />
+          ),
+          groups: (
+            <GroupsValue
+              path={['powers', 'recover']}
+              question={t('Who can confirm?')}
+              value={rules.powers?.recover ?? []}
+            />
+          ),
+        })}{' '}
+        {tx('Access returns after {length} of notice to all.', {
+          length: (
+            <DurationValue
+              path={['recovery', 'wait']}
+              question={t('How long can the owner still stop it?')}
+              value={rules.recovery?.wait ?? 7 * DAY_MS}
+            />
+          ),
+        })}
+      </div>
+    </Rule>
+  );
+}
+
+function Openness({ reads }: { reads: string }) {
+  const { rules } = useEditing();
+  return (
+    <Rule title={t('Reading and joining')}>
+      <div class="sentences">
+        <ChoiceValue
+          path={['reads']}
+          question={t('Who can read our votes and texts?')}
+          value={rules.reads ?? reads}
+          options={[
+            ['members', t('Only members can read.')],
+            ['public', t('Anybody can read, also who voted how.')],
+          ]}
+        />{' '}
+        <ChoiceValue
+          path={['confirm_joins']}
+          question={t('Does somebody check who joins?')}
+          value={rules.confirm_joins ?? false}
+          options={[
+            [false, t('An invitation is enough to join.')],
+            [true, t('A second officer checks who joins.')],
+          ]}
+        />
+      </div>
+    </Rule>
+  );
+}
+
+/** `existing` are the groups in force. `reads` applies if the rules do not say who may read. */
+export function Offices({ existing, reads }: { existing: string[]; reads: string }) {
+  const { rules, isRestructuring } = useEditing();
+  const unheld = powersOf(rules).filter((power) => !rules.powers?.[power]?.length);
+  const add = (title: string) =>
+    withValue(rules, ['groups', freeName(title, rules.groups)], { title });
+  return (
+    <RuleSection title={t('Who may do what')} add={<Add label={t('Add a group')} apply={add} />}>
+      {Object.entries(rules.groups ?? {}).map(([name, group]) => (
+        <Office key={name} name={name} group={group} isNew={!existing.includes(name)} />
+      ))}
+      {(isRestructuring || heldBy(rules, 'members').length > 0) && (
+        <Rule title={t('All members')}>
+          <div class="sentences">
+            <Powers name="members" />
+          </div>
+        </Rule>
+      )}
+      {heldBy(rules, 'applicants').length > 0 && (
+        <Rule title={t('Applicants')}>
+          <div class="sentences">
+            <Powers name="applicants" />
+          </div>
+        </Rule>
+      )}
+      <LostAccess />
+      <Openness reads={reads} />
+      {unheld.length > 0 && (
+        <Rule title={t('Nobody alone')}>
+          <p>
+            {tx('Without a vote, nobody can {powers}.', {
+              powers: anyOf(unheld.map((power) => powerWords(rules, power))),
+            })}
+          </p>
+        </Rule>
+      )}
+    </RuleSection>
+  );
+}

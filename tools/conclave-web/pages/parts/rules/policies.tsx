@@ -1,0 +1,111 @@
+// The ways in which a group counts votes, as sentences.
+import type * as Api from '../../lib/answers.d.ts';
+import { t, tx } from '../../lib/language.tsx';
+import { freeName, withValue, type Path, type Policy } from '../../lib/rules.ts';
+import { ChoiceValue, ShareValue } from './editors.tsx';
+import { Add, Rule, RuleSection } from './row.tsx';
+import { useEditing } from './value.tsx';
+import { groupWords, titleOf } from './words.ts';
+
+function Passing({ path, policy }: { path: Path; policy: Policy }) {
+  const share = policy.pass && (
+    <ShareValue path={[...path, 'pass']} question={t('How many must agree?')} value={policy.pass} />
+  );
+  if (policy.method === 'score')
+    return tx('We give scores from {min} to {max}. The average must be {share} of the highest.', {
+      min: policy.min,
+      max: policy.max,
+      share,
+    });
+  if (policy.method === 'yesno')
+    return tx('A question passes with {share} of {votes}.', {
+      share,
+      votes: (
+        <ChoiceValue
+          path={[...path, 'base']}
+          question={t('Which votes count?')}
+          value={policy.base ?? 'decisive'}
+          options={[
+            ['decisive', t('the yes and no votes')],
+            ['cast', t('all votes, abstentions too')],
+            ['eligible', t('everybody who may vote')],
+          ]}
+        />
+      ),
+    });
+  return (
+    <>
+      {policy.method === 'approval' && t('We choose options, and the most votes win.')}
+      {policy.method === 'ranked' &&
+        t('We rank the options, and each is compared with each other.')}
+      {policy.method === 'stv' && t('We rank the candidates, and the seats mirror the voters.')}{' '}
+      {share && tx('A winner needs {share} of the votes.', { share })}
+    </>
+  );
+}
+
+function PolicyRule({ name, policy, full }: { name: string; policy: Policy; full?: string[] }) {
+  const { rules } = useEditing();
+  const path = ['policies', name];
+  const quorum = (
+    <ShareValue
+      isQuorum
+      path={[...path, 'quorum']}
+      question={t('How many must take part?')}
+      value={policy.quorum}
+    />
+  );
+  return (
+    <Rule title={titleOf(name, policy)} path={path} full={full}>
+      <div class="sentences">
+        <Passing path={path} policy={policy} /> {tx('It counts if {quorum} take part.', { quorum })}{' '}
+        {policy.veto && tx('{group} can veto.', { group: groupWords(rules, policy.veto.class) })}{' '}
+        {policy.experts && t('Experts must approve too.')}{' '}
+        <ChoiceValue
+          path={[...path, 'revote']}
+          question={t('Can a vote be changed?')}
+          value={policy.revote ?? 'allowed'}
+          options={[
+            ['allowed', t('Votes can be changed.')],
+            ['final', t('Votes are final.')],
+          ]}
+        />{' '}
+        <ChoiceValue
+          path={[...path, 'rationale', 'mode']}
+          question={t('Do voters give reasons?')}
+          value={policy.rationale?.mode ?? 'optional'}
+          options={[
+            ['optional', t('Reasons are welcome.')],
+            ['required', t('Reasons are required.')],
+            ['none', t('We give no reasons.')],
+          ]}
+          apply={(mode) =>
+            mode === 'none' || policy.rationale?.mode === 'none'
+              ? withValue(rules, [...path, 'rationale'], { mode })
+              : withValue(rules, [...path, 'rationale', 'mode'], mode)
+          }
+        />
+      </div>
+    </Rule>
+  );
+}
+
+export function Policies({ words }: { words?: Record<string, Api.PolicyWords | undefined> }) {
+  const { rules } = useEditing();
+  const add = (title: string) =>
+    withValue(rules, ['policies', freeName(title, rules.policies)], {
+      title,
+      method: 'yesno',
+      pass: [1, 2, '>'],
+    });
+  return (
+    <RuleSection
+      title={t('How we count')}
+      add={<Add label={t('Add a way of counting')} apply={add} />}
+    >
+      {Object.entries(rules.policies ?? {}).map(([name, policy]) => (
+        <PolicyRule key={name} name={name} policy={policy} full={words?.[name]?.rule} />
+      ))}
+    </RuleSection>
+  );
+}

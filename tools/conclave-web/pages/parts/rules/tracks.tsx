@@ -1,0 +1,211 @@
+// The steps that each kind of proposal goes through, as sentences.
+import type * as Api from '../../lib/answers.d.ts';
+import { t, tx } from '../../lib/language.tsx';
+import { DAY_MS, freeName, withValue, type Path, type Step, type Track } from '../../lib/rules.ts';
+import { ChoiceValue, DurationValue, GroupsValue, NumberValue, PolicyValue } from './editors.tsx';
+import { Add, Rule, RuleSection } from './row.tsx';
+import { useEditing } from './value.tsx';
+import { titleOf } from './words.ts';
+
+type StepAt = { step: Step; path: Path };
+
+function groupsOf({ by, classes }: Step) {
+  const groups = [by ?? classes ?? []].flat();
+  return groups.length > 0 ? groups : ['members'];
+}
+
+const Review = ({ step, path }: StepAt) =>
+  tx('It needs {approvals} from {groups}, {time}.', {
+    approvals: (
+      <NumberValue
+        path={[...path, 'approvals']}
+        question={t('How many must approve?')}
+        value={step.approvals}
+        words={t(
+          { one: '{count} approval', other: '{count} approvals' },
+          { count: step.approvals ?? 1 },
+        )}
+      />
+    ),
+    groups: (
+      <GroupsValue path={[...path, 'by']} question={t('Who reviews?')} value={groupsOf(step)} />
+    ),
+    time: (
+      <DurationValue
+        path={[...path, 'within']}
+        question={t('How long do they have?')}
+        value={step.within}
+        none={t('with no time limit')}
+        wording={(length) => t('within {length}', { length })}
+      />
+    ),
+  });
+
+function Discussion({ step, path }: StepAt) {
+  const { rules } = useEditing();
+  // A longest time that was the shortest one stays so, and is never less.
+  const follows = (ms: number) =>
+    step.at_most && (step.at_most === step.at_least || step.at_most < ms);
+  return tx('We discuss it for at least {length}.', {
+    length: (
+      <DurationValue
+        path={[...path, 'at_least']}
+        question={t('How long do we discuss it?')}
+        value={step.at_least}
+        apply={(ms) =>
+          withValue(rules, path, {
+            ...step,
+            at_least: ms,
+            at_most: follows(ms) ? ms : step.at_most,
+          })
+        }
+      />
+    ),
+  });
+}
+
+const Vote = ({ step, path }: StepAt) => (
+  <>
+    {tx('The vote is open to {groups} for {length}, and is counted by {policy}.', {
+      groups: (
+        <GroupsValue path={[...path, 'by']} question={t('Who votes?')} value={groupsOf(step)} />
+      ),
+      length: (
+        <DurationValue
+          path={[...path, 'open_for']}
+          question={t('How long is the vote open?')}
+          value={step.open_for}
+        />
+      ),
+      policy: <PolicyValue path={[...path, 'policy']} value={step.policy ?? ''} />,
+    })}{' '}
+    {Object.entries(step.policies ?? {}).map(([category, policy]) => (
+      <>
+        {tx('For {category}, it is counted by {policy}.', {
+          category: titleOf(category),
+          policy: <PolicyValue path={[...path, 'policies', category]} value={policy} />,
+        })}{' '}
+      </>
+    ))}
+    <ChoiceValue
+      path={[...path, 'delegation']}
+      question={t('Can members hand their vote to somebody?')}
+      value={step.delegation ?? undefined}
+      options={[
+        [undefined, t('Everybody votes in person.')],
+        [step.delegation ?? {}, t('Votes can be delegated.')],
+      ]}
+    />
+  </>
+);
+
+const Enactment = ({ step, path }: StepAt) =>
+  tx('It takes effect {time}.', {
+    time: (
+      <DurationValue
+        path={[...path, 'after']}
+        question={t('How long do we wait before it takes effect?')}
+        value={step.after}
+        none={t('at once')}
+        wording={(length) => t('after {length}', { length })}
+      />
+    ),
+  });
+
+const Work = () => t('Its tasks are carried out.');
+
+const SENTENCES = {
+  review: Review,
+  discussion: Discussion,
+  vote: Vote,
+  enact: Enactment,
+  work: Work,
+};
+
+/** Offers a review or a discussion before the vote. */
+function AddSteps({ track, path }: { track: Track; path: Path }) {
+  const { rules, change, isFile } = useEditing();
+  const add = (step: Step) => {
+    const steps = [...track.steps];
+    const name = freeName(step.name, Object.fromEntries(steps.map((each) => [each.name, true])));
+    const vote = steps.findIndex(({ kind }) => kind === 'vote');
+    steps.splice(vote < 0 ? steps.length : vote, 0, { ...step, name });
+    change?.(withValue(rules, [...path, 'steps'], steps));
+  };
+  const week = 7 * DAY_MS;
+  const review: Step = { name: 'review', kind: 'review', by: 'chair', approvals: 1, within: week };
+  const seconding: Step = { ...review, by: ['members'], objections: 'ignore', late: 'reject' };
+  const discussion: Step = { name: 'discussion', kind: 'discussion', at_least: week };
+  return (
+    <div class="row wrap">
+      <button class="button" onClick={() => add(isFile ? seconding : review)}>
+        {t('Add a review')}
+      </button>
+      <button class="button" onClick={() => add({ ...discussion, at_most: week, late: 'next' })}>
+        {t('Add a discussion')}
+      </button>
+    </div>
+  );
+}
+
+function TrackRule({ name, track, words }: { name: string; track: Track; words?: Api.TrackWords }) {
+  const { rules, change, isFile, isRestructuring } = useEditing();
+  const path = ['tracks', name];
+  const groups = (
+    <GroupsValue
+      path={[...path, 'from']}
+      question={t('Who can propose this?')}
+      value={track.from ?? [track.admits ? 'applicants' : 'members']}
+      also={['members', 'applicants']}
+    />
+  );
+  return (
+    <Rule title={titleOf(name, track)} path={path} full={words && [...words.use, ...words.steps]}>
+      {track.for && (
+        <p class="small" dir="auto">
+          {track.for}
+        </p>
+      )}
+      {isFile && <div class="sentences">{tx('It can be proposed by {groups}.', { groups })}</div>}
+      {track.steps.length === 0 && <p>{t('A chair starts the vote.')}</p>}
+      <ol class="rule-steps">
+        {track.steps.map((step, at) => {
+          const Sentence = SENTENCES[step.kind];
+          const own = [...path, 'steps', at];
+          return (
+            <li class="sentences" key={step.name}>
+              <Sentence step={step} path={own} />{' '}
+              {isRestructuring && step.kind !== 'vote' && (
+                <button class="value" onClick={() => change?.(withValue(rules, own, undefined))}>
+                  {t('Remove this step')}
+                </button>
+              )}
+            </li>
+          );
+        })}
+      </ol>
+      {isRestructuring && <AddSteps track={track} path={path} />}
+    </Rule>
+  );
+}
+
+export function Tracks({ words }: { words?: Record<string, Api.TrackWords | undefined> }) {
+  const { rules } = useEditing();
+  const add = (title: string) => {
+    const name = freeName(title, rules.tracks);
+    const policies = Object.entries(rules.policies ?? {});
+    const [policy] = policies.find(([, { method }]) => method === 'yesno') ?? [];
+    const steps = [{ name: 'vote', kind: 'vote', policy, open_for: 7 * DAY_MS }];
+    return withValue(rules, ['tracks', name], { title, categories: [name], steps });
+  };
+  return (
+    <RuleSection
+      title={t('How a proposal is decided')}
+      add={<Add label={t('Add a kind of proposal')} apply={add} />}
+    >
+      {Object.entries(rules.tracks ?? {}).map(([name, track]) => (
+        <TrackRule key={name} name={name} track={track} words={words?.[name]} />
+      ))}
+    </RuleSection>
+  );
+}

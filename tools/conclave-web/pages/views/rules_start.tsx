@@ -1,0 +1,105 @@
+// The first constitution: a chair chooses a template, edits its sentences, and adopts it.
+import { useState } from 'preact/hooks';
+import { useLoaded } from '../lib/answer.ts';
+import { t } from '../lib/language.tsx';
+import { useReader } from '../lib/reader.ts';
+import { checkRules, rulesOfText, useRulesDraft } from '../lib/rules.ts';
+import templates from '../lib/templates.json';
+import { Heading, Item, Section } from '../parts/parts.tsx';
+import { DraftBar } from '../parts/rules/draft_bar.tsx';
+import { ReviewAdoption } from '../parts/rules/review.tsx';
+import { Sheet } from '../parts/rules/sheet.tsx';
+import { EditingContext } from '../parts/rules/value.tsx';
+
+const FILES = new Map(Object.entries(templates).map(([name, text]) => [name, rulesOfText(text)]));
+
+const addressOf = (name: string) => `/rules/start?template=${name}`;
+
+function Templates() {
+  const usual = [
+    [
+      'club',
+      t('A club with a board'),
+      t('An elected board invites people and runs daily affairs. All members decide proposals.'),
+    ],
+    [
+      'association',
+      t('An association with formal motions'),
+      t('A president and a secretary. Motions are seconded, and we vote on new members.'),
+    ],
+    [
+      'team',
+      t('A team of people and AI models'),
+      t('Reviews come before a vote, and weightier questions need larger majorities.'),
+    ],
+  ];
+  const others = [...FILES].filter(([name]) => !usual.some(([each]) => each === name));
+  return (
+    <div class="stack wide narrow-rules">
+      <Heading title={t('Choose a constitution')}>
+        {t('Start from the one that is most like your group. You can change every rule.')}
+      </Heading>
+      <ul class="list">
+        {usual.map(([name, title, text]) => (
+          <Item href={addressOf(name)} title={title}>
+            {text}
+          </Item>
+        ))}
+      </ul>
+      <Section title={t('Modelled on other communities')}>
+        <ul class="list">
+          {others.map(([name, { title }]) => (
+            <Item href={addressOf(name)} title={title} />
+          ))}
+        </ul>
+      </Section>
+    </div>
+  );
+}
+
+function Adapting({ name, isReview }: { name: string; isReview: boolean }) {
+  const { id } = useReader();
+  const base = FILES.get(name) ?? {};
+  const [rules, change] = useRulesDraft(`${id} ${name}`, base);
+  const [isRestructuring, restructure] = useState(false);
+  const words = useLoaded(`template ${name}`, () => checkRules(id, base)).value?.words;
+  if (isReview)
+    return (
+      <div class="stack wide narrow-rules">
+        <Heading title={t('Adopt the constitution')}>
+          <a href={addressOf(name)}>{t('Back to the draft')}</a>
+        </Heading>
+        <ReviewAdoption rules={rules} done={() => change(null)} />
+      </div>
+    );
+  const more = !isRestructuring && (
+    <button class="button" onClick={() => restructure(true)}>
+      {t('Add or remove parts')}
+    </button>
+  );
+  return (
+    <EditingContext.Provider value={{ rules, base, change, isFile: true, isRestructuring }}>
+      <Heading title={t('Make it yours')} actions={more}>
+        {t('Tap a marked word to change it. First say who holds each office.')}
+      </Heading>
+      <div class="narrow-rules">
+        <Sheet words={words} existing={[]} />
+      </div>
+      <DraftBar review={`${addressOf(name)}&review`} />
+    </EditingContext.Provider>
+  );
+}
+
+export function RulesStart({ search }: { search: URLSearchParams }) {
+  const { chair, bound } = useReader();
+  const name = search.get('template') ?? '';
+  if (chair === undefined) return null;
+  if (!chair)
+    return (
+      <Heading title={t('Choose a constitution')}>
+        {bound ? t('We have a constitution already.') : t('Only a chair can adopt the first one.')}{' '}
+        <a href="/rules">{t('Read the rules in force')}</a>
+      </Heading>
+    );
+  return FILES.has(name) ? <Adapting name={name} isReview={search.has('review')} /> : <Templates />;
+}
