@@ -22,7 +22,7 @@ async function openPoll({ ada, site, get }) {
   await fillIn(ada, 'Id', 'soup');
   await confirm(ada, 'Open the poll', 'everybody on the roll is told');
   await sees(ada, 'Result so far'); // the preview on the form also has the next text
-  await sees(ada, 'closes in 7 days');
+  await sees(ada, 'Vote open');
   const poll = await get('polls/soup');
   assert.deepEqual([poll.title, poll.state, poll.author, poll.roll.heads, poll.questions.map(({ title }) => title)], ['Lunch', 'open', 'ada', '10', ['Shall there be soup?']]);
 }

@@ -76,14 +76,13 @@ async function recall({ ada, bob, team, site, get }) {
   await press(ada, 'Send the review');
   await press(ada, 'Vote');
   await sees(ada, 'Abstain');
-  assert.ok((await textOf(ada, 'form')).includes(effect));
+  assert.ok((await textOf(ada, '.beside > :first-child')).includes(effect));
   await click(ada, 'Yes');
-  await press(ada, 'Continue');
-  await sees(ada, 'This is what you sign');
+  await sees(ada, 'Cast my vote: Yes');
   await sees(ada, effect);
   for (const member of ['ada', 'bob', 'chair']) await team.submit(member, 'ballot.cast', { poll: `${id}-vote`, answers: [{ q: id, a: 'yes' }] });
-  await press(ada, 'What became of this decision');
-  await sees(ada, 'This decision is in force.');
+  await press(ada, 'The record of this decision');
+  await sees(ada, 'In force');
   await sees(ada, '2 members in the group council');
   await look(ada, 'decision');
 }

@@ -9,7 +9,7 @@ import { fill } from './support/world.mjs';
 // Finds and clicks the button, link or choice with this text in one step. A mouse could miss it, because news from the other person moves it.
 const press = (page, text) => waitFor(page, `the control "${text}"`, (wanted) => {
   const found = [...document.querySelectorAll('a, button, label')]
-    .find((element) => element.checkVisibility() && !element.disabled && element.textContent.trim() === wanted);
+    .find((element) => element.checkVisibility() && !element.disabled && element.innerText.trim().split('\n')[0] === wanted);
   found?.click();
   return found;
 }, text);
@@ -62,14 +62,20 @@ test('people submit, review, revise and discuss a proposal', { timeout: 300_000 
 
   // ada asks a question, mia answers it in the other browser, and ada resolves it.
   await press(ada, 'Question');
-  await type(ada, 'Write a comment', '@mia, who pays for it?');
+  await type(ada, 'Write a comment', 'Does @Men');
+  await ada.waitForSelector('.found [role=option]');
+  await ada.keyboard.press('Enter');
+  await ada.keyboard.type('agree? @mia, who pays for it?');
+  assert.equal(await ada.$eval('.compose textarea', ({ value }) => value), 'Does @Ravi Menon agree? @mia, who pays for it?');
   await press(ada, 'Send');
-  await shows(mia, 'who pays for it?');
-  await press(mia, 'Reply to ada');
-  await type(mia, 'Your reply to ada', '<b>We all</b> do.');
+  await shows(mia, 'Does @Ravi Menon agree? @Mia, who pays for it?');
+  const { items: [question] } = await (await fetch(`${site}/api/v1/comments?on=proposal/H-005`)).json();
+  assert.equal(question.body, 'Does @ravi agree? @mia, who pays for it?');
+  await press(mia, 'Reply');
+  await type(mia, 'Your reply to Ada Lind', '<b>We all</b> do.');
   await press(mia, 'Send');
   await shows(ada, '<b>We all</b> do.');
   await press(ada, 'Resolve');
-  await shows(mia, 'resolved by ada');
+  await shows(mia, 'Resolved by Ada Lind');
   assert.deepEqual([mia.faults, ada.faults], [[], []]);
 });

@@ -66,9 +66,9 @@ async function voteOnBuiltIns(page, site, team) {
   await fillIn(page, 'Option constructor', '4');
   assert.equal(await page.evaluate(() => document.querySelector('.wrong')?.innerText), undefined, 'a form that is not complete yet has no errors');
   await fillIn(page, 'Option valueOf', '2');
-  await press(page, 'Continue');
-  await press(page, 'Sign and send');
-  await shows(page, 'Your vote is counted.');
+  await press(page, 'Review my ballot');
+  await press(page, 'Cast my vote');
+  await shows(page, 'Your vote is in.');
   const { answers } = await (await fetch(`${site}/api/v1/polls/built-in/ballots/constructor`)).json();
   assert.deepEqual(answers.map(({ q, a }) => [q, a]), [['constructor', { constructor: '4', valueOf: '2' }]]);
 }

@@ -138,7 +138,7 @@ async function unfoldInsight(browser, site) {
   await settled(page);
   assert.equal(await loaded(), false);
   await press(page, 'Show the expected turnout, and what stands out');
-  await shows(page, 'There is no forecast of the turnout, because too few comparable polls have ended.');
+  await shows(page, 'There is no forecast of the turnout, because too few comparable votes have ended.');
   await shows(page, 'Nothing stands out.');
   assert.equal(await loaded(), true);
   await checkPage(page, '/polls/lunch#insight', faults);

@@ -94,9 +94,8 @@ async function useInBrowser(t, team, origin, browser, name) {
   assert.deepEqual(await strayLinks(page), []);
   await page.reload();
   await (await fieldOf(page, 'Yes')).evaluate((yes) => yes.click());
-  await press(page, 'Continue');
-  await press(page, 'Sign and send');
-  await shows(page, 'Your vote is counted.');
+  await press(page, 'Cast my vote: Yes');
+  await shows(page, 'Your vote is in.');
   await press(page, 'Calendar');
   await waitFor(page, 'the address of the calendar', (wanted) => document.querySelector('input[readonly]')?.value === wanted, `${site}/api/v1/calendar?member=ada`);
   assert.deepEqual(await strayLinks(page), []);

@@ -6,12 +6,13 @@ import test from 'node:test';
 import { pageModule } from './support/page_module.mjs';
 
 const { changesOf, shortened } = await pageModule('lib/changes.ts');
-const { answersOf, answerWords, entriesOf, problemsOf } = await pageModule('lib/entries.ts');
-const { startedMention } = await pageModule('lib/mention.ts');
+const { answersOf, buttonWords, entriesOf, problemsOf } = await pageModule('lib/entries.ts');
+const { apportion, hemicycle } = await pageModule('lib/hemicycle.ts');
+const { splitMentions, startedMention, withIds, withNames } = await pageModule('lib/mention.ts');
 const { nextId } = await pageModule('lib/next_id.ts');
 const { signedWords } = await pageModule('lib/option_entries.ts');
 const { shuffledFor } = await pageModule('lib/option_order.ts');
-const { joinAbove, moveDown, moveUp, placeAt, putBeside } = await pageModule('lib/ranking.ts');
+const { joinAbove, moveDown, moveUp } = await pageModule('lib/ranking.ts');
 const { tableOf } = await pageModule('lib/save.ts');
 const { listedCategory } = await pageModule('lib/steps.ts');
 const { groupsOf } = await pageModule('lib/thread.ts');
@@ -115,6 +116,29 @@ test('a mention begins with an @ that belongs to no other word', () => {
   assert.deepEqual(['@', 'hi @ad', '(@ad', 'a@ad', 'x/@ad', '@ad b'].map(startedMention), ['', 'ad', 'ad', null, null, null]);
 });
 
+test('people write mentions with names, and the cluster gets ids', () => {
+  assert.deepEqual(splitMentions('@m-1. a@b (@c_d)'), ['', 'm-1', '. a@b (', 'c_d', ')']);
+  const names = new Map([['m-1', 'Ada'], ['m-2', 'Ada Lind'], ['m-3', '王示例']]);
+  const [stored, typed] = ['@m-1, @m-2 and @m-3你好 @Adam a@Ada @Ada-x', '@Ada, @Ada Lind and @王示例你好 @Adam a@Ada @Ada-x'];
+  assert.deepEqual([withNames(stored, names), withIds(typed, names)], [typed, stored]);
+  assert.equal(startedMention('hi @Sø'), 'Sø');
+});
+
+test('bold text works beside Chinese punctuation', () => {
+  assert.equal(markdown('**注意：**请投票'), '<p><strong>注意：</strong>请投票</p>');
+});
+
+test('a picture has a seat for each member, and no minority vanishes from a large one', () => {
+  assert.deepEqual(apportion([9990, 1, 0, 9], 200), [198, 1, 0, 1]);
+  assert.deepEqual(apportion([5000, 2500, 2500], 200), [100, 50, 50]);
+  for (let count = 0; count <= 200; count++) {
+    const { seats, radius } = hemicycle(count);
+    assert.equal(seats.length, count);
+    const overlaps = seats.some((a, i) => seats.slice(i + 1).some((b) => Math.hypot(a.x - b.x, a.y - b.y) < 2 * radius));
+    assert.equal(overlaps, false, `${count} seats`);
+  }
+});
+
 test('the next id follows the last one, also of thousands', async () => {
   const listOf = (ids) => async (after, limit) => {
     const items = ids.filter((id) => id > after).map((id) => ({ id }));
@@ -150,21 +174,18 @@ test('options move in a ranking, also those that share a place', () => {
   assert.deepEqual(moveDown(ranking, 'b'), [['a'], ['c'], ['b'], ['d']]);
   assert.deepEqual(moveDown(ranking, 'd'), ranking);
   assert.deepEqual(joinAbove(ranking, 'd'), [['a'], ['b', 'c', 'd']]);
-  assert.deepEqual(placeAt(ranking, 'c', 0), [['c'], ['a'], ['b'], ['d']]);
-  assert.deepEqual(putBeside(ranking, 'a', 'd', true), [['b', 'c'], ['d'], ['a']]);
-  assert.deepEqual(putBeside(ranking, 'a', 'x', true), [['b', 'c'], ['d']]); // x has no place
 });
 
 test('entries about options become the answers of a ballot, and back', () => {
   const question = (method, rule = {}) => ({ question: 'q', method, none: 'NONE', options: titled(['a', 'b', 'c']), rule: { rationale: { mode: 'none', sections: [] }, ...rule } });
   const cases = [
-    [question('approval'), ['b', 'a'], 'B, A'], [question('approval'), [], 'NONE'], [question('score', { min: '0', max: '9' }), { a: 7, b: 0, c: 9 }, 'A 7, B 0, C 9'],
-    [question('ranked'), ['b', ['a', 'none']], '1. B, 2. A and NONE equal'], [question('stv'), ['c'], '1. C'], [question('stv'), 'abstain', 'Abstain'],
+    [question('approval'), ['b', 'a'], null], [question('approval'), ['b'], 'B'], [question('approval'), [], 'NONE'], [question('score', { min: '0', max: '9' }), { a: 7, b: 0, c: 9 }, null],
+    [question('ranked'), ['b', ['a', 'none']], null], [question('stv'), ['c'], null], [question('stv'), 'abstain', 'Abstain'],
   ];
   for (const [asked, a, words] of cases) {
     const answers = [{ q: 'q', a }];
     assert.deepEqual(answersOf([asked], entriesOf([asked], { answers })), answers);
-    assert.equal(answerWords(asked, { a }), words);
+    assert.equal(buttonWords([asked], { classes: [] }, entriesOf([asked], { answers })), words); // null: it needs a review
   }
   const entry = (a, more) => ({ q: { a, why: '', veto: false, review: '', ...more } });
   const problem = (asked, a) => problemsOf([asked], entry(a)).q?.a;

@@ -36,13 +36,13 @@ async function photograph(page, name) {
 }
 
 async function review(page) {
-  await press(page, 'Continue');
-  await sees(page, 'This is what you sign');
+  await press(page, 'Review my ballot');
+  await sees(page, 'Is this your ballot?');
 }
 
-async function send(page) {
-  await press(page, 'Sign and send');
-  await sees(page, 'Your vote is counted.');
+async function send(page, button = 'Cast my vote') {
+  await press(page, button);
+  await sees(page, 'Your vote is in.');
 }
 
 test('voters are told of a veto before they sign', { timeout: 300_000 }, async (t) => {
@@ -71,8 +71,8 @@ test('voters are told of a veto before they sign', { timeout: 300_000 }, async (
     await tick(page, '0');
     await warns(page, SCORE_WARNING);
     await fillIn(page, 'Your reason (optional)', 'Too short');
-    await press(page, 'Continue');
-    await sees(page, 'please add at least 11 more characters');
+    await press(page, 'Review my ballot');
+    await sees(page, 'Please add at least 11 more characters');
     await fillIn(page, 'Your reason (optional)', REASON);
     assert.deepEqual(await inspect(page), []);
     await photograph(page, 'form');
@@ -100,9 +100,9 @@ test('voters are told of a veto before they sign', { timeout: 300_000 }, async (
     await signIn(other, site, team.keyFile('bob'));
     await other.goto(`${site}/polls/scored`);
     await tick(other, '0');
-    await review(other);
+    await sees(other, 'Cast my vote: 0 of 5');
     await warns(other);
-    await send(other);
+    await send(other, 'Cast my vote: 0 of 5');
     assert.equal(await isVeto('scored', 'bob'), false);
   });
   assert.deepEqual(page.faults, []);

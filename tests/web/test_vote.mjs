@@ -13,7 +13,7 @@ const MOST_TABS = 80;
 const focused = (page) => page.evaluate(() => {
   const { activeElement } = document;
   if (activeElement === document.body) return '';
-  return `${activeElement.textContent}${[...activeElement.labels ?? []].map((label) => label.textContent).join(' ')}`.trim();
+  return `${activeElement.textContent}${[...activeElement.labels ?? []].map((label) => label.innerText.split('\n')[0]).join(' ')}`.trim();
 });
 
 // Presses Tab until the element with this text has the focus.
@@ -58,14 +58,13 @@ async function vote(t, name, cluster, keyFile) {
   await page.goto(cluster.webUrl());
   await shows(page, 'Your vote is missing');
   await press(page, 'Vote: Tea');
-  await shows(page, 'Your reason'); // wait for the whole page, or the Tab key would leave it
+  await shows(page, 'Add a reason'); // wait for the whole page, or the Tab key would leave it
   await choose(page, 'Yes');
+  await press(page, 'Add a reason');
   await tabTo(page, 'Your reason');
   await page.keyboard.type('It keeps <b>me</b> awake.');
-  await press(page, 'Continue');
-  await shows(page, 'This is what you sign');
-  await press(page, 'Sign and send');
-  await shows(page, 'Your vote is counted.');
+  await press(page, 'Cast my vote: Yes');
+  await shows(page, 'Your vote is in.');
   await shows(page, 'Your receipt proves');
   return { browser, page };
 }
@@ -74,10 +73,9 @@ async function vote(t, name, cluster, keyFile) {
 async function changeWithoutLeader(page, cluster) {
   await press(page, 'Change my vote');
   await choose(page, 'No');
-  await press(page, 'Continue');
   await cluster.local('kill', String(await cluster.leader()));
-  await press(page, 'Sign and send');
-  await shows(page, 'Your vote is counted.');
+  await press(page, 'Cast my vote: No');
+  await shows(page, 'Your vote is in.');
   await cluster.local('up');
 }
 
@@ -86,16 +84,15 @@ async function changeWithoutLeader(page, cluster) {
 async function changeWithoutGateway({ browser, page }, cluster) {
   await press(page, 'Change my vote');
   await choose(page, 'No');
-  await press(page, 'Continue');
   process.kill(Number(fs.readFileSync(path.join(cluster.data, 'web.pid'), 'utf8')), 'SIGKILL');
-  await press(page, 'Sign and send');
-  await shows(page, 'has not confirmed your ballot yet');
+  await press(page, 'Cast my vote: No');
+  await shows(page, 'Your ballot is not confirmed yet');
   await page.evaluate(() => { window.fetch = async () => Response.json({ code: 'fork' }, { status: 500 }); });
-  await shows(page, 'lost or changed its history');
+  await shows(page, 'lost or changed their history');
   await page.close();
   await cluster.local('up');
   const next = await open(browser, `${cluster.webUrl()}/polls/tea`);
-  await shows(next, 'Your vote is counted.');
+  await shows(next, 'Your vote is in.');
   return next;
 }
 
@@ -128,12 +125,12 @@ async function pressNamed(page, name) {
 }
 
 async function send(page) {
-  await press(page, 'Continue');
-  await press(page, 'Sign and send');
-  await shows(page, 'Your vote is counted.');
+  await press(page, 'Review my ballot');
+  await press(page, 'Cast my vote');
+  await shows(page, 'Your vote is in.');
 }
 
-// Ranks options by buttons and the arrow keys. Then changes the ranking by dragging, starting from the first ballot.
+// Ranks options, moves one, and lets two share a place. Then changes the ranking, starting from the first ballot.
 async function rank(page, cluster) {
   const file = path.join(cluster.directory, 'mascot.json');
   const options = [['fox', 'A fox'], ['owl', 'An owl'], ['cat', 'A cat']].map(([id, title]) => ({ id, title }));
@@ -142,33 +139,26 @@ async function rank(page, cluster) {
   const ballot = async () => (await cluster.json(['ballot', 'show', 'mascot', 'ada'])).answers[0].a;
 
   await page.goto(`${cluster.webUrl()}/polls/mascot`);
-  await shows(page, 'Nothing is ranked yet');
-  await press(page, 'Continue');
+  await shows(page, 'Tap them in the order you prefer.');
+  await press(page, 'Choose an answer');
   await shows(page, 'Please choose an answer.');
-  await pressNamed(page, 'Rank 1st: A fox');
-  await pressNamed(page, 'Rank 2nd: An owl');
-  await pressNamed(page, 'Rank 3rd: A cat');
-  await (await page.waitForSelector('aria/Up: A cat')).focus();
-  await page.keyboard.press('ArrowUp');
-  await shows(page, 'You send: 1. A fox, 2. A cat, 3. An owl');
-  await page.keyboard.press('ArrowUp'); // the button moved, and still has the focus
+  for (const name of ['A fox', 'An owl', 'A cat']) await pressNamed(page, `${name}[role="button"]`);
+  await press(page, 'Change the order');
+  await pressNamed(page, 'Up: A cat');
+  await shows(page, 'A cat is your choice number 2.');
+  await page.keyboard.press('Enter'); // the button moved, and still has the focus
+  await shows(page, 'A cat is your choice number 1.');
   await pressNamed(page, 'Equal to the one above: An owl');
-  await shows(page, 'You send: 1. A cat, 2. A fox and An owl equal');
+  await shows(page, 'An owl is your choice number 2.');
   assert.doesNotMatch(await page.evaluate(() => document.body.innerText), /Please choose/);
   await send(page);
   assert.deepEqual(await ballot(), ['cat', ['fox', 'owl']]);
 
   await shows(page, 'Change my vote');
   await press(page, 'Change my vote');
-  const owl = await page.waitForSelector('[data-option=owl] .handle');
-  await owl.scrollIntoView();
-  const handle = await owl.clickablePoint();
-  await page.mouse.move(handle.x, handle.y);
-  await page.mouse.down();
-  const cat = await (await page.$('[data-option=cat]')).boundingBox();
-  await page.mouse.move(handle.x, cat.y + cat.height / 4);
-  await page.mouse.up();
-  await shows(page, 'You send: 1. An owl, 2. A cat, 3. A fox');
+  await press(page, 'Change the order');
+  await pressNamed(page, 'Up: An owl');
+  await pressNamed(page, 'Down: A cat');
   await send(page);
   assert.deepEqual(await ballot(), ['owl', 'cat', 'fox']);
 }
@@ -181,21 +171,22 @@ test('members vote in two browsers', { timeout: 600_000 }, async (t) => {
 
   const other = await open(chromium.browser, `${cluster.webUrl()}/polls/tea`);
   await changeWithoutLeader(chromium.page, cluster);
-  await shows(other, 'your 2nd ballot');
+  await shows(other, 'replaced your 1 earlier ballot');
   const page = await changeWithoutGateway(firefox, cluster);
 
   // ada changes her vote in her other window, which now gets events from the new gateway.
   await press(other, 'Change my vote');
   await choose(other, 'Abstain');
-  await press(other, 'Continue');
-  await press(other, 'Sign and send');
-  await shows(other, 'Your vote is counted.');
-  await shows(chromium.page, 'your 3rd ballot');
+  await press(other, 'Cast my vote: Abstain');
+  await shows(other, 'Your vote is in.');
+  await shows(chromium.page, 'replaced your 2 earlier ballots');
 
   // The ballots of ada were yes, no and abstain, and those of ben yes and no. The chair did not vote.
   const { questions: [tally] } = await cluster.json(['tally', 'tea']);
   assert.deepEqual([tally.yes, tally.no, tally.abstain], [['0', '0'], ['1', '1'], ['1', '1']]);
+  await press(page, 'See the votes so far');
   await shows(page, '0 yes, 1 no, 1 abstained');
+  await press(chromium.page, 'See the votes so far');
   await Promise.all([checkReceipt(other, cluster, ada), shows(chromium.page, '0 yes, 1 no, 1 abstained')]);
   await rank(other, cluster);
   assert.deepEqual([chromium.page.faults, other.faults, page.faults], [[], [], []]);

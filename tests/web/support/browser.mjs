@@ -62,7 +62,7 @@ export async function shows(page, text) {
 
 // Returns the field with this label, as soon as there is one.
 export const fieldOf = (page, label) => waitFor(page, `the field "${label}"`, (wanted) => [...document.querySelectorAll('label')]
-  .find((element) => element.checkVisibility() && element.innerText.trim() === wanted)?.control, label);
+  .find((element) => element.checkVisibility() && element.innerText.trim().split('\n')[0] === wanted)?.control, label);
 
 // Presses Enter on the link or button with this text, as soon as there is one. Firefox gives the keyboard only to the page in front.
 export async function press(page, text) {

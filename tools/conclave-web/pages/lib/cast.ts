@@ -75,6 +75,11 @@ export function dismiss(member: string, poll: string) {
   for (const listener of [...listeners]) listener();
 }
 
+/** Forgets a ballot if it was counted, so that its poll appears again at the next visit. */
+export function dismissCounted(member: string, poll: string) {
+  if (casts.get(keyOf(member, poll))?.state === 'counted') dismiss(member, poll);
+}
+
 /** Resends all ballots whose outcome was unknown when their page was closed. */
 export function resume(member: string) {
   allPending(member).forEach(deliver);

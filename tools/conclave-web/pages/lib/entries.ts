@@ -2,8 +2,10 @@
 // cluster, and conversion to the answers of a ballot.
 import type * as Api from './answers.d.ts';
 import type { Entries, Entry } from './draft.ts';
+import { t } from './language.tsx';
 import {
   answerOf,
+  approvedIn,
   checkOptions,
   entryOf,
   optionsWords,
@@ -12,14 +14,16 @@ import {
   vetoesOf,
   wordIn,
 } from './option_entries.ts';
-import { hasOptions, namesOf, type OptionTally } from './options.ts';
+import { hasOptions, namesOf, titleOf, type OptionTally } from './options.ts';
 
 /** An answer of a ballot: as it is signed, or as the API returns it. */
 export type Given = Api.AnswerInput | Api.CastAnswer;
 /** A word, a score, the approved options, a ranking, or the score of each option. */
 export type GivenValue = Api.ChoiceInput | Api.Choice;
 
-const MOST_BYTES = 8192;
+export const MOST_BYTES = 8192;
+/** The most characters of an answer that fit on the button that casts it. */
+const BUTTON_MOST = 24;
 
 /** Returns the initial text of a reason: the headings that the rule demands. */
 const template = ({ rule }: Api.Tally) =>
@@ -114,16 +118,29 @@ function checkReason(question: Api.Tally, entry: Entry): string {
   const least = leastBytes(question, entry);
   if (bytes === 0) {
     if (rationale.mode === 'required' && entry.a !== '')
-      return 'Please give your reason: this poll requires one.';
-    return hasVeto(question, entry) ? 'Please give the reason for your veto.' : '';
+      return t('Please give your reason. This vote needs one.');
+    return hasVeto(question, entry) ? t('Please give the reason for your veto.') : '';
   }
   if (bytes < least)
-    return `The reason is too short: please add at least ${least - bytes} more characters.`;
+    return t(
+      {
+        one: 'The reason is too short. Please add at least {count} more character.',
+        other: 'The reason is too short. Please add at least {count} more characters.',
+      },
+      { count: least - bytes },
+    );
   const excess = bytes - mostBytes(question);
-  if (excess > 0) return `The reason is too long: please remove at least ${excess} characters.`;
+  if (excess > 0)
+    return t(
+      {
+        one: 'The reason is too long. Please remove at least {count} character.',
+        other: 'The reason is too long. Please remove at least {count} characters.',
+      },
+      { count: excess },
+    );
   const missing =
     rationale.mode !== 'none' && rationale.sections.find((section) => !text.includes(section));
-  return missing ? `The reason lacks the heading "${missing}".` : '';
+  return missing ? t('The reason lacks the heading “{heading}”.', { heading: missing }) : '';
 }
 
 function checkAnswer(question: Api.Tally, { a }: Entry) {
@@ -132,7 +149,8 @@ function checkAnswer(question: Api.Tally, { a }: Entry) {
   if (rule.method !== 'score' || a === '' || a === 'abstain') return '';
   const score = Number(a);
   const isValid = /^\d+$/.test(wordIn(a)) && score >= Number(rule.min) && score <= Number(rule.max);
-  return isValid ? '' : `Please enter a whole number from ${rule.min} to ${rule.max}.`;
+  const scale = { min: Number(rule.min), max: Number(rule.max) };
+  return isValid ? '' : t('Please enter a whole number from {min} to {max}.', scale);
 }
 
 /** Error messages by question and field. */
@@ -151,7 +169,7 @@ export function problemsOf(questions: Api.Tally[], entries: Entries): Problems {
     if (a) problems[question.question] = { a };
     else if (why && answered) problems[question.question] = { why };
     else if (!answered && reasonOf(question, entry))
-      problems[question.question] = { a: 'You gave a reason, but no answer.' };
+      problems[question.question] = { a: t('You gave a reason, but no answer.') };
   }
   if (
     questions.every(({ question }) => !isAnswered(entries[question])) &&
@@ -160,8 +178,8 @@ export function problemsOf(questions: Api.Tally[], entries: Entries): Problems {
     problems[questions[0].question] = {
       a:
         questions.length === 1
-          ? 'Please choose an answer.'
-          : 'Please answer at least one question.',
+          ? t('Please choose an answer.')
+          : t('Please answer at least one question.'),
     };
   }
   return problems;
@@ -199,6 +217,39 @@ export function answersOf(questions: Api.Tally[], entries: Entries): Api.AnswerI
       };
     });
 }
+
+/** Returns yes, no, an abstention or a score in words. */
+export function plainWords(question: Api.Tally | undefined, a: GivenValue) {
+  if (a === 'yes') return t('Yes');
+  if (a === 'no') return t('No');
+  if (a === 'abstain') return t('Abstain');
+  if (typeof a === 'object') return t('Chose among options');
+  const score = Number(a);
+  return question ? t('{score} of {max}', { score, max: Number(question.rule.max) }) : String(a);
+}
+
+/**
+ * Returns the whole ballot in a few words for the button that casts it, or null if they would not
+ * say everything. Then the voter reviews the ballot before signing.
+ */
+export function buttonWords(questions: Api.Tally[], voter: Api.Voter, entries: Entries) {
+  const [question] = questions;
+  const entry = entries[question.question];
+  const [answer] = answersOf(questions, entries);
+  if (questions.length > 1 || answer?.a === undefined || answer.review) return null;
+  if (meansVeto(question, voter, entry) || checkAnswer(question, entry)) return null;
+  if (!hasOptions(question) || answer.a === 'abstain') return plainWords(question, answer.a);
+  const approved = approvedIn(answer.a);
+  if (question.method !== 'approval' || approved.length > 1) return null;
+  const title = approved.length === 0 ? question.none : titleOf(question, approved[0]);
+  return title && title.length <= BUTTON_MOST ? title : null;
+}
+
+/** Returns true if a ballot with these answers cannot be changed later. */
+export const isFinal = (questions: Api.Tally[], answers: { q: string }[]) =>
+  questions.some(
+    ({ question, rule }) => rule.revote === 'final' && answers.some(({ q }) => q === question),
+  );
 
 /** Returns an answer about options in words: "A fox, with a veto against “An owl”". */
 function optionAnswerWords(question: OptionTally, { a, veto, review }: Omit<Given, 'q'>) {

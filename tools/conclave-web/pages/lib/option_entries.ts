@@ -3,6 +3,7 @@
 import type * as Api from './answers.d.ts';
 import type { Chosen, Entry } from './draft.ts';
 import type { Given, GivenValue } from './entries.ts';
+import { t } from './language.tsx';
 import { NONE, titleOf, type OptionTally } from './options.ts';
 
 /** Returns the answer to a question without options, or '' for a value of another kind. */
@@ -31,12 +32,14 @@ export const reviewsIn = (review: Given['review']) =>
   review && typeof review === 'object' ? review : {};
 
 /** Returns the options that a voter can choose or rank, with "none of these" as the last one. */
-export const choicesOf = ({
-  method,
-  options,
-  none,
-}: OptionTally): { id: string; title: string }[] =>
-  none && method !== 'score' ? [...options, { id: NONE, title: none }] : options;
+export function choicesOf({ method, options, none }: OptionTally) {
+  const choices = options.map(({ id, title }): [id: string, title: string, hint?: string] => [
+    id,
+    title,
+  ]);
+  if (none && method !== 'score') choices.push([NONE, none]);
+  return choices;
+}
 
 /** Converts an answer of a ballot to its value in the form. */
 export function entryOf({ method }: Api.Tally, a: Given['a']): Chosen {
@@ -65,7 +68,13 @@ export function checkOptions({ method, rule, options }: OptionTally, a: Chosen):
   if (a === '' || a === 'abstain') return '';
   const [count, scores] = [approvedIn(a).length, scoresIn(a)];
   if (method === 'approval' && rule.most && count > Number(rule.most))
-    return `Please choose at most ${rule.most} options: these are ${count}.`;
+    return t(
+      {
+        one: 'Please choose at most {count} option.',
+        other: 'Please choose at most {count} options.',
+      },
+      { count: Number(rule.most) },
+    );
   if (method === 'score') {
     const [min, max] = [Number(rule.min), Number(rule.max)];
     const wrong = options.find(
@@ -73,11 +82,15 @@ export function checkOptions({ method, rule, options }: OptionTally, a: Chosen):
         !(/^\d+$/.test(scores[id] ?? '') && Number(scores[id]) >= min && Number(scores[id]) <= max),
     );
     return wrong
-      ? `Please give each option a whole number from ${min} to ${max}. “${wrong.title}” has none.`
+      ? t('Please give each option a whole number from {min} to {max}. “{option}” has none.', {
+          min,
+          max,
+          option: wrong.title,
+        })
       : '';
   }
   if (method === 'ranked' && rule.unranked === 'skip' && count < 2)
-    return 'Please rank at least two options: a single one is compared with nothing.';
+    return t('Please rank at least two options. A single one is compared with nothing.');
   return '';
 }
 
@@ -122,11 +135,12 @@ export const signedWords = ({ a, veto = [], review }: Omit<Given, 'q'>) =>
   [
     typedWords(a),
     Array.isArray(veto)
-      ? veto.length > 0 && `with a veto of ${veto.join(',')}`
-      : veto && 'with a veto',
-    typeof review === 'string'
-      ? `${review}s as an expert`
-      : Object.keys(reviewsIn(review)).length > 0 && `${typedWords(review)} as an expert`,
+      ? veto.length > 0 && t('with a veto of {options}', { options: veto.join(',') })
+      : veto && t('with a veto'),
+    review === 'approve' && t('approves as an expert'),
+    review === 'object' && t('objects as an expert'),
+    Object.keys(reviewsIn(review)).length > 0 &&
+      t('{reviews} as an expert', { reviews: typedWords(review) }),
   ]
     .filter(Boolean)
     .join(', ');

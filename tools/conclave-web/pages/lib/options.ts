@@ -14,6 +14,10 @@ export const hasOptions = (question: Api.Tally): question is OptionTally =>
 export const titleOf = ({ options, none }: OptionTally, id: string): string =>
   options.find((option) => option.id === id)?.title ?? (id === NONE && none ? none : id);
 
+/** Returns true if the rule is one for electing people, whom the pages show with initials. */
+export const isElection = ({ method, none }: OptionTally) =>
+  method === 'stv' || (method === 'ranked' && !none);
+
 const NAMES_MOST = 10;
 
 /** Returns the titles of options in quotes: “A fox”, “An owl” and “A cat”. */

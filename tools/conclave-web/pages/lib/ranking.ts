@@ -12,7 +12,7 @@ export const without = (ranking: Ranking, id: string): Ranking =>
   ranking.map((place) => place.filter((each) => each !== id)).filter((place) => place.length > 0);
 
 /** Returns the ranking with the option alone at this place. */
-export const placeAt = (ranking: Ranking, id: string, place: number): Ranking => {
+const placeAt = (ranking: Ranking, id: string, place: number): Ranking => {
   const others = without(ranking, id);
   return [...others.slice(0, Math.max(0, place)), [id], ...others.slice(Math.max(0, place))];
 };
@@ -37,14 +37,4 @@ export const moveDown = (ranking: Ranking, id: string) =>
 export function joinAbove(ranking: Ranking, id: string): Ranking {
   const place = placeOf(ranking, id) - 1;
   return without(ranking, id).map((each, i) => (i === place ? [...each, id] : each));
-}
-
-/**
- * Puts an option before or after another option. If the other option is not ranked, the moved one
- * becomes unranked, too.
- */
-export function putBeside(ranking: Ranking, id: string, other: string, after: boolean): Ranking {
-  const rest = without(ranking, id);
-  const place = placeOf(rest, other);
-  return place < 0 ? rest : placeAt(rest, id, after ? place + 1 : place);
 }

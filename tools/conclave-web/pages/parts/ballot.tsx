@@ -1,5 +1,6 @@
-// The member's ballot in a poll: the form, the confirmation before signing, the state of sending,
-// and the counted ballot.
+// The member's ballot in a poll: the form, the review before signing, the state of sending, and the
+// counted ballot. A ballot that fits on its button is cast without a review.
+import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type * as Api from '../lib/answers.d.ts';
 import type { Problem } from '../lib/api.ts';
@@ -7,133 +8,103 @@ import { cast, dismiss, useCast, type Cast } from '../lib/cast.ts';
 import { useDraft, type Entries, type Entry } from '../lib/draft.ts';
 import {
   answersOf,
-  answerWords,
+  buttonWords,
   entriesOf,
+  isFinal,
   meansVeto,
   problemsOf,
-  type Given,
   type Problems,
 } from '../lib/entries.ts';
-import { ordinal } from '../lib/numbers.ts';
+import { t, tx } from '../lib/language.tsx';
 import { own } from '../lib/own.ts';
 import { useProblem } from '../lib/problem.ts';
+import { useConstitution } from '../lib/reader.ts';
 import { prepare } from '../lib/sign.ts';
-import { Time } from '../lib/time.tsx';
+import { dateTime } from '../lib/time.tsx';
+import { Answers } from './answer.tsx';
 import { QuestionEffects, useLacksPlan } from './effects.tsx';
+import { Icon } from './icon.tsx';
 import { Failure } from './parts.tsx';
+import { Name } from './person.tsx';
 import { QuestionFields, VetoWarning } from './question.tsx';
 import { ReceiptOf } from './receipt.tsx';
 
-/** Returns true if a ballot with these answers cannot be changed later. */
-function isFinal({ questions }: Api.Poll, answers: { q: string }[]) {
-  const final = questions
-    .filter(({ rule }) => rule.revote === 'final')
-    .map(({ question }) => question);
-  return answers.some(({ q }) => final.includes(q));
-}
+type Props = { poll: Api.Poll; voter: Api.Voter; entries: Entries };
 
-/**
- * Lists the answers of a ballot, with a warning for each question for which `isVeto` returns true.
- */
-export function Answers({
-  poll,
-  answers,
-  isVeto,
-}: {
-  poll: Api.Poll;
-  answers: Given[];
-  isVeto?: (question: Api.Tally) => boolean;
-}) {
+/** Says who will see the voter's answer. Until that is known, it assumes the wider audience. */
+function Audience() {
+  const isClosed = useConstitution().value?.reads === 'members';
   return (
-    <ul class="list answers">
-      {poll.questions.map((question) => {
-        const answer = answers.find(({ q }) => q === question.question);
-        return (
-          <li>
-            <p class="row spread">
-              <span>{question.title}</span>
-              <strong>{answer ? answerWords(question, answer) : 'Not answered'}</strong>
-            </p>
-            {answer?.why && <div class="reason">{answer.why}</div>}
-            {isVeto?.(question) && <VetoWarning question={question} />}
-          </li>
-        );
-      })}
-    </ul>
+    <p class="audience small">
+      <Icon name="eye" />
+      <span>
+        <b>{t('This vote is not secret.')}</b>{' '}
+        {isClosed
+          ? t('Members see your name with your answer.')
+          : t('Anybody who visits this site sees your name with your answer.')}
+      </span>
+    </p>
   );
 }
 
-/** Shows the ballot before the member signs it. */
-function Check({
-  poll,
-  voter,
-  entries,
-  back,
-}: {
-  poll: Api.Poll;
-  voter: Api.Voter;
-  entries: Entries;
-  back: () => void;
-}) {
-  const { member } = voter;
-  const heading = useRef<HTMLHeadingElement>(null);
+/** Returns a function that signs and sends the ballot, and the notice if signing fails. */
+function useSigning({ poll, voter: { member }, entries }: Props) {
   const [problem, setProblem] = useProblem();
-  const [busy, setBusy] = useState(false);
+  const [isBusy, setIsBusy] = useState(false);
+  const sign = async () => {
+    setIsBusy(true);
+    setProblem(null);
+    const ballot = { member, poll: poll.id, title: poll.title, entries };
+    await cast(ballot, answersOf(poll.questions, entries)).catch(setProblem);
+    setIsBusy(false);
+  };
+  const failure = problem && (
+    <>
+      <Failure problem={problem} />
+      <p>{t('Your vote was not sent. Your answers stay in this browser, so you can try again.')}</p>
+    </>
+  );
+  return { sign, isBusy, failure };
+}
+
+const FinalWarning = ({ poll, entries }: Props) =>
+  isFinal(poll.questions, answersOf(poll.questions, entries)) && (
+    <p class="note warn">{t('Your vote is final. You cannot change it once you have cast it.')}</p>
+  );
+
+/** Shows the ballot before the member signs it. */
+function Review({ back, ...props }: Props & { back: () => void }) {
+  const { poll, voter, entries } = props;
+  const heading = useRef<HTMLHeadingElement>(null);
+  const { sign, isBusy, failure } = useSigning(props);
   // Focus in a layout effect. An ordinary effect runs later, and could take the focus from a button
   // that the reader has just chosen.
   useLayoutEffect(() => heading.current?.focus(), []);
-  const answers = answersOf(poll.questions, entries);
-  const send = async () => {
-    setBusy(true);
-    setProblem(null);
-    try {
-      await cast({ member, poll: poll.id, title: poll.title, entries }, answers);
-    } catch (error) {
-      setProblem(error);
-      setBusy(false);
-    }
-  };
+  const below = (question: Api.Tally): ComponentChildren => (
+    <>
+      {meansVeto(question, voter, entries[question.question]) && (
+        <VetoWarning question={question} />
+      )}
+      <QuestionEffects question={question} showsPlan={false} />
+    </>
+  );
   return (
     <>
-      <h3 tabindex={-1} ref={heading}>
-        This is what you sign
-      </h3>
-      <Answers
-        poll={poll}
-        answers={answers}
-        isVeto={(question) => meansVeto(question, voter, entries[question.question])}
-      />
-      {poll.questions.map((question) => (
-        <QuestionEffects question={question} showsPlan={false} />
-      ))}
-      <p>
-        You sign as <strong>{member}</strong>. Everybody who can read this poll sees your answers
-        and reasons.
-        {isFinal(poll, answers) ? (
-          <>
-            {' '}
-            <strong>You cannot change them afterwards.</strong>
-          </>
-        ) : (
-          ' You can change them until the poll closes.'
-        )}
-      </p>
-      {problem && (
-        <>
-          <Failure problem={problem} />
-          <p>
-            Your vote was not sent. Your answers stay in this browser, so you can try again later.
-          </p>
-        </>
-      )}
-      <p class="row">
-        <button class="main" disabled={busy} onClick={send}>
-          Sign and send
-        </button>
-        <button disabled={busy} onClick={back}>
-          Back
-        </button>
-      </p>
+      <h2 tabindex={-1} ref={heading}>
+        {t('Is this your ballot?')}
+      </h2>
+      <Answers poll={poll} answers={answersOf(poll.questions, entries)} below={below} />
+      <p class="small">{tx('You vote as {name}.', { name: <Name id={voter.member} /> })}</p>
+      <Audience />
+      <FinalWarning {...props} />
+      {failure}
+      {/* The second click of a double click on "Review my ballot" must not cast it. */}
+      <button class="main big" disabled={isBusy} onClick={({ detail }) => detail < 2 && sign()}>
+        {t('Cast my vote')}
+      </button>
+      <button disabled={isBusy} onClick={back}>
+        {t('Change my answers')}
+      </button>
     </>
   );
 }
@@ -142,34 +113,28 @@ function Check({
 function focusWrong(form: HTMLElement | null) {
   const wrong =
     form?.querySelector<HTMLElement>('[aria-invalid="true"]') ??
-    form
-      ?.querySelector('.wrong')
-      ?.closest('fieldset')
-      ?.querySelector<HTMLElement>('.ranking button');
+    form?.querySelector('.wrong')?.closest('fieldset')?.querySelector<HTMLElement>('.rank');
   const field =
     wrong?.querySelector<HTMLElement>(':checked') ?? wrong?.querySelector('input') ?? wrong;
   field?.focus();
 }
 
 function Form({
-  poll,
-  voter,
   ballot,
-  entries,
   change,
-  done,
+  review,
   cancel,
   refusal,
-}: {
-  poll: Api.Poll;
-  voter: Api.Voter;
+  ...props
+}: Props & {
   ballot: Api.Ballot | null;
-  entries: Entries;
   change: (entries: Entries) => boolean;
-  done: () => void;
+  review: () => void;
   cancel: () => void;
   refusal?: Problem;
 }) {
+  const { poll, voter, entries } = props;
+  const { sign, isBusy, failure } = useSigning(props);
   const form = useRef<HTMLFormElement>(null);
   const refused = refusal?.reply?.details?.question;
   const [problems, setProblems] = useState<Problems>(
@@ -187,13 +152,16 @@ function Form({
     );
     setIsSaved(change(next));
   };
+  const answer = buttonWords(poll.questions, voter, entries);
+  const isBlank = answersOf(poll.questions, entries).length === 0;
   const check = (event: Event) => {
     event.preventDefault();
-    if (lacksPlan) return;
+    if (lacksPlan || isBusy) return;
     const found = problemsOf(poll.questions, entries);
     setProblems(found);
-    if (Object.keys(found).length === 0) done();
-    else setFailedChecks(failedChecks + 1);
+    if (Object.keys(found).length > 0) setFailedChecks(failedChecks + 1);
+    else if (answer === null) review();
+    else sign();
   };
   useLayoutEffect(() => {
     if (failedChecks > 0) focusWrong(form.current);
@@ -201,17 +169,13 @@ function Form({
   return (
     <form class="stack" ref={form} onSubmit={check} noValidate>
       {refusal && !refused && <Failure problem={refusal} />}
-      {ballot && (
-        <p class="note">
-          You have voted <Time at={ballot.time} />. The new ballot replaces the whole old one.
-        </p>
-      )}
+      <Audience />
       {poll.questions.map((question) => (
         <QuestionFields
           key={question.question}
           question={question}
           voter={voter}
-          isOnly={poll.questions.length === 1 && question.title === poll.title}
+          isOnly={poll.questions.length === 1}
           entry={entries[question.question]}
           problem={own(problems, question.question)}
           change={(values) => put(question.question, values)}
@@ -219,50 +183,64 @@ function Form({
       ))}
       {!isSaved && (
         <p class="note warn">
-          This browser cannot save your draft. It is lost if you close the page.
+          {t('This browser cannot save your draft. It is lost if you close the page.')}
         </p>
       )}
-      {isFinal(poll, answersOf(poll.questions, entries)) && (
-        <p class="note warn">Your vote is final: you cannot change it after you have sent it.</p>
-      )}
-      <p class="row">
-        <button class="main" type="submit" disabled={lacksPlan}>
-          Continue
-        </button>
-        {ballot && (
+      <FinalWarning {...props} />
+      {failure}
+      <button class="main big" type="submit" disabled={lacksPlan} aria-busy={isBusy}>
+        <span>
+          {answer !== null
+            ? tx('Cast my vote: {answer}', { answer })
+            : isBlank
+              ? t('Choose an answer')
+              : t('Review my ballot')}
+        </span>
+      </button>
+      {ballot && (
+        <>
+          <p class="small">{t('This replaces the whole ballot that you have cast.')}</p>
           <button type="button" onClick={cancel}>
-            Keep my present vote
+            {t('Keep my present vote')}
           </button>
-        )}
-      </p>
+        </>
+      )}
     </form>
   );
 }
 
 function stateWords(sent: Cast | undefined) {
-  if (sent?.problem?.code === 'fork') {
-    return (
-      'The cluster has lost or changed its history, so your ballot is held back ' +
-      'until this is repaired. Keep your receipts, and tell the other members.'
-    );
-  }
-  switch (sent?.state) {
-    case 'sending':
-      return 'Your ballot is on its way. It is not counted yet.';
-    case 'waiting':
-      return (
-        'The cluster has not confirmed your ballot yet, so it is not known whether it counts. ' +
-        'The same ballot is sent again until there is an answer. ' +
-        'You can close this page: it goes on when you return.'
-      );
-    case 'counted':
-      return 'Your vote is counted.';
-    case 'refused':
-      return 'Your ballot was refused and does not count.';
-    default:
-      return '';
-  }
+  if (sent?.problem?.code === 'fork')
+    return [
+      t('The servers have lost or changed their history, so your ballot is held back.'),
+      t('Keep your receipts, and tell the other members.'),
+    ];
+  if (sent?.state === 'waiting')
+    return [
+      t('Your ballot is not confirmed yet, so we do not know whether it counts.'),
+      t('This page keeps sending it. If you close the page, it goes on when you return.'),
+    ];
+  if (sent?.state === 'refused') return [t('Your ballot was refused and does not count.')];
+  return sent ? [t('Your ballot is on its way. It is not counted yet.')] : [];
 }
+
+/** Says when the member voted, and offers the receipt. */
+export const Counted = ({ poll, ballot }: { poll: Api.Poll; ballot: Api.Ballot }) => (
+  <div class="stack tight">
+    <p class="small">
+      {t('You voted on {time}.', { time: dateTime(Number(ballot.time)) })}{' '}
+      {Number(ballot.ballot) > 1 &&
+        t(
+          {
+            one: 'This replaced your {count} earlier ballot.',
+            other: 'This replaced your {count} earlier ballots.',
+          },
+          { count: Number(ballot.ballot) - 1 },
+        )}
+    </p>
+    <ReceiptOf poll={poll} ballot={ballot} />
+  </div>
+);
 
 /**
  * Shows everything about the ballot of a member who is on the roll. `ballot` is the counted ballot,
@@ -270,27 +248,17 @@ function stateWords(sent: Cast | undefined) {
  */
 export function Ballot({
   poll,
-  member,
   voter,
   ballot,
-  reload,
 }: {
   poll: Api.Poll;
-  member: string;
   voter: Api.Voter;
   ballot: Api.Ballot | null;
-  reload: () => void;
 }) {
+  const { member } = voter;
   const sent = useCast(member, poll.id);
   const [draft, setDraft] = useDraft(member, poll.id);
-  const [isChecking, setIsChecking] = useState(false);
-  useEffect(() => {
-    if (sent?.state === 'counted') {
-      setDraft(null);
-      reload();
-    }
-    if (sent) setIsChecking(false);
-  }, [sent?.state]);
+  const [isReviewing, setIsReviewing] = useState(false);
   const blank = entriesOf(poll.questions);
   const entries = { ...blank, ...(draft ?? entriesOf(poll.questions, ballot)) };
   useEffect(() => {
@@ -301,12 +269,10 @@ export function Ballot({
   const stay = () => place.current?.focus();
   useLayoutEffect(() => {
     if (sent?.state === 'sending') stay();
+    if (sent) setIsReviewing(false);
   }, [sent]);
-  const isSending = sent?.state === 'sending' || sent?.state === 'waiting';
-  const words = stateWords(sent);
-  const tone = { counted: 'good', refused: 'bad', waiting: 'warn', sending: '' }[
-    sent?.state ?? 'sending'
-  ];
+  const words = stateWords(sent).join(' ');
+  const tone = sent?.state === 'refused' ? 'bad' : sent?.state === 'waiting' ? 'warn' : '';
   const change = (next: Entries | null) => {
     if (sent) dismiss(member, poll.id);
     return setDraft(next);
@@ -316,37 +282,38 @@ export function Ballot({
     stay();
   };
   const goBack = () => {
-    setIsChecking(false);
+    setIsReviewing(false);
     stay();
   };
   return (
-    <div class="stack ballot" role="group" aria-label="Your ballot" tabindex={-1} ref={place}>
+    <div
+      class="card up stack ballot"
+      role="group"
+      aria-label={t('Your ballot')}
+      tabindex={-1}
+      ref={place}
+    >
       <p role="status" class={words ? `note ${tone}` : 'hidden'}>
         {words}
       </p>
-      {isSending ? (
+      {sent && sent.state !== 'refused' ? (
         <Answers
           poll={poll}
           answers={answersOf(poll.questions, { ...blank, ...sent.pending.entries })}
         />
-      ) : isChecking ? (
-        <Check poll={poll} voter={voter} entries={entries} back={goBack} />
+      ) : isReviewing ? (
+        <Review poll={poll} voter={voter} entries={entries} back={goBack} />
       ) : ballot && !draft ? (
         <>
+          <h2>{t('Your vote')}</h2>
           <Answers poll={poll} answers={ballot.answers} />
-          <p class="quiet small">
-            You voted <Time at={ballot.time} />
-            {Number(ballot.ballot) > 1 &&
-              `. It is your ${ordinal(ballot.ballot)} ballot here, and only this one counts`}
-            .
-          </p>
-          <ReceiptOf poll={poll} ballot={ballot} />
-          {isFinal(poll, ballot.answers) ? (
-            <p>Your vote is final: this poll takes one ballot from each member.</p>
+          <Counted poll={poll} ballot={ballot} />
+          {isFinal(poll.questions, ballot.answers) ? (
+            <p>{t('Your vote is final.')}</p>
           ) : (
             <p>
               <button onClick={() => turnTo(entriesOf(poll.questions, ballot))}>
-                Change my vote
+                {t('Change my vote')}
               </button>
             </p>
           )}
@@ -358,9 +325,9 @@ export function Ballot({
           ballot={ballot}
           entries={entries}
           change={change}
-          done={() => setIsChecking(true)}
+          review={() => setIsReviewing(true)}
           cancel={() => turnTo(null)}
-          refusal={sent?.state === 'refused' ? sent.problem : undefined}
+          refusal={sent?.problem}
         />
       )}
     </div>

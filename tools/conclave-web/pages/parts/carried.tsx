@@ -7,7 +7,7 @@ export const Carried = ({ from: { words } }: { from: Api.Poll | Api.Decision }) 
   words.delegation.length > 0 && (
     <div class="stack tight">
       {words.delegation.map((sentence, i) => (
-        <p class={i > 0 ? 'quiet small' : ''}>{sentence}</p>
+        <p class={i > 0 ? 'small' : ''}>{sentence}</p>
       ))}
     </div>
   );

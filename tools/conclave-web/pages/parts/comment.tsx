@@ -1,9 +1,13 @@
 // A comment, with buttons for everything that its reader may do. docs/guides/DISCUSSION.md has the
 // rules.
+import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
-import { get, pathOf } from '../lib/api.ts';
+import { get } from '../lib/api.ts';
+import { t, tx } from '../lib/language.tsx';
+import { splitMentions, withNames } from '../lib/mention.ts';
+import { useName, useNames } from '../lib/names.ts';
 import { useProblem } from '../lib/problem.ts';
 import { may, type Reader } from '../lib/reader.ts';
 import { submitOnce } from '../lib/submit_once.ts';
@@ -11,31 +15,89 @@ import { Time } from '../lib/time.tsx';
 import { Compose } from './compose.tsx';
 import { Markdown } from './markdown.tsx';
 import { Action, Badge, Failure } from './parts.tsx';
+import { Face, Name } from './person.tsx';
 import { Writing } from './writing.tsx';
 
 const WARNS_FOR_MS = 86_400_000; // only newer comments show warnings, which cost a request
 const COMMENT_MOST = 16_384;
 const REASON_MOST = 4096;
 
-export const Member = ({ id }: { id: string }) => (
-  <a class="member" href={`/${pathOf('members', id)}`}>
-    {id}
-  </a>
-);
+const EXCERPT_MOST = 100;
+
+export const Member = ({ id }: { id: string }) => <Name id={id} link />;
 
 function State({ comment: { kind, open, resolved } }: { comment: Api.Comment }) {
-  const isIssue = kind === 'question' || kind === 'concern';
+  const name = {
+    comment: '',
+    suggestion: t('Suggestion'),
+    question: open ? t('Open question') : t('Question'),
+    concern: open ? t('Open concern') : t('Concern'),
+  }[kind];
   return (
     <>
-      {kind !== 'comment' && (
-        <Badge tone={open ? 'warn' : isIssue ? 'good' : 'accent'}>
-          {open ? `open ${kind}` : kind}
-        </Badge>
+      {name && <Badge tone={open ? 'warn' : ''}>{name}</Badge>}
+      {resolved && (
+        <span class="small">{tx('Resolved by {name}', { name: <Name id={resolved.by} /> })}</span>
       )}
-      {resolved && <span class="quiet small">resolved by {resolved.by}</span>}
     </>
   );
 }
+
+/** Shows the beginning of a comment in one line. */
+export function Excerpt({ comment: { body, hidden } }: { comment: Api.Comment }) {
+  const line = (body ?? '').replaceAll(/\s+/g, ' ').slice(0, 4 * EXCERPT_MOST);
+  const ids = splitMentions(line).filter((_, at) => at % 2 === 1);
+  const nameOf = useNames(ids);
+  const letters = [...withNames(line, new Map(ids.map((id) => [id, nameOf(id)])))];
+  if (hidden) return <>{t('(a hidden comment)')}</>;
+  return (
+    <bdi>
+      {letters.slice(0, EXCERPT_MOST).join('')}
+      {letters.length > EXCERPT_MOST && ' …'}
+    </bdi>
+  );
+}
+
+/** Shows the author's face, and beside it the author's name, `marks` and `children`. */
+const Said = ({
+  comment,
+  marks,
+  children,
+}: {
+  comment: Api.Comment;
+  marks: ComponentChildren;
+  children: ComponentChildren;
+}) => (
+  <>
+    <Face id={comment.author} />
+    <div class="said">
+      <div class="by">
+        <Name id={comment.author} link />
+        {marks}
+        <State comment={comment} />
+      </div>
+      {children}
+    </div>
+  </>
+);
+
+/** Shows a comment away from its thread, without actions. */
+export const Quoted = ({ comment }: { comment: Api.Comment }) => (
+  <Said
+    comment={comment}
+    marks={
+      <span class="small">
+        <Time at={comment.time} />
+      </span>
+    }
+  >
+    {comment.hidden ? (
+      <Excerpt comment={comment} />
+    ) : (
+      <Markdown text={comment.body ?? ''} level={3} />
+    )}
+  </Said>
+);
 
 /** Shows a form with one text field. */
 function Ask({
@@ -79,7 +141,7 @@ function Ask({
           {button}
         </button>
         <button type="button" onClick={close}>
-          Cancel
+          {t('Cancel')}
         </button>
       </div>
     </form>
@@ -98,15 +160,13 @@ function Earlier({ comment }: { comment: Api.Comment }) {
   return (
     <details onToggle={(event) => event.currentTarget.open && load()}>
       <summary class="small">
-        Changed <Time at={comment.edited} />
+        <span>{tx('Changed {time}', { time: <Time at={comment.edited} /> })}</span>
       </summary>
       {problem && <Failure problem={problem} />}
       {versions?.map((version) => (
         <div class="earlier">
-          <p class="quiet small">
-            Text from <Time at={version.time} />
-          </p>
-          <Markdown text={version.body ?? ''} level={5} />
+          <p class="quiet small">{tx('Written {time}', { time: <Time at={version.time} /> })}</p>
+          <Markdown text={version.body ?? ''} level={3} />
         </div>
       ))}
     </details>
@@ -127,9 +187,13 @@ function Hidden({
   return (
     <>
       <p class="quiet">
-        Hidden by {hidden.by} <Time at={hidden.time} />: {hidden.reason}
+        {tx('{name} hid this {time}: {reason}', {
+          name: <Name id={hidden.by} />,
+          time: <Time at={hidden.time} />,
+          reason: hidden.reason,
+        })}
       </p>
-      {text ? <Markdown text={text} level={5} /> : <Action run={show}>Show the text</Action>}
+      {text ? <Markdown text={text} level={3} /> : <Action run={show}>{t('Show the text')}</Action>}
     </>
   );
 }
@@ -174,25 +238,26 @@ function Actions({
     <div class="row actions">
       {!hidden && (
         <button type="button" onClick={() => open('reply')}>
-          Reply<span class="hidden"> to {author}</span>
+          <span aria-hidden="true">{t('Reply')}</span>
+          <span class="hidden">{tx('Reply to {name}', { name: <Name id={author} /> })}</span>
         </button>
       )}
       {resolves && (
         <Action run={change(comment.open ? 'resolve' : 'reopen')}>
-          {comment.open ? 'Resolve' : 'Reopen'}
+          {comment.open ? t('Resolve') : t('Reopen')}
         </Action>
       )}
       {isMine && !hidden && (
         <button type="button" onClick={() => open('edit')}>
-          Edit
+          {t('Edit')}
         </button>
       )}
       {may(reader, 'moderate') &&
         (hidden ? (
-          <Action run={change('unhide')}>Show again</Action>
+          <Action run={change('unhide')}>{t('Show again')}</Action>
         ) : (
           <button type="button" onClick={() => open('hide')}>
-            Hide
+            {t('Hide')}
           </button>
         ))}
     </div>
@@ -207,6 +272,7 @@ export function CommentItem({
   comment,
   reader,
   manages = false,
+  isOwner,
   fresh = false,
   to,
   sent,
@@ -214,6 +280,7 @@ export function CommentItem({
   comment: Api.Comment;
   reader: Reader;
   manages?: boolean;
+  isOwner: boolean;
   fresh?: boolean;
   to?: Api.Comment | string | null;
   sent: (comment: string) => void;
@@ -226,76 +293,81 @@ export function CommentItem({
     submitOnce('comment.edit', { comment: Number(number), body: text });
   const hide = (reason: string) => submitOnce('comment.hide', { comment: Number(number), reason });
   const answered = typeof to === 'string' ? to : to?.comment;
+  const authorName = useName(author);
+  const marks = (
+    <>
+      <a class="small" href={`#${name}`}>
+        <Time at={comment.time} />
+      </a>
+      {isOwner && <Badge>{t('Author')}</Badge>}
+      {fresh && <Badge tone="accent">{t('New##a comment')}</Badge>}
+    </>
+  );
   return (
-    <article class="comment" id={name} tabindex={-1} aria-label={`${comment.kind} by ${author}`}>
-      <p class="row about">
-        <Member id={author} />
-        <State comment={comment} />
-        {fresh && <Badge tone="accent">new</Badge>}
-        <a class="quiet small" href={`#${name}`}>
-          <Time at={comment.time} />
-        </a>
-      </p>
-      {answered && (
-        <p class="quiet small">
-          Answers{' '}
-          <a href={`#comment-${answered}`}>
-            {typeof to === 'object' && to ? `${to.author}: ${excerpt(to)}` : `comment ${answered}`}
-          </a>
-        </p>
-      )}
-      {voter && (
-        <p class="quiet small">
-          On the reasons of <Member id={voter} />
-        </p>
-      )}
-      {form === 'edit' ? (
-        <Ask
-          label="Your text"
-          button="Save"
-          text={body ?? ''}
-          most={COMMENT_MOST}
-          send={edit}
-          close={close}
-        />
-      ) : hidden ? (
-        <Hidden comment={number} hidden={hidden} />
-      ) : (
-        <Markdown text={body ?? ''} level={5} />
-      )}
-      {author === reader.id && !hidden && <Unreached comment={comment} />}
-      {comment.edited !== '0' && !hidden && <Earlier comment={comment} />}
-      {form === '' && (
-        <Actions comment={comment} reader={reader} manages={manages} open={setForm} />
-      )}
-      {form === 'hide' && (
-        <Ask
-          label="Why do you hide it? Everybody can read this."
-          button="Hide"
-          most={REASON_MOST}
-          send={hide}
-          close={close}
-        />
-      )}
-      {form === 'reply' && (
-        <Compose
-          on={comment.on}
-          replyTo={number}
-          label={`Your reply to ${author}`}
-          focus
-          cancel={close}
-          done={(reply) => {
-            close();
-            sent(reply);
-          }}
-        />
-      )}
+    <article
+      class="comment"
+      id={name}
+      tabindex={-1}
+      aria-label={t('Comment by {name}', { name: authorName })}
+    >
+      <Said comment={comment} marks={marks}>
+        {answered && (
+          <p class="small">
+            <a href={`#comment-${answered}`}>
+              {typeof to === 'object' && to
+                ? tx('Answers {name}: {text}', {
+                    name: <Name id={to.author} />,
+                    text: <Excerpt comment={to} />,
+                  })
+                : t('Answers an earlier comment')}
+            </a>
+          </p>
+        )}
+        {voter && (
+          <p class="small">{tx('On the reasons of {name}', { name: <Name id={voter} link /> })}</p>
+        )}
+        {form === 'edit' ? (
+          <Ask
+            label={t('Your text')}
+            button={t('Save')}
+            text={body ?? ''}
+            most={COMMENT_MOST}
+            send={edit}
+            close={close}
+          />
+        ) : hidden ? (
+          <Hidden comment={number} hidden={hidden} />
+        ) : (
+          <Markdown text={body ?? ''} level={3} />
+        )}
+        {author === reader.id && !hidden && <Unreached comment={comment} />}
+        {comment.edited !== '0' && !hidden && <Earlier comment={comment} />}
+        {form === '' && (
+          <Actions comment={comment} reader={reader} manages={manages} open={setForm} />
+        )}
+        {form === 'hide' && (
+          <Ask
+            label={t('Why do you hide it? Everybody can read this.')}
+            button={t('Hide')}
+            most={REASON_MOST}
+            send={hide}
+            close={close}
+          />
+        )}
+        {form === 'reply' && (
+          <Compose
+            on={comment.on}
+            replyTo={number}
+            label={t('Your reply to {name}', { name: authorName })}
+            focus
+            cancel={close}
+            done={(reply) => {
+              close();
+              sent(reply);
+            }}
+          />
+        )}
+      </Said>
     </article>
   );
-}
-
-/** Returns the beginning of a comment. */
-function excerpt({ body, hidden }: Api.Comment) {
-  const line = hidden ? 'a hidden comment' : (body ?? '').replaceAll(/\s+/g, ' ');
-  return line.length > 60 ? `${line.slice(0, 57)} …` : line;
 }

@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import type * as Api from '../lib/answers.d.ts';
 import { useKept } from '../lib/kept.ts';
 import { canSign, useIdentity } from '../lib/keys.ts';
+import { t } from '../lib/language.tsx';
 import { useProblem } from '../lib/problem.ts';
 import { submitOnce } from '../lib/submit_once.ts';
 import { Failure } from './parts.tsx';
@@ -10,22 +11,18 @@ import { bytesOf, Writing } from './writing.tsx';
 
 const COMMENT_MOST = 16_384;
 
-/** The kinds of comments. */
-const KINDS: [Api.Comment['kind'], string, string][] = [
-  ['comment', 'Comment', ''],
-  ['question', 'Question', 'It stays open until you have an answer and resolve it.'],
-  ['suggestion', 'Suggestion', 'Say what you would change, and how.'],
-  [
-    'concern',
-    'Concern',
-    'It stays open until you resolve it. A discussion on a track does not end before that.',
-  ],
+/** Returns the kinds of comments, each with its name and what it does. */
+const kinds = (): [Api.Comment['kind'], string, string][] => [
+  ['comment', t('Comment'), ''],
+  ['question', t('Question'), t('It stays open until you have an answer and resolve it.')],
+  ['suggestion', t('Suggestion'), t('Say what you would change, and how.')],
+  ['concern', t('Concern'), t('It stays open until you resolve it, and voters see it.')],
 ];
 
 /** Shows the form. `voter` is set if the comment replies to that member's reasons in a poll. */
 export function Compose({
   on,
-  label = 'Write a comment',
+  label = t('Write a comment'),
   replyTo,
   voter,
   focus = false,
@@ -51,7 +48,7 @@ export function Compose({
   if (who === null || !canSign())
     return (
       <p>
-        <a href="/keys">Sign in</a> to take part in the discussion.
+        <a href="/sign-in">{t('Sign in to take part in the discussion')}</a>
       </p>
     );
   const ready = draft.text.trim() !== '' && bytesOf(draft.text) <= COMMENT_MOST && !sending;
@@ -74,7 +71,7 @@ export function Compose({
     }
     setSending(false);
   };
-  const kind = KINDS.find(([id]) => id === draft.kind) ?? KINDS[0];
+  const kind = kinds().find(([id]) => id === draft.kind) ?? kinds()[0];
   return (
     <form
       class="stack compose"
@@ -85,8 +82,8 @@ export function Compose({
     >
       {!replyTo && !voter && (
         <fieldset class="kinds">
-          <legend class="hidden">Kind</legend>
-          {KINDS.map(([id, name]) => (
+          <legend class="hidden">{t('Kind of comment')}</legend>
+          {kinds().map(([id, name]) => (
             <label class="choice">
               <input
                 type="radio"
@@ -106,19 +103,22 @@ export function Compose({
         most={COMMENT_MOST}
         help={!replyTo && !voter && kind[2]}
         focus={focus}
+        rows={2}
         submit={send}
       />
       {problem && <Failure problem={problem} />}
       <div class="row">
         <button class="main" disabled={!ready} aria-busy={sending}>
-          {sending ? 'Sending …' : 'Send'}
+          {sending ? t('Sending …') : t('Send')}
         </button>
         {cancel && (
           <button type="button" onClick={cancel}>
-            Cancel
+            {t('Cancel')}
           </button>
         )}
-        <span class="quiet small">Write @ to mention a member. Markdown works.</span>
+        <span class="quiet small">
+          {t('Write @ and a name to mention somebody. Markdown works.')}
+        </span>
       </div>
     </form>
   );

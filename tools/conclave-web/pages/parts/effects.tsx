@@ -1,10 +1,12 @@
 // The effects of a proposal in the gateway's words, and the plan of an amendment.
 import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
+import { t } from '../lib/language.tsx';
 import { Loaded } from './parts.tsx';
 
 export const EffectLines = ({ lines }: { lines: string[] }) => (
-  <ul>
+  <ul class="bullets">
+    {' '}
     {lines.map((line) => (
       <li>{line}</li>
     ))}
@@ -33,7 +35,7 @@ function Plan({ proposal, revision }: { proposal: string; revision: string }) {
   const plan = usePlan(proposal, revision);
   return (
     <details open class="small">
-      <summary>What changes, and who could do what</summary>
+      <summary>{t('What changes, and who could do what')}</summary>
       <Loaded from={plan}>{({ lines }) => <EffectLines lines={lines} />}</Loaded>
     </details>
   );
@@ -46,19 +48,21 @@ const Effects = ({
   effects = [],
   lines = [],
   showsPlan = true,
-  lead = 'If it is enacted, the proposal',
+  isEnacted = false,
 }: {
   proposal: string;
   revision: string;
   effects?: Api.Effect[];
   lines?: string[];
   showsPlan?: boolean;
-  lead?: string;
+  isEnacted?: boolean;
 }) =>
   effects.length > 0 && (
     <div class="note">
       <p>
-        <b>{lead}:</b>
+        <b>
+          {isEnacted ? t('The proposal was enacted. It:') : t('If it is enacted, the proposal:')}
+        </b>
       </p>
       <EffectLines lines={lines} />
       {showsPlan && amends(effects) && <Plan proposal={proposal} revision={revision} />}
@@ -71,7 +75,7 @@ export const EffectsOf = ({ proposal }: { proposal: Api.Proposal }) => (
     revision={proposal.revision}
     effects={proposal.effects}
     lines={proposal.words?.effects}
-    lead={proposal.stage === 'accepted' ? 'The proposal was enacted. It' : undefined}
+    isEnacted={proposal.stage === 'accepted'}
   />
 );
 

@@ -3,15 +3,15 @@
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
-import { plural } from '../lib/numbers.ts';
+import { t, tx } from '../lib/language.tsx';
 import { dayAndTime } from '../lib/time.tsx';
 import { Empty, Loaded, Section } from './parts.tsx';
 
 /** Explains each `reason` for a missing forecast (docs/guides/INSIGHT.md). */
-const REASONS: Record<string, string> = {
-  too_few_polls: 'too few comparable polls have ended',
-  no_better_than_guess: 'in earlier polls, it was not clearly better than the usual turnout',
-};
+const whyNoForecast = (reason?: string | null) =>
+  reason === 'too_few_polls'
+    ? t('There is no forecast of the turnout, because too few comparable votes have ended.')
+    : t('There is no forecast, because earlier ones were no better than the usual turnout.');
 
 /**
  * Describes when the quorum will be reached. `from`, `likely` and `to` are the earliest, the likely
@@ -26,19 +26,30 @@ export function quorumWords({
   likely: number | null;
   to: number | null;
 }) {
-  if (from === null) return 'will probably be missed';
-  if (likely === null) return `will probably be missed, or reached after ${dayAndTime(from)}`;
-  if (to === null) return `will probably be reached by ${dayAndTime(likely)}, but it may be missed`;
-  const [first, last] = [dayAndTime(from), dayAndTime(to)];
+  if (from === null) return t('The quorum will probably be missed.');
+  const first = dayAndTime(from);
+  if (likely === null)
+    return t('The quorum will probably be missed, or reached after {time}.', { time: first });
+  if (to === null)
+    return t('The quorum will probably be reached by {time}, but it may be missed.', {
+      time: dayAndTime(likely),
+    });
+  const last = dayAndTime(to);
   return first === last
-    ? `will probably be reached by ${last}`
-    : `will probably be reached between ${first} and ${last}`;
+    ? t('The quorum will probably be reached by {time}.', { time: last })
+    : t('The quorum will probably be reached between {first} and {last}.', { first, last });
 }
 
 /** Says how often the forecast of the turnout, or of the quorum, was right in the past. */
 const Check = ({ part }: { part: Api.Estimate }) => (
   <span class="quiet small">
-    Such a forecast was right in {part.right} of {plural(part.checked, 'earlier poll')}.
+    {t(
+      {
+        one: 'Such a forecast was right in {right} of {count} earlier vote.',
+        other: 'Such a forecast was right in {right} of {count} earlier votes.',
+      },
+      { right: part.right, count: part.checked },
+    )}
   </span>
 );
 
@@ -47,25 +58,23 @@ function Forecast({
 }: {
   forecast: NonNullable<Api.Insight['forecast']>;
 }) {
-  const { from, to } = turnout.expected ?? {};
-  const range = from === to ? from : `${from} to ${to}`;
+  const [from, to] = [Number(turnout.expected?.from), Number(turnout.expected?.to)];
   return (
     <div class="stack tight">
-      <h3>Forecast</h3>
+      <h3>{t('Forecast')}</h3>
       {turnout.expected ? (
         <p>
-          {range} of {plural(of, 'member')} will probably vote. <Check part={turnout} />
+          {from === to
+            ? t('{from} of {of} members will probably vote.', { from, of })
+            : t('{from} to {to} of {of} members will probably vote.', { from, to, of })}{' '}
+          <Check part={turnout} />
         </p>
       ) : (
-        <p class="quiet">
-          There is no forecast of the turnout, because{' '}
-          {REASONS[turnout.reason ?? ''] ?? turnout.reason}.
-        </p>
+        <p class="quiet">{whyNoForecast(turnout.reason)}</p>
       )}
       {quorum?.expected && (
         <p>
-          The quorum needs {plural(quorum.missing, 'more vote')}, and {quorumWords(quorum.expected)}
-          . <Check part={quorum} />
+          {quorumWords(quorum.expected)} <Check part={quorum} />
         </p>
       )}
     </div>
@@ -73,37 +82,34 @@ function Forecast({
 }
 
 function Findings({
-  insight: { poll, state, ballots, findings, more, independence },
+  insight: { poll, ballots, findings, more, independence },
 }: {
   insight: Api.Insight;
 }) {
-  if (ballots === 0)
-    return (
-      <Empty>
-        Nobody {state === 'open' ? 'has voted yet' : 'voted'}, so there is nothing to compare.
-      </Empty>
-    );
+  if (ballots === 0) return <Empty>{t('Without votes there is nothing to compare.')}</Empty>;
   return (
     <>
       <div class="stack tight">
-        <h3>What stands out</h3>
+        <h3>{t('What stands out')}</h3>
         {findings.length === 0 ? (
-          <p>Nothing stands out.</p>
+          <p>{t('Nothing stands out.')}</p>
         ) : (
           <>
             <p class="quiet small">
-              These are counts, and say nothing about intentions. You can ask the voters in the
-              discussion below. The commands show the data.
+              {t('These are counts, and say nothing about intentions. You can ask the voters.')}
             </p>
-            <ul class="list">
+            <ul class="stack">
               {findings.map(({ text, show }) => (
-                <li>
+                <li class="stack tight">
                   <p>{text}</p>
-                  {show.map((command) => (
-                    <p class="small">
-                      <code>{command}</code>
-                    </p>
-                  ))}
+                  <details>
+                    <summary>{t('Commands that show the data')}</summary>
+                    {show.map((command) => (
+                      <p class="small">
+                        <code>{command}</code>
+                      </p>
+                    ))}
+                  </details>
                 </li>
               ))}
             </ul>
@@ -111,14 +117,19 @@ function Findings({
         )}
         {more > 0 && (
           <p>
-            There {more === 1 ? 'is' : 'are'} {more} more:{' '}
-            <code>conclave insight {poll} --json</code>
+            {tx(
+              {
+                one: 'There is {count} more: {command}',
+                other: 'There are {count} more: {command}',
+              },
+              { count: more, command: <code>conclave insight {poll} --json</code> },
+            )}
           </p>
         )}
       </div>
       {independence.text && (
         <div class="stack tight">
-          <h3>All voters together</h3>
+          <h3>{t('All voters together')}</h3>
           <p>{independence.text}</p>
         </div>
       )}
@@ -135,23 +146,27 @@ export function Insight({ poll }: { poll: Api.Poll }) {
     (event) => event.poll === poll.id && event.type === 'poll.closed',
   );
   return (
-    <Section title="How the votes came about">
-      {isOpen && <p class="quiet">This can influence you. You may want to vote first.</p>}
-      <details onToggle={(event) => setOpen(event.currentTarget.open)}>
-        <summary>
-          {isOpen ? 'Show the expected turnout, and what stands out' : 'Show what stands out'}
-        </summary>
-        {open && (
-          <Loaded from={answer}>
-            {(insight) => (
-              <div class="stack">
-                {insight.forecast && <Forecast forecast={insight.forecast} />}
-                <Findings insight={insight} />
-              </div>
-            )}
-          </Loaded>
-        )}
-      </details>
-    </Section>
+    <div class="screen-only">
+      <Section title={t('How the votes came about')}>
+        {isOpen && <p class="quiet">{t('This can influence you. You may want to vote first.')}</p>}
+        <details onToggle={(event) => setOpen(event.currentTarget.open)}>
+          <summary>
+            {isOpen
+              ? t('Show the expected turnout, and what stands out')
+              : t('Show what stands out')}
+          </summary>
+          {open && (
+            <Loaded from={answer}>
+              {(insight) => (
+                <div class="stack">
+                  {insight.forecast && <Forecast forecast={insight.forecast} />}
+                  <Findings insight={insight} />
+                </div>
+              )}
+            </Loaded>
+          )}
+        </details>
+      </Section>
+    </div>
   );
 }

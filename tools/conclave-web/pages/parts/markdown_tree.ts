@@ -6,7 +6,7 @@
 // Markdown usually hides: addresses and titles of links, link definitions, the words after a code
 // fence, entities, and the numbers of list items and footnotes. Only white space, punctuation, the
 // x of a task and <br> may turn into formatting. A block whose elements would lose anything else is
-// shown as its source.
+// shown as its source. The id in a mention gives way to the member's name.
 import type {
   Code,
   FootnoteDefinition,
@@ -22,15 +22,34 @@ import type {
 } from 'mdast';
 import { fromMarkdown } from 'mdast-util-from-markdown';
 import { gfmFromMarkdown } from 'mdast-util-gfm';
+import { cjkFriendlyExtension } from 'micromark-extension-cjk-friendly';
 import { gfm } from 'micromark-extension-gfm';
-import { h, isValidElement, type ComponentChildren, type TargetedMouseEvent } from 'preact';
+import {
+  h,
+  isValidElement,
+  type ComponentChildren,
+  type ComponentType,
+  type TargetedMouseEvent,
+} from 'preact';
+import { t } from '../lib/language.tsx';
+import { MENTIONS_MOST, splitMentions } from '../lib/mention.ts';
 import { visible } from '../lib/visible.ts';
 
 /**
  * The context of a node. `outline` has the depths of the enclosing headings, and `links` the
- * addresses of links such as [text][name].
+ * addresses of links such as [text][name]. `mentioned` has the ids that `Mention` shows.
  */
-type State = { source: string; level: number; outline: number[]; links: Map<string, string> };
+type State = {
+  source: string;
+  level: number;
+  outline: number[];
+  links: Map<string, string>;
+  Mention?: ComponentType<{ id: string }>;
+  mentioned: Set<string>;
+};
+
+/** Each block runs in the direction of its own script. */
+const AUTO = { dir: 'auto' } as const;
 
 const HEADING_MOST = 6;
 /**
@@ -110,7 +129,7 @@ export function safeAddress(address: string) {
   return url && ['http:', 'https:', 'mailto:'].includes(url.protocol) ? url.href : null;
 }
 
-const verbatim = (text: string) => h('p', { class: 'verbatim' }, text);
+const verbatim = (text: string) => h('p', { class: 'verbatim', ...AUTO }, text);
 
 const sourceOf = ({ position }: Node, { source }: State) =>
   source.slice(position?.start.offset ?? 0, position?.end.offset ?? 0);
@@ -122,7 +141,9 @@ const sourceOf = ({ position }: Node, { source }: State) =>
 function linkOf(node: Link | Image | LinkReference | ImageReference, state: State) {
   const href = safeAddress('url' in node ? node.url : (state.links.get(node.identifier) ?? ''));
   const content =
-    'children' in node ? childrenOf(node, state) : h('span', { class: 'picture' }, node.alt);
+    'children' in node
+      ? childrenOf(node, state)
+      : h('span', { class: 'picture', 'data-label': t('Picture:') }, node.alt);
   const target =
     'url' in node
       ? /^!?\[/.test(sourceOf(node, state)) &&
@@ -173,7 +194,7 @@ function boxOf(item: ListItem, state: State) {
   return h('input', {
     type: 'checkbox',
     checked: item.checked,
-    'aria-label': 'Done',
+    'aria-label': t('Done'),
     'data-mark': mark,
     ...fixed,
   });
@@ -194,12 +215,12 @@ function listOf({ ordered, spread, children: items }: List, state: State) {
   if (!ordered)
     return h(
       'ul',
-      null,
+      AUTO,
       items.map((item) => h('li', null, contents(item))),
     );
   return h(
     'ol',
-    { role: 'list' },
+    { role: 'list', ...AUTO },
     items.map((item) =>
       h(
         'li',
@@ -223,7 +244,12 @@ function referenceOf({ identifier, label }: FootnoteReference) {
     null,
     h(
       'button',
-      { type: 'button', class: 'link', 'aria-label': `Footnote ${label}`, onClick },
+      {
+        type: 'button',
+        class: 'link',
+        'aria-label': t('Footnote {label}', { label: label ?? '' }),
+        onClick,
+      },
       label,
     ),
   );
@@ -300,7 +326,7 @@ function tableOf({ align, children }: Table, state: State) {
     { class: 'table' },
     h(
       'table',
-      null,
+      AUTO,
       h('thead', null, row(head, 'th')),
       h(
         'tbody',
@@ -311,16 +337,27 @@ function tableOf({ align, children }: Table, state: State) {
   );
 }
 
+/** Returns a text with an element for each mention. Each id costs a request, so there is a limit. */
+function textWithMentions(text: string, { Mention, mentioned }: State) {
+  if (!Mention) return text;
+  return splitMentions(text).map((part, at) => {
+    if (at % 2 === 0) return part;
+    if (mentioned.size < MENTIONS_MOST) mentioned.add(part);
+    const mark = `@${part}`;
+    return mentioned.has(part) ? h('span', { 'data-mark': mark }, h(Mention, { id: part })) : mark;
+  });
+}
+
 function element(node: Node, state: State): ComponentChildren {
   switch (node.type) {
     case 'text':
-      return node.value;
+      return textWithMentions(node.value, state);
     case 'html':
       return htmlOf(node.value);
     case 'paragraph':
-      return h('p', null, childrenOf(node, state));
+      return h('p', AUTO, childrenOf(node, state));
     case 'heading':
-      return h(`h${headingLevel(node.depth, state)}`, null, childrenOf(node, state));
+      return h(`h${headingLevel(node.depth, state)}`, AUTO, childrenOf(node, state));
     case 'emphasis':
       return h('em', null, childrenOf(node, state));
     case 'strong':
@@ -372,10 +409,10 @@ function blockOf(block: Node, source: string, state: State) {
     : verbatim(source.replace(/^\s*\n/, '').trimEnd());
 }
 
-function blocksOf(source: string, level: number) {
+function blocksOf(source: string, level: number, Mention: State['Mention']) {
   if (isTooComplex(source)) return verbatim(source);
   const tree = fromMarkdown(source, {
-    extensions: [gfm(), { disable: { null: ['characterReference'] } }],
+    extensions: [gfm(), cjkFriendlyExtension(), { disable: { null: ['characterReference'] } }],
     mdastExtensions: [gfmFromMarkdown()],
   });
   const links = new Map<string, string>();
@@ -385,7 +422,7 @@ function blocksOf(source: string, level: number) {
     if ('children' in node) node.children.forEach(collect);
   };
   collect(tree);
-  const state = { source, level, outline: [], links };
+  const state = { source, level, outline: [], links, Mention, mentioned: new Set<string>() };
   const ends = [
     0,
     ...tree.children.slice(0, -1).map(({ position }) => position?.end.offset),
@@ -395,11 +432,11 @@ function blocksOf(source: string, level: number) {
 }
 
 /** Returns the elements of a text. Its headings begin at `level`. */
-export function markdownElements(text: string, level: number) {
+export function markdownElements(text: string, level: number, Mention?: State['Mention']) {
   // Editors on Windows begin a file with a byte order mark.
   const source = visible(text.replace(/^\ufeff/, ''));
   const front = FRONT_MATTER.exec(source);
   return front
-    ? [frontMatterOf(front[1]), blocksOf(source.slice(front[0].length), level)]
-    : blocksOf(source, level);
+    ? [frontMatterOf(front[1]), blocksOf(source.slice(front[0].length), level, Mention)]
+    : blocksOf(source, level, Mention);
 }

@@ -1,10 +1,11 @@
 // The fields in which a voter answers a question with several options: boxes, scores, or a ranking;
 // vetoes and reviews of single options.
 import type { Chosen, Entry, Verdict } from '../lib/draft.ts';
+import { t, tx } from '../lib/language.tsx';
 import { approvedIn, choicesOf, rankingIn, scoresIn, vetoesOf } from '../lib/option_entries.ts';
 import { NONE, type OptionTally } from '../lib/options.ts';
 import { own } from '../lib/own.ts';
-import { Checkboxes, Choices } from './choices.tsx';
+import { Checkboxes, Choices, Tick, toggled, type Offer } from './choices.tsx';
 import { Ranking } from './ranking.tsx';
 
 /** The props of the answer fields. `choose` is called with each new answer. */
@@ -16,12 +17,15 @@ type FieldProps = {
   wrong?: string;
 };
 
-const pairsOf = (options: { id: string; title: string }[]): [string, string][] =>
-  options.map(({ id, title }) => [id, title]);
+export const reviewOffers = (): Offer<Verdict | ''>[] => [
+  ['approve', t('Approve')],
+  ['object', t('Object##to a proposal')],
+  ['', t('No review')],
+];
 
 function Approval({ question, name, value, choose, wrong }: FieldProps) {
   const { most } = question.rule;
-  const choices = pairsOf([...choicesOf(question), { id: 'abstain', title: 'Abstain' }]);
+  const choices: Offer[] = [...choicesOf(question), ['abstain', t('Abstain')]];
   const approved = approvedIn(value);
   const chosen =
     value === ''
@@ -35,10 +39,10 @@ function Approval({ question, name, value, choose, wrong }: FieldProps) {
   if (most === '1') {
     return (
       <>
-        <p class="help">Choose one.</p>
+        <p class="soft">{t('Choose one.')}</p>
         <Choices
           name={name}
-          label="Your answer"
+          label={t('Your answer')}
           isList
           choices={choices}
           value={chosen[0] ?? ''}
@@ -55,14 +59,21 @@ function Approval({ question, name, value, choose, wrong }: FieldProps) {
   };
   return (
     <>
-      <p class="help">
-        Choose{' '}
-        {most ? `up to ${most} options that you agree with` : 'every option that you agree with'}.
-        All your choices count the same.
+      <p class="soft">
+        {most
+          ? t(
+              {
+                one: 'Choose up to {count} option that you agree with.',
+                other: 'Choose up to {count} options that you agree with.',
+              },
+              { count: Number(most) },
+            )
+          : t('Choose every option that you agree with.')}{' '}
+        {t('All your choices count the same.')}
       </p>
       <Checkboxes
         name={name}
-        label="Your answer"
+        label={t('Your answer')}
         choices={choices}
         chosen={chosen}
         toggle={toggle}
@@ -72,11 +83,10 @@ function Approval({ question, name, value, choose, wrong }: FieldProps) {
   );
 }
 
-const Abstain = ({ isOn, change }: { isOn: boolean; change: (isOn: boolean) => void }) => (
-  <label class="choice">
-    <input type="checkbox" checked={isOn} onChange={() => change(!isOn)} />
-    Abstain
-  </label>
+const Abstain = ({ value, choose }: Pick<FieldProps, 'value' | 'choose'>) => (
+  <Tick isOn={value === 'abstain'} change={(isOn) => choose(isOn ? 'abstain' : '')}>
+    {t('Abstain instead')}
+  </Tick>
 );
 
 function Scores({ question, name, value, choose, wrong }: FieldProps) {
@@ -90,13 +100,19 @@ function Scores({ question, name, value, choose, wrong }: FieldProps) {
     !/^\d+$/.test(score ?? '') || Number(score) < Number(min) || Number(score) > Number(max);
   return (
     <>
-      <p class="help">
-        Give each option a score from {min} (worst) to {max} (best).
+      <p class="soft">
+        {t('Give each option a score from {min} (worst) to {max} (best).', {
+          min: Number(min),
+          max: Number(max),
+        })}
       </p>
       <div class="scores">
-        {question.options.map(({ id, title }) => (
-          <div class="row spread" key={id}>
-            <label for={`${name}${id}`}>{title}</label>
+        {choicesOf(question).map(([id, title, hint]) => (
+          <div key={id}>
+            <label for={`${name}${id}`}>
+              <bdi>{title}</bdi>
+              {hint && <small dir="auto">{hint}</small>}
+            </label>
             <input
               id={`${name}${id}`}
               type="number"
@@ -113,7 +129,7 @@ function Scores({ question, name, value, choose, wrong }: FieldProps) {
           </div>
         ))}
       </div>
-      <Abstain isOn={value === 'abstain'} change={(isOn) => choose(isOn ? 'abstain' : '')} />
+      <Abstain value={value} choose={choose} />
     </>
   );
 }
@@ -126,7 +142,7 @@ const Ranked = ({ question, name, value, choose, wrong }: FieldProps) => (
       change={(ranking) => choose(ranking.length > 0 ? ranking : '')}
       describedBy={wrong ? `${name}-wrong` : undefined}
     />
-    <Abstain isOn={value === 'abstain'} change={(isOn) => choose(isOn ? 'abstain' : '')} />
+    <Abstain value={value} choose={choose} />
   </>
 );
 
@@ -150,24 +166,19 @@ export function OptionVetoes({
   const vetoes = vetoesOf(question, entry);
   const approved = question.method === 'approval' ? approvedIn(entry.a) : [];
   const ids = question.options.map(({ id }) => id);
-  const toggle = (id: string) =>
-    change({
-      vetoes: vetoes.includes(id) ? vetoes.filter((each) => each !== id) : [...vetoes, id],
-    });
   return (
     <fieldset>
-      <legend>Options that you veto</legend>
-      <p class="help">
-        A veto needs a reason.
-        {question.method === 'approval' ? ' You cannot veto what you have chosen above.' : ''} It
-        never makes another option win.
+      <legend>{t('Options that you veto')}</legend>
+      <p class="soft">
+        {t('A veto needs a reason. It never makes another option win.')}{' '}
+        {question.method === 'approval' && t('You cannot veto what you have chosen above.')}
       </p>
       <Checkboxes
         name={`veto-${question.question}`}
-        label="Options that you veto"
-        choices={pairsOf(question.options)}
+        label={t('Options that you veto')}
+        choices={question.options.map(({ id, title }) => [id, title])}
         chosen={vetoes}
-        toggle={toggle}
+        toggle={(id) => change({ vetoes: toggled(vetoes, id) })}
         disabled={entry.a === '' ? ids : approved}
       />
     </fieldset>
@@ -191,18 +202,18 @@ export function OptionReviews({
   };
   return (
     <fieldset>
-      <legend>Your reviews as an expert for "{question.rule.experts?.domain}"</legend>
+      <legend>
+        {tx('Your review as an expert in {domain}', { domain: question.rule.experts?.domain })}
+      </legend>
       {question.options.map(({ id, title }) => (
         <div key={id}>
-          <p>{title}</p>
+          <p>
+            <bdi>{title}</bdi>
+          </p>
           <Choices
             name={`review-${question.question}/${id}`}
-            label={`Your review of ${title}`}
-            choices={[
-              ['approve', 'Approve'],
-              ['object', 'Object'],
-              ['', 'No review'],
-            ]}
+            label={t('Your review of {option}', { option: title })}
+            choices={reviewOffers()}
             value={own(reviews, id) ?? ''}
             choose={(review) => put(id, review)}
           />

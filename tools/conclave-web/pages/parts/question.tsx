@@ -1,79 +1,118 @@
-// A question of a poll: its proposal and rule, and the fields in which a voter answers it.
+// A question of a poll: what it is about, and the fields in which a voter answers it.
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import type { Chosen, Entry } from '../lib/draft.ts';
-import { hasVeto, leastBytes, mayReview, mayVeto, meansVeto, mostBytes } from '../lib/entries.ts';
+import {
+  hasVeto,
+  leastBytes,
+  mayReview,
+  mayVeto,
+  meansVeto,
+  MOST_BYTES,
+  mostBytes,
+} from '../lib/entries.ts';
+import { locale, t, tx } from '../lib/language.tsx';
 import { wordIn } from '../lib/option_entries.ts';
 import { hasOptions } from '../lib/options.ts';
-import { Choices } from './choices.tsx';
+import { Choices, Tick, type Offer } from './choices.tsx';
 import { QuestionEffects } from './effects.tsx';
+import { DecisionLink, ProposalLink } from './links.tsx';
+import { Listed } from './listed.tsx';
 import { Markdown } from './markdown.tsx';
-import { OptionFields, OptionReviews, OptionVetoes } from './option_fields.tsx';
-import { Loaded } from './parts.tsx';
-import { RuleOf } from './tally.tsx';
+import { OptionFields, OptionReviews, OptionVetoes, reviewOffers } from './option_fields.tsx';
+import { Field, Loaded } from './parts.tsx';
+import { Face, Name } from './person.tsx';
 
-/**
- * Shows the proposal of a question or an option, in the revision under vote. The text is loaded
- * when the reader unfolds it. `title` is the option's title.
- */
-function ProposalOf({ id, revision, title }: { id: string; revision: string; title?: string }) {
+/** A longer text is folded, because it would push the ballot off the screen of a phone. */
+const UNFOLDED_MOST = 500;
+
+/** Shows the proposal of a question, in the revision under vote. */
+function ProposalOf({ id, revision, isWhole }: { id: string; revision: string; isWhole: boolean }) {
+  const proposal = useAnswer('proposals/{id}', { id, revision });
+  return (
+    <Loaded from={proposal}>
+      {({ body, author }) => {
+        const text = body && <Markdown text={body} level={isWhole ? 3 : 2} isProse />;
+        return (
+          <div class="stack tight">
+            {isWhole || (body ?? '').length <= UNFOLDED_MOST ? (
+              text
+            ) : (
+              <details>
+                <summary>{t('Read the proposal')}</summary>
+                {text}
+              </details>
+            )}
+            <div class="row">
+              <Face id={author} size="s" />
+              <p class="small">
+                {tx('Proposed by {name}', { name: <Name id={author} /> })} ·{' '}
+                <a href={`/${pathOf('proposals', id)}`}>{t('Its history and discussion')}</a>
+              </p>
+            </div>
+          </div>
+        );
+      }}
+    </Loaded>
+  );
+}
+
+/** Offers the proposal of an option. Its text is loaded when the reader unfolds it. */
+function OptionProposal({ id, option }: { id: string; option: Api.Option }) {
   const [open, setOpen] = useState(false);
-  const proposal = useAnswer(open ? 'proposals/{id}' : null, { id, revision });
-
   return (
     <details onToggle={(event) => setOpen(event.currentTarget.open)}>
-      <summary>Read the proposal{title && ` “${title}”`}</summary>
-      {open && (
-        <Loaded from={proposal}>
-          {({ body }) => <Markdown text={body || 'It has no text.'} level={4} />}
-        </Loaded>
-      )}
-      <p>
-        <a href={`/${pathOf('proposals', id)}`}>Proposal {id} with its history and discussion</a>
-      </p>
+      <summary>
+        <span>{tx('Read the proposal “{title}”', { title: option.title })}</span>
+      </summary>
+      {open && <ProposalOf id={id} revision={option.proposal_revision} isWhole />}
     </details>
   );
 }
 
-/** Shows the proposal and the rule of a question. */
-export function AboutQuestion({ question }: { question: Api.Tally }) {
+/** Shows the proposals and the effects of a question. `isWhole` unfolds a long text. */
+export function AboutQuestion({
+  question,
+  isWhole = false,
+}: {
+  question: Api.Tally;
+  isWhole?: boolean;
+}) {
   const { proposal, options = [], supersedes, replaces } = question;
   return (
     <>
+      {proposal && (
+        <ProposalOf id={proposal} revision={question.proposal_revision} isWhole={isWhole} />
+      )}
       <QuestionEffects question={question} />
-      {proposal && <ProposalOf id={proposal} revision={question.proposal_revision} />}
       {options.map(
         (option) =>
           option.proposal && (
-            <ProposalOf
-              key={option.id}
-              id={option.proposal}
-              revision={option.proposal_revision}
-              title={option.title}
-            />
+            <OptionProposal key={option.id} id={option.proposal} option={option} />
           ),
       )}
       {supersedes && (
         <p>
-          If it passes, it supersedes{' '}
-          <a href={`/${pathOf('decisions', ...supersedes.split('/'))}`}>an earlier decision</a>.
+          {tx('If it passes, it replaces the decision {decision}.', {
+            decision: <DecisionLink id={supersedes} />,
+          })}
         </p>
       )}
       {replaces.length > 0 && (
         <p>
-          If it passes, it replaces{' '}
-          {replaces.map((id, i) => (
-            <>
-              {i > 0 && ', '}
-              <a href={`/${pathOf('proposals', id)}`}>{id}</a>
-            </>
-          ))}
-          .
+          {tx('If it passes, it replaces {proposals}.', {
+            proposals: (
+              <Listed
+                items={replaces.map((id) => (
+                  <ProposalLink id={id} />
+                ))}
+              />
+            ),
+          })}
         </p>
       )}
-      <RuleOf tally={question} />
     </>
   );
 }
@@ -85,49 +124,34 @@ export const VetoWarning = ({ question }: { question: Api.Tally }) => (
 
 const MOST_BUTTONS = 11;
 
-/** Shows the input for a score: radio buttons, or a number field for long scales. */
-function Score({
-  name,
-  rule,
-  value,
-  choose,
-  wrong,
-}: {
+type AnswerProps = {
   name: string;
   rule: Api.PolicyMap;
   value: string;
   choose: (value: string) => void;
   wrong?: string;
-}) {
+};
+
+/** Shows the input for a score: radio buttons, or a number field for long scales. */
+function Score({ rule, ...props }: AnswerProps) {
+  const { name, value, choose, wrong } = props;
   const [min, max] = [Number(rule.min), Number(rule.max)];
   if (max - min < MOST_BUTTONS) {
-    const scores = Array.from({ length: max - min + 1 }, (_, i): [string, string] => [
+    const scores = Array.from({ length: max - min + 1 }, (_, i): Offer => [
       String(min + i),
-      String(min + i),
+      (min + i).toLocaleString(locale),
     ]);
     return (
       <>
-        <p class="help">
-          {min} is the lowest score, {max} the highest.
-        </p>
-        <Choices
-          name={name}
-          label="Score"
-          choices={[...scores, ['abstain', 'Abstain']]}
-          value={value}
-          choose={choose}
-          wrong={wrong}
-        />
+        <p class="soft">{t('{min} is the lowest score, and {max} the highest.', { min, max })}</p>
+        <Choices {...props} label={t('Score')} choices={[...scores, ['abstain', t('Abstain')]]} />
       </>
     );
   }
-
   return (
     <>
       <div class="field score">
-        <label for={`${name}-score`}>
-          Score from {min} to {max}
-        </label>
+        <label for={`${name}-score`}>{t('Score from {min} to {max}', { min, max })}</label>
         <input
           id={`${name}-score`}
           inputmode="numeric"
@@ -138,187 +162,162 @@ function Score({
           aria-invalid={Boolean(wrong)}
         />
       </div>
-      <label class="choice">
-        <input
-          type="checkbox"
-          checked={value === 'abstain'}
-          onChange={() => choose(value === 'abstain' ? '' : 'abstain')}
-        />
-        Abstain
-      </label>
+      <Tick isOn={value === 'abstain'} change={(isOn) => choose(isOn ? 'abstain' : '')}>
+        {t('Abstain')}
+      </Tick>
     </>
   );
 }
 
+const YesOrNo = (props: AnswerProps) => (
+  <Choices
+    {...props}
+    label={t('Your answer')}
+    choices={[
+      ['yes', t('Yes'), t('I agree')],
+      ['no', t('No'), t('I disagree')],
+      ['abstain', t('Abstain'), t('I take no side')],
+    ]}
+  />
+);
+
+type EntryProps = {
+  question: Api.Tally;
+  voter: Api.Voter;
+  entry: Entry;
+  change: (values: Partial<Entry>) => void;
+};
+
 function reasonHelp(question: Api.Tally, entry: Entry) {
   const [least, most] = [leastBytes(question, entry), mostBytes(question)];
   const { mode, sections } = question.rule.rationale;
-  const length =
-    least > 0
-      ? `At least ${least} characters${most < 8192 ? `, at most ${most}` : ''}.`
-      : most < 8192
-        ? `At most ${most} characters.`
-        : '';
-  const headings =
-    mode !== 'none' && sections.length > 0
-      ? 'Write below each heading, and keep the headings.'
-      : '';
-  return [length, headings].filter(Boolean).join(' ');
+  return [
+    least > 0 &&
+      t(
+        { one: 'At least {count} character.', other: 'At least {count} characters.' },
+        { count: least },
+      ),
+    most < MOST_BYTES &&
+      t(
+        { one: 'At most {count} character.', other: 'At most {count} characters.' },
+        { count: most },
+      ),
+    mode !== 'none' && sections.length > 0 && t('Write below each heading, and keep the headings.'),
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+/** Shows the field for a reason. It is folded unless the answer needs one. */
+function ReasonField({ question, voter, entry, change, wrong }: EntryProps & { wrong?: string }) {
+  const [hasBegun] = useState(entry.why !== '');
+  const { mode } = question.rule.rationale;
+  const isVeto = meansVeto(question, voter, entry);
+  const isRequired = mode === 'required' || hasVeto(question, entry);
+  if (mode === 'none' && !isVeto) return null;
+  const field = (
+    <Field
+      label={isRequired ? t('Your reason') : t('Your reason (optional)')}
+      help={reasonHelp(question, entry)}
+      wrong={wrong}
+    >
+      {(attributes) => (
+        <textarea
+          {...attributes}
+          dir="auto"
+          value={entry.why}
+          onInput={(event) => change({ why: event.currentTarget.value })}
+        />
+      )}
+    </Field>
+  );
+  return isRequired || isVeto ? (
+    field
+  ) : (
+    <details open={hasBegun || Boolean(wrong) || entry.why !== '' || undefined}>
+      <summary>{t('Add a reason')}</summary>
+      {field}
+    </details>
+  );
+}
+
+/** Shows the veto and the review, to members who may veto or review. */
+function Gates({ question, voter, entry, change }: EntryProps) {
+  const [vetoes, reviews] = [mayVeto(question, voter), mayReview(question, voter)];
+  if (hasOptions(question))
+    return (
+      <>
+        {vetoes && <OptionVetoes question={question} entry={entry} change={change} />}
+        {reviews && <OptionReviews question={question} entry={entry} change={change} />}
+      </>
+    );
+  const domain = question.rule.experts?.domain;
+  return (
+    <>
+      {vetoes && (
+        <Tick
+          isOn={hasVeto(question, entry)}
+          disabled={entry.a === '' || entry.a === 'yes'}
+          change={(veto) => change({ veto })}
+        >
+          {t('Veto it, which needs a reason and cannot go with a yes')}
+        </Tick>
+      )}
+      {reviews && (
+        <fieldset>
+          <legend>{tx('Your review as an expert in {domain}', { domain })}</legend>
+          <Choices
+            name={`review-${question.question}`}
+            label={t('Your review')}
+            choices={reviewOffers()}
+            value={entry.review}
+            choose={(review) => change({ review })}
+          />
+        </fieldset>
+      )}
+    </>
+  );
 }
 
 /**
- * Shows the veto and the review of a question without options, to members who may veto or review.
- */
-const Gates = ({
-  question,
-  voter,
-  entry,
-  change,
-}: {
-  question: Api.Tally;
-  voter: Api.Voter;
-  entry: Entry;
-  change: (values: Partial<Entry>) => void;
-}) => (
-  <>
-    {mayVeto(question, voter) && (
-      <label class="choice">
-        <input
-          type="checkbox"
-          checked={hasVeto(question, entry)}
-          disabled={entry.a === '' || entry.a === 'yes'}
-          onChange={() => change({ veto: !entry.veto })}
-        />
-        Veto it, which needs a reason and cannot go with a yes
-      </label>
-    )}
-    {mayReview(question, voter) && (
-      <fieldset>
-        <legend>Your review as an expert for "{question.rule.experts?.domain}"</legend>
-        <Choices
-          name={`review-${question.question}`}
-          label="Your review"
-          choices={[
-            ['approve', 'Approve'],
-            ['object', 'Object'],
-            ['', 'No review'],
-          ]}
-          value={entry.review}
-          choose={(review) => change({ review })}
-        />
-      </fieldset>
-    )}
-  </>
-);
-
-/**
- * Shows the fields for one question. If `isOnly` is true, the heading of the page already has the
- * question. `change` gets the changed values.
+ * Shows the fields for one question. If `isOnly` is true, the page shows the question above the
+ * ballot. `change` gets the changed values.
  */
 export function QuestionFields({
-  question,
   isOnly,
-  voter,
-  entry,
-  change,
   problem = {},
-}: {
-  question: Api.Tally;
-  isOnly: boolean;
-  voter: Api.Voter;
-  entry: Entry;
-  change: (values: Partial<Entry>) => void;
-  problem?: { a?: string; why?: string };
-}) {
+  ...props
+}: EntryProps & { isOnly: boolean; problem?: { a?: string; why?: string } }) {
+  const { question, voter, entry, change } = props;
   const { rule } = question;
-  // Ids have no slash, so the help for question "a" cannot get the name of the field for question
-  // "a-help".
+  // Ids have no slash, so the error of question "a" cannot get the name of the field for question
+  // "a-wrong".
   const name = `answer-${question.question}/`;
-  const reason = `reason-${question.question}/`;
-  const required = rule.rationale.mode === 'required' || hasVeto(question, entry);
-  const help = reasonHelp(question, entry);
-  const isVeto = meansVeto(question, voter, entry);
-  const choose = (a: Chosen) => change({ a });
+  const shared = { name, choose: (a: Chosen) => change({ a }), wrong: problem.a };
+  const Plain = rule.method === 'score' ? Score : YesOrNo;
   return (
-    <div class="question">
+    <div class="asked">
       <fieldset>
-        <legend class={isOnly ? 'hidden' : ''}>{question.title}</legend>
-        <AboutQuestion question={question} />
+        <legend class={isOnly ? 'hidden' : ''}>
+          <bdi>{question.title}</bdi>
+        </legend>
+        {!isOnly && <AboutQuestion question={question} />}
         {voter.elector &&
           (hasOptions(question) ? (
-            <OptionFields
-              question={question}
-              name={name}
-              value={entry.a}
-              choose={choose}
-              wrong={problem.a}
-            />
-          ) : rule.method === 'score' ? (
-            <Score
-              name={name}
-              rule={rule}
-              value={wordIn(entry.a)}
-              choose={choose}
-              wrong={problem.a}
-            />
+            <OptionFields {...shared} question={question} value={entry.a} />
           ) : (
-            <Choices
-              name={name}
-              label="Your answer"
-              choices={[
-                ['yes', 'Yes'],
-                ['no', 'No'],
-                ['abstain', 'Abstain'],
-              ]}
-              value={wordIn(entry.a)}
-              choose={choose}
-              wrong={problem.a}
-            />
+            <Plain {...shared} rule={rule} value={wordIn(entry.a)} />
           ))}
-        {hasOptions(question) ? (
-          <>
-            {mayVeto(question, voter) && (
-              <OptionVetoes question={question} entry={entry} change={change} />
-            )}
-            {mayReview(question, voter) && (
-              <OptionReviews question={question} entry={entry} change={change} />
-            )}
-          </>
-        ) : (
-          <Gates question={question} voter={voter} entry={entry} change={change} />
-        )}
-        <div role="status">{isVeto && <VetoWarning question={question} />}</div>
+        <Gates {...props} />
+        <div role="status">
+          {meansVeto(question, voter, entry) && <VetoWarning question={question} />}
+        </div>
         {problem.a && (
           <p class="wrong" id={`${name}-wrong`}>
             {problem.a}
           </p>
         )}
-        {(rule.rationale.mode !== 'none' || isVeto) && (
-          <div class="field">
-            <label for={reason}>Your reason{required ? '' : ' (optional)'}</label>
-            {help && (
-              <p class="help" id={`${reason}-help`}>
-                {help}
-              </p>
-            )}
-            <textarea
-              id={reason}
-              value={entry.why}
-              onInput={(event) => change({ why: event.currentTarget.value })}
-              aria-describedby={
-                [help && `${reason}-help`, problem.why && `${reason}-wrong`]
-                  .filter(Boolean)
-                  .join(' ') || undefined
-              }
-              aria-invalid={Boolean(problem.why)}
-            />
-            {problem.why && (
-              <p class="wrong" id={`${reason}-wrong`}>
-                {problem.why}
-              </p>
-            )}
-          </div>
-        )}
+        <ReasonField {...props} wrong={problem.why} />
       </fieldset>
     </div>
   );

@@ -1,108 +1,77 @@
-// A list that a voter puts in order: by buttons, by the arrow keys, or by dragging. Screen readers
-// hear the new place of a moved option.
-import type { ComponentChildren } from 'preact';
+// A list of options that a voter ranks by tapping them in order. The rows never move, so a second
+// tap cannot hit another option. Screen readers hear each new place.
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { ordinal } from '../lib/numbers.ts';
-import { choicesOf, rankingWords } from '../lib/option_entries.ts';
-import type { OptionTally } from '../lib/options.ts';
+import { locale, t, tx } from '../lib/language.tsx';
+import { choicesOf } from '../lib/option_entries.ts';
+import { isElection, NONE, titleOf, type OptionTally } from '../lib/options.ts';
 import {
   joinAbove,
   moveDown,
   moveUp,
-  placeAt,
   placeOf,
-  putBeside,
   without,
   type Ranking as Ranks,
 } from '../lib/ranking.ts';
+import { Face } from './person.tsx';
 
-type Option = { id: string; title: string };
-/** The option that is dragged, and the one beside which it would be dropped. */
-type Drag = { id: string; other?: string; after?: boolean };
+type Props = { question: OptionTally; ranking: Ranks; put: (id: string, next: Ranks) => void };
 
-function Moves({
-  option: { id, title },
-  ranking,
-  hasEqual,
-  move,
-}: {
-  option: Option;
-  ranking: Ranks;
-  hasEqual: boolean;
-  move: (next: Ranks, button: string) => void;
-}) {
-  const place = placeOf(ranking, id);
-  const isShared = ranking[place].length > 1;
-  const [isFirst, isLast] = [place === 0, place === ranking.length - 1];
-  const button = (
-    name: string,
-    sign: string,
-    label: string,
-    disabled: boolean,
-    next: () => Ranks,
-  ) => (
+/** Shows the ranked options in order, with buttons that move them or let them share a place. */
+function Order({ question, ranking, put }: Props) {
+  const pressed = useRef<HTMLElement | null>(null);
+  // A row that moves in the document loses the focus.
+  useLayoutEffect(() => {
+    pressed.current?.focus();
+    pressed.current = null;
+  });
+  const button = (id: string, sign: string, label: string, isOff: boolean, move: typeof moveUp) => (
     <button
       type="button"
-      data-move={name}
-      disabled={disabled}
+      aria-disabled={isOff}
+      aria-label={label}
       title={label}
-      aria-label={`${label}: ${title}`}
-      onClick={() => move(next(), name)}
+      onClick={({ currentTarget, detail }) => {
+        if (isOff || detail > 1) return;
+        pressed.current = currentTarget;
+        put(id, move(ranking, id));
+      }}
     >
       {sign}
     </button>
   );
+  const hasEqual = question.method === 'ranked';
   return (
-    <span class="moves">
-      {button('first', '1st', 'Put 1st', isFirst && !isShared, () => placeAt(ranking, id, 0))}
-      {button('up', '↑', 'Up', isFirst && !isShared, () => moveUp(ranking, id))}
-      {button('down', '↓', 'Down', isLast && !isShared, () => moveDown(ranking, id))}
-      {hasEqual &&
-        button('equal', '=', 'Equal to the one above', isFirst, () => joinAbove(ranking, id))}
-      {button('out', '×', 'Do not rank', false, () => without(ranking, id))}
-    </span>
+    <details>
+      <summary>{hasEqual ? t('Change the order, or rank equally') : t('Change the order')}</summary>
+      <ol class="order" role="list">
+        {ranking.flatMap((ids, place) =>
+          ids.map((id) => {
+            const option = titleOf(question, id);
+            const isAlone = ids.length === 1;
+            const [isFirst, isLast] = [place === 0, place === ranking.length - 1];
+            return (
+              <li key={id}>
+                <span class="place">{(place + 1).toLocaleString(locale)}</span>
+                <span class="grow">
+                  <bdi>{option}</bdi>
+                </span>
+                {button(id, '↑', t('Up: {option}', { option }), isFirst && isAlone, moveUp)}
+                {button(id, '↓', t('Down: {option}', { option }), isLast && isAlone, moveDown)}
+                {hasEqual &&
+                  button(
+                    id,
+                    '=',
+                    t('Equal to the one above: {option}', { option }),
+                    isFirst,
+                    joinAbove,
+                  )}
+              </li>
+            );
+          }),
+        )}
+      </ol>
+    </details>
   );
-}
-
-/**
- * Tracks dragging. Returns the current drag, and the event handlers for an option's drag handle.
- */
-function useDrag(drop: (id: string, other: string, after: boolean) => void): {
-  drag: Drag | null;
-  handle: (id: string) => ComponentChildren;
-} {
-  const [drag, setDrag] = useState<Drag | null>(null);
-  const handle = (id: string) => (
-    <span
-      class="handle"
-      aria-hidden="true"
-      title="Drag it"
-      onPointerDown={(event) => {
-        if (event.button !== 0) return;
-        event.preventDefault(); // otherwise the browser selects text
-        event.currentTarget.setPointerCapture(event.pointerId);
-        setDrag({ id });
-      }}
-      onPointerMove={(event) => {
-        if (!drag) return;
-        const list = event.currentTarget.closest('.ranking');
-        const over = document
-          .elementFromPoint(event.clientX, event.clientY)
-          ?.closest<HTMLElement>('[data-option]');
-        if (!over || !list?.contains(over) || over.dataset.option === id) return;
-        const { top, height } = over.getBoundingClientRect();
-        setDrag({ id, other: over.dataset.option, after: event.clientY > top + height / 2 });
-      }}
-      onPointerUp={() => {
-        setDrag(null);
-        if (drag?.other !== undefined) drop(id, drag.other, drag.after === true);
-      }}
-      onPointerCancel={() => setDrag(null)}
-    >
-      ⠿
-    </span>
-  );
-  return { drag, handle };
 }
 
 export function Ranking({
@@ -116,134 +85,62 @@ export function Ranking({
   change: (ranking: Ranks) => void;
   describedBy?: string;
 }) {
-  const root = useRef<HTMLDivElement>(null);
-  const moved = useRef<{ id: string; button: string } | null>(null);
   const [said, setSaid] = useState('');
-  const options = choicesOf(question);
-  const optionOf = (id: string) => options.find((each) => each.id === id);
-  const left = options.filter(({ id }) => placeOf(ranking, id) < 0);
-  const hasEqual = question.method === 'ranked';
-  const put = ({ id, title }: Option, next: Ranks, button: string) => {
-    const place = placeOf(next, id);
-    moved.current = { id, button };
-    const shared = next[place]?.length > 1 ? ', with equal ones' : '';
+  const put = (id: string, next: Ranks) => {
+    const [option, place] = [titleOf(question, id), placeOf(next, id) + 1];
     setSaid(
-      place < 0
-        ? `${title} is not ranked.`
-        : `${title} is ${ordinal(place + 1)} of ${next.length}${shared}.`,
+      place === 0
+        ? t('{option} is not ranked.', { option })
+        : t('{option} is your choice number {place}.', { option, place }),
     );
     change(next);
   };
-  const { drag, handle } = useDrag((id, other, after) => {
-    const option = optionOf(id);
-    // An option that is dropped on an unranked option becomes unranked.
-    if (option) put(option, putBeside(ranking, id, other, after), '');
-  });
-  useLayoutEffect(() => {
-    // restores the focus, which a moved element loses
-    const { id, button } = moved.current ?? {};
-    moved.current = null;
-    if (!button) return;
-    const buttons = [
-      ...(root.current?.querySelectorAll<HTMLElement>('[data-option] button:enabled') ?? []),
-    ];
-    const own = buttons.filter(
-      (each) => each.closest<HTMLElement>('[data-option]')?.dataset.option === id,
-    );
-    // After "rank", the same button of the next unranked option gets the focus.
-    const next = (button === 'rank' ? buttons : own).find((each) => each.dataset.move === button);
-    (next ?? own[0])?.focus();
-  });
-  const pressed = (event: KeyboardEvent, option: Option) => {
-    const next = { ArrowUp: moveUp, ArrowDown: moveDown }[event.key];
-    if (!next) return;
-    event.preventDefault(); // otherwise the page scrolls
-    const button = event.target instanceof HTMLElement ? event.target.dataset.move : undefined;
-    put(option, next(ranking, option.id), button ?? '');
-  };
-  const look = (id: string) => {
-    if (drag?.id === id) return 'dragged';
-    if (drag?.other !== id) return '';
-    return drag.after ? 'drop-after' : 'drop-before';
-  };
-
   return (
     <div
-      class="ranking"
-      ref={root}
+      class="stack tight"
       role="group"
-      aria-label="Your ranking"
+      aria-label={t('Your ranking')}
       aria-describedby={describedBy}
     >
-      <p class="help">
-        Rank the options, the best first.{' '}
-        {question.none && `Put “${question.none}” above the options that you reject.`}
+      <p class="soft">
+        {t('Tap them in the order you prefer. Rank as many as you like. Tap again to undo.')}{' '}
+        {question.none &&
+          tx('Put “{none}” before the options that you reject.', { none: question.none })}
       </p>
-      {ranking.length > 0 && (
-        <ol>
-          {ranking.flatMap((place, i) =>
-            place
-              .map(optionOf)
-              .filter((option) => option !== undefined)
-              .map((option) => (
-                <li
-                  key={option.id}
-                  data-option={option.id}
-                  class={look(option.id)}
-                  onKeyDown={(event) => pressed(event, option)}
-                >
-                  <span class="what">
-                    {handle(option.id)}
-                    <span class="rank">
-                      {i + 1}
-                      {place.length > 1 && <span aria-hidden="true"> =</span>}
-                    </span>
-                    <span>{option.title}</span>
-                  </span>
-                  <Moves
-                    option={option}
-                    ranking={ranking}
-                    hasEqual={hasEqual}
-                    move={(next, button) => put(option, next, button)}
-                  />
-                </li>
-              )),
-          )}
-        </ol>
-      )}
-      {left.length > 0 && (
-        <>
-          <p class="small quiet">{ranking.length > 0 ? 'Not ranked' : 'Nothing is ranked yet'}</p>
-          <ul>
-            {left.map((option) => (
-              <li key={option.id} data-option={option.id} class={look(option.id)}>
-                <span class="what">
-                  {ranking.length > 0 && handle(option.id)}
-                  <span>{option.title}</span>
+      <ul class="ranks">
+        {choicesOf(question).map(([id, title, hint]) => {
+          const place = placeOf(ranking, id) + 1;
+          return (
+            <li key={id}>
+              <button
+                class="rank"
+                type="button"
+                aria-pressed={place > 0}
+                onClick={({ detail }) => {
+                  // The second click of a double click would undo the first.
+                  if (detail < 2) put(id, place > 0 ? without(ranking, id) : [...ranking, [id]]);
+                }}
+              >
+                {isElection(question) && id !== NONE && <Face id={id} name={title} />}
+                <span class="grow">
+                  <b>
+                    <bdi>{title}</bdi>
+                  </b>
+                  {hint && <small dir="auto">{hint}</small>}
                 </span>
-                <span class="moves">
-                  <button
-                    type="button"
-                    data-move="rank"
-                    aria-label={`Rank ${ordinal(ranking.length + 1)}: ${option.title}`}
-                    onClick={() => put(option, [...ranking, [option.id]], 'rank')}
-                  >
-                    Rank {ordinal(ranking.length + 1)}
-                  </button>
+                <span class="place" aria-hidden="true">
+                  {place > 0 && place.toLocaleString(locale)}
                 </span>
-              </li>
-            ))}
-          </ul>
-        </>
-      )}
+                {place > 0 && <span class="hidden">{t('Choice {place}', { place })}</span>}
+              </button>
+            </li>
+          );
+        })}
+      </ul>
+      <Order question={question} ranking={ranking} put={put} />
       <p role="status" class="hidden">
         {said}
       </p>
-      {ranking.length > 0 && (
-        <p class="small">
-          You send: <strong>{rankingWords(question, ranking)}</strong>
-        </p>
-      )}
     </div>
   );
 }

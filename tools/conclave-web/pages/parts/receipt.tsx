@@ -2,6 +2,7 @@
 // it as a file.
 import { useEffect, useState } from 'preact/hooks';
 import type * as Api from '../lib/answers.d.ts';
+import { t } from '../lib/language.tsx';
 import { useProblem } from '../lib/problem.ts';
 import {
   download,
@@ -36,19 +37,22 @@ export function ReceiptOf({
   }, [index, position, time]);
   if (problem) {
     return (
-      <p>
-        There is no receipt yet: {problem.message} <button onClick={load}>Try again</button>
+      <p class="small">
+        {t('There is no receipt yet.')} {problem.message}{' '}
+        <button class="link" onClick={load}>
+          {t('Try again')}
+        </button>
       </p>
     );
   }
-  if (!receipt) return <p class="quiet small">Your receipt follows in a moment …</p>;
+  if (!receipt) return <p class="small">{t('Your receipt follows in a moment …')}</p>;
   return (
-    <p class="row">
-      <span>Your receipt proves that this vote was recorded. This browser keeps it.</span>
-      <button onClick={() => download(receiptFile(receipt), receipt.text)}>
-        Save it as a file
-      </button>
-      <a href={`/verify?receipt=${receipt.id}`}>Check it</a>
+    <p class="small receipt">
+      {t('Your receipt proves that this vote was recorded.')}{' '}
+      <button class="link" onClick={() => download(receiptFile(receipt), receipt.text)}>
+        {t('Download my receipt')}
+      </button>{' '}
+      <a href={`/verify?receipt=${receipt.id}`}>{t('Check it')}</a>
     </p>
   );
 }

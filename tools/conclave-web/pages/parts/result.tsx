@@ -1,19 +1,27 @@
-// The figures of a question with several options: bars for approval and score, a table of pairs for
-// ranked, and a table of stages for stv.
+// The count of a question with several options: a bar for each option, the winners first. The tables
+// of pairs and of rounds, with which anybody can recount it, are folded below.
 import type * as Api from '../lib/answers.d.ts';
-import { NONE, titleOf, type OptionTally } from '../lib/options.ts';
+import { locale, t } from '../lib/language.tsx';
+import { isElection, NONE, titleOf, type OptionTally } from '../lib/options.ts';
 import { own } from '../lib/own.ts';
 import { passingShare } from '../lib/tally.ts';
 import { outcomeTone } from '../lib/tone.ts';
-import { say } from '../lib/words.ts';
 import { Badge } from './parts.tsx';
-import { Bar } from './tally_bar.tsx';
+import { Face } from './person.tsx';
+import { Bar, type Piece } from './tally_bar.tsx';
+
+type Props = { tally: OptionTally; open: boolean };
+/** An option in the picture of the count. `figure` stands beside its bar. */
+type Lane = { id: string; pieces: Piece[]; figure: string; note?: string };
 
 /** An stv count gives votes in units of 1/UNITS vote. */
 const UNITS = 100_000;
 
+const figureOf = (number: number, maximumFractionDigits = 2) =>
+  number.toLocaleString(locale, { maximumFractionDigits });
+
 /** Formats a number of votes that is given in units of 1/UNITS vote: "5.33331". */
-const votesOf = (units: string | number) => String(Number(units) / UNITS);
+const votesOf = (units: string | number) => figureOf(Number(units) / UNITS, 5);
 
 /** Returns how many voters prefer the first option to the second. */
 const preferring = ({ result }: OptionTally, first: string, second: string) =>
@@ -73,71 +81,163 @@ function Mark({ tally, id, open }: { tally: OptionTally; id: string; open: boole
   );
 }
 
-/** Shows a bar for each option. */
-function Bars({ tally, open }: { tally: OptionTally; open: boolean }) {
-  const {
-    method,
-    rule,
-    carried,
-    result: { approvals, sums, first, of, valid },
-  } = tally;
-  const total =
-    open && first
-      ? Object.values(first).reduce((sum, votes) => sum + Number(votes), 0)
-      : Number(of ?? valid);
+/** Shows a bar for each option, from 0 to `total`. */
+const Race = ({
+  tally,
+  open,
+  lanes,
+  total,
+  mark,
+}: Props & { lanes: Lane[]; total: number; mark?: number }) => (
+  <ol class="race" role="list">
+    {lanes.map(({ id, pieces, figure, note }) => (
+      <li key={id}>
+        <div class="runner">
+          {isElection(tally) && <Face id={id} name={titleOf(tally, id)} />}
+          <div>
+            <b>
+              <bdi>{titleOf(tally, id)}</bdi>
+            </b>
+            <Mark tally={tally} id={id} open={open} />
+            {note && <small>{note}</small>}
+          </div>
+        </div>
+        <Bar pieces={pieces} total={total} mark={mark} />
+        <span class="sum">{figure}</span>
+      </li>
+    ))}
+  </ol>
+);
+
+const toneOf = ({ result }: OptionTally, id: string) =>
+  result.leading.includes(id) ? 'yes' : 'out';
+
+/** Shows the approvals, the average scores, or the first choices. */
+function Sums({ tally, open }: Props) {
+  const { method, rule, carried } = tally;
+  const { approvals, sums, first, of } = tally.result;
+  const total = Number(of ?? Object.values(first ?? {}).reduce((sum, n) => sum + Number(n), 0));
   const share = passingShare(rule);
-  const figures = approvals ?? sums ?? first ?? {};
-  const textOf = (id: string) => {
-    if (method !== 'score') return say('count.of', { have: figures[id], of: total });
-    if (total === 0) return say('count.no_score');
-    const average = Math.round((100 * Number(rule.max) * Number(figures[id])) / total) / 100;
-    return say('count.average', { average, max: Number(rule.max) });
-  };
-  const carriedOf = (id: string) => Number(own(carried?.votes, id) ?? 0);
+  const lanes = byResult(tally).map((id): Lane => {
+    const size = Number(own(approvals ?? sums ?? first, id) ?? 0);
+    const count = method === 'score' ? 0 : Number(own(carried?.votes, id) ?? 0);
+    return {
+      id,
+      pieces: [{ size, tone: toneOf(tally, id) }],
+      figure: figureOf(method === 'score' && total > 0 ? (Number(rule.max) * size) / total : size),
+      note: count > 0 ? t('{count} by delegates', { count }) : undefined,
+    };
+  });
   return (
     <>
-      {tally.words?.needed && <p class="quiet small needed">{tally.words?.needed}</p>}
-      <ul class="option-bars">
-        {byResult(tally).map((id) => {
-          const all = Number(figures[id]);
-          return (
-            <li key={id}>
-              <p class="tally-line">
-                <span>
-                  {titleOf(tally, id)}
-                  <Mark tally={tally} id={id} open={open} />
-                </span>
-                <span>
-                  {textOf(id)}
-                  {method !== 'score' && carriedOf(id) > 0 && (
-                    <span class="quiet">
-                      , {say('count.by_delegates', { votes: carriedOf(id) })}
-                    </span>
-                  )}
-                </span>
-              </p>
-              <Bar
-                pieces={[{ size: all, tone: 'yes' }]}
-                total={total}
-                mark={share > 0 ? share * total : undefined}
-              />
-            </li>
-          );
-        })}
+      <p class="tally-line soft">
+        <span>
+          {method === 'score'
+            ? t('Average score, out of {max}', { max: Number(rule.max) })
+            : first
+              ? t('First choices')
+              : t('Votes, out of {total}', { total })}
+        </span>
+        <span>{tally.words?.needed}</span>
+      </p>
+      <Race
+        tally={tally}
+        open={open}
+        lanes={lanes}
+        total={total}
+        mark={share > 0 ? share * total : undefined}
+      />
+    </>
+  );
+}
+
+/** Shows how many of the other options each option beats in a direct comparison. */
+function Duels({ tally, open }: Props) {
+  const ids = byResult(tally).filter((id) => id !== NONE);
+  const rivals = tally.none ? [...ids, NONE] : ids;
+  const lanes = ids.map((id): Lane => {
+    const size = rivals.filter((other) => other !== id && beats(tally, id, other)).length;
+    return { id, pieces: [{ size, tone: toneOf(tally, id) }], figure: figureOf(size) };
+  });
+  const total = rivals.length - 1;
+  return (
+    <>
+      <p class="tally-line soft">{t('Comparisons won, out of {total}', { total })}</p>
+      <Race tally={tally} open={open} lanes={lanes} total={total} />
+    </>
+  );
+}
+
+/** Shows the most votes that each option had in an stv count, and where they came from. */
+function Peaks({ tally }: { tally: OptionTally }) {
+  const { stages = [] } = tally.result;
+  const quota = Number(tally.result.quota);
+  const votesAt = ({ votes }: Api.Stage, id: string) => Number(own(votes, id) ?? 0) / UNITS;
+  const peakOf = (id: string) => Math.max(...stages.map((stage) => votesAt(stage, id)));
+  const ids = byResult(tally);
+  const lanes = ids.map((id): Lane => {
+    const [first, peak] = [votesAt(stages[0], id), peakOf(id)];
+    const won = stages.findIndex(({ elected }) => elected.includes(id)) + 1;
+    const lost = stages.findIndex((stage) => outOf([stage]).includes(id));
+    return {
+      id,
+      pieces: [
+        { size: first, tone: toneOf(tally, id) },
+        { size: peak - first, tone: 'moved' },
+      ],
+      figure: figureOf(peak),
+      note:
+        won > 0
+          ? t('In round {round}', { round: won })
+          : lost > 0
+            ? t('Out after round {round}', { round: lost })
+            : undefined,
+    };
+  });
+  return (
+    <>
+      <p class="soft">
+        {t(
+          { one: 'A seat took {count} vote.', other: 'A seat took {count} votes.' },
+          { count: quota },
+        )}{' '}
+        {stages.length > 1 &&
+          t('Spare votes, and those for the last in a round, moved to the next choice.')}
+      </p>
+      <Race
+        tally={tally}
+        open={false}
+        lanes={lanes}
+        total={1.05 * Math.max(quota, ...ids.map(peakOf))}
+        mark={quota}
+      />
+      <ul class="key">
+        <li>
+          <Bar pieces={[{ size: 1, tone: 'yes' }]} total={1} />
+          {t('First choices')}
+        </li>
+        <li>
+          <Bar pieces={[{ size: 1, tone: 'moved' }]} total={1} />
+          {t('Moved from others')}
+        </li>
+        <li>
+          <Bar pieces={[]} total={2} mark={1} />
+          {t('Needed for a seat')}
+        </li>
       </ul>
     </>
   );
 }
 
 /** Shows for each pair of options how many voters prefer which one. */
-function Pairs({ tally, open }: { tally: OptionTally; open: boolean }) {
-  const ids = [...byResult(tally), ...(tally.none ? [NONE] : [])];
-  const nameOf = (id: string) => (id === NONE ? '0' : String(ids.indexOf(id) + 1));
+function Pairs({ tally }: { tally: OptionTally }) {
+  const ids = [...new Set([...byResult(tally), ...(tally.none ? [NONE] : [])])];
+  const nameOf = (id: string) => figureOf(id === NONE ? 0 : ids.indexOf(id) + 1);
   return (
     <>
-      <div class="scroll" tabindex={0} role="region" aria-label="Comparisons">
+      <div class="scroll" tabindex={0} role="group" aria-label={t('Comparisons')}>
         <table class="matrix">
-          <caption>How many prefer the option on the left to the one above</caption>
+          <caption>{t('How many prefer the option of the row to that of the column')}</caption>
           <thead>
             <tr>
               <td />
@@ -156,15 +256,14 @@ function Pairs({ tally, open }: { tally: OptionTally; open: boolean }) {
                   <span class="quiet" aria-hidden="true">
                     {nameOf(id)}{' '}
                   </span>
-                  {titleOf(tally, id)}
-                  <Mark tally={tally} id={id} open={open} />
+                  <bdi>{titleOf(tally, id)}</bdi>
                 </th>
                 {ids.map((other) =>
                   id === other ? (
                     <td class="number quiet">·</td>
                   ) : (
                     <td class={`number ${beats(tally, id, other) ? 'more' : ''}`}>
-                      {preferring(tally, id, other)}
+                      {figureOf(preferring(tally, id, other))}
                     </td>
                   ),
                 )}
@@ -173,40 +272,36 @@ function Pairs({ tally, open }: { tally: OptionTally; open: boolean }) {
           </tbody>
         </table>
       </div>
-      <p class="quiet small">Bold: more prefer the option on the left than the reverse.</p>
+      <p class="small">{t('A bold number wins its comparison.')}</p>
     </>
   );
 }
 
 /** Shows the votes of each option after each stage. */
 function Stages({ tally }: { tally: OptionTally }) {
-  const { stages = [], quota, valid } = tally.result;
-  const headOf = (stage: Api.Stage) => {
-    const { kind, id } = moveOf(stage);
-    return {
-      first: 'First choices',
-      surplus: `${titleOf(tally, id)} passes on`,
-      exclusion: `${titleOf(tally, id)} goes out`,
-    }[kind];
-  };
+  const { stages = [] } = tally.result;
   const isOver = (id: string, i: number) => outOf(stages.slice(0, i)).includes(id);
   const rest: [string, number[]][] = [
-    ['Nobody', stages.map(({ spent }) => Number(spent))],
-    ['Rounded off', stages.map(({ lost }) => Number(lost))],
+    [t('No further choice'), stages.map(({ spent }) => Number(spent))],
+    [t('Rounded off'), stages.map(({ lost }) => Number(lost))],
   ];
   return (
     <>
-      <div class="scroll" tabindex={0} role="region" aria-label="Stages of the count">
+      <ol class="numbered small">
+        {tally.words?.stages.map((sentence) => (
+          <li>{sentence}</li>
+        ))}
+      </ol>
+      <div class="scroll" tabindex={0} role="group" aria-label={t('Rounds of the count')}>
         <table class="matrix">
-          <caption>
-            Votes after each stage (quota: {quota} of {valid})
-          </caption>
+          <caption>{t('Votes after each round')}</caption>
           <thead>
             <tr>
               <td />
-              {stages.map((stage, i) => (
+              {stages.map((_, i) => (
                 <th scope="col" class="number">
-                  {i + 1}. {headOf(stage)}
+                  {' '}
+                  {figureOf(i + 1)}
                 </th>
               ))}
             </tr>
@@ -215,8 +310,7 @@ function Stages({ tally }: { tally: OptionTally }) {
             {byResult(tally).map((id) => (
               <tr>
                 <th scope="row">
-                  {titleOf(tally, id)}
-                  <Mark tally={tally} id={id} open={false} />
+                  <bdi>{titleOf(tally, id)}</bdi>
                 </th>
                 {stages.map(({ votes, elected }, i) => (
                   <td class={`number ${elected.includes(id) ? 'more' : ''}`}>
@@ -225,7 +319,7 @@ function Stages({ tally }: { tally: OptionTally }) {
                     ) : (
                       <>
                         {votesOf(votes[id])}
-                        {elected.includes(id) && <span class="hidden"> elected</span>}
+                        {elected.includes(id) && <span class="hidden"> {t('elected')}</span>}
                       </>
                     )}
                   </td>
@@ -246,37 +340,38 @@ function Stages({ tally }: { tally: OptionTally }) {
           </tbody>
         </table>
       </div>
-      <details>
-        <summary>What happened at each stage</summary>
-        <ol>
-          {tally.words?.stages.map((sentence) => (
-            <li>{sentence}</li>
-          ))}
-        </ol>
-      </details>
     </>
   );
 }
 
-/**
- * Explains the outcome of a question with several options, and shows the figures needed to recount
- * it.
- */
-export function OptionFigures({ tally, open }: { tally: OptionTally; open: boolean }) {
-  const { method, result } = tally;
+/** Shows the count of a question with several options, and the figures needed to recount it. */
+export function OptionFigures({ tally, open }: Props) {
+  const { method, result, words } = tally;
   const hasStages = method === 'stv' && !open && Boolean(result.stages?.length);
+  const explanation = words?.explanation.map((text) => (
+    <p key={text} class="small">
+      {text}
+    </p>
+  ));
+  if (method !== 'ranked' && !hasStages)
+    return (
+      <>
+        <Sums tally={tally} open={open} />
+        {explanation}
+      </>
+    );
   return (
     <>
-      {tally.words?.explanation.map((text) => (
-        <p key={text}>{text}</p>
-      ))}
-      {method === 'ranked' ? (
-        <Pairs tally={tally} open={open} />
-      ) : hasStages ? (
-        <Stages tally={tally} />
-      ) : (
-        <Bars tally={tally} open={open} />
-      )}
+      {hasStages ? <Peaks tally={tally} /> : <Duels tally={tally} open={open} />}
+      {explanation}
+      <details class="printed">
+        <summary>
+          {hasStages ? t('The count, round by round') : t('The count, pair by pair')}
+        </summary>
+        <div class="stack tight">
+          {hasStages ? <Stages tally={tally} /> : <Pairs tally={tally} />}
+        </div>
+      </details>
     </>
   );
 }

@@ -1,14 +1,12 @@
 // The tally of a question: bars with marks for threshold and quorum, and the same numbers as text.
 import type * as Api from '../lib/answers.d.ts';
+import { locale, t } from '../lib/language.tsx';
 import { hasOptions } from '../lib/options.ts';
 import { baseOf, passingShare, quorumOf, votesOn } from '../lib/tally.ts';
 import { outcomeTone } from '../lib/tone.ts';
-import { capital, counted, say } from '../lib/words.ts';
 import { Badge } from './parts.tsx';
 import { OptionFigures } from './result.tsx';
-import { Bar } from './tally_bar.tsx';
-
-const ANSWERS = ['yes', 'no', 'abstain', 'scored'] as const;
+import { Bar, type Piece } from './tally_bar.tsx';
 
 /** Shows the support for a question without options, with a mark at the threshold. */
 function Support({ tally }: { tally: Api.Tally }) {
@@ -19,99 +17,95 @@ function Support({ tally }: { tally: Api.Tally }) {
     return <Bar pieces={[{ size: sum, tone: 'yes' }]} total={most} mark={share * most} />;
   }
   const { yes, no, abstain } = votesOn(tally);
-  const pieces = [
+  const pieces: Piece[] = [
     { size: yes.weight, tone: 'yes' },
-    ...(rule.base === 'decisive' ? [] : [{ size: abstain.weight, tone: 'abstain' }]),
+    { size: rule.base === 'decisive' ? 0 : abstain.weight, tone: 'abstain' },
     { size: no.weight, tone: 'no' },
   ];
   const total = baseOf(tally);
   return <Bar pieces={pieces} total={total} mark={share * total} />;
 }
 
-const votesWords = (votes: [answer: string, number: string | number][]) =>
-  votes.map(([answer, number]) => say(`count.votes.${answer}`, { number })).join(say('text.comma'));
-
-/** Returns "average 6.5 of 10, from 4 scores". */
-function scoreWords(tally: Api.Tally) {
+/** Returns the average score of a question without options, or null if nobody gave a score. */
+export function averageOf(tally: Api.Tally) {
   const { scored, scoreSum } = votesOn(tally);
-  if (scored.weight === 0) return say('count.no_score');
-  const average = Math.round((scoreSum / scored.weight) * 100) / 100;
-  const text = say('count.average', { average, max: Number(tally.rule.max) });
-  return counted('count.from_scores', scored.heads, { text }) ?? '';
+  return scored.weight === 0 ? null : Math.round((scoreSum / scored.weight) * 100) / 100;
 }
 
-/** Returns the label of the bar: "4 yes, 2 no, 1 abstained (1 yes by delegates)". */
+/** Returns the label of the bar: "4 yes, 2 no, 1 abstained". */
 function counts(tally: Api.Tally) {
-  const { yes, no, abstain } = votesOn(tally);
-  const parts = [
-    tally.rule.method === 'score'
-      ? capital(scoreWords(tally))
-      : votesWords([
-          ['yes', yes.heads],
-          ['no', no.heads],
-        ]),
-    ...(abstain.heads > 0 ? [votesWords([['abstain', abstain.heads]])] : []),
-  ];
-  const text = parts.join(say('text.comma'));
-  const carried = ANSWERS.map((answer): [string, string] => [
-    answer,
-    tally.carried?.[answer][0] ?? '0',
-  ]).filter(([, heads]) => heads !== '0');
-  if (carried.length === 0) return text;
-  return say('text.note', {
-    text,
-    note: say('count.by_delegates', { votes: votesWords(carried) }),
-  });
+  const { yes, no, abstain, scored } = votesOn(tally);
+  const average = averageOf(tally);
+  const parts =
+    tally.rule.method !== 'score'
+      ? [t('{count} yes', { count: yes.heads }), t('{count} no', { count: no.heads })]
+      : average === null
+        ? [t('No score')]
+        : [
+            t(
+              {
+                one: 'Average {average} of {max}, from {count} score',
+                other: 'Average {average} of {max}, from {count} scores',
+              },
+              { average, max: Number(tally.rule.max), count: scored.heads },
+            ),
+          ];
+  if (abstain.heads > 0) parts.push(t('{count} abstained', { count: abstain.heads }));
+  return new Intl.ListFormat(locale, { type: 'unit', style: 'short' }).format(parts);
 }
 
-/** Shows the outcome of a question so far, with its votes, threshold and quorum. */
-export function TallyOf({ tally, open }: { tally: Api.Tally; open: boolean }) {
-  const { rule, verdict, roll, words } = tally;
-  const quorum = quorumOf(tally);
-  const byWeight = rule.quorum?.[2] === 'weight';
-  const [answered, of] = rule.quorum
+/** Says how many answered a question, and how many must. */
+function Answered({ tally }: { tally: Api.Tally }) {
+  const { rule, verdict, roll } = tally;
+  const needed = quorumOf(tally);
+  const [count, of] = rule.quorum
     ? verdict.quorum.map(Number)
     : [Number(tally.answers), Number(roll.heads)];
-  const missing = quorum - answered;
+  return (
+    <p class="small">
+      {rule.quorum?.[2] === 'weight'
+        ? t('A weight of {count} out of {of} answered.', { count, of })
+        : t('{count} of {of} answered.', { count, of })}{' '}
+      {needed > 0 && t('The quorum is {needed}.', { needed })}
+    </p>
+  );
+}
+
+/**
+ * Shows the count of a question. `hasOutcome` is false if the page states the outcome elsewhere.
+ */
+export function TallyOf({
+  tally,
+  open,
+  hasOutcome = true,
+}: {
+  tally: Api.Tally;
+  open: boolean;
+  hasOutcome?: boolean;
+}) {
+  const { verdict, words } = tally;
   const reason = !open || tally.options ? words?.reason : '';
   return (
-    <div class="tally">
-      <p>
-        <Badge tone={outcomeTone(verdict.outcome)}>{words?.outcome}</Badge>
-        {reason && ` ${reason}`}
-      </p>
+    <div class="stack tight">
+      {hasOutcome && (
+        <p>
+          <Badge tone={outcomeTone(verdict.outcome)}>{words?.outcome}</Badge>
+          {reason && ` ${reason}`}
+        </p>
+      )}
       {hasOptions(tally) ? (
         <OptionFigures tally={tally} open={open} />
       ) : (
         <div>
           <p class="tally-line">
             <span>{counts(tally)}</span>
-            <span class="quiet">{words?.needed}</span>
+            <span class="soft">{words?.needed}</span>
           </p>
           <Support tally={tally} />
         </div>
       )}
-      <div>
-        <p class="tally-line">
-          <span>
-            {say(byWeight ? 'count.answered_weight' : 'count.answered', { have: answered, of })}
-          </span>
-          {quorum > 0 && (
-            <span class="quiet">
-              {open && missing > 0
-                ? say('count.more_needed', { needed: missing })
-                : say('count.needed', { needed: quorum })}
-            </span>
-          )}
-        </p>
-        <Bar pieces={[{ size: answered, tone: 'turnout' }]} total={of} mark={quorum || undefined} />
-      </div>
+      <Answered tally={tally} />
       {[words?.experts, words?.vetoes].map((text) => text && text !== reason && <p>{text}</p>)}
     </div>
   );
 }
-
-/** Shows the rule of a question. */
-export const RuleOf = ({ tally }: { tally: Api.Tally }) => (
-  <p class="quiet small">{tally.words?.rule.join(' ')}</p>
-);

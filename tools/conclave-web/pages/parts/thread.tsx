@@ -3,11 +3,16 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { keep, readKept } from '../lib/kept.ts';
+import { t, tx } from '../lib/language.tsx';
 import { useReader } from '../lib/reader.ts';
-import { groupsOf, PAGE, useThread } from '../lib/thread.ts';
-import { CommentItem } from './comment.tsx';
+import { groupsOf, useThread } from '../lib/thread.ts';
+import { CommentItem, Excerpt } from './comment.tsx';
 import { Compose } from './compose.tsx';
-import { Empty, Failure, Section } from './parts.tsx';
+import { Failure, Section } from './parts.tsx';
+import { Name } from './person.tsx';
+
+/** In a thread of up to this many comments, readers find the open ones without a list. */
+const SHORT = 4;
 
 const commentInAddress = () => /^#comment-(\d+)$/.exec(location.hash)?.[1] ?? null;
 
@@ -47,18 +52,22 @@ function Open({ on }: { on: string }) {
   return (
     <div class="note warn">
       <p>
-        <b>Still open{answer.value.more ? ', among others' : ''}:</b>
+        <b>{answer.value.more ? t('Still open, among others:') : t('Still open:')}</b>
       </p>
-      <ul>
-        {answer.value.items.map(({ comment, author, kind, body }) => (
-          <li>
-            <a href={`#comment-${comment}`}>
-              {kind} by {author}
-            </a>
-            : {(body ?? '').slice(0, 120)}
-            {(body ?? '').length > 120 && ' …'}
-          </li>
-        ))}
+      <ul class="bullets">
+        {answer.value.items.map((each) => {
+          const values = { name: <Name id={each.author} /> };
+          return (
+            <li>
+              <a href={`#comment-${each.comment}`}>
+                {each.kind === 'concern'
+                  ? tx('Concern of {name}', values)
+                  : tx('Question of {name}', values)}
+              </a>{' '}
+              <Excerpt comment={each} />
+            </li>
+          );
+        })}
       </ul>
     </div>
   );
@@ -66,16 +75,18 @@ function Open({ on }: { on: string }) {
 
 /**
  * Shows the thread `on`: proposal/H-001, poll/lunch, decision/POLL/QUESTION or meeting/weekly.
- * `manages` is true if the reader is a manager of its proposal.
+ * `manages` is true if the reader is a manager of its proposal, and `owner` is its author.
  */
 export function Thread({
   on,
-  title = 'Discussion',
+  title = t('Discussion'),
   manages = false,
+  owner,
 }: {
   on: string;
   title?: string;
   manages?: boolean;
+  owner?: string;
 }) {
   const reader = useReader();
   const wanted = useCommentInAddress();
@@ -98,6 +109,7 @@ export function Thread({
       comment={comment}
       reader={reader}
       manages={manages}
+      isOwner={comment.author === owner}
       fresh={isFresh(comment)}
       to={
         comment.reply_to && comment.reply_to !== above
@@ -108,29 +120,33 @@ export function Thread({
     />
   );
   return (
-    <Section title={title} id="discussion">
-      {thread.total > 0 && (
-        <p class="quiet small">
-          {thread.total === 1 ? '1 comment' : `${thread.total.toLocaleString('en')} comments`}
-        </p>
-      )}
-      <Open on={on} />
+    <Section
+      title={title}
+      id="discussion"
+      aside={
+        thread.total > 0 && (
+          <span class="small">
+            {t({ one: '{count} comment', other: '{count} comments' }, { count: thread.total })}
+          </span>
+        )
+      }
+    >
+      {thread.total > SHORT && <Open on={on} />}
       {thread.problem && <Failure problem={thread.problem} retry={() => thread.reload()} />}
       {!thread.loaded && !thread.problem && (
         <p class="quiet loading" role="status">
-          Loading …
+          {t('Loading …')}
         </p>
       )}
-      {thread.loaded && thread.total === 0 && <Empty>Nobody has commented yet.</Empty>}
+
       {thread.before > 0 && (
         <div>
           <button type="button" onClick={() => thread.showEarlier()}>
-            Show {Math.min(PAGE, thread.before)} earlier comments
-            {thread.before > PAGE && ` of ${thread.before.toLocaleString('en')}`}
+            {t('Show earlier comments ({count})', { count: thread.before })}
           </button>
         </div>
       )}
-      <ol class="thread">
+      <ol class="thread" hidden={comments.length === 0}>
         {groupsOf(comments).map(({ first, replies }) => (
           <li key={first.comment}>
             {show(first, null)}
@@ -147,19 +163,21 @@ export function Thread({
       {thread.after > 0 && (
         <div>
           <button type="button" onClick={() => thread.showLater()}>
-            Show {Math.min(PAGE, thread.after)} later comments
-            {thread.after > PAGE && ` of ${thread.after.toLocaleString('en')}`}
+            {t('Show later comments ({count})', { count: thread.after })}
           </button>
         </div>
       )}
       <p class="small" role="status">
         {thread.late.size > 0 && (
-          <>
-            <a href={`#comment-${[...thread.late].at(-1)}`}>
-              {thread.late.size === 1 ? 'A new comment' : `${thread.late.size} new comments`}
-            </a>{' '}
-            since you opened this page
-          </>
+          <a href={`#comment-${[...thread.late].at(-1)}`}>
+            {t(
+              {
+                one: '{count} new comment since you opened this page',
+                other: '{count} new comments since you opened this page',
+              },
+              { count: thread.late.size },
+            )}
+          </a>
         )}
       </p>
       <Compose on={on} done={(number) => thread.showOwn(number)} />

@@ -1,52 +1,26 @@
 // Lists of the ballots with their reasons, and of the members who have not voted.
 import { useState } from 'preact/hooks';
-import { useAnswer, useLoaded } from '../lib/answer.ts';
+import { useLoaded } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
-import { pathOf } from '../lib/api.ts';
-import { answerWords, type Given } from '../lib/entries.ts';
-import { plural } from '../lib/numbers.ts';
+import { t, tx } from '../lib/language.tsx';
 import { readList } from '../lib/pages.ts';
-import { Time } from '../lib/time.tsx';
-import { answerTone } from '../lib/tone.ts';
-import { Badge, Empty, Loaded, Section } from './parts.tsx';
+import { AnswerOf, Answers } from './answer.tsx';
+import { Listed } from './listed.tsx';
+import { Loaded, Section } from './parts.tsx';
+import { Face, Name } from './person.tsx';
 
 const PAGE = 200; // ballots that are loaded before the reader asks for more
 const SHOWN = 10;
 
-/**
- * Links to a member by name. Shows the id if the name could mean another member, and in a team of
- * more than PAGE members.
- */
-function Member({ id }: { id: string }) {
-  const team = useAnswer('members', { limit: PAGE }, ({ type }) => type === 'member.changed').value;
-  const members = team && !team.more ? team.items : [];
-  const name = members.find((member) => member.id === id)?.name;
-  const isClear =
-    name &&
-    !members.some(
-      (other) =>
-        other.id !== id &&
-        [other.id, other.name].some((text) => text.toLowerCase() === name.toLowerCase()),
-    );
-  return (
-    <a href={`/${pathOf('members', id)}`} title={id}>
-      {isClear ? name : id}
-    </a>
-  );
-}
-
 /** Shows the member who cast a ballot, and the AI model if the ballot names one. */
 const Voter = ({ ballot: { member, by } }: { ballot: Api.Ballot }) => (
   <>
-    <Member id={member} />
+    <Name id={member} />
     {by && (
-      <>
+      <span class="small">
         {' '}
-        <span class="quiet small">
-          (model {by.model}
-          {by.version && ` ${by.version}`})
-        </span>
-      </>
+        {tx('(model {model})', { model: [by.model, by.version].filter(Boolean).join(' ') })}
+      </span>
     )}
   </>
 );
@@ -65,79 +39,62 @@ function useList<T>(name: string | null, poll: Api.Poll, load: (most: number) =>
   return { loaded, showMore: () => setMost(most * 5) };
 }
 
-const questionOf = ({ questions }: Api.Poll, { q }: { q: string }) =>
-  questions.find(({ question }) => question === q);
-
-/** Returns the title of each question that a ballot answers, with the answer in words. */
-const wordsOf = (poll: Api.Poll, { answers }: Api.Ballot) =>
-  answers.map((given) => {
-    const question = questionOf(poll, given);
-    return [question?.title ?? given.q, answerWords(question, given)];
-  });
+/** Returns the poll with only the questions that a ballot answers. */
+const answeredBy = (poll: Api.Poll, { answers }: Api.Ballot) => ({
+  ...poll,
+  questions: poll.questions.filter(({ question }) => answers.some(({ q }) => q === question)),
+});
 
 /** Shows the ballots without reasons, grouped by answer to save space. */
 function Silent({ poll, ballots }: { poll: Api.Poll; ballots: Api.Ballot[] }) {
-  const groups = Map.groupBy(ballots, (ballot) => JSON.stringify(wordsOf(poll, ballot)));
-  return [...groups.values()].map((members) => (
-    <p>
-      {wordsOf(poll, members[0]).map(([title, words], i) => (
-        <>
-          {i > 0 && '; '}
-          {poll.questions.length > 1 && `${title}${title.endsWith('?') ? '' : ':'} `}
-          <strong>{words}</strong>
-        </>
-      ))}
-      , without a reason:
-      {members.map((ballot, i) => (
-        <>
-          {i > 0 && ','} <Voter ballot={ballot} />
-        </>
-      ))}
-    </p>
-  ));
+  const groups = [...Map.groupBy(ballots, ({ answers }) => JSON.stringify(answers)).values()];
+  return (
+    <ul class="alike">
+      {groups
+        .sort((a, b) => b.length - a.length)
+        .map((alike) => (
+          <li key={alike[0].member}>
+            {poll.questions.length === 1 ? (
+              <AnswerOf question={poll.questions[0]} answer={alike[0].answers[0]} />
+            ) : (
+              <Answers poll={answeredBy(poll, alike[0])} answers={alike[0].answers} />
+            )}
+            <p>
+              <Listed
+                items={alike.map((ballot) => (
+                  <Voter ballot={ballot} />
+                ))}
+              />
+            </p>
+          </li>
+        ))}
+    </ul>
+  );
 }
 
-const Answer = ({ question, answer }: { question?: Api.Tally; answer: Given }) => (
-  <Badge tone={answerTone(answer.a)}>{answerWords(question, answer)}</Badge>
-);
-
 function Reasons({ poll, ballot }: { poll: Api.Poll; ballot: Api.Ballot }) {
-  const isSingle = poll.questions.length === 1;
+  const { member, answers } = ballot;
   return (
-    <li>
-      <p class="row spread">
-        <span>
+    <li class="card flat stack tight">
+      {poll.questions.length === 1 ? (
+        <>
+          <blockquote class="reason quote" dir="auto">
+            {answers[0].why}
+          </blockquote>
+          <AnswerOf question={poll.questions[0]} answer={answers[0]} />
+        </>
+      ) : (
+        <Answers poll={answeredBy(poll, ballot)} answers={answers} />
+      )}
+      <div class="row small">
+        <Face id={member} size="s" />
+        <span class="grow">
           <Voter ballot={ballot} />
-          {isSingle && (
-            <>
-              {' '}
-              <Answer question={poll.questions[0]} answer={ballot.answers[0]} />
-            </>
-          )}
         </span>
-        <span class="quiet small">
-          <Time at={ballot.time} /> ·{' '}
-          <a href={`/verify?${new URLSearchParams({ poll: poll.id, member: ballot.member })}`}>
-            Receipt<span class="hidden"> of {ballot.member}</span>
-          </a>
-        </span>
-      </p>
-      {ballot.answers.map((answer) => {
-        const question = questionOf(poll, answer);
-        return (
-          <div key={answer.q}>
-            {!isSingle && (
-              <>
-                <p class="quiet clipped" title={question?.title}>
-                  {question?.title}
-                </p>
-                <Answer question={question} answer={answer} />
-              </>
-            )}
-            {answer.why && <div class="reason">{answer.why}</div>}
-          </div>
-        );
-      })}
+        <a class="screen-only" href={`/verify?${new URLSearchParams({ poll: poll.id, member })}`}>
+          {t('Receipt')}
+        </a>
+      </div>
     </li>
   );
 }
@@ -157,14 +114,18 @@ function WithReasons({ poll, ballots }: { poll: Api.Poll; ballots: Api.Ballot[] 
   return (
     ballots.length > 0 && (
       <>
-        <ul class="list">
+        <ul class="reasons">
+          {' '}
           {ballots.slice(0, most).map((ballot) => (
             <Reasons key={ballot.member} poll={poll} ballot={ballot} />
           ))}
         </ul>
         {ballots.length > most && (
-          <p>
-            <button onClick={() => setMost(most * 5)}>Show more of {ballots.length} reasons</button>
+          <p class="small">
+            {t('{shown} of {count} reasons are shown.', { shown: most, count: ballots.length })}{' '}
+            <button class="link" onClick={() => setMost(most * 5)}>
+              {t('Show more reasons')}
+            </button>
           </p>
         )}
       </>
@@ -178,70 +139,85 @@ export function Ballots({ poll }: { poll: Api.Poll }) {
     readList('polls/{poll}/ballots', { poll: poll.id }, 'member', most),
   );
   return (
-    <Section title="Votes and reasons">
+    <Section title={t('Votes and reasons')}>
       <Loaded from={loaded}>
         {({ items, more }) => {
           const ballots = ballotsOn(poll, items);
           return (
             <>
               {ballots.length === 0 && (
-                <Empty>{poll.state === 'open' ? 'Nobody has voted yet.' : 'Nobody voted.'}</Empty>
+                <p class="soft">
+                  {poll.state === 'open' ? t('Nobody has voted yet.') : t('Nobody voted.')}
+                </p>
               )}
               <WithReasons poll={poll} ballots={ballots.filter(hasReason)} />
               <Silent poll={poll} ballots={ballots.filter((ballot) => !hasReason(ballot))} />
               {more && (
-                <p>
-                  <button onClick={showMore}>Show more votes</button>
+                <p class="small">
+                  {t('{shown} of {count} ballots are shown.', {
+                    shown: items.length,
+                    count: Number(poll.ballots),
+                  })}{' '}
+                  <button class="link" onClick={showMore}>
+                    {t('Show more votes')}
+                  </button>
                 </p>
               )}
             </>
           );
         }}
       </Loaded>
+      <Missing poll={poll} />
     </Section>
   );
 }
 
 /** Lists the members who have not voted. The roll is loaded when the reader unfolds the list. */
-export function Missing({ poll }: { poll: Api.Poll }) {
+function Missing({ poll }: { poll: Api.Poll }) {
   const [open, setOpen] = useState(false);
   const { loaded, showMore } = useList(open ? 'roll' : null, poll, (most) =>
     readList('polls/{id}/roll', { id: poll.id }, 'member', most),
   );
   const count = Number(poll.roll.heads) - Number(poll.voted);
-  const who = poll.state === 'open' ? 'not voted yet' : 'did not vote';
-  if (count === 0) return <p>Everybody has voted.</p>;
+  if (count === 0) return <p class="small">{t('Everybody has voted.')}</p>;
   return (
     <details onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>
         {poll.state === 'open'
-          ? `${plural(count, 'member has', 'members have')}`
-          : plural(count, 'member')}{' '}
-        {who}
+          ? t(
+              {
+                one: '{count} member has not voted yet',
+                other: '{count} members have not voted yet',
+              },
+              { count },
+            )
+          : t(
+              { one: '{count} member did not vote', other: '{count} members did not vote' },
+              { count },
+            )}
       </summary>
       {open && (
         <Loaded from={loaded}>
           {({ items, more }) => (
             <>
               <p>
-                {items
-                  .filter(({ elector, voted }) => elector && !voted)
-                  .map(({ member, carried_by: by }, i) => (
-                    <>
-                      {i > 0 && ', '}
-                      <Member id={member} />
-                      {by && (
-                        <>
-                          {' '}
-                          (<Member id={by} /> voted for them)
-                        </>
-                      )}
-                    </>
-                  ))}
+                <Listed
+                  items={items
+                    .filter(({ elector, voted }) => elector && !voted)
+                    .map(({ member, carried_by: by }) => {
+                      const name = <Name id={member} />;
+                      return by
+                        ? tx('{name} (represented by {delegate})', {
+                            name,
+                            delegate: <Name id={by} />,
+                          })
+                        : name;
+                    })}
+                />
               </p>
               {more && (
                 <p>
-                  <button onClick={showMore}>Look further</button>
+                  <button onClick={showMore}>{t('Look further')}</button>
                 </p>
               )}
             </>

@@ -1,15 +1,62 @@
-// A text field for Markdown with a preview, which completes the ids of members after "@".
+// A text field for Markdown with a preview, which completes the names of members after "@".
 import type { ComponentChildren, RefObject } from 'preact';
-import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type * as Api from '../lib/answers.d.ts';
-import { findMembers, startedMention } from '../lib/mention.ts';
-import { plural } from '../lib/numbers.ts';
+import { t } from '../lib/language.tsx';
+import { findMember } from '../lib/member_id.ts';
+import {
+  findMembers,
+  MENTIONS_MOST,
+  splitMentions,
+  startedMention,
+  withIds,
+  withNames,
+} from '../lib/mention.ts';
 import { Markdown } from './markdown.tsx';
+import { Face, Name } from './person.tsx';
 
 export const bytesOf = (text: string) => new TextEncoder().encode(text).length;
 
+/**
+ * Translates between `value`, which mentions members by id, and the text in the field, which has
+ * their names. `nameOf` returns the name under which a member appears from then on.
+ */
+function useNamedText(value: string, change: (text: string) => void) {
+  const names = useRef(new Map<string, string>()).current;
+  const [typed, setTyped] = useState({ value, text: value });
+  const isTouched = useRef(false);
+  const nameOf = ({ id, name }: Api.Member) => {
+    // A namesake keeps the id, or the name would stand for two members.
+    const isUsable = name !== '' && !name.includes('@') && ![...names.values()].includes(name);
+    if (isUsable && !names.has(id)) names.set(id, name);
+    return names.get(id) ?? id;
+  };
+  useEffect(() => {
+    const ids = [...new Set(splitMentions(value).filter((_, at) => at % 2 === 1))];
+    // A member who cannot be loaded keeps the id, which mentions them all the same.
+    Promise.allSettled(ids.slice(0, MENTIONS_MOST).map(findMember)).then((results) => {
+      if (isTouched.current) return;
+      for (const result of results)
+        if (result.status === 'fulfilled' && result.value) nameOf(result.value);
+      // The text must not change its meaning, as it would if it had a name after an "@".
+      if (withIds(withNames(value, names), names) !== value) names.clear();
+      setTyped({ value, text: withNames(value, names) });
+    });
+  }, []);
+  const type = (text: string) => {
+    const next = withIds(text, names);
+    isTouched.current = true;
+    setTyped({ value: next, text });
+    change(next);
+  };
+  return { text: typed.value === value ? typed.text : withNames(value, names), type, nameOf };
+}
+
 /** Completes mentions in a text field. */
-function useMentions(field: RefObject<HTMLTextAreaElement | null>, change: (text: string) => void) {
+function useMentions(
+  field: RefObject<HTMLTextAreaElement | null>,
+  { type, nameOf }: ReturnType<typeof useNamedText>,
+) {
   const [found, setFound] = useState<Api.Member[]>([]);
   const [active, setActive] = useState(0);
   const asked = useRef(0);
@@ -26,13 +73,13 @@ function useMentions(field: RefObject<HTMLTextAreaElement | null>, change: (text
     asked.current += 1;
     setFound([]);
   };
-  const insert = (id: string) => {
+  const insert = (member: Api.Member) => {
     const area = field.current;
     if (!area) return;
     const from =
       area.selectionStart - (startedMention(area.value.slice(0, area.selectionStart)) ?? '').length;
-    area.setRangeText(`${id} `, from, area.selectionStart, 'end');
-    change(area.value);
+    area.setRangeText(`${nameOf(member)} `, from, area.selectionStart, 'end');
+    type(area.value);
     area.focus();
     close();
   };
@@ -40,7 +87,7 @@ function useMentions(field: RefObject<HTMLTextAreaElement | null>, change: (text
     if (found.length === 0) return;
     const step = { ArrowDown: 1, ArrowUp: found.length - 1 }[event.key];
     if (step) setActive((active + step) % found.length);
-    else if (event.key === 'Enter' || event.key === 'Tab') insert(found[active].id);
+    else if (event.key === 'Enter' || event.key === 'Tab') insert(found[active]);
     else if (event.key === 'Escape') close();
     else return;
     event.preventDefault();
@@ -73,12 +120,22 @@ export function Writing({
   const id = useId();
   const field = useRef<HTMLTextAreaElement>(null);
   const [preview, setPreview] = useState(false);
-  const { found, active, look, insert, press, close } = useMentions(field, change);
+  const named = useNamedText(value, change);
+  const { found, active, look, insert, press, close } = useMentions(field, named);
   useLayoutEffect(() => {
     if (focus) field.current?.focus();
   }, []);
   const tooLong = bytesOf(value) - most;
-  const problem = wrong || (tooLong > 0 && `This is too long by ${plural(tooLong, 'character')}.`);
+  const problem =
+    wrong ||
+    (tooLong > 0 &&
+      t(
+        {
+          one: 'This is too long by {count} character.',
+          other: 'This is too long by {count} characters.',
+        },
+        { count: tooLong },
+      ));
   const keyDown = (event: KeyboardEvent) => {
     if (submit && event.key === 'Enter' && (event.ctrlKey || event.metaKey)) submit();
     else press(event);
@@ -96,7 +153,7 @@ export function Writing({
             aria-pressed={preview}
             onClick={() => setPreview(!preview)}
           >
-            Preview
+            {t('Preview')}
           </button>
         )}
       </div>
@@ -110,9 +167,10 @@ export function Writing({
           id={id}
           ref={field}
           rows={rows}
-          value={value}
+          dir="auto"
+          value={named.text}
           onInput={(event) => {
-            change(event.currentTarget.value);
+            named.type(event.currentTarget.value);
             look();
           }}
           onKeyDown={keyDown}
@@ -125,7 +183,7 @@ export function Writing({
           aria-invalid={problem ? 'true' : undefined}
         />
         {found.length > 0 && (
-          <ul class="found" role="listbox" id={`${id}-found`} aria-label="Members">
+          <ul class="found" role="listbox" id={`${id}-found`} aria-label={t('Members')}>
             {found.map((member, i) => (
               <li
                 id={`${id}-${i}`}
@@ -133,23 +191,19 @@ export function Writing({
                 aria-selected={i === active}
                 onMouseDown={(event) => {
                   event.preventDefault();
-                  insert(member.id);
+                  insert(member);
                 }}
               >
-                <b>{member.id}</b>
-                {member.name && member.name !== member.id && (
-                  <>
-                    {' '}
-                    <span class="quiet">{member.name}</span>
-                  </>
-                )}
+                <Face id={member.id} size="s" />
+                <span>
+                  <Name id={member.id} />
+                </span>
               </li>
             ))}
           </ul>
         )}
         <span class="hidden" role="status">
-          {found.length > 0 &&
-            `${plural(found.length, 'member')}: choose with the arrow keys and Enter`}
+          {found.length > 0 && t('Choose a member with the arrow keys and Enter.')}
         </span>
       </div>
       {problem && (
@@ -158,7 +212,7 @@ export function Writing({
         </p>
       )}
       {preview && value.trim() !== '' && (
-        <div class="preview" role="group" aria-label="Preview">
+        <div class="preview" role="group" aria-label={t('Preview')}>
           <Markdown text={value} />
         </div>
       )}

@@ -1,88 +1,210 @@
-// A decision: its outcome with the arithmetic, whether it is still in force, and all votes.
+// A decision as a record: its outcome and date, the count, whether it is in force, and all votes.
+import { useEffect } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
-import { plural } from '../lib/numbers.ts';
+import { t, tx } from '../lib/language.tsx';
+import { urlOf } from '../lib/root.ts';
 import { isInForce, isUnenacted } from '../lib/tally.ts';
-import { Time } from '../lib/time.tsx';
-import { useTitle } from '../lib/title.ts';
+import { fullTime } from '../lib/time.tsx';
 import { Carried } from '../parts/carried.tsx';
-import { Loaded, Section } from '../parts/parts.tsx';
+import { Decided, Ended } from '../parts/decided.tsx';
+import { Icon } from '../parts/icon.tsx';
+import { DecisionLink, ProposalLink } from '../parts/links.tsx';
+import { Listed } from '../parts/listed.tsx';
+import { Fact, Facts, Heading, Loaded, Section } from '../parts/parts.tsx';
+import { Name } from '../parts/person.tsx';
+import { RuleOf } from '../parts/poll_rules.tsx';
+import { proposalsOf, ProposalTalk } from '../parts/proposal_talk.tsx';
 import { AboutQuestion } from '../parts/question.tsx';
+import { Share } from '../parts/share.tsx';
 import { TallyOf } from '../parts/tally.tsx';
 import { Thread } from '../parts/thread.tsx';
-import { Ballots, Missing } from '../parts/voters.tsx';
+import { Ballots } from '../parts/voters.tsx';
 
-const DecisionLink = ({ id }: { id: string }) => (
-  <a href={`/${pathOf('decisions', ...id.split('/'))}`}>{id}</a>
-);
+type Props = { decision: Api.Decision; poll: Api.Poll };
 
 /** Shows whether the decision is in force, or why it is not. */
 function Standing({ decision }: { decision: Api.Decision }) {
-  const { superseded_by: later, replaced_by: replaced, upheld_by: upheld, outcome } = decision;
+  const { superseded_by: later, replaced_by: replaced, upheld_by: upheld } = decision;
   return (
-    <>
-      {isInForce(decision) && <p>This decision is in force.</p>}
-      {isUnenacted(decision) && <p>It is not in force, because it has not been enacted.</p>}
+    <Fact icon="check" title={isInForce(decision) ? t('In force') : t('Not in force')}>
+      {isUnenacted(decision) && <small>{t('It has not been enacted.')}</small>}
       {replaced && (
-        <p>
-          Proposal <a href={`/${pathOf('proposals', replaced)}`}>{replaced}</a> has replaced it
-          {later && (
-            <>
-              , by the vote <DecisionLink id={later} />
-            </>
-          )}
-          .
-        </p>
+        <small>
+          {tx('The proposal {link} has replaced it.', { link: <ProposalLink id={replaced} /> })}
+        </small>
       )}
-      {later && !replaced && (
-        <p>
-          It was superseded by <DecisionLink id={later} />.
-        </p>
+      {later && (
+        <small>
+          {tx('The decision {link} has replaced it.', { link: <DecisionLink id={later} /> })}
+        </small>
       )}
       {upheld.length > 0 && (
-        <p>
-          It was upheld: {plural(upheld.length, 'later vote')} failed to change it (
-          {upheld.map((id, i) => (
-            <>
-              {i > 0 && ', '}
-              <DecisionLink id={id} />
-            </>
-          ))}
-          ).
-        </p>
+        <small>
+          {tx(
+            {
+              one: '{count} later vote failed to change it: {links}',
+              other: '{count} later votes failed to change it: {links}',
+            },
+            {
+              count: upheld.length,
+              links: (
+                <Listed
+                  items={upheld.map((id) => (
+                    <DecisionLink id={id} />
+                  ))}
+                />
+              ),
+            },
+          )}
+        </small>
       )}
-      {outcome === 'no_quorum' && (
-        <p>Nothing was decided, so the question can be put to the vote again.</p>
+      {decision.outcome === 'no_quorum' && (
+        <small>{t('The question can be put to the vote again.')}</small>
       )}
-    </>
+    </Fact>
   );
 }
 
-const CHANGES: Record<string, string> = {
-  weight: 'got another weight',
-  classes: 'got other groups',
-  roles: 'got other groups (chair or expert)',
-  revoked: 'lost the key',
-  active: 'became active',
-};
+function changeWords({ member, what }: Api.Decision['roll_changes'][number]) {
+  const values = { name: <Name id={member} /> };
+  switch (what) {
+    case 'weight':
+      return tx('{name} got another weight.', values);
+    case 'classes':
+    case 'roles':
+      return tx('{name} changed groups.', values);
+    case 'revoked':
+      return tx('{name} was revoked.', values);
+    case 'active':
+      return tx('{name} became an active member.', values);
+    case 'suspended':
+      return tx('{name} was suspended.', values);
+    case 'applicant':
+      return tx('{name} became an applicant.', values);
+    case 'retired':
+    case 'historic':
+      return tx('{name} left.', values);
+  }
+}
 
-const RollChanges = ({ changes }: { changes: Api.Decision['roll_changes'] }) =>
-  changes.length > 0 && (
-    <Section title="Changes during the vote">
-      <p>
-        These members changed while the poll was open. The roll stayed as it was at the beginning.
-      </p>
-      <ul>
-        {changes.map(({ member, what }) => (
-          <li>
-            <a href={`/${pathOf('members', member)}`}>{member}</a>{' '}
-            {CHANGES[what] ?? `became ${what}`}
-          </li>
+function Circumstances({ decision, poll }: Props) {
+  const { constitution: version, roll_changes: changes, words } = decision;
+  return (
+    <Facts>
+      <Standing decision={decision} />
+      <Fact icon="calendar" title={t('When')}>
+        <small>{t('The vote opened on {time}.', { time: fullTime(Number(poll.opened_at)) })}</small>
+        <small>
+          <Ended poll={poll} />
+        </small>
+      </Fact>
+      <Fact icon="people" title={t('Who could vote')}>
+        {words?.voters.map((line) => (
+          <small>{line}</small>
         ))}
-      </ul>
-    </Section>
+        {version && (
+          <small>
+            <a href={`/constitution?version=${version}`}>
+              {t('Under version {version} of the constitution', { version: Number(version) })}
+            </a>
+          </small>
+        )}
+      </Fact>
+      {changes.length > 0 && (
+        <Fact icon="flag" title={t('Changes during the vote')}>
+          {changes.map((change) => (
+            <small>{changeWords(change)}</small>
+          ))}
+          <small>{t('The list of voters stayed as it was at the beginning.')}</small>
+        </Fact>
+      )}
+    </Facts>
   );
+}
+
+/** Unfolds the tables of the count for printing. */
+function useUnfolding() {
+  useEffect(() => {
+    const unfold = () => {
+      for (const each of document.querySelectorAll<HTMLDetailsElement>('details.printed'))
+        each.open = true;
+    };
+    addEventListener('beforeprint', unfold);
+    return () => removeEventListener('beforeprint', unfold);
+  }, []);
+}
+
+function Minutes({ decision, poll }: Props) {
+  const { question, outcome, time, reason, words } = decision;
+  const tally = {
+    ...decision.tally,
+    verdict: { ...decision.tally.verdict, outcome },
+    words: decision.tally.words && { ...decision.tally.words, ...words },
+  };
+  const proposals = proposalsOf([tally]);
+  useUnfolding();
+  return (
+    <>
+      <Decided tally={tally} time={time} title={tally.title} />
+      {words?.kind && <p class="note warn">{words.kind}</p>}
+      <div class="beside">
+        <div class="stack wide">
+          {reason && <p>{tx('Why it was cancelled: {reason}', { reason })}</p>}
+          {(proposals.length > 0 || tally.supersedes) && (
+            <Section
+              title={
+                outcome === 'passed' && tally.proposal
+                  ? t('What we adopted')
+                  : t('What was proposed')
+              }
+            >
+              <AboutQuestion question={tally} isWhole />
+            </Section>
+          )}
+          <Section title={t('How the votes fell')}>
+            <TallyOf tally={tally} open={false} hasOutcome={false} />
+            <Carried from={decision} />
+          </Section>
+        </div>
+        <div class="stack wide aside">
+          <Section title={t('On the record')}>
+            <Circumstances decision={decision} poll={poll} />
+            <div class="row">
+              <button onClick={() => print()}>
+                <Icon name="print" />
+                {t('Print or save as PDF')}
+              </button>
+              <Share title={tally.title} />
+            </div>
+            <p class="small screen-only">
+              <a href={`/${pathOf('polls', poll.id)}`}>{t('The whole vote, with your ballot')}</a>
+            </p>
+            <p class="small print-only">{urlOf(`/${pathOf('decisions', poll.id, question)}`)}</p>
+          </Section>
+          <Section title={t('How this was decided')}>
+            <RuleOf question={tally} />
+          </Section>
+        </div>
+        <div class="stack wide">
+          <Ballots
+            poll={{
+              ...poll,
+              questions: poll.questions.filter((each) => each.question === question),
+            }}
+          />
+          <div class="stack wide screen-only">
+            {proposals.map((each) => (
+              <ProposalTalk key={each.id} {...each} isNamed={proposals.length > 1} />
+            ))}
+            <Thread on={`decision/${poll.id}/${question}`} title={t('Comments on this decision')} />
+          </div>
+        </div>
+      </div>
+    </>
+  );
+}
 
 export function Decision({ poll, question }: { poll: string; question: string }) {
   const answer = useAnswer(
@@ -90,78 +212,13 @@ export function Decision({ poll, question }: { poll: string; question: string })
     { poll, question },
     (event) => event.type === 'poll.closed' || event.type === 'proposal.enacted',
   );
-  const whole = useAnswer('polls/{id}', { id: poll });
-  const title = answer.value?.tally.title ?? `Decision ${poll}/${question}`;
-  useTitle(title);
+  const whole = useAnswer('polls/{id}', { id: poll }, (event) => event.poll === poll);
+  if (answer.value && whole.value?.closed_at)
+    return <Minutes decision={answer.value} poll={whole.value} />;
   return (
     <>
-      <h1 tabindex={-1}>{title}</h1>
-      <Loaded from={answer}>
-        {(decision) => {
-          const { outcome, tally, time, reason, words } = decision;
-          return (
-            <>
-              <p class="row">
-                <span class="quiet">
-                  Decided <Time at={time} />
-                </span>
-                <a href={`/${pathOf('polls', poll)}`}>The whole poll</a>
-              </p>
-              {words?.kind && <p class="note warn">{words.kind}</p>}
-              <div class="columns">
-                <div class="stack">
-                  <Section title="Result">
-                    <TallyOf
-                      tally={{
-                        ...tally,
-                        verdict: { ...tally.verdict, outcome },
-                        words: tally.words && { ...tally.words, ...words },
-                      }}
-                      open={false}
-                    />
-                    {reason && <p>Why it was cancelled: {reason}</p>}
-                    {words?.closed_early && <p>{words?.closed_early}</p>}
-                    <Carried from={decision} />
-                    <Standing decision={decision} />
-                  </Section>
-                  {whole.value && (
-                    <Ballots
-                      poll={{
-                        ...whole.value,
-                        questions: whole.value.questions.filter(
-                          ({ question: id }) => id === question,
-                        ),
-                      }}
-                    />
-                  )}
-                </div>
-                <div class="stack">
-                  <Section title="Question and rule">
-                    <AboutQuestion question={tally} />
-                    {whole.value && <Missing poll={whole.value} />}
-                  </Section>
-                  <Section title="Who could vote">
-                    <ul>
-                      {words?.voters.map((line) => (
-                        <li>{line}</li>
-                      ))}
-                    </ul>
-                    {decision.constitution && (
-                      <p>
-                        <a href={`/constitution?version=${decision.constitution}`}>
-                          Under version {decision.constitution} of the constitution
-                        </a>
-                      </p>
-                    )}
-                  </Section>
-                  <RollChanges changes={decision.roll_changes} />
-                </div>
-              </div>
-              <Thread on={`decision/${poll}/${question}`} />
-            </>
-          );
-        }}
-      </Loaded>
+      <Heading title={t('Decision')} />
+      <Loaded from={answer}>{() => <Loaded from={whole}>{() => null}</Loaded>}</Loaded>
     </>
   );
 }

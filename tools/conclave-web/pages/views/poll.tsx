@@ -1,261 +1,179 @@
-// A poll: the member's ballot, the tally, and all votes with their reasons.
-import { useEffect } from 'preact/hooks';
-import { useAnswer, useLoaded } from '../lib/answer.ts';
+// A poll: its question, the member's ballot, the count, and all votes with their reasons.
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
-import { get, isNotFound, pathOf, Problem } from '../lib/api.ts';
-import { resume } from '../lib/cast.ts';
-import { readDraft } from '../lib/draft.ts';
+import { pathOf } from '../lib/api.ts';
+import { dismissCounted, useCast } from '../lib/cast.ts';
+import { useDraft } from '../lib/draft.ts';
 import { answersOf, entriesOf } from '../lib/entries.ts';
 import { useIdentity } from '../lib/keys.ts';
-import { shuffledFor } from '../lib/option_order.ts';
-import { fromHex } from '../lib/sign.ts';
-import { TimeIn } from '../lib/time.tsx';
-import { useTitle } from '../lib/title.ts';
-import { say, votedWords } from '../lib/words.ts';
-import { Answers, Ballot } from '../parts/ballot.tsx';
+import { t, tx } from '../lib/language.tsx';
+import { useMayEnd, useOwnBallot } from '../lib/own_ballot.ts';
+import { useReader } from '../lib/reader.ts';
+import { nameWords } from '../lib/steps.ts';
+import { deadlineOf } from '../lib/time.tsx';
+import { Answers } from '../parts/answer.tsx';
+import { Ballot, Counted } from '../parts/ballot.tsx';
 import { Carried } from '../parts/carried.tsx';
-import { Deadline } from '../parts/deadline.tsx';
+import { Decided, Ended } from '../parts/decided.tsx';
 import { Substitute } from '../parts/delegations.tsx';
+import { Icon } from '../parts/icon.tsx';
 import { Insight } from '../parts/insight.tsx';
-import { Badge, Empty, Loaded, Section } from '../parts/parts.tsx';
+import { Listed } from '../parts/listed.tsx';
+import { Badge, Heading, Loaded, Section } from '../parts/parts.tsx';
+import { Name } from '../parts/person.tsx';
+import { PollRules } from '../parts/poll_rules.tsx';
+import { OpenConcerns, proposalsOf, ProposalTalk } from '../parts/proposal_talk.tsx';
 import { AboutQuestion } from '../parts/question.tsx';
-import { ReceiptOf } from '../parts/receipt.tsx';
+import { Turnout } from '../parts/seats.tsx';
+import { Share } from '../parts/share.tsx';
 import { TallyOf } from '../parts/tally.tsx';
 import { Thread } from '../parts/thread.tsx';
-import { Ballots, Missing } from '../parts/voters.tsx';
+import { Ballots } from '../parts/voters.tsx';
+import { Voted } from './poll_voted.tsx';
 
-/** Shows the questions to readers who cannot vote. */
-const Questions = ({ poll }: { poll: Api.Poll }) =>
-  poll.questions.map((question) => (
-    <div class="question" key={question.question}>
-      <h3>{question.title}</h3>
-      <AboutQuestion question={question} />
-    </div>
-  ));
+type Props = { poll: Api.Poll };
+type OwnProps = Props & { member: string };
 
-/** Explains why a member is not on the roll. */
-function NotOnRoll({ poll, member }: { poll: Api.Poll; member: Api.Member }) {
-  const classes = poll.electorate.map((label) => `"${label}"`).join(' or ');
-  const why =
-    poll.recused === member.id
-      ? 'the proposal is about you'
-      : Number(member.time) > Number(poll.opened_at)
-        ? 'the poll opened before you became a member'
-        : member.status === 'applicant'
-          ? 'you are an applicant'
-          : classes
-            ? `only members of the group ${classes} can`
-            : 'you were not an active member when it opened';
-  return <p class="note">You cannot vote here, because {why}.</p>;
-}
-
-/** Returns the questions with their options in the order of this voter. */
-async function questionsFor({ id, questions }: Api.Poll, member: string): Promise<Api.Tally[]> {
-  if (!questions.some(({ options, order }) => options && order === 'shuffled')) return questions;
-  const cluster = fromHex((await get('', {})).cluster);
-  return Promise.all(
-    questions.map(async (question) =>
-      question.options && question.order === 'shuffled'
-        ? {
-            ...question,
-            options: await shuffledFor(
-              { cluster, poll: id, question: question.question, member },
-              question.options,
-            ),
-          }
-        : question,
-    ),
+/** Explains why the reader is not on the roll. */
+function NotOnRoll({ poll }: Props) {
+  const { member } = useReader();
+  if (!member) return null;
+  const groups = <Listed items={poll.electorate.map(nameWords)} type="disjunction" />;
+  return (
+    <p class="note">
+      {poll.recused === member.id
+        ? t('You cannot vote here, because the proposal is about you.')
+        : Number(member.time) > Number(poll.opened_at)
+          ? t('You cannot vote here, because the vote opened before you became a member.')
+          : member.status === 'applicant'
+            ? t('You cannot vote here, because you are an applicant.')
+            : poll.electorate.length > 0
+              ? tx('You cannot vote here, because only the group {groups} can.', { groups })
+              : t('You cannot vote here, because you were not an active member when it opened.')}
+    </p>
   );
 }
 
-/**
- * Loads the member's entry in the roll, their ballot or null, and the questions as they see them.
- * For members who are not on the roll, loads the member.
- */
-async function loadOwn(poll: Api.Poll, member: string) {
-  const [
-    {
-      items: [voter],
-    },
-    questions,
-    ballot,
-  ] = await Promise.all([
-    get('polls/{id}/roll', { id: poll.id, member }),
-    questionsFor(poll, member),
-    get('polls/{poll}/ballots/{member}', { poll: poll.id, member }).catch((problem: unknown) => {
-      if (problem instanceof Problem && problem.code === 'not_found') return null;
-      throw problem;
-    }),
-  ]);
-  return {
-    voter,
-    ballot,
-    questions,
-    member: voter ? null : await get('members/{id}', { id: member }),
-  };
-}
-
-/** Shows the ballot of a member, or why they cannot vote. `reload` loads the poll again. */
-function OwnBallot({
-  poll,
-  member,
-  reload,
-}: {
-  poll: Api.Poll;
-  member: string;
-  reload: () => void;
-}) {
-  const own = useLoaded(
-    `own ballot ${poll.id} ${member}`,
-    () => loadOwn(poll, member),
-    (event) => event.poll === poll.id && (event.member === member || event.type !== 'ballot.in'),
-  );
+/** Shows the ballot of a member, or why they cannot vote. */
+function OwnBallot({ poll, member }: OwnProps) {
+  const own = useOwnBallot(poll, member);
   return (
     <Loaded from={own}>
-      {({ voter, ballot, questions, member: record }) =>
+      {({ voter, ballot, questions }) =>
         voter ? (
           <>
+            <Ballot key={member} poll={{ ...poll, questions }} voter={voter} ballot={ballot} />
             {poll.delegation && !ballot && <Substitute poll={poll} member={member} />}
-            <Ballot
-              key={member}
-              poll={{ ...poll, questions }}
-              member={member}
-              voter={voter}
-              ballot={ballot}
-              reload={() => {
-                own.reload();
-                reload();
-              }}
-            />
           </>
         ) : (
-          <>
-            {record && <NotOnRoll poll={poll} member={record} />}
-            <Questions poll={poll} />
-          </>
+          <NotOnRoll poll={poll} />
         )
       }
     </Loaded>
   );
 }
 
-function YourVote({ poll, reload }: { poll: Api.Poll; reload: () => void }) {
+function YourVote({ poll }: Props) {
   const who = useIdentity();
   if (poll.imported)
-    return (
-      <Section title="Questions">
-        <p class="note">These are imported minutes, in which nobody votes here.</p>
-        <Questions poll={poll} />
-      </Section>
-    );
+    return <p class="note">{t('These are imported minutes, so nobody votes here.')}</p>;
+  if (who) return <OwnBallot poll={poll} member={who.member} />;
   return (
-    <Section title="Your vote">
-      {who ? (
-        <OwnBallot poll={poll} member={who.member} reload={reload} />
-      ) : (
-        who === null && (
-          <>
-            <p>
-              <a class="button main" href="/keys">
-                Sign in to vote
-              </a>
-            </p>
-            <Questions poll={poll} />
-          </>
-        )
-      )}
-    </Section>
-  );
-}
-
-function Results({ poll }: { poll: Api.Poll }) {
-  const isOpen = poll.state === 'open';
-  return (
-    <Section title={isOpen ? 'Result so far' : 'Result'}>
-      {poll.questions.map((question) => (
-        <div class="question" key={question.question}>
-          {(poll.questions.length > 1 || question.title !== poll.title) && (
-            <h3>{question.title}</h3>
-          )}
-          <TallyOf tally={question} open={isOpen} />
-          {!isOpen && (
-            <>
-              <AboutQuestion question={question} />
-              <p>
-                <a href={`/${pathOf('decisions', poll.id, question.question)}`}>
-                  What became of this decision<span class="hidden">: {question.title}</span>
-                </a>
-              </p>
-            </>
-          )}
-        </div>
-      ))}
-      <Carried from={poll} />
-      <Missing poll={poll} />
-    </Section>
-  );
-}
-
-function About({ poll }: { poll: Api.Poll }) {
-  return (
-    <p class="row quiet">
-      {poll.closed_at === null ? (
-        <>
-          <Badge tone="accent">Open</Badge>
-          <Deadline at={poll.closes_at} isExact />
-        </>
-      ) : (
-        <span>
-          <TimeIn id="time.closed" at={poll.closed_at} isFirst />{' '}
-          {say(`outcome.closed_by.${poll.closed_by}`)}
-        </span>
-      )}
-      <span>{votedWords(poll)}</span>
-    </p>
-  );
-}
-
-/** Shows the draft that the member did not send before the poll ended. */
-function Unsent({ poll, member }: { poll: Api.Poll; member: string }) {
-  const draft = readDraft(member, poll.id);
-  return (
-    draft && (
-      <>
-        <p>The poll ended before you sent this ballot, so it does not count:</p>
-        <Answers
-          poll={poll}
-          answers={answersOf(poll.questions, { ...entriesOf(poll.questions), ...draft })}
-        />
-      </>
+    who === null && (
+      <p>
+        <a class="button main big" href="/sign-in">
+          {t('Sign in to vote')}
+        </a>
+      </p>
     )
   );
 }
 
-/** Shows the member's ballot in a poll that has ended. */
-function PastBallot({ poll, member }: { poll: Api.Poll; member: string }) {
-  const own = useLoaded(`own ballot ${poll.id} ${member}`, () => loadOwn(poll, member));
-  // A ballot that was sent just before the end may still lack its reply.
-  useEffect(() => resume(member), [member]);
+function Results({ poll }: Props) {
+  const isOpen = poll.state === 'open';
+  const isOnly = poll.questions.length === 1;
   return (
-    <Section title="Your vote">
+    <Section title={isOpen ? t('Result so far') : t('How the votes fell')}>
+      {poll.questions.map((question) => (
+        <div class="asked" key={question.question}>
+          {!isOnly && (
+            <h3>
+              <bdi>{question.title}</bdi>
+            </h3>
+          )}
+          <TallyOf tally={question} open={isOpen} hasOutcome={isOpen || !isOnly} />
+          {!(isOnly && isOpen) && <AboutQuestion question={question} />}
+          {!isOpen && (
+            <p>
+              <a href={`/${pathOf('decisions', poll.id, question.question)}`}>
+                {t('The record of this decision')}
+                <span class="hidden">: {question.title}</span>
+              </a>
+            </p>
+          )}
+        </div>
+      ))}
+      <Carried from={poll} />
+    </Section>
+  );
+}
+
+/** Shows the draft that the member did not send before the poll ended, and scrolls to it. */
+function Unsent({ poll, member }: OwnProps) {
+  const [draft, setDraft] = useDraft(member, poll.id);
+  const sent = useCast(member, poll.id);
+  const notice = useRef<HTMLDivElement>(null);
+  const isInDoubt = sent !== undefined && sent.state !== 'refused';
+  useLayoutEffect(() => notice.current?.focus(), [isInDoubt]);
+  if (!draft) return null;
+  if (isInDoubt)
+    return (
+      <p class="note warn" role="status">
+        {t('Your ballot is not confirmed yet, so we do not know whether it counts.')}
+      </p>
+    );
+  const entries = { ...entriesOf(poll.questions), ...draft };
+  const answers = poll.questions.map(({ question: q }) => ({
+    q,
+    why: entries[q].why.trim(),
+    ...answersOf(poll.questions, entries).find((answer) => answer.q === q),
+  }));
+  return (
+    <div class="note warn unsent" role="alert" tabindex={-1} ref={notice}>
+      <p>
+        <b>{t('The vote ended before you cast this ballot, so it does not count.')}</b>
+      </p>
+      <Answers poll={poll} answers={answers} />
+      <p>
+        <button onClick={() => setDraft(null)}>{t('Discard this draft')}</button>
+      </p>
+    </div>
+  );
+}
+
+/** Shows the member's ballot in a poll that has ended. */
+function PastBallot({ poll, member }: OwnProps) {
+  const own = useOwnBallot(poll, member);
+  return (
+    <Section title={t('Your vote')}>
       <Loaded from={own}>
         {({ voter, ballot }) =>
           ballot ? (
             <>
               <Answers poll={poll} answers={ballot.answers} />
-              <ReceiptOf poll={poll} ballot={ballot} />
+              <Counted poll={poll} ballot={ballot} />
             </>
           ) : (
-            <>
-              <Empty>
-                {voter?.carried_by
-                  ? `You did not vote. The vote of ${voter.carried_by} counted for you too.`
-                  : voter
-                    ? 'You did not vote.'
-                    : 'You could not vote in this poll.'}
-              </Empty>
-              <Unsent poll={poll} member={member} />
-            </>
+            <p class="soft">
+              {voter?.carried_by
+                ? tx('You did not vote. The vote of {name} counted for you too.', {
+                    name: <Name id={voter.carried_by} />,
+                  })
+                : voter
+                  ? t('You did not vote.')
+                  : t('You could not vote here.')}
+            </p>
           )
         }
       </Loaded>
@@ -263,58 +181,158 @@ function PastBallot({ poll, member }: { poll: Api.Poll; member: string }) {
   );
 }
 
-function Open({ poll, reload }: { poll: Api.Poll; reload: () => void }) {
+function Quorum({ poll }: Props) {
+  const count = Number(poll.quorum_missing);
+  const isWeight = poll.questions.some(({ rule }) => rule.quorum?.[2] === 'weight');
   return (
-    <div class="columns poll">
-      <YourVote poll={poll} reload={reload} />
-      <Results poll={poll} />
-      <Ballots poll={poll} />
+    poll.questions.some(({ rule }) => rule.quorum) && (
+      <p class="small">
+        {count === 0
+          ? t('Enough have voted to decide.')
+          : isWeight
+            ? t('The quorum lacks a weight of {count}.', { count })
+            : t(
+                { one: '{count} more vote is needed.', other: '{count} more votes are needed.' },
+                { count },
+              )}
+      </p>
+    )
+  );
+}
+
+/** Shows what the reader can do with an open poll, besides voting. */
+function Tools({ poll }: Props) {
+  const mayEnd = useMayEnd(useReader(), poll);
+  return (
+    <div class="row">
+      <Share title={poll.title} />
+      {mayEnd && (
+        <a class="button" href={`/chair/${pathOf('polls', poll.id)}`}>
+          {t('Close or cancel')}
+        </a>
+      )}
     </div>
   );
 }
 
-function Closed({ poll }: { poll: Api.Poll }) {
-  const who = useIdentity();
+/** Shows the discussions, and who voted how. */
+function Rest({ poll }: Props) {
+  const proposals = proposalsOf(poll.questions);
   return (
-    <div class="columns">
+    <>
+      {proposals.map((each) => (
+        <ProposalTalk key={each.id} {...each} isNamed={proposals.length > 1} />
+      ))}
+      {poll.state === 'open' && <Results poll={poll} />}
+      <Ballots poll={poll} />
+      <Thread on={`poll/${poll.id}`} title={t('Comments on this vote')} />
+      <Insight key={poll.id} poll={poll} />
+    </>
+  );
+}
+
+const Kind = ({ poll }: Props) => poll.words?.kind && <p class="note warn">{poll.words.kind}</p>;
+
+function Open({ poll }: Props) {
+  const [first, second] = poll.questions;
+  const proposals = proposalsOf(poll.questions);
+  return (
+    <div class="beside">
       <div class="stack">
-        <Results poll={poll} />
-        <Ballots poll={poll} />
+        <p class="row">
+          <Badge tone="good">
+            <Icon name="vote" />
+            {t('Vote open')}
+          </Badge>
+          <span class="small">
+            {t('Closes {time}', { time: deadlineOf(Number(poll.closes_at)) })}
+          </span>
+        </p>
+        <h1 tabindex={-1} dir="auto">
+          {poll.title}
+        </h1>
+        <Kind poll={poll} />
+        {!second && first.title !== poll.title && (
+          <p class="question" dir="auto">
+            {first.title}
+          </p>
+        )}
+        {!second && <AboutQuestion question={first} />}
+        {proposals.map((each) => (
+          <OpenConcerns key={each.id} {...each} isNamed={proposals.length > 1} />
+        ))}
+        <YourVote poll={poll} />
       </div>
-      {who && !poll.imported && <PastBallot poll={poll} member={who.member} />}
+      <div class="stack wide aside">
+        <div class="card flat turnout">
+          <Turnout voted={Number(poll.voted)} of={Number(poll.roll.heads)} />
+          <Quorum poll={poll} />
+        </div>
+        <PollRules poll={poll} />
+        <Tools poll={poll} />
+      </div>
+      <div class="stack wide">
+        <Rest poll={poll} />
+      </div>
     </div>
+  );
+}
+
+function Closed({ poll, member }: OwnProps) {
+  const [first, second] = poll.questions;
+  return (
+    <>
+      {member && <Unsent poll={poll} member={member} />}
+      {second ? (
+        <h1 tabindex={-1} dir="auto">
+          {poll.title}
+        </h1>
+      ) : (
+        <Decided tally={first} time={poll.closed_at ?? ''} title={poll.title} />
+      )}
+      <Kind poll={poll} />
+      <div class="beside">
+        <Results poll={poll} />
+        <div class="stack wide aside">
+          <p class="small">
+            <Ended poll={poll} />
+          </p>
+          {member && !poll.imported && <PastBallot poll={poll} member={member} />}
+          <PollRules poll={poll} />
+        </div>
+        <div class="stack wide">
+          <Rest poll={poll} />
+        </div>
+      </div>
+    </>
   );
 }
 
 export function Poll({ id }: { id: string }) {
   const answer = useAnswer('polls/{id}', { id }, (event) => event.poll === id);
-  const title = answer.value?.title ?? `Poll ${id}`;
-  useTitle(title);
-  return (
-    <>
-      <div class="stack">
-        <h1 tabindex={-1}>{title}</h1>
-        {answer.value && <About poll={answer.value} />}
-        {answer.value?.words?.kind && <p class="note warn">{answer.value.words.kind}</p>}
-      </div>
-      {isNotFound(answer.problem) && (
-        <p>
-          <a href="/polls">All polls</a>
-        </p>
-      )}
-      <Loaded from={answer}>
-        {(poll) => (
-          <>
-            {poll.state === 'open' ? (
-              <Open poll={poll} reload={answer.reload} />
-            ) : (
-              <Closed poll={poll} />
-            )}
-            <Insight key={id} poll={poll} />
-            <Thread on={`poll/${id}`} />
-          </>
+  const member = useIdentity()?.member ?? '';
+  const sent = useCast(member, id);
+  const isCounted = sent?.state === 'counted';
+  useEffect(() => () => dismissCounted(member, id), [member, id]);
+  // The button that leaves the page after a vote disappears with it.
+  const wasCounted = useRef(false);
+  useLayoutEffect(() => {
+    if (wasCounted.current && !isCounted) document.querySelector('h1')?.focus();
+    wasCounted.current = isCounted;
+  }, [isCounted]);
+  const poll = answer.value;
+  if (!poll)
+    return (
+      <>
+        <Heading title={t('Vote##a poll')} />
+        <Loaded from={answer}>{() => null}</Loaded>
+        {answer.problem && (
+          <p>
+            <a href="/polls">{t('All votes')}</a>
+          </p>
         )}
-      </Loaded>
-    </>
-  );
+      </>
+    );
+  if (isCounted) return <Voted poll={poll} sent={sent.pending} reload={answer.reload} />;
+  return poll.state === 'open' ? <Open poll={poll} /> : <Closed poll={poll} member={member} />;
 }

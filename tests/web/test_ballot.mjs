@@ -1,0 +1,144 @@
+// What voters meet on a phone: the taps of a vote, rankings, names in other scripts, ties, concerns beside the ballot, a poll that closes while
+// they type, and decisions on paper.
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import { Cluster } from '../process/support/cluster.mjs';
+import { fieldOf, fillIn, inspect, launch, open, press, sees, signIn, waitFor } from './support/browser.mjs';
+import { Team } from './support/world.mjs';
+
+const HOUR_MS = 3_600_000;
+const PHONE = { width: 390, height: 800 };
+const LONG = 'Maximiliane Alexandra von Hohenberg-Schwarzenfeld-Musterhausen';
+const NOOR = 'نور مثال';
+const MEMBERS = { 'm-wang': '王示例', 'm-soren': 'Søren Eksempel', 'm-noor': NOOR, 'm-ada': 'Ada Example' };
+const CANDIDATES = { jan: 'Jan Voorbeeld', noor: NOOR, max: LONG, carla: 'Carla Muster' };
+
+const textOf = (page, selector) => page.$eval(selector, (element) => element.innerText);
+const boxesOf = (page, selector) => page.$$eval(selector, (elements) => elements.map((element) => {
+  const { left, right, top } = element.getBoundingClientRect();
+  return { left, right, top: top + scrollY, text: element.innerText };
+}));
+const rowOf = (page, name) => waitFor(page, `the row of ${name}`, (wanted) => [...document.querySelectorAll('.rank')].find((row) => row.innerText.includes(wanted)), name);
+
+const ask = (team, id, question) => team.submit('chair', 'poll.open', { id, title: question.title, open_for_ms: HOUR_MS, questions: [{ id: 'q', policy: 'simple-majority', ...question }] });
+const vote = (team, member, poll, a, why) => team.submit(member, 'ballot.cast', { poll, answers: [{ q: 'q', a, ...(why && { why }) }] });
+
+async function voteInTwoTaps({ page, site, team, get }) {
+  await team.submit('m-soren', 'proposal.submit', { id: 'fee', title: '提高年费', body: 'Water costs more.' });
+  await team.submit('m-noor', 'comment.add', { on: 'proposal/fee', kind: 'concern', body: '@m-soren can people pay in two halves?' });
+  await ask(team, 'fee', { title: '提高年费', proposal: 'fee' });
+  await vote(team, 'm-soren', 'fee', 'yes');
+  await vote(team, 'm-noor', 'fee', 'no', 'هذا كثير.');
+  await page.goto(`${site}/polls/fee`);
+  for (const text of ['Water costs more.', 'Proposed by Søren Eksempel', '1 concern is open.', '@Søren Eksempel can people pay in two halves?',
+    'Anybody who visits this site sees your name with your answer.', 'Choose an answer', 'هذا كثير.']) await sees(page, text);
+  assert.doesNotMatch(await textOf(page, 'main'), /m-(soren|noor|wang)|Nobody has commented/);
+  assert.equal(await page.$('.ballot :checked'), null);
+  assert.equal(await page.$eval('.reason', (reason) => getComputedStyle(reason).direction), 'rtl');
+  await press(page, 'Choose an answer');
+  await sees(page, 'Please choose an answer.');
+
+  await (await fieldOf(page, 'Yes')).click();
+  await press(page, 'Cast my vote: Yes');
+  await sees(page, 'Your vote is in.');
+  await sees(page, 'Your receipt proves');
+  assert.equal(await page.evaluate(() => document.activeElement.tagName), 'H1');
+  assert.deepEqual(await inspect(page), []);
+  assert.deepEqual((await get('polls/fee/ballots/m-wang')).answers.map(({ a }) => a), ['yes']);
+  await press(page, 'See the votes so far');
+  await sees(page, '2 yes, 1 no');
+}
+
+async function rank({ page, site, team, get }) {
+  const options = Object.entries(CANDIDATES).map(([id, title]) => ({ id, title }));
+  await ask(team, 'board', { title: 'Elect two to the board', policy: 'seats', winners: 2, options });
+  await page.goto(`${site}/polls/board`);
+  await sees(page, 'For ties, the options are listed in this order');
+  assert.deepEqual(await page.$$eval('.rule bdi', (names) => names.map(({ textContent }) => textContent)), Object.values(CANDIDATES));
+
+  await rowOf(page, NOOR);
+  const places = async () => (await boxesOf(page, '.rank bdi')).map(({ top, text }) => [text, top]);
+  const before = await places();
+  await (await rowOf(page, NOOR)).click({ count: 2 });
+  await sees(page, 'Review my ballot');
+  assert.equal((await page.$$('.rank[aria-pressed=true]')).length, 1, 'a double click ranks one candidate');
+  for (const name of ['Carla Muster', 'Jan Voorbeeld', 'Carla Muster']) await (await rowOf(page, name)).click();
+  assert.deepEqual(await places(), before);
+  assert.deepEqual(await inspect(page), []);
+
+  await press(page, 'Review my ballot');
+  await sees(page, 'Is this your ballot?');
+  const [numbers, names] = [await boxesOf(page, 'ol.places .place'), await boxesOf(page, '.ballot ol.places bdi')];
+  assert.deepEqual([numbers.map(({ text }) => text), names.map(({ text }) => text)], [['1', '2'], [NOOR, 'Jan Voorbeeld']]);
+  for (const [i, number] of numbers.entries()) assert.ok(number.right <= names[i].left && Math.abs(number.top - names[i].top) < 12, `number ${i + 1} stands before its name`);
+  await press(page, 'Cast my vote');
+  await sees(page, 'Your vote is in.');
+  assert.deepEqual((await get('polls/board/ballots/m-wang')).answers[0].a, ['noor', 'jan']);
+}
+
+// Of 5 votes, a seat takes 2. Max has 3, and the spare one moves on to Noor, who has 1.
+async function readElection({ page, site, team }) {
+  for (const member of ['m-soren', 'm-noor', 'm-ada']) await vote(team, member, 'board', ['max', 'noor', 'carla']);
+  await vote(team, 'chair', 'board', ['carla']);
+  await team.submit('m-ada', 'poll.close', { id: 'board' });
+  await page.goto(`${site}/decisions/board/q`);
+  await sees(page, 'A seat took 2 votes.');
+  const winners = await boxesOf(page, '.winners bdi');
+  assert.deepEqual(winners.map(({ text }) => text), [LONG, NOOR]);
+  assert.ok(winners.every(({ top }) => top < PHONE.height), 'the winners are on the first screen');
+  assert.deepEqual((await boxesOf(page, '.race .sum')).map(({ text }) => text), ['3', '2', '1', '0']);
+  assert.ok((await boxesOf(page, '.race :is(.sum, bdi)')).every(({ left, right }) => left >= 0 && right <= PHONE.width));
+  assert.deepEqual(await inspect(page), []);
+}
+
+async function print({ page, site, get }) {
+  await page.goto(`${site}/decisions/board/q`);
+  await sees(page, 'Ada Example closed the vote early');
+  await sees(page, 'Søren Eksempel');
+  await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
+  await page.emulateMediaType('print');
+  const [paper, closed] = [await textOf(page, 'main'), new Date(Number((await get('polls/board')).closed_at))];
+  await page.emulateMediaType('screen');
+  const date = await page.evaluate((ms) => new Date(ms).toLocaleDateString(navigator.language, { dateStyle: 'long' }), closed.getTime());
+  for (const text of [`We decided on ${date}`, `Ada Example closed the vote early, on ${date}`, 'Votes after each round', `${site}/decisions/board/q`]) {
+    assert.ok(paper.includes(text), `${text} is not in ${paper}`);
+  }
+  assert.doesNotMatch(paper, / ago\b|m-ada|Write a comment|Print or save/);
+}
+
+async function closeWhileTyping({ page, site, team }) {
+  await page.goto(`${site}/polls/fee`);
+  await press(page, 'Change my vote');
+  await (await fieldOf(page, 'No')).click();
+  await press(page, 'Add a reason');
+  await fillIn(page, 'Your reason (optional)', 'On second thought, no.');
+  await team.submit('chair', 'poll.close', { id: 'fee' });
+  await sees(page, 'The vote ended before you cast this ballot');
+  assert.match(await textOf(page, '.unsent'), /On second thought, no\./);
+  await waitFor(page, 'the notice in view, above the result', () => {
+    const { top, bottom } = document.querySelector('.unsent').getBoundingClientRect();
+    return top >= 0 && top < innerHeight && bottom <= document.querySelector('h1').getBoundingClientRect().top;
+  });
+  await press(page, 'The record of this decision');
+  for (const text of ['What we adopted', 'Open concern', 'can people pay in two halves?', '2 did not vote']) await sees(page, text);
+  const seats = await page.$$eval('.decided .seats :is(circle, rect)', (shapes) => shapes.map((shape) => shape.getAttribute('class')));
+  assert.deepEqual(seats, ['yes', 'yes', 'absent', 'absent', 'no']);
+  assert.deepEqual(await inspect(page), []);
+}
+
+test('voting on a phone', { timeout: 300_000 }, async (t) => {
+  const cluster = await Cluster.start(t, 3, { web: true });
+  const team = new Team(cluster.data, cluster.portBase + 101);
+  t.after(() => team.close());
+  for (const [id, name] of Object.entries(MEMBERS)) await team.admit(id, { name, kind: 'person', roles: id === 'm-ada' ? ['chair'] : [] });
+  const site = cluster.webUrl();
+  const page = await open(await launch(t), site, PHONE);
+  await signIn(page, site, team.keyFile('m-wang'));
+  const world = { page, site, team, get: async (address) => (await fetch(`${site}/api/v1/${address}`)).json() };
+  await t.test('a simple vote takes two taps, beside names and open concerns', () => voteInTwoTaps(world));
+  await t.test('rows stay in place, numbers stand by their names, and ties are explained', () => rank(world));
+  await t.test('an election shows its winners and numbers first', () => readElection(world));
+  await t.test('a decision prints with dates and names', () => print(world));
+  await t.test('a poll closes while a voter types', () => closeWhileTyping(world));
+  assert.deepEqual(page.faults, []);
+});

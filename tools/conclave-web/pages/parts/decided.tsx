@@ -1,0 +1,85 @@
+// The head of a decision: what we decided or whom we elected, the date, and a picture of the count.
+import type * as Api from '../lib/answers.d.ts';
+import { locale, t, tx } from '../lib/language.tsx';
+import { hasOptions, isElection, titleOf, type OptionTally } from '../lib/options.ts';
+import { fullTime, longDate } from '../lib/time.tsx';
+import { Icon } from './icon.tsx';
+import { Face, Name } from './person.tsx';
+import { VoteKey, VoteSeats } from './seats.tsx';
+import { averageOf } from './tally.tsx';
+
+function outcomeWords({ straw, verdict, options }: Api.Tally, date: string) {
+  if (verdict.outcome === 'cancelled') return t('Cancelled on {date}', { date });
+  if (straw) return t('Straw poll of {date}', { date });
+  if (verdict.outcome === 'passed') return t('We decided on {date}', { date });
+  return options || verdict.outcome === 'no_quorum' || verdict.outcome === 'tied'
+    ? t('Nothing was decided on {date}', { date })
+    : t('Not adopted on {date}', { date });
+}
+
+const Winners = ({ tally }: { tally: OptionTally }) => (
+  <ul class={isElection(tally) ? 'winners' : 'winners chosen'} aria-label={t('Winners')}>
+    {tally.result.winners.map((id) => (
+      <li>
+        {isElection(tally) && <Face id={id} name={titleOf(tally, id)} size="l" />}
+        <bdi>{titleOf(tally, id)}</bdi>
+      </li>
+    ))}
+  </ul>
+);
+
+function Picture({ tally }: { tally: Api.Tally }) {
+  if (hasOptions(tally)) return tally.result.winners.length > 0 && <Winners tally={tally} />;
+  if (tally.method !== 'score')
+    return (
+      <>
+        <VoteSeats tally={tally} />
+        <VoteKey tally={tally} />
+      </>
+    );
+  const average = averageOf(tally);
+  const score = <b>{average?.toLocaleString(locale)}</b>;
+  return (
+    average !== null && (
+      <p class="average">{tx('{score} of {max}', { score, max: Number(tally.rule.max) })}</p>
+    )
+  );
+}
+
+/** `title` is the heading. The question stands below it if it differs. */
+export function Decided({ tally, time, title }: { tally: Api.Tally; time: string; title: string }) {
+  const { outcome } = tally.verdict;
+  return (
+    <header class={outcome === 'passed' ? 'decided deep' : 'decided undecided'}>
+      <p class="eyebrow">
+        {outcome === 'passed' && <Icon name="check" />}
+        {outcomeWords(tally, longDate(Number(time)))}
+      </p>
+      <h1 tabindex={-1} dir="auto">
+        {title}
+      </h1>
+      {tally.title !== title && (
+        <p class="question" dir="auto">
+          {tally.title}
+        </p>
+      )}
+      {outcome !== 'cancelled' && <Picture tally={tally} />}
+      <p class="soft">{tally.words?.reason}</p>
+    </header>
+  );
+}
+
+/** Says when and how a poll ended, with the full date and the time zone. */
+export function Ended({ poll }: { poll: Api.Poll }) {
+  const time = fullTime(Number(poll.closed_at));
+  const name = poll.closed_early && <Name id={poll.closed_early.by} />;
+  if (poll.closed_by === 'cancelled')
+    return name
+      ? tx('{name} cancelled the vote on {time}.', { name, time })
+      : tx('The vote was cancelled on {time}.', { time });
+  if (poll.closed_by === 'settled')
+    return tx('The vote closed on {time}, when no further ballot could change it.', { time });
+  return name
+    ? tx('{name} closed the vote early, on {time}.', { name, time })
+    : tx('The vote closed on {time}.', { time });
+}
