@@ -47,7 +47,7 @@ target_link_libraries(conclave_tally_wide PUBLIC conclave_tally)
 conclave_layer(common/schema DEPENDS conclave_auth conclave_codec conclave_base)
 conclave_layer(governance EXCEPT tally
     DEPENDS conclave_schema conclave_kv conclave_tally conclave_auth conclave_codec conclave_base
-            PkgConfig::SODIUM)
+            PkgConfig::SODIUM PkgConfig::UTF8PROC)
 conclave_layer(proof/record DEPENDS conclave_kv conclave_codec conclave_base PkgConfig::SODIUM)
 conclave_layer(proof/audit
     DEPENDS conclave_governance conclave_record conclave_auth conclave_kv conclave_codec conclave_base

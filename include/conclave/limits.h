@@ -51,6 +51,8 @@
 #define LIMIT_PAGE_ITEMS      1000u                /* items in one answer to a list query */
 #define LIMIT_PAGE_BYTES      (512u * 1024u)       /* bytes in one answer to a list query */
 #define LIMIT_FETCH_BYTES     (8u * 1024u * 1024u) /* an HTTP answer (client/fetch/fetch.h) */
+#define LIMIT_SEARCH_BYTES    (512u * 1024u)       /* text that one call of a search reads */
+#define LIMIT_LISTED_IDS      50u                  /* `ids` of member.list */
 #define LIMIT_ENDPOINTS       16u                  /* endpoints of one client object */
 /* Longest time for which a node keeps a request. */
 #define LIMIT_REQUEST_TIMEOUT_MS (60u * 1000u)
@@ -179,6 +181,15 @@
 #define LIMIT_NOT_AFTER_AHEAD_MS (24ull * 3600u * 1000u)
 /* The most expired replies that one batch removes from the deduplication table. */
 #define LIMIT_REPLIES_EXPIRED_PER_BATCH 4096u
+/* From state machine version 5 on: texts about a poll, later deadlines, names and the logo. */
+#define LIMIT_DESCRIPTION_BYTES        (16u * 1024u) /* of a poll */
+#define LIMIT_OPTION_DESCRIPTION_BYTES 2048u
+#define LIMIT_STATEMENT_BYTES          4096u
+#define LIMIT_STATEMENTS               50u /* statements of one outcome */
+#define LIMIT_OWN_STATEMENTS           10u /* those of them by one author */
+#define LIMIT_EXTENSIONS               3u  /* of a poll that is no binding vote */
+#define LIMIT_RENAMES_A_DAY            3u  /* changes of one's own name in 24 hours */
+#define LIMIT_LOGO_BYTES               (32u * 1024u)
 /* From state machine version 5 on: the quotas of each author who is not a chair
  * (docs/operating/SECURITY.md, "Shares"). */
 #define LIMIT_SHARE_PROPOSALS           200u  /* proposals submitted that are still on a track */

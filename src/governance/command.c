@@ -92,6 +92,7 @@ static const struct need {
     enum power power;
 } needs[] = {
     {"cluster.archive", NEEDS_POWER, POWER_NODES},
+    {"cluster.describe", NEEDS_POWER, POWER_NODES},
     {"cluster.set", NEEDS_POWER, POWER_NODES},
     {"cluster.set-aside", NEEDS_POWER, POWER_NODES},
     {"cluster.signers", NEEDS_POWER, POWER_NODES},
@@ -104,6 +105,7 @@ static const struct need {
     {"node.lead", NEEDS_POWER, POWER_NODES},
     {"node.remove", NEEDS_POWER, POWER_NODES},
     {"node.update", NEEDS_POWER, POWER_NODES},
+    {.kind = "decision.state", .what = NEEDS_HANDLER},
     {.kind = "group.add", .what = NEEDS_HANDLER},
     {.kind = "meeting.call", .what = NEEDS_HANDLER},
     {.kind = "meeting.cancel", .what = NEEDS_HANDLER},
@@ -114,6 +116,7 @@ static const struct need {
     {.kind = "member.update", .what = NEEDS_HANDLER},
     {.kind = "poll.cancel", .what = NEEDS_HANDLER},
     {.kind = "poll.close", .what = NEEDS_HANDLER},
+    {.kind = "poll.extend", .what = NEEDS_HANDLER},
     {.kind = "poll.open", .what = NEEDS_HANDLER},
     {.kind = "proposal.move", .what = NEEDS_HANDLER},
     {.kind = "policy.put", .what = NEEDS_FILE},

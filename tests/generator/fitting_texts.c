@@ -64,7 +64,10 @@ static bool suits(struct draft *draft, const char *topic, const struct name *nam
     const msgpack_object *counting = value_get(value_get(object, "policy"), "method");
     bool suitable;
     if (is_poll) {
-        suitable = value_is(value_get(object, "state"), "open");
+        const msgpack_object *first = value_item(value_get(object, "questions"), 0);
+        suitable = value_is(value_get(object, "state"), "open") !=
+                       same(draft->name, "decision.state") &&
+                   (!same(draft->name, "poll.withdraw") || value_get(first, "options") != NULL);
     } else if (is_series) {
         suitable = value_bytes(value_get(object, "repeat")).size > 0 &&
                    value_is(value_get(object, "status"), "called") &&
@@ -224,6 +227,8 @@ static void append_text(struct draft *draft, const struct schema_field *field, s
         fitting_append(text, "c%" PRIu32, draft->position);
     } else if (same(name, "category") || same(name, "search")) {
         fitting_append(text, "%s", PICK(categories));
+    } else if (same(name, "words") || same(name, "named")) {
+        fitting_append(text, "%s", chance(&draft->random, 50) ? "because SO" : "te");
     } else if (same(name, "by")) {
         fitting_append(text, "%s", PICK(reviewers));
     } else if (same(name, "peer") || same(name, "client")) {
@@ -295,6 +300,8 @@ static void append_bytes(struct draft *draft, const struct schema_field *field,
         append_proof(draft, bytes);
     } else if (same(field->name, "question")) {
         append_asked(draft, bytes);
+    } else if (same(field->name, "logo")) {
+        fitting_append(bytes, "%s", chance(&draft->random, 80) ? "\x89PNG\r\n\x1a\n" : "");
     } else if (same(field->name, "bytes")) {
         fitting_append(bytes, MINUTES);
     } else if (same(field->name, "sha256")) {

@@ -198,6 +198,7 @@ static void find_leaders(const struct sim_poll *poll, unsigned question,
                                 : result->votes[i] > 0 &&
                                       (!rule->none || beats_none(rule, result->pairs[i][options],
                                                                  result->pairs[options][i]));
+        result->passes[i] = result->passes[i] && !poll->withdrawn[question][i];
     }
     if (rule->ranked) {
         put_in_order(result);
@@ -235,7 +236,7 @@ void sim_contest_count(const struct sim_poll *poll, unsigned question, const str
         }
     }
     find_leaders(poll, question, sums, figures->weight, result);
-    bool passes = rule->stv && sums->all.scored[1] > 0;
+    bool passes = rule->stv && sums->all.scored[1] > 0 && strcmp(poll->state, "closed") != 0;
     for (unsigned i = 0; i < options; i++) {
         passes = passes || result->passes[i];
     }

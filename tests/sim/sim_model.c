@@ -7,6 +7,7 @@
 #include <xxhash.h>
 
 #include "sim/sim_ballot.h"
+#include "sim/sim_changes.h"
 #include "sim/sim_constitution.h"
 #include "sim/sim_delegation.h"
 #include "sim/sim_keys.h"
@@ -310,7 +311,8 @@ static const char *open_poll(struct sim *sim, const msgpack_object *body)
             return i == 0 && unpack_get(question, "proposal") == NULL ? "unknown_policy" : "?";
         }
         poll->rules[i] = policy->rule;
-        if (!sim_options_open(poll, i, question) || !sim_proposals_take(model, poll, i, question)) {
+        if (!sim_options_open(poll, i, question) || !sim_proposals_take(model, poll, i, question) ||
+            !sim_changes_candidates(model, poll, i, question)) {
             free(poll);
             return "?";
         }
@@ -386,7 +388,8 @@ static const char *apply(struct sim *sim, unsigned author, const msgpack_object 
         sim_count(sim, SIM_upgrade_unknown);
         return "unknown_kind";
     }
-    const char *bound = sim_constitution_decide(sim, kind, body);
+    const char *bound = sim_changes_decide(sim, author, kind, body);
+    bound = bound != NULL ? bound : sim_constitution_decide(sim, kind, body);
     if (bound != NULL) {
         return bound;
     }

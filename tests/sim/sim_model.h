@@ -181,7 +181,11 @@ struct sim_poll {
     struct sim_proposal *proposals[SIM_QUESTIONS][SIM_OPTIONS];
     /* the ids of the options, each one letter, in the listed order; empty: no options */
     char options[SIM_QUESTIONS][SIM_OPTIONS + 1];
-    unsigned seats[SIM_QUESTIONS]; /* only for questions with options */
+    unsigned seats[SIM_QUESTIONS];                   /* only for questions with options */
+    unsigned candidates[SIM_QUESTIONS][SIM_OPTIONS]; /* a member's number plus 1; 0: none */
+    bool withdrawn[SIM_QUESTIONS][SIM_OPTIONS];
+    unsigned extensions;
+    unsigned char statements[SIM_QUESTIONS][SIM_MEMBERS]; /* by author */
     struct sim_voter voters[SIM_MEMBERS];
     unsigned voter_count;
     struct sim_moment *moments; /* the figures over time */

@@ -1,6 +1,7 @@
 /* Random policies, questions and answers with options, written from docs/reference/SEMANTICS.md. */
 #include <stdio.h>
 
+#include "sim/sim_changes.h"
 #include "sim/sim_commands.h"
 #include "sim/sim_options.h"
 #include "sim/sim_policy.h"
@@ -121,7 +122,12 @@ bool sim_command_options(struct sim *sim, struct buffer *body, const char *id, b
     codec_write_array(body, count);
     for (uint32_t i = 0; i < count; i++) {
         const struct sim_proposal *proposal = of_proposals ? sim_agenda_add(sim, agenda) : NULL;
-        codec_write_map(body, 2);
+        bool stands = proposal == NULL && sim->model->rules >= SIM_CHANGES_FROM &&
+                      first + i < sim->model->member_count;
+        codec_write_map(body, stands ? 3 : 2);
+        if (stands) {
+            pair(body, "member", sim->model->members[first + i].id);
+        }
         codec_write_text(body, "id");
         codec_write_string(body, slice_of(&letters[(first + i) % SIM_OPTIONS], 1));
         if (proposal != NULL) {

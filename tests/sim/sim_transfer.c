@@ -136,14 +136,18 @@ void sim_transfer_count(const struct sim_poll *poll, unsigned question, struct s
     for (unsigned i = 0; i < poll->voter_count; i++) {
         const struct sim_voter *voter = &poll->voters[i];
         const struct sim_answer *given = &voter->answers[question];
-        if (!sim_recount_counts(voter) || given->choice != SIM_CHOSEN) {
+        bool ranks_one = false;
+        for (unsigned j = 0; j < SIM_OPTIONS; j++) {
+            ranks_one = ranks_one || (given->values[j] > 0 && !poll->withdrawn[question][j]);
+        }
+        if (!sim_recount_counts(voter) || given->choice != SIM_CHOSEN || !ranks_one) {
             continue;
         }
         count.papers[count.paper_count++] =
             (struct paper){.ranks = given->values, .weight = voter->weight, .value = UNITS};
         result->of += voter->weight;
         for (unsigned j = 0; j < SIM_OPTIONS; j++) {
-            count.in[j] = count.in[j] || given->values[j] > 0;
+            count.in[j] = count.in[j] || (given->values[j] > 0 && !poll->withdrawn[question][j]);
         }
     }
     result->quota = result->of / (count.seats + 1) + 1;

@@ -109,7 +109,7 @@ bool event_of_poll(const struct event_view *view, struct answer poll, struct eve
     const char *state = answer_text(poll, "state");
     begin(event, view, poll, "poll-{id}", answer_u64(poll, "closes_at"));
     event->cancelled = strcmp(state, "cancelled") == 0;
-    event->sequence = event->cancelled ? 1 : 0; /* a poll's event changes only if it is cancelled */
+    event->sequence = answer_u64(poll, "extended") + (event->cancelled ? 1 : 0);
     event->changed_ms = answer_u64(poll, event->cancelled ? "closed_at" : "opened_at");
     summarize(event, "calendar.vote", poll);
     event->description =

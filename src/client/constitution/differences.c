@@ -25,7 +25,7 @@ static const char *scalar_text(const char *key, struct answer value)
 {
     static const char *const durations[] = {
         "second_call", "term",   "holdover",    "within",       "at_least", "at_most", "open_for",
-        "after",       "for_ms", "min_open_ms", "report_every", "wait",     NULL};
+        "after",       "for_ms", "min_open_ms", "report_every", "extend",   "wait",    NULL};
     static const char letters[] =
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_.:$>=";
     const char *text = answer_text(value, "");

@@ -21,6 +21,8 @@ static const struct headline {
     const char *fields[HEADLINE_FIELDS];
 } headlines[] = {
     {"cluster.archive", "effect.archive", {"before"}},
+    {"cluster.describe", "effect.rename_group", {"name"}},
+    {"cluster.describe", "effect.logo", {NULL}},
     {"cluster.set", "effect.settings", {NULL}},
     {"cluster.set-aside", "effect.set_aside", {"part", "entry"}},
     {"cluster.signers", "effect.signers", {"nodes"}},
@@ -31,6 +33,7 @@ static const struct headline {
     {"comment.resolve", "effect.resolve", {"comment"}},
     {"comment.unhide", "effect.unhide", {"comment"}},
     {APPLY, "effect.constitution", {"file"}},
+    {"decision.state", "effect.statement", {"poll"}},
     {"group.add", "effect.add", {"members", "group"}},
     {"group.elect", "effect.elect", {"members", "group"}},
     {"group.remove", "effect.remove_all", {"all", "group"}},
@@ -55,7 +58,9 @@ static const struct headline {
     {"node.update", "effect.change_node", {"id"}},
     {"poll.cancel", "effect.cancel_poll", {"id"}},
     {"poll.close", "effect.close_poll", {"id"}},
+    {"poll.extend", "effect.extend_poll", {"id", "closes_at"}},
     {"poll.open", "effect.open_poll", {"id"}},
+    {"poll.withdraw", "effect.withdraw_option", {"id", "option"}},
     {"proposal.move", "effect.move", {"id", "to"}},
     {"proposal.reject", "effect.reject", {"id"}},
     {"proposal.repeat", "effect.repeat", {"id"}},
@@ -70,6 +75,7 @@ static const struct headline {
 #define NAME_FIELDS                                                                       \
     " add_classes add_roles auto_replace_s ballot_checks before category classes client"  \
     " comment day entry group id kind members nodes number on order owner part peer"      \
+    " option poll question"                                                               \
     " policy proposal reads remove_classes remove_roles repeat replaces role roles rules" \
     " status supersedes task to token winners "
 #define TIME_FIELDS     " at closes_at due local time "
@@ -229,10 +235,11 @@ static const struct named_field {
     const char *key;
     enum words_object object;
 } named_fields[] = {
-    {"member.", "id", WORDS_MEMBER},  {"group.", "members", WORDS_MEMBER},
-    {"group.", "group", WORDS_GROUP}, {"meeting.", "id", WORDS_MEETING},
-    {"poll.", "id", WORDS_POLL},      {"proposal.", "id", WORDS_PROPOSAL},
-    {"task.", "owner", WORDS_MEMBER}, {"proposal.transfer", "to", WORDS_MEMBER},
+    {"decision.", "poll", WORDS_POLL},         {"member.", "id", WORDS_MEMBER},
+    {"group.", "members", WORDS_MEMBER},       {"group.", "group", WORDS_GROUP},
+    {"meeting.", "id", WORDS_MEETING},         {"poll.", "id", WORDS_POLL},
+    {"proposal.", "id", WORDS_PROPOSAL},       {"task.", "owner", WORDS_MEMBER},
+    {"proposal.transfer", "to", WORDS_MEMBER},
 };
 
 static const char *named_words(struct answer texts, const struct named_field *field,

@@ -100,10 +100,25 @@ static const char *ending(struct words_question question)
     return words_note(scope, text, words_tie_note(tally));
 }
 
+/* Says which options were withdrawn, because one of them may have had the most votes. */
+static const char *withdrawals(struct words_question question)
+{
+    struct answer ids = words_list(question.tally.scope);
+    answer_foreach (option, question.tally, "options") {
+        words_add(ids, answer_has(option, "withdrawn") ? answer_text(option, "id") : "");
+    }
+    size_t count = answer_count(ids, "");
+    return count == 0 ? ""
+                      : words_count(ids.scope, "result.withdrawn", count, "options",
+                                    words_options(question, ids));
+}
+
 const char *words_winners(struct words_question question)
 {
     return answer_is(question.tally, "verdict.outcome", "tied") ? words_open_tie(question)
-                                                                : ending(question);
+           : ending(question)[0] == '\0'
+               ? ""
+               : words_note(question.tally.scope, ending(question), withdrawals(question));
 }
 
 /* Says which options of an stv count were elected without the quota. */
@@ -125,6 +140,7 @@ struct answer words_result(struct words_question question)
     struct answer list = words_list(question.tally.scope);
     ASSERT(result_has_options(question.tally));
     words_add(list, ending(question));
+    words_add(list, withdrawals(question));
     if (result_is(question.tally, "ranked")) {
         words_add_ranked(list, question);
     }
@@ -138,6 +154,11 @@ const char *words_mark(struct words_question question, const char *id)
     struct answer tally = question.tally;
     if (answer_contains(result_open_tie(tally), "options", id)) {
         return words_say(tally.scope, "result.tied");
+    }
+    answer_foreach (option, tally, "options") {
+        if (answer_is(option, "id", id) && answer_has(option, "withdrawn")) {
+            return words_say(tally.scope, "result.mark_withdrawn");
+        }
     }
     if (!answer_contains(tally, "result.leading", id)) {
         return "";

@@ -224,6 +224,9 @@ static const char *vote_step(struct answer step)
         words_add(others, words_say(scope, "track.category", "policy", policy_title(scope, id),
                                     "category", words_label(category)));
     }
+    if (answer_u64(step, "extend") > 0) {
+        words_add(others, words_say(scope, "track.extend", "length", length_at(step, "extend")));
+    }
     return words_note(scope,
                       words_say(scope, "track.vote", "length", length_at(step, "open_for"),
                                 "policy", policy_title(scope, answer_text(step, "policy"))),

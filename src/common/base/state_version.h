@@ -33,7 +33,11 @@
  *    - every node checks signatures (governance/member/member_signature.h)
  *    - each author has a share of open polls, tasks and to-do lists (governance/state/share.h)
  *    - no command takes effect twice after log time is set back (governance/state/epoch.h)
+ *    polls:
+ *    - descriptions and statements (governance/poll/poll_note.h); later deadlines, and candidates
+ *      who withdraw (governance/poll/poll_change.c)
  *    names and times:
+ *    - names and kinds of members can be corrected, and the group has a logo
  *    - a mention finds its member in any letter case (governance/member/member_spelling.h)
  *    - meetings have a time zone, and single occurrences can be cancelled or moved
  *      (governance/meeting/meeting_times.h)

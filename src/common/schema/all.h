@@ -19,6 +19,7 @@
 #include "common/schema/proposal.h"
 #include "common/schema/record.h"
 #include "common/schema/recovery.h"
+#include "common/schema/search.h"
 #include "common/schema/session.h"
 #include "common/schema/task.h"
 #include "common/schema/todo.h"
@@ -62,6 +63,7 @@
     PROPOSAL_QUERIES(Q) \
     RECORD_QUERIES(Q) \
     RECOVERY_QUERIES(Q) \
+    SEARCH_QUERIES(Q) \
     TASK_QUERIES(Q) \
     TODO_QUERIES(Q) \
     TRACK_QUERIES(Q)

@@ -7,6 +7,10 @@
 #define CLUSTER_ARCHIVE(F) \
     F(before, INDEX, REQUIRED, 2, UINT64_MAX, "Entries before this one may be archived")
 
+#define CLUSTER_DESCRIBE(F) \
+    F(name, TEXT, OPTIONAL, 1, LIMIT_NAME_BYTES, "The group's name") \
+    F(logo, BYTES, OPTIONAL, 0, LIMIT_LOGO_BYTES, "A PNG, JPEG or WebP picture; empty: no logo")
+
 #define CLUSTER_SET(F) \
     F(reads, WORD, OPTIONAL, 0, 0, "public or members") \
     F(auto_replace_s, NUMBER, OPTIONAL, 0, LIMIT_AUTO_REPLACE_MOST_S, \
@@ -40,6 +44,10 @@
       .details = "`before` must not be later than the command's own entry, and must be later " \
                  "than the former value (`bad_value`). This cannot be revoked.", \
       .example = "{'before': 3}") \
+    C(cluster_describe, CLUSTER_DESCRIBE, "cluster.describe", STATE_VERSION_5, CHAIRS, \
+      .summary = "Change the group's name or logo", \
+      .details = "At least one field is needed. The cluster's id stays, and so do all receipts.", \
+      .example = "{'name': 'Riverside Garden Club'}") \
     C(cluster_set, CLUSTER_SET, "cluster.set", STATE_VERSION_2, CHAIRS, \
       .summary = "Change read access, automatic replacement and the checks of ballots", \
       .details = "At least one field is needed. `auto_replace_s` is 0 (the default) or at least " \
@@ -78,13 +86,18 @@
 #define CLUSTER_GET(F)
 
 #define CLUSTER_QUERIES(Q) \
-    Q(cluster_get, CLUSTER_GET, "cluster.get", .path = "cluster", .example = "{}")
+    Q(cluster_get, CLUSTER_GET, "cluster.get", .path = "cluster", .example = "{}") \
+    Q(cluster_logo, CLUSTER_GET, "cluster.logo", .example = "{}")
 
 #define CLUSTER_CHANGED(F) \
     F(reads, WORD, REQUIRED, 0, 0, "public or members") \
     F(auto_replace_s, NUMBER, REQUIRED, 0, 0, "Seconds; 0: never")
 
 #define CHECKS_CHANGED(F) F(ballot_checks, WORD, REQUIRED, 0, 0, "every_node or receiver")
+
+#define CLUSTER_DESCRIBED(F) \
+    F(name, TEXT, REQUIRED, 0, 0, "The group's name") \
+    F(by, ID, REQUIRED, 0, 0, "The member who changed name or logo")
 
 #define CLUSTER_REPAIRED(F) \
     F(command, WORD, REQUIRED, 0, 0, "cluster.restore, cluster.set-aside or cluster.signers") \
@@ -101,6 +114,7 @@
     E(archive_allowed, ARCHIVE_ALLOWED, "archive.allowed", "entries may be archived") \
     E(checks_changed, CHECKS_CHANGED, "checks.changed", "`ballot_checks` was set") \
     E(cluster_changed, CLUSTER_CHANGED, "cluster.changed", "settings were changed") \
+    E(cluster_described, CLUSTER_DESCRIBED, "cluster.described", "name or logo were set") \
     E(cluster_repaired, CLUSTER_REPAIRED, "cluster.repaired", \
       "a member has repaired the cluster by hand (from version 5 on)") \
     E(cluster_upgraded, CLUSTER_UPGRADED, "cluster.upgraded", \

@@ -45,7 +45,10 @@
     F(add_roles, LABELS, OPTIONAL, 0, LIMIT_ROLES, "Roles to add") \
     F(remove_roles, LABELS, OPTIONAL, 0, LIMIT_ROLES, "Roles to remove") \
     F(model, TEXT, OPTIONAL, 1, LIMIT_MODEL_BYTES, "The model that the member is") \
-    F(reason, TEXT, OPTIONAL, 0, LIMIT_TITLE_BYTES, "The reason, for the notice (version 5)")
+    F(reason, TEXT, OPTIONAL, 0, LIMIT_TITLE_BYTES, "The reason, for the notice (version 5)") \
+    F(kind, WORD, OPTIONAL, 0, 0, "model, person or service")
+
+#define MEMBER_RENAME(F) F(name, TEXT, REQUIRED, 1, LIMIT_NAME_BYTES, "Your name for people")
 
 #define MEMBER_COMMANDS(C) \
     C(member_add_key, MEMBER_ADD_KEY, "member.add-key", STATE_VERSION_4, KEY_HOLDERS, \
@@ -66,6 +69,10 @@
                  "remove those of others. Under a constitution only an effect does. A member's " \
                  "last key can only be revoked.", \
       .example = "{'key': 'hex:00', 'reason': 'phone sold'}") \
+    C(member_rename, MEMBER_RENAME, "member.rename", STATE_VERSION_5, CONTRIBUTORS, \
+      .summary = "Correct your own name", \
+      .details = "At most 3 times in 24 hours. The history keeps the earlier name.", \
+      .example = "{'name': 'Bob Sample'}", .done = "your name is now {name}") \
     C(member_revoke, MEMBER_REVOKE, "member.revoke", STATE_VERSION_2, CHAIRS, \
       .summary = "Revoke all keys of a member permanently", \
       .details = "For members whose only key is lost or stolen, or who are to leave for good. " \
@@ -86,7 +93,8 @@
                  "and removing labels, need version 4. `bad_value` if the command also replaces " \
                  "the same set, adds and removes the same label, or removes a label that the " \
                  "member does not have. Under a constitution, classes and roles need `group:G` " \
-                 "and the other fields `membership`.", \
+                 "and the other fields `membership`. `kind` needs version 5, and a member can " \
+                 "become a model only with a `model`.", \
       .example = "{'id': 'bob', 'add_classes': ['general'], 'weight': 2}")
 
 #define MEMBER_GET(F) F(id, ID, REQUIRED, 0, 0, "The member")
@@ -95,13 +103,17 @@
     F(after, ID, OPTIONAL, 0, 0, "Start after this member") \
     F(limit, NUMBER, OPTIONAL, 1, LIMIT_PAGE_ITEMS, "The maximum number of items") \
     F(applicants, FLAG, OPTIONAL, 0, 0, "Only applicants, in the order of their admission") \
-    F(spelled, ID, OPTIONAL, 0, 0, "Only members with this id in any letter case")
+    F(spelled, ID, OPTIONAL, 0, 0, "Only members with this id in any letter case") \
+    F(ids, LABELS, OPTIONAL, 0, LIMIT_LISTED_IDS, "Only the members with these ids") \
+    F(named, TEXT, OPTIONAL, 1, LIMIT_TITLE_BYTES, "Only members whose name or id has these words")
 
 #define MEMBER_QUERIES(Q) \
     Q(member_get, MEMBER_GET, "member.get", .path = "members/{id}", .example = "{'id': 'bob'}") \
     Q(member_list, MEMBER_LIST, "member.list", .path = "members", \
       .details = "By id. `spelled` finds at most 8 members, and overrides the other params. " \
-                 "Older nodes ignore it.", \
+                 "So does `ids`, which keeps its order and leaves out unknown ids. `named` " \
+                 "[searches](SEMANTICS.md#search), so a page can be empty although it has " \
+                 "`more`. Older nodes ignore all three.", \
       .example = "{'limit': 2, 'after': 'ann'}")
 
 #define MEMBER_CHANGED(F) \
@@ -119,7 +131,13 @@
     F(name, TEXT, REQUIRED, 0, LIMIT_NAME_BYTES, "The key's name; may be empty") \
     F(ended, WORD, REQUIRED, 0, 0, "removed or replaced")
 
+#define MEMBER_RENAMED(F) \
+    F(member, ID, REQUIRED, 0, 0, "The member") \
+    F(name, TEXT, REQUIRED, 0, 0, "The new name") \
+    F(was, TEXT, REQUIRED, 0, 0, "The earlier name")
+
 #define MEMBER_EVENTS(E) \
+    E(member_renamed, MEMBER_RENAMED, "member.renamed", "a member has changed their own name") \
     E(member_changed, MEMBER_CHANGED, "member.changed", "a member was admitted or changed") \
     E(member_key_added, MEMBER_KEY_ADDED, "member.key-added", \
       "a member has another key, also instead of a replaced one") \

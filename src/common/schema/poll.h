@@ -10,6 +10,22 @@
 
 #define POLL_CLOSE(F) F(id, ID, REQUIRED, 0, 0, "The poll")
 
+#define POLL_EXTEND(F) \
+    F(id, ID, REQUIRED, 0, 0, "The poll") \
+    F(closes_at, TIME, REQUIRED, 0, UINT64_MAX, "The new last moment for ballots") \
+    F(reason, TEXT, OPTIONAL, 0, LIMIT_TITLE_BYTES, "The reason, shown with the poll")
+
+#define POLL_WITHDRAW(F) \
+    F(id, ID, REQUIRED, 0, 0, "The poll") \
+    F(question, ID, REQUIRED, 0, 0, "Its question") \
+    F(option, ID, REQUIRED, 0, 0, "The option that can no longer win") \
+    F(reason, TEXT, OPTIONAL, 0, LIMIT_TITLE_BYTES, "The reason, shown with the option")
+
+#define DECISION_STATE(F) \
+    F(poll, ID, REQUIRED, 0, 0, "The poll") \
+    F(question, ID, REQUIRED, 0, 0, "Its question") \
+    F(text, PROSE, REQUIRED, 1, LIMIT_STATEMENT_BYTES, "What the outcome means, in Markdown")
+
 #define POLL_OPEN(F) \
     F(id, NEW_ID, REQUIRED, 0, 0, "The poll's id") \
     F(title, TEXT, REQUIRED, 1, LIMIT_TITLE_BYTES, "The poll's title") \
@@ -19,15 +35,33 @@
     F(classes, LABELS, OPTIONAL, 0, LIMIT_CLASSES, "The groups whose members may vote") \
     F(imported, MAP, OPTIONAL, 0, 0, "The minutes that it was imported from") \
     F(category, TEXT, OPTIONAL, 1, LIMIT_LABEL_BYTES, "The category, for delegations") \
-    F(delegation, MAP, OPTIONAL, 0, 0, "Allows delegations")
+    F(delegation, MAP, OPTIONAL, 0, 0, "Allows delegations") \
+    F(description, PROSE, OPTIONAL, 0, LIMIT_DESCRIPTION_BYTES, "In Markdown (version 5)")
 
 #define POLL_COMMANDS(C) \
+    C(decision_state, DECISION_STATE, "decision.state", STATE_VERSION_5, CHAIRS, \
+      .summary = "Say what an outcome means", \
+      .details = "A [statement](SEMANTICS.md#statements) never changes the result. A further one " \
+                 "corrects it, and the earlier ones stay visible. Under a constitution it needs " \
+                 "`moderate`, except from the opener of a straw poll.", \
+      .example = "{'poll': 'lunch', 'question': 'pizza', 'text': 'Bob orders on Friday.'}") \
     C(poll_cancel, POLL_CANCEL, "poll.cancel", STATE_VERSION_2, CHAIRS, \
       .summary = "Cancel a poll without a decision", \
       .details = "Every question has the outcome `cancelled`.", \
       .example = "{'id': 'lunch', 'reason': 'the kitchen is closed'}", .done = "cancelled {id}") \
     C(poll_close, POLL_CLOSE, "poll.close", STATE_VERSION_2, CHAIRS, \
       .summary = "Close a poll now and decide it", .example = "{'id': 'lunch'}") \
+    C(poll_extend, POLL_EXTEND, "poll.extend", STATE_VERSION_5, CHAIRS, \
+      .summary = "Give an open poll a later deadline", \
+      .details = "See [Changing an open poll](SEMANTICS.md#changing-an-open-poll).", \
+      .example = "{'id': 'lunch', 'closes_at': 1900000000000, 'reason': 'holidays'}") \
+    C(poll_withdraw, POLL_WITHDRAW, "poll.withdraw", STATE_VERSION_5, CONTRIBUTORS, \
+      .summary = "Withdraw a candidate from an open poll", \
+      .details = "The member whom an option names can withdraw it until the deadline. Whoever " \
+                 "may end the poll can do so only before the first ballot. The option cannot " \
+                 "win, and all ballots stay valid.", \
+      .example = "{'id': 'board', 'question': 'seats', 'option': 'bob', 'reason': 'moving away'}", \
+      .done = "withdrew {option} from {id}") \
     C(poll_open, POLL_OPEN, "poll.open", STATE_VERSION_2, CHAIRS, .summary = "Open a poll", \
       .details = "Either `closes_at` or `open_for_ms` is needed. Without `classes`, all active " \
                  "members are on the [roll](SEMANTICS.md#the-roll).", \
@@ -113,7 +147,27 @@
     F(title, TEXT, REQUIRED, 0, 0, "Its title") \
     F(closes_at, TIME, REQUIRED, 0, 0, "When it closes")
 
+#define POLL_EXTENDED(F) \
+    F(poll, ID, REQUIRED, 0, 0, "The poll") \
+    F(title, TEXT, REQUIRED, 0, 0, "Its title") \
+    F(closes_at, TIME, REQUIRED, 0, 0, "When it closes now") \
+    F(by, ID, REQUIRED, 0, 0, "The member who extended it")
+
+#define OPTION_WITHDRAWN(F) \
+    F(poll, ID, REQUIRED, 0, 0, "The poll") \
+    F(question, ID, REQUIRED, 0, 0, "Its question") \
+    F(option, ID, REQUIRED, 0, 0, "The option") \
+    F(by, ID, REQUIRED, 0, 0, "The member who withdrew it")
+
+#define DECISION_STATED(F) \
+    F(poll, ID, REQUIRED, 0, 0, "The poll") \
+    F(question, ID, REQUIRED, 0, 0, "Its question") \
+    F(by, ID, REQUIRED, 0, 0, "The statement's author")
+
 #define POLL_EVENTS(E) \
+    E(decision_stated, DECISION_STATED, "decision.stated", "an outcome has a new statement") \
+    E(option_withdrawn, OPTION_WITHDRAWN, "option.withdrawn", "an option can no longer win") \
+    E(poll_extended, POLL_EXTENDED, "poll.extended", "an open poll has a later deadline") \
     E(poll_closed, POLL_CLOSED, "poll.closed", "a poll was closed or cancelled") \
     E(poll_opened, POLL_OPENED, "poll.opened", "a poll was opened")
 

@@ -1,6 +1,7 @@
 /* The queries `cluster.get` and `request`. */
 #include "common/codec/reply.h"
 #include "governance/cluster/cluster.h"
+#include "governance/cluster/logo.h"
 #include "governance/cluster/node.h"
 #include "governance/cluster/replacement.h"
 #include "governance/cluster/restore.h"
@@ -107,12 +108,17 @@ enum conclave_code query_cluster_get(const struct query *query)
         code = restore_load(query->transaction, &restored);
         code = code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
+    struct logo logo;
+    code = code == CONCLAVE_OK ? logo_load(query->transaction, &logo) : code;
     if (code != CONCLAVE_OK) {
         return code;
     }
     struct buffer *answer = query->answer;
-    query_begin(query, 16);
+    query_begin(query, (logo.picture.size > 0) + 16);
     pair_string(answer, "name", cluster.name);
+    if (logo.picture.size > 0) {
+        pair_bytes(answer, "logo", slice_of(logo.sha256, sizeof logo.sha256));
+    }
     pair_bytes(answer, "cluster", slice_of(cluster.id, ENVELOPE_CLUSTER_BYTES));
     pair_u64(answer, "created", cluster.created_ms);
     pair_string(answer, "chair", cluster.chair);

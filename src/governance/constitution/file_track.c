@@ -274,6 +274,10 @@ static enum conclave_code read_deciders(struct reading *reading, struct track_st
     if (step->kind == STEP_VOTE && reading->map.recuse && seats < 2) {
         return refuse(reading->context, REFUSAL_FILE_RECUSE_SEATS, .step = step->name);
     }
+    if (step->extend_ms > 0 && reading->track->managers.count == 0) {
+        file_place_step(reading->file, step, "extend");
+        return refuse(reading->context, REFUSAL_FILE_EXTEND_UNMANAGED, .step = step->name);
+    }
     return check_policies(reading, step);
 }
 

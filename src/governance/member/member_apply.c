@@ -107,7 +107,7 @@ static enum conclave_code change_bound(struct machine_context *context,
         .after = *after,
         .sets_status = body->status.data != NULL,
         .sets_other_fields = body->name.data != NULL || body->model.data != NULL ||
-                             body->weight != UINT64_MAX,
+                             body->kind.data != NULL || body->weight != UINT64_MAX,
         .classes = {body->classes, body->add_classes, body->remove_classes},
         .roles = {body->roles, body->add_roles, body->remove_roles}};
     return member_change_apply(context, &change);
@@ -240,6 +240,11 @@ static enum conclave_code update_member(struct machine_context *context,
     }
     struct member after = *before;
     enum conclave_code code = fill_member(context, body, &after);
+    /* Otherwise an officer could bar a voter from an open poll that requires `by`. */
+    if (code == CONCLAVE_OK && before->kind != MEMBER_MODEL && after.kind == MEMBER_MODEL &&
+        after.model.size == 0) {
+        return refuse(context, REFUSAL_KIND_NEEDS_MODEL, .member = before->id);
+    }
     if (code == CONCLAVE_OK && has_constitution(context)) {
         return change_bound(context, command, body, before, &after);
     }
@@ -281,6 +286,7 @@ static enum conclave_code decode_update(struct machine_context *context,
                                   : body_decode(context, command, &update);
     *body = (struct member_body){.id = update.id,
                                  .name = update.name,
+                                 .kind = update.kind,
                                  .status = update.status,
                                  .weight = update.weight,
                                  .classes = update.classes,

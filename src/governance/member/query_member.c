@@ -5,6 +5,7 @@
 #include "governance/member/member_key.h"
 #include "governance/member/member_spelling.h"
 #include "governance/member/query_member.h"
+#include "governance/state/match.h"
 #include "common/schema/member.h"
 
 #define MEMBER_PAIRS 12u
@@ -189,6 +190,80 @@ static enum conclave_code list_spellings(const struct query *query, struct slice
     return code;
 }
 
+/* Answers with the members who have these ids. */
+static enum conclave_code list_ids(const struct query *query, const msgpack_object *array)
+{
+    const msgpack_object *ids;
+    uint32_t count;
+    if (codec_get_array(array, 0, LIMIT_LISTED_IDS, &ids, &count) != CONCLAVE_OK) {
+        return query_refuse(query, CONCLAVE_BAD_REQUEST, "ids has more than %u items",
+                            LIMIT_LISTED_IDS);
+    }
+    struct page page;
+    enum conclave_code code = CONCLAVE_OK;
+    page_open(&page, LIMIT_LISTED_IDS);
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < count && !page_full(&page); i++) {
+        struct slice id;
+        uint32_t number;
+        bool key_ended;
+        code = codec_get_string(&ids[i], &id) == CONCLAVE_OK
+                   ? member_find(query->transaction, id, &number, &key_ended)
+                   : query_refuse(query, CONCLAVE_BAD_REQUEST, "ids must be texts");
+        code = code == CONCLAVE_OK ? write_numbered(query, number, &page.item) : code;
+        if (code == CONCLAVE_OK && !page_claim_item(&page)) {
+            break;
+        }
+        code = code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    if (code == CONCLAVE_OK) {
+        code = page_finish(&page, query);
+    }
+    page_close(&page);
+    return code;
+}
+
+struct naming {
+    struct match match;
+    struct buffer seen;
+};
+
+static enum conclave_code write_named(const struct query *query, void *context, struct slice id,
+                                      struct slice value, struct buffer *item)
+{
+    struct naming *naming = context;
+    struct member member;
+    uint32_t number;
+    bool key_ended;
+    buffer_clear(&naming->seen);
+    buffer_append(&naming->seen, id.data, id.size);
+    enum conclave_code code = member_find_decode(value, &number, &key_ended);
+    if (code == CONCLAVE_OK) {
+        code = member_load(query->transaction, number, &member);
+    }
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    match_begin(&naming->match);
+    match_add_id(&naming->match, id);
+    (void)match_add(&naming->match, member.name, id);
+    return match_is_complete(&naming->match) ? write_numbered(query, number, item)
+                                             : match_status(&naming->match);
+}
+
+static enum conclave_code list_named(const struct query *query,
+                                     const struct member_list_params *params, struct scan *scan)
+{
+    struct naming naming;
+    buffer_init(&naming.seen, LIMIT_ID_BYTES);
+    enum conclave_code code = match_open(&naming.match, query, "named", params->named);
+    if (code == CONCLAVE_OK) {
+        code = query_list_matching(query, params->limit, scan, write_named, &naming, &naming.seen);
+    }
+    match_close(&naming.match);
+    buffer_close(&naming.seen);
+    return code;
+}
+
 enum conclave_code query_member_list(const struct query *query)
 {
     struct member_list_params params;
@@ -199,6 +274,9 @@ enum conclave_code query_member_list(const struct query *query)
     if (params.spelled.size > 0) {
         return list_spellings(query, params.spelled);
     }
+    if (params.ids != NULL) {
+        return list_ids(query, params.ids);
+    }
     if (params.applicants) {
         return list_applicants(query, &params);
     }
@@ -207,6 +285,9 @@ enum conclave_code query_member_list(const struct query *query)
     key_begin(&prefix, KEY_MEMBER_ID);
     scan_begin(&scan, &prefix);
     code = query_scan_after(query, &scan, params.after);
+    if (code == CONCLAVE_OK && params.named.data != NULL) {
+        return list_named(query, &params, &scan);
+    }
     return code == CONCLAVE_OK ? query_list(query, params.limit, &scan, write_member, NULL) : code;
 }
 

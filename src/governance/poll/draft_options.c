@@ -1,10 +1,14 @@
 /* See draft_options.h. */
 #include "governance/poll/draft_options.h"
 
+#include "common/base/state_version.h"
+#include "common/codec/object.h"
+#include "governance/member/member.h"
 #include "governance/poll/poll_subjects.h"
 #include "governance/poll/replace.h"
 #include "governance/poll/straw.h"
 #include "governance/proposal/proposal.h"
+#include "governance/state/query.h"
 
 #define NONE_TITLE "None of these"
 
@@ -12,6 +16,8 @@ struct option_body {
     struct slice id;
     struct slice title;
     struct slice proposal;
+    struct slice member; /* from STATE_VERSION_5 on, as is the next field */
+    struct slice description;
 };
 
 /* Returns whether the method lets voters prefer none of the options. */
@@ -59,22 +65,63 @@ static enum conclave_code attach_proposal(struct machine_context *context, const
     return CONCLAVE_OK;
 }
 
+/* Checks the fields that become the option's note (poll_note.h). `maps` are the question's options.
+ * A member stands at most once, so that the opener cannot take the right to withdraw them all. */
+static enum conclave_code check_note(struct machine_context *context,
+                                     const struct poll_question *question,
+                                     const msgpack_object *maps, const struct option_body *body)
+{
+    uint32_t number;
+    bool key_ended;
+    if (body->description.size > LIMIT_OPTION_DESCRIPTION_BYTES) {
+        return refuse(context, REFUSAL_TEXT_LONG,
+                      .field = slice_of_text("questions.options.description"),
+                      .got = body->description.size, .limit = LIMIT_OPTION_DESCRIPTION_BYTES);
+    }
+    if (body->member.data == NULL) {
+        return CONCLAVE_OK;
+    }
+    if (body->proposal.size > 0) {
+        return refuse(context, REFUSAL_CANDIDATE_PROPOSAL, .question = question->id,
+                      .value = body->id);
+    }
+    for (uint32_t i = 0; i < question->option_count; i++) {
+        const msgpack_object *other = query_map_value(&maps[i], "member");
+        if (other != NULL && codec_is_text(other, body->member)) {
+            return refuse(context, REFUSAL_CANDIDATE_TWICE, .member = body->member,
+                          .question = question->id);
+        }
+    }
+    enum conclave_code code = member_find(context->transaction, body->member, &number, &key_ended);
+    return code == CONCLAVE_NOT_FOUND
+               ? refuse(context, REFUSAL_MEMBER_UNKNOWN, .member = body->member)
+               : code;
+}
+
+/* Reads the next of the question's options, which are `maps`. */
 static enum conclave_code parse_option(struct machine_context *context, struct poll *poll,
-                                       struct poll_question *question, const msgpack_object *map)
+                                       struct poll_question *question, const msgpack_object *maps)
 {
     static const struct codec_field fields[] = {
         {"id", CODEC_STRING, true, offsetof(struct option_body, id), 0, 0},
         {"title", CODEC_STRING, false, offsetof(struct option_body, title), 0, 0},
         {"proposal", CODEC_STRING, false, offsetof(struct option_body, proposal), 0, 0},
+        {"member", CODEC_STRING, false, offsetof(struct option_body, member), 0, 0},
+        {"description", CODEC_STRING, false, offsetof(struct option_body, description), 0, 0},
     };
     struct option_body body = {0};
-    enum conclave_code code = codec_decode_map(map, fields, sizeof fields / sizeof fields[0], true,
+    size_t count = sizeof fields / sizeof fields[0] -
+                   (context->head.state_version < STATE_VERSION_5 ? 2 : 0);
+    enum conclave_code code = codec_decode_map(&maps[question->option_count], fields, count, true,
                                                &body, &context->error);
     if (code == CONCLAVE_OK) {
         code = check_id(context, "questions.options.id", body.id);
     }
     if (code == CONCLAVE_OK) {
         code = check_text(context, "questions.options.title", body.title, 0, LIMIT_TITLE_BYTES);
+    }
+    if (code == CONCLAVE_OK) {
+        code = check_note(context, question, maps, &body);
     }
     if (code != CONCLAVE_OK) {
         return code;
@@ -122,7 +169,7 @@ static enum conclave_code parse_options(struct machine_context *context, struct 
     question->first_option = poll->option_count;
     enum conclave_code code = CONCLAVE_OK;
     for (uint32_t i = 0; code == CONCLAVE_OK && i < count; i++) {
-        code = parse_option(context, poll, question, &items[i]);
+        code = parse_option(context, poll, question, items);
     }
     return code;
 }

@@ -7,10 +7,11 @@
 #include "governance/poll/tally_record.h"
 
 /* Versions of the stored records. POLL: 2 adds the roll, which polls may share, 3 the options,
- * delegations and the hash of the questions, 4 the fields for a constitution. PROGRESS: 2 adds the
+ * delegations and the hash of the questions, 4 the fields for a constitution, 5 extensions and
+ * withdrawals. PROGRESS: 2 adds the
  * number of roll changes, 3 the chair who ended the poll early. Each record is written in the
  * earliest version that can hold it. */
-#define POLL_VERSION     4u
+#define POLL_VERSION     5u
 #define PROGRESS_VERSION 3u
 
 const char *poll_state_name(enum poll_state state)
@@ -135,9 +136,40 @@ static uint32_t decode_roll_labels(struct decoder *decoder, struct slice *labels
     return count;
 }
 
+static bool has_changes(const struct poll *poll)
+{
+    bool has = poll->extend_ms > 0 || poll->extensions > 0;
+    for (uint32_t i = 0; i < poll->question_count; i++) {
+        has = has || poll->questions[i].withdrawn != 0;
+    }
+    return has;
+}
+
+/* A poll from before state machine version 4 has no hash of its questions, but can be extended. */
+static void encode_changes(struct buffer *buffer, const struct poll *poll)
+{
+    encode_u8(buffer, poll->has_asked ? 1 : 0);
+    encode_u64(buffer, poll->extend_ms);
+    encode_u8(buffer, (uint8_t)poll->extensions);
+    for (uint32_t i = 0; i < poll->question_count; i++) {
+        encode_u32(buffer, poll->questions[i].withdrawn);
+    }
+}
+
+static void decode_changes(struct decoder *decoder, bool stored, struct poll *poll)
+{
+    poll->has_asked = stored ? decode_u8(decoder) != 0 : poll->has_asked;
+    poll->extend_ms = stored ? decode_u64(decoder) : 0;
+    poll->extensions = stored ? decode_u8(decoder) : 0;
+    for (uint32_t i = 0; i < poll->question_count; i++) {
+        poll->questions[i].withdrawn = stored ? decode_u32(decoder) : 0;
+    }
+}
+
 void poll_encode(struct buffer *buffer, const struct poll *poll)
 {
-    uint8_t version = poll->constitution > 0       ? 4
+    uint8_t version = has_changes(poll)            ? 5
+                      : poll->constitution > 0     ? 4
                       : poll->has_asked            ? 3
                       : poll->roll != poll->number ? 2
                                                    : 1;
@@ -175,6 +207,9 @@ void poll_encode(struct buffer *buffer, const struct poll *poll)
         encode_u8(buffer, (uint8_t)poll->pool);
         encode_u32(buffer, poll->recused);
         encode_u32(buffer, poll->call);
+    }
+    if (version > 4) {
+        encode_changes(buffer, poll);
     }
 }
 
@@ -236,6 +271,7 @@ enum conclave_code poll_decode(struct poll *poll, struct slice record)
     poll->pool = version > 3 ? decode_u8(&decoder) : POLL_POOL_COMMON;
     poll->recused = version > 3 ? decode_u32(&decoder) : 0;
     poll->call = version > 3 ? decode_u32(&decoder) : 0;
+    decode_changes(&decoder, version > 4, poll);
     return decoder_done(&decoder) && poll->pool <= POLL_POOL_APPLICATION ? CONCLAVE_OK
                                                                          : CONCLAVE_CORRUPT;
 }

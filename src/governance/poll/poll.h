@@ -1,5 +1,5 @@
 /* Polls. A poll has a part that is frozen when it opens (questions, policies, sums of the roll),
- * and its progress (state, counts, tallies).
+ * and its progress (state, counts, tallies). Only poll_change.c changes the first part.
  *
  * The frozen part is the record POLL, and the progress is the record PROGRESS. While a batch is
  * applied, the context keeps the current poll decoded. So a batch of ballots for one poll reads and
@@ -69,8 +69,9 @@ struct poll_question {
     bool fixed_order;  /* clients show the options in the listed order */
     uint32_t contest;  /* index into poll.sums: the number of earlier questions with options */
     struct policy policy;
-    uint8_t veto_label;   /* index into poll.veto_classes, or POLL_NO_LABEL */
-    uint8_t expert_label; /* index into poll.domains, or POLL_NO_LABEL */
+    contest_set withdrawn; /* options that cannot win any more (poll_change.c) */
+    uint8_t veto_label;    /* index into poll.veto_classes, or POLL_NO_LABEL */
+    uint8_t expert_label;  /* index into poll.domains, or POLL_NO_LABEL */
 };
 
 /* The sums of one question, which change with each ballot. */
@@ -133,6 +134,9 @@ struct poll {
     enum poll_pool pool;
     uint32_t recused; /* number of a member who is left off the roll; 0: none */
     uint32_t call;    /* 2 or more for a further call (call.h); otherwise 0 */
+    /* How much later a manager may set the deadline of a binding vote; 0: not at all. */
+    uint64_t extend_ms;
+    uint32_t extensions; /* how often `closes_at_ms` was moved */
 
     /* The roll (the list of voters) and its totals, also frozen when the poll opens. */
     uint32_t roll; /* number of the poll that froze the roll: an earlier poll if it is shared */
@@ -177,6 +181,13 @@ struct poll {
 static inline bool poll_is_straw(const struct poll *poll)
 {
     return poll->constitution > 0 && poll->author.size > 0;
+}
+
+/* Returns the latest deadline that poll.extend can give the poll. */
+static inline uint64_t poll_latest_deadline(const struct poll *poll)
+{
+    return poll->extend_ms > 0 ? poll->closes_at_ms + poll->extend_ms
+                               : poll->opened_at_ms + LIMIT_POLL_DURATION_MS;
 }
 
 const char *poll_state_name(enum poll_state state);

@@ -16,8 +16,10 @@ struct contest poll_contest(const struct poll *poll, uint32_t question)
 {
     ASSERT(question < poll->question_count && poll->questions[question].option_count > 0);
     const struct poll_question *asked = &poll->questions[question];
-    return (struct contest){
-        .rule = &asked->policy.rule, .options = asked->option_count, .seats = asked->seats};
+    return (struct contest){.rule = &asked->policy.rule,
+                            .options = asked->option_count,
+                            .seats = asked->seats,
+                            .withdrawn = asked->withdrawn};
 }
 
 uint32_t poll_option_find(const struct poll *poll, const struct poll_question *question,
@@ -82,6 +84,7 @@ void poll_clear_options(struct poll *poll)
     poll->delegation_steps = 0;
     poll->delegation_quorum = false;
     poll->has_asked = false;
+    memset(poll->asked, 0, sizeof poll->asked); /* an extension stores it */
     for (uint32_t i = 0; i < poll->question_count; i++) {
         poll->questions[i].option_count = 0;
         poll->questions[i].seats = 0;

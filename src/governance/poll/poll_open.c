@@ -3,6 +3,7 @@
 #include "common/base/state_version.h"
 #include "governance/group/group.h"
 #include "governance/poll/poll_draft.h"
+#include "governance/poll/poll_note.h"
 #include "governance/poll/poll_possible.h"
 #include "governance/poll/poll_request.h"
 #include "governance/poll/replace.h"
@@ -18,6 +19,7 @@ struct open_body {
     const msgpack_object *imported;
     struct slice category;            /* from STATE_VERSION_4 on */
     const msgpack_object *delegation; /* from STATE_VERSION_4 on */
+    struct slice description;         /* from STATE_VERSION_5 on */
 };
 
 struct imported_body {
@@ -197,12 +199,15 @@ static enum conclave_code parse_poll(struct machine_context *context, const stru
         {"open_for_ms", CODEC_U64, false, offsetof(struct open_body, open_for_ms), 0, 0},
         {"classes", CODEC_ARRAY, false, offsetof(struct open_body, classes), 0, 0},
         {"imported", CODEC_MAP, false, offsetof(struct open_body, imported), 0, 0},
-        /* The last two fields are new in version 4. */
+        /* The next two fields are new in version 4, and the last one in version 5. */
         {"category", CODEC_STRING, false, offsetof(struct open_body, category), 0, 0},
         {"delegation", CODEC_MAP, false, offsetof(struct open_body, delegation), 0, 0},
+        {"description", CODEC_STRING, false, offsetof(struct open_body, description), 0, 0},
     };
     struct open_body body = {.closes_at_ms = UINT64_MAX, .open_for_ms = UINT64_MAX};
-    size_t field_count = count_fields(context, sizeof fields / sizeof fields[0], 2);
+    size_t known = sizeof fields / sizeof fields[0] -
+                   (context->head.state_version < STATE_VERSION_5);
+    size_t field_count = count_fields(context, known, 2);
     enum conclave_code code = codec_decode_map(command->envelope->body, fields, field_count, true,
                                                &body, &context->error);
     if (code == CONCLAVE_OK && has_constitution(context)) {
@@ -213,6 +218,10 @@ static enum conclave_code parse_poll(struct machine_context *context, const stru
     }
     if (code == CONCLAVE_OK) {
         code = check_text(context, "title", body.title, 1, LIMIT_TITLE_BYTES);
+    }
+    if (code == CONCLAVE_OK && body.description.size > LIMIT_DESCRIPTION_BYTES) {
+        code = refuse(context, REFUSAL_TEXT_LONG, .field = slice_of_text("description"),
+                      .got = body.description.size, .limit = LIMIT_DESCRIPTION_BYTES);
     }
     if (code == CONCLAVE_OK) {
         code = poll_draft_place(context, body.id);
@@ -274,6 +283,9 @@ enum conclave_code poll_apply_open(struct machine_context *context, const struct
         code = poll_draft_write(context, poll, &roll);
     }
     roll_draft_close(&roll);
+    if (code == CONCLAVE_OK) {
+        code = poll_notes_open(context, poll, command->envelope->body);
+    }
     if (code == CONCLAVE_OK) {
         code = straw_opened(context, command, poll);
     }

@@ -66,6 +66,7 @@ static enum conclave_code draft(struct machine_context *context, const struct po
     poll->delegation_quorum = request->delegation_quorum && !MUTANT(carried_never_in_track_quorum);
     poll->pool = request->pool;
     poll->recused = request->recused;
+    poll->extend_ms = request->extend_ms;
     poll->call = request->call > 1 ? request->call : 0;
     poll->early_close = poll->early_close && poll->call == 0;
     poll->id = id;

@@ -283,15 +283,6 @@ void query_write_contest(struct buffer *buffer, const struct poll *poll, uint32_
                               .result = result,
                               .sums = sums->cast};
     contest_sum(&writing.sums, &sums->carried);
-    codec_write_text(buffer, "options");
-    codec_write_array(buffer, asked->option_count);
-    for (uint32_t i = 0; i < asked->option_count; i++) {
-        codec_write_map(buffer, 4);
-        pair_string(buffer, "id", writing.options[i].id);
-        pair_string(buffer, "title", writing.options[i].title);
-        pair_string_or_nil(buffer, "proposal", writing.options[i].proposal);
-        pair_u64(buffer, "proposal_revision", writing.options[i].proposal_revision);
-    }
     pair_u64(buffer, "seats", asked->seats);
     pair_string_or_nil(buffer, "none", asked->none);
     pair_text(buffer, "order", asked->fixed_order ? "fixed" : "shuffled");

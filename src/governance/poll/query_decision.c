@@ -3,6 +3,7 @@
 #include "governance/member/member.h"
 #include "governance/poll/decision.h"
 #include "governance/poll/in_force.h"
+#include "governance/poll/poll_note.h"
 #include "governance/poll/query_contest.h"
 #include "governance/poll/query_poll.h"
 #include "governance/poll/roll_change.h"
@@ -194,11 +195,21 @@ static enum conclave_code get_decision(const struct query *query,
     }
     uint64_t enacted_index = 0;
     code = code == CONCLAVE_OK ? find_enactment(query, poll, params->poll, &enacted_index) : code;
+    uint32_t statements = 0;
+    if (code == CONCLAVE_OK) {
+        code =
+            poll_statement_count(query->transaction, poll->number, decision.question, &statements);
+    }
     if (code != CONCLAVE_OK) {
         return code;
     }
-    query_begin_shape(query, count_pairs(poll) + 1 + (enacted_index != 0));
+    query_begin_shape(query,
+                      count_pairs(poll) + 1 + (enacted_index != 0) + (statements > 0 ? 2 : 0));
     code = write_pairs(query, query->answer, &decision, poll);
+    if (code == CONCLAVE_OK) {
+        code = poll_statements_write(query, poll->number, decision.question, statements, true,
+                                     query->answer);
+    }
     if (enacted_index != 0) {
         pair_u64(query->answer, "enacted_index", enacted_index);
     }
@@ -245,11 +256,19 @@ static enum conclave_code write_decision(const struct query *query, struct decis
         return CONCLAVE_OK;
     }
     enum conclave_code code = load_poll(query, decision->poll, items->poll);
+    uint32_t statements = 0;
+    if (code == CONCLAVE_OK) {
+        code = poll_statement_count(query->transaction, decision->poll, decision->question,
+                                    &statements);
+    }
     if (code != CONCLAVE_OK) {
         return code;
     }
-    codec_write_map(item, count_pairs(items->poll));
-    return write_pairs(query, item, decision, items->poll);
+    codec_write_map(item, count_pairs(items->poll) + (statements > 0));
+    code = write_pairs(query, item, decision, items->poll);
+    return code == CONCLAVE_OK ? poll_statements_write(query, decision->poll, decision->question,
+                                                       statements, false, item)
+                               : code;
 }
 
 static enum conclave_code write_item(const struct query *query, void *context, struct slice id,

@@ -8,6 +8,7 @@
 #include "governance/member/query_member.h"
 #include "governance/poll/ballot.h"
 #include "governance/poll/carried_by.h"
+#include "governance/poll/poll_note.h"
 #include "governance/poll/roll.h"
 #include "governance/state/head.h"
 
@@ -53,6 +54,11 @@ void query_write_binding(struct buffer *buffer, const struct poll *poll)
     }
 }
 
+static uint32_t count_pairs(const struct poll *poll)
+{
+    return POLL_PAIRS + query_count_binding(poll) + (poll->extensions > 0);
+}
+
 static void write_pairs(struct buffer *buffer, const struct poll *poll)
 {
     const char *by = poll_closed_by_name(poll->closed_by);
@@ -63,6 +69,9 @@ static void write_pairs(struct buffer *buffer, const struct poll *poll)
     pair_string(buffer, "author", poll->author);
     pair_u64(buffer, "opened_at", poll->opened_at_ms);
     pair_u64(buffer, "closes_at", poll->closes_at_ms);
+    if (poll->extensions > 0) {
+        pair_u64(buffer, "extended", poll->extensions);
+    }
     codec_write_text(buffer, "closed_at");
     if (by == NULL) {
         codec_write_nil(buffer);
@@ -116,9 +125,19 @@ enum conclave_code query_write_recused(const struct query *query, struct buffer 
 
 static enum conclave_code write_poll(const struct query *query, const struct poll *poll)
 {
-    query_begin_shape(query, POLL_PAIRS + 2 + query_count_binding(poll) + (poll->recused != 0));
+    struct buffer notes;
+    uint32_t note_count;
+    buffer_init(&notes, LIMIT_PAGE_BYTES);
+    enum conclave_code code = poll_notes_write(query, poll, &notes, &note_count);
+    query_begin_shape(query, count_pairs(poll) + 2 + (poll->recused != 0) + note_count);
     write_pairs(query->answer, poll);
-    enum conclave_code code = query_write_delegation(query, query->answer, poll);
+    if (code == CONCLAVE_OK && note_count > 0) {
+        codec_write_raw(query->answer, buffer_slice(&notes));
+    }
+    buffer_close(&notes);
+    if (code == CONCLAVE_OK) {
+        code = query_write_delegation(query, query->answer, poll);
+    }
     if (code == CONCLAVE_OK) {
         code = query_write_recused(query, query->answer, poll);
     }
@@ -191,7 +210,7 @@ static enum conclave_code write_matching(const struct query *query, struct poll_
         wanted = items->on_roll;
     }
     if (code == CONCLAVE_OK && wanted) {
-        codec_write_map(item, POLL_PAIRS + query_count_binding(poll));
+        codec_write_map(item, count_pairs(poll));
         write_pairs(item, items->poll);
     }
     return code;

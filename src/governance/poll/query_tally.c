@@ -1,6 +1,7 @@
 /* Writes the map "tally", and answers the query `tally`. */
 #include "governance/effect/effect_store.h"
 #include "governance/poll/decision.h"
+#include "governance/poll/poll_note.h"
 #include "governance/poll/query_contest.h"
 #include "governance/poll/query_poll.h"
 #include "governance/proposal/query_standing.h"
@@ -73,10 +74,12 @@ static enum conclave_code write_verdict_of(const struct query *query, struct buf
     }
     write_verdict(buffer, &decision.verdict,
                   has_options || is_open ? slice_of_text(text) : decision.text);
-    if (has_options) {
-        query_write_contest(buffer, poll, question, &result);
+    if (!has_options) {
+        return CONCLAVE_OK;
     }
-    return CONCLAVE_OK;
+    enum conclave_code code = poll_options_write(query, poll, &poll->questions[question], buffer);
+    query_write_contest(buffer, poll, question, &result);
+    return code;
 }
 
 static void write_figures(struct buffer *buffer, const struct poll *poll, uint32_t question)

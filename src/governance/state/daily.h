@@ -7,7 +7,8 @@
 enum daily_kind {
     DAILY_APPLICANTS = 1, /* applicants registered; LIMIT_REGISTERED_A_DAY */
     DAILY_STRAW,          /* questions of straw polls; LIMIT_STRAW_A_DAY */
-    DAILY_AMENDMENTS /* submitted or revised. Each is a notice, and a flood would bury others */
+    DAILY_RENAMES = 6,    /* of their own name; LIMIT_RENAMES_A_DAY */
+    DAILY_AMENDMENTS = 3 /* submitted or revised. Each is a notice, and a flood would bury others */
 };
 
 /* Refuses the command if `count` more would take its author above the limit. Writes nothing. */

@@ -16,6 +16,7 @@ struct query;
 #define COMMAND_HANDLERS(H)                                   \
     H("ballot.cast", ballot_apply_cast)                       \
     H("cluster.archive", cluster_apply_archive)               \
+    H("cluster.describe", cluster_apply_describe)             \
     H("cluster.set", cluster_apply_set)                       \
     H("cluster.set-aside", set_aside_apply)                   \
     H("cluster.signers", signers_apply_command)               \
@@ -29,6 +30,7 @@ struct query;
     H("comment.resolve", comment_apply_resolve)               \
     H("comment.unhide", comment_apply_unhide)                 \
     H("constitution.apply", constitution_apply)               \
+    H("decision.state", decision_apply_state)                 \
     H("delegation.end", delegation_apply_end)                 \
     H("delegation.set", delegation_apply_set)                 \
     H("group.add", group_apply_add)                           \
@@ -41,6 +43,7 @@ struct query;
     H("member.add-key", member_apply_add_key)                 \
     H("member.admit", member_apply_admit)                     \
     H("member.remove-key", member_apply_remove_key)           \
+    H("member.rename", member_apply_rename)                   \
     H("member.revoke", member_apply_revoke)                   \
     H("member.rotate-key", member_apply_rotate_key)           \
     H("member.update", member_apply_update)                   \
@@ -52,7 +55,9 @@ struct query;
     H("policy.put", policy_apply_put)                         \
     H("poll.cancel", poll_apply_cancel)                       \
     H("poll.close", poll_apply_close)                         \
+    H("poll.extend", poll_apply_extend)                       \
     H("poll.open", poll_apply_open)                           \
+    H("poll.withdraw", poll_apply_withdraw)                   \
     H("proposal.move", proposal_apply_move)                   \
     H("proposal.reject", proposal_apply_reject)               \
     H("proposal.repeat", proposal_apply_repeat)               \
@@ -69,6 +74,7 @@ struct query;
     H("ballot.get", query_ballot_get)                   \
     H("ballot.list", query_ballot_list)                 \
     H("cluster.get", query_cluster_get)                 \
+    H("cluster.logo", query_cluster_logo)               \
     H("comment.count", query_comment_count)             \
     H("comment.get", query_comment_get)                 \
     H("comment.list", query_comment_list)               \
@@ -104,6 +110,7 @@ struct query;
     H("task.get", query_task_get)                       \
     H("task.history", query_task_history)               \
     H("task.list", query_task_list)                     \
+    H("text.search", query_text_search)                 \
     H("todo", query_todo)                               \
     H("proposal.reviews", query_proposal_reviews)       \
     H("proposal.steps", query_proposal_steps)           \

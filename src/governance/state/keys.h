@@ -12,6 +12,7 @@
  *   space           parts                       value                            written in
  *   HEAD                                        log time and counters            head.c
  *   CLUSTER                                     what genesis or a restore set    cluster.c
+ *   LOGO                                        its hash, the picture            logo.c
  *   BATCH           index u64                   codes of its commands, events    replies.c
  *   BATCH           index u64, position u32     more events, from this one on    replies.c
  *   REPLY           nonce 16, member u32        hash of the envelope, reply      replies.c
@@ -53,6 +54,7 @@
  *   BALLOT          poll u32, member u32        answers, place in the log        ballot.c
  *   CONTEST         poll u32, question u8,      sums of the options (part 0:     poll_contest.c
  *                   part u8                     ballots, 1: carried votes)
+ *   POLL_NOTE       poll u32, kind u8, item u32 a description, statement, etc.   poll_note.c
  *   DECISION        "poll/question"             the outcome; never changes       decision.c
  *   CARRIED         poll u32                    votes that delegates carried     poll_contest.c
  *   CARRIED_BY      poll u32, first member u32  members with their delegates     carried_by.c
@@ -176,6 +178,8 @@ enum key_space {
     KEY_ROLL_SHARED = 0x4a,
     KEY_ROLL_OPEN = 0x4b,
     KEY_CONTEST = 0x4f,
+    KEY_POLL_NOTE = 0xd0,
+    KEY_LOGO = 0xd1,
     KEY_CARRIED = 0x70,
     KEY_CARRIED_BY = 0x71,
     KEY_DELEGATION = 0x72,

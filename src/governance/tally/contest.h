@@ -20,8 +20,9 @@
 
 struct contest {
     const struct tally_rule *rule;
-    uint32_t options; /* number of options, 1..CONTEST_OPTIONS_MAX */
-    uint32_t seats;   /* number of winners, 1..options */
+    uint32_t options;      /* number of options, 1..CONTEST_OPTIONS_MAX */
+    uint32_t seats;        /* number of winners, 1..options */
+    contest_set withdrawn; /* options that cannot win; rankings skip them */
 };
 
 /* One voter's answer about the options of a contest, with vetoes and reviews.

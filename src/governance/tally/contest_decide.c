@@ -38,12 +38,17 @@ bool contest_beats_none(const struct tally_rule *rule, uint64_t preferred, uint6
            tally_share_reaches(preferred, preferred + against, rule->pass, rule->comparison);
 }
 
+static bool stands(const struct contest *contest, uint32_t option)
+{
+    return !contest_set_has(&contest->withdrawn, option) || MUTANT(withdrawn_option_wins);
+}
+
 static contest_set passing_votes(const struct contest *contest, const struct contest_sums *sums,
                                  const struct contest_base *base)
 {
     contest_set passes = CONTEST_SET_EMPTY;
     for (uint32_t i = 0; i < contest->options; i++) {
-        if (contest_votes_pass(contest->rule, sums->votes[i], base)) {
+        if (stands(contest, i) && contest_votes_pass(contest->rule, sums->votes[i], base)) {
             contest_set_add(&passes, i);
         }
     }
@@ -57,7 +62,7 @@ static contest_set passing_ranks(const struct contest *contest, const struct con
     uint32_t none = contest->options;
     contest_set passes = CONTEST_SET_EMPTY;
     for (uint32_t i = 0; i < contest->options; i++) {
-        bool may_win = sums->votes[i] > 0 &&
+        bool may_win = stands(contest, i) && sums->votes[i] > 0 &&
                        (!rule->has_none || MUTANT(none_ignored) ||
                         contest_beats_none(rule, sums->pairs[i][none], sums->pairs[none][i]));
         if (may_win) {
@@ -291,7 +296,9 @@ void contest_decide(const struct contest_parts *parts, const struct contest *con
     decide_gates(parts, contest, roll, result, &result->verdict);
     decide_support(contest, sums, result);
     if (rule->method == TALLY_STV) {
-        result->verdict.support_passes = base.answered > 0;
+        /* `quota` is 0 until the papers are counted. They may rank only withdrawn options. */
+        result->verdict.support_passes = base.answered > 0 &&
+                                         (result->quota == 0 || result->of > 0);
     }
     result->verdict.outcome = outcome_of(&result->verdict, clear);
 }

@@ -230,8 +230,22 @@ static void next_stage(struct count *count)
     move_papers(count, option, 0, 0);
 }
 
-/* Returns the options that at least one paper ranks, and sets the weight of all papers. */
-static contest_set ranked_options(const struct stv_papers *papers, uint64_t *weight)
+/* Returns whether the paper ranks an option that has not withdrawn. Others are not valid, so they
+ * do not raise the quota. */
+static bool is_valid(const struct contest *contest, const struct stv_papers *papers, uint32_t paper)
+{
+    const contest_index *order = papers->orders + (size_t)paper * papers->options;
+    for (uint32_t i = 0; i < papers->options && order[i] != STV_END; i++) {
+        if (!contest_set_has(&contest->withdrawn, order[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Returns the standing options that some paper ranks, and sets the weight of all valid papers. */
+static contest_set ranked_options(const struct contest *contest, const struct stv_papers *papers,
+                                  uint64_t *weight)
 {
     contest_set ranked = CONTEST_SET_EMPTY;
     *weight = 0;
@@ -240,8 +254,9 @@ static contest_set ranked_options(const struct stv_papers *papers, uint64_t *wei
         for (uint32_t j = 0; j < papers->options && order[j] != STV_END; j++) {
             contest_set_add(&ranked, order[j]);
         }
-        *weight += papers->weights[i];
+        *weight += is_valid(contest, papers, i) ? papers->weights[i] : 0;
     }
+    contest_set_remove_all(&ranked, &contest->withdrawn);
     return ranked;
 }
 
@@ -250,11 +265,11 @@ enum conclave_code stv_count(const struct contest *contest, const struct stv_pap
 {
     ASSERT(contest->rule->method == TALLY_STV && papers->options == contest->options);
     uint64_t valid;
-    result->passes = ranked_options(papers, &valid);
+    result->passes = ranked_options(contest, papers, &valid);
     ASSERT(valid <= LIMIT_STV_WEIGHT);
     result->of = valid;
     result->quota = valid / (contest->seats + 1) + 1;
-    if (papers->count == 0) {
+    if (contest_set_is_empty(&result->passes)) {
         return CONCLAVE_OK;
     }
     struct count count = {.contest = contest,
@@ -269,7 +284,9 @@ enum conclave_code stv_count(const struct contest *contest, const struct stv_pap
     memset(count.lists, 0xff, sizeof count.lists); /* fills the lists with NO_PAPER */
     for (uint32_t i = 0; i < papers->count; i++) {
         count.states[i].value = STV_UNITS;
-        place_paper(&count, i, 0);
+        if (is_valid(contest, papers, i)) {
+            place_paper(&count, i, 0);
+        }
     }
     while (end_stage(&count)) {
         next_stage(&count);

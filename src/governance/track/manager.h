@@ -38,6 +38,11 @@ bool manager_tracks_have(const struct manager_tracks *tracks, struct slice id);
 enum conclave_code manager_acted(struct machine_context *context, const struct command *command,
                                  struct slice proposal, struct slice reason) MUST_USE;
 
+/* Reports that a poll has a later deadline. Does nothing unless it is the vote step of this
+ * proposal, whose id may be empty. */
+enum conclave_code workflow_vote_extended(struct machine_context *context, struct slice proposal,
+                                          struct slice poll, uint64_t closes_ms) MUST_USE;
+
 /* Reports that the constitution has changed, so that undecided proposals follow the new one. */
 enum conclave_code workflow_constitution_changed(struct machine_context *context) MUST_USE;
 

@@ -88,6 +88,7 @@ struct step_map {
     uint64_t within_ms;
     uint64_t at_least_ms;
     uint64_t report_ms;
+    uint64_t extend_ms;
     bool keep_reviews;
     struct slice policy;
     const msgpack_object *policies;
@@ -152,6 +153,7 @@ static const struct codec_field file_vote_fields[] = {
     FIELD("open_for", U64, true, within_ms),
     FIELD("classes", ARRAY, false, classes),
     FIELD("delegation", MAP, false, delegation),
+    FIELD("extend", U64, false, extend_ms),
 };
 static const struct codec_field enact_fields[] = {
     NAME_AND_KIND,
@@ -320,6 +322,10 @@ static enum conclave_code parse_vote(struct machine_context *context, const stru
     }
     enum conclave_code code = check_policy(context, step, "policy", map->policy);
     step->policy = map->policy;
+    step->extend_ms = map->extend_ms;
+    if (code == CONCLAVE_OK && map->extend_ms > 0) {
+        code = check_time(context, step, "extend", map->extend_ms);
+    }
     if (code == CONCLAVE_OK && map->policies != NULL) {
         code = parse_policies(context, map->policies, step);
     }

@@ -83,6 +83,7 @@ struct track_step {
     /* Longest chain of delegates that counts; 0: delegations do not count. */
     uint32_t delegation_steps;
     bool delegation_quorum;
+    uint64_t extend_ms; /* under a constitution: what a manager may add to the vote, once */
 };
 
 /* The slices point into the map or record from which the track was read. */

@@ -44,6 +44,9 @@ static void write_vote(struct buffer *buffer, const struct track_step *step)
         codec_write_string(buffer, step->policies[i].policy);
     }
     pair_u64(buffer, "open_for", step->within_ms);
+    if (step->extend_ms > 0) {
+        pair_u64(buffer, "extend", step->extend_ms);
+    }
     if (step->classes.count > 0) {
         pair_labels(buffer, "classes", &step->classes);
     }
@@ -64,7 +67,7 @@ static void write_step(struct buffer *buffer, const struct track *track,
                                      [STEP_WORK] = 4,
                                      [STEP_ENACT] = 3};
     uint32_t optional = (step->classes.count > 0 ? 1u : 0u) + (step->report_ms > 0 ? 1u : 0u) +
-                        (step->delegation_steps > 0 ? 1u : 0u);
+                        (step->delegation_steps > 0 ? 1u : 0u) + (step->extend_ms > 0 ? 1u : 0u);
     if (step->kind == STEP_REVIEW) {
         optional = track->of_constitution ? 2 : 0;
     }
@@ -209,6 +212,9 @@ static void decode_step(struct decoder *decoder, struct track_step *step)
     step->delegation_quorum = decode_u8(decoder) != 0;
 }
 
+#define STEP_SPONSORS 1
+#define STEP_EXTENDS  2 /* `extend_ms` follows */
+
 /* The record of a constitution's track goes on after its steps. */
 static void encode_constitution_part(struct buffer *buffer, const struct track *track)
 {
@@ -222,7 +228,12 @@ static void encode_constitution_part(struct buffer *buffer, const struct track *
     encode_u8(buffer, track->elects ? 1 : 0);
     encode_u32(buffer, track->max_open);
     for (uint32_t i = 0; i < track->step_count; i++) {
-        encode_u8(buffer, track->steps[i].sponsors ? 1 : 0);
+        const struct track_step *step = &track->steps[i];
+        encode_u8(buffer,
+                  (step->sponsors ? STEP_SPONSORS : 0) | (step->extend_ms > 0 ? STEP_EXTENDS : 0));
+        if (step->extend_ms > 0) {
+            encode_u64(buffer, step->extend_ms);
+        }
     }
 }
 
@@ -238,7 +249,9 @@ static void decode_constitution_part(struct decoder *decoder, struct track *trac
     track->elects = decode_u8(decoder) != 0;
     track->max_open = decode_u32(decoder);
     for (uint32_t i = 0; i < track->step_count; i++) {
-        track->steps[i].sponsors = decode_u8(decoder) != 0;
+        uint8_t flags = decode_u8(decoder);
+        track->steps[i].sponsors = (flags & STEP_SPONSORS) != 0;
+        track->steps[i].extend_ms = (flags & STEP_EXTENDS) != 0 ? decode_u64(decoder) : 0;
     }
 }
 

@@ -3,6 +3,7 @@
 #include "governance/constitution/constitution.h"
 #include "governance/poll/poll_request.h"
 #include "governance/state/timer.h"
+#include "governance/track/manager.h"
 #include "governance/track/placement.h"
 #include "governance/track/workflow_step.h"
 
@@ -40,6 +41,7 @@ static enum conclave_code make_request(const struct workflow *workflow,
         .delegation_quorum = step->delegation_quorum,
         .pool = pool_of(workflow),
         .recused = run->recused,
+        .extend_ms = step->extend_ms,
         .call = run->call};
     if (run->call == 0) {
         return CONCLAVE_OK;
@@ -219,6 +221,26 @@ enum conclave_code workflow_vote_begin(struct workflow *workflow)
     run->stuck = vote->id_size > 0 || vote->waits || vote->returns ? STUCK_NOT : STUCK_NO_POLL;
     run->why = vote->why;
     return vote->waits ? queue_enter(workflow) : CONCLAVE_OK;
+}
+
+enum conclave_code workflow_vote_extended(struct machine_context *context, struct slice proposal,
+                                          struct slice poll, uint64_t closes_ms)
+{
+    struct proposal found;
+    struct workflow_run run;
+    struct buffer copy;
+    buffer_init(&copy, KV_VALUE_BYTES);
+    enum conclave_code code = proposal_load(context->transaction, proposal, &found);
+    if (code == CONCLAVE_OK) {
+        code = workflow_run_load(context->transaction, found.number, &copy, &run);
+    }
+    if (code == CONCLAVE_OK && run.kind == STEP_VOTE && run.due_ms != 0 &&
+        slice_equal(run.poll, poll)) {
+        run.due_ms = closes_ms;
+        code = workflow_run_save(context, &run);
+    }
+    buffer_close(&copy);
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
 /* Opens the poll of the first vote in a queue, if it need not wait any more. */

@@ -244,6 +244,7 @@ static void count(const struct audit_roll *roll, const struct audit_rule *rule,
     for (uint32_t i = 0; i < contest->options; i++) {
         result->passes |= may_win(rule, contest, result, i, ranked) ? 1u << i : 0;
     }
+    result->passes &= ~contest->withdrawn;
     if (rule->method == AUDIT_METHOD_STV) {
         audit_stv(roll, contest, question, result);
     } else {

@@ -10,6 +10,7 @@ struct audit_contest {
     uint32_t options; /* number of options; 0: the question has none */
     uint32_t seats;
     uint32_t number; /* index among the poll's questions with options, and into a ballot's marks */
+    uint32_t withdrawn; /* bit mask of the options that were withdrawn */
 };
 
 enum audit_tie_by {

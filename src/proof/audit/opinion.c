@@ -1,6 +1,7 @@
 /* The second opinion: passes entries and commands to the auditor's own records of members, rights,
  * polls and steps, which report a fault if the state machine has decided otherwise. */
 #include "proof/audit/core.h"
+#include "proof/audit/poll_change.h"
 #include "proof/audit/replaced.h"
 
 #define RULES_EARLY_END 4u /* first state machine version that records early closing */
@@ -90,6 +91,10 @@ enum conclave_code audit_record_command(struct audit_case *command)
     bool cancel = slice_is_text(envelope->kind, "poll.cancel");
     if (cancel || slice_is_text(envelope->kind, "poll.close")) {
         return close_poll(command, moment, cancel);
+    }
+    if (audit_changes_poll(envelope->kind)) {
+        const struct audit_action action = audit_case_action(command);
+        return audit_poll_change_apply(&action);
     }
     codec_error_set(&command->error, "an accepted %.*s does not fit what was before it",
                     SHOWN(envelope->kind));

@@ -177,6 +177,18 @@ static enum conclave_code take_electorate(struct paged *heap, struct audit_poll 
     return CONCLAVE_OK;
 }
 
+static void find_candidates(const struct audit_people *people, struct audit_poll *poll,
+                            const msgpack_object *questions)
+{
+    for (unsigned q = 0; q < poll->question_count; q++) {
+        const msgpack_object *options = value_get(value_item(questions, q), "options");
+        for (uint32_t i = 0; i < poll->questions[q].contest.options; i++) {
+            poll->questions[q].options[i].candidate =
+                audit_people_find(people, value_bytes(value_get(value_item(options, i), "member")));
+        }
+    }
+}
+
 /* `electorate` is NULL without a constitution. */
 static enum conclave_code begin(struct audit_polls *polls, const struct audit_policies *policies,
                                 const struct audit_electorate *electorate,
@@ -207,6 +219,7 @@ static enum conclave_code begin(struct audit_polls *polls, const struct audit_po
         poll_free(polls->heap, poll);
         return code;
     }
+    find_candidates(polls->people, poll, value_get(body, "questions"));
     *polls->last = poll;
     polls->last = &poll->next;
     polls->count++;

@@ -18,9 +18,12 @@
 /* Expands to the two arguments that "%.*s" needs for a slice. Prints at most 80 bytes. */
 #define SHOWN(text) (int)((text).size < 80 ? (text).size : 80), (const char *)(text).data
 
+struct audit_authorship;
+
 struct audit_option {
     char id[LIMIT_ID_BYTES + 1];
-    char proposal[LIMIT_ID_BYTES + 1]; /* "": none */
+    char proposal[LIMIT_ID_BYTES + 1];    /* "": none */
+    const struct audit_person *candidate; /* or NULL */
 };
 
 struct audit_question {
@@ -53,10 +56,11 @@ struct audit_poll {
     uint32_t number; /* in the order of opening, from 0 */
     enum audit_poll_state state;
     uint64_t opened_ms, closes_ms;
-    uint64_t cast_ms;                 /* log time of the last ballot */
+    uint64_t cast_ms;                 /* log time of the last ballot or extension */
     uint64_t closed_index, closed_ms; /* set when the poll is no longer open */
     bool waits;                       /* its closing was set aside, so only a chair can end it */
     bool imported;
+    uint32_t extensions; /* how often `closes_ms` was moved */
     /* The chair who closed or cancelled the poll early. Empty if nobody did, and if the state
      * machine version does not record it. */
     char ended_by[LIMIT_ID_BYTES + 1];
@@ -75,12 +79,14 @@ struct audit_poll {
     /* Only for a poll that opened under a constitution: */
     uint32_t constitution; /* the version in force then; 0: there was none */
     bool straw;
-    bool amends;                       /* it is a vote of the amending track */
-    const struct audit_person *opener; /* of a straw poll */
-    struct audit_labels groups;        /* those that vote; none: all members */
-    uint64_t roll_heads, roll_weight;  /* of the electors */
-    uint32_t call;                     /* from 2 on, a further call of an amendment */
-    enum audit_absence absence;        /* set when a vote closes */
+    uint64_t extend_ms;                      /* what its track lets a manager add, once */
+    const struct audit_authorship *proposal; /* of a track's vote */
+    bool amends;                             /* it is a vote of the amending track */
+    const struct audit_person *opener;       /* of a straw poll */
+    struct audit_labels groups;              /* those that vote; none: all members */
+    uint64_t roll_heads, roll_weight;        /* of the electors */
+    uint32_t call;                           /* from 2 on, a further call of an amendment */
+    enum audit_absence absence;              /* set when a vote closes */
 };
 
 /* Who votes in a poll that opens under a constitution. */

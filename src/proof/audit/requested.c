@@ -6,6 +6,7 @@
 #include <stdio.h>
 
 #include "proof/audit/core.h"
+#include "proof/audit/poll_change.h"
 #include "common/codec/writer.h"
 
 enum conclave_code audit_ask_after(const struct audit *audit, const char *method, struct slice id,
@@ -46,7 +47,7 @@ enum conclave_code audit_ask_all(const struct audit *audit, const char *method,
 
 static uint64_t open_for_ms(const msgpack_object *poll)
 {
-    return value_u64(value_get(poll, "closes_at"), 0) - value_u64(value_get(poll, "opened_at"), 0);
+    return audit_first_deadline(poll) - value_u64(value_get(poll, "opened_at"), 0);
 }
 
 static enum conclave_code check_asked(struct audit *audit, uint64_t index,

@@ -7,6 +7,7 @@
 #include "proof/audit/constitution/constitution.h"
 #include "proof/audit/kinds.h"
 #include "proof/audit/notes.h"
+#include "proof/audit/poll_change.h"
 #include "common/base/mutant.h"
 
 void audit_rights_open(struct audit_rights *rights, const struct audit_people *people,
@@ -113,6 +114,9 @@ enum conclave_code audit_action_apply(const struct audit_action *action)
     }
     if (audit_kind_begins(action->kind, "meeting.")) {
         return audit_meeting_apply(action);
+    }
+    if (audit_action_is(action, "poll.withdraw")) {
+        return audit_withdrawal_check(action);
     }
     if (audit_action_is(action, "delegation.set")) {
         return audit_delegation_apply(action);

@@ -69,7 +69,7 @@ static void add_up(const struct count *count, struct audit_stage *stage)
         uint32_t at = marks == NULL ? NOBODY : follow(count, marks, &value);
         if (at != NOBODY) {
             stage->votes[at] += value * voter->weight;
-        } else if (marks != NULL) {
+        } else if (marks != NULL && first_of(marks, count->result->passes) != NOBODY) {
             stage->spent += value * voter->weight;
         }
     }
@@ -202,6 +202,13 @@ void audit_stv(const struct audit_roll *roll, const struct audit_contest *contes
                           .question = question,
                           .result = result,
                           .in = result->passes};
+    for (size_t i = 0; contest->withdrawn != 0 && i < roll->count; i++) {
+        const struct audit_voter *voter = audit_roll_at(roll, i);
+        const struct audit_marks *marks = audit_marks_for(voter, contest, question);
+        if (marks != NULL && first_of(marks, result->passes) == NOBODY) {
+            result->of -= voter->weight; /* the paper ranks only withdrawn options */
+        }
+    }
     result->quota = result->of / (contest->seats + 1) + 1;
     if (result->passes == 0) {
         return;

@@ -97,6 +97,12 @@ static void send_time(void)
     machine_set_back(&assembly, 1);
 }
 
+static void send_extend(void)
+{
+    machine_submit(&assembly, "chair", "poll.extend", "{'id':'tea','closes_at':%llu}",
+                   (unsigned long long)(assembly.time_ms + 48 * REPORT_HOUR_MS));
+}
+
 static void send_file(void)
 {
     constitution_put(&assembly, "chair", constitution_file("{}"));
@@ -136,6 +142,7 @@ static const struct row {
     void (*send)(void); /* instead of `body` */
 } rows[] = {
     {"cluster.archive", "archive the log", .body = "{'before':2}"},
+    {"cluster.describe", "names the group", .body = "{'name':'N','logo':'hex:ffd8ff'}"},
     {"cluster.restore", "from a backup", .send = send_restore},
     {"cluster.set", "changes the settings", .body = "{'auto_replace_s':60}"},
     {"cluster.set-aside", "sets aside closing:0", .send = send_set_aside},
@@ -146,6 +153,7 @@ static const struct row {
     {"comment.resolve", "resolves comment 1", .body = "{'comment':1}"},
     {"comment.unhide", "hidden comment 3", .body = "{'comment':3}"},
     {"constitution.apply", "of the constitution in force", .send = send_file},
+    {"decision.state", "states what the", .body = "{'poll':'old','question':'q','text':'T'}"},
     {"group.add", "adds bob to", "{'group':'board','members':['bob']}", .possible = BOUND},
     {"group.remove", "removes ada from", "{'group':'board','members':['ada']}", .possible = BOUND},
     {"meeting.call", "calls the meeting n", .body = MEETING("n") "}"},
@@ -164,6 +172,8 @@ static const struct row {
     {"policy.put", "creates the policy p", "{'id':'p','policy':" MAJORITY "}", .possible = UNBOUND},
     {"poll.cancel", "chair cancels the", .body = "{'id':'tea','reason':'R'}"},
     {"poll.close", "chair closes the", .body = "{'id':'tea'}"},
+    {"poll.extend", "extends the poll tea", .send = send_extend},
+    {"poll.withdraw", "withdraws the option a", .body = "{'id':'who','question':'q','option':'a'}"},
     {"poll.open", "chair opens the", .body = POLL("cake")},
     {"proposal.move", "moves the proposal A", .body = "{'id':'A','to':'check','why':'R'}"},
     {"proposal.reject", "rejects the proposal A", "{'id':'A','reason':'R'}", .possible = BOUND},
@@ -180,7 +190,7 @@ static const struct row {
 static const char ordinary[] =
     " ballot.cast comment.acknowledge comment.add comment.edit delegation.end delegation.set"
     " group.elect member.add-key member.rotate-key notice.acknowledge proposal.review"
-    " proposal.submit ";
+    " member.rename proposal.submit ";
 
 /* These need a younger cluster: see the_report_says_what_version_4_lacks. */
 static const char early[] = " cluster.upgrade genesis ";
@@ -205,6 +215,7 @@ static void put_rules(bool is_bound)
                           "'powers':{'rules':['root'],'membership':['root'],'group:board':['root'],"
                           "'polls':['root'],'meetings':['root'],'moderate':['root'],"
                           "'nodes':['root']},"
+                          "'policies':{'approval':{'method':'approval','pass':[1,2,'>']}},"
                           "'tracks':{'motion':{'managers':['root'],'steps':" STEPS "}}}"));
 }
 
@@ -224,6 +235,11 @@ static void prepare(bool is_bound)
         {"chair", "meeting.call", MEETING("m") ",'repeat':'weekly'}"},
         {"chair", "node.add", NODE("2") "'token':" TOKEN "}"},
         {"chair", "poll.open", POLL("tea")},
+        {"chair", "poll.open", POLL("old")},
+        {"chair", "poll.close", "{'id':'old'}"},
+        {"chair", "poll.open",
+         "{'id':'who','title':'T','open_for_ms':86400000,'questions':[{'id':'q','title':'Q',"
+         "'policy':'approval','options':[{'id':'a','title':'A'},{'id':'b','title':'B'}]}]}"},
     };
     machine_audit_open_endorsing(&assembly);
     assembly.time_ms = REPORT_START_MS;

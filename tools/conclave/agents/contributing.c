@@ -105,6 +105,17 @@ static void run_command(struct agent *agent, const struct agent_tool *tool,
     }
 }
 
+/* --- Candidates --- */
+
+static void run_withdraw(struct agent *agent, const struct agent_tool *tool,
+                         const struct mcp_call *call, struct mcp_result *result)
+{
+    const struct outbox_call sent = {.stands = NULL};
+    if (reading_may_see(agent, convert_text(call->arguments, "id"), result)) {
+        run_command(agent, tool, call, "withdraw", NULL, sent, result);
+    }
+}
+
 /* --- Comments --- */
 
 static bool comment_stands(struct agent *agent, const struct outbox_call *call, struct answer reply,
@@ -373,6 +384,14 @@ const struct agent_tool agent_contributing[] = {
      .fields = "on title owner due note",
      .signs = true,
      .run = run_new_task},
+    {.name = "poll_withdraw",
+     .title = "Withdraw as a candidate",
+     .description = "Withdraws the option whose `member` you are, for good.",
+     .source = "poll.withdraw",
+     .fields = "id question option reason",
+     .signs = true,
+     .replaces = true,
+     .run = run_withdraw},
     {.name = "task_update",
      .title = "Update a task",
      .description = "Changes the status of a task, or adds a note on what happened.",

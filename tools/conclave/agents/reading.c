@@ -93,6 +93,12 @@ const struct agent_tool agent_reading[] = {
                     "`read` is the tool to call first, and `settle` is the tool that completes it "
                     "once you add your own arguments.",
      .run = reading_todo},
+    {.name = "text_search",
+     .title = "Search",
+     .description = "Finds words in proposals, polls, decisions, meetings, names and comments.",
+     .source = "text.search",
+     .fields = "words after",
+     .run = reading_text_search},
     {.name = "poll_list",
      .title = "List polls",
      .description = "Lists polls, the newest first, with how many members have `voted`, `of` all "

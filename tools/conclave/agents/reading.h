@@ -58,6 +58,9 @@ void reading_add_step(struct agent *agent, const char *proposal, json_t *shown);
 bool reading_add_discussion(struct agent *agent, json_t *shown, const char *on, uint64_t index,
                             struct mcp_result *result);
 
+void reading_text_search(struct agent *agent, const struct agent_tool *tool,
+                         const struct mcp_call *call, struct mcp_result *result);
+
 /* A query that returns a list in pages. */
 struct reading_list {
     const char *method;

@@ -134,6 +134,12 @@ static json_t *show_decision(struct agent *agent, struct answer decision, uint64
                               json_string(words_reason(words_for_agent(tally, true))));
     quote_texts(shown, decision, "reason", answer_text(decision, "closed_early.by"));
     quote_times(shown, decision, "time");
+    if (answer_has(decision, "statement")) {
+        (void)json_object_set_new(shown, "statement",
+                                  quote_text(decision.scope,
+                                             answer_text(decision, "statement.text"),
+                                             answer_text(decision, "statement.by")));
+    }
     return shown;
 }
 

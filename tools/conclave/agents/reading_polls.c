@@ -236,6 +236,11 @@ static void add_option(const struct view *view, json_t *shown, const struct show
     if (piece->begins) {
         add_title(view, option, piece->option);
         add_proposal(view, option, piece->option);
+        quote_words(option, piece->option, "member");
+        quote_texts(option, piece->option, "description", answer_text(view->poll, "author"));
+        if (answer_has(piece->option, "withdrawn")) {
+            (void)json_object_set_new(option, "withdrawn", json_true());
+        }
     }
     add_text(option, piece->option, piece);
     (void)json_array_append_new(options, option);
@@ -312,6 +317,9 @@ static json_t *show_part(struct agent *agent, struct answer poll, unsigned part,
     }
     if (is_open(poll) && voter.json == NULL) {
         (void)json_object_set_new(shown, "you_may_vote", json_false());
+    }
+    if (part == 1) {
+        quote_texts(shown, poll, "description", answer_text(poll, "author"));
     }
     (void)json_object_set_new(shown, "questions", show_questions(&view));
     if (result->outcome != MCP_DONE) {

@@ -121,8 +121,14 @@ static bool next_item(struct shown_walk *walk, struct shown_item *item, size_t *
     }
     item->text = slice_of_text(
         answer_text(item->option.json == NULL ? question : item->option, "about.body"));
+    if (walk->offset == 0) { /* the first part also has the poll's description */
+        walk->offset = strlen(answer_text(walk->poll, "description"));
+    }
     *begin = walk->offset;
     walk->offset += ITEM_BYTES + item->text.size;
+    if (item->option.json != NULL) {
+        walk->offset += strlen(answer_text(item->option, "description"));
+    }
     if (walk->option++ == answer_count(options, "")) {
         walk->option = 0;
         walk->question++;

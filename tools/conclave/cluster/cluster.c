@@ -5,6 +5,7 @@
 
 #include "common/base/state_version.h"
 #include "cluster/cluster_address.h"
+#include "cluster/cluster_describe.h"
 #include "cluster/cluster_nodes.h"
 #include "cluster/cluster_signers.h"
 #include "cluster/cluster_time.h"
@@ -317,6 +318,13 @@ static const struct command cluster_commands[] = {
                  "conclaved archive --before 100000 /var/lib/conclave\n",
      .options = archive_options,
      .run = run_archive},
+    {.verb = "describe",
+     .summary = "Change the group's name or logo (chair, or power nodes)",
+     .usage = "[--name NAME] [--logo FILE | --no-logo]",
+     .details = "The web pages show both. The cluster's id stays, and so do all receipts.",
+     .examples = "conclave cluster describe --name 'Riverside Garden Club' --logo logo.png\n",
+     .options = cluster_describe_options,
+     .run = cluster_run_describe},
     {.verb = "set",
      .summary = "Change reads, ballot checks and automatic replacement (chair, or power nodes)",
      .usage = "[--reads WHO] [--auto-replace TIME] [--ballot-checks WHO]",

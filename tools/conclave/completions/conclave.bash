@@ -15,7 +15,7 @@ _conclave() {
     done
     path=${found[0]:-}${found[1]:+/${found[1]}}
     case ${found[0]:-} in
-    todo|vote|delegate|tally|report|insight|notify|calendar|mcp|status|top|watch|init|restore|receipt|verify|audit|witness|request|log|export|help|version|completion) path=${found[0]} ;;
+    todo|vote|delegate|tally|search|report|insight|notify|calendar|mcp|status|top|watch|init|restore|receipt|verify|audit|witness|request|log|export|help|version|completion) path=${found[0]} ;;
     esac
     case $previous in
     --key|-k|--file|--out|--ca|--cert|--cert-key|--dir)
@@ -24,17 +24,19 @@ _conclave() {
     esac
     options=' --endpoint --key --passphrase-fd --ca --cert --cert-key --timeout --json --stale --no-color --quiet --help --version'
     case $path in
-    '') words="todo poll vote delegate tally decision ballot proposal track task policy constitution import comment meeting report insight notify calendar mcp member group notice key status top watch cluster init certs backup restore receipt verify audit witness request log export help version completion" ;;
-    poll) words="open close cancel waiting list show roll" ;;
-    poll/open) options+=" --title --question --proposal --option --winners --none --order --policy --for --until --group --class --category --delegation --delegation-steps --file" ;;
+    '') words="todo poll vote delegate tally decision ballot proposal track task policy constitution import comment meeting search report insight notify calendar mcp member group notice key status top watch cluster init certs backup restore receipt verify audit witness request log export help version completion" ;;
+    poll) words="open extend close cancel withdraw waiting list show roll" ;;
+    poll/open) options+=" --title --description --question --proposal --option --candidate --winners --none --order --policy --for --until --group --class --category --delegation --delegation-steps --file" ;;
+    poll/extend) options+=" --for --until --reason" ;;
     poll/close) options+=" --yes" ;;
     poll/cancel) options+=" --reason" ;;
+    poll/withdraw) options+=" --question --option --reason" ;;
     poll/waiting) options+=" --after --limit" ;;
     poll/list) options+=" --state --all --since --limit --recent --after" ;;
     poll/roll) options+=" --missing --limit --after" ;;
     vote) options+=" --why --veto --review --file --prompt --model-version --check --no-receipt --yes" ;;
     delegate) options+=" --poll --category --until --nobody --end" ;;
-    decision) words="list show export" ;;
+    decision) words="list show state export" ;;
     decision/list) options+=" --poll --in-force --overdue --all --since --limit --recent --after" ;;
     decision/show) options+=" --format" ;;
     ballot) words="list show" ;;
@@ -89,14 +91,15 @@ _conclave() {
     meeting/agenda) options+=" --since --set" ;;
     meeting/cancel) options+=" --reason" ;;
     meeting/list) options+=" --all --since --limit --recent --after" ;;
+    search) options+=" --limit" ;;
     report) options+=" --period --since --until --zone --format --out --prometheus" ;;
     insight) options+=" --since --answers" ;;
     notify) options+=" --command --mail --webhook --secret --quiet-hours --digest --zone --config --state --once --undelivered --resend" ;;
     calendar) options+=" --mine --all --out --remind" ;;
     mcp) options+=" --read-only --polls --confirm --rate --model-version" ;;
-    member) words="admit update clean-up rotate-key revoke list show" ;;
+    member) words="admit update clean-up rotate-key rename revoke list show" ;;
     member/admit) options+=" --public-key --kind --status --file --make-keys --check --name --model --weight --group --class --role" ;;
-    member/update) options+=" --status --reason --add-group --remove-group --no-classes --no-roles --add-class --remove-class --add-role --remove-role --name --model --weight --group --class --role" ;;
+    member/update) options+=" --status --kind --reason --add-group --remove-group --no-classes --no-roles --add-class --remove-class --add-role --remove-role --name --model --weight --group --class --role" ;;
     member/clean-up) options+=" --since --reason --check" ;;
     member/rotate-key) options+=" --new-key" ;;
     member/revoke) options+=" --reason" ;;
@@ -118,7 +121,7 @@ _conclave() {
     key/remove) options+=" --member --reason" ;;
     top) options+=" --interval --once" ;;
     watch) options+=" --from --poll --mine --count --for" ;;
-    cluster) words="show status add replace promote demote remove transfer address ticket upgrade signers time archive set set-aside" ;;
+    cluster) words="show status add replace promote demote remove transfer address ticket upgrade signers time archive describe set set-aside" ;;
     cluster/add) options+=" --peer --client --standby --out" ;;
     cluster/replace) options+=" --peer --client --out" ;;
     cluster/demote) options+=" --force --spare" ;;
@@ -129,6 +132,7 @@ _conclave() {
     cluster/signers) options+=" --renew" ;;
     cluster/time) options+=" --yes" ;;
     cluster/archive) options+=" --before" ;;
+    cluster/describe) options+=" --name --logo --no-logo" ;;
     cluster/set) options+=" --reads --auto-replace --ballot-checks" ;;
     cluster/set-aside) options+=" --part" ;;
     init) options+=" --name --chair --chair-name --node --tls --out --reads --passphrase" ;;

@@ -40,7 +40,7 @@ static const struct form step = MAP("",
     KEY("at_least", DURATION), KEY("at_most", DURATION), KEY("policy", TEXT),
     NESTED("policies", NAMED, &text), KEY("open_for", DURATION), TEXTS("classes"),
     MAP("delegation", KEY("steps", NUMBER), KEY("quorum", FLAG)),
-    KEY("report_every", DURATION), KEY("after", DURATION),
+    KEY("report_every", DURATION), KEY("after", DURATION), KEY("extend", DURATION),
     KEY("routes", LATER), KEY("attempts", LATER), KEY("conditions", LATER),
     KEY("self_review", LATER), KEY("concerns", LATER), KEY("quiet", LATER), KEY("takes", LATER),
     KEY("meeting", LATER), KEY("hidden", LATER));

@@ -24,6 +24,7 @@ extern const struct command_group cli_group_poll;
 extern const struct command_group cli_group_vote;
 extern const struct command_group cli_group_delegate;
 extern const struct command_group cli_group_tally;
+extern const struct command_group cli_group_search;
 extern const struct command_group cli_group_todo;
 extern const struct command_group cli_group_notify;
 extern const struct command_group cli_group_decision;

@@ -158,7 +158,8 @@ static int run_new(struct cli *cli)
         output_print(&cli->output, OUTPUT_DIM,
                      "\n"
                      "To admit you, a chair (or whoever the constitution names) runs:\n"
-                     "  conclave member admit %s --public-key %s\n",
+                     "  conclave member admit %s --public-key %s --kind person\n"
+                     "For an AI agent, the kind is model.\n",
                      id, key_public_text(&cli->scope, cli->key.public_key));
     }
     return 0;

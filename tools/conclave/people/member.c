@@ -289,6 +289,7 @@ static int run_update(struct cli *cli)
         return status;
     }
     body_text(change.body, "status", args_text(&cli->args, "status"));
+    body_text(change.body, "kind", kind_option(cli));
     if (change.body->count == 0) {
         return cli_usage(cli, "nothing to change: give --name, --model, --weight, --group, "
                               "--add-group, --remove-group or --status");
@@ -429,6 +430,7 @@ static const struct args_option update_options[] = {
     {.name = "status",
      .argument = "STATUS",
      .help = "active, applicant, suspended, retired or historic"},
+    {.name = "kind", .argument = "KIND", .help = "person, service, or model (needs --model)"},
     {.name = "reason", .argument = "TEXT", .help = "The reason, for the notice of a constitution"},
     {.name = "add-group",
      .argument = "GROUP",

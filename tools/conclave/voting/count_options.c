@@ -143,6 +143,17 @@ void count_wording(const struct output *output, struct answer tally)
     }
     add_title(titles, tally, RESULT_NONE);
     count_texts(output, "options", titles);
+    answer_foreach (option, tally, "options") {
+        const char *note =
+            scope_join(tally.scope, "; ", answer_format(option, "[candidate {member}]"),
+                       answer_format(option, "[withdrawn {withdrawn.time:time} by {withdrawn.by}]"),
+                       answer_text(option, "withdrawn.reason"), answer_text(option, "description"));
+        if (note[0] != '\0') {
+            count_name(output, "");
+            output_words(output, COUNT_TEXT,
+                         scope_join(tally.scope, ": ", answer_text(option, "id"), note));
+        }
+    }
     count_texts(output, "headings", answer_at(tally, "rule.rationale.sections"));
 }
 

@@ -78,6 +78,15 @@ static void print_voters(const struct output *output, struct answer decision)
     }
 }
 
+static void print_statement(const struct output *output, const char *name, struct answer statement)
+{
+    if (answer_has(statement, "")) {
+        output_print(output, OUTPUT_PLAIN, "\n");
+        output_field(output, name, answer_format(statement, "by {by}, {time:time}"));
+        output_block(output, 2, answer_text(statement, "text"));
+    }
+}
+
 static void print_decision(struct cli *cli, struct answer decision)
 {
     const struct output *output = &cli->output;
@@ -107,6 +116,10 @@ static void print_decision(struct cli *cli, struct answer decision)
     output_print(output, OUTPUT_PLAIN, "\n");
     count_print(output, answer_at(decision, "tally"), true);
     count_delegation(output, decision, true);
+    print_statement(output, "statement", answer_at(decision, "statement"));
+    answer_foreach (earlier, decision, "earlier_statements") {
+        print_statement(output, "earlier", earlier);
+    }
     print_roll_changes(output, decision);
     task_print_of(output, decision);
 }
@@ -141,6 +154,22 @@ static int run_show(struct cli *cli)
     return 0;
 }
 
+static int run_state(struct cli *cli)
+{
+    const char *id = args_word(&cli->args, 0);
+    size_t size = strcspn(id, "/");
+    if (id[size] != '/') {
+        return cli_usage(
+            cli, "name the decision as POLL/QUESTION: `conclave decision list` shows the names");
+    }
+    struct answer reply =
+        cli_submit(cli, "decision.state",
+                   PARAMS(param_text("poll", scope_copy(&cli->scope, slice_of(id, size))),
+                          param_text("question", id + size + 1),
+                          param_text("text", args_word(&cli->args, 1))));
+    return cli_done(cli, reply, scope_format(&cli->scope, "stated the outcome of %s", id));
+}
+
 static const struct args_option list_options[] = {
     {.name = "poll", .argument = "POLL", .help = "Show only the decisions of this poll"},
     {.name = "in-force",
@@ -171,6 +200,16 @@ static const struct command decision_commands[] = {
      .words_min = 1,
      .words_max = 2,
      .run = run_show},
+    {.verb = "state",
+     .summary = "Say what an outcome means (chair, or power moderate)",
+     .usage = "POLL/QUESTION TEXT",
+     .details = "The statement is shown beside the result, and never changes it. A further one "
+                "corrects it, and the earlier ones stay visible. The opener of a straw poll "
+                "needs no power.",
+     .examples = "conclave decision state lunch/pizza 'Bob orders on Friday.'\n",
+     .words_min = 2,
+     .words_max = 2,
+     .run = run_state},
     {.verb = "export",
      .summary = "Write a decision record in Markdown for each decision",
      .usage = "DIR",

@@ -123,6 +123,10 @@ static void print_poll(struct cli *cli, struct answer poll)
             words_time_left(poll.scope, answer_u64(poll, "closes_at"), own_clock_cluster_ms(cli));
         output_field(output, "closes", words_note(poll.scope, end_of(poll, NULL), left));
     }
+    answer_foreach (extension, poll, "extensions") {
+        output_field(output, "extended",
+                     answer_format(extension, "from {from:time} by {by}[: {reason}]"));
+    }
     output_field(
         output, "ballots",
         answer_format(poll, "{ballots} of {roll.heads} on the roll (weight {roll.weight})"));
@@ -142,6 +146,10 @@ static int run_show(struct cli *cli)
     bool final = !answer_is(poll, "state", "open");
     print_poll(cli, poll);
     discussion_print_poll(cli, poll);
+    if (answer_has(poll, "description")) {
+        output_print(&cli->output, OUTPUT_PLAIN, "\n");
+        output_block(&cli->output, 2, answer_text(poll, "description"));
+    }
     answer_foreach (question, poll, "questions") {
         output_print(&cli->output, OUTPUT_PLAIN, "\n");
         count_print(&cli->output, question, final);
@@ -209,6 +217,7 @@ static const struct args_option roll_options[] = {
 
 static const struct args_option open_options[] = {
     {.name = "title", .argument = "TEXT", .help = "The poll's title"},
+    {.name = "description", .argument = "TEXT", .help = "What voters should know, in Markdown"},
     {.name = "question",
      .argument = "SPEC",
      .help = "A question: ID[,policy=ID][,proposal=ID][,supersedes=POLL/QUESTION][,title=TEXT]; "
@@ -222,6 +231,10 @@ static const struct args_option open_options[] = {
      .argument = "ID[=TITLE]",
      .help = "An option to choose, such as fox='A red fox'; without a title, the proposal with "
              "this id, if there is one",
+     .repeatable = true},
+    {.name = "candidate",
+     .argument = "MEMBER",
+     .help = "An option that is a member, who can then withdraw from the poll",
      .repeatable = true},
     {.name = "winners",
      .argument = "N",
@@ -268,6 +281,12 @@ static const struct args_option open_options[] = {
              "docs/reference/PROTOCOL.md; `for` and `until` are possible too"},
     ARGS_END};
 
+static const struct args_option extend_options[] = {
+    {.name = "for", .argument = "DURATION", .help = "How much longer the poll is open, such as 2d"},
+    {.name = "until", .argument = "TIME", .help = "The new last moment to vote: " UNTIL_EXAMPLES},
+    {.name = "reason", .argument = "TEXT", .help = "The reason, shown with the poll"},
+    ARGS_END};
+
 static const struct args_option close_options[] = {
     {.name = "yes", .letter = 'y', .help = "Do not ask for confirmation"}, ARGS_END};
 
@@ -307,6 +326,16 @@ static const struct command poll_commands[] = {
      .words_min = 1,
      .words_max = 1,
      .run = poll_open_run},
+    {.verb = "extend",
+     .summary = "Give an open poll a later deadline (chair, power polls, or manager)",
+     .usage = "ID (--for DURATION | --until TIME) [--reason TEXT]",
+     .details = "A poll can be extended 3 times. A binding vote under a constitution can be "
+                "extended once, by a manager, and only as far as `extend` in its track allows.",
+     .examples = "conclave poll extend lunch --for 2d --reason 'Many are on holiday'\n",
+     .options = extend_options,
+     .words_min = 1,
+     .words_max = 1,
+     .run = poll_extend_run},
     {.verb = "close",
      .summary = "Close a poll now and decide it (chair, or power polls)",
      .details = "If the poll's time is not over, the command asks for confirmation on a terminal. "

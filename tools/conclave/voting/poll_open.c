@@ -93,9 +93,9 @@ static int read_closing(struct cli *cli, json_t *poll, struct until *end)
 }
 
 /* Fields that stay text, even if the value looks like a number. */
-static const char *const text_keys[] = {"id",       "title", "policy",     "proposal", "options",
-                                        "none",     "order", "supersedes", "classes",  "imported",
-                                        "category", "for",   "until",      NULL};
+static const char *const text_keys[] = {
+    "id",      "title",    "policy",   "proposal", "options", "none",        "order", "supersedes",
+    "classes", "imported", "category", "for",      "until",   "description", NULL};
 
 /* Removes the voter's classes from `classes`. */
 static void remove_classes(json_t *classes, struct answer voter)
@@ -167,6 +167,11 @@ static int read_options(struct cli *cli, json_t *poll, struct until *end)
     (void)json_object_set_new(poll, "id", json_string(id));
     if (title != NULL && json_object_set_new(poll, "title", json_string(title)) != 0) {
         return cli_usage(cli, "--title %s: it is not valid UTF-8", title);
+    }
+    const char *description = args_text(&cli->args, "description");
+    if (description != NULL &&
+        json_object_set_new(poll, "description", json_string(description)) != 0) {
+        return cli_usage(cli, "--description: it is not valid UTF-8");
     }
     if (!args_given(&cli->args, "file") || poll_questions_given(&cli->args)) {
         title = json_string_value(json_object_get(poll, "title"));
@@ -249,6 +254,34 @@ static int open_poll(struct cli *cli)
                                                 : until_both_time(&cli->scope, closes_ms)));
     poll_questions_explain(cli, id);
     return status;
+}
+
+int poll_extend_run(struct cli *cli)
+{
+    const char *id = args_word(&cli->args, 0);
+    struct until end = {.kind = UNTIL_DURATION};
+    json_t *closing = scope_json(&cli->scope, json_object());
+    int status = closing == NULL ? cli_no_memory(cli) : read_closing(cli, closing, &end);
+    if (status != 0) {
+        return status;
+    }
+    uint64_t closes_ms = end.ms;
+    if (json_object_get(closing, "open_for_ms") != NULL) {
+        struct answer poll =
+            cli_ask(cli, "poll.get", PARAMS(param_text("id", id)), .is_fresh = true);
+        if (poll.json == NULL) {
+            return cli->status;
+        }
+        closes_ms = answer_u64(poll, "closes_at") +
+                    (uint64_t)json_integer_value(json_object_get(closing, "open_for_ms"));
+    }
+    struct answer reply =
+        cli_submit(cli, "poll.extend",
+                   PARAMS(param_text("id", id), param_number("closes_at", closes_ms),
+                          param_text("reason", args_text(&cli->args, "reason"))));
+    return cli_done(
+        cli, reply,
+        scope_format(&cli->scope, "%s now closes %s", id, until_both_time(&cli->scope, closes_ms)));
 }
 
 int poll_open_run(struct cli *cli)

@@ -6,4 +6,7 @@
 
 int poll_open_run(struct cli *cli);
 
+/* Runs `conclave poll extend`, which reads --for and --until as `poll open` does. */
+int poll_extend_run(struct cli *cli);
+
 #endif

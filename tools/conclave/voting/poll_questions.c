@@ -6,6 +6,7 @@
 #include "common/base/decimal.h"
 #include "common/codec/envelope.h"
 #include "files/map_file.h"
+#include "frame/member_id.h"
 #include "frame/session.h"
 #include "common/json/convert.h"
 #include "voting/question.h"
@@ -13,8 +14,8 @@
 #define DEFAULT_POLICY         "simple-majority"
 #define DEFAULT_OPTIONS_POLICY "approval"
 
-static const char *const names[] = {"question", "proposal", "option", "winners",
-                                    "none",     "order",    NULL};
+static const char *const names[] = {"question", "proposal", "option",    "winners",
+                                    "none",     "order",    "candidate", NULL};
 
 bool poll_questions_given(const struct args *args)
 {
@@ -106,6 +107,24 @@ static int add_option(struct cli *cli, json_t *question, const char *text)
     return status == 0 ? complete_option(cli, option) : status;
 }
 
+/* Adds one --candidate: an option with the member's id and name. Returns 0 or the exit status. */
+static int add_candidate(struct cli *cli, json_t *question, const char *id)
+{
+    int status = member_id_resolve_to_sign(cli, &id);
+    if (status != 0) {
+        return status;
+    }
+    struct answer member = cli_ask(cli, "member.get", PARAMS(param_text("id", id)));
+    if (member.json == NULL) {
+        return cli->status;
+    }
+    status = add_option(cli, question, answer_format(member, "{id}={name}"));
+    json_t *options = json_object_get(question, "options");
+    (void)json_object_set_new(json_array_get(options, json_array_size(options) - 1), "member",
+                              json_string(id));
+    return status;
+}
+
 /* Adds one --question or --proposal. Returns 0 or the exit status. */
 static int add_question(struct cli *cli, json_t *questions, const struct args_value *given)
 {
@@ -136,6 +155,9 @@ static int add_to_question(struct cli *cli, json_t *questions, const char *poll,
                          "--%s %s: the question before it is only about proposal %s: write "
                          "--option %s to choose among several proposals",
                          given->option->name, given->value, proposal, proposal);
+    }
+    if (strcmp(given->option->name, "candidate") == 0) {
+        return add_candidate(cli, question, given->value);
     }
     return strcmp(given->option->name, "option") == 0 ? add_option(cli, question, given->value)
                                                       : set_once(cli, question, given);
@@ -189,7 +211,8 @@ int poll_questions_read(struct cli *cli, const char *poll, const char *title, js
         if (strcmp(name, "question") == 0 || strcmp(name, "proposal") == 0) {
             status = add_question(cli, questions, given);
         } else if (strcmp(name, "option") == 0 || strcmp(name, "winners") == 0 ||
-                   strcmp(name, "none") == 0 || strcmp(name, "order") == 0) {
+                   strcmp(name, "none") == 0 || strcmp(name, "order") == 0 ||
+                   strcmp(name, "candidate") == 0) {
             status = add_to_question(cli, questions, poll, title, given);
         }
     }

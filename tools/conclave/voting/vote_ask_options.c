@@ -20,8 +20,11 @@ static void print_options(const struct output *output, struct answer question)
         } else {
             output_print(output, OUTPUT_PLAIN, "    - ");
         }
-        output_words(output, numbered ? 7 : 6,
-                     same ? title : answer_format(option, "{title} ({id})"));
+        output_words(
+            output, numbered ? 7 : 6,
+            scope_join(option.scope, ": ", same ? title : answer_format(option, "{title} ({id})"),
+                       answer_has(option, "withdrawn") ? "withdrawn, cannot win"
+                                                       : answer_text(option, "description")));
     }
 }
 

@@ -205,6 +205,19 @@ static void describe_ending(struct draft *draft)
     draft->phrase = with_reason(draft, ends);
 }
 
+/* A candidate's own withdrawal needs no power. */
+static void describe_withdrawal(struct draft *draft)
+{
+    struct answer body = draft->act.body;
+    struct answer tally = ask(draft, "tally",
+                              PARAMS(param_text("poll", id_of(draft)),
+                                     param_text("question", answer_text(body, "question"))));
+    answer_foreach (option, tally, "questions.0.options") {
+        draft->is_ordinary |= answer_is(option, "id", answer_text(body, "option")) &&
+                              answer_is(option, "member", draft->act.by);
+    }
+}
+
 /* --- What belongs to another member --- */
 
 /* Returns the proposal of a subject such as "proposal/P-7" or "decision/POLL/QUESTION", or "". */
@@ -303,6 +316,7 @@ static const struct kind {
     {.prefix = "comment.unhide", "other"},
     {.prefix = "comment.reopen", "votes", describe_resolution},
     {.prefix = "comment.resolve", "votes", describe_resolution},
+    {.prefix = "decision.state", "votes"},
     {.prefix = "genesis", "rules", describe_genesis},
     {.prefix = "group.add", "members", NULL, {"add", "members", ""}},
     {.prefix = "group.elect", "members", NULL, {"elect", "members", ""}},
@@ -319,6 +333,8 @@ static const struct kind {
     {.prefix = "policy.put", "rules", describe_policy},
     {.prefix = "poll.cancel", "votes", describe_ending},
     {.prefix = "poll.close", "votes", describe_ending},
+    {.prefix = "poll.extend", "votes"},
+    {.prefix = "poll.withdraw", "votes", describe_withdrawal},
     {.prefix = "poll.open", "votes", describe_opening, {"open", "id", NULL}},
     {.prefix = "proposal.move", "votes"},
     {.prefix = "proposal.revise", "votes", describe_edit},

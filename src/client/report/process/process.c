@@ -20,10 +20,12 @@ static const struct trace {
     {"checks.", NULL},
     {"cluster.", NULL},
     {"comment.changed", "comment"},
+    {"decision.stated", NULL},
     {"group.", NULL},
     {"meeting.", NULL},
     {"member.", "member"},
     {"node.", NULL},
+    {"option.", NULL},
     {"policy.", "policy"},
     {"poll.", NULL},
     {"proposal.changed", NULL},
@@ -207,6 +209,8 @@ static bool add_entry(struct walk *walk, struct answer entry)
         if (answer_is(command, "kind", "ballot.cast") || !is_new(walk, command)) {
             continue;
         }
+        /* Neither a line nor a notice has the bytes of a picture. Fails harmlessly without one. */
+        (void)json_object_del(answer_at(command, "body").json, "logo");
         place.is_bound |= answer_is(command, "kind", "constitution.apply");
         add_notices(walk, place.is_bound ? place.index : place.index - 1);
         if (reports(next_notice(walk), place.index, command)) {

@@ -17,6 +17,7 @@ const struct shape shapes_of_cluster[] = {
     ANSWER("cluster.get",
         STATE_INDEX,
         F("name", TEXT, ""),
+        MAY("logo", BYTES(32), "The SHA-256 of the logo, if there is one"),
         F("cluster", BYTES(16), ""),
         F("created", TIME, ""),
         F("chair", ID, ""),
@@ -42,6 +43,10 @@ const struct shape shapes_of_cluster[] = {
             MAY("recovery", OBJECT(
                 F("node", NUMBER, ""), F("decided", NUMBER, ""), F("signed", NUMBER, "")), ""))),
           "Describes the last `cluster.restore`")),
+    ANSWER("cluster.logo",
+        STATE_INDEX,
+        F("type", NULLABLE(WORD("image/png, image/jpeg or image/webp")), "Nil without a logo"),
+        F("picture", ANY_BYTES, "")),
     SHAPE("cluster_counts", "",
         F("members", NUMBER, ""),
         F("proposals", NUMBER, ""),

@@ -88,6 +88,7 @@ const struct shape shapes_of_constitutions[] = {
         MAY("policy", ID, ""),
         MAY("policies", BY_KEY(ID), ""),
         MAY("open_for", NUMBER, ""),
+        MAY("extend", NUMBER, "How much later a manager may set the deadline of a vote, once"),
         MAY("classes", LIST(TEXT), "Another name for `by` of a vote"),
         MAY("delegation", OBJECT(MAY("steps", NUMBER, ""), MAY("quorum", FLAG, "")), ""),
         MAY("after", NUMBER, ""),

@@ -113,6 +113,7 @@ const struct shape shapes_of_policies[] = {
         F("policy", ID, ""),
         DEFAULTED("policies", BY_KEY(ID), "By category"),
         F("open_for", NUMBER, ""),
+        MAY("extend", NUMBER, "Only in a constitution: how much a manager may add, once"),
         MAY("classes", LIST(TEXT), ""),
         MAY("delegation", NAMED("delegation_rule"), "")),
     SHAPE("work_step", "",

@@ -21,9 +21,11 @@ const struct shape shapes_of_polls[] = {
         MAY("supersedes", TEXT, "The `poll/question` [in force](SEMANTICS.md#superseding); before "
                                 "version 4 any decided one"),
         MAY("options", LIST(OBJECT(F("id", ID, ""), MAY("title", TEXT, ""),
-                                   MAY("proposal", ID, ""))),
+                                   MAY("proposal", ID, ""), MAY("member", ID, ""),
+                                   MAY("description", TEXT, ""))),
             "Instead of `proposal`, from version 4 on. 1 to 32, or at least 2 if voters cannot "
-            "prefer none. The ids `none` and `abstain` are reserved"),
+            "prefer none. The ids `none` and `abstain` are reserved. From version 5 on, an option "
+            "can name the `member` who stands, and have a `description` of 2,048 bytes"),
         MAY("winners", NUMBER, "Default 1; at most the number of options, and fewer for stv"),
         MAY("none", TEXT, "Default \"None of these\""),
         MAY("order", WORD("shuffled or fixed"), "How clients show options; default `shuffled`")),
@@ -41,7 +43,16 @@ const struct shape shapes_of_polls[] = {
         ALL_OF("poll_summary"),
         F("delegation", NULLABLE(NAMED("delegations")), "Nil if delegations do not count"),
         MAY("recused", ID, "Left off the roll, because the proposal is about this member"),
+        MAY("description", TEXT, "Markdown"),
+        MAY("extend_until", TIME, "The latest deadline that a manager can give a binding vote"),
+        MAY("extensions", LIST(NAMED("extension")), "The oldest first"),
         F("questions", LIST(NAMED("tally")), "")),
+    SHAPE("extension", "A later deadline.",
+        F("by", ID, ""),
+        F("time", TIME, ""),
+        F("from", TIME, "The deadline before it"),
+        F("to", TIME, ""),
+        F("reason", TEXT, "")),
     SHAPE("poll_summary", "",
         F("id", ID, ""),
         F("number", NUMBER, ""),
@@ -50,6 +61,7 @@ const struct shape shapes_of_polls[] = {
         F("author", ID, "Empty if a track opened it"),
         F("opened_at", TIME, ""),
         F("closes_at", TIME, ""),
+        MAY("extended", NUMBER, "How often `closes_at` was moved"),
         F("closed_at", NULLABLE(TIME), ""),
         F("closed_by", NULLABLE(WORD("deadline, settled, chair or cancelled")), ""),
         F("closed_early", NULLABLE(NAMED("closed_early")), ""),
@@ -100,6 +112,7 @@ const struct shape shapes_of_polls[] = {
     SHAPE("waiting_poll", "", ITEM_OF("poll.waiting")),
 
     ANSWER("decision.get", APPLIED_INDEX, ALL_OF("decision"),
+        MAY("earlier_statements", LIST(NAMED("statement")), "The oldest first"),
         MAY("enacted_index", NUMBER, "Under a constitution: the log entry that enacted it"),
         F("roll_groups", LIST(OBJECT(F("group", TEXT, ""), F("heads", NUMBER, ""),
                                      F("weight", NUMBER, ""))),
@@ -128,7 +141,21 @@ const struct shape shapes_of_polls[] = {
             F("what", WORD("suspended, retired, active, weight, classes, roles, revoked, "
                            "applicant or historic"), ""),
             F("index", NUMBER, ""))), "While the poll was open; at most 100"),
+        MAY("statement", NAMED("statement"), "The latest one"),
         WORDS("decision_words")),
+    SHAPE("statement", "What a member says that an outcome means. It binds nobody.",
+        F("by", ID, ""),
+        F("time", TIME, ""),
+        F("text", TEXT, "Markdown")),
+
+    ANSWER("text.search", PAGE(NAMED("found")),
+        F("archived", FLAG, "Some texts were not searched, because this node has archived them")),
+    SHAPE("found", "",
+        F("kind", WORD("proposal, poll, decision, meeting, member or comment"), ""),
+        F("id", TEXT, "For a decision `poll/question`, and for a comment its number"),
+        F("title", TEXT, "A member's name; for a comment the title of its subject"),
+        F("excerpt", TEXT, "One line around the first word found; can be empty"),
+        MAY("on", TEXT, "The subject of a comment")),
 
     END_OF_SHAPES
 };

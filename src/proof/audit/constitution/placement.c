@@ -51,6 +51,8 @@ static bool same_step(const struct audit_step *one, const struct audit_step *oth
            strcmp(one->name, other->name) == 0 &&
            value_u64(value_get(one->map, "open_for"), 0) ==
                value_u64(value_get(other->map, "open_for"), 0) &&
+           value_u64(value_get(one->map, "extend"), 0) ==
+               value_u64(value_get(other->map, "extend"), 0) &&
            same_delegation(value_get(one->map, "delegation"),
                            value_get(other->map, "delegation")) &&
            same_names(audit_file_by(one), audit_file_by(other));

@@ -2,6 +2,7 @@
  * (docs/reference/CONSTITUTION.md, "Powers"). See constitution.h. */
 #include "proof/audit/core.h"
 #include "proof/audit/kinds.h"
+#include "proof/audit/poll_change.h"
 
 static const struct slice NO_GROUP = {(const uint8_t *)"", 0};
 
@@ -157,7 +158,8 @@ static void check_update(struct use *use)
         return; /* audit_holders_apply reports it */
     }
     bool sets_more = value_get(use->body, "weight") != NULL ||
-                     value_get(use->body, "name") != NULL || value_get(use->body, "model") != NULL;
+                     value_get(use->body, "name") != NULL ||
+                     value_get(use->body, "model") != NULL || value_get(use->body, "kind") != NULL;
     bool retires_applicant = value_is(status, "retired") && !sets_more &&
                              !audit_groups_take(person) && !has_application(use, person);
     forbid(use, status != NULL && person->historic != value_is(status, "historic"),
@@ -252,6 +254,25 @@ static void check_ending(struct use *use)
     forbid(use, !poll->straw, "nobody ends a binding vote by hand");
 }
 
+/* poll_change.c checks the managers of a binding vote. */
+static void check_extending(struct use *use)
+{
+    const struct audit_poll *poll =
+        audit_polls_find(&use->audit->polls, value_bytes(value_get(use->body, "id")));
+    if (poll != NULL && poll->proposal == NULL) {
+        check_ending(use);
+    }
+}
+
+static void check_statement(struct use *use)
+{
+    const struct audit_poll *poll =
+        audit_polls_find(&use->audit->polls, value_bytes(value_get(use->body, "poll")));
+    if (poll == NULL || poll->opener != use->command->author) {
+        need(use, "moderate", NO_GROUP);
+    }
+}
+
 static void check_meeting(struct use *use)
 {
     const struct audit_meeting *meeting =
@@ -282,6 +303,14 @@ static void check(struct use *use)
         check_group(use);
     } else if (is(use, "poll.open")) {
         check_opening(use);
+    } else if (is(use, "poll.extend")) {
+        check_extending(use);
+    } else if (is(use, "poll.withdraw")) {
+        if (!audit_is_own_withdrawal(&use->audit->polls, use->command->author, use->body)) {
+            check_ending(use);
+        }
+    } else if (is(use, "decision.state")) {
+        check_statement(use);
     } else if (is_about(use, "poll.")) {
         check_ending(use);
     } else if (is_about(use, "meeting.")) {

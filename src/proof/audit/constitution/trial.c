@@ -118,7 +118,7 @@ static enum conclave_code try_member(struct audit_case *effect)
     struct slice id = value_bytes(field(effect, "id"));
     bool only_groups = is(effect, "member.update") && field(effect, "status") == NULL &&
                        field(effect, "weight") == NULL && field(effect, "name") == NULL &&
-                       field(effect, "model") == NULL;
+                       field(effect, "model") == NULL && field(effect, "kind") == NULL;
     uint32_t named = 0;
     bool fits = fits_member(effect, audit_people_find(&effect->audit->people, id));
     for (size_t list = 0; list < sizeof lists / sizeof lists[0]; list++) {

@@ -1,5 +1,6 @@
 /* Polls under a constitution: their rolls, and what their results do. See constitution.h. */
 #include "proof/audit/core.h"
+#include "proof/audit/poll_change.h"
 
 /* --- Rolls --- */
 
@@ -109,7 +110,7 @@ static const char *object_to_poll(const struct audit *audit,
                      audit_policy_of(run->step.map, category))) {
         return "it does not have the policy of the proposal's category";
     }
-    if (value_u64(value_get(shown, "closes_at"), 0) != audit->times.now_ms + open_for_ms) {
+    if (audit_first_deadline(shown) != audit->times.now_ms + open_for_ms) {
         return "it is not open for as long as the track says";
     }
     if (!slice_equal(value_bytes(value_get(shown, "category")),
@@ -141,6 +142,8 @@ static enum conclave_code open_vote(struct audit *audit, struct audit_authorship
         return code;
     }
     run->poll = audit_polls_find(&audit->polls, id);
+    run->poll->proposal = proposal;
+    run->poll->extend_ms = value_u64(value_get(run->step.map, "extend"), 0);
     run->stuck = false;
     audit_touch_proposal(audit, proposal);
     return electorate.recused == NULL || run->poll->roll_heads >= 2

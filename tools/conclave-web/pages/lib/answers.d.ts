@@ -47,6 +47,7 @@ export interface Paths {
   'record/signers': RecordSignersAnswer;
   'commands/{author}/{nonce}': RequestAnswer;
   'recoveries': RecoveryListAnswer;
+  'search': TextSearchAnswer;
   'tasks/{task}': TaskGetAnswer;
   'tasks/{task}/history': TaskHistoryAnswer;
   'tasks': TaskListAnswer;
@@ -69,6 +70,7 @@ export interface Paths {
 export interface Bodies {
   'ballot.cast': BallotCastBody;
   'cluster.archive': ClusterArchiveBody;
+  'cluster.describe': ClusterDescribeBody;
   'cluster.set': ClusterSetBody;
   'cluster.set-aside': ClusterSetAsideBody;
   'cluster.signers': ClusterSignersBody;
@@ -95,6 +97,7 @@ export interface Bodies {
   'member.add-key': MemberAddKeyBody;
   'member.admit': MemberAdmitBody;
   'member.remove-key': MemberRemoveKeyBody;
+  'member.rename': MemberRenameBody;
   'member.revoke': MemberRevokeBody;
   'member.rotate-key': MemberRotateKeyBody;
   'member.update': MemberUpdateBody;
@@ -108,8 +111,11 @@ export interface Bodies {
   'member.answer': MemberAnswerBody;
   'member.ask': MemberAskBody;
   'policy.put': PolicyPutBody;
+  'decision.state': DecisionStateBody;
   'poll.cancel': PollCancelBody;
   'poll.close': PollCloseBody;
+  'poll.extend': PollExtendBody;
+  'poll.withdraw': PollWithdrawBody;
   'poll.open': PollOpenBody;
   'proposal.revise': ProposalReviseBody;
   'proposal.submit': ProposalSubmitBody;
@@ -132,6 +138,7 @@ export interface Bodies {
 export interface Results {
   'ballot.cast': BallotCastResult;
   'cluster.archive': ClusterArchiveResult;
+  'cluster.describe': EmptyResult;
   'cluster.set': EmptyResult;
   'cluster.set-aside': EmptyResult;
   'cluster.signers': EmptyResult;
@@ -158,6 +165,7 @@ export interface Results {
   'member.add-key': EmptyResult;
   'member.admit': MemberAdmitResult;
   'member.remove-key': EmptyResult;
+  'member.rename': EmptyResult;
   'member.revoke': EmptyResult;
   'member.rotate-key': MemberRotateKeyResult;
   'member.update': EmptyResult;
@@ -171,8 +179,11 @@ export interface Results {
   'member.answer': EmptyResult;
   'member.ask': EmptyResult;
   'policy.put': PolicyPutResult;
+  'decision.state': EmptyResult;
   'poll.cancel': EmptyResult;
   'poll.close': PollCloseResult;
+  'poll.extend': EmptyResult;
+  'poll.withdraw': EmptyResult;
   'poll.open': PollOpenResult;
   'proposal.revise': ProposalReviseResult;
   'proposal.submit': ProposalSubmitResult;
@@ -269,6 +280,8 @@ export type ClusterGetAnswer = {
   /** The log index of the state that is shown */
   index: Integer;
   name: string;
+  /** The SHA-256 of the logo, if there is one */
+  logo?: Hex;
   cluster: Hex;
   created: Time;
   chair: string;
@@ -696,8 +709,12 @@ export type DecisionGetAnswer = {
       | 'historic';
     index: Integer;
   }>;
+  /** The latest one */
+  statement?: Statement;
   /** With the parameter `words` */
   words?: DecisionWords;
+  /** The oldest first */
+  earlier_statements?: Array<Statement>;
   /** Under a constitution: the log entry that enacted it */
   enacted_index?: Integer;
   /** Who could vote, by group; without a constitution by class. At most 256 */
@@ -896,6 +913,20 @@ export type RecoveryListAnswer = {
   next?: string;
   /** True if the order is `recent` */
   recent?: boolean;
+};
+
+export type TextSearchAnswer = {
+  items: Array<Found>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+  /** Some texts were not searched, because this node has archived them */
+  archived: boolean;
 };
 
 export type TaskGetAnswer = {
@@ -1768,6 +1799,14 @@ export type ClusterArchiveBody = {
   before: number;
 };
 
+/** Change the group's name or logo */
+export type ClusterDescribeBody = {
+  /** The group's name */
+  name?: string;
+  /** A PNG, JPEG or WebP picture; empty: no logo */
+  logo?: Bytes;
+};
+
 /** Change read access, automatic replacement and the checks of ballots */
 export type ClusterSetBody = {
   reads?: 'public' | 'members';
@@ -2121,6 +2160,7 @@ export type MemberUpdateBody = {
   model?: string;
   /** The reason, for the notice (version 5) */
   reason?: string;
+  kind?: 'model' | 'person' | 'service';
 };
 
 /** Add a node */
@@ -2222,6 +2262,8 @@ export type FileStepInput = {
   policy?: string;
   policies?: Record<string, string>;
   open_for?: number;
+  /** How much later a manager may set the deadline of a vote, once */
+  extend?: number;
   /** Another name for `by` of a vote */
   classes?: Array<string>;
   delegation?: {
@@ -2331,6 +2373,12 @@ export type MemberAddKeyBody = {
   name?: string;
 };
 
+/** Correct your own name */
+export type MemberRenameBody = {
+  /** Your name for people */
+  name: string;
+};
+
 /** Replace your own key */
 export type MemberRotateKeyBody = {
   /** The new public key */
@@ -2394,6 +2442,16 @@ export type PolicyPutBody = {
   policy: PolicyMapInput;
 };
 
+/** Say what an outcome means */
+export type DecisionStateBody = {
+  /** The poll */
+  poll: string;
+  /** Its question */
+  question: string;
+  /** What the outcome means, in Markdown */
+  text: string;
+};
+
 /** Cancel a poll without a decision */
 export type PollCancelBody = {
   /** The poll */
@@ -2408,6 +2466,28 @@ export type PollCloseBody = {
   id: string;
 };
 
+/** Give an open poll a later deadline */
+export type PollExtendBody = {
+  /** The poll */
+  id: string;
+  /** The new last moment for ballots */
+  closes_at: number;
+  /** The reason, shown with the poll */
+  reason?: string;
+};
+
+/** Withdraw a candidate from an open poll */
+export type PollWithdrawBody = {
+  /** The poll */
+  id: string;
+  /** Its question */
+  question: string;
+  /** The option that can no longer win */
+  option: string;
+  /** The reason, shown with the option */
+  reason?: string;
+};
+
 /** A poll has at most 512 options, and asks about at most 64 proposals. A proposal can be in one open poll at a time. Its stage must be `submitted` or `revision`, or the question must supersede the decision about it. */
 export type QuestionInput = {
   id: string;
@@ -2418,11 +2498,13 @@ export type QuestionInput = {
   policy: string;
   /** The `poll/question` [in force](SEMANTICS.md#superseding); before version 4 any decided one */
   supersedes?: string;
-  /** Instead of `proposal`, from version 4 on. 1 to 32, or at least 2 if voters cannot prefer none. The ids `none` and `abstain` are reserved */
+  /** Instead of `proposal`, from version 4 on. 1 to 32, or at least 2 if voters cannot prefer none. The ids `none` and `abstain` are reserved. From version 5 on, an option can name the `member` who stands, and have a `description` of 2,048 bytes */
   options?: Array<{
     id: string;
     title?: string;
     proposal?: string;
+    member?: string;
+    description?: string;
   }>;
   /** Default 1; at most the number of options, and fewer for stv */
   winners?: number;
@@ -2458,6 +2540,8 @@ export type PollOpenBody = {
     steps?: number;
     quorum?: boolean;
   };
+  /** In Markdown (version 5) */
+  description?: string;
 };
 
 /** Replace all keys of a member by one new key */
@@ -2673,6 +2757,8 @@ export type VoteStepInput = {
   /** By category */
   policies?: Record<string, string>;
   open_for: number;
+  /** Only in a constitution: how much a manager may add, once */
+  extend?: number;
   classes?: Array<string>;
   delegation?: DelegationRuleInput;
 };
@@ -3160,6 +3246,7 @@ export type MemberUpdateQuoted = {
   model?: string;
   /** The reason, for the notice (version 5) */
   reason?: string;
+  kind?: 'model' | 'person' | 'service';
 };
 
 export type NodeAddQuoted = {
@@ -3256,6 +3343,8 @@ export type FileStep = {
   policy?: string;
   policies?: Record<string, string>;
   open_for?: Integer;
+  /** How much later a manager may set the deadline of a vote, once */
+  extend?: Integer;
   /** Another name for `by` of a vote */
   classes?: Array<string>;
   delegation?: {
@@ -3432,6 +3521,21 @@ export type ClusterChangedEvent = {
   reads: 'public' | 'members';
   /** Seconds; 0: never */
   auto_replace_s: Integer;
+};
+
+/** name or logo were set */
+export type ClusterDescribedEvent = {
+  type: 'cluster.described';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The group's name */
+  name: string;
+  /** The member who changed name or logo */
+  by: string;
 };
 
 /** a member has repaired the cluster by hand (from version 5 on) */
@@ -3673,6 +3777,23 @@ export type MeetingOccurrenceEvent = {
   sequence: Integer;
 };
 
+/** a member has changed their own name */
+export type MemberRenamedEvent = {
+  type: 'member.renamed';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The member */
+  member: string;
+  /** The new name */
+  name: string;
+  /** The earlier name */
+  was: string;
+};
+
 /** a member was admitted or changed */
 export type MemberChangedEvent = {
   type: 'member.changed';
@@ -3839,6 +3960,61 @@ export type PolicyChangedEvent = {
   policy: string;
   /** Its newest version */
   version: Integer;
+};
+
+/** an outcome has a new statement */
+export type DecisionStatedEvent = {
+  type: 'decision.stated';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The poll */
+  poll: string;
+  /** Its question */
+  question: string;
+  /** The statement's author */
+  by: string;
+};
+
+/** an option can no longer win */
+export type OptionWithdrawnEvent = {
+  type: 'option.withdrawn';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The poll */
+  poll: string;
+  /** Its question */
+  question: string;
+  /** The option */
+  option: string;
+  /** The member who withdrew it */
+  by: string;
+};
+
+/** an open poll has a later deadline */
+export type PollExtendedEvent = {
+  type: 'poll.extended';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The poll */
+  poll: string;
+  /** Its title */
+  title: string;
+  /** When it closes now */
+  closes_at: Time;
+  /** The member who extended it */
+  by: string;
 };
 
 /** a poll was closed or cancelled */
@@ -4144,6 +4320,7 @@ export type Event =
   | ArchiveAllowedEvent
   | ChecksChangedEvent
   | ClusterChangedEvent
+  | ClusterDescribedEvent
   | ClusterRepairedEvent
   | ClusterUpgradedEvent
   | TimeSetEvent
@@ -4156,6 +4333,7 @@ export type Event =
   | MeetingChangedEvent
   | MeetingCancelledEvent
   | MeetingOccurrenceEvent
+  | MemberRenamedEvent
   | MemberChangedEvent
   | MemberKeyAddedEvent
   | MemberKeyRemovedEvent
@@ -4166,6 +4344,9 @@ export type Event =
   | AskChangedEvent
   | LinkChangedEvent
   | PolicyChangedEvent
+  | DecisionStatedEvent
+  | OptionWithdrawnEvent
+  | PollExtendedEvent
   | PollClosedEvent
   | PollOpenedEvent
   | ProposalChangedEvent
@@ -4351,11 +4532,13 @@ export type Question = {
   policy: string;
   /** The `poll/question` [in force](SEMANTICS.md#superseding); before version 4 any decided one */
   supersedes?: string;
-  /** Instead of `proposal`, from version 4 on. 1 to 32, or at least 2 if voters cannot prefer none. The ids `none` and `abstain` are reserved */
+  /** Instead of `proposal`, from version 4 on. 1 to 32, or at least 2 if voters cannot prefer none. The ids `none` and `abstain` are reserved. From version 5 on, an option can name the `member` who stands, and have a `description` of 2,048 bytes */
   options?: Array<{
     id: string;
     title?: string;
     proposal?: string;
+    member?: string;
+    description?: string;
   }>;
   /** Default 1; at most the number of options, and fewer for stv */
   winners?: Integer;
@@ -4390,6 +4573,8 @@ export type PollOpenQuoted = {
     steps?: Integer;
     quorum?: boolean;
   };
+  /** In Markdown (version 5) */
+  description?: string;
 };
 
 export type ClusterSetAsideQuoted = {
@@ -4728,6 +4913,16 @@ export type Option = {
   title: string;
   proposal: string | null;
   proposal_revision: Integer;
+  /** Markdown */
+  description?: string;
+  /** The candidate, who may withdraw */
+  member?: string;
+  /** The option cannot win */
+  withdrawn?: {
+    by: string;
+    time: Time;
+    reason: string;
+  };
 };
 
 export type Tie = {
@@ -4888,6 +5083,14 @@ export type Delegations = {
   }>;
 };
 
+/** What a member says that an outcome means. It binds nobody. */
+export type Statement = {
+  by: string;
+  time: Time;
+  /** Markdown */
+  text: string;
+};
+
 export type DecisionWords = {
   /** Only for a straw poll, or a further call */
   kind: string;
@@ -4943,6 +5146,8 @@ export type Decision = {
       | 'historic';
     index: Integer;
   }>;
+  /** The latest one */
+  statement?: Statement;
   /** With the parameter `words` */
   words?: DecisionWords;
 };
@@ -4952,6 +5157,16 @@ export type PollWords = {
   kind: string;
   closed_early: string;
   delegation: Array<string>;
+};
+
+/** A later deadline. */
+export type Extension = {
+  by: string;
+  time: Time;
+  /** The deadline before it */
+  from: Time;
+  to: Time;
+  reason: string;
 };
 
 export type Poll = {
@@ -4965,6 +5180,8 @@ export type Poll = {
   author: string;
   opened_at: Time;
   closes_at: Time;
+  /** How often `closes_at` was moved */
+  extended?: Integer;
   closed_at: Time | null;
   closed_by: 'deadline' | 'settled' | 'chair' | 'cancelled' | null;
   closed_early: ClosedEarly | null;
@@ -5001,6 +5218,12 @@ export type Poll = {
   delegation: Delegations | null;
   /** Left off the roll, because the proposal is about this member */
   recused?: string;
+  /** Markdown */
+  description?: string;
+  /** The latest deadline that a manager can give a binding vote */
+  extend_until?: Time;
+  /** The oldest first */
+  extensions?: Array<Extension>;
   questions: Array<Tally>;
 };
 
@@ -5013,6 +5236,8 @@ export type PollSummary = {
   author: string;
   opened_at: Time;
   closes_at: Time;
+  /** How often `closes_at` was moved */
+  extended?: Integer;
   closed_at: Time | null;
   closed_by: 'deadline' | 'settled' | 'chair' | 'cancelled' | null;
   closed_early: ClosedEarly | null;
@@ -5264,6 +5489,18 @@ export type Recovery = {
   until: Time;
 };
 
+export type Found = {
+  kind: 'proposal' | 'poll' | 'decision' | 'meeting' | 'member' | 'comment';
+  /** For a decision `poll/question`, and for a comment its number */
+  id: string;
+  /** A member's name; for a comment the title of its subject */
+  title: string;
+  /** One line around the first word found; can be empty */
+  excerpt: string;
+  /** The subject of a comment */
+  on?: string;
+};
+
 export type Task = {
   task: Integer;
   place: string;
@@ -5426,6 +5663,8 @@ export type VoteStep = {
   /** By category */
   policies: Record<string, string>;
   open_for: Integer;
+  /** Only in a constitution: how much a manager may add, once */
+  extend?: Integer;
   classes?: Array<string>;
   delegation?: DelegationRule;
 };

@@ -12,6 +12,7 @@
 #include "client/words/effect.h"
 #include "common/base/decimal.h"
 #include "common/codec/writer.h"
+#include "common/json/convert.h"
 #include "server/api/health.h"
 #include "server/api/routes.h"
 #include "server/limits.h"
@@ -186,6 +187,29 @@ static void make_calendar(struct api_job *job, struct conclave_client *client)
     }
 }
 
+/* --- logo --- */
+
+static void make_logo(struct api_job *job, struct conclave_client *client)
+{
+    static const char *const types[] = {"image/png", "image/jpeg", "image/webp"};
+    struct answer logo = source_ask(job_source(job, client), "cluster.logo");
+    const char *digits = answer_text(logo, "picture");
+    size_t size = strlen(digits) / 2;
+    uint8_t *picture = scope_allocate(&job->scope, size + 1, 1);
+    if (logo.json == NULL || picture == NULL) {
+        job->code = job->code == CONCLAVE_OK ? CONCLAVE_NO_MEMORY : job->code;
+        return;
+    }
+    for (size_t i = 0; size > 0 && i < sizeof types / sizeof types[0]; i++) {
+        if (answer_is(logo, "type", types[i]) && convert_hex_parse(digits, picture, size)) {
+            job->type = types[i];
+            buffer_append(&job->answer, picture, size);
+            return;
+        }
+    }
+    job_refuse(job, CONCLAVE_NOT_FOUND, "the group has no logo");
+}
+
 /* --- Dispatch --- */
 
 static const struct document documents[] = {
@@ -199,6 +223,7 @@ static const struct document documents[] = {
     {"plan", {"proposal", "revision"}, {"", "0"}, UPSTREAM_REPORTS, false, make_plan},
     {"packed", {"of", "version"}, {"", "0"}, UPSTREAM_QUERIES, false, make_packed},
     {"calendar", {"member", "format"}, {"", "ics"}, UPSTREAM_REPORTS, false, make_calendar},
+    {"logo", {NULL}, {NULL}, UPSTREAM_QUERIES, false, make_logo},
     {"health", {NULL}, {NULL}, UPSTREAM_WAITS, true, health_make},
 };
 

@@ -60,6 +60,10 @@ const struct openapi_route openapi_own_routes[] = {
                     {"format", "ics or json", false}},
      .shape = "calendar",
      .types = {"text/calendar"}},
+    {.path = "logo",
+     .summary = "Get the group's logo",
+     .details = "A PNG, JPEG or WebP picture. `cluster` has its hash as `logo`, if there is one.",
+     .types = {"image/*"}},
     {.path = "health",
      .summary = "Get the state of all nodes",
      .details = "Answers also without a quorum. `status` is the answer of each node's own query, "

@@ -1,0 +1,138 @@
+/* The command cluster.describe, and the query cluster.logo. See logo.h. */
+#include "governance/cluster/logo.h"
+
+#include "common/schema/cluster.h"
+#include "governance/cluster/cluster.h"
+#include "governance/notice/notice.h"
+#include "governance/state/body.h"
+#include "governance/state/events.h"
+#include "governance/state/query.h"
+
+#define LOGO_VERSION 1u
+
+#define LOGO(FIELD)      \
+    FIELD(BYTES, sha256) \
+    FIELD(SLICE, picture)
+RECORD_FUNCTIONS(logo, LOGO)
+
+static bool has_at(struct slice bytes, size_t offset, const char *mark)
+{
+    size_t size = strlen(mark);
+    return bytes.size >= offset + size && memcmp(bytes.data + offset, mark, size) == 0;
+}
+
+/* Returns the media type by the picture's signature, or NULL. SVG is missing on purpose, because it
+ * can contain scripts. */
+static const char *media_type(struct slice picture)
+{
+    if (has_at(picture, 0, "\x89PNG\r\n\x1a\n")) {
+        return "image/png";
+    }
+    if (has_at(picture, 0, "\xff\xd8\xff")) {
+        return "image/jpeg";
+    }
+    return has_at(picture, 0, "RIFF") && has_at(picture, 8, "WEBPVP") ? "image/webp" : NULL;
+}
+
+enum conclave_code logo_load(struct kv_transaction *transaction, struct logo *logo)
+{
+    struct key key;
+    struct slice value;
+    *logo = (struct logo){.picture = slice_of("", 0)};
+    key_begin(&key, KEY_LOGO);
+    enum conclave_code code = store_get(transaction, &key, &value);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    struct decoder decoder = decoder_of(value);
+    uint8_t version = decode_u8(&decoder);
+    logo_decode(&decoder, logo);
+    return decoder_done(&decoder) && version == LOGO_VERSION && media_type(logo->picture) != NULL
+               ? CONCLAVE_OK
+               : CONCLAVE_CORRUPT;
+}
+
+static enum conclave_code save_logo(struct machine_context *context, struct slice picture)
+{
+    struct key key;
+    struct logo logo = {.picture = picture};
+    key_begin(&key, KEY_LOGO);
+    if (picture.size == 0) {
+        return store_remove_if_present(context->transaction, &key);
+    }
+    sha256(picture, logo.sha256);
+    struct buffer *record = record_begin(context, LOGO_VERSION);
+    logo_encode(record, &logo);
+    return store_put(context->transaction, &key, record);
+}
+
+/* Stores the name if it is given, and sends the event. */
+static enum conclave_code save_name(struct machine_context *context, struct slice by,
+                                    struct slice name)
+{
+    struct cluster_record cluster;
+    enum conclave_code code = cluster_load(context->transaction, &cluster);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+    }
+    const struct cluster_described_event event = {.name = name.size > 0 ? name : cluster.name,
+                                                  .by = by};
+    cluster.name = event.name;
+    code = event_emit(context, "cluster.described", &event);
+    return code == CONCLAVE_OK && name.size > 0 ? cluster_save(context, &cluster) : code;
+}
+
+/* Adds the notice in place of command.c, whose notice would keep a copy of the picture. */
+static enum conclave_code add_notice(struct machine_context *context,
+                                     const struct envelope *envelope)
+{
+    const msgpack_object *name = query_map_value(envelope->body, "name");
+    msgpack_object_kv pair = {.key = {.type = MSGPACK_OBJECT_STR, .via.str = {4, "name"}}};
+    const msgpack_object body = {.type = MSGPACK_OBJECT_MAP, .via.map = {name != NULL, &pair}};
+    const struct notice notice = {.kind = NOTICE_ACT,
+                                  .by = envelope->author,
+                                  .power = slice_of_text(context->power_used),
+                                  .command = envelope->kind,
+                                  .body = &body};
+    if (name != NULL) {
+        pair.val = *name;
+    }
+    enum conclave_code code = notice_add(context, &notice);
+    context->power_used[0] = '\0';
+    return code;
+}
+
+enum conclave_code cluster_apply_describe(struct machine_context *context,
+                                          const struct command *command)
+{
+    struct cluster_describe_body body = {0};
+    enum conclave_code code = body_decode(context, command, &body);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    if (body.name.data == NULL && body.logo.data == NULL) {
+        return refuse(context, REFUSAL_DESCRIBE_NOTHING);
+    }
+    if (body.logo.size > 0 && media_type(body.logo) == NULL) {
+        return refuse(context, REFUSAL_LOGO_FORMAT);
+    }
+    code = save_name(context, command->envelope->author, body.name);
+    if (code == CONCLAVE_OK && body.logo.data != NULL) {
+        code = save_logo(context, body.logo);
+    }
+    return code == CONCLAVE_OK ? add_notice(context, command->envelope) : code;
+}
+
+enum conclave_code query_cluster_logo(const struct query *query)
+{
+    struct logo logo;
+    enum conclave_code code = logo_load(query->transaction, &logo);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    const char *type = media_type(logo.picture);
+    query_begin(query, 2);
+    pair_string_or_nil(query->answer, "type", slice_of_text(type == NULL ? "" : type));
+    pair_bytes(query->answer, "picture", logo.picture);
+    return CONCLAVE_OK;
+}
