@@ -68,7 +68,7 @@ async function rank({ page, site, team, get }) {
 
   await press(page, 'Review my ballot');
   await sees(page, 'Is this your ballot?');
-  const [numbers, names] = [await boxesOf(page, 'ol.places .place'), await boxesOf(page, '.ballot ol.places bdi')];
+  const [numbers, names] = [await boxesOf(page, 'ol.ranked .place'), await boxesOf(page, '.ballot ol.ranked bdi')];
   assert.deepEqual([numbers.map(({ text }) => text), names.map(({ text }) => text)], [['1', '2'], [NOOR, 'Jan Voorbeeld']]);
   for (const [i, number] of numbers.entries()) assert.ok(number.right <= names[i].left && Math.abs(number.top - names[i].top) < 12, `number ${i + 1} stands before its name`);
   await press(page, 'Cast my vote');

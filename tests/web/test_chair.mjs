@@ -3,103 +3,144 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { Cluster, until } from '../process/support/cluster.mjs';
-import { choose, confirm, fieldOf, fillIn, launch, open, press, sees, signIn, waitFor } from './support/browser.mjs';
+import { choose, confirm, fieldOf, fillIn, inspect, launch, open, press, sees, signIn, waitFor } from './support/browser.mjs';
 import { startGateway } from './support/gateway.mjs';
 import { fill } from './support/world.mjs';
 
 const DAY_MS = 86_400_000;
 const TOKEN_MS = 600_000; // how long the tokens of the pages are valid
 
+const pollAt = (page, get) => get(new URL(page.url()).pathname.slice(1));
+
+// Finds a member by a part of the name, and chooses them.
+async function pick(page, label, typed, name) {
+  await fillIn(page, label, typed);
+  await press(page, name);
+}
+
 async function openPoll({ ada, site, get }) {
   await ada.goto(`${site}/chair/open-poll`);
   await sees(ada, '10 members can vote'); // ada, ravi, seven models and the first chair; zoe is an applicant
-  await press(ada, 'Open the poll');
-  await sees(ada, 'Enter a title first.');
-  await fillIn(ada, 'Title', 'Lunch');
-  await fillIn(ada, 'Text', 'Shall there be soup?');
-  await press(ada, 'Open the poll');
-  await sees(ada, 'There is already a poll lunch.');
-  await fillIn(ada, 'Id', 'soup');
-  await confirm(ada, 'Open the poll', 'everybody on the roll is told');
-  await sees(ada, 'Result so far'); // the preview on the form also has the next text
-  await sees(ada, 'Vote open');
+  await sees(ada, 'Nobody is notified');
+  await press(ada, 'Open the vote');
+  await sees(ada, 'Enter the question first.');
+  await fillIn(ada, 'Question', 'Shall there be soup?');
+  await fillIn(ada, 'Description (optional)', 'It is **cold** outside.');
+  await ada.reload(); // the draft stays
+  await press(ada, 'More choices');
+  await fillIn(ada, 'Short name in the address', 'lunch');
+  await press(ada, 'Open the vote');
+  await sees(ada, 'The vote “Lunch on Friday” already has this short name.');
+  await fillIn(ada, 'Short name in the address', 'soup');
+  await confirm(ada, 'Open the vote', 'The vote opens at once.');
+  await sees(ada, 'Result so far');
+  await sees(ada, 'It is cold outside.');
   const poll = await get('polls/soup');
-  assert.deepEqual([poll.title, poll.state, poll.author, poll.roll.heads, poll.questions.map(({ title }) => title)], ['Lunch', 'open', 'ada', '10', ['Shall there be soup?']]);
+  assert.deepEqual([poll.title, poll.state, poll.author, poll.roll.heads, poll.questions.map(({ title }) => title)],
+    ['Shall there be soup?', 'open', 'ada', '10', ['Shall there be soup?']]);
+  assert.equal(Math.round((poll.closes_at - poll.opened_at) / DAY_MS), 7);
 }
 
+// Titles without Latin letters need no id.
 async function openPollWithOptions({ ada, site, get }) {
   await ada.goto(`${site}/chair/open-poll`);
   await sees(ada, '10 members can vote');
-  await fillIn(ada, 'Title', 'Our mascot');
-  await fillIn(ada, 'Text', 'Which animal?');
-  await choose(ada, 'Rule', 'ranked');
-  await press(ada, 'Open the poll');
-  await sees(ada, 'Enter the options first.');
-  await fillIn(ada, 'Options', 'An owl\nH-005\nA cat'); // H-005 is no proposal
+  assert.equal(await (await fieldOf(ada, 'Question')).evaluate(({ value }) => value), '', 'the draft of an opened poll is gone');
+  await fillIn(ada, 'Question', '吉祥物');
+  await choose(ada, 'How it is decided', 'seats');
+  await press(ada, 'Open the vote');
+  await sees(ada, 'Enter at least two options first.');
+  await fillIn(ada, 'Options', '猫头鹰\n猫');
+  await press(ada, 'Add members as candidates');
+  await pick(ada, 'Candidate', 'Menon', 'Ravi Menon');
+  await sees(ada, 'If nothing else breaks a tie, your order decides: 猫头鹰, 猫');
+  await press(ada, 'Describe the options');
+  await fillIn(ada, '猫', 'It sleeps all day');
+  await choose(ada, 'How it is decided', 'ranked');
+  await sees(ada, 'A tie for a winner decides nothing.');
   await fillIn(ada, 'How many of them win', '4');
-  await press(ada, 'Open the poll');
+  await press(ada, 'Open the vote');
   await sees(ada, 'The number of winners must be from 1 to 3.');
   await fillIn(ada, 'How many of them win', '2');
   await fillIn(ada, 'Name for none of them (optional)', 'No mascot');
-  await (await ada.waitForSelector('::-p-text(Members who are away)')).click();
-  await confirm(ada, 'Open the poll', 'everybody on the roll is told');
+  await press(ada, 'More choices');
+  await (await fieldOf(ada, 'Members who are away can let others vote for them')).click();
+  assert.deepEqual(await inspect(ada), []);
+  await confirm(ada, 'Open the vote', 'The vote opens at once.');
   await sees(ada, 'Nobody votes for you here if you do not vote.');
-  const { questions: [question], delegation } = await get('polls/our-mascot');
-  assert.deepEqual([question.options.map(({ id, title }) => [id, title]), question.seats, question.none, question.order, delegation.steps],
-    [[['an-owl', 'An owl'], ['h-005', 'H-005'], ['a-cat', 'A cat']], '2', 'No mascot', 'shuffled', '1']);
+  await sees(ada, 'It sleeps all day');
+  const { title, questions: [question], delegation } = await pollAt(ada, get);
+  assert.deepEqual([title, question.options.map((option) => [option.title, option.member]), question.seats, question.none, question.order, delegation.steps],
+    ['吉祥物', [['猫头鹰', undefined], ['猫', undefined], ['Ravi Menon', 'ravi']], '2', 'No mascot', 'shuffled', '1']);
 }
 
-// A member delegates their vote in one poll, and then ends the delegation.
-async function delegate({ ada, site, get }) {
-  await ada.goto(`${site}/keys`);
+// A member delegates their vote in the poll that is shown, and then ends the delegation.
+async function delegate({ ada, get }) {
+  const { id } = await pollAt(ada, get);
+  await press(ada, 'Change this');
   await press(ada, 'Let somebody vote for you');
   await press(ada, 'Save the delegation');
-  await sees(ada, 'Enter the id of a member first.');
-  await choose(ada, 'In which polls', 'poll');
-  await sees(ada, 'Our mascot');
-  await choose(ada, 'Poll', 'our-mascot');
-  await fillIn(ada, 'Who votes for you', 'bobby');
+  await sees(ada, 'Choose a member first.');
+  await choose(ada, 'In which votes', 'poll');
+  await sees(ada, '吉祥物');
+  await choose(ada, 'Vote', id);
+  await pick(ada, 'Who votes for you', 'Zo', 'Zoe');
   await press(ada, 'Save the delegation');
-  await sees(ada, 'There is no member with the id “bobby”.');
-  await fillIn(ada, 'Who votes for you', 'bob');
-  await confirm(ada, 'Save the delegation', 'The vote of bob counts for you too');
-  await sees(ada, 'bob votes for you in the poll our-mascot');
+  await sees(ada, 'Zoe is not an active member');
+  await pick(ada, 'Who votes for you', 'Bo', 'Bob');
+  await confirm(ada, 'Save the delegation', 'the vote of Bob counts for you too');
+  await sees(ada, 'Bob votes for you.\nIn the vote 吉祥物');
   const [{ to, poll, until }] = (await get('delegations?member=ada')).items;
-  assert.deepEqual([to, poll, until], ['bob', 'our-mascot', '0']);
+  assert.deepEqual([to, poll, until], ['bob', id, '0']);
   await confirm(ada, 'End this', 'can then count again');
   await sees(ada, 'Nobody votes for you when you do not vote.');
 }
 
 // One chair closes the poll while the other one cancels it. One of them wins, and both see how it ended.
 async function endPoll({ ada, chair, site, get }) {
-  await Promise.all([ada, chair].map((page) => page.goto(`${site}/chair/polls/soup`)));
-  await press(ada, 'Close the poll now');
+  await Promise.all([ada, chair].map((page) => page.goto(`${site}/polls/soup`)));
+  for (const page of [ada, chair]) await press(page, 'Close or cancel');
+  await press(ada, 'Close the vote now');
   await sees(ada, '10 members who have not voted can no longer do so.');
-  await press(chair, 'Cancel the poll');
+  await press(chair, 'Cancel the vote');
   await sees(chair, 'Enter the reason first.');
   await fillIn(chair, 'Reason', 'The kitchen is closed');
-  await press(chair, 'Cancel the poll');
-  await sees(chair, 'The poll ends without a decision');
+  await press(chair, 'Cancel the vote');
+  await sees(chair, 'The vote ends without a decision');
   const click = (page) => page.$eval('.ask button', (button) => button.click());
   await Promise.all([click(ada), click(chair)]);
   const { state } = await until('the end of the poll', async () => {
     const poll = await get('polls/soup');
     return poll.state !== 'open' && poll;
   });
-  for (const page of [ada, chair]) await sees(page, `This poll is ${state}.`);
+  for (const page of [ada, chair]) await sees(page, state === 'closed' ? 'Ada Lind closed the vote early' : 'cancelled the vote on');
 }
 
 async function moveProposal({ ada, site, get }) {
-  await ada.goto(`${site}/chair/proposals/H-002`);
+  await ada.goto(`${site}/proposals/H-002`);
+  await press(ada, 'Move to another step');
   await press(ada, 'Move the proposal');
   await sees(ada, 'Choose a step first.');
-  await (await ada.waitForSelector('input[value=discussion]')).evaluate((step) => step.click());
+  await (await fieldOf(ada, 'Discussion')).evaluate((step) => step.click());
   await press(ada, 'Move the proposal');
   await sees(ada, 'Enter the reason first.');
   await fillIn(ada, 'Reason', 'There is nothing technical in it');
-  await confirm(ada, 'Move the proposal', 'The step discussion begins anew.');
-  await sees(ada, 'Now in the step discussion');
+  await confirm(ada, 'Move the proposal', 'The step Discussion begins anew.');
+  await sees(ada, 'We are discussing this.');
   assert.equal((await get('proposals/H-002')).step.name, 'discussion');
+}
+
+// A proposal that is submitted with the defaults has no track, and waits for a chair.
+async function startVote({ ada, team, site, get }) {
+  await team.submit('mia', 'proposal.submit', { id: 'bees', title: 'Two beehives', body: 'By the orchard.' });
+  await ada.goto(`${site}/proposals`);
+  await waitFor(ada, 'the button in the list', () => document.querySelector('.list a.button[href$="proposal=bees"]')?.innerText === 'Start the vote');
+  await press(ada, 'Two beehives');
+  await sees(ada, 'This waits for a chair to start the vote.');
+  await press(ada, 'Start the vote');
+  await confirm(ada, 'Open the vote', 'The vote opens at once.');
+  await sees(ada, 'Proposed by Mia');
+  assert.equal((await get('proposals/bees')).stage, 'voting');
 }
 
 async function changeMembers({ ada, chair, site, get }) {
@@ -214,6 +255,7 @@ test('chairs, and reads for members', { timeout: 600_000 }, async (t) => {
   await t.test('delegate a vote', () => delegate(world));
   await t.test('two chairs end a poll', () => endPoll(world));
   await t.test('move a proposal', () => moveProposal(world));
+  await t.test('start the vote on a proposal', () => startVote(world));
   await t.test('change members', () => changeMembers(world));
   await t.test('call, change and cancel a meeting', () => planMeeting(world));
   assert.deepEqual([ada.faults, chair.faults], [[], []]);

@@ -60,21 +60,22 @@ async function recall({ ada, bob, team, site, get }) {
   await sees(bob, 'Effect 1');
   await choose(bob, 'What happens', 'remove council');
   await fillIn(bob, 'Member', 'cy');
+  await press(bob, 'cy');
   await press(bob, 'Submit the proposal');
   await sees(bob, effect);
   assert.deepEqual((await get('proposals?search=Recall')).items, []);
   await look(bob, 'submit');
   await press(bob, 'Submit it with these effects');
-  await sees(bob, 'Waits for:');
+  await sees(bob, 'This needs');
   const [{ id }] = (await get('proposals?search=Recall')).items;
 
   await ada.goto(`${site}/proposals/${id}`);
-  await sees(ada, 'Your review of revision 1');
-  assert.ok((await textOf(ada, '.next form')).includes(effect));
+  await sees(ada, 'Your review of version 1');
+  assert.ok((await textOf(ada, '.card.up form')).includes(effect));
   await look(ada, 'review');
   await click(ada, 'I approve');
   await press(ada, 'Send the review');
-  await press(ada, 'Vote');
+  await press(ada, 'Go to the vote');
   await sees(ada, 'Abstain');
   assert.ok((await textOf(ada, '.beside > :first-child')).includes(effect));
   await click(ada, 'Yes');
@@ -114,13 +115,15 @@ async function readNotices({ bob, site, get }) {
 async function expel({ bob, site, get }) {
   await write(bob, site, 'Expel cy', 'track expel');
   await fillIn(bob, 'The member that it is about', 'ada');
+  await press(bob, 'ada');
   await press(bob, 'Submit the proposal');
   await sees(bob, 'the membership of ada');
   await fillIn(bob, 'The member that it is about', 'cy'); // another effect must be seen first
+  await press(bob, 'cy');
   await press(bob, 'Submit the proposal');
   await sees(bob, 'the membership of cy');
   await press(bob, 'Submit it with these effects');
-  await sees(bob, 'Waits for:');
+  await sees(bob, 'This needs');
   assert.deepEqual((await get('proposals?search=Expel')).items.map(({ member }) => member), ['cy']);
 }
 
@@ -129,14 +132,14 @@ async function manage({ ada, bob, team, site, get }) {
   await bob.goto(`${site}/proposals/boat/revise`);
   await choose(bob, 'Kind of proposal', 'category money');
   await press(bob, 'Save the revision');
-  await sees(bob, 'about money, revision 2');
+  await sees(bob, 'Version 2');
   assert.doesNotMatch(await textOf(bob, 'main'), /For managers/);
   await ada.goto(`${site}/proposals/boat`);
-  await sees(ada, 'A discussion has begun');
+  await sees(ada, 'We are discussing this.');
   await fillIn(ada, 'Reason', 'We have no lake.');
   await look(ada, 'manage');
   await confirm(ada, 'Reject the proposal', 'ends for good');
-  await sees(ada, 'Rejected');
+  await sees(ada, 'This was rejected.');
   assert.equal((await get('proposals/boat')).stage, 'rejected');
 }
 
@@ -145,9 +148,8 @@ async function usePowers({ ada, bob, site, get }) {
   await sees(bob, 'This needs a power that you do not hold.');
   await press(bob, 'Powers');
   await press(bob, 'Open a straw poll');
-  await fillIn(bob, 'Title', 'Lunch');
-  await fillIn(bob, 'Text', 'Soup?');
-  await confirm(bob, 'Open the poll', 'everybody on the roll is told');
+  await fillIn(bob, 'Question', 'Soup?');
+  await confirm(bob, 'Open the vote', 'The vote opens at once.');
   await sees(bob, 'A straw poll, which decides nothing.');
 
   await ada.goto(`${site}/groups/helpers`);
@@ -179,12 +181,12 @@ async function sponsor(page, site, id) {
   const release = await holdPlans(page);
   await page.goto(`${site}/proposals/${id}`);
   await click(page, 'I approve');
-  await page.waitForSelector('.next form input:checked');
-  assert.equal(await page.$eval('.next form button.main', (button) => button.disabled), true);
+  await page.waitForSelector('.card.up form input:checked');
+  assert.equal(await page.$eval('.card.up form button.main', (button) => button.disabled), true);
   await release();
-  await page.waitForSelector('.next form button.main:enabled');
+  await page.waitForSelector('.card.up form button.main:enabled');
   await press(page, 'Send the review');
-  await waitFor(page, 'the end of the review', () => !document.querySelector('.next form'));
+  await waitFor(page, 'the end of the review', () => !document.querySelector('.card.up form'));
 }
 
 async function amend({ ada, team, site, get }) {

@@ -4,7 +4,7 @@ import path from 'node:path';
 import test from 'node:test';
 import { Cluster } from '../process/support/cluster.mjs';
 import { launch, open, shows, signIn, waitFor } from './support/browser.mjs';
-import { fill } from './support/world.mjs';
+import { fill, Team } from './support/world.mjs';
 
 // Finds and clicks the button, link or choice with this text in one step. A mouse could miss it, because news from the other person moves it.
 const press = (page, text) => waitFor(page, `the control "${text}"`, (wanted) => {
@@ -37,7 +37,7 @@ test('people submit, review, revise and discuss a proposal', { timeout: 300_000 
   await mia.type('[name=category]', 'collaboration');
   await press(mia, 'Submit the proposal');
   await shows(mia, 'We meet in the old room.');
-  await shows(mia, '1 approval by a chair');
+  await shows(mia, 'This needs 1 more approval. We are waiting for chair or Ada Lind.');
   assert.equal(new URL(mia.url()).pathname, '/proposals/H-005'); // H-004 is the last one in support/world.mjs
 
   // An objection needs a reason. It returns the proposal to its author, whose page shows it at once.
@@ -53,7 +53,7 @@ test('people submit, review, revise and discuss a proposal', { timeout: 300_000 
   await press(mia, 'Revise');
   await type(mia, 'What do you propose, and why?', ' It gets a heater.');
   await press(mia, 'Save the revision');
-  await shows(mia, 'revision 2');
+  await shows(mia, 'Version 2');
 
   // When ada returns to the proposal, the page can show her which words have changed.
   await press(ada, 'A room for us');
@@ -78,4 +78,39 @@ test('people submit, review, revise and discuss a proposal', { timeout: 300_000 
   await press(ada, 'Resolve');
   await shows(mia, 'Resolved by Ada Lind');
   assert.deepEqual([mia.faults, ada.faults], [[], []]);
+});
+
+test('a proposal says where it stands, and who is awaited', { timeout: 300_000 }, async (t) => {
+  const cluster = await Cluster.start(t, 3, { web: true });
+  const team = new Team(cluster.data, cluster.portBase + 101);
+  t.after(() => team.close());
+  const steps = [{ name: 'review', kind: 'review', by: 'chair', approvals: 1, within: 86_400_000 }, { name: 'vote', kind: 'vote', policy: 'simple-majority', open_for: 86_400_000 }];
+  await team.submit('chair', 'track.put', { id: 'checked', track: { title: 'Checked', categories: ['money'], steps } });
+  const site = cluster.webUrl();
+  const page = await open(await launch(t), site, { width: 390 });
+  await signIn(page, site, team.keyFile('chair'));
+
+  await t.test('the only chair is told beforehand that authors cannot review', async () => {
+    await page.goto(`${site}/submit`);
+    await type(page, 'Title', 'Rainwater');
+    await type(page, 'What do you propose, and why?', 'Tanks.');
+    await page.type('[name=category]', 'money');
+    await shows(page, 'You cannot review your own proposal. It would be held up here until there is 1 more reviewer.');
+    await press(page, 'Submit the proposal');
+    await shows(page, 'This needs 1 more reviewer. Authors cannot review their own proposals.');
+  });
+
+  await t.test('a review that has enough reviewers again names them', async () => {
+    await team.admit('m-ben', { name: 'Ben Sample', roles: ['chair'] });
+    await shows(page, 'This needs 1 more approval. We are waiting for Ben Sample.');
+  });
+
+  await t.test('steps and status come before a long text', async () => {
+    await team.submit('chair', 'proposal.revise', { id: 'P-001', body: 'We buy tanks.\n\n'.repeat(300) });
+    await shows(page, 'We buy tanks.');
+    const bottoms = await page.$$eval('.steps, .status', (parts) => parts.map((part) => part.getBoundingClientRect().bottom + scrollY));
+    assert.deepEqual(bottoms.map((bottom) => bottom < 800), [true, true]);
+    assert.equal(await page.$eval('.steps [aria-current]', (step) => step.innerText), 'Review');
+  });
+  assert.deepEqual(page.faults, []);
 });

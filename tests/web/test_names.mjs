@@ -33,13 +33,13 @@ test('names and days are those that the reader means', { timeout: 300_000 }, asy
     await page.goto(`${site}/keys`);
     await press(page, 'Let somebody vote for you');
     await fillIn(page, 'Who votes for you', 'PELL');
-    await press(page, 'Save the delegation');
-    await sees(page, 'Write Pell or pell.');
+    await page.waitForFunction(() => document.querySelectorAll('.picks button').length === 2);
     await fillIn(page, 'Who votes for you', 'BOB');
+    await press(page, 'Bob');
     await press(page, 'Save the delegation');
     await sees(page, 'What you sign');
     await press(page, 'Save the delegation');
-    await sees(page, 'Bob votes for you in');
+    await sees(page, 'Bob votes for you.');
     await page.goto(`${site}/members/bob`);
     await page.waitForFunction(() => location.pathname === '/members/Bob');
     await page.goto(`${site}/chair/admit?id=BOB&key=ed25519:${'A'.repeat(43)}`);
@@ -58,9 +58,11 @@ test('names and days are those that the reader means', { timeout: 300_000 }, asy
 
   await t.test('two options with one title get a warning', async () => {
     await page.goto(`${site}/chair/open-poll`);
-    await (await fieldOf(page, 'Rule')).select('approval');
-    await fillIn(page, 'Options', 'P-1\nCoffee\nTEA');
-    await sees(page, 'Two options have the title “Tea”');
+    await (await fieldOf(page, 'How it is decided')).select('approval');
+    await fillIn(page, 'Options', 'Coffee\nTEA');
+    await press(page, 'Add proposals as options');
+    await (await fieldOf(page, 'Tea')).click();
+    await sees(page, 'Two options have the title “TEA”');
   });
 
   await t.test('a report has the days of the reader', async () => {

@@ -33,10 +33,13 @@ export const reviewsIn = (review: Given['review']) =>
 
 /** Returns the options that a voter can choose or rank, with "none of these" as the last one. */
 export function choicesOf({ method, options, none }: OptionTally) {
-  const choices = options.map(({ id, title }): [id: string, title: string, hint?: string] => [
-    id,
-    title,
-  ]);
+  const choices = options.map(
+    ({ id, title, description, withdrawn }): [id: string, title: string, hint?: string] => [
+      id,
+      title,
+      withdrawn ? t('Has withdrawn, and cannot win.') : description,
+    ],
+  );
   if (none && method !== 'score') choices.push([NONE, none]);
   return choices;
 }

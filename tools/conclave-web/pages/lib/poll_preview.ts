@@ -2,6 +2,7 @@
 // can never pass. The cluster repeats these checks (docs/reference/SEMANTICS.md, "What can never
 // work").
 import type * as Api from './answers.d.ts';
+import { t } from './language.tsx';
 
 /** Returns the smallest whole number that is at least this fraction of `of`. */
 const leastOf = ([numerator, denominator]: string[], of: number) =>
@@ -35,7 +36,10 @@ export function consequences(
   const { quorum, veto, experts } = policy;
   if (quorum && quorum[2] === 'heads' && quorum[0] !== '0') {
     found.push({
-      text: `${leastOf(quorum, roll.length)} of ${roll.length} members must answer.`,
+      text: t('{count} of {of} members must answer.', {
+        count: leastOf(quorum, roll.length),
+        of: roll.length,
+      }),
       never: false,
     });
   }
@@ -43,23 +47,16 @@ export function consequences(
     const count = members.filter(
       (member) => member.status === 'active' && member.roles.includes(`expert:${experts.domain}`),
     ).length;
-    const missing = count < Number(experts.approvals);
-    if (missing)
-      found.push({
-        text:
-          `This can never pass: it needs ${experts.approvals} experts in ${experts.domain}, ` +
-          `and there ${count === 1 ? 'is 1' : `are ${count}`}.`,
-        never: true,
-      });
-    else
-      found.push({
-        text: `${experts.approvals} of ${count} experts in ${experts.domain} must approve.`,
-        never: false,
-      });
+    const values = { needed: Number(experts.approvals), count, domain: experts.domain };
+    const never = count < values.needed;
+    const text = never
+      ? t('This can never pass. Experts in {domain} needed: {needed}. We have {count}.', values)
+      : t('{needed} of {count} experts in {domain} must approve.', values);
+    found.push({ text, never });
   }
   if (veto && veto.class !== 'members' && rollOf(roll, [veto.class], hasGroups).length === 0) {
     found.push({
-      text: `Nobody can veto: no member on the roll is in the group ${veto.class}.`,
+      text: t('Nobody can veto, because no voter is in the group {group}.', { group: veto.class }),
       never: false,
     });
   }

@@ -1,37 +1,42 @@
 // The stages and phases of proposals. docs/guides/TRACKS.md defines their steps.
 import type * as Api from './answers.d.ts';
+import { t } from './language.tsx';
 import type { Tone } from './tone.ts';
 
 /** Returns a category as the track spells it, if the track lists it. The cluster ignores case. */
 export const listedCategory = ({ track }: Api.Track, category: string) =>
   track.categories.find((name) => name.toLowerCase() === category.trim().toLowerCase());
 
-/** The phases of all tracks, in their order. */
-export const PHASES: [string, string][] = [
-  ['review', 'In review'],
-  ['revision', 'Returned to their authors'],
-  ['discussion', 'In discussion'],
-  ['poll', 'Waiting for a poll'],
-  ['vote', 'Under vote'],
-  ['enact', 'Waiting to be enacted'],
-  ['work', 'Being carried out'],
-  ['ended', 'Ended'],
+/** Returns the phases of all tracks with their titles, the most urgent first. */
+export const phases = (): [string, string][] => [
+  ['vote', t('Under vote')],
+  ['poll', t('Waiting for a vote')],
+  ['discussion', t('In discussion')],
+  ['review', t('In review')],
+  ['revision', t('Returned to their authors')],
+  ['enact', t('Waiting to be enacted')],
+  ['work', t('Being carried out')],
+  ['ended', t('Ended')],
 ];
 
-const STAGES: Record<string, { tone: Tone; name: string }> = {
-  submitted: { tone: 'accent', name: 'proposed' },
-  revision: { tone: 'warn', name: 'being revised' },
-  voting: { tone: 'accent', name: 'under vote' },
-  accepted: { tone: 'good', name: 'accepted' },
-  rejected: { tone: 'bad', name: 'rejected' },
-  withdrawn: { tone: '', name: 'withdrawn' },
-};
-
 /** Returns the badge of a proposal. Its stage stays `voting` until it is enacted. */
-export const stageOf = ({ stage, step }: Api.Proposal): { tone: Tone; name: string } =>
-  stage === 'voting' && step?.kind === 'enact'
-    ? { tone: 'accent', name: 'to be enacted' }
-    : STAGES[stage];
+export function stageOf({ stage, step }: Api.Proposal): { tone: Tone; name: string } {
+  if (stage === 'voting' && step?.kind === 'enact')
+    return { tone: 'accent', name: t('To be enacted') };
+  const stages: Record<typeof stage, { tone: Tone; name: string }> = {
+    submitted: { tone: 'accent', name: t('Proposed') },
+    revision: { tone: 'warn', name: t('Being revised') },
+    voting: { tone: 'accent', name: t('Under vote') },
+    accepted: { tone: 'good', name: t('Adopted') },
+    rejected: { tone: 'bad', name: t('Rejected') },
+    withdrawn: { tone: '', name: t('Withdrawn') },
+  };
+  return stages[stage];
+}
+
+/** Returns true if a chair opens the poll of a proposal. On a track, the cluster opens it. */
+export const awaitsPoll = ({ stage, step }: Api.Proposal) =>
+  step === null && (stage === 'submitted' || stage === 'revision');
 
 /**
  * Returns the name of a step, a rule or a track in words: "Technical review" for
@@ -40,7 +45,7 @@ export const stageOf = ({ stage, step }: Api.Proposal): { tone: Tone; name: stri
 export const nameWords = (name: string) =>
   name.slice(0, 1).toUpperCase() + name.slice(1).replaceAll(/[-_]+/g, ' ');
 
-/** Returns the phase of a proposal, which is one of PHASES. */
+/** Returns the phase of a proposal, which is one of `phases`. */
 export function phaseOf({ stage, step }: Api.Proposal): string {
   if (stage === 'revision' || step?.state === 'returned') return 'revision';
   if (stage === 'rejected' || stage === 'withdrawn') return 'ended';

@@ -16,7 +16,7 @@ export const Titles = ({ question, ids }: { question: OptionTally; ids: string[]
 function Options({ question, a }: { question: OptionTally; a: GivenValue }) {
   if (question.method === 'score')
     return (
-      <ul class="places">
+      <ul class="ranked">
         {question.options.map(({ id, title }) => (
           <li>{tx('{option}: {score}', { option: title, score: Number(scoresIn(a)[id]) })}</li>
         ))}
@@ -31,7 +31,7 @@ function Options({ question, a }: { question: OptionTally; a: GivenValue }) {
     );
   }
   return (
-    <ol class="places" role="list">
+    <ol class="ranked" role="list">
       {rankingIn(a).map((ids, i) => {
         const options = <Titles question={question} ids={ids} />;
         return (

@@ -3,14 +3,16 @@
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
-import { get, pathOf, Problem, type Params } from '../lib/api.ts';
-import { needMember } from '../lib/member_id.ts';
-import { errorOf } from '../lib/problem.ts';
+import { get, type Params } from '../lib/api.ts';
+import { t, tx } from '../lib/language.tsx';
 import type { Command } from '../lib/sign.ts';
 import { dateTime, timeZone, toLocalInput } from '../lib/time.tsx';
 import { Act } from './act.tsx';
 import { Choice, IdInput, Input } from './input.tsx';
+import { PollLink } from './links.tsx';
+import { MemberPicker } from './member_picker.tsx';
 import { Empty, Loaded, Section } from './parts.tsx';
+import { Name } from './person.tsx';
 
 const MOST = 1000;
 
@@ -21,58 +23,56 @@ const useDelegations = (params: Params, member: string) =>
     (event) => event.type === 'delegation.changed' && (params.to ? true : event.member === member),
   );
 
-/** Describes the polls to which a delegation applies. */
-const scopeWords = ({ poll, category }: { poll: string | null; category: string | null }) =>
-  poll ? (
-    <>
-      in the poll <a href={`/${pathOf('polls', poll)}`}>{poll}</a>
-    </>
-  ) : category ? (
-    `in polls about ${category}`
-  ) : (
-    'in all polls'
-  );
+/** Says to which polls a delegation applies, and for how long. */
+const Scope = ({ delegation: { poll, category, until } }: { delegation: Api.Delegation }) => (
+  <small>
+    {poll
+      ? tx('In the vote {link}', { link: <PollLink id={poll} /> })
+      : category
+        ? tx('In votes about {category}', { category })
+        : t('In all votes')}
+    {until !== '0' && ` · ${t('Until {date}', { date: dateTime(Number(until)) })}`}
+  </small>
+);
 
-const Member = ({ id }: { id: string }) => <a href={`/${pathOf('members', id)}`}>{id}</a>;
-
-/** Shows the end of a delegation, if it has one. */
-const Until = ({ delegation: { until } }: { delegation: Api.Delegation }) =>
-  until !== '0' && `, until ${dateTime(Number(until))}`;
+function givenWords({ member, to }: Api.Delegation, isOwn: boolean) {
+  const name = <Name id={member} />;
+  if (!to) return isOwn ? t('Nobody votes for you.') : tx('Nobody votes for {name}.', { name });
+  const delegate = <Name id={to} link />;
+  return isOwn
+    ? tx('{delegate} votes for you.', { delegate })
+    : tx('{delegate} votes for {name}.', { delegate, name });
+}
 
 /**
  * Shows to whom a member delegates, and who delegates to them. `isOwn` means that the reader is
  * this member, and can end delegations.
  */
-function Lists({ member, name, isOwn = false }: { member: string; name: string; isOwn?: boolean }) {
+function Lists({ member, isOwn = false }: { member: string; isOwn?: boolean }) {
   const given = useDelegations({ member }, member);
   const received = useDelegations({ to: member }, member);
-  const [they, them] = isOwn ? ['you do', 'you'] : [`${name} does`, name];
+  const name = <Name id={member} />;
   return (
     <>
       <Loaded from={given}>
         {({ items }) =>
           items.length === 0 ? (
             <Empty>
-              Nobody votes for {them} when {they} not vote.
+              {isOwn
+                ? t('Nobody votes for you when you do not vote.')
+                : tx('Nobody votes for {name}.', { name })}
             </Empty>
           ) : (
             <ul class="list">
               {items.map((each) => (
                 <li class="stack tight" key={`${each.poll} ${each.category}`}>
                   <p>
-                    {each.to ? (
-                      <>
-                        <Member id={each.to} /> votes
-                      </>
-                    ) : (
-                      'Nobody votes'
-                    )}{' '}
-                    for {them} {scopeWords(each)}
-                    <Until delegation={each} />.
+                    {givenWords(each, isOwn)}
+                    <Scope delegation={each} />
                   </p>
                   {isOwn && (
                     <Act
-                      label="End this"
+                      label={t('End this')}
                       command={() => ({
                         kind: 'delegation.end',
                         body: {
@@ -81,7 +81,9 @@ function Lists({ member, name, isOwn = false }: { member: string; name: string; 
                         },
                       })}
                     >
-                      <p>A delegation for more polls can then count again, if you have one.</p>
+                      <p>
+                        {t('A delegation for more votes can then count again, if you have one.')}
+                      </p>
                     </Act>
                   )}
                 </li>
@@ -94,16 +96,16 @@ function Lists({ member, name, isOwn = false }: { member: string; name: string; 
         {({ items, more }) =>
           items.length > 0 && (
             <>
-              <h3>{isOwn ? 'You vote' : `${name} votes`} also for</h3>
+              <h3>{isOwn ? t('You also vote for') : tx('{name} also votes for', { name })}</h3>
               <ul class="list">
                 {items.map((each) => (
                   <li key={`${each.member} ${each.poll} ${each.category}`}>
-                    <Member id={each.member} /> {scopeWords(each)}
-                    <Until delegation={each} />
+                    <Name id={each.member} link />
+                    <Scope delegation={each} />
                   </li>
                 ))}
               </ul>
-              {more && <p class="quiet">and more</p>}
+              {more && <p class="quiet">{t('There are more.')}</p>}
             </>
           )
         }
@@ -117,32 +119,32 @@ type Draft = { to: string; scope: string; category: string; poll: string; until:
 /** Returns the command, or throws an Error that names the missing input. */
 function commandOf({ to, scope, category, poll, until }: Draft): Command<'delegation.set'> {
   const end = until ? Date.parse(until) : undefined;
-  if (scope === 'category' && !category.trim()) throw new Error('Enter the category first.');
-  if (scope === 'poll' && !poll) throw new Error('Choose a poll first.');
-  if (!to.trim() && scope === 'all') throw new Error('Enter the id of a member first.');
-  if (end !== undefined && !(end > Date.now())) throw new Error('Choose an end that is not over.');
+  if (scope === 'category' && !category.trim()) throw new Error(t('Enter the category first.'));
+  if (scope === 'poll' && !poll) throw new Error(t('Choose a vote first.'));
+  if (!to && scope === 'all') throw new Error(t('Choose a member first.'));
+  if (end !== undefined && !(end > Date.now()))
+    throw new Error(t('Choose an end that is not over.'));
   const place = { all: {}, category: { category: category.trim() }, poll: { poll } }[scope];
-  return { kind: 'delegation.set', body: { to: to.trim() || null, ...place, until: end } };
+  return { kind: 'delegation.set', body: { to: to || null, ...place, until: end } };
 }
 
-/**
- * Returns the id of the delegate as the cluster spells it, or throws an Error if the delegate
- * cannot vote for `member`.
- */
-async function delegateOf({ to, poll }: { to: string; poll?: string }, member: string) {
-  const { id, status } = await needMember(to);
-  if (id === member) throw new Error('Enter somebody else: your own vote always counts.');
-  if (status !== 'active') throw new Error(`“${id}” is not an active member, and cannot vote.`);
+/** Throws an Error if the delegate cannot vote for `member`. */
+async function checkDelegate(id: string, poll: string | undefined, member: string) {
+  if (id === member) throw new Error(t('Choose somebody else. Your own vote always counts.'));
+  const { name, status } = await get('members/{id}', { id });
+  const values = { name: name || id };
+  if (status !== 'active')
+    throw new Error(t('{name} is not an active member, and cannot vote.', values));
   const roll = poll && (await get('polls/{id}/roll', { id: poll, member: id }));
-  if (roll && !roll.items[0]?.elector) throw new Error(`“${id}” has no vote in this poll.`);
-  return id;
+  if (roll && !roll.items[0]?.elector)
+    throw new Error(t('{name} cannot take part in this vote.', values));
 }
 
 const BLANK: Draft = { to: '', scope: 'all', category: '', poll: '', until: '' };
 
 function NewDelegation({ member }: { member: string }) {
   const [draft, setDraft] = useState(BLANK);
-  const [wrong, setWrong] = useState('');
+
   const polls = useAnswer(
     draft.scope === 'poll' ? 'polls' : null,
     { state: 'open', member, limit: MOST },
@@ -151,81 +153,72 @@ function NewDelegation({ member }: { member: string }) {
   const open = (polls.value?.items ?? []).map(({ id, title }): [string, string] => [id, title]);
   const put = (name: keyof Draft) => (value: string) =>
     setDraft((old) => ({ ...old, [name]: value }));
-  const who = draft.to.trim();
+
   const command = async () => {
     const made = commandOf(draft);
-    if (made.body.to === null) return made;
-    const to = await delegateOf({ ...made.body, to: made.body.to }, member).catch(
-      (error: unknown) => {
-        if (error instanceof Problem) throw error;
-        setWrong(errorOf(error).message);
-        throw new Error('Correct the id of the member first.');
-      },
-    );
-    return { ...made, body: { ...made.body, to } };
+    if (draft.to) await checkDelegate(draft.to, made.body.poll, member);
+    return made;
   };
   return (
     <details>
-      <summary>Let somebody vote for you</summary>
+      <summary>{t('Let somebody vote for you')}</summary>
       <div class="stack">
         <Choice
-          label="In which polls"
+          label={t('In which votes')}
           value={draft.scope}
           change={put('scope')}
           options={[
-            ['all', 'All polls'],
-            ['category', 'Polls of a category'],
-            ['poll', 'One poll'],
+            ['all', t('All votes')],
+            ['category', t('Votes of a category')],
+            ['poll', t('One vote')],
           ]}
         />
         {draft.scope === 'category' && (
-          <IdInput label="Category" value={draft.category} change={put('category')} />
+          <IdInput label={t('Category')} value={draft.category} change={put('category')} />
         )}
         {draft.scope === 'poll' && (
           <Choice
-            label="Poll"
+            label={t('Vote##a poll')}
             value={draft.poll}
             change={put('poll')}
-            options={[['', 'Choose a poll'], ...open]}
+            options={[['', t('Choose a vote')], ...open]}
           />
         )}
-        <IdInput
-          label="Who votes for you"
+        <MemberPicker
+          label={t('Who votes for you')}
           help={
             draft.scope === 'all'
-              ? 'The id of a member.'
-              : 'The id of a member. Leave it empty if nobody shall vote for you here.'
+              ? undefined
+              : t('Type a part of the name. Leave it empty if nobody shall vote for you here.')
           }
           value={draft.to}
-          wrong={wrong}
-          change={(value) => {
-            setWrong('');
-            put('to')(value);
-          }}
+          change={put('to')}
         />
         <Input
           type="datetime-local"
-          label="Until (optional)"
-          help={`Your time: ${timeZone()}`}
+          label={t('Until (optional)')}
+          help={t('In your time zone, {zone}', { zone: timeZone() })}
           value={draft.until}
           min={toLocalInput(Date.now())}
           change={put('until')}
         />
         <Act
           key={JSON.stringify(draft)}
-          label="Save the delegation"
+          label={t('Save the delegation')}
           main
           command={command}
           onDone={() => setDraft(BLANK)}
         >
           <p>
             <strong>
-              {who
-                ? `The vote of ${who} counts for you too, if you do not vote yourself.`
-                : 'Nobody votes for you in these polls.'}
+              {draft.to
+                ? tx('If you do not vote, the vote of {name} counts for you too.', {
+                    name: <Name id={draft.to} />,
+                  })
+                : t('Nobody votes for you in these votes.')}
             </strong>{' '}
-            Your own vote always counts instead. Everybody can read this. It has an effect only in
-            polls that allow it.
+            {t('Your own vote always counts instead.')}{' '}
+            {t('Others can see this, and it works only in votes that allow it.')}
           </p>
         </Act>
       </div>
@@ -235,16 +228,16 @@ function NewDelegation({ member }: { member: string }) {
 
 /** Shows the delegations of a member. */
 export const Delegations = ({ member }: { member: Api.Member }) => (
-  <Section title="Delegations">
-    <Lists member={member.id} name={member.name || member.id} />
+  <Section title={t('Delegations')}>
+    <Lists member={member.id} />
   </Section>
 );
 
 /** Shows the reader's own delegations, with a form for a new one. */
 export const OwnDelegations = ({ member }: { member: Api.Member }) => (
-  <Section title="When you are away">
-    <p>Another member can vote for you in polls in which you do not vote.</p>
-    <Lists member={member.id} name="" isOwn />
+  <Section title={t('When you are away')}>
+    <p>{t('Another member can vote for you when you do not vote yourself.')}</p>
+    <Lists member={member.id} isOwn />
     {member.status === 'active' && <NewDelegation member={member.id} />}
   </Section>
 );
@@ -265,14 +258,12 @@ export function Substitute({ poll, member }: { poll: Api.Poll; member: string })
     items.find((each) => !each.poll && !each.category);
   return (
     <p class="quiet small">
-      {found?.to ? (
-        <>
-          If you do not vote, the vote of <Member id={found.to} /> counts for you too.
-        </>
-      ) : (
-        'Nobody votes for you here if you do not vote.'
-      )}{' '}
-      <a href="/keys">Change this</a>
+      {found?.to
+        ? tx('If you do not vote, the vote of {name} counts for you too.', {
+            name: <Name id={found.to} />,
+          })
+        : t('Nobody votes for you here if you do not vote.')}{' '}
+      <a href="/account">{t('Change this')}</a>
     </p>
   );
 }

@@ -1,6 +1,7 @@
 // Shows the changes between two texts. Colours, lines, and hidden words for screen readers mark
 // added and removed parts.
 import { useEffect, useState } from 'preact/hooks';
+import { t } from '../lib/language.tsx';
 
 function Same({
   text,
@@ -25,7 +26,10 @@ function Same({
     <>
       {begin}
       <button type="button" class="link small" onClick={() => setOpen(true)}>
-        … {lines === 1 ? '1 unchanged line' : `${lines} unchanged lines`} …
+        {t(
+          { one: '… {count} unchanged line …', other: '… {count} unchanged lines …' },
+          { count: lines },
+        )}
       </button>
       {'\n'}
       {end}
@@ -41,13 +45,14 @@ export function Diff({ before, after }: { before: string; after: string }) {
   if (!tools)
     return (
       <p class="quiet loading" role="status">
-        Loading …
+        {t('Loading …')}
       </p>
     );
   const parts = tools.changesOf(before, after);
-  if (parts.every(({ kind }) => kind === 'same')) return <p class="quiet">The text is the same.</p>;
+  if (parts.every(({ kind }) => kind === 'same'))
+    return <p class="quiet">{t('The text is the same.')}</p>;
   return (
-    <div class="diff">
+    <div class="diff" dir="auto">
       {parts.map(({ kind, text }, i) => {
         if (kind === 'same')
           return (
@@ -62,9 +67,9 @@ export function Diff({ before, after }: { before: string; after: string }) {
         const Mark = kind === 'added' ? 'ins' : 'del';
         return (
           <Mark>
-            <span class="hidden">{kind}: </span>
+            <span class="hidden">{kind === 'added' ? t('Added:') : t('Removed:')} </span>
             {text}
-            <span class="hidden"> (end)</span>
+            <span class="hidden"> {t('(end)')}</span>
           </Mark>
         );
       })}

@@ -2,11 +2,13 @@
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
-import { needMember } from '../lib/member_id.ts';
+import { t, tx } from '../lib/language.tsx';
 import { aboutMember } from '../lib/people.ts';
 import { isManager, type Reader } from '../lib/reader.ts';
+import { nameWords } from '../lib/steps.ts';
 import { Act } from './act.tsx';
-import { IdInput, Input } from './input.tsx';
+import { Input } from './input.tsx';
+import { MemberPicker } from './member_picker.tsx';
 import { Section } from './parts.tsx';
 
 const UNDECIDED = ['submitted', 'revision', 'voting'];
@@ -19,7 +21,7 @@ const authorRepeats = ({ stuck, repeats }: Api.Step) =>
   (stuck === 'absent' || stuck === 'no_poll' || (stuck === 'no_quorum' && Number(repeats) > 0));
 
 function needed(reason: string) {
-  if (reason === '') throw new Error('Enter the reason first.');
+  if (reason === '') throw new Error(t('Enter the reason first.'));
   return reason;
 }
 
@@ -27,17 +29,22 @@ const Repeat = ({ proposal: { id }, step, reason }: Props) => (
   <Act
     label={
       step.stuck === 'absent'
-        ? 'Ask for the next call'
-        : `Repeat the ${step.kind === 'vote' ? 'vote' : 'step'}`
+        ? t('Ask for the next call')
+        : step.kind === 'vote'
+          ? t('Repeat the vote')
+          : t('Repeat the step')
     }
     main
     command={() => ({ kind: 'proposal.repeat', body: { id, reason: reason || undefined } })}
   >
     <p>
-      <strong>The step {step.name} begins anew.</strong>
-      {step.stuck === 'absent' &&
-        ' Its poll runs its full time, and absent members count half as much as before.' +
-          ' All members get a notice of it.'}
+      <strong>{tx('The step {step} begins anew.', { step: nameWords(step.name) })}</strong>{' '}
+      {step.stuck === 'absent' && (
+        <>
+          {t('Its vote runs its full time, and absent members count half as much as before.')}{' '}
+          {t('All members get a notice of it.')}
+        </>
+      )}
     </p>
   </Act>
 );
@@ -48,12 +55,16 @@ function EndWork({ proposal: { id, track }, step, reason }: Props) {
   const to = value.track.steps.at(Number(step.number))?.name ?? 'done';
   return (
     <Act
-      label="End this step"
+      label={t('End this step')}
       command={() => ({ kind: 'proposal.move', body: { id, to, why: needed(reason) } })}
     >
       <p>
-        <strong>{to === 'done' ? 'The track ends here.' : `The step ${to} begins.`}</strong> All
-        members get a notice of it.
+        <strong>
+          {to === 'done'
+            ? t('The track ends here.')
+            : tx('The step {step} begins.', { step: nameWords(to) })}
+        </strong>{' '}
+        {t('All members get a notice of it.')}
       </p>
     </Act>
   );
@@ -66,16 +77,21 @@ function Transfer({ proposal: { id, author } }: Props) {
   if (!value || !GONE.includes(value.status)) return null;
   return (
     <>
-      <IdInput label="New author" help={`${author} has left.`} value={to} change={setTo} />
+      <MemberPicker
+        label={t('New author')}
+        help={t('The author has left. Type a part of a name.')}
+        value={to}
+        change={setTo}
+      />
       <Act
         key={to}
-        label="Replace the author"
-        command={async () => ({
-          kind: 'proposal.transfer',
-          body: { id, to: (await needMember(to.trim())).id },
-        })}
+        label={t('Replace the author')}
+        command={() => {
+          if (!to) throw new Error(t('Choose a member first.'));
+          return { kind: 'proposal.transfer', body: { id, to } };
+        }}
       >
-        <p>All members get a notice of it.</p>
+        <p>{t('All members get a notice of it.')}</p>
       </Act>
     </>
   );
@@ -83,13 +99,13 @@ function Transfer({ proposal: { id, author } }: Props) {
 
 const Reject = ({ proposal: { id }, reason }: Props) => (
   <Act
-    label="Reject the proposal"
+    label={t('Reject the proposal')}
     danger
     command={() => ({ kind: 'proposal.reject', body: { id, reason: needed(reason) } })}
   >
     <p>
-      <strong>The proposal ends for good, and so does its open poll.</strong> All members get a
-      notice with your name and your reason.
+      <strong>{t('The proposal ends for good, and so does its open vote.')}</strong>{' '}
+      {t('All members get a notice with your name and your reason.')}
     </p>
   </Act>
 );
@@ -105,8 +121,8 @@ export function Managing({ proposal, reader }: { proposal: Api.Proposal; reader:
   if (!repeats && !(manages && (isActive || step.state === 'returned'))) return null;
   const props = { proposal, step, reason: typed.trim() };
   return (
-    <Section title={manages ? 'For managers' : 'For its author'} id="manage">
-      <Input label="Reason" value={typed} change={setTyped} maxlength={200} />
+    <Section title={manages ? t('For managers') : t('For its author')} id="manage">
+      <Input label={t('Reason')} value={typed} change={setTyped} maxlength={200} />
       <div class="stack" key={`${typed} ${step.since}`}>
         {repeats && <Repeat {...props} />}
         {manages && isActive && step.kind === 'work' && <EndWork {...props} />}

@@ -3,8 +3,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { keep, readKept } from '../lib/kept.ts';
-import { plural } from '../lib/numbers.ts';
-import { Time } from '../lib/time.tsx';
+import { t } from '../lib/language.tsx';
 
 const COUNTED_MOST = 100;
 
@@ -47,38 +46,29 @@ export function News({
     (review) => Number(review.time) > seen.time && review.member !== member,
   );
   const newComments = (comments.value?.items ?? []).filter(({ author }) => author !== member);
+  const count = newComments.length;
   const newText = Number(revision) > Number(seen.revision);
-  if (!newText && newReviews.length === 0 && newComments.length === 0) return null;
+  if (!newText && newReviews.length === 0 && count === 0) return null;
   return (
-    <div class="note" role="group" aria-label="New since your last visit">
-      <p>
-        <b>
-          New since <Time at={seen.time} />
-        </b>
-      </p>
-      <ul>
-        {newText && (
-          <li>
-            The text was revised.{' '}
-            <button type="button" class="link" onClick={() => compare(seen.revision)}>
-              See what changed
-            </button>
-          </li>
-        )}
-        {newReviews.length > 0 && (
-          <li>
-            <a href="#reviews">{plural(newReviews.length, 'review')}</a>
-          </li>
-        )}
-        {newComments.length > 0 && (
-          <li>
-            <a href={`#comment-${newComments[0].comment}`}>
-              {comments.value?.more && 'At least '}
-              {plural(newComments.length, 'comment')}
-            </a>
-          </li>
-        )}
-      </ul>
-    </div>
+    <p class="row small ">
+      <b>{t('New since your last visit:')}</b>
+      {newText && (
+        <button type="button" class="link" onClick={() => compare(seen.revision)}>
+          {t('See what changed')}
+        </button>
+      )}
+      {newReviews.length > 0 && (
+        <a href="#reviews">
+          {t({ one: '{count} review', other: '{count} reviews' }, { count: newReviews.length })}
+        </a>
+      )}
+      {count > 0 && (
+        <a href={`#comment-${newComments[0].comment}`}>
+          {comments.value?.more
+            ? t('Many comments')
+            : t({ one: '{count} comment', other: '{count} comments' }, { count })}
+        </a>
+      )}
+    </p>
   );
 }

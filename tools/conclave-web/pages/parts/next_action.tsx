@@ -2,28 +2,21 @@
 import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
+import { t, tx } from '../lib/language.tsx';
 import { isManager, type Reader } from '../lib/reader.ts';
 import { Time } from '../lib/time.tsx';
 import { todoPage } from '../lib/todo.ts';
 import { ReviewForm } from './reviews.tsx';
 
-/**
- * Returns the reader's to-do items about the proposal, including those about its polls and
- * comments.
- */
-function useTodo({ id, poll }: Api.Proposal, member: string) {
+/** Returns the reader's to-do items about the proposal and its comments. */
+function useTodo({ id }: Api.Proposal, member: string) {
   const todo = useAnswer(
     member ? 'todo' : null,
     { member, limit: 1000 },
     (event) =>
-      event.proposal === id ||
-      event.poll === poll ||
-      event.on === `proposal/${id}` ||
-      event.type.startsWith('poll.'),
+      event.proposal === id || event.on === `proposal/${id}` || event.type.startsWith('poll.'),
   );
-  return (todo.value?.items ?? []).filter(
-    (item) => item.on === `proposal/${id}` || (item.kind === 'vote' && item.id === poll),
-  );
+  return (todo.value?.items ?? []).filter((item) => item.on === `proposal/${id}`);
 }
 
 /**
@@ -32,12 +25,13 @@ function useTodo({ id, poll }: Api.Proposal, member: string) {
  */
 function addressOf(item: Api.TodoItem, proposal: Api.Proposal, reader: Reader) {
   switch (item.kind) {
-    case 'vote':
     case 'revise':
       return todoPage(item);
     case 'stuck':
-      if (!reader.bound) return `/chair/${pathOf('proposals', item.id)}`;
-      return isManager(reader, proposal) ? '#manage' : `/${pathOf('proposals', item.id, 'revise')}`;
+      // The status of the proposal has the button for chairs and managers.
+      return !reader.bound || isManager(reader, proposal)
+        ? null
+        : `/${pathOf('proposals', item.id, 'revise')}`;
     case 'repeat':
       return '#manage';
     case 'question':
@@ -50,7 +44,6 @@ function addressOf(item: Api.TodoItem, proposal: Api.Proposal, reader: Reader) {
     case 'reassign':
       return '#tasks';
     case 'report':
-    case 'discuss':
       return '#discussion';
     default:
       return null;
@@ -63,8 +56,8 @@ export function NextAction({ proposal, reader }: { proposal: Api.Proposal; reade
   const others = items.filter((item) => addressOf(item, proposal, reader) !== null);
   if (!review && others.length === 0) return null;
   return (
-    <section class="card next" aria-labelledby="next">
-      <h2 id="next">Your turn</h2>
+    <section class="card up" aria-labelledby="next">
+      <h2 id="next">{t('Your turn')}</h2>
       {review && <ReviewForm proposal={proposal} />}
       {others.map((item) => {
         const href = addressOf(item, proposal, reader) ?? '';
@@ -72,12 +65,9 @@ export function NextAction({ proposal, reader }: { proposal: Api.Proposal; reade
           <p class="row spread" key={`${item.kind} ${item.id}`}>
             <span>
               {item.words?.what}
-              {item.kind === 'task' && `: ${item.detail || item.title}`}
+              {item.kind === 'task' && <small dir="auto">{item.detail || item.title}</small>}
               {item.due !== '0' && (
-                <span class="quiet">
-                  {' '}
-                  · {item.words?.due} <Time at={item.due} />
-                </span>
+                <small>{tx('Due {time}', { time: <Time at={item.due} /> })}</small>
               )}
             </span>
             <a class={href.startsWith('#') ? 'button' : 'button main'} href={href}>

@@ -1,27 +1,23 @@
 // A poll in a list.
 import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
-import { TimeIn } from '../lib/time.tsx';
+import { t, tx } from '../lib/language.tsx';
+import { longDate, Time } from '../lib/time.tsx';
 import { outcomeTone } from '../lib/tone.ts';
-import { capital, say, votedWords } from '../lib/words.ts';
-import { Deadline } from './deadline.tsx';
-import { Badge } from './parts.tsx';
+import { Glyph } from './icon.tsx';
+import { Badge, Item } from './parts.tsx';
 
 function Own({ state }: { state: string }) {
-  if (state === 'missing') return <Badge tone="warn">{capital(say('todo.text.vote'))}</Badge>;
-  return state === 'voted' ? (
-    <Badge tone="good">You have voted</Badge>
-  ) : (
-    <Badge tone="">You have no vote here</Badge>
-  );
+  if (state === 'missing') return <Badge tone="warn">{t('Needs your vote')}</Badge>;
+  return state === 'voted' ? <Badge tone="good">{t('You voted')}</Badge> : null;
 }
 
 function Outcomes({ decisions }: { decisions: Api.Decision[] }) {
-  const passed = decisions.filter(({ outcome }) => outcome === 'passed').length;
+  const count = decisions.filter(({ outcome }) => outcome === 'passed').length;
   if (decisions.length > 1)
     return (
-      <Badge tone={passed > 0 ? 'good' : ''}>
-        {say('count.passed', { have: passed, of: decisions.length })}
+      <Badge tone={count > 0 ? 'good' : ''}>
+        {t('{count} of {of} passed', { count, of: decisions.length })}
       </Badge>
     );
   return decisions.map(({ outcome, words }) => (
@@ -33,33 +29,26 @@ function Outcomes({ decisions }: { decisions: Api.Decision[] }) {
  * Shows a poll in a list. `own` is the member's state in an open poll: "missing", "voted" or
  * "none".
  */
-export function PollItem({
+export const PollItem = ({
   poll,
-  own,
+  own = 'none',
   decisions = [],
 }: {
   poll: Api.PollSummary;
   own?: string;
   decisions?: Api.Decision[];
-}) {
-  return (
-    <li>
-      <p>
-        <a href={`/${pathOf('polls', poll.id)}`}>{poll.title}</a>
-      </p>
-      <p class="row small">
-        {own && <Own state={own} />}
-        {poll.straw && <Badge>Straw poll</Badge>}
-        <Outcomes decisions={decisions} />
-        <span class="quiet">
-          {poll.closed_at === null ? (
-            <Deadline at={poll.closes_at} />
-          ) : (
-            <TimeIn id="time.ended" at={poll.closed_at} />
-          )}{' '}
-          · {votedWords(poll)}
-        </span>
-      </p>
-    </li>
-  );
-}
+}) => (
+  <Item
+    lead={<Glyph name="vote" tone={poll.state === 'open' ? 'good' : ''} />}
+    href={`/${pathOf('polls', poll.id)}`}
+    title={poll.title}
+    end={poll.state === 'open' ? <Own state={own} /> : <Outcomes decisions={decisions} />}
+  >
+    {poll.straw && `${t('Straw poll')} · `}
+    {poll.closed_at === null
+      ? tx('Closes {time}', { time: <Time at={poll.closes_at} /> })
+      : longDate(Number(poll.closed_at))}
+    {' · '}
+    {t('{count} of {of} voted', { count: Number(poll.voted), of: Number(poll.roll.heads) })}
+  </Item>
+);

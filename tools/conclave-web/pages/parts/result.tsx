@@ -1,5 +1,5 @@
-// The count of a question with several options: a bar for each option, the winners first. The tables
-// of pairs and of rounds, with which anybody can recount it, are folded below.
+// The count of a question with several options: a bar for each option, the winners first. The
+// tables of pairs and of rounds, with which anybody can recount it, are folded below.
 import type * as Api from '../lib/answers.d.ts';
 import { locale, t } from '../lib/language.tsx';
 import { isElection, NONE, titleOf, type OptionTally } from '../lib/options.ts';
@@ -81,6 +81,17 @@ function Mark({ tally, id, open }: { tally: OptionTally; id: string; open: boole
   );
 }
 
+const About = ({ option }: { option?: Api.Option }) => (
+  <>
+    {option?.withdrawn && <small>{t('Has withdrawn, and cannot win.')}</small>}
+    {option?.description && (
+      <small class="verbatim" dir="auto">
+        {option.description}
+      </small>
+    )}
+  </>
+);
+
 /** Shows a bar for each option, from 0 to `total`. */
 const Race = ({
   tally,
@@ -100,6 +111,7 @@ const Race = ({
             </b>
             <Mark tally={tally} id={id} open={open} />
             {note && <small>{note}</small>}
+            <About option={tally.options.find((each) => each.id === id)} />
           </div>
         </div>
         <Bar pieces={pieces} total={total} mark={mark} />

@@ -3,14 +3,15 @@ import { useState } from 'preact/hooks';
 import type * as Api from '../lib/answers.d.ts';
 import type { Verdict } from '../lib/draft.ts';
 import { useKept } from '../lib/kept.ts';
+import { t, tx } from '../lib/language.tsx';
 import { useProblem } from '../lib/problem.ts';
 import { nameWords } from '../lib/steps.ts';
 import { submitOnce } from '../lib/submit_once.ts';
 import { Time } from '../lib/time.tsx';
-import { Member } from './comment.tsx';
 import { EffectsOf, useLacksPlan } from './effects.tsx';
 import { Markdown } from './markdown.tsx';
 import { Badge, Failure } from './parts.tsx';
+import { Face, Name } from './person.tsx';
 import { bytesOf, Writing } from './writing.tsx';
 
 const REASON_MOST = 4096;
@@ -36,7 +37,7 @@ export function ReviewForm({
   const send = async (event: Event) => {
     event.preventDefault();
     const missing = draft.verdict === 'object' && draft.reason.trim() === '';
-    setWrong(missing ? 'Say why you object, so that the author can change it.' : '');
+    setWrong(missing ? t('Say why you object, so that the author can change it.') : '');
     if (
       missing ||
       sending ||
@@ -76,17 +77,21 @@ export function ReviewForm({
     <form class="stack" onSubmit={send}>
       <EffectsOf proposal={proposal} />
       <fieldset>
-        <legend>Your review of revision {proposal.revision}</legend>
+        <legend>
+          {t('Your review of version {version}', { version: Number(proposal.revision) })}
+        </legend>
         <div class="row">
-          {choice('approve', 'I approve')}
-          {choice('object', 'I object')}
+          {choice('approve', t('I approve'))}
+          {choice('object', t('I object'))}
         </div>
         {proposal.step?.sponsors && (
-          <p class="help">This step only collects sponsors: an objection does not stop it.</p>
+          <p class="help">
+            {t('This step only collects sponsors: an objection does not stop it.')}
+          </p>
         )}
       </fieldset>
       <Writing
-        label={draft.verdict === 'object' ? 'Your reason' : 'Your reason (optional)'}
+        label={draft.verdict === 'object' ? t('Your reason') : t('Your reason (optional)')}
         value={draft.reason}
         change={(reason) => setDraft({ ...draft, reason })}
         most={REASON_MOST}
@@ -96,11 +101,11 @@ export function ReviewForm({
       {problem && <Failure problem={problem} />}
       <div class="row">
         <button class="main" aria-busy={sending} disabled={draft.verdict === '' || lacksPlan}>
-          Send the review
+          {t('Send the review')}
         </button>
         {close && (
           <button type="button" onClick={close}>
-            Cancel
+            {t('Cancel')}
           </button>
         )}
       </div>
@@ -116,25 +121,30 @@ export const Reviews = ({
   reviews: Api.Review[];
   compare: (revision: string) => void;
 }) => (
-  <ul class="list">
+  <ul class="list bare">
     {[...reviews].reverse().map((review) => (
       <li class="stack tight" key={review.id}>
-        <p class="row about">
-          <Member id={review.member} />
-          <Badge tone={review.verdict === 'approve' ? 'good' : 'bad'}>
-            {review.verdict === 'approve' ? 'approves' : 'objects'}
-          </Badge>
-          <span class="quiet small">
-            {nameWords(review.step)}, <Time at={review.time} />
+        <div class="row">
+          <Face id={review.member} size="s" />
+          <span class="grow">
+            <Name id={review.member} link />
+            <small>
+              {tx('{step}, {time}', {
+                step: nameWords(review.step),
+                time: <Time at={review.time} />,
+              })}
+            </small>
           </span>
-        </p>
-        {review.reason && <Markdown text={review.reason} level={4} />}
-        {review.revoked && <p class="small quiet">This member has been revoked since.</p>}
+          <Badge tone={review.verdict === 'approve' ? 'good' : 'bad'}>
+            {review.verdict === 'approve' ? t('Approves') : t('Objects')}
+          </Badge>
+        </div>
+        {review.reason && <Markdown text={review.reason} level={3} />}
+        {review.revoked && <p class="small quiet">{t('This member has been revoked since.')}</p>}
         {review.outdated && (
           <p class="small quiet">
-            On revision {review.revision}.{' '}
             <button type="button" class="link" onClick={() => compare(review.revision)}>
-              What changed since<span class="hidden"> revision {review.revision}</span>
+              {t('What changed since version {version}', { version: Number(review.revision) })}
             </button>
           </p>
         )}

@@ -59,12 +59,16 @@ function Silent({ poll, ballots }: { poll: Api.Poll; ballots: Api.Ballot[] }) {
             ) : (
               <Answers poll={answeredBy(poll, alike[0])} answers={alike[0].answers} />
             )}
-            <p>
-              <Listed
-                items={alike.map((ballot) => (
-                  <Voter ballot={ballot} />
-                ))}
-              />
+            <p class="soft">
+              {tx('Cast by {names}', {
+                names: (
+                  <Listed
+                    items={alike.map((ballot) => (
+                      <Voter ballot={ballot} />
+                    ))}
+                  />
+                ),
+              })}
             </p>
           </li>
         ))}

@@ -1,394 +1,416 @@
 // Opens a poll. The form has the questions, the rules and the end, and a preview of the effects.
+// Its draft is stored in this browser until the poll is open.
 import { useState } from 'preact/hooks';
 import { useAnswer, useLoaded } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { get, orNull, pathOf } from '../lib/api.ts';
+import { useKept } from '../lib/kept.ts';
+import { t, tx } from '../lib/language.tsx';
+import { useMailer } from '../lib/mail.ts';
 import { useMembers } from '../lib/members.ts';
+import { useNames } from '../lib/names.ts';
+import { newId } from '../lib/new_id.ts';
 import { list } from '../lib/pages.ts';
-import { idFrom, wrongId } from '../lib/people.ts';
+import { wrongId } from '../lib/people.ts';
 import { consequences, rollOf } from '../lib/poll_preview.ts';
 import { groupsUnder, may, useReader } from '../lib/reader.ts';
 import { navigate } from '../lib/router.ts';
 import type { Command } from '../lib/sign.ts';
-import { dateTime, fromNow, timeZone, toLocalInput } from '../lib/time.tsx';
+import { awaitsPoll, nameWords } from '../lib/steps.ts';
+import { deadlineOf, timeZone, toLocalInput } from '../lib/time.tsx';
 import { Act } from '../parts/act.tsx';
 import { ChairsOnly } from '../parts/chairs_only.tsx';
+import { Tick, toggled } from '../parts/choices.tsx';
 import { Choice, IdInput, Input } from '../parts/input.tsx';
-import { Loaded, Section } from '../parts/parts.tsx';
+import { Listed } from '../parts/listed.tsx';
+import { Fact, Facts, Heading, Loaded, Section } from '../parts/parts.tsx';
+import { Writing } from '../parts/writing.tsx';
 import {
   needsOptions,
   NO_OPTIONS,
   optionFields,
   OptionsForm,
   optionsOf,
+  type Known,
   type Options,
 } from './chair_options.tsx';
 
 const WEEK_MS = 7 * 86_400_000;
 const NAMES_MOST = 12;
+const DESCRIPTION_MOST = 16_384;
 
 type Question = Options & { title: string; proposal: string; policy: string };
-
-/**
- * Returns ids for the questions: the proposal's id, or a word from the text. A number makes equal
- * ids unique.
- */
-function questionIds(questions: Question[]) {
-  const ids: string[] = [];
-  for (const [i, question] of questions.entries()) {
-    const id =
-      question.proposal ||
-      idFrom(question.title).split('-').slice(0, 4).join('-') ||
-      `question-${i + 1}`;
-    ids.push(ids.includes(id) ? `${id.slice(0, 60)}-${i + 1}` : id);
-  }
-  return ids;
-}
-
-function Asked({
-  number,
-  question,
-  change,
-  remove,
-  policies,
-  proposals,
-}: {
-  number: number;
-  question: Question;
-  change: (more: Partial<Question>) => void;
-  remove?: () => void;
-  policies: Api.Policy[];
-  proposals: Api.Proposal[];
-}) {
-  const { policy, words } = policies.find((each) => each.id === question.policy) ?? {};
-  const choosePolicy = (id: string) => {
-    // if the new policy needs options, the proposal becomes the first option
-    const isTurned =
-      question.proposal && needsOptions(policies.find((each) => each.id === id)?.policy);
-    change({ policy: id, ...(isTurned && { proposal: '', options: question.proposal }) });
-  };
-  const options: [string, string][] = [
-    ['', 'a question of its own'],
-    ...proposals.map((each): [string, string] => [each.id, `${each.id}: ${each.title}`]),
-  ];
-  return (
-    <fieldset class="question">
-      <legend>Question {number}</legend>
-      {proposals.length > 0 && !needsOptions(policy) && (
-        <Choice
-          label="About"
-          value={question.proposal}
-          change={(proposal) => change({ proposal })}
-          options={options}
-        />
-      )}
-      {!question.proposal && (
-        <Input
-          label="Text"
-          help={policy?.method === 'yesno' ? 'So that yes and no are clear answers.' : undefined}
-          value={question.title}
-          change={(title) => change({ title })}
-          maxlength={200}
-        />
-      )}
-      <Choice
-        label="Rule"
-        value={question.policy}
-        change={choosePolicy}
-        options={policies.map((each) => [each.id, each.policy.title || each.id])}
-      />
-      {words && <p class="help">{words?.rule.join(' ')}</p>}
-      {policy && policy.method !== 'yesno' && !question.proposal && (
-        <OptionsForm proposals={proposals} entered={question} change={change} policy={policy} />
-      )}
-      {remove && (
-        <div>
-          <button type="button" onClick={remove} aria-label={`Remove question ${number}`}>
-            Remove
-          </button>
-        </div>
-      )}
-    </fieldset>
-  );
-}
-
-const Classes = ({
-  allowsAll,
-  classes,
-  chosen,
-  change,
-}: {
-  allowsAll: boolean;
-  classes: string[];
-  chosen: string[];
-  change: (chosen: string[]) => void;
-}) => (
-  <fieldset>
-    <legend>Who may vote</legend>
-    {allowsAll && (
-      <label class="choice">
-        <input
-          type="checkbox"
-          checked={chosen.length === 0}
-          disabled={chosen.length === 0}
-          onChange={() => change([])}
-        />
-        All active members
-      </label>
-    )}
-    {classes.map((label) => (
-      <label class="choice">
-        <input
-          type="checkbox"
-          checked={chosen.includes(label)}
-          onChange={() =>
-            change(
-              chosen.includes(label) ? chosen.filter((each) => each !== label) : [...chosen, label],
-            )
-          }
-        />
-        Only the group {label}
-      </label>
-    ))}
-  </fieldset>
-);
-
-function Preview({
-  draft,
-  members,
-  policies,
-  proposals,
-}: {
-  draft: Draft;
-  members: Api.Member[];
-  policies: Api.Policy[];
-  proposals: Api.Proposal[];
-}) {
-  const { bound } = useReader();
-  const roll = rollOf(members, draft.classes, bound);
-  const weight = roll.reduce((sum, member) => sum + Number(member.weight), 0);
-  const names = roll
-    .slice(0, NAMES_MOST)
-    .map((member) => member.name || member.id)
-    .join(', ');
-  const closes = Date.parse(draft.closes);
-  return (
-    <Section title="Preview">
-      {roll.length === 0 ? (
-        <p class="note bad">Nobody could vote. Choose other groups.</p>
-      ) : (
-        <p>
-          <strong>
-            {roll.length} {roll.length === 1 ? 'member' : 'members'} can vote
-          </strong>
-          {weight !== roll.length && `, with a weight of ${weight} together`}: {names}
-          {roll.length > NAMES_MOST && ` and ${roll.length - NAMES_MOST} more`}.
-        </p>
-      )}
-      {closes > 0 && (
-        <p>
-          It closes <strong>{fromNow(closes)}</strong>, on {dateTime(closes)}.
-        </p>
-      )}
-      <ul class="list">
-        {draft.questions.map((question, i) => {
-          const policy = policies.find((each) => each.id === question.policy)?.policy;
-          return (
-            <li class="stack tight">
-              <p>
-                <strong>{question.proposal || question.title || `Question ${i + 1}`}</strong>
-              </p>
-              {policy && policy.method !== 'yesno' && !question.proposal && (
-                <ul>
-                  {optionsOf(question.options, proposals).map(({ id, title }) => (
-                    <li>{title ?? `Proposal ${id}`}</li>
-                  ))}
-                </ul>
-              )}
-              {policy &&
-                consequences(policy, roll, members, bound).map(({ text, never }) => (
-                  <p class={never ? 'note bad' : 'small'}>{text}</p>
-                ))}
-            </li>
-          );
-        })}
-      </ul>
-    </Section>
-  );
-}
-
 type Draft = {
+  /** Made with the draft, so that a draft that is sent twice opens one poll. */
+  id: string;
+  /** Only for several questions */
   title: string;
-  id: string | null;
+  description: string;
   closes: string;
   classes: string[];
   questions: Question[];
   category: string;
   hasDelegates: boolean;
 };
+type Context = Known & { policies: Api.Policy[] };
+type DraftProps = { draft: Draft; change: (more: Partial<Draft>) => void };
 
-/** Returns the command, or throws an Error that names the missing input. */
-async function commandOf(
-  draft: Draft,
-  policies: Api.Policy[],
-  proposals: Api.Proposal[],
-): Promise<Command<'poll.open'>> {
-  const id = draft.id ?? idFrom(draft.title);
-  const closes = Date.parse(draft.closes);
-  if (!draft.title.trim()) throw new Error('Enter a title first.');
-  if (wrongId(id)) throw new Error(`The id of the poll: ${wrongId(id)}`);
-  if (draft.questions.some((question) => !question.proposal && !question.title.trim()))
-    throw new Error('Enter the text of each question first.');
-  if (!(closes > Date.now())) throw new Error('Choose a closing time that is not over.');
-  const ids = questionIds(draft.questions);
-  const questions = draft.questions.map((question, i) => {
-    const { policy, proposal, title } = question;
-    if (proposal) return { id: ids[i], policy, proposal };
-    return {
-      id: ids[i],
-      policy,
-      title: title.trim(),
-      ...optionFields(question, policies.find((each) => each.id === policy)?.policy, proposals),
-    };
-  });
-  const taken = await orNull(get('polls/{id}', { id }));
-  if (taken) throw new Error(`There is already a poll ${id}. Choose another id.`);
-  const classes = draft.classes.length > 0 ? draft.classes : undefined;
-  const delegates = draft.hasDelegates
-    ? { delegation: { steps: 1 }, category: draft.category.trim() || undefined }
-    : {};
-  return {
-    kind: 'poll.open',
-    body: { id, title: draft.title.trim(), questions, closes_at: closes, classes, ...delegates },
-  };
-}
+const policyOf = ({ policies }: Context, id: string) => policies.find((each) => each.id === id);
 
-function Form({
-  policies,
-  proposals,
-  proposal,
+const titleOf = ({ proposal, title }: Question, { proposals }: Context) =>
+  proposal ? (proposals.find(({ id }) => id === proposal)?.title ?? '') : title.trim();
+
+function Asked({
+  question,
+  change,
+  context,
 }: {
-  policies: Api.Policy[];
-  proposals: Api.Proposal[];
-  proposal: string;
+  question: Question;
+  change: (more: Partial<Question>) => void;
+  context: Context;
 }) {
-  const reader = useReader();
-  const allowsAll = may(reader, 'polls');
-  const own = groupsUnder(reader.powers, 'polls');
-  const groups = useAnswer(reader.bound ? 'groups' : null, { limit: 1000 }).value?.items ?? [];
-  const { members: byId } = useMembers();
-  const members = [...byId.values()];
-  const about = proposals.find((each) => each.id === proposal);
-  const fresh = {
-    ...NO_OPTIONS,
-    title: '',
-    proposal: '',
-    policy: policies.find((each) => each.id === 'simple-majority')?.id ?? policies[0]?.id ?? '',
+  const { policies, proposals } = context;
+  const { policy, words } = policyOf(context, question.policy) ?? {};
+  const choosePolicy = (id: string) => {
+    // If the new policy needs options, the proposal becomes the first option.
+    const isTurned = question.proposal && needsOptions(policyOf(context, id)?.policy);
+    change({ policy: id, ...(isTurned && { proposal: '', proposals: [question.proposal] }) });
   };
-  const [draft, setDraft] = useState<Draft>(() => ({
-    title: about?.title ?? '',
-    id: null,
-    closes: toLocalInput(Date.now() + WEEK_MS),
-    classes: allowsAll ? [] : own.slice(0, 1),
-    questions: [{ ...fresh, proposal: about?.id ?? '' }],
-    category: '',
-    hasDelegates: false,
-  }));
-  const change = (more: Partial<Draft>) => setDraft((old) => ({ ...old, ...more }));
-  const classes = !reader.bound
-    ? [...new Set(members.flatMap((member) => member.classes))].sort()
-    : allowsAll
-      ? groups.map((group) => group.id)
-      : own;
-  const id = draft.id ?? idFrom(draft.title);
   return (
-    <div class="columns">
-      <Section title="The poll">
+    <>
+      {!question.proposal && (
         <Input
-          label="Title"
-          value={draft.title}
+          label={t('Question')}
+          help={
+            policy?.method === 'yesno' ? t('Ask so that yes and no are clear answers.') : undefined
+          }
+          value={question.title}
           change={(title) => change({ title })}
           maxlength={200}
         />
-        <IdInput
-          label="Id"
-          help="It stands in the address of the poll."
-          value={id}
-          change={(next) => change({ id: next })}
+      )}
+      {(proposals.length > 0 || question.proposal) && !needsOptions(policy) && (
+        <Choice
+          label={t('Proposal to vote on')}
+          value={question.proposal}
+          change={(proposal) => change({ proposal })}
+          options={[
+            ['', t('None: I ask a question')],
+            ...proposals.map(({ id, title }): [string, string] => [id, title]),
+          ]}
         />
-        {draft.questions.map((question, i) => (
-          <Asked
-            key={i}
-            number={i + 1}
-            question={question}
-            policies={policies}
-            proposals={proposals}
-            change={(more) =>
-              setDraft((old) => ({
-                ...old,
-                questions: old.questions.map((each, j) => (i === j ? { ...each, ...more } : each)),
-              }))
-            }
-            remove={
-              draft.questions.length > 1
-                ? () => change({ questions: draft.questions.filter((_, j) => i !== j) })
-                : undefined
-            }
-          />
-        ))}
+      )}
+      <Choice
+        label={t('How it is decided')}
+        value={question.policy}
+        change={choosePolicy}
+        options={policies.map((each) => [each.id, each.policy.title || nameWords(each.id)])}
+      />
+      {words && <p class="help">{words.rule.join(' ')}</p>}
+      {policy && policy.method !== 'yesno' && !question.proposal && (
+        <OptionsForm known={context} entered={question} change={change} policy={policy} />
+      )}
+    </>
+  );
+}
+
+function Questions({ draft: { questions }, change, context }: DraftProps & { context: Context }) {
+  return questions.map((question, i) => (
+    <fieldset class={questions.length > 1 ? 'card' : 'stack'} key={i}>
+      <legend class={questions.length > 1 ? '' : 'hidden'}>
+        {t('Question {number}', { number: i + 1 })}
+      </legend>
+      <Asked
+        question={question}
+        context={context}
+        change={(more) => change({ questions: questions.with(i, { ...question, ...more }) })}
+      />
+      {questions.length > 1 && (
         <div>
-          <button onClick={() => change({ questions: [...draft.questions, fresh] })}>
-            Add a question
+          <button type="button" onClick={() => change({ questions: questions.toSpliced(i, 1) })}>
+            {t('Remove question {number}', { number: i + 1 })}
           </button>
         </div>
+      )}
+    </fieldset>
+  ));
+}
+
+function Voters({
+  draft: { classes },
+  change,
+  groups,
+  allowsAll,
+}: DraftProps & { groups: [id: string, title: string][]; allowsAll: boolean }) {
+  return (
+    <fieldset>
+      <legend>{t('Who may vote')}</legend>
+      {allowsAll && (
+        <Tick
+          isOn={classes.length === 0}
+          disabled={classes.length === 0}
+          change={() => change({ classes: [] })}
+        >
+          {t('All active members')}
+        </Tick>
+      )}
+      {groups.map(([id, group]) => (
+        <Tick
+          key={id}
+          isOn={classes.includes(id)}
+          change={() => change({ classes: toggled(classes, id) })}
+        >
+          {tx('Only the group {group}', { group })}
+        </Tick>
+      ))}
+    </fieldset>
+  );
+}
+
+const More = ({ draft, change }: DraftProps) => (
+  <details open={draft.hasDelegates || undefined}>
+    <summary>{t('More choices')}</summary>
+    <div class="stack">
+      <Tick isOn={draft.hasDelegates} change={(hasDelegates) => change({ hasDelegates })}>
+        {t('Members who are away can let others vote for them')}
+      </Tick>
+      {draft.hasDelegates && (
+        <IdInput
+          label={t('Category (optional)')}
+          help={t('Members can choose another delegate for each category, such as technical.')}
+          value={draft.category}
+          change={(category) => change({ category })}
+        />
+      )}
+      <IdInput
+        label={t('Short name in the address')}
+        help={t('You can leave this as it is.')}
+        value={draft.id}
+        change={(id) => change({ id })}
+      />
+    </div>
+  </details>
+);
+
+/** Says what happens in a tie between the options of a question. */
+function Ties({ question, context }: { question: Question; context: Context }) {
+  const policy = policyOf(context, question.policy)?.policy;
+  const titles = optionsOf(question, context).map(({ title }) => title);
+  if (!policy || policy.method === 'yesno' || question.proposal || titles.length < 2) return null;
+  return (
+    <small>
+      {policy.tie === 'listed'
+        ? tx('If nothing else breaks a tie, your order decides: {options}. Voters are told so.', {
+            options: <Listed items={titles} />,
+          })
+        : t('A tie for a winner decides nothing. You can then ask again.')}
+    </small>
+  );
+}
+
+function Preview({
+  draft,
+  members,
+  context,
+}: {
+  draft: Draft;
+  members: Api.Member[];
+  context: Context;
+}) {
+  const { bound } = useReader();
+  const roll = rollOf(members, draft.classes, bound);
+  const weight = roll.reduce((sum, member) => sum + Number(member.weight), 0);
+  const names = roll.slice(0, NAMES_MOST).map(({ name, id }) => name || id);
+  if (roll.length > NAMES_MOST) names.push(t('{count} more', { count: roll.length - NAMES_MOST }));
+  const closes = Date.parse(draft.closes);
+  return (
+    <Section title={t('What will happen')}>
+      <Facts>
+        <Fact
+          icon="people"
+          title={t(
+            { one: '{count} member can vote', other: '{count} members can vote' },
+            { count: roll.length },
+          )}
+        >
+          <Listed items={names} />
+          {weight !== roll.length && (
+            <small>{t('Together they have a weight of {weight}.', { weight })}</small>
+          )}
+        </Fact>
+        {closes > 0 && (
+          <Fact icon="clock" title={t('Closes {time}', { time: deadlineOf(closes) })} />
+        )}
+        {draft.questions.map((question, i) => {
+          const policy = policyOf(context, question.policy)?.policy;
+          return (
+            <Fact
+              icon="pie"
+              title={
+                <bdi>{titleOf(question, context) || t('Question {number}', { number: i + 1 })}</bdi>
+              }
+            >
+              {policy &&
+                consequences(policy, roll, members, bound).map(({ text, never }) => (
+                  <small class={never ? 'wrong' : ''}>{text}</small>
+                ))}
+              <Ties question={question} context={context} />
+            </Fact>
+          );
+        })}
+      </Facts>
+    </Section>
+  );
+}
+
+const WhoIsTold = () => (
+  <p class="note">
+    {useMailer()
+      ? t('We will email the voters who have an address.')
+      : t('Nobody is notified. Share the link once the vote is open.')}
+  </p>
+);
+
+/** Returns the command, or throws an Error that names the missing input. */
+async function commandOf(draft: Draft, context: Context): Promise<Command<'poll.open'>> {
+  const { id } = draft;
+  const closes = Date.parse(draft.closes);
+  const titles = draft.questions.map((question) => titleOf(question, context));
+  const title = titles.length > 1 ? draft.title.trim() : titles[0];
+  if (titles.includes('')) throw new Error(t('Enter the question first.'));
+  if (!title) throw new Error(t('Enter a title first.'));
+  if (wrongId(id))
+    throw new Error(t('The short name may have only Latin letters, digits and hyphens.'));
+  if (!(closes > Date.now())) throw new Error(t('Choose a closing time that is not over.'));
+  const questions = draft.questions.map((question, i) => {
+    const { policy, proposal } = question;
+    const rule = policyOf(context, policy)?.policy;
+    if (!rule) throw new Error(t('Choose how it is decided first.'));
+    if (proposal) return { id: proposal, policy, proposal };
+    return { id: `q${i + 1}`, policy, title: titles[i], ...optionFields(question, rule, context) };
+  });
+  const taken = await orNull(get('polls/{id}', { id }));
+  if (taken)
+    throw new Error(
+      t('The vote “{title}” already has this short name. See “More choices”.', {
+        title: taken.title,
+      }),
+    );
+  return {
+    kind: 'poll.open',
+    body: {
+      id,
+      title,
+      description: draft.description.trim() || undefined,
+      questions,
+      closes_at: closes,
+      classes: draft.classes.length > 0 ? draft.classes : undefined,
+      ...(draft.hasDelegates && {
+        delegation: { steps: 1 },
+        category: draft.category.trim() || undefined,
+      }),
+    },
+  };
+}
+
+function Form({ policies, proposals, proposal }: Omit<Context, 'nameOf'> & { proposal: string }) {
+  const reader = useReader();
+  const allowsAll = may(reader, 'polls');
+  const own = groupsUnder(reader.powers, 'polls');
+  const defined = useAnswer(reader.bound ? 'groups' : null, { limit: 1000 }).value?.items ?? [];
+  const members = [...useMembers().members.values()];
+  const policy = policies.find(({ id }) => id === 'simple-majority')?.id ?? policies[0]?.id ?? '';
+  const fresh = { ...NO_OPTIONS, title: '', proposal: '', policy };
+  const [blank] = useState<Draft>(() => ({
+    id: newId('v'),
+    title: '',
+    description: '',
+    closes: toLocalInput(Date.now() + WEEK_MS),
+    classes: allowsAll ? [] : own.slice(0, 1),
+    questions: [
+      { ...fresh, proposal: proposals.some(({ id }) => id === proposal) ? proposal : '' },
+    ],
+    category: '',
+    hasDelegates: false,
+  }));
+  const [draft, setDraft] = useKept(`poll ${reader.id} ${proposal}`, blank);
+  const nameOf = useNames(draft.questions.flatMap(({ candidates }) => candidates));
+  const context = { policies, proposals, nameOf };
+  const change = (more: Partial<Draft>) => setDraft({ ...draft, ...more });
+  const groups = reader.bound
+    ? defined.filter(({ id }) => allowsAll || own.includes(id))
+    : [...new Set(members.flatMap(({ classes }) => classes))]
+        .sort()
+        .map((id) => ({ id, title: '' }));
+  const opened = ({ id }: { id: string }) => {
+    setDraft(null);
+    navigate(`/${pathOf('polls', id)}`);
+  };
+  return (
+    <div class="columns">
+      <div class="stack">
+        {draft.questions.length > 1 && (
+          <Input
+            label={t('Title')}
+            value={draft.title}
+            change={(title) => change({ title })}
+            maxlength={200}
+          />
+        )}
+        <Questions draft={draft} change={change} context={context} />
+        <div>
+          <button onClick={() => change({ questions: [...draft.questions, fresh] })}>
+            {t('Add a question')}
+          </button>
+        </div>
+        <Writing
+          label={t('Description (optional)')}
+          help={t('What voters should know. It stands above the ballot.')}
+          value={draft.description}
+          change={(description) => change({ description })}
+          most={DESCRIPTION_MOST}
+        />
         <Input
           type="datetime-local"
-          label="Closes"
-          help={`Your time: ${timeZone()}`}
+          label={t('Closes')}
+          help={t('In your time zone, {zone}', { zone: timeZone() })}
           value={draft.closes}
           min={toLocalInput(Date.now())}
           change={(closes) => change({ closes })}
         />
-        {classes.length > 0 && (
-          <Classes
+        {groups.length > 0 && (
+          <Voters
+            draft={draft}
+            change={change}
             allowsAll={allowsAll}
-            classes={classes}
-            chosen={draft.classes}
-            change={(chosen) => change({ classes: chosen })}
+            groups={groups.map(({ id, title }) => [id, title || nameWords(id)])}
           />
         )}
-        <label class="choice">
-          <input
-            type="checkbox"
-            checked={draft.hasDelegates}
-            onChange={() => change({ hasDelegates: !draft.hasDelegates })}
-          />
-          Members who are away can let others vote for them
-        </label>
-        {draft.hasDelegates && (
-          <IdInput
-            label="Category (optional)"
-            help="Members can choose another delegate for each category, such as technical."
-            value={draft.category}
-            change={(category) => change({ category })}
-          />
-        )}
-      </Section>
-      <div class="stack wide sticky">
-        <Preview draft={draft} members={members} policies={policies} proposals={proposals} />
+        <More draft={draft} change={change} />
+      </div>
+      <div class="stack">
+        <Preview draft={draft} members={members} context={context} />
+        <WhoIsTold />
         <Act
           key={JSON.stringify(draft)}
-          label="Open the poll"
+          label={t('Open the vote')}
           main
-          command={() => commandOf(draft, policies, proposals)}
-          onDone={(body) => navigate(`/${pathOf('polls', body.id)}`)}
+          command={() => commandOf(draft, context)}
+          onDone={opened}
         >
           <p>
-            <strong>The poll opens at once, and everybody on the roll is told.</strong> Its
-            questions, its roll and its rules cannot be changed afterwards. You can still close or
-            cancel it.
+            <strong>{t('The vote opens at once.')}</strong>{' '}
+            {t('Its questions, its voters and its rules cannot be changed afterwards.')}
           </p>
         </Act>
+        {draft !== blank && (
+          <p class="small">
+            {t('This browser keeps your draft.')}{' '}
+            <button class="link" onClick={() => setDraft(null)}>
+              {t('Discard this draft')}
+            </button>
+          </p>
+        )}
       </div>
     </div>
   );
@@ -401,33 +423,32 @@ export function OpenPoll({ search }: { search: URLSearchParams }) {
     (event) => event.type === 'policy.changed',
   );
   const { bound } = useReader();
-  // Offer only proposals without a step. For those at a step of a track, the cluster opens the
-  // poll.
   const proposals = useLoaded(
     'proposals for polls',
-    async () =>
-      (await list('proposals', { underway: true }, 'id')).filter(
-        ({ stage, step }) => step === null && (stage === 'submitted' || stage === 'revision'),
-      ),
+    async () => (await list('proposals', { underway: true }, 'id')).filter(awaitsPoll),
     (event) => event.type.startsWith('proposal.'),
   );
+  const proposal = search.get('proposal') ?? '';
   return (
     <>
-      <h1 tabindex={-1}>{bound ? 'Open a straw poll' : 'Open a poll'}</h1>
-      {bound && (
-        <p>
-          A straw poll binds nobody. To decide something, <a href="/submit">propose it</a>.
-        </p>
-      )}
+      <Heading title={bound ? t('Open a straw poll') : t('Open a vote')}>
+        {bound && (
+          <>
+            {t('A straw poll binds nobody.')}{' '}
+            <a href="/submit">{t('To decide something, propose it.')}</a>
+          </>
+        )}
+      </Heading>
       <ChairsOnly powers={['polls']}>
         <Loaded from={policies}>
           {(known) => (
             <Loaded from={proposals}>
               {(open) => (
                 <Form
+                  key={proposal}
                   policies={known.items}
                   proposals={bound ? [] : open}
-                  proposal={search.get('proposal') ?? ''}
+                  proposal={proposal}
                 />
               )}
             </Loaded>

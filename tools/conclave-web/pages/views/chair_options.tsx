@@ -1,14 +1,39 @@
 // The part of the form for a poll in which a chair enters the options of a question.
 import type * as Api from '../lib/answers.d.ts';
-import { idFrom } from '../lib/people.ts';
+import { t, tx } from '../lib/language.tsx';
+import { useNames } from '../lib/names.ts';
+import { own } from '../lib/own.ts';
+import { Tick, toggled } from '../parts/choices.tsx';
 import { Input } from '../parts/input.tsx';
+import { MemberPicker } from '../parts/member_picker.tsx';
 
-/** The form's values for the options of a question. `options` has one option per line. */
-export type Options = { options: string; winners: string; none: string; isFixed: boolean };
+/** The form's values for the options of a question. */
+export type Options = {
+  /** One option a line */
+  lines: string;
+  /** The ids of the members, and of the proposals, that are options too */
+  candidates: string[];
+  proposals: string[];
+  /** By the `key` of an option */
+  descriptions: Record<string, string>;
+  winners: string;
+  none: string;
+  isFixed: boolean;
+};
 
-export const NO_OPTIONS: Options = { options: '', winners: '1', none: '', isFixed: false };
+export const NO_OPTIONS: Options = {
+  lines: '',
+  candidates: [],
+  proposals: [],
+  descriptions: {},
+  winners: '1',
+  none: '',
+  isFixed: false,
+};
 
-const RESERVED = ['none', 'abstain'];
+/** What gives proposals and members their titles. */
+export type Known = { proposals: Api.Proposal[]; nameOf: (member: string) => string };
+type Option = { key: string; title: string; member?: string; proposal?: string };
 
 /** Returns true if a question with this policy needs options. With scores, it may have some. */
 export const needsOptions = (policy?: Api.PolicyMap) =>
@@ -18,55 +43,55 @@ export const needsOptions = (policy?: Api.PolicyMap) =>
 const hasNone = ({ method, none }: Api.PolicyMap) =>
   method === 'approval' || method === 'score' || (method === 'ranked' && none);
 
-/**
- * Parses the options, one a line. A line with the id of an open proposal becomes an option about
- * it. Equal ids get a number.
- */
-export function optionsOf(
-  text: string,
-  proposals: Api.Proposal[],
-): { id: string; title?: string; proposal?: string }[] {
-  const options: { id: string; title?: string; proposal?: string }[] = [];
-  for (const line of text
+/** Returns the options in their listed order. */
+export const optionsOf = (entered: Options, { proposals, nameOf }: Known): Option[] => [
+  ...entered.lines
     .split('\n')
-    .map((each) => each.trim())
-    .filter(Boolean)) {
-    const word = proposals.some(({ id }) => id === line)
-      ? line
-      : idFrom(line).slice(0, 40) || 'option';
-    const isTaken = RESERVED.includes(word) || options.some(({ id }) => id === word);
-    options.push({
-      id: isTaken ? `${word}-${options.length + 1}` : word,
-      ...(word === line && proposals.some(({ id }) => id === line)
-        ? { proposal: line }
-        : { title: line }),
-    });
-  }
-  return options;
-}
+    .map((line) => line.trim())
+    .filter(Boolean)
+    .map((title) => ({ key: `line ${title}`, title })),
+  ...entered.candidates.map((member) => ({
+    key: `member ${member}`,
+    title: nameOf(member),
+    member,
+  })),
+  ...proposals
+    .filter(({ id }) => entered.proposals.includes(id))
+    .map(({ id, title }) => ({ key: `proposal ${id}`, title, proposal: id })),
+];
 
 /**
  * Returns the fields of a question in poll.open, or throws an Error that names the missing input.
  */
 export function optionFields(
-  { options: text, winners, none, isFixed }: Options,
-  policy: Api.PolicyMap | undefined,
-  proposals: Api.Proposal[],
+  entered: Options,
+  policy: Api.PolicyMap,
+  known: Known,
 ): Partial<Api.QuestionInput> {
-  if (!policy) return {};
-  const options = policy.method === 'yesno' ? [] : optionsOf(text, proposals);
+  const { winners, none, isFixed, descriptions } = entered;
+  const options = policy.method === 'yesno' ? [] : optionsOf(entered, known);
   if (options.length === 0 && !needsOptions(policy)) return {};
-  const titles = options.map(({ id, title }) => title ?? id);
-  const twice = titles.find((title, i) => titles.indexOf(title) !== i);
-  if (twice !== undefined) throw new Error(`The option “${twice}” stands there twice.`);
+  const twice = options.find(({ key }, i) => options.findIndex((each) => each.key === key) !== i);
+  if (twice)
+    throw new Error(t('The option “{option}” stands there twice.', { option: twice.title }));
   const least = policy.method === 'stv' || !hasNone(policy) ? 2 : 1;
   if (options.length < least)
-    throw new Error(least === 1 ? 'Enter the options first.' : 'Enter at least two options first.');
+    throw new Error(
+      least === 1 ? t('Enter the options first.') : t('Enter at least two options first.'),
+    );
   const most = options.length - (policy.method === 'stv' ? 1 : 0);
   if (!(/^\d+$/.test(winners.trim()) && Number(winners) >= 1 && Number(winners) <= most))
-    throw new Error(`The number of winners must be from 1 to ${most}.`);
+    throw new Error(t('The number of winners must be from 1 to {most}.', { most }));
   return {
-    options,
+    options: options.map(({ key, title, member, proposal }, i) => {
+      const description = own(descriptions, key)?.trim();
+      return {
+        id: `o${i + 1}`,
+        ...(proposal ? { proposal } : { title }),
+        ...(member && { member }),
+        ...(description && { description }),
+      };
+    }),
     winners: Number(winners),
     ...(hasNone(policy) && none.trim() && { none: none.trim() }),
     ...(isFixed && { order: 'fixed' }),
@@ -74,83 +99,132 @@ export function optionFields(
 }
 
 /** Returns a title that two options have, apart from capitals and spaces, or undefined. */
-function sharedTitle(text: string, proposals: Api.Proposal[]) {
-  const titles = optionsOf(text, proposals).map(
-    ({ title, proposal }) => title ?? proposals.find(({ id }) => id === proposal)?.title ?? '',
-  );
-  const folded = titles.map((title) =>
+function sharedTitle(options: Option[]) {
+  const folded = options.map(({ title }) =>
     title
       .normalize('NFKC')
       .toUpperCase()
       .replace(/[\s\p{Default_Ignorable_Code_Point}]/gu, ''),
   );
-  return titles.find((_, i) => folded.lastIndexOf(folded[i]) !== i);
+  return options.find((_, i) => folded.lastIndexOf(folded[i]) !== i)?.title;
+}
+
+type Props = { entered: Options; change: (more: Partial<Options>) => void };
+
+/** Shows the members who stand, and a field that adds one. */
+function Candidates({ entered: { candidates }, change }: Props) {
+  const nameOf = useNames(candidates);
+  return (
+    <details open={candidates.length > 0 || undefined}>
+      <summary>{t('Add members as candidates')}</summary>
+      <div class="stack tight">
+        {candidates.map((id) => (
+          <Tick key={id} isOn change={() => change({ candidates: toggled(candidates, id) })}>
+            <bdi>{nameOf(id)}</bdi>
+          </Tick>
+        ))}
+        <MemberPicker
+          label={t('Candidate')}
+          help={t(
+            'Type a part of the name. Candidates whom you add here can withdraw by themselves.',
+          )}
+          value=""
+          change={(id) => id && change({ candidates: [...new Set([...candidates, id])] })}
+        />
+      </div>
+    </details>
+  );
 }
 
 export function OptionsForm({
-  entered,
-  change,
   policy,
-  proposals,
-}: {
-  entered: Options;
-  change: (more: Partial<Options>) => void;
-  policy: Api.PolicyMap;
-  proposals: Api.Proposal[];
-}) {
-  const shared = sharedTitle(entered.options, proposals);
-  const put = (name: keyof Options) => (value: string) => change({ [name]: value });
+  known,
+  ...props
+}: Props & { policy: Api.PolicyMap; known: Known }) {
+  const { entered, change } = props;
+  const options = optionsOf(entered, known);
+  const shared = sharedTitle(options);
   const isOptional = !needsOptions(policy);
   return (
     <>
       <Input
         as="textarea"
-        label={isOptional ? 'Options (optional)' : 'Options'}
-        value={entered.options}
-        change={put('options')}
+        label={isOptional ? t('Options (optional)') : t('Options')}
+        value={entered.lines}
+        change={(lines) => change({ lines })}
         help={
-          'One a line. The id of a proposal puts this proposal to the vote.' +
-          (isOptional ? ' Without options, the question itself gets a score.' : '')
+          isOptional
+            ? t('One a line. Without options, the question itself gets a score.')
+            : t('One a line.')
         }
       />
+      <Candidates {...props} />
+      {known.proposals.length > 0 && (
+        <details open={entered.proposals.length > 0 || undefined}>
+          <summary>{t('Add proposals as options')}</summary>
+          {known.proposals.map(({ id, title }) => (
+            <Tick
+              key={id}
+              isOn={entered.proposals.includes(id)}
+              change={() => change({ proposals: toggled(entered.proposals, id) })}
+            >
+              <bdi>{title}</bdi>
+            </Tick>
+          ))}
+        </details>
+      )}
       {shared && (
         <p class="note warn" role="status">
-          Two options have the title “{shared}”, so voters may confuse them.
+          {tx('Two options have the title “{title}”, so voters may confuse them.', {
+            title: shared,
+          })}
         </p>
       )}
-      {(!isOptional || entered.options.trim()) && (
+      {options.length > 0 && (
+        <details>
+          <summary>{t('Describe the options')}</summary>
+          <div class="stack tight">
+            {options.map(({ key, title }) => (
+              <Input
+                label={<bdi>{title}</bdi>}
+                value={own(entered.descriptions, key) ?? ''}
+                change={(text) =>
+                  change({ descriptions: { ...entered.descriptions, [key]: text } })
+                }
+              />
+            ))}
+          </div>
+        </details>
+      )}
+      {(!isOptional || options.length > 0) && (
         <>
           {!policy.veto && !policy.experts && (
             <Input
               type="number"
-              label="How many of them win"
+              label={t('How many of them win')}
               min="1"
               max="32"
               value={entered.winners}
-              change={put('winners')}
+              change={(winners) => change({ winners })}
             />
           )}
           {hasNone(policy) && policy.method !== 'score' && (
             <Input
-              label="Name for none of them (optional)"
-              help="Such as: Keep things as they are"
+              label={t('Name for none of them (optional)')}
+              help={t('Such as: Keep things as they are')}
               value={entered.none}
-              change={put('none')}
+              change={(none) => change({ none })}
               maxlength={200}
             />
           )}
-          <label class="choice">
-            <input
-              type="checkbox"
-              checked={entered.isFixed}
-              onChange={() => change({ isFixed: !entered.isFixed })}
-            />
-            Show them to everybody in this order, as for dates and amounts
-          </label>
-          <p class="help">
-            Otherwise every voter sees them in another order, because people favour what stands
-            first.
-          </p>
+          <Tick isOn={entered.isFixed} change={(isFixed) => change({ isFixed })}>
+            {t('Show them to everybody in this order, as for dates and amounts')}
+            <small>
+              {t(
+                'Otherwise each voter sees another order, because people favour what stands first.',
+              )}
+            </small>
+          </Tick>
         </>
       )}
     </>

@@ -12,6 +12,7 @@ import { Decided, Ended } from '../parts/decided.tsx';
 import { Icon } from '../parts/icon.tsx';
 import { DecisionLink, ProposalLink } from '../parts/links.tsx';
 import { Listed } from '../parts/listed.tsx';
+import { Markdown } from '../parts/markdown.tsx';
 import { Fact, Facts, Heading, Loaded, Section } from '../parts/parts.tsx';
 import { Name } from '../parts/person.tsx';
 import { RuleOf } from '../parts/poll_rules.tsx';
@@ -152,6 +153,7 @@ function Minutes({ decision, poll }: Props) {
       <div class="beside">
         <div class="stack wide">
           {reason && <p>{tx('Why it was cancelled: {reason}', { reason })}</p>}
+          {poll.description && <Markdown text={poll.description} level={2} isProse />}
           {(proposals.length > 0 || tally.supersedes) && (
             <Section
               title={

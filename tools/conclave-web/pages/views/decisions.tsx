@@ -6,11 +6,13 @@ import { useLoaded } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { get, pathOf } from '../lib/api.ts';
 import { decisionsOf } from '../lib/decided.ts';
+import { t } from '../lib/language.tsx';
 import { navigate } from '../lib/router.ts';
 import { isInForce, isUnenacted } from '../lib/tally.ts';
-import { Time } from '../lib/time.tsx';
+import { longDate } from '../lib/time.tsx';
 import { outcomeTone } from '../lib/tone.ts';
-import { Badge, Empty, Heading, Loaded } from '../parts/parts.tsx';
+import { Glyph } from '../parts/icon.tsx';
+import { Badge, Empty, Heading, Item, Loaded, Tabs } from '../parts/parts.tsx';
 
 const PAGE = 25;
 
@@ -52,27 +54,23 @@ async function load({ all, words, after }: { all: boolean; words: string[]; afte
 
 function Decision({ decision }: { decision: Api.Decision }) {
   const { poll, question, outcome, tally, time, words } = decision;
+  const hasPassed = outcome === 'passed';
+  const end = decision.straw ? (
+    <Badge>{t('Straw poll')}</Badge>
+  ) : hasPassed && !isInForce(decision) ? (
+    <Badge>{isUnenacted(decision) ? t('Not enacted') : t('Replaced')}</Badge>
+  ) : (
+    <Badge tone={outcomeTone(outcome)}>{words?.outcome}</Badge>
+  );
   return (
-    <li>
-      <p>
-        <a href={`/${pathOf('decisions', poll, question)}`}>{tally.title}</a>
-      </p>
-      <p class="small">{words?.reason}</p>
-      <p class="row small">
-        <Badge tone={outcomeTone(outcome)}>{words?.outcome}</Badge>
-        {decision.straw ? (
-          <Badge>Straw poll</Badge>
-        ) : (
-          outcome === 'passed' &&
-          !isInForce(decision) && (
-            <Badge>{isUnenacted(decision) ? 'Not enacted' : 'Superseded'}</Badge>
-          )
-        )}
-        <span class="quiet">
-          <Time at={time} />
-        </span>
-      </p>
-    </li>
+    <Item
+      lead={<Glyph name={hasPassed ? 'check' : 'cross'} tone={hasPassed ? 'good' : ''} />}
+      href={`/${pathOf('decisions', poll, question)}`}
+      title={tally.title}
+      end={end}
+    >
+      {longDate(Number(time))} · {words?.reason}
+    </Item>
   );
 }
 
@@ -90,8 +88,8 @@ function Page({ all, words, after }: { all: boolean; words: string[]; after?: st
           {items.length === 0 && !after && (
             <Empty>
               {words.length > 0
-                ? 'No decision has these words in its title.'
-                : 'There is no decision yet.'}
+                ? t('No decision has these words in its title.')
+                : t('There is no decision yet.')}
             </Empty>
           )}
           <ul class="list">
@@ -104,7 +102,7 @@ function Page({ all, words, after }: { all: boolean; words: string[]; after?: st
               <Page all={all} words={words} after={next} />
             ) : (
               <p>
-                <button onClick={() => setGoesOn(true)}>Show more</button>
+                <button onClick={() => setGoesOn(true)}>{t('Show more')}</button>
               </p>
             ))}
         </>
@@ -130,37 +128,38 @@ export function Decisions({ search }: { search: URLSearchParams }) {
   const words = text.toLowerCase().split(/\s+/).filter(Boolean);
   return (
     <>
-      <Heading title="Decisions">
-        {all ? 'Everything that was put to the vote.' : 'What was decided and holds today.'}
+      <Heading title={t('Decisions')}>
+        {all
+          ? t('Everything that was put to the vote.')
+          : t('What we decided, and what holds today.')}
       </Heading>
-      <div class="row filters">
-        <nav class="row" aria-label="Which decisions">
-          <a href={addressOf(false, text)} aria-current={all ? undefined : 'page'}>
-            In force
-          </a>
-          <a href={addressOf(true, text)} aria-current={all ? 'page' : undefined}>
-            All
-          </a>
-        </nav>
-        <form class="row" role="search" onSubmit={submit}>
+      <div class="row spread">
+        <Tabs
+          label={t('Which decisions')}
+          items={[
+            { href: addressOf(false, text), text: t('In force'), current: !all },
+            { href: addressOf(true, text), text: t('All##proposals or decisions'), current: all },
+          ]}
+        />
+        <form class="narrowing" role="search" aria-label={t('Decisions')} onSubmit={submit}>
           <label class="hidden" for="decision-words">
-            Words in the title
+            {t('Words in the title')}
           </label>
           <input
             id="decision-words"
-            class="short"
+
             name="q"
             type="search"
             key={text}
             defaultValue={text}
-            placeholder="Words in the title"
+            placeholder={t('Words in the title')}
           />
-          <button>Search</button>
+          <button>{t('Search')}</button>
         </form>
       </div>
-      <section class="card" aria-label={all ? 'All decisions' : 'Decisions in force'}>
+      <div>
         <Page key={`${all} ${text}`} all={all} words={words} />
-      </section>
+      </div>
     </>
   );
 }

@@ -20,6 +20,7 @@ import { Substitute } from '../parts/delegations.tsx';
 import { Icon } from '../parts/icon.tsx';
 import { Insight } from '../parts/insight.tsx';
 import { Listed } from '../parts/listed.tsx';
+import { Markdown } from '../parts/markdown.tsx';
 import { Badge, Heading, Loaded, Section } from '../parts/parts.tsx';
 import { Name } from '../parts/person.tsx';
 import { PollRules } from '../parts/poll_rules.tsx';
@@ -231,6 +232,9 @@ function Rest({ poll }: Props) {
   );
 }
 
+const Description = ({ poll }: Props) =>
+  poll.description && <Markdown text={poll.description} level={2} isProse />;
+
 const Kind = ({ poll }: Props) => poll.words?.kind && <p class="note warn">{poll.words.kind}</p>;
 
 function Open({ poll }: Props) {
@@ -257,6 +261,7 @@ function Open({ poll }: Props) {
             {first.title}
           </p>
         )}
+        <Description poll={poll} />
         {!second && <AboutQuestion question={first} />}
         {proposals.map((each) => (
           <OpenConcerns key={each.id} {...each} isNamed={proposals.length > 1} />
@@ -291,6 +296,7 @@ function Closed({ poll, member }: OwnProps) {
         <Decided tally={first} time={poll.closed_at ?? ''} title={poll.title} />
       )}
       <Kind poll={poll} />
+      <Description poll={poll} />
       <div class="beside">
         <Results poll={poll} />
         <div class="stack wide aside">

@@ -6,8 +6,9 @@ import type * as Api from '../lib/answers.d.ts';
 import { get } from '../lib/api.ts';
 import { decisionsOf } from '../lib/decided.ts';
 import { useIdentity } from '../lib/keys.ts';
+import { t } from '../lib/language.tsx';
 import { list } from '../lib/pages.ts';
-import { Empty, Loaded, Section } from '../parts/parts.tsx';
+import { Empty, Heading, Loaded, Section } from '../parts/parts.tsx';
 import { PollItem } from '../parts/poll_item.tsx';
 
 const PAGE = 25;
@@ -31,19 +32,23 @@ async function loadOpen(member: string | undefined) {
   );
 }
 
-function OpenPolls({ member }: { member?: string }) {
+/** Lists the open polls. `isQuiet` shows nothing if there is none. */
+export function OpenPolls({ isQuiet = false }: { isQuiet?: boolean }) {
+  const who = useIdentity();
+  const member = who?.member;
   const open = useLoaded(
-    `open polls ${member}`,
+    who === undefined ? null : `open polls ${member}`,
     () => loadOpen(member),
     (event) => event.type.startsWith('poll.') || event.type === 'ballot.in',
   );
   const [most, setMost] = useState(PAGE);
+  if (isQuiet && !open.problem && !open.value?.length) return null;
   return (
-    <Section title="Open">
+    <Section title={t('Open votes')}>
       <Loaded from={open}>
         {(items) => (
           <>
-            {items.length === 0 && <Empty>No poll is open.</Empty>}
+            {items.length === 0 && <Empty>{t('No vote is open.')}</Empty>}
             <ul class="list">
               {items.slice(0, most).map(({ poll, own }) => (
                 <PollItem key={poll.id} poll={poll} own={own} />
@@ -51,7 +56,7 @@ function OpenPolls({ member }: { member?: string }) {
             </ul>
             {items.length > most && (
               <p>
-                <button onClick={() => setMost(most * 4)}>Show more of {items.length}</button>
+                <button onClick={() => setMost(most * 4)}>{t('Show more votes')}</button>
               </p>
             )}
           </>
@@ -90,7 +95,7 @@ function Ended({ after }: { after?: string }) {
     <Loaded from={page}>
       {({ items, next }) => (
         <>
-          {items.length === 0 && !after && <Empty>No poll has ended yet.</Empty>}
+          {items.length === 0 && !after && <Empty>{t('No vote has ended yet.')}</Empty>}
           <ul class="list">
             {items.map(({ poll, decisions }) => (
               <PollItem key={poll.id} poll={poll} decisions={decisions} />
@@ -101,7 +106,7 @@ function Ended({ after }: { after?: string }) {
               <Ended after={next} />
             ) : (
               <p>
-                <button onClick={() => setGoesOn(true)}>Show older polls</button>
+                <button onClick={() => setGoesOn(true)}>{t('Show older votes')}</button>
               </p>
             ))}
         </>
@@ -110,15 +115,12 @@ function Ended({ after }: { after?: string }) {
   );
 }
 
-export function Polls() {
-  const who = useIdentity();
-  return (
-    <>
-      <h1 tabindex={-1}>Polls</h1>
-      {who !== undefined && <OpenPolls key={who?.member} member={who?.member} />}
-      <Section title="Ended">
-        <Ended />
-      </Section>
-    </>
-  );
-}
+export const Polls = () => (
+  <>
+    <Heading title={t('All votes')} />
+    <OpenPolls />
+    <Section title={t('Ended')}>
+      <Ended />
+    </Section>
+  </>
+);

@@ -3,71 +3,50 @@ import { useRef, useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
+import { t, tx } from '../lib/language.tsx';
 import type { ClusterEvent } from '../lib/live.ts';
 import { isManager, useReader, type Reader } from '../lib/reader.ts';
-import { phaseOf, stageOf } from '../lib/steps.ts';
-import { submitOnce } from '../lib/submit_once.ts';
-import { Time } from '../lib/time.tsx';
+import { nameWords, phaseOf } from '../lib/steps.ts';
+import { longDate } from '../lib/time.tsx';
 import { capital } from '../lib/words.ts';
-import { Member } from '../parts/comment.tsx';
+import { Act } from '../parts/act.tsx';
 import { Diff } from '../parts/diff.tsx';
 import { EffectsOf } from '../parts/effects.tsx';
+import { Choice } from '../parts/input.tsx';
+import { ProposalLink } from '../parts/links.tsx';
+import { Listed } from '../parts/listed.tsx';
 import { Managing } from '../parts/managing.tsx';
 import { Markdown } from '../parts/markdown.tsx';
 import { News } from '../parts/news.tsx';
 import { NextAction } from '../parts/next_action.tsx';
-import { Action, Badge, Empty, Heading, Loaded, Section } from '../parts/parts.tsx';
+import { Badge, Heading, Loaded, Section } from '../parts/parts.tsx';
+import { Face, Name } from '../parts/person.tsx';
+import { ProposalStatus } from '../parts/proposal_status.tsx';
 import { ReviewForm, Reviews } from '../parts/reviews.tsx';
+import { Share } from '../parts/share.tsx';
 import { Tasks } from '../parts/tasks.tsx';
 import { Thread } from '../parts/thread.tsx';
-import { Way } from '../parts/way.tsx';
+import { Steps, useTrack, Way } from '../parts/way.tsx';
 
-function Standing({
-  proposal: { standing, replaces, poll, stage, step, constitution },
-}: {
-  proposal: Api.ProposalGetAnswer;
-}) {
-  const link = (id: string) => <a href={`/${pathOf('proposals', id)}`}>{id}</a>;
-  const lines = [
-    standing?.superseded_by && (
-      <p class="note warn">
-        It is no longer in force: {link(standing.superseded_by)} has replaced it.
-      </p>
-    ),
-    standing?.state === 'in_force' && (
-      <p>
-        It is in force since{' '}
-        <a href={`/decisions/${standing.decision.split('/').map(encodeURIComponent).join('/')}`}>
-          this decision
-        </a>
-        {Number(standing.upheld) > 0 &&
-          `, and was upheld ${standing.upheld === '1' ? 'once' : `${standing.upheld} times`}`}
-        .
-      </p>
-    ),
+type Props = { proposal: Api.ProposalGetAnswer };
+
+function Replaces({ proposal: { replaces, stage } }: Props) {
+  const proposals = (
+    <Listed
+      items={replaces.map((id) => (
+        <ProposalLink id={id} />
+      ))}
+    />
+  );
+  return (
     replaces.length > 0 && (
       <p>
-        {stage === 'accepted' ? 'It has replaced' : 'If it is accepted, it replaces'}{' '}
-        {replaces.map((id, i) => (
-          <>
-            {i > 0 && ', '}
-            {link(id)}
-          </>
-        ))}
-        .
+        {stage === 'accepted'
+          ? tx('It has replaced {proposals}.', { proposals })
+          : tx('If it passes, it replaces {proposals}.', { proposals })}
       </p>
-    ),
-    poll && (
-      <p>
-        <a href={`/${pathOf('polls', poll)}`}>
-          {stage === 'voting' && (!constitution || step?.poll)
-            ? 'The open poll about it'
-            : 'The latest poll about it'}
-        </a>
-      </p>
-    ),
-  ].filter(Boolean);
-  return lines.length > 0 && <div class="stack tight">{lines}</div>;
+    )
+  );
 }
 
 /** Shows the changes from an earlier revision to the present one. */
@@ -79,7 +58,10 @@ function Changes({ proposal, from }: { proposal: Api.ProposalGetAnswer; from: st
         <>
           {title !== proposal.title && (
             <p>
-              Title: <del>{title}</del> <ins>{proposal.title}</ins>
+              {tx('The title was {before}, and is now {after}.', {
+                before: <del dir="auto">{title}</del>,
+                after: <ins dir="auto">{proposal.title}</ins>,
+              })}
             </p>
           )}
           <Diff before={body ?? ''} after={proposal.body ?? ''} />
@@ -89,44 +71,47 @@ function Changes({ proposal, from }: { proposal: Api.ProposalGetAnswer; from: st
   );
 }
 
+type Comparing = { from: string; compare: (revision: string) => void };
+
 /** Shows the text, or its changes since the revision `from` unless that is ''. */
-const Text = ({
-  proposal,
-  from,
-  compare,
-}: {
-  proposal: Api.ProposalGetAnswer;
-  from: string;
-  compare: (revision: string) => void;
-}) => (
-  <Section title={from ? `Changes since revision ${from}` : 'Text'} id="text">
-    {proposal.history.length > 1 && (
-      <div class="row small">
-        <label for="compare">Show</label>
-        <select id="compare" class="short" onChange={(event) => compare(event.currentTarget.value)}>
-          <option value="" selected={from === ''}>
-            the present text
-          </option>
-          {proposal.history
+const Text = ({ proposal, from, compare }: Props & Comparing) =>
+  from ? (
+    <Section
+      title={t('Changes since version {version}', { version: Number(from) })}
+      aside={
+        <button class="link" onClick={() => compare('')}>
+          {t('Show the present text')}
+        </button>
+      }
+    >
+      <Changes proposal={proposal} from={from} />
+    </Section>
+  ) : proposal.body ? (
+    <Markdown text={proposal.body} level={2} isProse />
+  ) : (
+    <p class="soft">{t('It has no text.')}</p>
+  );
+
+const Versions = ({ proposal: { history, revision }, from, compare }: Props & Comparing) =>
+  history.length > 1 && (
+    <Section title={t('Version {version}', { version: Number(revision) })}>
+      <Choice
+        label={t('Compare with')}
+        value={from}
+        change={compare}
+        options={[
+          ['', t('No other version')],
+          ...history
             .slice(0, -1)
             .reverse()
-            .map((each) => (
-              <option value={each.revision} selected={each.revision === from}>
-                what changed since revision {each.revision}
-              </option>
-            ))}
-        </select>
-      </div>
-    )}
-    {from ? (
-      <Changes proposal={proposal} from={from} />
-    ) : proposal.body ? (
-      <Markdown text={proposal.body} />
-    ) : (
-      <Empty>It has no text.</Empty>
-    )}
-  </Section>
-);
+            .map((each): [string, string] => [
+              each.revision,
+              t('Version {version}', { version: Number(each.revision) }),
+            ]),
+        ]}
+      />
+    </Section>
+  );
 
 function ReviewSection({
   proposal,
@@ -145,7 +130,7 @@ function ReviewSection({
     mine && phaseOf(proposal) === 'review' && mine.step === proposal.step?.name && !mine.outdated;
   if (reviews.length === 0) return null;
   return (
-    <Section title="Reviews" id="reviews">
+    <Section title={t('Reviews')} id="reviews">
       <Reviews reviews={reviews} compare={compare} />
       {mayChange &&
         (changing ? (
@@ -153,7 +138,7 @@ function ReviewSection({
         ) : (
           <div>
             <button type="button" onClick={() => setChanging(true)}>
-              Change your review
+              {t('Change your review')}
             </button>
           </div>
         ))}
@@ -162,90 +147,111 @@ function ReviewSection({
 }
 
 /**
- * Shows the buttons with which the author and chairs revise or withdraw a proposal that is not
- * under vote.
+ * Shows the buttons with which the author and chairs revise, move or withdraw a proposal that is
+ * not under vote.
  */
-function Manage({
-  proposal: { id, stage, author },
-  reader,
-}: {
-  proposal: Api.ProposalGetAnswer;
-  reader: Reader;
-}) {
-  const [sure, setSure] = useState(false);
-  if ((author !== reader.id && !reader.chair) || (stage !== 'submitted' && stage !== 'revision'))
-    return null;
+function Actions({ proposal, reader }: Props & { reader: Reader }) {
+  const { id, title, stage, author, step } = proposal;
+  const isUndecided = stage === 'submitted' || stage === 'revision';
+  const mayChange = isUndecided && (author === reader.id || reader.chair);
+  const mayMove = reader.chair && step && stage !== 'voting' && phaseOf(proposal) !== 'ended';
+  const vote = useTrack(proposal)?.track.steps.find(({ kind }) => kind === 'vote');
+  const moving = `/chair/${pathOf('proposals', id)}`;
   return (
-    <>
-      <a class="button" href={`/${pathOf('proposals', id, 'revise')}`}>
-        Revise
-      </a>
-      {sure ? (
-        <>
-          <Action kind="danger" run={() => submitOnce('proposal.withdraw', { id })}>
-            Withdraw it for good
-          </Action>
-          <button type="button" onClick={() => setSure(false)}>
-            Keep it
-          </button>
-        </>
-      ) : (
-        <button type="button" onClick={() => setSure(true)}>
-          Withdraw
-        </button>
+    <div class="stack tight screen-only">
+      <div class="row">
+        {mayMove && isUndecided && vote && (
+          <a class="button" href={`${moving}?${new URLSearchParams({ to: vote.name })}`}>
+            {t('Start the vote')}
+          </a>
+        )}
+        {mayMove && (
+          <a class="button" href={moving}>
+            {t('Move to another step')}
+          </a>
+        )}
+        {mayChange && (
+          <a class="button" href={`/${pathOf('proposals', id, 'revise')}`}>
+            {t('Revise')}
+          </a>
+        )}
+        <Share title={title} />
+      </div>
+      {mayChange && (
+        <Act
+          label={t('Withdraw the proposal')}
+          danger
+          command={() => ({ kind: 'proposal.withdraw', body: { id } })}
+        >
+          <p>{t('The proposal ends for good. Its text and discussion stay readable.')}</p>
+        </Act>
       )}
-    </>
+    </div>
   );
 }
 
-function Page({ proposal, reviews }: { proposal: Api.ProposalGetAnswer; reviews: Api.Review[] }) {
+function Page({ proposal, reviews }: Props & { reviews: Api.Review[] }) {
   const reader = useReader();
   const [from, setFrom] = useState('');
   const top = useRef<HTMLDivElement>(null);
   const compare = (revision: string) => {
     setFrom(revision);
-    top.current?.scrollIntoView();
+    top.current?.scrollIntoView({ block: 'nearest' });
   };
-  const { id, author, category, time, revision, effects = [] } = proposal;
+  const { id, author, category, time, effects = [] } = proposal;
   const manages = isManager(reader, proposal);
-  const badge = stageOf(proposal);
   return (
     <>
-      <Heading title={proposal.title} actions={<Manage proposal={proposal} reader={reader} />}>
-        <Badge tone={badge.tone}>{badge.name}</Badge> <span class="id">{id}</span> by{' '}
-        <Member id={author} />, <Time at={time} />
-        {category && `, about ${category}`}
-        {revision !== '1' && `, revision ${revision}`}
-      </Heading>
-      <p class="row">
-        {proposal.words?.waits_for && (
-          <span>
-            <b>Waits for:</b> {proposal.words?.waits_for}
-          </span>
+      <header class="stack proposed">
+        <h1 tabindex={-1} dir="auto">
+          {proposal.title}
+        </h1>
+        <div class="row">
+          <Face id={author} size="s" />
+          <p class="small">
+            {tx('{name} proposed this on {date}', {
+              name: <Name id={author} link />,
+              date: longDate(Number(time)),
+            })}{' '}
+            {category && (
+              <Badge>
+                <bdi>{nameWords(category)}</bdi>
+              </Badge>
+            )}
+          </p>
+        </div>
+      </header>
+      <div class="stack">
+        <Steps proposal={proposal} />
+        <ProposalStatus proposal={proposal} reviews={reviews} reader={reader} />
+        {proposal.step?.why && (
+          <p class="note warn" dir="auto">
+            {capital(proposal.step.why)}
+          </p>
         )}
-        <a href="#discussion">Go to the discussion</a>
-      </p>
-      {proposal.step?.why && <p class="note warn">{capital(proposal.step.why)}</p>}
-      <News proposal={proposal} reviews={reviews} member={reader.id} compare={compare} />
-      <NextAction proposal={proposal} reader={reader} />
-      <div class="proposal">
-        <div class="stack" ref={top}>
+        <News proposal={proposal} reviews={reviews} member={reader.id} compare={compare} />
+      </div>
+      <div class="beside">
+        <div class="stack wide" ref={top}>
+          <Text proposal={proposal} from={from} compare={compare} />
+          <Replaces proposal={proposal} />
           {effects.length > 0 && (
-            <Section title="Effects">
+            <Section title={t('Effects')}>
               <EffectsOf proposal={proposal} />
-              {!category && <p class="quiet">Its text is only the reason, and decides nothing.</p>}
+              {!category && (
+                <p class="small">{t('Its text is only the reason, and decides nothing.')}</p>
+              )}
             </Section>
           )}
-          <Text proposal={proposal} from={from} compare={setFrom} />
+          <NextAction proposal={proposal} reader={reader} />
         </div>
-        <div class="stack side">
-          <Section title="Steps">
-            <Way proposal={proposal} />
-            <Standing proposal={proposal} />
-          </Section>
-          <Managing proposal={proposal} reader={reader} />
+        <div class="stack wide aside">
+          <Actions proposal={proposal} reader={reader} />
+          <Way proposal={proposal} />
           <ReviewSection proposal={proposal} reviews={reviews} reader={reader} compare={compare} />
-          <Section title="Tasks" id="tasks">
+          <Versions proposal={proposal} from={from} compare={compare} />
+          <Managing proposal={proposal} reader={reader} />
+          <Section title={t('Tasks')} id="tasks">
             <Tasks
               on={`proposal/${id}`}
               reader={reader}
@@ -253,7 +259,7 @@ function Page({ proposal, reviews }: { proposal: Api.ProposalGetAnswer; reviews:
             />
           </Section>
         </div>
-        <Thread on={`proposal/${id}`} manages={manages} />
+        <Thread on={`proposal/${id}`} manages={manages} owner={author} />
       </div>
     </>
   );
@@ -263,23 +269,17 @@ export function Proposal({ id }: { id: string }) {
   const mine = (event: ClusterEvent) => event.proposal === id || event.on === `proposal/${id}`;
   const proposal = useAnswer('proposals/{id}', { id }, mine);
   const reviews = useAnswer('proposals/{id}/reviews', { id, limit: 1000 }, mine);
-  if (proposal.problem && !proposal.value)
-    return (
-      <>
-        <Heading title="This proposal cannot be shown">{proposal.problem.message}</Heading>
-        <p>
-          <a href="/proposals">All proposals</a>
-        </p>
-      </>
-    );
-  return proposal.value && reviews.value ? (
-    <Page proposal={proposal.value} reviews={reviews.value.items} />
-  ) : (
+  if (proposal.value && reviews.value)
+    return <Page proposal={proposal.value} reviews={reviews.value.items} />;
+  return (
     <>
-      <Heading title={proposal.value?.title ?? id} />
-      <p class="quiet loading" role="status">
-        Loading …
-      </p>
+      <Heading title={t('Proposal')} />
+      <Loaded from={proposal}>{() => <Loaded from={reviews}>{() => null}</Loaded>}</Loaded>
+      {proposal.problem && (
+        <p>
+          <a href="/proposals">{t('All proposals')}</a>
+        </p>
+      )}
     </>
   );
 }

@@ -1,23 +1,27 @@
-// The list of proposals, grouped by the phase that they have reached.
+// The open votes, and the proposals grouped by the phase that they have reached.
 import { useEffect, useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { pathOf, type Params } from '../lib/api.ts';
-import { useIdentity } from '../lib/keys.ts';
+import { t, tx } from '../lib/language.tsx';
 import { readList, usePages } from '../lib/pages.ts';
+import { useReader } from '../lib/reader.ts';
 import { navigate } from '../lib/router.ts';
 import { saveTable } from '../lib/save.ts';
-import { nameWords, phaseOf, PHASES, stageOf } from '../lib/steps.ts';
-import { Time, TimeIn } from '../lib/time.tsx';
-import { Action, Badge, Empty, Heading, Loaded, Section } from '../parts/parts.tsx';
+import { awaitsPoll, nameWords, phaseOf, phases, stageOf } from '../lib/steps.ts';
+import { Time } from '../lib/time.tsx';
+import { Action, Badge, Empty, Heading, Item, Loaded, Section, Tabs } from '../parts/parts.tsx';
+import { Face, Name } from '../parts/person.tsx';
+import { StartVote } from '../parts/proposal_status.tsx';
+import { OpenPolls } from './polls.tsx';
 
-/** The selections that the page offers, with the parameters of their queries. */
-const SHOWN: [string, string, Params][] = [
-  ['', 'Underway', { underway: true }],
-  ['accepted', 'Accepted', { stage: 'accepted', recent: true }],
-  ['rejected', 'Rejected', { stage: 'rejected', recent: true }],
-  ['withdrawn', 'Withdrawn', { stage: 'withdrawn', recent: true }],
-  ['all', 'All', { recent: true }],
+/** Returns the selections that the page offers, with the parameters of their queries. */
+const selections = (): [string, string, Params][] => [
+  ['', t('Underway'), { underway: true }],
+  ['accepted', t('Adopted'), { stage: 'accepted', recent: true }],
+  ['rejected', t('Rejected'), { stage: 'rejected', recent: true }],
+  ['withdrawn', t('Withdrawn'), { stage: 'withdrawn', recent: true }],
+  ['all', t('All##proposals or decisions'), { recent: true }],
 ];
 const SEARCH_MS = 250;
 const EXPORT_MOST = 100_000;
@@ -44,58 +48,68 @@ function Search({ show, search }: { show: string; search: string }) {
     return () => clearTimeout(timer);
   }, [text]);
   return (
-    <div class="field search">
-      <label for="search">Search</label>
+    <div class="narrowing">
+      <label class="hidden" for="search">
+        {t('Words in the title')}
+      </label>
       <input
         id="search"
         type="search"
         value={text}
         onInput={(event) => setText(event.currentTarget.value)}
-        placeholder="Title, id, author or category"
+        placeholder={t('Words in the title')}
         maxlength={200}
       />
     </div>
   );
 }
 
-const Row = ({ proposal, mine }: { proposal: Api.Proposal; mine: boolean }) => (
-  <li class="stack tight">
-    <p class="row spread">
-      <span>
-        <a href={`/${pathOf('proposals', proposal.id)}`}>{proposal.title}</a>{' '}
-        <span class="quiet small id">{proposal.id}</span>
-      </span>
-      {mine ? (
-        <Badge tone="warn">waits for you</Badge>
-      ) : (
-        phaseOf(proposal) === 'ended' && (
-          <Badge tone={stageOf(proposal).tone}>{stageOf(proposal).name}</Badge>
-        )
-      )}
-    </p>
-    <p class="quiet small">
-      {proposal.words?.waits_for && (
+function Row({
+  proposal,
+  isMine,
+  isChair,
+}: {
+  proposal: Api.Proposal;
+  isMine: boolean;
+  isChair?: boolean;
+}) {
+  const { id, title, author, time, step } = proposal;
+  const { tone, name } = stageOf(proposal);
+  const end =
+    phaseOf(proposal) === 'ended' ? (
+      <Badge tone={tone}>{name}</Badge>
+    ) : isChair && awaitsPoll(proposal) ? (
+      <StartVote id={id} />
+    ) : isMine ? (
+      <Badge tone="warn">{t('Needs you')}</Badge>
+    ) : step?.stuck ? (
+      <Badge tone="warn">{t('Held up')}</Badge>
+    ) : (
+      step?.late && <Badge tone="warn">{t('Late')}</Badge>
+    );
+  return (
+    <Item lead={<Face id={author} />} href={`/${pathOf('proposals', id)}`} title={title} end={end}>
+      {tx('{name}, {time}', { name: <Name id={author} />, time: <Time at={time} /> })}
+      {step?.state === 'active' && step.due !== '0' && (
         <>
-          <b>{nameWords(proposal.step?.name ?? 'poll')}</b>: {proposal.words?.waits_for}{' '}
+          {' · '}
+          {step.late
+            ? tx('{step} was due {time}', {
+                step: nameWords(step.name),
+                time: <Time at={step.due} />,
+              })
+            : tx('{step} ends {time}', {
+                step: nameWords(step.name),
+                time: <Time at={step.due} />,
+              })}
         </>
       )}
-      {proposal.step?.state === 'active' && proposal.step.due !== '0' && (
-        <>
-          <TimeIn
-            id={proposal.step.late ? 'time.was_due' : 'time.ends'}
-            at={proposal.step.due}
-            isFirst
-          />
-          .{' '}
-        </>
-      )}
-      By {proposal.author}, <Time at={proposal.time} />.
-    </p>
-  </li>
-);
+    </Item>
+  );
+}
 
 /** Returns the ids of the proposals and polls that wait for the member. */
-function useMine(member: string | undefined) {
+function useMine(member: string) {
   const todo = useAnswer(member ? 'todo' : null, { member, limit: 1000 }, (event) =>
     /^(proposal|poll|ballot|comment|task)\./.test(event.type),
   );
@@ -104,12 +118,12 @@ function useMine(member: string | undefined) {
 }
 
 export function Proposals({ search }: { search: URLSearchParams }) {
-  const who = useIdentity();
+  const reader = useReader();
   const show = search.get('show') ?? '';
   const text = search.get('search') ?? '';
-  const [, , params] = SHOWN.find(([name]) => name === show) ?? SHOWN[0];
+  const [, , params] = selections().find(([name]) => name === show) ?? selections()[0];
   const query = { ...params, search: text || undefined };
-  const mine = useMine(who?.member);
+  const mine = useMine(reader.id);
   const { loaded, showMore } = usePages('proposals', query, 'id', (event) =>
     event.type.startsWith('proposal.'),
   );
@@ -143,64 +157,66 @@ export function Proposals({ search }: { search: URLSearchParams }) {
       ]),
     );
   };
+  const isPlain = show === '' && text === '';
+  const groupsOf = (items: Api.Proposal[]) =>
+    phases()
+      .map(([phase, title]) => ({ title, found: items.filter((each) => phaseOf(each) === phase) }))
+      .filter(({ found }) => found.length > 0);
+  // The list of open votes has those that are under vote.
+  const isListed = ({ stage, step }: Api.Proposal) =>
+    !isPlain ||
+    stage !== 'voting' ||
+    (step !== null && (step.kind !== 'vote' || step.waits === true || step.stuck !== null));
   return (
     <>
       <Heading
-        title="Proposals"
+        title={t('Proposals')}
         actions={
           <a class="button main" href="/submit">
-            Propose something
+            {t('Make a proposal')}
           </a>
         }
-      >
-        Ideas on their way to a decision, and what each of them waits for.
-      </Heading>
-      <div class="row filters">
-        <nav class="row" aria-label="Which proposals">
-          {SHOWN.map(([name, title]) => (
-            <a href={addressOf(name, text)} aria-current={name === show ? 'page' : undefined}>
-              {title}
-            </a>
-          ))}
-        </nav>
+      />
+      <div class="row spread">
+        <Tabs
+          label={t('Which proposals')}
+          items={selections().map(([name, title]) => ({
+            href: addressOf(name, text),
+            text: title,
+            current: name === show,
+          }))}
+        />
         <Search show={show} search={text} />
       </div>
+      {isPlain && <OpenPolls isQuiet />}
       <Loaded from={loaded}>
         {({ items, more }) => (
           <>
             {items.length === 0 && (
-              <Section title="Nothing found">
-                <Empty>
-                  {text
-                    ? `There is no such proposal with "${text}".`
-                    : 'There is no such proposal.'}
-                </Empty>
-              </Section>
+              <Empty>
+                {isPlain ? t('No proposal is underway.') : t('There is no such proposal.')}
+              </Empty>
             )}
-            {PHASES.map(([phase, title]) => ({
-              title,
-              found: items.filter((each) => phaseOf(each) === phase),
-            }))
-              .filter(({ found }) => found.length > 0)
-              .map(({ title, found }) => (
-                <Section key={title} title={title}>
-                  <ul class="list">
-                    {found.map((each) => (
-                      <Row
-                        key={each.id}
-                        proposal={each}
-                        mine={
-                          phaseOf(each) !== 'ended' &&
-                          (mine.has(each.id) || mine.has(each.poll ?? each.id))
-                        }
-                      />
-                    ))}
-                  </ul>
-                </Section>
-              ))}
+            {groupsOf(items.filter(isListed)).map(({ title, found }) => (
+              <Section key={title} title={title}>
+                <ul class="list">
+                  {found.map((each) => (
+                    <Row
+                      key={each.id}
+                      proposal={each}
+                      isMine={mine.has(each.id) || mine.has(each.poll ?? each.id)}
+                      isChair={reader.chair}
+                    />
+                  ))}
+                </ul>
+              </Section>
+            ))}
             <div class="row">
-              {more && <button onClick={showMore}>Show more</button>}
-              {items.length > 0 && <Action run={save}>Save as a table (CSV)</Action>}
+              {more && <button onClick={showMore}>{t('Show more')}</button>}
+              <a class="button" href="/polls">
+                {t('All votes')}
+              </a>
+              {items.length > 0 && <Action run={save}>{t('Save as a table (CSV)')}</Action>}
             </div>
           </>
         )}

@@ -2,21 +2,26 @@
 // been sent.
 import type { ComponentChildren, TargetedSubmitEvent } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { useAnswer, useLoaded } from '../lib/answer.ts';
+import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
-import { pathOf, Problem } from '../lib/api.ts';
+import { isTemporary, pathOf, Problem } from '../lib/api.ts';
 import { useKept } from '../lib/kept.ts';
+import { t } from '../lib/language.tsx';
 import { nextId } from '../lib/next_id.ts';
 import { labelsOf, wrongId } from '../lib/people.ts';
 import { preview, type ProposalCommand } from '../lib/preview.ts';
 import { useProblem } from '../lib/problem.ts';
 import { isAmong, useReader } from '../lib/reader.ts';
+import { useReviewers } from '../lib/reviewers.ts';
 import { navigate } from '../lib/router.ts';
 import { listedCategory, nameWords } from '../lib/steps.ts';
 import { submitOnce } from '../lib/submit_once.ts';
+import { Tick, toggled } from '../parts/choices.tsx';
 import { Diff } from '../parts/diff.tsx';
 import { EffectLines } from '../parts/effects.tsx';
-import { Failure, Field, Heading, Loaded, Section } from '../parts/parts.tsx';
+import { Choice } from '../parts/input.tsx';
+import { ProposalLink } from '../parts/links.tsx';
+import { Failure, Field, Heading, Loaded } from '../parts/parts.tsx';
 import { bytesOf, Writing } from '../parts/writing.tsx';
 import { chosenTrack, effectFields, Placement, type Placed } from './submit_effects.tsx';
 
@@ -28,15 +33,14 @@ type Draft = Placed & { id: string; title: string; replaces: string; body: strin
 /** Error messages by field. */
 type Faults = Partial<Record<keyof Draft, string>>;
 
-function faultsOf({ id, title, body, replaces }: Draft): Faults {
+function faultsOf({ id, title, body }: Draft): Faults {
   const faults: Faults = {};
-  const wrong = wrongId(id) ?? labelsOf(replaces).map(wrongId).find(Boolean);
-  if (wrongId(id)) faults.id = wrong ?? '';
-  else if (wrong) faults.replaces = wrong;
-  if (title.trim() === '') faults.title = 'Give it a title.';
+  if (id && wrongId(id))
+    faults.id = t('The short name may have only Latin letters, digits and hyphens.');
+  if (title.trim() === '') faults.title = t('Give it a title.');
   else if (bytesOf(title) > TITLE_MOST)
-    faults.title = 'The title is too long. Say it in one sentence.';
-  if (body.trim() === '') faults.body = 'Say what you propose, and why.';
+    faults.title = t('The title is too long. Say it in one sentence.');
+  if (body.trim() === '') faults.body = t('Say what you propose, and why.');
   return faults;
 }
 
@@ -62,25 +66,92 @@ function trackOf(tracks: Api.Track[], { track, category }: Draft) {
   );
 }
 
-const TrackSteps = ({ track: { id, track, words } }: { track: Api.Track }) => (
-  <div class="note">
-    <p>
-      <b>What happens then</b> (track “{track.title || nameWords(id)}”)
-    </p>
+/** Warns an author whose proposal would lack reviewers, because authors cannot review. */
+function Reviewers({ step }: { step: Api.ReviewStep }) {
+  const reader = useReader();
+  const reviewers = useReviewers(step);
+  if (!reviewers) return null;
+  const count = Number(step.approvals) - reviewers.filter((id) => id !== reader.id).length;
+  return (
+    <small class={count > 0 ? 'wrong' : ''}>
+      {reviewers.includes(reader.id) && t('You cannot review your own proposal.')}{' '}
+      {count > 0 &&
+        t(
+          {
+            one: 'It would be held up here until there is {count} more reviewer.',
+            other: 'It would be held up here until there are {count} more reviewers.',
+          },
+          { count },
+        )}
+    </small>
+  );
+}
+
+const TrackSteps = ({ track: { track, words } }: { track: Api.Track }) => (
+  <section class="card flat">
+    <h2>{t('What happens then')}</h2>
     {words && words.use.length > 0 && <p class="small">{words.use.join(' ')}</p>}
     {track.steps.length === 0 ? (
-      <p class="small">A chair opens a poll about it.</p>
+      <p>{t('Members can discuss it, and a chair starts the vote.')}</p>
     ) : (
-      <ol class="small">
+      <ol class="numbered">
         {track.steps.map((step, i) => (
-          <li>
-            <b>{nameWords(step.name)}</b>: {words?.steps[i]}
+          <li key={step.name}>
+            <bdi>{nameWords(step.name)}</bdi>
+            <small>{words?.steps[i]}</small>
+            {step.kind === 'review' && <Reviewers step={step} />}
           </li>
         ))}
       </ol>
     )}
-  </div>
+  </section>
 );
+
+/** Shows the adopted proposals that a new one replaces. `value` has their ids. */
+function Replaced({
+  value,
+  change,
+  wrong,
+}: {
+  value: string;
+  change: (value: string) => void;
+  wrong?: string;
+}) {
+  const chosen = labelsOf(value);
+  const adopted = useAnswer('proposals', {
+    stage: 'accepted',
+    recent: true,
+    limit: 1000,
+    words: undefined,
+  }).value?.items;
+  const others = (adopted ?? []).filter(
+    ({ id, standing }) => !chosen.includes(id) && !standing?.superseded_by,
+  );
+  const toggle = (id: string) => id && change(toggled(chosen, id).join(', '));
+  return (
+    (others.length > 0 || chosen.length > 0) && (
+      <div>
+        <Choice
+          key={value}
+          label={t('Replaces')}
+          help={t('Adopted proposals that end if this one is adopted')}
+          wrong={wrong}
+          value=""
+          change={toggle}
+          options={[
+            ['', t('Choose …')],
+            ...others.map(({ id, title }): [string, string] => [id, title]),
+          ]}
+        />
+        {chosen.map((id) => (
+          <Tick key={id} isOn change={() => toggle(id)}>
+            <ProposalLink id={id} />
+          </Tick>
+        ))}
+      </div>
+    )
+  );
+}
 
 /**
  * Shows the fields that both forms have. `children` are additional fields, which few people need.
@@ -102,29 +173,30 @@ const Fields = ({
   children?: ComponentChildren;
 }) => (
   <>
-    <Field label="Title" wrong={faults.title}>
+    <Field label={t('Title')} wrong={faults.title}>
       {(attributes) => (
         <input
           {...attributes}
           name="title"
+          dir="auto"
           value={draft.title}
           onInput={(event) => set({ title: event.currentTarget.value })}
         />
       )}
     </Field>
     <Writing
-      label="What do you propose, and why?"
+      label={t('What do you propose, and why?')}
       value={draft.body}
       change={(body) => set({ body })}
       most={BODY_MOST}
       rows={12}
-      help="Markdown: # Heading, **bold**, - list"
+      help={t('You can use Markdown: **bold**, and - for lists.')}
       wrong={faults.body}
     />
     {placement || (
       <Field
-        label="Category"
-        help="Optional. It can decide which steps the proposal takes."
+        label={t('Category')}
+        help={t('Optional. It can decide which steps the proposal takes.')}
         wrong={faults.category}
       >
         {(attributes) => (
@@ -145,23 +217,14 @@ const Fields = ({
         )}
       </Field>
     )}
-    <details open={Boolean(faults.replaces || faults.track || faults.id)}>
-      <summary>More choices</summary>
+    <details open={Boolean(faults.replaces || faults.track || faults.id) || undefined}>
+      <summary>{t('More choices')}</summary>
       <div class="stack">
-        <Field
-          label="Replaces"
-          help="The ids of accepted proposals that end if this one is accepted"
+        <Replaced
+          value={draft.replaces}
+          change={(replaces) => set({ replaces })}
           wrong={faults.replaces}
-        >
-          {(attributes) => (
-            <input
-              {...attributes}
-              name="replaces"
-              value={draft.replaces}
-              onInput={(event) => set({ replaces: event.currentTarget.value })}
-            />
-          )}
-        </Field>
+        />
         {children}
       </div>
     </details>
@@ -188,6 +251,7 @@ function useForm(
   check: () => Faults,
   commandOf: () => Promise<ProposalCommand>,
   done: () => void,
+  keepId?: (id: string) => void,
 ) {
   const reader = useReader();
   const [seen, setSeen] = useState({ draft: '', effects: NO_EFFECTS });
@@ -198,9 +262,13 @@ function useForm(
     const lines = reader.bound || !reader.member ? await preview(reader.id, command) : NO_EFFECTS;
     setSeen({ draft: JSON.stringify(draft), effects: lines });
     if (JSON.stringify(lines) !== JSON.stringify(effects)) return;
-    await submitOnce(command.kind, command.body);
+    await submitOnce(command.kind, command.body).catch((error: unknown) => {
+      // The proposal may exist now. With the same id, another attempt cannot submit it twice.
+      if (isTemporary(error)) keepId?.(command.body.id);
+      throw error;
+    });
     done();
-    navigate(`/${pathOf('proposals', draft.id)}`);
+    navigate(`/${pathOf('proposals', command.body.id)}`);
   };
   const [faults, setFaults] = useState<Faults>({});
   const [problem, setProblem] = useProblem();
@@ -235,7 +303,9 @@ const Preview = ({ effects }: { effects: string[] }) => (
     {effects.length > 0 && (
       <div class="note warn">
         <p>
-          <b>Nothing is sent yet. If it is enacted, the proposal:</b>
+          <b>
+            {t('Nothing is sent yet.')} {t('If it is enacted, the proposal:')}
+          </b>
         </p>
         <EffectLines lines={effects} />
       </div>
@@ -245,24 +315,25 @@ const Preview = ({ effects }: { effects: string[] }) => (
 
 /** Under a constitution, a proposal needs a category or a track. */
 const unplaced = (bound: boolean, track?: Api.Track): Faults =>
-  bound && !track ? { category: 'Choose the kind of proposal.' } : {};
+  bound && !track ? { category: t('Choose the kind of proposal.') } : {};
 
-function SubmitForm({ tracks, suggested }: { tracks: Api.Track[]; suggested: string }) {
+function SubmitForm({ tracks }: { tracks: Api.Track[] }) {
   const empty = { id: '', title: '', category: '', track: '', replaces: '', body: '' };
   const [draft, setDraft] = useKept<Draft>('proposal', empty);
   const reader = useReader();
-  const filled = { ...draft, id: draft.id || suggested };
+
   const set = (change: Partial<Draft>) => setDraft({ ...draft, ...change });
   const { bound } = reader;
   const possible = tracks.filter(({ track }) =>
     bound ? isAmong(reader, track.from) : track.admits === reader.applicant,
   );
-  const track = bound ? chosenTrack(possible, filled) : trackOf(possible, filled);
+  const track = bound ? chosenTrack(possible, draft) : trackOf(possible, draft);
   const { faults, problem, sending, effects, submit } = useForm(
-    filled,
-    () => ({ ...faultsOf(filled), ...unplaced(bound, track) }),
+    draft,
+    () => ({ ...faultsOf(draft), ...unplaced(bound, track) }),
     async () => {
-      const { id, title, category, replaces, body } = filled;
+      const { title, category, replaces, body } = draft;
+      const id = draft.id || (await nextId());
       return {
         kind: 'proposal.submit',
         body: {
@@ -270,27 +341,32 @@ function SubmitForm({ tracks, suggested }: { tracks: Api.Track[]; suggested: str
           title: title.trim(),
           body,
           category: category.trim() || undefined,
-          track: bound ? track?.id : filled.track || undefined,
+          track: bound ? track?.id : draft.track || undefined,
           replaces: replaces.trim() ? labelsOf(replaces) : undefined,
-          ...(await effectFields(track, filled)),
+          ...effectFields(track, draft),
         },
       };
     },
     () => setDraft(null),
+    (id) => set({ id }),
   );
   return (
-    <form class="stack wide" onSubmit={submit} novalidate>
+    <form class="stack narrow" onSubmit={submit} novalidate>
       <Fields
-        draft={filled}
+        draft={draft}
         set={set}
         faults={faults}
         categories={categoriesOf(possible)}
         placement={
-          bound && <Placement tracks={possible} draft={filled} set={set} wrong={faults.category} />
+          bound && <Placement tracks={possible} draft={draft} set={set} wrong={faults.category} />
         }
       >
         {!bound && (
-          <Field label="Track" help="The steps that the proposal takes" wrong={faults.track}>
+          <Field
+            label={t('Track')}
+            help={t('The steps that the proposal takes')}
+            wrong={faults.track}
+          >
             {(attributes) => (
               <select
                 {...attributes}
@@ -298,11 +374,11 @@ function SubmitForm({ tracks, suggested }: { tracks: Api.Track[]; suggested: str
                 onChange={(event) => set({ track: event.currentTarget.value })}
               >
                 <option value="" selected={draft.track === ''}>
-                  That of the category
+                  {t('That of the category')}
                 </option>
                 {possible.map(({ id, track: { title } }) => (
                   <option value={id} selected={draft.track === id}>
-                    {title || id}
+                    {title || nameWords(id)}
                   </option>
                 ))}
               </select>
@@ -310,16 +386,16 @@ function SubmitForm({ tracks, suggested }: { tracks: Api.Track[]; suggested: str
           </Field>
         )}
         <Field
-          label="Id"
-          help="The short name of the proposal. It cannot be changed."
+          label={t('Short name in the address')}
+          help={t('Leave it empty to get the next number.')}
           wrong={faults.id}
         >
           {(attributes) => (
             <input
               {...attributes}
               name="id"
-              class="short"
-              value={filled.id}
+
+              value={draft.id}
               onInput={(event) => set({ id: event.currentTarget.value.trim() })}
             />
           )}
@@ -331,12 +407,12 @@ function SubmitForm({ tracks, suggested }: { tracks: Api.Track[]; suggested: str
       <div class="row">
         <button class="main" aria-busy={sending}>
           {sending
-            ? 'Sending …'
+            ? t('Sending …')
             : effects.length > 0
-              ? 'Submit it with these effects'
-              : 'Submit the proposal'}
+              ? t('Submit it with these effects')
+              : t('Submit the proposal')}
         </button>
-        <span class="quiet small">Until then, your text is kept in this browser only.</span>
+        <span class="quiet small">{t('Until then, your text is kept in this browser only.')}</span>
       </div>
     </form>
   );
@@ -344,7 +420,7 @@ function SubmitForm({ tracks, suggested }: { tracks: Api.Track[]; suggested: str
 
 const SignIn = () => (
   <p class="note">
-    To do this, <a href="/keys">sign in</a>.
+    <a href="/sign-in">{t('Sign in to write a proposal')}</a>
   </p>
 );
 
@@ -355,24 +431,16 @@ export function Submit() {
     { limit: 1000 },
     (event) => event.type === 'track.changed' || event.type === 'constitution.adopted',
   );
-  const suggested = useLoaded('next proposal id', () => nextId());
+
   return (
     <>
-      <Heading title="Propose something">
-        Everybody can read it as soon as you submit it, and you can revise it until the vote.
+      <Heading title={t('Make a proposal')}>
+        {t('Others can read it as soon as you submit it. You can revise it until the vote.')}
       </Heading>
       {reader.id === '' ? (
         <SignIn />
       ) : (
-        <Section title="Your proposal">
-          <Loaded from={tracks}>
-            {({ items }) => (
-              <Loaded from={suggested}>
-                {(id) => <SubmitForm tracks={items} suggested={id} />}
-              </Loaded>
-            )}
-          </Loaded>
-        </Section>
+        <Loaded from={tracks}>{({ items }) => <SubmitForm tracks={items} />}</Loaded>
       )}
     </>
   );
@@ -421,13 +489,13 @@ function ReviseForm({
         body: changed('body') ? draft.body : undefined,
         category: changed('category') ? draft.category.trim() : undefined,
         replaces: changed('replaces') ? labelsOf(draft.replaces) : undefined,
-        ...(await effectFields(track, draft)),
+        ...effectFields(track, draft),
       },
     }),
     () => setDraft(null),
   );
   return (
-    <form class="stack wide" onSubmit={submit} novalidate>
+    <form class="stack narrow" onSubmit={submit} novalidate>
       <Fields
         draft={draft}
         set={set}
@@ -450,10 +518,10 @@ function ReviseForm({
       <div class="row">
         <button class="main" aria-busy={sending} disabled={!hasChanges}>
           {sending
-            ? 'Sending …'
+            ? t('Sending …')
             : effects.length > 0
-              ? 'Save it with these effects'
-              : 'Save the revision'}
+              ? t('Save it with these effects')
+              : t('Save the revision')}
         </button>
         {changed('body') && (
           <button
@@ -461,15 +529,15 @@ function ReviseForm({
             aria-pressed={showChanges}
             onClick={() => setShowChanges(!showChanges)}
           >
-            Show my changes
+            {t('Show my changes')}
           </button>
         )}
         {hasChanges && (
           <button type="button" onClick={() => setDraft(null)}>
-            Discard them
+            {t('Discard them')}
           </button>
         )}
-        <a href={`/${pathOf('proposals', proposal.id)}`}>Back to the proposal</a>
+        <a href={`/${pathOf('proposals', proposal.id)}`}>{t('Back to the proposal')}</a>
       </div>
       {showChanges && changed('body') && <Diff before={now.body} after={draft.body} />}
     </form>
@@ -482,21 +550,19 @@ export function Revise({ id }: { id: string }) {
   const tracks = useAnswer('tracks', { limit: 1000 });
   return (
     <>
-      <Heading title={`Revise ${id}`}>
-        Earlier texts stay readable. Reviews and the discussion start again.
+      <Heading title={t('Revise the proposal')}>
+        {t('Earlier texts stay readable. Reviews and the discussion start again.')}
       </Heading>
       {reader.id === '' ? (
         <SignIn />
       ) : (
-        <Section title="The new text">
-          <Loaded from={proposal}>
-            {(found) => (
-              <Loaded from={tracks}>
-                {({ items }) => <ReviseForm key={found.revision} proposal={found} tracks={items} />}
-              </Loaded>
-            )}
-          </Loaded>
-        </Section>
+        <Loaded from={proposal}>
+          {(found) => (
+            <Loaded from={tracks}>
+              {({ items }) => <ReviseForm key={found.revision} proposal={found} tracks={items} />}
+            </Loaded>
+          )}
+        </Loaded>
       )}
     </>
   );

@@ -1,0 +1,238 @@
+// The one sentence that says where a proposal stands, and the action that moves it on.
+import type { ComponentChildren } from 'preact';
+import type * as Api from '../lib/answers.d.ts';
+import { pathOf } from '../lib/api.ts';
+import { t, tx } from '../lib/language.tsx';
+import { isManager, maySome, type Reader } from '../lib/reader.ts';
+import { useReviewers } from '../lib/reviewers.ts';
+import { awaitsPoll, phaseOf } from '../lib/steps.ts';
+import { deadlineOf } from '../lib/time.tsx';
+import { ProposalLink } from './links.tsx';
+import { Listed } from './listed.tsx';
+import { Status } from './parts.tsx';
+import { Name } from './person.tsx';
+
+const NAMED_MOST = 6;
+
+type Props = { proposal: Api.ProposalGetAnswer; reviews: Api.Review[]; reader: Reader };
+
+const Button = ({
+  to,
+  main,
+  children,
+}: {
+  to: string;
+  main?: boolean;
+  children: ComponentChildren;
+}) => (
+  <a class={main ? 'button main' : 'button'} href={to}>
+    {children}
+  </a>
+);
+
+/** Leads a chair to the form for the poll of a proposal that has no track. */
+export const StartVote = ({ id }: { id: string }) => (
+  <Button to={`/chair/open-poll?${new URLSearchParams({ proposal: id })}`} main>
+    {t('Start the vote')}
+  </Button>
+);
+
+function Ended({ proposal: { stage, standing, poll } }: Props) {
+  const record = standing
+    ? `/${pathOf('decisions', ...standing.decision.split('/'))}`
+    : poll && `/${pathOf('polls', poll)}`;
+  const action = record && <Button to={record}>{t('See the result')}</Button>;
+  if (standing?.superseded_by)
+    return (
+      <Status tone="warn" icon="info" action={action}>
+        {tx('This is no longer in force, because {link} replaced it.', {
+          link: <ProposalLink id={standing.superseded_by} />,
+        })}
+      </Status>
+    );
+  const count = Number(standing?.upheld ?? 0);
+  if (stage === 'accepted')
+    return (
+      <Status tone="good" icon="check" action={action}>
+        <b>{t('We adopted this.')}</b>{' '}
+        {count > 0 &&
+          t(
+            {
+              one: '{count} later vote failed to change it.',
+              other: '{count} later votes failed to change it.',
+            },
+            { count },
+          )}
+      </Status>
+    );
+  return (
+    <Status icon="cross" action={action}>
+      <b>
+        {stage === 'rejected'
+          ? t('This was rejected.')
+          : stage === 'withdrawn'
+            ? t('This was withdrawn.')
+            : t('This ended without a vote.')}
+      </b>
+    </Status>
+  );
+}
+
+/** Says how many approvals are missing, and names those who can give them. */
+function InReview({ proposal, reviews, reader, step }: Props & { step: Api.Step }) {
+  const authors = [proposal.author, ...proposal.history.map(({ author }) => author)];
+  const hasReviewed = (id: string) =>
+    reviews.some(
+      (each) =>
+        each.member === id && each.step === step.name && !each.outdated && each.time >= step.since,
+    );
+  const awaited = useReviewers(step)?.filter((id) => !authors.includes(id) && !hasReviewed(id));
+  const count = Math.max(1, Number(step.needed) - Number(step.approvals));
+  if (step.stuck === 'no_reviewers') {
+    const lacking = Math.max(1, count - (awaited?.length ?? 0));
+    const group = step.groups?.[0] ?? step.by ?? '';
+    const action = maySome(reader, 'group') && (
+      <Button to={`/${pathOf('groups', group)}`}>{t('Add a reviewer')}</Button>
+    );
+    return (
+      <Status tone="warn" icon="warning" action={action}>
+        <b>
+          {t(
+            {
+              one: 'This needs {count} more reviewer.',
+              other: 'This needs {count} more reviewers.',
+            },
+            { count: lacking },
+          )}
+        </b>{' '}
+        {t('Authors cannot review their own proposals.')}
+      </Status>
+    );
+  }
+  const names = awaited && awaited.length > 0 && awaited.length <= NAMED_MOST && (
+    <Listed
+      items={awaited.map((id) => (
+        <Name id={id} />
+      ))}
+      type={awaited.length > count ? 'disjunction' : 'conjunction'}
+    />
+  );
+  return (
+    <Status tone={step.late ? 'warn' : ''} icon="clock">
+      <b>
+        {t(
+          { one: 'This needs {count} more approval.', other: 'This needs {count} more approvals.' },
+          { count },
+        )}
+      </b>{' '}
+      {names && tx('We are waiting for {names}.', { names })}{' '}
+      {step.late && t('The review is late.')}
+    </Status>
+  );
+}
+
+function Stuck({ proposal, reader, step }: Props & { step: Api.Step }) {
+  const reasons = {
+    objections: t('This is held up by objections that came after its vote began.'),
+    no_poll: t('This is held up, because its vote could not be opened.'),
+    no_quorum: t('This is held up, because too few members voted.'),
+    cancelled: t('This is held up, because its vote was cancelled.'),
+    absent: t('This failed only because members did not vote, so it can have another call.'),
+    late: t('This is held up, because its present step is late.'),
+    no_reviewers: t('This is held up, because too few members may review it.'),
+  };
+  const to = reader.chair
+    ? `/chair/${pathOf('proposals', proposal.id)}`
+    : isManager(reader, proposal) && '#manage';
+  return (
+    <Status
+      tone="warn"
+      icon="warning"
+      action={
+        to && (
+          <Button to={to} main>
+            {t('Choose what happens')}
+          </Button>
+        )
+      }
+    >
+      <b>{step.stuck && reasons[step.stuck]}</b>{' '}
+      {!to &&
+        (reader.bound ? t('A manager decides what happens.') : t('A chair decides what happens.'))}
+    </Status>
+  );
+}
+
+function InDiscussion({ step }: { step: Api.Step }) {
+  const count = Number(step.concerns);
+  const action = <a href="#discussion">{t('Go to the discussion')}</a>;
+  return count > 0 ? (
+    <Status tone="warn" icon="flag" action={action}>
+      <b>
+        {t({ one: '{count} concern is open.', other: '{count} concerns are open.' }, { count })}
+      </b>{' '}
+      {t('Voters will see what is not resolved beside the ballot.')}
+    </Status>
+  ) : (
+    <Status icon="comment" action={action}>
+      <b>{t('We are discussing this.')}</b>
+    </Status>
+  );
+}
+
+export function ProposalStatus(props: Props) {
+  const { proposal, reader } = props;
+  const { id, step, poll, author } = proposal;
+  const phase = phaseOf(proposal);
+  const time = deadlineOf(Number(step?.due ?? 0));
+  if (phase === 'ended') return <Ended {...props} />;
+  if (phase === 'revision')
+    return (
+      <Status
+        tone="warn"
+        icon="pencil"
+        action={reader.chair && awaitsPoll(proposal) && <StartVote id={id} />}
+      >
+        <b>{tx('This went back to {name} for a revision.', { name: <Name id={author} /> })}</b>
+      </Status>
+    );
+  if (step?.kind === 'review' && (!step.stuck || step.stuck === 'no_reviewers'))
+    return <InReview {...props} step={step} />;
+  if (step?.stuck) return <Stuck {...props} step={step} />;
+  if (step?.kind === 'discussion') return <InDiscussion step={step} />;
+  if (phase === 'vote' && poll && !step?.waits)
+    return (
+      <Status
+        tone="good"
+        icon="vote"
+        action={
+          <Button to={`/${pathOf('polls', poll)}`} main>
+            {t('Go to the vote')}
+          </Button>
+        }
+      >
+        <b>{step ? t('The vote is open until {time}.', { time }) : t('The vote is open.')}</b>
+      </Status>
+    );
+  if (phase === 'work')
+    return (
+      <Status
+        tone={step?.late ? 'warn' : 'good'}
+        icon="task"
+        action={<a href="#tasks">{t('See the tasks')}</a>}
+      >
+        <b>{t('This is being carried out.')}</b> {step?.late && t('The work is late.')}
+      </Status>
+    );
+  return (
+    <Status icon="clock" action={reader.chair && awaitsPoll(proposal) && <StartVote id={id} />}>
+      <b>
+        {phase === 'enact'
+          ? t('This has passed, and comes into force on {time}.', { time })
+          : phase === 'vote'
+            ? t('Its vote opens as soon as it can.')
+            : t('This waits for a chair to start the vote.')}
+      </b>
+    </Status>
+  );
+}
