@@ -126,7 +126,7 @@
 #define LIMIT_ROLES               16u         /* roles of one member */
 #define LIMIT_LABEL_BYTES         48u         /* a class or role name */
 #define LIMIT_MEMBER_KEYS         64u         /* keys that a member ever has, before version 4 */
-#define LIMIT_KEYS_EVER           256u        /* keys that a member ever has, from version 4 on */
+#define LIMIT_KEYS_EVER           256u        /* keys that a member ever has, under version 4 */
 #define LIMIT_KEYS_IN_FORCE       16u         /* keys of a member in force at the same time */
 #define LIMIT_QUESTIONS           64u         /* questions of one poll */
 #define LIMIT_OPTIONS             32u         /* options of one question */
@@ -203,6 +203,15 @@
 /* The parts of LIMIT_OPEN_POLLS and LIMIT_SUBJECT_TASKS that only chairs can use. */
 #define LIMIT_CHAIRS_OPEN_POLLS    128u
 #define LIMIT_CHAIRS_SUBJECT_TASKS 10000u
+
+/* Invitations and spare keys, from state machine version 5 on. */
+#define LIMIT_DEVICE_KEYS_EVER 4096u /* replaces LIMIT_KEYS_EVER */
+#define LIMIT_KEYS_A_DAY       64u   /* new keys of one member in 24 hours, of all purposes */
+#define LIMIT_SPARE_KEYS       16u   /* passkeys, code and sign-in link of a member in force */
+#define LIMIT_INVITED_AT_ONCE  100u  /* people in one member.invite */
+#define LIMIT_INVITATION_MS    (90ull * 24u * 3600u * 1000u)
+#define LIMIT_SIGN_IN_LINK_MS  (24ull * 3600u * 1000u)
+#define LIMIT_WHOSE_AHEAD_MS   (15ull * 60u * 1000u) /* how far ahead key.whose may expire */
 
 /* Constitutions. */
 #define LIMIT_CONSTITUTION_BYTES (64u * 1024u) /* the file, as text and as a packed map */

@@ -11,7 +11,7 @@
  *    gets its first reply again, and a different command is refused (`nonce_reused`).
  * 6. It was signed after log time was last set back (cluster/cluster_time.c).
  * 7. A key in force of its author signed it. This is checked here only if a key of the author has
- *    ended.
+ *    ended. If the command names its signer, that key must be or have been the author's.
  * 8. It expires within 24 hours, its kind exists, and its author may send this kind. Under a
  *    constitution, a table of powers takes the place of the chairs.
  * 9. Its body does not have the number 2^64-1 (from version 5 on), and the handler of its kind
@@ -112,6 +112,8 @@ static const struct need {
     {.kind = "meeting.set-occurrence", .what = NEEDS_HANDLER},
     {.kind = "meeting.update", .what = NEEDS_HANDLER},
     {.kind = "member.admit", .what = NEEDS_HANDLER},
+    {.kind = "member.confirm", .what = NEEDS_HANDLER},
+    {.kind = "member.invite", .what = NEEDS_HANDLER},
     {.kind = "member.revoke", .what = NEEDS_HANDLER},
     {.kind = "member.update", .what = NEEDS_HANDLER},
     {.kind = "poll.cancel", .what = NEEDS_HANDLER},
@@ -171,6 +173,13 @@ static bool is_up_to_roll(const struct command *command)
     return (command->rule->allowed & ROLES_OF_ROLL) != 0 && !MUTANT(suspended_leaves_roll);
 }
 
+/* Returns whether the author's status and roles are ignored: the roll decides, or the handler by
+ * the key that signed. */
+static bool ignores_roles(const struct command *command)
+{
+    return is_up_to_roll(command) || command->named_key != NULL;
+}
+
 static const struct need *find_need(struct slice kind)
 {
     for (size_t i = 0; i < sizeof needs / sizeof needs[0]; i++) {
@@ -199,7 +208,7 @@ static enum conclave_code check_author(struct machine_context *context,
                                        const struct command *command)
 {
     const struct role_rule *rule = command->rule;
-    if (is_up_to_roll(command) || role_allows(rule, command->author_roles, false)) {
+    if (ignores_roles(command) || role_allows(rule, command->author_roles, false)) {
         return CONCLAVE_OK;
     }
     const struct need *need = has_constitution(context) ? find_need(command->envelope->kind) : NULL;
@@ -209,8 +218,8 @@ static enum conclave_code check_author(struct machine_context *context,
     if ((command->author_roles & ROLES_CONTRIBUTORS) == 0 && !MUTANT(suspended_may_act)) {
         return refuse(context, REFUSAL_AUTHOR_NOT_ACTIVE, .member = command->envelope->author);
     }
-    if ((rule->allowed & (ROLES_OF_PROPOSAL | ROLES_OF_ROLL)) != 0) {
-        return CONCLAVE_OK;
+    if ((rule->allowed & (ROLES_OF_PROPOSAL | ROLES_OF_ROLL | ROLES_NAMED_KEY)) != 0) {
+        return CONCLAVE_OK; /* without a named key, the handler refuses the body */
     }
     if ((command->author_roles & ROLE_SET(ROLE_APPLICANT)) != 0) {
         return refuse(context, REFUSAL_AUTHOR_APPLICANT, .kind = slice_of_text(rule->name),
@@ -224,7 +233,7 @@ static enum conclave_code check_author(struct machine_context *context,
 /* Sets the roles of the author, and refuses a command that the status rules out. */
 static enum conclave_code load_author(struct machine_context *context, struct command *command)
 {
-    if (is_up_to_roll(command)) {
+    if (ignores_roles(command)) {
         return CONCLAVE_OK;
     }
     struct member author;
@@ -239,7 +248,7 @@ static enum conclave_code load_author(struct machine_context *context, struct co
                : author_status_check(context, command->envelope, command->schema, &author);
 }
 
-static enum conclave_code decide(struct machine_context *context, struct command *command)
+enum conclave_code command_decide(struct machine_context *context, struct command *command)
 {
     const struct envelope *envelope = command->envelope;
     /* Computes log time from the current offset, because head.time_ms does not yet reflect a
@@ -302,7 +311,7 @@ static enum conclave_code decide_and_store(struct machine_context *context, stru
         part_begin(context, PART_COMMAND, context->position, command->envelope->bytes);
     if (decided == CONCLAVE_OK) {
         context->power_used[0] = '\0';
-        decided = decide(context, command);
+        decided = command_decide(context, command);
         if (decided == CONCLAVE_OK && context->power_used[0] != '\0') {
             decided = add_notice(context, command->envelope);
         }
@@ -420,11 +429,14 @@ static enum conclave_code apply_envelope(struct machine_context *context,
     if (cluster_time_is_old(&context->head, envelope)) {
         return conclude(context, envelope, refuse(context, REFUSAL_COMMAND_BEFORE_TIME_SET));
     }
-    if (command.author_key_ended) {
-        code = member_signature_check_in_force(context, &command);
-        if (code != CONCLAVE_OK) {
-            return store_failed(code) ? code : conclude(context, envelope, code);
-        }
+    if (command.named_key != NULL) {
+        code = member_signature_check_owner(context, &command);
+    } else {
+        code = command.author_key_ended ? member_signature_check_in_force(context, &command)
+                                        : CONCLAVE_OK;
+    }
+    if (code != CONCLAVE_OK) {
+        return store_failed(code) ? code : conclude(context, envelope, code);
     }
     return decide_and_store(context, &command);
 }

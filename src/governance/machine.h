@@ -137,8 +137,13 @@ struct machine_author {
 enum conclave_code machine_author(struct kv_transaction *transaction, struct slice author,
                                   struct machine_author *out) MUST_USE;
 
-/* Finds out which key of its author signed a command, by trying every key that the author ever had.
- * An author who is not a member has no keys. */
+/* Sets `key` to the key that the command names as its signer (member/member_signature.h), or to
+ * NULL if the author's device keys sign it. */
+enum conclave_code machine_named_key(struct kv_transaction *transaction,
+                                     const struct envelope *envelope, const uint8_t **key) MUST_USE;
+
+/* Finds out which key of its author signed a command, by trying present and former keys, or the
+ * named key. An author who is not a member has no keys. */
 enum machine_signer {
     MACHINE_SIGNER_NONE,
     MACHINE_SIGNER_ENDED,
@@ -156,9 +161,10 @@ enum conclave_code machine_reply(struct kv_transaction *transaction, struct slic
 
 /* Finds out whether a command with a valid signature needs a log entry (screen.c). If not, appends
  * its answer to `reply`: the stored reply if the command is a duplicate, or a refusal with the
- * index 0. Otherwise `reply` is unchanged. Returns OK in both cases, or an error of the store. */
-enum conclave_code machine_screen(struct kv_transaction *transaction, struct slice command,
-                                  struct buffer *reply) MUST_USE;
+ * index 0. Otherwise `reply` is unchanged. Returns OK in both cases, or an error of the store.
+ * `now_ms` is as in struct machine_log. */
+enum conclave_code machine_screen(struct kv_transaction *transaction, uint64_t now_ms,
+                                  struct slice command, struct buffer *reply) MUST_USE;
 
 /* Sets `reads_public` if everybody may read, not only members. NOT_FOUND, and false, before
  * genesis. */

@@ -3,17 +3,21 @@
  *
  * These are duplicates of decided commands, commands that the checks before the handler refuse
  * without a stored reply (command.c), and from state machine version 5 on those that the author's
- * status rules out. Nothing is written. A command that passes is still decided at its place in the
- * log. */
+ * status rules out. A command that names its signer is tried in full, because anybody who has ever
+ * seen a link can sign one. Nothing is written. A command that passes is still decided at its place
+ * in the log. */
 #include "common/base/sha256.h"
 #include "common/base/state_version.h"
 #include "governance/author_status.h"
 #include "governance/cluster/cluster.h"
+#include "governance/command.h"
 #include "governance/member/member.h"
+#include "governance/member/member_signature.h"
 #include "governance/poll/poll.h"
 #include "governance/poll/roll.h"
 #include "governance/state/head.h"
 #include "governance/state/replies.h"
+#include "governance/state/trial.h"
 #include "common/schema/schema.h"
 
 /* Refuses a ballot unless its author is on the roll of an open poll. */
@@ -64,17 +68,38 @@ static enum conclave_code check_status(struct machine_context *context,
     return author_status_check(context, envelope, schema, &author);
 }
 
+static enum conclave_code decide(struct machine_context *context, void *command)
+{
+    return command_decide(context, command);
+}
+
+/* Finds the author. The answer to a named key does not tell a stranger who is a member. */
+static enum conclave_code find_author(struct machine_context *context, struct command *command)
+{
+    const struct envelope *envelope = command->envelope;
+    if (command->named_key != NULL && context->head.state_version < STATE_VERSION_5) {
+        return refuse(context, REFUSAL_KIND_UNKNOWN, .kind = envelope->kind);
+    }
+    enum conclave_code code = member_find(context->transaction, envelope->author, &command->author,
+                                          &command->author_key_ended);
+    if (code == CONCLAVE_NOT_FOUND) {
+        return refuse(context,
+                      command->named_key != NULL ? REFUSAL_SIGNER_UNKNOWN : REFUSAL_AUTHOR_UNKNOWN,
+                      .member = envelope->author);
+    }
+    return code == CONCLAVE_OK && command->named_key != NULL
+               ? member_signature_check_owner(context, command)
+               : code;
+}
+
 /* Returns a refusal, or OK. If the command is a duplicate, sets `first` to its stored reply. */
 static enum conclave_code check(struct machine_context *context, const struct envelope *envelope,
-                                struct stored_reply *first)
+                                uint64_t now_ms, struct stored_reply *first)
 {
-    struct command command = {.envelope = envelope};
-    enum conclave_code code = member_find(context->transaction, envelope->author, &command.author,
-                                          &command.author_key_ended);
+    struct command command = {.envelope = envelope, .named_key = schema_named_key(envelope)};
+    enum conclave_code code = find_author(context, &command);
     if (code != CONCLAVE_OK) {
-        return code == CONCLAVE_NOT_FOUND
-                   ? refuse(context, REFUSAL_AUTHOR_UNKNOWN, .member = envelope->author)
-                   : code;
+        return code;
     }
     if (envelope->not_after_ms < context->head.time_ms) {
         return refuse(context, REFUSAL_COMMAND_EXPIRED, .time = envelope->not_after_ms,
@@ -93,6 +118,11 @@ static enum conclave_code check(struct machine_context *context, const struct en
     if (cluster_time_is_old(&context->head, envelope)) {
         return refuse(context, REFUSAL_COMMAND_BEFORE_TIME_SET);
     }
+    if (command.named_key != NULL) {
+        const struct machine_log log = {.now_ms = now_ms};
+        const struct query query = {.transaction = context->transaction, .log = &log};
+        return trial_of_query(&query, decide, &command, &context->error);
+    }
     /* A client withdraws a pending command by sending one with the same nonce and an empty body.
      * That command must enter the log to use up the nonce. */
     bool withdraws = envelope->body->via.map.size == 0;
@@ -101,8 +131,8 @@ static enum conclave_code check(struct machine_context *context, const struct en
                : check_status(context, &command);
 }
 
-enum conclave_code machine_screen(struct kv_transaction *transaction, struct slice command,
-                                  struct buffer *reply)
+enum conclave_code machine_screen(struct kv_transaction *transaction, uint64_t now_ms,
+                                  struct slice command, struct buffer *reply)
 {
     ASSERT(reply != NULL);
     struct parts parts = {0};
@@ -117,7 +147,7 @@ enum conclave_code machine_screen(struct kv_transaction *transaction, struct sli
         return code;
     }
     buffer_init(&context.reply, LIMIT_FRAME_BYTES);
-    code = check(&context, &envelope, &first);
+    code = check(&context, &envelope, now_ms, &first);
     struct slice answer = first.packed;
     if (code != CONCLAVE_OK && !store_failed(code)) {
         code = reply_pack(&context, code);

@@ -44,6 +44,8 @@ static const struct headline {
     {"meeting.update", "effect.change_meeting", {"id"}},
     {"member.admit", "effect.admit", {"id"}},
     {"member.answer", "effect.answer", {"id", "status"}},
+    {"member.confirm", "effect.confirm_join", {"id"}},
+    {"member.invite", "effect.invite", {"people"}},
     {"member.recover", "effect.recover", {"id", "key"}},
     {"member.replace-keys", "effect.replace_keys", {"id", "key"}},
     {"member.stop", "effect.stop", {"key"}},
@@ -258,9 +260,25 @@ static const char *named_words(struct answer texts, const struct named_field *fi
     return words_and_all(names);
 }
 
+/* Lists the members of a member.invite. Their ids say who they are, because the name in the command
+ * does not count for a member who is invited again. */
+static const char *invitees_words(struct answer texts, struct answer people)
+{
+    struct answer names = words_list(people.scope);
+    answer_foreach (person, people, "") {
+        const char *id = answer_text(person, "id");
+        words_add(names, words_have_names() ? words_name(people.scope, WORDS_MEMBER, id)
+                                            : name_words(texts, id));
+    }
+    return words_and_all(names);
+}
+
 static const char *headline_value(struct answer texts, const char *kind, const char *key,
                                   struct answer value)
 {
+    if (strcmp(kind, "member.invite") == 0) {
+        return invitees_words(texts, value);
+    }
     for (size_t i = 0; i < sizeof named_fields / sizeof named_fields[0]; i++) {
         const struct named_field *field = &named_fields[i];
         if (words_have_names() && strcmp(key, field->key) == 0 &&

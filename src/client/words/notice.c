@@ -49,6 +49,9 @@ static const char *event_words(struct answer notice, const char *by, const char 
     if (answer_is(notice, "kind", "restore")) {
         return words_say(scope, "notices.restore", "by", by);
     }
+    if (answer_is(notice, "kind", "dispute")) {
+        return words_say(scope, "notices.dispute", "by", by);
+    }
     return answer_is(notice, "kind", "term") ? ended_term(notice) : NULL;
 }
 

@@ -48,6 +48,8 @@ typedef uint16_t role_set;
 #define ROLES_EDITORS      (ROLE_SET(ROLE_AUTHOR) | ROLE_SET(ROLE_CHAIR)) /* of a proposal */
 #define ROLES_VOTERS       (ROLE_SET(ROLE_VOTER) | ROLE_SET(ROLE_EXPERT)) /* of a poll */
 #define ROLES_CHAIRS       ROLE_SET(ROLE_CHAIR)
+/* For commands that the key in their field `by` signs. The author's roles do not count. */
+#define ROLES_NAMED_KEY ROLE_SET(ROLE_NOBODY)
 
 struct role_rule {
     const char *name;        /* of the method or the kind of command */

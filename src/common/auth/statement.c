@@ -4,6 +4,7 @@
 static const char ROTATION_LINE[] = "conclave member.rotate-key v1\n";
 static const char NEW_KEY_LINE[] = "conclave member.add-key v1\n";
 static const char SESSION_LINE[] = "conclave session v1\n";
+static const char WHOSE_LINE[] = "conclave whose v1\n";
 static const char WEB_LINE[] = "conclave web v1\n";
 
 static void append_u64(struct buffer *text, uint64_t number)
@@ -56,6 +57,16 @@ void statement_session(struct buffer *text, const uint8_t cluster_id[AUTH_CLUSTE
         buffer_append(text, binding.data, binding.size);
     }
     buffer_append(text, member.data, member.size);
+}
+
+void statement_whose(struct buffer *text, const uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES],
+                     uint64_t not_after_ms, const uint8_t key[AUTH_PUBLIC_KEY_BYTES])
+{
+    ASSERT(text != NULL && cluster_id != NULL && key != NULL);
+    buffer_append(text, WHOSE_LINE, sizeof WHOSE_LINE - 1);
+    buffer_append(text, cluster_id, AUTH_CLUSTER_ID_BYTES);
+    append_u64(text, not_after_ms);
+    buffer_append(text, key, AUTH_PUBLIC_KEY_BYTES);
 }
 
 bool statement_web_read(struct slice text, uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES],

@@ -9,6 +9,7 @@
 #include "common/schema/delegation.h"
 #include "common/schema/event.h"
 #include "common/schema/group.h"
+#include "common/schema/invitation.h"
 #include "common/schema/meeting.h"
 #include "common/schema/member.h"
 #include "common/schema/node.h"
@@ -34,6 +35,7 @@
     GROUP_COMMANDS(C) \
     MEETING_COMMANDS(C) \
     MEMBER_COMMANDS(C) \
+    INVITATION_COMMANDS(C) \
     NODE_COMMANDS(C) \
     NOTICE_COMMANDS(C) \
     OPEN_LINK_COMMANDS(C) \
@@ -83,6 +85,7 @@
     GROUP_EVENTS(E) \
     MEETING_EVENTS(E) \
     MEMBER_EVENTS(E) \
+    INVITATION_EVENTS(E) \
     NODE_EVENTS(E) \
     NOTICE_EVENTS(E) \
     OPEN_LINK_EVENTS(E) \

@@ -15,7 +15,8 @@
     F(reads, WORD, OPTIONAL, 0, 0, "public or members") \
     F(auto_replace_s, NUMBER, OPTIONAL, 0, LIMIT_AUTO_REPLACE_MOST_S, \
       "Seconds without contact until a voter is replaced; 0: never") \
-    F(ballot_checks, WORD, OPTIONAL, 0, 0, "every_node or receiver")
+    F(ballot_checks, WORD, OPTIONAL, 0, 0, "every_node or receiver") \
+    F(confirm_joins, FLAG, OPTIONAL, 0, 0, "A second officer must confirm each join")
 
 #define CLUSTER_SET_ASIDE(F) \
     F(entry, INDEX, REQUIRED, 1, UINT64_MAX, "The entry at which the nodes are halted") \
@@ -49,11 +50,12 @@
       .details = "At least one field is needed. The cluster's id stays, and so do all receipts.", \
       .example = "{'name': 'Riverside Garden Club'}") \
     C(cluster_set, CLUSTER_SET, "cluster.set", STATE_VERSION_2, CHAIRS, \
-      .summary = "Change read access, automatic replacement and the checks of ballots", \
-      .details = "At least one field is needed. `auto_replace_s` is 0 (the default) or at least " \
-                 "10. `ballot_checks` says which nodes check a ballot's signature. A cluster " \
-                 "that is founded under version 5 begins with `every_node`, an upgraded one with " \
-                 "`receiver`. Version 2 has only `reads`, and `ballot_checks` needs version 5.", \
+      .summary = "Change the settings of the cluster", \
+      .details = \
+          "At least one field is needed. `auto_replace_s` is 0 (the default) or at least " \
+          "10. `ballot_checks` says which nodes check a ballot's signature. A cluster " \
+          "that is founded under version 5 begins with `every_node`, an upgraded one with " \
+          "`receiver`. Version 2 has only `reads`, and the last two fields need version 5.", \
       .example = "{'reads': 'members'}") \
     C(cluster_set_aside, CLUSTER_SET_ASIDE, "cluster.set-aside", STATE_VERSION_5, CHAIRS, \
       .summary = "Set aside what the nodes cannot apply", \

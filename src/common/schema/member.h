@@ -18,7 +18,8 @@
 #define MEMBER_ADD_KEY(F) \
     F(key, BYTES, REQUIRED, 32, 32, "The new public key (Ed25519)") \
     F(proof, BYTES, REQUIRED, 64, 64, "The new key's signature over the statement for new keys") \
-    F(name, TEXT, OPTIONAL, 1, LIMIT_NAME_BYTES, "The key's name, such as laptop")
+    F(name, TEXT, OPTIONAL, 1, LIMIT_NAME_BYTES, "The key's name, such as laptop") \
+    F(spare, WORD, OPTIONAL, 0, 0, "passkey, code or link")
 
 #define MEMBER_REMOVE_KEY(F) \
     F(key, BYTES, REQUIRED, 32, 32, "The public key to remove") \
@@ -52,7 +53,9 @@
 
 #define MEMBER_COMMANDS(C) \
     C(member_add_key, MEMBER_ADD_KEY, "member.add-key", STATE_VERSION_4, KEY_HOLDERS, \
-      .summary = "Add a key of your own, for another device", .details = "See [Keys](#keys).", \
+      .summary = "Add a key of your own: for another device, or a spare key", \
+      .details = "`spare` needs version 5. A new code or link ends the old one. See " \
+                 "[Keys](#keys).", \
       .example = "{'key': 'hex:00', 'proof': 'hex:00', 'name': 'laptop'}") \
     C(member_admit, MEMBER_ADMIT, "member.admit", STATE_VERSION_2, CHAIRS, \
       .summary = "Admit a member", \
@@ -67,7 +70,7 @@
       .summary = "Remove one of a member's keys permanently", \
       .details = "Members remove their own keys, also the one that signs the command. Chairs " \
                  "remove those of others. Under a constitution only an effect does. A member's " \
-                 "last key can only be revoked.", \
+                 "last device key can only be revoked.", \
       .example = "{'key': 'hex:00', 'reason': 'phone sold'}") \
     C(member_rename, MEMBER_RENAME, "member.rename", STATE_VERSION_5, CONTRIBUTORS, \
       .summary = "Correct your own name", \
@@ -103,6 +106,7 @@
     F(after, ID, OPTIONAL, 0, 0, "Start after this member") \
     F(limit, NUMBER, OPTIONAL, 1, LIMIT_PAGE_ITEMS, "The maximum number of items") \
     F(applicants, FLAG, OPTIONAL, 0, 0, "Only applicants, in the order of their admission") \
+    F(invited, FLAG, OPTIONAL, 0, 0, "Only members who have not joined, in the same order") \
     F(spelled, ID, OPTIONAL, 0, 0, "Only members with this id in any letter case") \
     F(ids, LABELS, OPTIONAL, 0, LIMIT_LISTED_IDS, "Only the members with these ids") \
     F(named, TEXT, OPTIONAL, 1, LIMIT_TITLE_BYTES, "Only members whose name or id has these words")

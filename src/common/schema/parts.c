@@ -45,7 +45,7 @@ static const struct schema_part parts[] = {
      * place of later ones with the same field. */
     MAP_OF("file", MUST("title", TEXT, 1, LIMIT_TITLE_BYTES),
            MAY("text", PROSE, 0, LIMIT_CONSTITUTION_BYTES), MAY_WORD("reads", "public or members"),
-           MAY("default_category", TEXT, 0, LIMIT_NAME_BYTES),
+           MAY("confirm_joins", FLAG, 0, 0), MAY("default_category", TEXT, 0, LIMIT_NAME_BYTES),
            MAY("second_call", NUMBER, LIMIT_SECOND_CALL_LEAST_MS, LIMIT_SECOND_CALL_MOST_MS),
            MAY("groups", MAP, 0, 0), MAY("powers", MAP, 0, 0), MUST("policies", MAP, 0, 0),
            MUST("tracks", MAP, 0, 0), MAY("meetings", MAP, 0, 0), MAY("recovery", MAP, 0, 0)),
@@ -136,6 +136,12 @@ static const struct schema_part parts[] = {
 
     /* group.add, group.elect and group.remove */
     ITEMS_OF("members", 1, LIMIT_NAMED_MEMBERS, MUST("member", ID, 0, 0)),
+
+    /* member.invite */
+    ITEMS_OF("people", 1, LIMIT_INVITED_AT_ONCE, MUST("invitee", MAP, 0, 0)),
+    MAP_OF("invitee", MUST("id", NEW_ID, 0, 0), MAY("name", TEXT, 1, LIMIT_NAME_BYTES),
+           MAY_WORD("kind", "person, model or service"), MAY_WORD("status", "active or applicant"),
+           MUST("link", BYTES, 32, 32)),
 
     /* meeting.call and meeting.update */
     ITEMS_OF("agenda", 0, LIMIT_AGENDA, MUST("topic", TEXT, 1, LIMIT_TITLE_BYTES)),

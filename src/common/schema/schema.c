@@ -100,6 +100,20 @@ const struct schema_event *schema_find_event(struct slice type)
     return NULL;
 }
 
+const uint8_t *schema_named_key(const struct envelope *envelope)
+{
+    static const struct codec_field field = {"by", CODEC_BYTES, true, 0, 32, 32};
+    const struct schema_command *schema = schema_find_command(envelope->kind);
+    if (schema == NULL || schema->rule.allowed != ROLES_NAMED_KEY) {
+        return NULL;
+    }
+    struct slice key;
+    struct codec_error error;
+    return codec_decode_map(envelope->body, &field, 1, false, &key, &error) == CONCLAVE_OK
+               ? key.data
+               : NULL;
+}
+
 /* --- Types --- */
 
 static const struct {

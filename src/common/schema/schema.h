@@ -27,6 +27,7 @@
 #include "common/auth/roles.h"
 #include "common/base/buffer.h"
 #include "common/base/state_version.h"
+#include "common/codec/envelope.h"
 #include "common/codec/reader.h"
 
 /* T(TYPE, type in C, codec type, notation in PROTOCOL.md, name of a value in the help).
@@ -121,6 +122,10 @@ const struct schema_event *schema_events(size_t *count);
 const struct schema_command *schema_find_command(struct slice kind);
 const struct schema_query *schema_find_query(struct slice method);
 const struct schema_event *schema_find_event(struct slice type);
+
+/* Returns the public key in the field `by` if that key signs commands of this kind
+ * (ROLES_NAMED_KEY). Returns NULL for other kinds, and if the field is not 32 bytes. */
+const uint8_t *schema_named_key(const struct envelope *envelope);
 
 /* Decodes a map into the description's struct. A missing text has NULL data, and a missing number
  * is SCHEMA_ABSENT. Returns BAD_REQUEST if a required field is missing, a field has the wrong type,

@@ -1,4 +1,4 @@
-/* Methods with code of their own in src/node/rpc. See schema.h.
+/* Methods with code or permissions of their own in src/node/rpc. See schema.h.
  *
  * M(name, FIELDS, method, roles, ...): `...` initializes struct schema_query. */
 #ifndef SCHEMA_SESSION_H
@@ -19,6 +19,11 @@
     F(command, BYTES, REQUIRED, 0, 0, "The signed command") \
     F(timeout_ms, NUMBER, OPTIONAL, 1, LIMIT_REQUEST_TIMEOUT_MS, "How long to wait")
 
+#define KEY_WHOSE(F) \
+    F(key, BYTES, REQUIRED, 32, 32, "The public key") \
+    F(not_after, TIME, REQUIRED, 1, 0, "When the request expires; at most 15 minutes ahead") \
+    F(signature, BYTES, REQUIRED, 64, 64, "The key's signature over the statement for key.whose")
+
 #define STATUS(F)
 #define RECORD_CHECKPOINT(F)
 #define WATCH(F)
@@ -30,6 +35,10 @@
       .example = "{'member': 'bob', 'signature': 'hex:00'}") \
     M(submit, SUBMIT, "submit", ALL, .example = "{'command': 'hex:00'}") \
     M(status, STATUS, "status", ALL, .path = "status", .details = "Never waits.", .example = "{}") \
+    M(key_whose, KEY_WHOSE, "key.whose", ALL, .path = "keys/{key}", \
+      .details = "Tells the holder of a [key](#keys) whose it is, also if only members may read. " \
+                 "`not_found` for an unknown key.", \
+      .example = "{'key': 'hex:00', 'not_after': 1, 'signature': 'hex:00'}") \
     M(record_checkpoint, RECORD_CHECKPOINT, "record.checkpoint", READERS, \
       .path = "record/checkpoint", \
       .details = "The [checkpoints](RECORD.md#checkpoints) of this node. Never waits.", \

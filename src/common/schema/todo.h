@@ -11,8 +11,8 @@
 #define TODO_ITEM(F) \
     F(kind, WORD, REQUIRED, 0, 0, \
       "vote, quorum, question, answered, mention, concern, task, reassign, review, discuss, " \
-      "revise, plan, report, repeat, stuck, apply, applicant, notices, recovery, recover, asks, " \
-      "moved, cancelled or meeting") \
+      "revise, plan, report, repeat, stuck, apply, applicant, notices, join, recovery, recover, " \
+      "asks, moved, cancelled or meeting") \
     F(id, TEXT, REQUIRED, 0, 0, \
       "What to act on: the poll, proposal, meeting or member, or the number of the comment, " \
       "task or latest notice") \

@@ -2,7 +2,9 @@
 #include "common/base/state_version.h"
 #include "governance/cluster/cluster.h"
 #include "governance/cluster/replacement.h"
+#include "governance/member/invitation.h"
 #include "governance/state/events.h"
+#include "governance/state/query.h"
 #include "common/schema/cluster.h"
 
 #define NOT_GIVEN UINT64_MAX
@@ -11,6 +13,7 @@ struct set_body {
     struct slice reads;
     uint64_t auto_replace_s;
     struct slice ballot_checks;
+    bool confirm_joins, sets_joining;
 };
 
 const char *cluster_ballot_checks_name(const struct machine_head *head)
@@ -29,19 +32,21 @@ static enum conclave_code parse(struct machine_context *context, const struct co
         {"auto_replace_s", CODEC_U64, false, offsetof(struct set_body, auto_replace_s), 0,
          UINT32_MAX},
         {"ballot_checks", CODEC_STRING, false, offsetof(struct set_body, ballot_checks), 0, 0},
+        {"confirm_joins", CODEC_BOOL, false, offsetof(struct set_body, confirm_joins), 0, 0},
     };
     *body = (struct set_body){.auto_replace_s = NOT_GIVEN};
     if (context->head.state_version < STATE_VERSION_3) {
         return codec_decode_map(command->envelope->body, first_fields, 1, true, body,
                                 &context->error);
     }
-    /* `ballot_checks`, the last field, exists from version 5 on. */
+    /* The last two fields exist from version 5 on. */
     size_t count = sizeof fields / sizeof fields[0] -
-                   (context->head.state_version < STATE_VERSION_5);
+                   (context->head.state_version < STATE_VERSION_5 ? 2 : 0);
     enum conclave_code code =
         codec_decode_map(command->envelope->body, fields, count, true, body, &context->error);
-    if (code == CONCLAVE_OK && body->reads.data == NULL && body->auto_replace_s == NOT_GIVEN &&
-        body->ballot_checks.data == NULL) {
+    body->sets_joining = query_map_value(command->envelope->body, "confirm_joins") != NULL;
+    if (code == CONCLAVE_OK && !body->sets_joining && body->reads.data == NULL &&
+        body->auto_replace_s == NOT_GIVEN && body->ballot_checks.data == NULL) {
         return refuse(context, REFUSAL_SETTING_MISSING);
     }
     if (code == CONCLAVE_OK && body->ballot_checks.data != NULL &&
@@ -81,8 +86,10 @@ enum conclave_code cluster_apply_set(struct machine_context *context, const stru
     bool sets_reads = false;
     bool sets_replacement = false;
     enum conclave_code code = parse(context, command, &body);
-    if (code == CONCLAVE_OK && body.reads.data != NULL && has_constitution(context)) {
-        return refuse(context, REFUSAL_POWER_ONLY_IN_FILE, .field = slice_of_text("reads"));
+    if (code == CONCLAVE_OK && (body.reads.data != NULL || body.sets_joining) &&
+        has_constitution(context)) {
+        return refuse(context, REFUSAL_POWER_ONLY_IN_FILE,
+                      .field = slice_of_text(body.sets_joining ? "confirm_joins" : "reads"));
     }
     if (code == CONCLAVE_OK && body.reads.data != NULL) {
         sets_reads = true;
@@ -100,6 +107,9 @@ enum conclave_code cluster_apply_set(struct machine_context *context, const stru
     }
     if (code == CONCLAVE_OK && body.ballot_checks.data != NULL) {
         code = set_ballot_checks(context, body.ballot_checks);
+    }
+    if (code == CONCLAVE_OK && body.sets_joining) {
+        code = joining_set_confirm(context, body.confirm_joins);
     }
     return code == CONCLAVE_OK && (sets_reads || sets_replacement)
                ? cluster_report_settings(context)

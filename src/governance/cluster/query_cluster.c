@@ -6,7 +6,7 @@
 #include "governance/cluster/replacement.h"
 #include "governance/cluster/restore.h"
 #include "governance/constitution/constitution.h"
-#include "governance/member/member.h"
+#include "governance/member/invitation.h"
 #include "governance/member/query_member.h"
 #include "governance/machine.h"
 #include "governance/state/head.h"
@@ -103,6 +103,10 @@ enum conclave_code query_cluster_get(const struct query *query)
     if (code == CONCLAVE_OK) {
         code = machine_archive_before(query->transaction, &archive_before);
     }
+    struct joining joining = {0};
+    if (code == CONCLAVE_OK) {
+        code = joining_load(query->transaction, &joining);
+    }
     struct restore_record restored = {.count = 0};
     if (code == CONCLAVE_OK) {
         code = restore_load(query->transaction, &restored);
@@ -114,7 +118,7 @@ enum conclave_code query_cluster_get(const struct query *query)
         return code;
     }
     struct buffer *answer = query->answer;
-    query_begin(query, (logo.picture.size > 0) + 16);
+    query_begin(query, (logo.picture.size > 0) + 17);
     pair_string(answer, "name", cluster.name);
     if (logo.picture.size > 0) {
         pair_bytes(answer, "logo", slice_of(logo.sha256, sizeof logo.sha256));
@@ -125,6 +129,7 @@ enum conclave_code query_cluster_get(const struct query *query)
     pair_text(answer, "reads", cluster_reads_name(cluster.reads));
     pair_u64(answer, "auto_replace_s", replacement.auto_replace_s);
     pair_text(answer, "ballot_checks", cluster_ballot_checks_name(&head));
+    pair_bool(answer, "confirm_joins", joining.confirm);
     pair_u64(answer, "archive_before", archive_before);
     write_nodes(answer, &nodes);
     write_restored(answer, &restored);
@@ -132,8 +137,9 @@ enum conclave_code query_cluster_get(const struct query *query)
     pair_u64(answer, "time", head.time_ms);
     pair_u64(answer, "rules", head.state_version);
     codec_write_text(answer, "counts");
-    codec_write_map(answer, 7);
+    codec_write_map(answer, 8);
     pair_u64(answer, "members", head.members);
+    pair_u64(answer, "invited", joining.invited);
     pair_u64(answer, "proposals", head.proposals);
     pair_u64(answer, "polls", head.polls);
     pair_u64(answer, "ballots", head.ballots);

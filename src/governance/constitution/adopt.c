@@ -13,6 +13,7 @@
 #include "governance/group/group.h"
 #include "governance/group/power.h"
 #include "governance/meeting/meeting_adopt.h"
+#include "governance/member/invitation.h"
 #include "governance/notice/notice.h"
 #include "governance/policy/policy_store.h"
 #include "governance/policy/possible.h"
@@ -218,7 +219,10 @@ static enum conclave_code adopt_sections(struct machine_context *context, struct
         place_entry(&file->place, "meetings", refused);
         return code;
     }
-    return adopt_reads(context, file);
+    if (query_map_value(file->map, "confirm_joins") != NULL) {
+        code = joining_set_confirm(context, file->confirm_joins);
+    }
+    return code == CONCLAVE_OK ? adopt_reads(context, file) : code;
 }
 
 /* Stores the new version, and tells watchers, members and the undecided proposals. */

@@ -172,6 +172,7 @@ enum conclave_code file_read(struct machine_context *context, const msgpack_obje
         FIELD("title", STRING, true, title),
         FIELD("text", STRING, false, text),
         FIELD("reads", STRING, false, reads),
+        FIELD("confirm_joins", BOOL, false, confirm_joins),
         FIELD("default_category", STRING, false, default_category),
         FIELD("second_call", U64, false, second_call_ms),
         FIELD("recovery", MAP, false, recovery),

@@ -30,6 +30,7 @@ struct file {
     struct slice title;
     struct slice text;
     struct slice reads; /* no data: the setting stays */
+    bool confirm_joins; /* counts only if the map has this key */
     struct slice default_category;
     uint64_t second_call_ms;
     const msgpack_object *recovery; /* a map with the next two fields, or NULL */

@@ -165,6 +165,8 @@ static enum conclave_code find_delegate(struct machine_context *context,
     } else if (code == CONCLAVE_OK && member.status != MEMBER_ACTIVE) {
         code = refuse(context, REFUSAL_DELEGATE_NOT_ACTIVE, .member = id,
                       .state = slice_of_text(member_status_name(member.status)));
+    } else if (code == CONCLAVE_OK && !member_has_joined(&member)) {
+        code = refuse(context, REFUSAL_NOT_JOINED, .member = id);
     }
     *number = code == CONCLAVE_OK ? member.number : 0;
     buffer_close(&copy);

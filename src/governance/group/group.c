@@ -1,6 +1,7 @@
 /* Answers who belongs to a group. See group.h. */
 #include "governance/group/group.h"
 
+#include "governance/group/power.h"
 #include "governance/group/seats.h"
 
 bool group_name_reserved(struct slice name)
@@ -22,6 +23,18 @@ enum conclave_code group_exists(struct kv_transaction *transaction, struct slice
     struct group group;
     enum conclave_code code = group_load(transaction, name, &group);
     *exists = code == CONCLAVE_OK;
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+enum conclave_code group_is_office(struct kv_transaction *transaction, struct slice name,
+                                   bool *is_office)
+{
+    struct group group;
+    enum conclave_code code = group_load(transaction, name, &group);
+    *is_office = code == CONCLAVE_OK && group.seats > 0;
+    if (code == CONCLAVE_OK && !*is_office) {
+        return powers_given(transaction, name, is_office);
+    }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 

@@ -28,6 +28,10 @@ enum conclave_code groups_in_force(struct kv_transaction *transaction, bool *in_
 enum conclave_code group_exists(struct kv_transaction *transaction, struct slice name, bool *exists)
     MUST_USE;
 
+/* Sets `is_office` to whether the constitution has this group, with seats or a power. */
+enum conclave_code group_is_office(struct kv_transaction *transaction, struct slice name,
+                                   bool *is_office) MUST_USE;
+
 /* Sets `included` to whether the member belongs to one of the groups at log time `now_ms`. */
 enum conclave_code groups_include(struct kv_transaction *transaction, const struct labels *groups,
                                   const struct member *member, uint64_t now_ms, bool *included)

@@ -40,6 +40,18 @@ enum conclave_code holders_load(struct holders *holders, uint32_t number, struct
 
 enum conclave_code holder_check_status(struct holders *holders, const struct member *member)
 {
+    /* An effect may seat an invitee, or one absent winner would void a whole election. The join
+     * then needs a second officer (member/invitation.h). */
+    if (!member_has_joined(member) && !holders->context->in_effect) {
+        bool is_office;
+        enum conclave_code code =
+            group_is_office(holders->context->transaction, group_name(&holders->group), &is_office);
+        if (code != CONCLAVE_OK || is_office) {
+            return code != CONCLAVE_OK
+                       ? code
+                       : refuse(holders->context, REFUSAL_NOT_JOINED, .member = member->id);
+        }
+    }
     return member_may_hold(member)
                ? CONCLAVE_OK
                : refuse(holders->context, REFUSAL_GROUP_MEMBER_STATUS, .member = member->id,

@@ -14,16 +14,6 @@ static const char *const origin_names[] = {[MEETING_BY_HAND] = "hand",
                                            [MEETING_BY_EFFECT] = "effect",
                                            [MEETING_BY_CONSTITUTION] = "constitution"};
 
-static void pair_time_or_nil(struct buffer *buffer, const char *key, uint64_t time_ms)
-{
-    codec_write_text(buffer, key);
-    if (time_ms != 0) {
-        codec_write_u64(buffer, time_ms);
-    } else {
-        codec_write_nil(buffer);
-    }
-}
-
 static void write_occurrence(struct buffer *buffer, const struct meeting_times *times,
                              const struct meeting_occurrence *occurrence)
 {

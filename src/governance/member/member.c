@@ -11,7 +11,7 @@
 #include "governance/task/task_abandoned.h"
 #include "governance/track/review_sweep.h"
 
-#define MEMBER_VERSION  3u /* record version 3 adds the name of the model, if it is known */
+#define MEMBER_VERSION  4u /* record version 3 adds the name of the model, and 4 the join */
 #define MEMBER_ID_BYTES 5u /* size of a MEMBER_ID value */
 
 struct name_of {
@@ -140,10 +140,13 @@ enum conclave_code member_decode(struct slice record, struct member *member)
     labels_decode(&decoder, &member->classes);
     labels_decode(&decoder, &member->roles);
     member->model = version > 2 ? decode_slice(&decoder) : slice_of("", 0);
+    member->invited = version > 3;
+    member->disputed = member->invited && decode_u8(&decoder) != 0;
+    member->joined_ms = member->invited ? decode_u64(&decoder) : member->time_ms;
     bool whole = decoder_done(&decoder) && version >= 2 && version <= MEMBER_VERSION &&
                  member->kind >= MEMBER_MODEL && member->kind <= MEMBER_SERVICE &&
                  member->status >= MEMBER_ACTIVE && member->status <= MEMBER_HISTORIC &&
-                 member->keys >= 1;
+                 (member->keys >= 1 || member->invited);
     return whole ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
@@ -207,8 +210,8 @@ enum conclave_code member_save_key(struct machine_context *context, uint32_t num
 
 enum conclave_code member_save(struct machine_context *context, const struct member *member)
 {
-    bool has_model = member->model.size > 0;
-    struct buffer *record = record_begin(context, has_model ? MEMBER_VERSION : 2);
+    uint8_t version = member->invited ? 4 : member->model.size > 0 ? 3 : 2;
+    struct buffer *record = record_begin(context, version);
     encode_u32(record, member->number);
     encode_u8(record, (uint8_t)member->kind);
     encode_u8(record, (uint8_t)member->status);
@@ -223,8 +226,12 @@ enum conclave_code member_save(struct machine_context *context, const struct mem
     encode_slice(record, member->name);
     labels_encode(record, &member->classes);
     labels_encode(record, &member->roles);
-    if (has_model) {
+    if (version > 2) {
         encode_slice(record, member->model);
+    }
+    if (version > 3) {
+        encode_u8(record, member->disputed ? 1 : 0);
+        encode_u64(record, member->joined_ms);
     }
     struct key key;
     key_of_u32(&key, KEY_MEMBER, member->number);
@@ -241,7 +248,7 @@ enum conclave_code member_insert(struct machine_context *context, struct member 
         return code;
     }
     member->number = ++context->head.members;
-    member->keys = 1;
+    member->keys = member->invited ? 0 : 1;
     member->key_index = context->index;
     member->index = context->index;
     member->time_ms = context->head.time_ms;
@@ -264,7 +271,7 @@ enum conclave_code member_insert(struct machine_context *context, struct member 
         return code;
     }
     code = member_save_id(context, member, false);
-    if (code == CONCLAVE_OK) {
+    if (code == CONCLAVE_OK && !member->invited) {
         code = member_save_key(context, member->number, member->public_key);
     }
     if (code != CONCLAVE_OK) {
@@ -350,6 +357,10 @@ enum conclave_code member_check_chairs(struct machine_context *context, const st
     if (!has_constitution(context) && member_is_active_chair(before) &&
         !member_is_active_chair(after) && context->head.active_chairs <= 1) {
         return refuse(context, REFUSAL_CHAIR_LAST, .member = before->id);
+    }
+    if (!has_constitution(context) && !member_has_joined(after) &&
+        labels_have(&after->roles, slice_of_text("chair"))) {
+        return refuse(context, REFUSAL_NOT_JOINED, .member = before->id);
     }
     return CONCLAVE_OK;
 }

@@ -29,7 +29,7 @@ struct member {
     enum member_kind kind;
     enum member_status status;
     uint8_t public_key[MEMBER_KEY_BYTES]; /* the oldest key in force, or a revoked key */
-    uint32_t keys;                        /* number of keys that the member has or has had */
+    uint32_t keys;                        /* number of device keys that the member has or has had */
     uint64_t key_index;                   /* log index from which `public_key` is valid */
     uint32_t weight;                      /* 1..LIMIT_WEIGHT */
     uint32_t class_set; /* the number under which `classes` is stored (state/labels.h) */
@@ -38,7 +38,17 @@ struct member {
     uint64_t index; /* index of the log entry that admitted the member */
     uint64_t time_ms;
     struct slice model; /* name of the member's AI model; empty: unknown. From STATE_VERSION_4 on */
+    /* From STATE_VERSION_5 on (invitation.h). Before the join, `keys` is 0 and `public_key` is
+     * auth_dummy_key, so nothing verifies as the member's signature. */
+    bool invited;       /* the member came by an invitation */
+    bool disputed;      /* a link has signed member.dispute; the join resets it */
+    uint64_t joined_ms; /* when an invited member got the first device key */
 };
+
+static inline bool member_has_joined(const struct member *member)
+{
+    return member->keys > 0;
+}
 
 const char *member_kind_name(enum member_kind kind);
 const char *member_status_name(enum member_status status);
@@ -96,8 +106,8 @@ enum conclave_code member_save_id(struct machine_context *context, const struct 
 enum conclave_code member_save_key(struct machine_context *context, uint32_t number,
                                    const uint8_t public_key[MEMBER_KEY_BYTES]) MUST_USE;
 
-/* Refuses a change that leaves the cluster without an active chair, with LAST_CHAIR. A constitution
- * protects nobody in this way. */
+/* Refuses a change that leaves the cluster without an active chair, with LAST_CHAIR, or that makes
+ * a chair of somebody who has not joined. Refuses nothing under a constitution. */
 enum conclave_code member_check_chairs(struct machine_context *context, const struct member *before,
                                        const struct member *after) MUST_USE;
 

@@ -8,19 +8,6 @@
 #define OLD_KEY_VERSION       1u
 #define OLD_KEY_NAMED_VERSION 2u /* record version that adds the key's name */
 
-const char *member_key_end_name(enum member_key_end how)
-{
-    switch (how) {
-    case MEMBER_KEY_REPLACED:
-        return "replaced";
-    case MEMBER_KEY_REVOKED:
-        return "revoked";
-    case MEMBER_KEY_REMOVED:
-        return "removed";
-    }
-    UNREACHABLE("end of a key");
-}
-
 /* --- Keys in force --- */
 
 static enum conclave_code decode_keys(struct slice record, struct member_keys *keys)
@@ -53,6 +40,9 @@ static enum conclave_code decode_keys(struct slice record, struct member_keys *k
  * in force, and the others ended in their order. */
 static void fill_keys(const struct member *member, struct member_keys *keys)
 {
+    if (!member_has_joined(member)) {
+        return;
+    }
     struct member_key *only = &keys->items[keys->count++];
     only->number = member->keys;
     only->from_index = member->key_index;
@@ -197,7 +187,7 @@ enum conclave_code member_keys_author(struct kv_transaction *transaction,
     author->key_index = member->key_index;
     author->more_key_count = 0;
     author->old_key_count = 0;
-    if (member->keys == 1) {
+    if (member->keys <= 1) {
         return CONCLAVE_OK;
     }
     struct member_keys keys;
@@ -219,13 +209,69 @@ enum conclave_code member_keys_author(struct kv_transaction *transaction,
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
+static enum conclave_code find_device(struct kv_transaction *transaction,
+                                      const struct member *member, struct access_key *facts)
+{
+    struct member_keys keys;
+    enum conclave_code code = member_keys_load(transaction, member, &keys);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    uint32_t place = member_keys_find(&keys, facts->public_key);
+    if (place < keys.count) {
+        facts->from_index = keys.items[place].from_index;
+        access_key_set_name(facts, member_key_name(&keys.items[place]));
+        return CONCLAVE_OK;
+    }
+    for (uint32_t number = member->keys; number > 0; number--) {
+        struct member_old_key old;
+        code = member_old_key_load(transaction, member->number, number, &old);
+        if (code == CONCLAVE_OK &&
+            memcmp(old.public_key, facts->public_key, MEMBER_KEY_BYTES) == 0) {
+            facts->ended = (uint8_t)old.how;
+            facts->from_index = old.from_index;
+            facts->until_index = old.until_index;
+            facts->until_ms = old.until_ms;
+            return CONCLAVE_OK;
+        }
+        if (store_failed(code)) {
+            return code;
+        }
+    }
+    return CONCLAVE_NOT_FOUND;
+}
+
+enum conclave_code member_key_facts(struct kv_transaction *transaction,
+                                    const uint8_t public_key[MEMBER_KEY_BYTES],
+                                    struct access_key *facts)
+{
+    enum conclave_code code = access_key_load(transaction, public_key, facts);
+    if (code != CONCLAVE_NOT_FOUND) {
+        return code;
+    }
+    struct member member;
+    *facts = (struct access_key){.purpose = PURPOSE_DEVICE};
+    memcpy(facts->public_key, public_key, MEMBER_KEY_BYTES);
+    code = member_key_owner(transaction, public_key, &facts->member);
+    if (code == CONCLAVE_OK) {
+        code = member_load(transaction, facts->member, &member);
+    }
+    return code == CONCLAVE_OK ? find_device(transaction, &member, facts) : code;
+}
+
+enum conclave_code member_key_owner(struct kv_transaction *transaction,
+                                    const uint8_t public_key[MEMBER_KEY_BYTES], uint32_t *member)
+{
+    struct key key;
+    key_of_id(&key, KEY_MEMBER_KEY, slice_of(public_key, MEMBER_KEY_BYTES));
+    return store_get_u32(transaction, &key, member);
+}
+
 enum conclave_code member_check_key_free(struct machine_context *context,
                                          const uint8_t public_key[MEMBER_KEY_BYTES])
 {
     uint32_t owner_number;
-    struct key key;
-    key_of_id(&key, KEY_MEMBER_KEY, slice_of(public_key, MEMBER_KEY_BYTES));
-    enum conclave_code code = store_get_u32(context->transaction, &key, &owner_number);
+    enum conclave_code code = member_key_owner(context->transaction, public_key, &owner_number);
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }

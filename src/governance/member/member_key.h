@@ -1,19 +1,13 @@
-/* The keys of members: which are in force, and which have ended.
+/* The device keys of members: which are in force, and which have ended.
  *
  * A member is admitted with one key, and can have several from state machine version 4 on, one for
  * each device. A command is valid if it was signed with any key that is in force at the command's
- * place in the log (member_signature.h).
+ * place in the log (member_signature.h). access_key.h has the keys with other purposes.
  */
 #ifndef GOVERNANCE_MEMBER_KEY_H
 #define GOVERNANCE_MEMBER_KEY_H
 
-#include "governance/member/member.h"
-
-enum member_key_end {
-    MEMBER_KEY_REPLACED = 1,
-    MEMBER_KEY_REVOKED = 2,
-    MEMBER_KEY_REMOVED = 3 /* from STATE_VERSION_4 on */
-};
+#include "governance/member/access_key.h"
 
 /* A former key: one that was replaced, removed or revoked. The slices point into the record. */
 struct member_old_key {
@@ -44,14 +38,12 @@ struct member_keys {
     bool stored; /* there is a MEMBER_KEYS record, as there is once the member has added a key */
 };
 
-const char *member_key_end_name(enum member_key_end how);
-
 static inline struct slice member_key_name(const struct member_key *key)
 {
     return slice_of(key->name, key->name_size);
 }
 
-/* Loads the keys in force. A revoked member has none. */
+/* Loads the keys in force. A member who is revoked or has not joined has none. */
 enum conclave_code member_keys_load(struct kv_transaction *transaction, const struct member *member,
                                     struct member_keys *keys) MUST_USE;
 
@@ -67,7 +59,7 @@ uint32_t member_keys_signer(const struct member_keys *keys, const struct envelop
 enum conclave_code member_keys_save(struct machine_context *context, const struct member_keys *keys,
                                     struct member *member) MUST_USE;
 
-/* Records that a key in force ends with this log entry. */
+/* Records that a key in force ends with this log entry. Every device key ends here. */
 enum conclave_code member_key_end(struct machine_context *context, uint32_t member,
                                   const struct member_key *key, enum member_key_end how,
                                   struct slice reason) MUST_USE;
@@ -82,8 +74,45 @@ enum conclave_code member_keys_author(struct kv_transaction *transaction,
                                       const struct member *member, struct machine_author *author)
     MUST_USE;
 
+/* Finds the member who has or had a key of any purpose, or returns NOT_FOUND. */
+enum conclave_code member_key_owner(struct kv_transaction *transaction,
+                                    const uint8_t public_key[MEMBER_KEY_BYTES], uint32_t *member)
+    MUST_USE;
+
+/* Describes a key of any purpose. Returns NOT_FOUND if no member has or had it. A device key has no
+ * `from_ms`, and an `inviter` only if it is or was waiting for member.confirm. Finding a device key
+ * that has ended can read all of the member's keys. */
+enum conclave_code member_key_facts(struct kv_transaction *transaction,
+                                    const uint8_t public_key[MEMBER_KEY_BYTES],
+                                    struct access_key *facts) MUST_USE;
+
 /* Refuses a key that any member has or has had, with DUPLICATE_KEY. */
 enum conclave_code member_check_key_free(struct machine_context *context,
                                          const uint8_t key[MEMBER_KEY_BYTES]) MUST_USE;
+
+/* --- Changes, for the handlers of commands (member_key_apply.c) --- */
+
+/* Refuses a new key of the member `id` that is not free, or whose proof is wrong. */
+enum conclave_code member_key_check_proof(struct machine_context *context, struct slice id,
+                                          struct slice key, struct slice proof) MUST_USE;
+
+/* Does the same for the author of the command, and also checks the limits of keys ever and of keys
+ * a day. The caller counts the key with member_key_count. */
+enum conclave_code member_key_check_new(struct machine_context *context,
+                                        const struct command *command, const struct member *author,
+                                        struct slice key, struct slice proof) MUST_USE;
+enum conclave_code member_key_count(struct machine_context *context, const struct command *command)
+    MUST_USE;
+
+/* Adds a device key that the caller has checked, and sends its event. If LIMIT_KEYS_IN_FORCE are in
+ * force, the oldest ends. An invited member thereby joins. No argument may point into the store. */
+enum conclave_code member_device_add(struct machine_context *context, uint32_t member,
+                                     struct slice key, struct slice name) MUST_USE;
+
+/* Ends a device key or a spare key of the member, and sends its event. Refuses a key that is not in
+ * force, and the last device key. */
+enum conclave_code member_key_remove(struct machine_context *context, uint32_t member,
+                                     struct slice key, enum member_key_end how, struct slice reason)
+    MUST_USE;
 
 #endif

@@ -2,10 +2,14 @@
 #include "common/auth/statement.h"
 #include "common/base/state_version.h"
 #include "governance/delegation/delegation.h"
+#include "governance/member/invitation.h"
 #include "governance/member/member_key.h"
 #include "governance/member/member_power.h"
+#include "governance/poll/roll_change.h"
 #include "governance/state/body.h"
+#include "governance/state/daily.h"
 #include "governance/state/events.h"
+#include "common/schema/invitation.h"
 #include "common/schema/member.h"
 
 #define STATEMENT_BYTES_MAX 512u
@@ -31,14 +35,44 @@ static enum conclave_code check_proof(struct machine_context *context,
                : refuse(context, REFUSAL_PROOF_WRONG);
 }
 
-static enum conclave_code check_keys_ever(struct machine_context *context,
-                                          const struct member *member)
+/* The daily limit keeps a thief from using up the keys of a lifetime in a minute. */
+static enum conclave_code check_limits(struct machine_context *context,
+                                       const struct command *command, const struct member *member)
 {
-    uint32_t limit = context->head.state_version < STATE_VERSION_4 ? LIMIT_MEMBER_KEYS
-                                                                   : LIMIT_KEYS_EVER;
-    return member->keys >= limit
-               ? refuse(context, REFUSAL_KEYS_FULL, .member = member->id, .limit = limit)
-               : CONCLAVE_OK;
+    uint32_t version = context->head.state_version;
+    uint32_t limit = version < STATE_VERSION_4   ? LIMIT_MEMBER_KEYS
+                     : version < STATE_VERSION_5 ? LIMIT_KEYS_EVER
+                                                 : LIMIT_DEVICE_KEYS_EVER;
+    if (member->keys >= limit) {
+        return refuse(context, REFUSAL_KEYS_FULL, .member = member->id, .limit = limit);
+    }
+    return version < STATE_VERSION_5 ? CONCLAVE_OK : daily_check(context, command, DAILY_KEYS, 1);
+}
+
+enum conclave_code member_key_count(struct machine_context *context, const struct command *command)
+{
+    return context->head.state_version < STATE_VERSION_5
+               ? CONCLAVE_OK
+               : daily_count(context, command, DAILY_KEYS, 1);
+}
+
+enum conclave_code member_key_check_proof(struct machine_context *context, struct slice id,
+                                          struct slice key, struct slice proof)
+{
+    struct buffer text;
+    buffer_init(&text, STATEMENT_BYTES_MAX);
+    statement_new_key(&text, context->cluster_id, id, key.data);
+    enum conclave_code code = check_proof(context, &text, key, proof);
+    buffer_close(&text);
+    return code == CONCLAVE_OK ? member_check_key_free(context, key.data) : code;
+}
+
+enum conclave_code member_key_check_new(struct machine_context *context,
+                                        const struct command *command, const struct member *author,
+                                        struct slice key, struct slice proof)
+{
+    enum conclave_code code = check_limits(context, command, author);
+    return code == CONCLAVE_OK ? member_key_check_proof(context, author->id, key, proof) : code;
 }
 
 /* Appends a new key, and counts it in the member's record. */
@@ -93,75 +127,43 @@ static enum conclave_code emit_removed(struct machine_context *context, const st
     return event_emit(context, "member.key-removed", &event);
 }
 
-/* --- member.add-key --- */
-
-static enum conclave_code check_new_key(struct machine_context *context,
-                                        const struct member *member, const struct member_keys *keys,
-                                        const struct member_add_key_body *body)
+static enum conclave_code emit_spare(struct machine_context *context, const char *type,
+                                     const struct member *member, const struct access_key *key)
 {
-    if (keys->count >= LIMIT_KEYS_IN_FORCE) {
-        return refuse(context, REFUSAL_KEYS_IN_FORCE_FULL, .member = member->id,
-                      .limit = LIMIT_KEYS_IN_FORCE);
-    }
-    enum conclave_code code = check_keys_ever(context, member);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    struct buffer text;
-    buffer_init(&text, STATEMENT_BYTES_MAX);
-    statement_new_key(&text, context->cluster_id, member->id, body->key.data);
-    code = check_proof(context, &text, body->key, body->proof);
-    buffer_close(&text);
-    return code == CONCLAVE_OK ? member_check_key_free(context, body->key.data) : code;
+    /* Both events of spare keys have these fields. */
+    const struct member_spare_added_event event = {
+        .member = member->id,
+        .key = slice_of(key->public_key, MEMBER_KEY_BYTES),
+        .name = slice_of(key->name, key->name_size),
+        .purpose = slice_of_text(key_purpose_name(key->purpose))};
+    return event_emit(context, type, &event);
 }
 
-static enum conclave_code add_key(struct machine_context *context, const struct member *before,
-                                  const struct member_add_key_body *body)
+static enum conclave_code end_spare(struct machine_context *context, const struct member *member,
+                                    struct access_key *key, enum member_key_end how)
 {
-    struct member_keys keys;
-    enum conclave_code code = member_keys_load(context->transaction, before, &keys);
-    if (code == CONCLAVE_OK) {
-        code = check_new_key(context, before, &keys, body);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    struct member after = *before;
-    const struct member_key *key = append_key(context, &keys, &after, body->key, body->name);
-    keys.stored = true;
-    code = member_save_key(context, after.number, key->public_key);
-    if (code == CONCLAVE_OK) {
-        code = member_keys_save(context, &keys, &after);
-    }
-    if (code == CONCLAVE_OK) {
-        code = member_replace(context, before, &after);
-    }
-    return code == CONCLAVE_OK ? emit_added(context, &after, key) : code;
+    enum conclave_code code = access_key_end(context, key, how);
+    return code == CONCLAVE_OK ? emit_spare(context, "member.spare-removed", member, key) : code;
 }
 
-enum conclave_code member_apply_add_key(struct machine_context *context,
-                                        const struct command *command)
+/* --- Ending a key --- */
+
+static enum conclave_code remove_spare(struct machine_context *context, const struct member *member,
+                                       struct slice public_key, enum member_key_end how)
 {
-    struct member_add_key_body body = {0};
-    enum conclave_code code = body_decode(context, command, &body);
-    if (code != CONCLAVE_OK) {
+    struct access_key key;
+    enum conclave_code code = access_key_load(context->transaction, public_key.data, &key);
+    if (store_failed(code)) {
         return code;
     }
-    struct buffer record;
-    buffer_init(&record, KV_VALUE_BYTES);
-    struct member before;
-    code = member_load_copy(context->transaction, command->author, &record, &before);
-    if (code == CONCLAVE_OK) {
-        code = add_key(context, &before, &body);
-    }
-    buffer_close(&record);
-    return code;
+    return code == CONCLAVE_OK && key.member == member->number && key.inviter == 0 &&
+                   key.ended == MEMBER_KEY_IN_FORCE
+               ? end_spare(context, member, &key, how)
+               : refuse(context, REFUSAL_KEY_NOT_IN_FORCE, .member = member->id);
 }
-
-/* --- member.remove-key --- */
 
 static enum conclave_code remove_key(struct machine_context *context, const struct member *before,
-                                     const struct member_remove_key_body *body)
+                                     struct slice key, enum member_key_end how, struct slice reason)
 {
     if (before->status == MEMBER_REVOKED) {
         return refuse(context, REFUSAL_KEY_REVOKED_ALREADY, .member = before->id);
@@ -171,16 +173,16 @@ static enum conclave_code remove_key(struct machine_context *context, const stru
     if (code != CONCLAVE_OK) {
         return code;
     }
-    uint32_t place = member_keys_find(&keys, body->key.data);
+    uint32_t place = member_keys_find(&keys, key.data);
     if (place == keys.count) {
-        return refuse(context, REFUSAL_KEY_NOT_IN_FORCE, .member = before->id);
+        return remove_spare(context, before, key, how);
     }
     if (keys.count == 1) {
         return refuse(context, REFUSAL_KEY_LAST, .member = before->id);
     }
     struct member after = *before;
     const struct member_key removed = end_key(&keys, place);
-    code = member_key_end(context, after.number, &removed, MEMBER_KEY_REMOVED, body->reason);
+    code = member_key_end(context, after.number, &removed, how, reason);
     if (code == CONCLAVE_OK) {
         code = member_keys_save(context, &keys, &after);
     }
@@ -190,23 +192,180 @@ static enum conclave_code remove_key(struct machine_context *context, const stru
     if (code == CONCLAVE_OK) {
         code = member_replace(context, before, &after);
     }
-    return code == CONCLAVE_OK ? emit_removed(context, &after, &removed, MEMBER_KEY_REMOVED) : code;
+    return code == CONCLAVE_OK ? emit_removed(context, &after, &removed, how) : code;
 }
+
+enum conclave_code member_key_remove(struct machine_context *context, uint32_t member,
+                                     struct slice key, enum member_key_end how, struct slice reason)
+{
+    struct buffer record;
+    struct member before;
+    buffer_init(&record, KV_VALUE_BYTES);
+    enum conclave_code code = member_load_copy(context->transaction, member, &record, &before);
+    if (code == CONCLAVE_OK) {
+        code = remove_key(context, &before, key, how, reason);
+    }
+    buffer_close(&record);
+    return code;
+}
+
+/* --- Adding a device key --- */
+
+static enum conclave_code add_device(struct machine_context *context, const struct member *before,
+                                     struct slice public_key, struct slice name)
+{
+    struct member_keys keys;
+    enum conclave_code code = member_keys_load(context->transaction, before, &keys);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    struct member after = *before;
+    const struct member_key *key = append_key(context, &keys, &after, public_key, name);
+    keys.stored = true;
+    if (!member_has_joined(before)) {
+        after.joined_ms = context->head.time_ms;
+        after.disputed = false;
+        code = invitation_end(context, after.number, MEMBER_KEY_REPLACED);
+    }
+    if (code == CONCLAVE_OK) {
+        code = member_save_key(context, after.number, key->public_key);
+    }
+    if (code == CONCLAVE_OK) {
+        code = member_keys_save(context, &keys, &after);
+    }
+    if (code == CONCLAVE_OK) {
+        code = member_replace(context, before, &after);
+    }
+    if (code == CONCLAVE_OK && !member_has_joined(before)) {
+        code = roll_change_tell(context, after.number, ROLL_CHANGE_JOINED);
+    }
+    return code == CONCLAVE_OK ? emit_added(context, &after, key) : code;
+}
+
+/* Ends the oldest device key if no other one fits. To end the key that was unused for longest,
+ * every ballot would have to write down its key. */
+static enum conclave_code make_room(struct machine_context *context, uint32_t number)
+{
+    struct member member;
+    struct member_keys keys;
+    enum conclave_code code = member_load(context->transaction, number, &member);
+    if (code == CONCLAVE_OK) {
+        code = member_keys_load(context->transaction, &member, &keys);
+    }
+    return code == CONCLAVE_OK && keys.count == LIMIT_KEYS_IN_FORCE
+               ? member_key_remove(context, number, slice_of(member.public_key, MEMBER_KEY_BYTES),
+                                   MEMBER_KEY_REPLACED, slice_of_text(""))
+               : code;
+}
+
+enum conclave_code member_device_add(struct machine_context *context, uint32_t member,
+                                     struct slice key, struct slice name)
+{
+    struct buffer record;
+    struct member before;
+    buffer_init(&record, KV_VALUE_BYTES);
+    enum conclave_code code = make_room(context, member);
+    if (code == CONCLAVE_OK) {
+        code = member_load_copy(context->transaction, member, &record, &before);
+    }
+    if (code == CONCLAVE_OK) {
+        code = add_device(context, &before, key, name);
+    }
+    buffer_close(&record);
+    return code;
+}
+
+/* --- member.add-key --- */
+
+static enum conclave_code add_own_device(struct machine_context *context,
+                                         const struct command *command, const struct member *member,
+                                         const struct member_add_key_body *body)
+{
+    struct member_keys keys;
+    enum conclave_code code = member_keys_load(context->transaction, member, &keys);
+    if (code == CONCLAVE_OK && keys.count >= LIMIT_KEYS_IN_FORCE) {
+        return refuse(context, REFUSAL_KEYS_IN_FORCE_FULL, .member = member->id,
+                      .limit = LIMIT_KEYS_IN_FORCE);
+    }
+    if (code == CONCLAVE_OK) {
+        code = member_key_check_new(context, command, member, body->key, body->proof);
+    }
+    return code == CONCLAVE_OK ? add_device(context, member, body->key, body->name) : code;
+}
+
+/* Ends the spare key that a new code or link replaces. Refuses if there is no room. */
+static enum conclave_code make_spare_room(struct machine_context *context,
+                                          const struct member *member, enum key_purpose purpose)
+{
+    struct spare_keys spares;
+    enum conclave_code code = spare_keys_load(context->transaction, member->number, &spares);
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < spares.count; i++) {
+        if (purpose != PURPOSE_PASSKEY && spares.items[i].purpose == purpose) {
+            return end_spare(context, member, &spares.items[i], MEMBER_KEY_REPLACED);
+        }
+    }
+    return code == CONCLAVE_OK && spares.count == LIMIT_SPARE_KEYS
+               ? refuse(context, REFUSAL_SPARES_FULL, .member = member->id,
+                        .limit = LIMIT_SPARE_KEYS)
+               : code;
+}
+
+static enum conclave_code add_spare(struct machine_context *context, const struct command *command,
+                                    const struct member *member,
+                                    const struct member_add_key_body *body)
+{
+    struct access_key key = {.member = member->number, .purpose = PURPOSE_LINK};
+    while (!slice_is_text(body->spare, key_purpose_name(key.purpose))) {
+        if (key.purpose++ == PURPOSE_CODE) {
+            return refuse(context, REFUSAL_SPARE_PURPOSE, .value = body->spare);
+        }
+    }
+    memcpy(key.public_key, body->key.data, MEMBER_KEY_BYTES);
+    access_key_set_name(&key, body->name);
+    key.expires_ms = key.purpose == PURPOSE_LINK ? context->head.time_ms + LIMIT_SIGN_IN_LINK_MS
+                                                 : 0;
+    enum conclave_code code =
+        member_key_check_new(context, command, member, body->key, body->proof);
+    if (code == CONCLAVE_OK) {
+        code = make_spare_room(context, member, key.purpose);
+    }
+    if (code == CONCLAVE_OK) {
+        code = access_key_add(context, &key);
+    }
+    return code == CONCLAVE_OK ? emit_spare(context, "member.spare-added", member, &key) : code;
+}
+
+enum conclave_code member_apply_add_key(struct machine_context *context,
+                                        const struct command *command)
+{
+    struct member_add_key_body body = {0};
+    enum conclave_code code = context->head.state_version < STATE_VERSION_5
+                                  ? body_decode_until(context, command, "spare", &body)
+                                  : body_decode(context, command, &body);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    struct buffer record;
+    buffer_init(&record, KV_VALUE_BYTES);
+    struct member member;
+    code = member_load_copy(context->transaction, command->author, &record, &member);
+    if (code == CONCLAVE_OK) {
+        code = body.spare.data == NULL ? add_own_device(context, command, &member, &body)
+                                       : add_spare(context, command, &member, &body);
+    }
+    buffer_close(&record);
+    return code == CONCLAVE_OK ? member_key_count(context, command) : code;
+}
+
+/* --- member.remove-key --- */
 
 /* Sets `gone` to whether the key was the member's, and is no longer in force. */
 static enum conclave_code key_is_gone(struct machine_context *context, const struct member *member,
                                       struct slice public_key, bool *gone)
 {
-    struct key key;
-    struct member_keys keys;
-    uint32_t owner = 0;
-    key_of_id(&key, KEY_MEMBER_KEY, public_key);
-    enum conclave_code code = store_get_u32(context->transaction, &key, &owner);
-    *gone = code == CONCLAVE_OK && owner == member->number;
-    if (*gone && member->status != MEMBER_REVOKED) {
-        code = member_keys_load(context->transaction, member, &keys);
-        *gone = code == CONCLAVE_OK && member_keys_find(&keys, public_key.data) == keys.count;
-    }
+    struct access_key key;
+    enum conclave_code code = member_key_facts(context->transaction, public_key.data, &key);
+    *gone = code == CONCLAVE_OK && key.member == member->number && key.ended != MEMBER_KEY_IN_FORCE;
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
@@ -246,7 +405,7 @@ enum conclave_code member_apply_remove_key(struct machine_context *context,
         code = key_is_gone(context, &owner, body.key, &reached);
     }
     if (code == CONCLAVE_OK && !reached) {
-        code = remove_key(context, &owner, &body);
+        code = remove_key(context, &owner, body.key, MEMBER_KEY_REMOVED, body.reason);
     }
     buffer_close(&record);
     return code;
@@ -292,7 +451,7 @@ static enum conclave_code rotate(struct machine_context *context, const struct c
 {
     struct member_keys keys;
     uint32_t place = 0;
-    enum conclave_code code = check_keys_ever(context, before);
+    enum conclave_code code = check_limits(context, command, before);
     if (code == CONCLAVE_OK) {
         code = member_keys_load(context->transaction, before, &keys);
     }
@@ -356,10 +515,20 @@ enum conclave_code member_apply_rotate_key(struct machine_context *context,
         code = rotate(context, command, &before, &body);
     }
     buffer_close(&record);
-    return code;
+    return code == CONCLAVE_OK ? member_key_count(context, command) : code;
 }
 
 /* --- member.revoke --- */
+
+static enum conclave_code revoke_access(struct machine_context *context, uint32_t member)
+{
+    struct spare_keys spares;
+    enum conclave_code code = spare_keys_load(context->transaction, member, &spares);
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < spares.count; i++) {
+        code = access_key_end(context, &spares.items[i], MEMBER_KEY_REVOKED);
+    }
+    return code == CONCLAVE_OK ? invitation_end(context, member, MEMBER_KEY_REVOKED) : code;
+}
 
 static enum conclave_code revoke(struct machine_context *context, const struct member *before,
                                  const struct member_revoke_body *body)
@@ -380,6 +549,9 @@ static enum conclave_code revoke(struct machine_context *context, const struct m
     for (uint32_t i = 0; code == CONCLAVE_OK && i < keys.count; i++) {
         code =
             member_key_end(context, after.number, &keys.items[i], MEMBER_KEY_REVOKED, body->reason);
+    }
+    if (code == CONCLAVE_OK) {
+        code = revoke_access(context, after.number);
     }
     if (code == CONCLAVE_OK) {
         code = member_save_id(context, &after, true);

@@ -4,6 +4,7 @@
 #include "common/auth/auth.h"
 #include "common/base/mutant.h"
 #include "common/base/state_version.h"
+#include "common/schema/schema.h"
 #include "governance/member/member_key.h"
 
 /* A member and its keys in force. */
@@ -25,19 +26,18 @@ struct ended_key {
     uint64_t until_index;
 };
 
+/* The former keys that count. The limit bounds the signature checks that a forgery costs. */
 struct ended_keys {
-    struct ended_key items[LIMIT_KEYS_EVER];
+    struct ended_key items[LIMIT_KEYS_EVER + 1]; /* the last place is for a key that drops out */
     uint32_t count;
 };
 
-/* Loads the member's former keys, the most recently ended first. */
+/* Loads the member's former keys, the most recently ended first. The insertion sort is linear,
+ * because at most LIMIT_KEYS_IN_FORCE keys at a time can outlive a later one. */
 static enum conclave_code load_ended(struct kv_transaction *transaction,
                                      const struct member *member, struct ended_keys *keys)
 {
     keys->count = 0;
-    if (member->keys > LIMIT_KEYS_EVER) {
-        return CONCLAVE_CORRUPT;
-    }
     for (uint32_t number = member->keys; number > 0; number--) {
         struct member_old_key old;
         enum conclave_code code = member_old_key_load(transaction, member->number, number, &old);
@@ -47,7 +47,8 @@ static enum conclave_code load_ended(struct kv_transaction *transaction,
         if (code != CONCLAVE_OK) {
             return code;
         }
-        uint32_t place = keys->count++;
+        uint32_t place = keys->count;
+        keys->count += keys->count < LIMIT_KEYS_EVER ? 1 : 0;
         for (; place > 0 && keys->items[place - 1].until_index < old.until_index; place--) {
             keys->items[place] = keys->items[place - 1];
         }
@@ -81,6 +82,17 @@ static enum conclave_code find_signer(struct kv_transaction *transaction,
     return code;
 }
 
+enum conclave_code machine_named_key(struct kv_transaction *transaction,
+                                     const struct envelope *envelope, const uint8_t **key)
+{
+    uint32_t version = STATE_VERSION_5;
+    *key = schema_named_key(envelope);
+    enum conclave_code code = *key == NULL ? CONCLAVE_OK
+                                           : machine_state_version(transaction, &version);
+    *key = version < STATE_VERSION_5 ? NULL : *key;
+    return code;
+}
+
 enum conclave_code machine_signer(struct kv_transaction *transaction,
                                   const struct envelope *envelope, enum machine_signer *signer)
 {
@@ -93,26 +105,64 @@ enum conclave_code machine_signer(struct kv_transaction *transaction,
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
+    const uint8_t *named;
+    code = machine_named_key(transaction, envelope, &named);
+    if (code != CONCLAVE_OK || named != NULL) {
+        bool valid = named != NULL && auth_verify(named, envelope->bytes, envelope->signature.data);
+        *signer = valid ? MACHINE_SIGNER_IN_FORCE : MACHINE_SIGNER_NONE;
+        return code;
+    }
     code = load(transaction, number, &author);
     return code == CONCLAVE_OK ? find_signer(transaction, &author, envelope, signer) : code;
+}
+
+static bool sink_vouches_for(const struct machine_context *context, const struct command *command,
+                             struct slice keys, bool in_force)
+{
+    const struct machine_sink *sink = context->sink;
+    const struct machine_signature signature = {
+        .position = context->position,
+        .envelope_hash = slice_of(context->envelope_hash, REPLY_HASH_BYTES),
+        .signature = command->envelope->signature,
+        .keys = keys,
+        .in_force = in_force,
+    };
+    return sink->vouch != NULL && sink->vouch(sink->context, &signature);
 }
 
 static bool sink_vouches(const struct machine_context *context, const struct command *command,
                          const struct member_keys *keys, bool in_force)
 {
-    const struct machine_sink *sink = context->sink;
     uint8_t public_keys[LIMIT_KEYS_IN_FORCE][MEMBER_KEY_BYTES];
     for (uint32_t i = 0; i < keys->count; i++) {
         memcpy(public_keys[i], keys->items[i].public_key, MEMBER_KEY_BYTES);
     }
-    const struct machine_signature signature = {
-        .position = context->position,
-        .envelope_hash = slice_of(context->envelope_hash, REPLY_HASH_BYTES),
-        .signature = command->envelope->signature,
-        .keys = slice_of(public_keys, keys->count * sizeof public_keys[0]),
-        .in_force = in_force,
-    };
-    return sink->vouch != NULL && sink->vouch(sink->context, &signature);
+    return sink_vouches_for(context, command,
+                            slice_of(public_keys, keys->count * sizeof public_keys[0]), in_force);
+}
+
+static enum conclave_code check_named(struct machine_context *context,
+                                      const struct command *command)
+{
+    const struct envelope *envelope = command->envelope;
+    return sink_vouches_for(context, command, slice_of(command->named_key, MEMBER_KEY_BYTES),
+                            true) ||
+                   auth_verify(command->named_key, envelope->bytes, envelope->signature.data)
+               ? CONCLAVE_OK
+               : refuse(context, REFUSAL_COMMAND_FORGED, .member = envelope->author);
+}
+
+enum conclave_code member_signature_check_owner(struct machine_context *context,
+                                                const struct command *command)
+{
+    uint32_t owner = 0;
+    enum conclave_code code = member_key_owner(context->transaction, command->named_key, &owner);
+    if (store_failed(code)) {
+        return code;
+    }
+    return code == CONCLAVE_OK && (owner == command->author || MUTANT(foreign_access_key_accepted))
+               ? CONCLAVE_OK
+               : refuse(context, REFUSAL_SIGNER_UNKNOWN, .member = command->envelope->author);
 }
 
 static bool is_covered(const struct machine_head *head, const struct envelope *envelope)
@@ -125,6 +175,10 @@ enum conclave_code member_signature_check(struct machine_context *context, struc
 {
     if (!is_covered(&context->head, command->envelope)) {
         return CONCLAVE_OK;
+    }
+    command->named_key = schema_named_key(command->envelope);
+    if (command->named_key != NULL) {
+        return check_named(context, command);
     }
     struct signatory author;
     enum conclave_code code = load(context->transaction, command->author, &author);

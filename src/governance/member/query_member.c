@@ -1,23 +1,58 @@
 /* member.get and member.list. */
 #include "governance/group/group.h"
 #include "governance/group/power.h"
-#include "governance/member/applicant.h"
+#include "governance/member/invitation.h"
 #include "governance/member/member_key.h"
 #include "governance/member/member_spelling.h"
 #include "governance/member/query_member.h"
 #include "governance/state/match.h"
 #include "common/schema/member.h"
 
-#define MEMBER_PAIRS 12u
+#define MEMBER_PAIRS 16u
 #define KEY_PAIRS    7u
 
-static void write_pairs(struct buffer *buffer, const struct member *member)
+static void pair_key_or_nil(struct buffer *buffer, const char *name, bool has, const uint8_t *key)
+{
+    codec_write_text(buffer, name);
+    if (has) {
+        codec_write_bytes(buffer, slice_of(key, MEMBER_KEY_BYTES));
+    } else {
+        codec_write_nil(buffer);
+    }
+}
+
+static enum conclave_code write_invitation(const struct query *query, struct buffer *buffer,
+                                           const struct member *member)
+{
+    struct invitation invitation;
+    struct member inviter;
+    enum conclave_code code =
+        member_has_joined(member)
+            ? CONCLAVE_NOT_FOUND
+            : invitation_load(query->transaction, member->number, &invitation);
+    if (code == CONCLAVE_OK) {
+        code = member_load(query->transaction, invitation.inviter, &inviter);
+    }
+    codec_write_text(buffer, "invitation");
+    if (code != CONCLAVE_OK) {
+        codec_write_nil(buffer);
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    codec_write_map(buffer, 3);
+    pair_string(buffer, "by", inviter.id);
+    pair_u64(buffer, "until", invitation.until_ms);
+    pair_key_or_nil(buffer, "waiting", invitation.waits != 0, invitation.device);
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code write_pairs(const struct query *query, struct buffer *buffer,
+                                      const struct member *member)
 {
     pair_string(buffer, "id", member->id);
     pair_u64(buffer, "number", member->number);
     pair_string(buffer, "name", member->name);
     pair_text(buffer, "kind", member_kind_name(member->kind));
-    pair_bytes(buffer, "key", slice_of(member->public_key, MEMBER_KEY_BYTES));
+    pair_key_or_nil(buffer, "key", member_has_joined(member), member->public_key);
     pair_u64(buffer, "weight", member->weight);
     codec_write_text(buffer, "classes");
     labels_write(buffer, &member->classes);
@@ -27,6 +62,10 @@ static void write_pairs(struct buffer *buffer, const struct member *member)
     pair_u64(buffer, "index", member->index);
     pair_u64(buffer, "time", member->time_ms);
     pair_string_or_nil(buffer, "model", member->model);
+    pair_bool(buffer, "joined", member_has_joined(member));
+    pair_time_or_nil(buffer, "joined_at", member->joined_ms);
+    pair_bool(buffer, "disputed", member->disputed);
+    return write_invitation(query, buffer, member);
 }
 
 static void write_old_key(struct buffer *buffer, const struct member_old_key *key)
@@ -76,6 +115,26 @@ static enum conclave_code write_keys(const struct query *query, const struct mem
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
+static enum conclave_code write_spares(const struct query *query, const struct member *member)
+{
+    struct buffer *answer = query->answer;
+    struct spare_keys spares;
+    enum conclave_code code = spare_keys_load(query->transaction, member->number, &spares);
+    codec_write_text(answer, "spares");
+    codec_write_array(answer, spares.count);
+    for (uint32_t i = 0; i < spares.count; i++) {
+        const struct access_key *key = &spares.items[i];
+        codec_write_map(answer, 6);
+        pair_bytes(answer, "key", slice_of(key->public_key, MEMBER_KEY_BYTES));
+        pair_text(answer, "purpose", key_purpose_name(key->purpose));
+        pair_string_or_nil(answer, "name", slice_of(key->name, key->name_size));
+        pair_u64(answer, "from", key->from_index);
+        pair_u64(answer, "time", key->from_ms);
+        pair_time_or_nil(answer, "expires", key->expires_ms);
+    }
+    return code;
+}
+
 /* Writes the groups and the powers that the member holds now. */
 static enum conclave_code write_held(const struct query *query, const struct member *member)
 {
@@ -110,11 +169,10 @@ enum conclave_code query_member_get(const struct query *query)
     }
     bool bound;
     code = groups_in_force(query->transaction, &bound);
-    query_begin_shape(query, MEMBER_PAIRS + (bound ? 3 : 1));
-    write_pairs(query->answer, &member);
-    if (code == CONCLAVE_OK) {
-        code = write_keys(query, &member);
-    }
+    query_begin_shape(query, MEMBER_PAIRS + (bound ? 4 : 2));
+    code = code == CONCLAVE_OK ? write_pairs(query, query->answer, &member) : code;
+    code = code == CONCLAVE_OK ? write_keys(query, &member) : code;
+    code = code == CONCLAVE_OK ? write_spares(query, &member) : code;
     return code == CONCLAVE_OK && bound ? write_held(query, &member) : code;
 }
 
@@ -125,7 +183,7 @@ static enum conclave_code write_numbered(const struct query *query, uint32_t num
     enum conclave_code code = member_load(query->transaction, number, &member);
     if (code == CONCLAVE_OK) {
         codec_write_map(item, MEMBER_PAIRS);
-        write_pairs(item, &member);
+        code = write_pairs(query, item, &member);
     }
     return code;
 }
@@ -141,7 +199,7 @@ static enum conclave_code write_member(const struct query *query, void *context,
     return code == CONCLAVE_OK ? write_numbered(query, number, item) : code;
 }
 
-static enum conclave_code write_applicant(const struct query *query, void *context,
+static enum conclave_code write_by_number(const struct query *query, void *context,
                                           struct slice number, struct slice value,
                                           struct buffer *item)
 {
@@ -151,12 +209,14 @@ static enum conclave_code write_applicant(const struct query *query, void *conte
                                            : CONCLAVE_CORRUPT;
 }
 
-/* Answers with a page of the list of applicants. */
-static enum conclave_code list_applicants(const struct query *query,
-                                          const struct member_list_params *params)
+/* Answers with a page of the list of applicants, or of invitations. */
+static enum conclave_code list_by_number(const struct query *query,
+                                         const struct member_list_params *params)
 {
     struct scan scan;
-    applicant_scan(&scan);
+    struct key prefix;
+    key_begin(&prefix, params->invited ? KEY_INVITATION : KEY_APPLICANT);
+    scan_begin(&scan, &prefix);
     if (params->after.size > 0) {
         uint32_t after;
         enum conclave_code code = query_member_number(query, params->after, &after);
@@ -167,7 +227,7 @@ static enum conclave_code list_applicants(const struct query *query,
         key_u32(&key, after);
         scan_after(&scan, &key);
     }
-    return query_list(query, params->limit, &scan, write_applicant, NULL);
+    return query_list(query, params->limit, &scan, write_by_number, NULL);
 }
 
 /* Answers with the members whose id is `id` in any letter case. */
@@ -277,8 +337,8 @@ enum conclave_code query_member_list(const struct query *query)
     if (params.ids != NULL) {
         return list_ids(query, params.ids);
     }
-    if (params.applicants) {
-        return list_applicants(query, &params);
+    if (params.applicants || params.invited) {
+        return list_by_number(query, &params);
     }
     struct key prefix;
     struct scan scan;

@@ -25,9 +25,9 @@ RECORD_FUNCTIONS(notice_record, NOTICE_RECORD)
 
 const char *notice_kind_name(enum notice_kind kind)
 {
-    static const char *const names[] = {"constitution", "amendment", "call", "effect",
-                                        "term",         "restore",   "act",  "manager"};
-    ASSERT(kind >= NOTICE_CONSTITUTION && kind <= NOTICE_MANAGER);
+    static const char *const names[] = {"constitution", "amendment", "call",    "effect", "term",
+                                        "restore",      "act",       "manager", "dispute"};
+    ASSERT(kind >= NOTICE_CONSTITUTION && kind < NOTICE_KIND_END);
     return names[kind - NOTICE_CONSTITUTION];
 }
 
@@ -68,7 +68,7 @@ enum conclave_code notice_load(struct kv_transaction *transaction, uint32_t numb
     uint8_t version = decode_u8(&decoder);
     notice_record_decode(&decoder, notice);
     if (decoder.failed || version != NOTICE_VERSION || notice->kind < NOTICE_CONSTITUTION ||
-        notice->kind > NOTICE_MANAGER) {
+        notice->kind >= NOTICE_KIND_END) {
         return CONCLAVE_CORRUPT;
     }
     notice->body = slice_of(value.data + decoder.offset, value.size - decoder.offset);
@@ -96,7 +96,7 @@ static struct slice reason_of(const struct notice *notice)
 
 enum conclave_code notice_add(struct machine_context *context, const struct notice *notice)
 {
-    if (!has_constitution(context)) {
+    if (!has_constitution(context) && notice->kind < NOTICE_DISPUTE) {
         return CONCLAVE_OK;
     }
     uint32_t number;
@@ -144,12 +144,9 @@ static enum conclave_code save_read(struct machine_context *context, uint32_t me
 
 enum conclave_code notice_skip_all(struct machine_context *context, uint32_t member)
 {
-    if (!has_constitution(context)) {
-        return CONCLAVE_OK;
-    }
     uint32_t latest;
     enum conclave_code code = notice_latest(context->transaction, &latest);
-    return code == CONCLAVE_OK ? save_read(context, member, latest) : code;
+    return code == CONCLAVE_OK && latest > 0 ? save_read(context, member, latest) : code;
 }
 
 enum conclave_code notice_apply_acknowledge(struct machine_context *context,

@@ -1,5 +1,5 @@
 /* Notices tell all members what was done to their rules, members and offices. Each is stored once.
- * They exist only under a constitution. */
+ * Those before NOTICE_DISPUTE exist only under a constitution. */
 #ifndef GOVERNANCE_NOTICE_H
 #define GOVERNANCE_NOTICE_H
 
@@ -13,7 +13,9 @@ enum notice_kind {
     NOTICE_TERM,
     NOTICE_RESTORE,
     NOTICE_ACT,
-    NOTICE_MANAGER
+    NOTICE_MANAGER,
+    NOTICE_DISPUTE, /* `by` is the member whose invitation is disputed */
+    NOTICE_KIND_END
 };
 
 /* Fields that do not apply are empty. The slices must not point into the store. */
@@ -28,11 +30,11 @@ struct notice {
     struct slice reason;
 };
 
-/* Stores a notice and sends its event. Does nothing without a constitution. */
+/* Stores a notice and sends its event. Does nothing if its kind needs a missing constitution. */
 enum conclave_code notice_add(struct machine_context *context, const struct notice *notice)
     MUST_USE;
 
-/* Marks all notices so far as read for a new member. Does nothing without a constitution. */
+/* Marks all notices so far as read for a new member. */
 enum conclave_code notice_skip_all(struct machine_context *context, uint32_t member) MUST_USE;
 
 #endif

@@ -118,7 +118,7 @@ enum conclave_code todo_notices(const struct todo *todo)
     struct kv_transaction *transaction = todo->query->transaction;
     struct range unread = {0};
     struct notice_record first;
-    if (!todo->has_constitution || todo->member->status != MEMBER_ACTIVE) {
+    if (todo->member->status != MEMBER_ACTIVE) {
         return CONCLAVE_OK;
     }
     enum conclave_code code = notice_latest(transaction, &unread.high);

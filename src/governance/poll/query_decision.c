@@ -19,11 +19,11 @@
 static enum conclave_code write_changes(const struct query *query, struct buffer *buffer,
                                         const struct poll *poll)
 {
-    struct roll_change changes[ROLL_CHANGES_MAX];
+    struct roll_change changes[ROLL_CHANGES_MAX + ROLL_JOINS_MAX];
     uint32_t count = 0;
     uint32_t sequence = 0;
     enum conclave_code code = CONCLAVE_OK;
-    while (count < ROLL_CHANGES_MAX && count < poll->roll_changes &&
+    while (count < ROLL_CHANGES_MAX + ROLL_JOINS_MAX && count < poll->roll_changes &&
            (code = roll_change_next(query->transaction, poll->roll, &sequence, &changes[count])) ==
                CONCLAVE_OK) {
         count++;

@@ -15,9 +15,10 @@ void roll_change_add(struct roll_change_set *set, enum roll_change_kind kind)
 
 const char *roll_change_name(enum roll_change_kind kind)
 {
-    static const char *const names[] = {"suspended", "retired", "active",    "weight",  "classes",
-                                        "roles",     "revoked", "applicant", "historic"};
-    ASSERT(kind >= ROLL_CHANGE_SUSPENDED && kind <= ROLL_CHANGE_HISTORIC);
+    static const char *const names[] = {"suspended", "retired",  "active",    "weight",   "classes",
+                                        "roles",     "revoked",  "applicant", "historic", "joined",
+                                        "reinvited", "disputed", "recovered"};
+    ASSERT(kind >= ROLL_CHANGE_SUSPENDED && kind <= ROLL_CHANGE_RECOVERED);
     return names[kind - ROLL_CHANGE_SUSPENDED];
 }
 
@@ -43,6 +44,25 @@ static enum conclave_code count_changes(struct kv_transaction *transaction, uint
     return code;
 }
 
+/* Sets `room` to how many more changes of this kind a roll with `count` changes may get. Counts a
+ * join for which there is room. */
+static enum conclave_code take_room(struct machine_context *context, uint32_t roll, uint32_t count,
+                                    enum roll_change_kind kind, uint32_t *room)
+{
+    struct key key;
+    uint32_t joins = 0;
+    key_of_u32(&key, KEY_ROLL_JOINS, roll);
+    enum conclave_code code = count == 0 ? CONCLAVE_OK
+                                         : store_get_u32(context->transaction, &key, &joins);
+    if (code != CONCLAVE_OK && code != CONCLAVE_NOT_FOUND) {
+        return code;
+    }
+    bool is_join = kind == ROLL_CHANGE_JOINED || kind == ROLL_CHANGE_REINVITED;
+    *room = is_join ? ROLL_JOINS_MAX - joins : ROLL_CHANGES_MAX - (count - joins);
+    return is_join && *room > 0 ? store_put_u32(context->transaction, &key, joins + 1)
+                                : CONCLAVE_OK;
+}
+
 static enum conclave_code note_at_roll(struct machine_context *context, uint32_t roll,
                                        uint32_t member, const struct roll_change_set *set)
 {
@@ -53,7 +73,11 @@ static enum conclave_code note_at_roll(struct machine_context *context, uint32_t
     }
     uint32_t count;
     code = count_changes(context->transaction, roll, &count);
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < set->count && count < ROLL_CHANGES_MAX; i++) {
+    uint32_t room = 0;
+    if (code == CONCLAVE_OK) {
+        code = take_room(context, roll, count, set->kinds[0], &room); /* a join comes alone */
+    }
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < set->count && i < room; i++) {
         struct buffer *record = record_begin(context, ROLL_CHANGE_VERSION);
         encode_u32(record, member);
         encode_u8(record, (uint8_t)set->kinds[i]);
@@ -87,6 +111,14 @@ enum conclave_code roll_change_note(struct machine_context *context, uint32_t me
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
+enum conclave_code roll_change_tell(struct machine_context *context, uint32_t member,
+                                    enum roll_change_kind kind)
+{
+    const struct roll_change_set set = {.count = 1, .kinds = {kind}};
+    context->head.member_changes++; /* a later poll must not share a roll that lists this change */
+    return roll_change_note(context, member, &set);
+}
+
 enum conclave_code roll_change_end(struct machine_context *context, struct poll *poll)
 {
     if (context->head.state_version < STATE_VERSION_4) {
@@ -113,6 +145,6 @@ enum conclave_code roll_change_next(struct kv_transaction *transaction, uint32_t
     change->index = decode_u64(&decoder);
     (*sequence)++;
     bool whole = decoder_done(&decoder) && version == ROLL_CHANGE_VERSION &&
-                 change->kind >= ROLL_CHANGE_SUSPENDED && change->kind <= ROLL_CHANGE_HISTORIC;
+                 change->kind >= ROLL_CHANGE_SUSPENDED && change->kind <= ROLL_CHANGE_RECOVERED;
     return whole ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }

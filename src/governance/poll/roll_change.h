@@ -5,7 +5,10 @@
 
 #include "governance/poll/poll.h"
 
-#define ROLL_CHANGES_MAX 100u /* number of changes that are kept for one roll */
+/* The numbers of changes that are kept for one roll. Joins and new links are counted apart, because
+ * a group's first poll has hundreds, which must not hide a dispute or a revocation. */
+#define ROLL_CHANGES_MAX 100u
+#define ROLL_JOINS_MAX   1000u
 
 /* The most lookups of a member on a roll in one command or timer. Without a limit, changing 1,000
  * members while 1,024 polls are open would take a million. Changes beyond the limit are not noted
@@ -21,7 +24,11 @@ enum roll_change_kind {
     ROLL_CHANGE_ROLES,
     ROLL_CHANGE_REVOKED,
     ROLL_CHANGE_APPLICANT,
-    ROLL_CHANGE_HISTORIC
+    ROLL_CHANGE_HISTORIC,
+    ROLL_CHANGE_JOINED,
+    ROLL_CHANGE_REINVITED,
+    ROLL_CHANGE_DISPUTED,
+    ROLL_CHANGE_RECOVERED
 };
 
 /* The changes that one command made to one member. */
@@ -35,6 +42,10 @@ void roll_change_add(struct roll_change_set *set, enum roll_change_kind kind);
 /* Records the changes for every roll of an open poll that has the member. */
 enum conclave_code roll_change_note(struct machine_context *context, uint32_t member,
                                     const struct roll_change_set *set) MUST_USE;
+
+/* Records one change that leaves the member's place on rolls as it is, such as a join. */
+enum conclave_code roll_change_tell(struct machine_context *context, uint32_t member,
+                                    enum roll_change_kind kind) MUST_USE;
 
 /* Stores in a closing poll how many changes its roll has had so far. If other polls share the roll,
  * later changes concern only them. */

@@ -111,6 +111,8 @@ struct command {
     uint32_t author;       /* the author's member number */
     bool author_key_ended; /* a key of the author was replaced, removed or revoked */
     bool signed_in_force;  /* a key in force has been verified as the signer */
+    /* The key in the field `by`, if it signs this kind of command; otherwise NULL. */
+    const uint8_t *named_key;
     /* The author's roles as a member; a poll's roll or a proposal may add others. */
     role_set author_roles;
     const struct schema_command *schema; /* the schema of this kind of command */

@@ -42,10 +42,15 @@ struct query;
     H("meeting.update", meeting_apply_update)                 \
     H("member.add-key", member_apply_add_key)                 \
     H("member.admit", member_apply_admit)                     \
+    H("member.confirm", member_apply_confirm)                 \
+    H("member.dispute", member_apply_dispute)                 \
+    H("member.invite", member_apply_invite)                   \
+    H("member.join", member_apply_join)                       \
     H("member.remove-key", member_apply_remove_key)           \
     H("member.rename", member_apply_rename)                   \
     H("member.revoke", member_apply_revoke)                   \
     H("member.rotate-key", member_apply_rotate_key)           \
+    H("member.sign-in", member_apply_sign_in)                 \
     H("member.update", member_apply_update)                   \
     H("node.add", node_apply_add)                             \
     H("node.lead", node_apply_lead)                           \
@@ -90,6 +95,7 @@ struct query;
     H("group.get", query_group_get)                     \
     H("group.holders", query_group_holders)             \
     H("group.list", query_group_list)                   \
+    H("key.whose", query_key_whose)                     \
     H("meeting.get", query_meeting_get)                 \
     H("meeting.list", query_meeting_list)               \
     H("meeting.occurrences", query_meeting_occurrences) \

@@ -122,6 +122,12 @@
  *   DAILY           member u32, kind u8         times of commands in a day       daily.c
  *   NOTICE          notice u32                  a notice (none: latest number)   notice.c
  *   NOTICE_READ     member u32                  latest notice read u32           notice.c
+ *   ACCESS_KEY      public key 32               a link, passkey or code          access_key.c
+ *   SPARE_KEY       member u32, public key 32   empty; a spare key in force      access_key.c
+ *   INVITATION      member u32                  the latest link, until the join  invitation.c
+ *   JOIN_WAITING    member u32                  empty; it needs member.confirm   invitation.c
+ *   JOINING                                     confirm_joins, invited members   invitation.c
+ *   ROLL_JOINS      roll u32                    its changes that are joins u32   roll_change.c
  *
  * A subject (state/subject.h) is its kind u8 and its id. The scope of a delegation
  * (delegation/delegation.h) is its kind u8, and an id that ends with a zero byte.
@@ -231,6 +237,12 @@ enum key_space {
     KEY_POLL_RESERVED = 0x94,
     KEY_VOTE_QUEUE = 0x98,
     KEY_SWEEP = 0x99,
+    KEY_ACCESS_KEY = 0xa0,
+    KEY_SPARE_KEY = 0xa1,
+    KEY_INVITATION = 0xa2,
+    KEY_JOIN_WAITING = 0xa3,
+    KEY_JOINING = 0xa4,
+    KEY_ROLL_JOINS = 0xa5,
     KEY_LEFT_TRACK = 0x9a
 };
 

@@ -134,6 +134,17 @@ static inline void pair_u64(struct buffer *buffer, const char *key, uint64_t val
     codec_write_u64(buffer, value);
 }
 
+/* Writes nil for the time 0. */
+static inline void pair_time_or_nil(struct buffer *buffer, const char *key, uint64_t time_ms)
+{
+    codec_write_text(buffer, key);
+    if (time_ms == 0) {
+        codec_write_nil(buffer);
+    } else {
+        codec_write_u64(buffer, time_ms);
+    }
+}
+
 static inline void pair_bool(struct buffer *buffer, const char *key, bool value)
 {
     codec_write_text(buffer, key);

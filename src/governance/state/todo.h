@@ -23,6 +23,7 @@
     S(todo_own_proposals)   /* the member's proposals that were returned, or need tasks */ \
     S(todo_stuck)           /* for managers: proposals that cannot go forward */           \
     S(todo_applicants)      /* applicants who have not applied, or wait for a chair */     \
+    S(todo_joins)           /* joins that wait for confirmation */                         \
     S(todo_notices)         /* one item for all unread notices */                          \
     S(todo_meetings)        /* meetings within a week, also if moved or cancelled */
 

@@ -120,8 +120,25 @@ static void no_key_verifies(struct rpc_request *request)
     }
 }
 
+/* The key gets a rate and a share of the disk of its own, under a number that no member has.
+ * Otherwise the holder of an old link could use up the member's share, and block their ballots. */
+static void take_named_key(struct rpc_request *request)
+{
+    _Static_assert(LIMIT_MEMBERS < 1u << 31u, "the highest bit is free");
+    struct machine_author *keys = &request->keys;
+    *keys = (struct machine_author){.roles = ROLE_SET(ROLE_NOBODY)};
+    memcpy(keys->public_key, request->named_key, sizeof keys->public_key);
+    memcpy(&keys->number, request->named_key, sizeof keys->number);
+    keys->number |= 1u << 31u;
+    verify_with(request, keys->public_key);
+}
+
 static void look_up(struct rpc_request *request)
 {
+    if (request->named_key != NULL) {
+        take_named_key(request);
+        return;
+    }
     struct rpc *rpc = request->rpc;
     bool tried = request->keys_found;
     uint64_t tried_index = request->keys.key_index;
@@ -221,6 +238,10 @@ void author_verified(struct rpc_request *request)
             note_signer(request);
         }
         request->method->checked(request, holds ? AUTHOR_KEY_CURRENT : AUTHOR_KEY_OLD);
+        return;
+    }
+    if (request->named_key != NULL) {
+        request->method->checked(request, AUTHOR_KEY_NONE);
         return;
     }
     const uint8_t *key = next_key(request);

@@ -7,6 +7,9 @@
  * bad signature. If no key verifies it, or the author is unknown, this node may lag. So it makes a
  * linearizable read, looks up the author again, and retries if the keys have changed.
  *
+ * A command that names its signer is checked with that key alone, without a lookup. submit.c then
+ * finds out whether the key is the author's.
+ *
  * If reads are restricted to members, a stranger must not learn who is a member. An unknown author
  * then causes the same steps with a key that nobody has, and the same refusal.
  */

@@ -37,6 +37,9 @@ static void answer_now(struct rpc_request *request)
     enum conclave_code rv = rpc->operations->query(
         rpc->replica, slice_of_text(request->method->name), request->params, answer, &error);
     rate_limit_charge_answer(request, answer->size, since_us);
+    if (rv == CONCLAVE_BAD_SIGNATURE) { /* key.whose */
+        rate_limit_charge(request, RATE_LIMIT_COST_BAD_SIGNATURE);
+    }
     if (rv == CONCLAVE_OK || answer->status != CONCLAVE_OK) {
         answer_finish(request);
     } else if (rv == CONCLAVE_NOT_FINAL && request->stage != REQUEST_FINAL) {

@@ -197,6 +197,9 @@ bool rate_limit_writes_much(const struct rpc_request *request)
 /* Historic members pay the normal price, because they can only send imported ballots. */
 static uint32_t disk_cost(const struct rpc_request *request)
 {
+    if (request->named_key != NULL) {
+        return RATE_LIMIT_NAMED_KEY_BYTES;
+    }
     uint32_t bytes = (uint32_t)request->command.size + RATE_LIMIT_STATE_BYTES;
     bool normal = (request->keys.roles & (ROLES_MEMBERS | ROLE_SET(ROLE_HISTORIC))) != 0;
     return normal ? bytes : bytes * RATE_LIMIT_INACTIVE_FACTOR;

@@ -42,6 +42,9 @@
 /* estimated disk space for a command's reply, leaf and records */
 #define RATE_LIMIT_STATE_BYTES     512u
 #define RATE_LIMIT_INACTIVE_FACTOR 8u
+/* The price of a command by a link or a spare key, which has its own buckets. It is high, because a
+ * member can have many such keys, and low enough for 2,000 commands a day. */
+#define RATE_LIMIT_NAMED_KEY_BYTES 32768u
 
 struct rate_limit_members;
 

@@ -27,6 +27,7 @@ static const struct rpc_method methods[] = {
     {.name = "status", .handle = status_handle},
     {.name = "watch", .handle = watch_handle},
     {.name = "record.checkpoint", .handle = query_handle},
+    {.name = "key.whose", .handle = query_handle, .linearizable = true},
     SCHEMA_QUERIES(QUERY)};
 #undef QUERY
 

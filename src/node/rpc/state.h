@@ -121,6 +121,7 @@ struct rpc_request {
     struct slice signature;
     struct slice author;
     struct slice nonce;
+    const uint8_t *named_key; /* the key that the command names as its signer, or NULL */
     struct auth_verification verification;
     uint8_t *statement; /* for prove: owns the memory that `envelope` points to; else NULL */
     struct machine_author keys; /* the author's keys and roles, from the last lookup */

@@ -8,7 +8,7 @@
  * active members, and authors who have used much of their share of the disk. So inactive members
  * cannot fill the log with commands that their status forbids. And nobody can use up the share of
  * another member by sending copies of that member's commands, which everybody can read in the
- * log. */
+ * log. Commands that name their signer are always screened, because that key has no role. */
 #include "node/rpc/submit.h"
 
 #include <inttypes.h>
@@ -20,6 +20,7 @@
 #include "node/rpc/request.h"
 #include "node/rpc/view.h"
 #include "common/codec/reply.h"
+#include "common/schema/schema.h"
 
 struct submit_params {
     struct slice command;
@@ -57,6 +58,7 @@ static bool admit_form(struct rpc_request *request, struct slice command)
     request->signature = envelope.signature;
     request->author = envelope.author;
     request->nonce = envelope.nonce;
+    request->named_key = schema_named_key(&envelope);
     struct slice cluster = envelope.cluster;
     request->is_ballot = slice_is_text(envelope.kind, "ballot.cast");
     envelope_close(&envelope);
@@ -189,6 +191,9 @@ static bool passes_screen(struct rpc_request *request)
     } else if (!passes && !request->author_read) {
         author_check_again(request);
     } else if (!passes) {
+        if (request->named_key != NULL) {
+            rate_limit_charge(request, RATE_LIMIT_COST_BAD_SIGNATURE); /* anybody can make a key */
+        }
         answer_reply(request, buffer_slice(&reply));
     }
     buffer_close(&reply);

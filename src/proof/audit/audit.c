@@ -174,6 +174,11 @@ static enum conclave_code check_signature(struct audit_case *command,
         return audit_fault_of(command,
                               "a command was accepted whose author's key had been revoked");
     }
+    struct slice by = value_bytes(value_get(command->envelope->body, "by"));
+    if (by.size == AUDIT_KEY_BYTES &&
+        audit_senders_of(command->envelope->kind) == AUDIT_SENDERS_NAMED_KEY) {
+        return audit_check_named_key(command, by.data);
+    }
     bool rotates = slice_is_text(command->envelope->kind, "member.rotate-key");
     return audit_check_signature(command->audit, command->position, command->envelope, person,
                                  !effect, rotates ? &command->signer : NULL);

@@ -126,6 +126,10 @@ enum conclave_code audit_check_signature(struct audit *audit, uint32_t position,
                                          const struct audit_person *person, bool ended,
                                          struct audit_key **signer) MUST_USE;
 
+/* Does the same at once for a command that names the key that signs it. */
+enum conclave_code audit_check_named_key(const struct audit_case *command,
+                                         const uint8_t key[AUDIT_KEY_BYTES]) MUST_USE;
+
 /* Reads the signer set from the genesis command. Genesis may have no keys if there is no checkpoint
  * to verify. */
 enum conclave_code audit_record_nodes(struct audit *audit, uint64_t index, struct slice genesis)

@@ -69,8 +69,12 @@ static enum conclave_code append(struct audit_events *events, enum audit_event_t
 enum conclave_code audit_events_add(struct audit_events *events, struct part part,
                                     struct slice packed)
 {
-    /* The first three types exist only under a constitution, so the first of them begins one. */
-    size_t count = events->bound ? sizeof forms / sizeof forms[0] : AUDIT_EVENT_NOTICE + 1u;
+    if (!events->bound && audit_event_is(packed, forms[AUDIT_EVENT_NOTICE].type)) {
+        events->earlier_notices++;
+        return CONCLAVE_OK;
+    }
+    /* The first two types exist only under a constitution, so the first of them begins one. */
+    size_t count = events->bound ? sizeof forms / sizeof forms[0] : AUDIT_EVENT_GROUP + 1u;
     size_t type = 0;
     while (type < count && !audit_event_is(packed, forms[type].type)) {
         type++;

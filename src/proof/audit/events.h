@@ -45,7 +45,8 @@ struct audit_events {
     bool bound;              /* a constitution has been adopted; earlier events are not kept */
     struct audit_event *all; /* owned */
     size_t count, capacity;
-    size_t taken; /* number of events that the auditor has handled */
+    size_t taken;             /* number of events that the auditor has handled */
+    uint64_t earlier_notices; /* notices from before the first constitution */
 };
 
 void audit_events_close(struct audit_events *events);

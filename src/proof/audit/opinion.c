@@ -1,6 +1,7 @@
 /* The second opinion: passes entries and commands to the auditor's own records of members, rights,
  * polls and steps, which report a fault if the state machine has decided otherwise. */
 #include "proof/audit/core.h"
+#include "proof/audit/joining.h"
 #include "proof/audit/poll_change.h"
 #include "proof/audit/replaced.h"
 
@@ -110,6 +111,9 @@ enum conclave_code audit_record_command(struct audit_case *command)
     if (audit_changes_member(envelope->kind)) {
         return audit_record_member(command);
     }
+    if (audit_joining_concerns(envelope)) {
+        return audit_joining_apply(command);
+    }
     if (slice_is_text(envelope->kind, "member.rotate-key")) {
         return audit_people_rotate(&audit->people, command->author, command->signer,
                                    envelope->body);
@@ -127,6 +131,9 @@ enum conclave_code audit_record_command(struct audit_case *command)
     if (slice_is_text(envelope->kind, "delegation.end")) {
         return audit_delegations_end(&audit->polls.delegations, command->author->number,
                                      envelope->body);
+    }
+    if (slice_is_text(envelope->kind, "cluster.set")) {
+        audit_joining_set(&audit->people, envelope->body);
     }
     audit_times_apply(&audit->times, envelope, audit->links.rules);
     audit_links_apply(&audit->links, envelope);

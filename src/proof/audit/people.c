@@ -11,6 +11,7 @@ static const char CHAIR[] = "chair";
 static void person_free(struct paged *heap, struct audit_person *person)
 {
     paged_free(heap, person->keys);
+    paged_free(heap, person->access);
     paged_free(heap, person->classes.items);
     paged_free(heap, person->roles.items);
     paged_free(heap, person->groups.items);
@@ -206,15 +207,22 @@ enum conclave_code audit_people_copy(struct audit_people *people, const struct a
         made->classes = made->roles = (struct audit_labels){0};
         made->model = NULL;
         made->touched = false;
-        made->keys = paged_allocate(people->heap, person->key_count, sizeof *made->keys);
+        made->keys = paged_allocate(people->heap, person->key_count + 1u, sizeof *made->keys);
+        made->access =
+            paged_allocate(people->heap, person->access_count + 1u, sizeof *made->access);
         made->groups.items =
             paged_allocate(people->heap, person->groups.count + 1u, sizeof *made->groups.items);
-        if (made->keys == NULL || made->groups.items == NULL ||
+        if (made->keys == NULL || made->access == NULL || made->groups.items == NULL ||
             insert(people, made) != CONCLAVE_OK) {
             person_free(people->heap, made);
             return CONCLAVE_NO_MEMORY;
         }
-        memcpy(made->keys, person->keys, person->key_count * sizeof *made->keys);
+        for (uint32_t j = 0; j < person->key_count; j++) {
+            made->keys[j] = person->keys[j];
+        }
+        for (uint32_t j = 0; j < person->access_count; j++) {
+            made->access[j] = person->access[j];
+        }
         for (uint32_t j = 0; j < person->groups.count; j++) {
             memcpy(made->groups.items[j], person->groups.items[j], sizeof *made->groups.items);
         }
@@ -254,7 +262,10 @@ enum conclave_code audit_people_admit(struct audit_people *people, const msgpack
     }
     made->weight = 1;
     made->active = true;
-    enum conclave_code code = append_key(people->heap, made, value_bytes(value_get(body, "key")));
+    enum conclave_code code =
+        value_get(body, "link") != NULL
+            ? CONCLAVE_OK
+            : append_key(people->heap, made, value_bytes(value_get(body, "key")));
     if (code == CONCLAVE_OK) {
         code = value_copy_id(made->id, id) ? change(people->heap, made, body)
                                            : CONCLAVE_BAD_REQUEST;
@@ -305,6 +316,16 @@ bool audit_people_has_key(const struct audit_person *person, const uint8_t key[A
     return find_key(person, slice_of(key, AUDIT_KEY_BYTES)) != NULL;
 }
 
+struct audit_access *audit_people_access(const struct audit_person *person, struct slice key)
+{
+    for (uint32_t i = 0; i < person->access_count; i++) {
+        if (slice_equal(key, slice_of(person->access[i].bytes, AUDIT_KEY_BYTES))) {
+            return &person->access[i];
+        }
+    }
+    return NULL;
+}
+
 static uint32_t count_in_force(const struct audit_person *person)
 {
     uint32_t count = 0;
@@ -339,6 +360,17 @@ enum conclave_code audit_people_add_key(const struct audit_people *people,
                : CONCLAVE_BAD_REQUEST;
 }
 
+enum conclave_code audit_people_add_device(const struct audit_people *people,
+                                           struct audit_person *person, struct slice key)
+{
+    bool full = count_in_force(person) == LIMIT_KEYS_IN_FORCE;
+    for (uint32_t i = 0; full; i++) {
+        full = person->keys[i].ended;
+        person->keys[i].ended = true;
+    }
+    return append_key(people->heap, person, key);
+}
+
 enum conclave_code audit_people_remove_key(const struct audit_people *people,
                                            const struct audit_person *author,
                                            const msgpack_object *body)
@@ -346,8 +378,15 @@ enum conclave_code audit_people_remove_key(const struct audit_people *people,
     const msgpack_object *id = value_get(body, "id");
     const struct audit_person *owner = id == NULL ? author
                                                   : audit_people_find(people, value_bytes(id));
-    struct audit_key *key = owner == NULL ? NULL
-                                          : find_key(owner, value_bytes(value_get(body, "key")));
+    if (owner == NULL) {
+        return CONCLAVE_BAD_REQUEST;
+    }
+    struct audit_key *key = find_key(owner, value_bytes(value_get(body, "key")));
+    struct audit_access *spare = audit_people_access(owner, value_bytes(value_get(body, "key")));
+    if (key == NULL && spare != NULL && !spare->ended) {
+        spare->ended = true;
+        return CONCLAVE_OK;
+    }
     if (key == NULL || count_in_force(owner) < 2) {
         return CONCLAVE_BAD_REQUEST;
     }
@@ -363,6 +402,9 @@ enum conclave_code audit_people_revoke(struct audit_people *people, const msgpac
     }
     for (uint32_t i = 0; i < person->key_count; i++) {
         person->keys[i].ended = true;
+    }
+    for (uint32_t i = 0; i < person->access_count; i++) {
+        person->access[i].ended = true;
     }
     people->revocations += !person->revoked;
     person->revoked = true;

@@ -20,11 +20,36 @@ struct audit_key {
     bool ended; /* replaced, removed or revoked */
 };
 
+/* A link, a passkey or a recovery code (joining.h). */
+struct audit_access {
+    uint8_t bytes[AUDIT_KEY_BYTES];
+    enum {
+        AUDIT_INVITATION,
+        AUDIT_SIGN_IN_LINK,
+        AUDIT_PASSKEY,
+        AUDIT_CODE,
+        AUDIT_WAITING_DEVICE
+    } purpose;
+    bool ended, disputed;
+    uint64_t expires_ms; /* UINT64_MAX: never */
+};
+
+/* The latest invitation of a member. */
+struct audit_invitation {
+    uint32_t inviter;
+    bool strict;      /* joins had to be confirmed when it was issued */
+    bool by_register; /* the inviter lacked the power `membership` */
+    bool disputed;    /* since the join, if there was one */
+};
+
 struct audit_person {
     char id[LIMIT_ID_BYTES + 1];
     uint32_t number;        /* in the order of admission, from 0 */
     struct audit_key *keys; /* in the order in which the member got them */
-    uint32_t key_count;
+    uint32_t key_count;     /* 0: the member has not joined */
+    struct audit_access *access;
+    uint32_t access_count;
+    struct audit_invitation invitation;
     bool revoked;
     uint64_t weight;
     bool active;
@@ -48,6 +73,7 @@ struct audit_people {
     size_t count, capacity;
     struct audit_index by_id;
     uint32_t revocations; /* number of revoked members */
+    bool confirm_joins;
 };
 
 void audit_people_close(struct audit_people *people);
@@ -62,8 +88,9 @@ struct audit_person *audit_people_find(const struct audit_people *people, struct
 /* Returns the status as member.get has it. */
 const char *audit_people_status(const struct audit_person *person);
 
-/* Admits a member, from the body of member.admit or the chair in genesis. Errors: BAD_REQUEST if
- * the id is invalid or in use, or the key is invalid; NO_MEMORY. */
+/* Admits a member, from the body of member.admit, the chair in genesis, or an item of
+ * member.invite. Errors: BAD_REQUEST if the id is invalid or in use, or the key is invalid;
+ * NO_MEMORY. */
 enum conclave_code audit_people_admit(struct audit_people *people, const msgpack_object *body,
                                       struct audit_person **person) MUST_USE;
 
@@ -77,7 +104,14 @@ enum conclave_code audit_people_update(struct audit_people *people, const msgpac
 struct audit_key *audit_people_signer(const struct audit_person *person, struct slice bytes,
                                       const uint8_t *signature, bool ended);
 
-/* Returns true if the key is in force. */
+/* Returns the person's link or spare key, also one that has ended, or NULL. */
+struct audit_access *audit_people_access(const struct audit_person *person, struct slice key);
+
+/* Adds a device key. If there is no room, the oldest ends. Errors as in audit_people_add_key. */
+enum conclave_code audit_people_add_device(const struct audit_people *people,
+                                           struct audit_person *person, struct slice key) MUST_USE;
+
+/* Returns true if the device key is in force. */
 bool audit_people_has_key(const struct audit_person *person, const uint8_t key[AUDIT_KEY_BYTES]);
 
 /* Applies the body of member.rotate-key, which replaces the key that signed it. Errors: BAD_REQUEST

@@ -144,6 +144,9 @@ enum conclave_code audit_rights_apply(struct audit_rights *rights,
     if (senders == AUDIT_SENDERS_ROLL) {
         return CONCLAVE_OK; /* audit_polls_cast checks the roll */
     }
+    if (senders == AUDIT_SENDERS_NAMED_KEY) {
+        return CONCLAVE_OK; /* joining.c checks the key */
+    }
     if (senders == AUDIT_SENDERS_KEY_HOLDERS) {
         return author->historic
                    ? audit_action_wrong(&action, "the author was a historic member, who cannot "
@@ -168,6 +171,9 @@ static bool blames_author(struct slice kind, enum conclave_code code)
     bool known = audit_kind_begins(kind, "comment.");
     if (audit_kind_begins(kind, "group.")) {
         return false; /* without a constitution, nobody may send these */
+    }
+    if (slice_is_text(kind, "member.confirm")) {
+        return false; /* also refused to the chair who has invited the member */
     }
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
         known = known || slice_is_text(kind, kinds[i]);

@@ -55,12 +55,14 @@ static bool copy_keys(struct audit_signature *signature, const struct audit_pers
 }
 
 /* Confirms that a command refused as a forgery really is forged: no present or former key of the
- * author verifies it. */
+ * author verifies it. Only the latest LIMIT_KEYS_EVER former keys count, so for an author with more
+ * the former keys are left to the replay. */
 static enum conclave_code confirm_forgery(struct audit *audit,
                                           const struct audit_signature *signature,
                                           const struct audit_person *person)
 {
-    if (audit_people_signer(person, signature->envelope, signature->signature, true) == NULL) {
+    bool ended = person->key_count <= LIMIT_KEYS_EVER;
+    if (audit_people_signer(person, signature->envelope, signature->signature, ended) == NULL) {
         return CONCLAVE_OK;
     }
     audit->fault = (struct audit_fault){.has_position = true, .position = signature->position};
@@ -100,4 +102,27 @@ enum conclave_code audit_check_signature(struct audit *audit, uint32_t position,
     }
     check->key_count = 0;
     return valid ? CONCLAVE_OK : audit_signature_fault(audit, &signature);
+}
+
+enum conclave_code audit_check_named_key(const struct audit_case *command,
+                                         const uint8_t key[AUDIT_KEY_BYTES])
+{
+    struct audit *audit = command->audit;
+    const struct envelope *envelope = command->envelope;
+    struct audit_key_check *check = &audit->key_checks[command->position];
+    bool valid = auth_verify(key, envelope->bytes, envelope->signature.data);
+    if (!valid && !check->forged && command->code != CONCLAVE_OK && check->key_count == 0) {
+        /* Before state machine version 5 the kind is unknown, and a device key has signed it. */
+        return audit_check_signature(audit, command->position, envelope, command->author, true,
+                                     NULL);
+    }
+    audit->summary.signatures++;
+    check->key_count = 0;
+    return valid != check->forged
+               ? CONCLAVE_OK
+               : audit_fault_of(
+                     command,
+                     valid
+                         ? "a command was refused as a forgery, but the key that it names signed it"
+                         : "a command was accepted that the key which it names did not sign");
 }

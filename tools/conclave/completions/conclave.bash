@@ -97,12 +97,13 @@ _conclave() {
     notify) options+=" --command --mail --webhook --secret --quiet-hours --digest --zone --config --state --once --undelivered --resend" ;;
     calendar) options+=" --mine --all --out --remind" ;;
     mcp) options+=" --read-only --polls --confirm --rate --model-version" ;;
-    member) words="admit update clean-up rotate-key rename revoke list show" ;;
+    member) words="admit update clean-up rotate-key rename revoke confirm list show" ;;
     member/admit) options+=" --public-key --kind --status --file --make-keys --check --name --model --weight --group --class --role" ;;
     member/update) options+=" --status --kind --reason --add-group --remove-group --no-classes --no-roles --add-class --remove-class --add-role --remove-role --name --model --weight --group --class --role" ;;
     member/clean-up) options+=" --since --reason --check" ;;
     member/rotate-key) options+=" --new-key" ;;
     member/revoke) options+=" --reason" ;;
+    member/confirm) options+=" --key" ;;
     member/list) options+=" --limit --after" ;;
     group) words="add remove resign list show holders" ;;
     group/add) options+=" --reason" ;;

@@ -389,6 +389,8 @@ complete -c conclave -n '__fish_seen_subcommand_from member; and __fish_seen_sub
 complete -c conclave -n '__fish_seen_subcommand_from member' -a rename -d 'Correct your own name'
 complete -c conclave -n '__fish_seen_subcommand_from member' -a revoke -d 'Revoke all keys of a member permanently (chair, or by a vote)'
 complete -c conclave -n '__fish_seen_subcommand_from member; and __fish_seen_subcommand_from revoke' -l reason -x -d 'The reason, stored in the log'
+complete -c conclave -n '__fish_seen_subcommand_from member' -a confirm -d 'Confirm a join that waits (chair)'
+complete -c conclave -n '__fish_seen_subcommand_from member; and __fish_seen_subcommand_from confirm' -l key -x -d 'The device key whose check letters you have compared'
 complete -c conclave -n '__fish_seen_subcommand_from member' -a list -d 'List the members'
 complete -c conclave -n '__fish_seen_subcommand_from member; and __fish_seen_subcommand_from list' -l limit -x -d 'Show at most N items (default: all)'
 complete -c conclave -n '__fish_seen_subcommand_from member; and __fish_seen_subcommand_from list' -l after -x -d 'Start after this item'

@@ -56,7 +56,7 @@ static const struct form meeting = MAP("",
     KEY("place", TEXT), TEXTS("agenda"), KEY("group", TEXT), KEY("zone", ZONE));
 
 const struct form form_of_file = MAP("",
-    KEY("title", TEXT), KEY("text", TEXT), KEY("reads", TEXT),
+    KEY("title", TEXT), KEY("text", TEXT), KEY("reads", TEXT), KEY("confirm_joins", FLAG),
     NESTED("groups", NAMED, &group), NESTED("powers", NAMED, &texts),
     NESTED("policies", NAMED, &policy), NESTED("tracks", NAMED, &track),
     KEY("default_category", TEXT), KEY("second_call", DURATION),

@@ -22,8 +22,12 @@ static const struct {
     {"comment.", NAMED},
     {"delegation.", NOBODY}, /* to-do lists do not depend on delegations */
     {"leader.", NOBODY},
-    {"member.changed", NAMED}, /* EVERYBODY if the member is not active; see classify */
+    {"member.changed", NAMED},   /* EVERYBODY if the member is not active; see classify */
+    {"member.disputed", NOBODY}, /* its notice has an event of its own */
+    {"member.invited", NOBODY},
     {"member.key-", NOBODY},
+    {"member.signed-in", NOBODY},
+    {"member.spare-", NOBODY},
     {"node.", NOBODY},
     {"policy.", NOBODY},
     {"poll.closed", NOBODY}, /* its proposals have events of their own */

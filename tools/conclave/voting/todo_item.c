@@ -34,6 +34,7 @@ static const struct {
     {"moved", "meeting show {id}"},
     {"cancelled", "meeting show {id}"},
     {"notices", "notice acknowledge {id}"},
+    {"join", "member show {id}"},
     {"recovery", "recovery list"},
     {"recover", "recovery confirm {id}"},
     {"asks", "link asks"},

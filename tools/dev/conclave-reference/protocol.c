@@ -205,6 +205,7 @@ static const struct {
     {ROLES_VOTERS, "voters"},
     {ROLES_EDITORS, "editors"},
     {ROLES_CHAIRS, "chairs"},
+    {ROLES_NAMED_KEY, "the holder of the key `by`"},
 };
 
 static void print_permission(FILE *file, role_set roles)

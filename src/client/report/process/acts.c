@@ -326,6 +326,8 @@ static const struct kind {
      "members",
      describe_member,
      {"admit", "id", " key kind model name "}},
+    {.prefix = "member.confirm", "members"},
+    {.prefix = "member.invite", "members"},
     {.prefix = "member.remove-key", "members", describe_key},
     {.prefix = "member.revoke", "members", NULL, {"revoke", "id", ""}},
     {.prefix = "member.update", "members", describe_member, {"update", "id", ""}},

@@ -24,6 +24,7 @@ const struct shape shapes_of_cluster[] = {
         F("reads", WORD("public or members"), ""),
         F("auto_replace_s", NUMBER, ""),
         F("ballot_checks", WORD("every_node or receiver"), ""),
+        F("confirm_joins", FLAG, "A second officer must confirm each join"),
         F("constitution", NULLABLE(OBJECT(
             F("version", NUMBER, ""), F("sha256", BYTES(32), ""), F("title", TEXT, ""))),
           "The one in force. Nil: the chairs hold all powers"),
@@ -49,6 +50,7 @@ const struct shape shapes_of_cluster[] = {
         F("picture", ANY_BYTES, "")),
     SHAPE("cluster_counts", "",
         F("members", NUMBER, ""),
+        F("invited", NUMBER, "Members who have not joined"),
         F("proposals", NUMBER, ""),
         F("polls", NUMBER, ""),
         F("ballots", NUMBER, "All accepted ones"),

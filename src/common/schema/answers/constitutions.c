@@ -35,6 +35,7 @@ const struct shape shapes_of_constitutions[] = {
         F("title", TEXT, ""),
         MAY("text", TEXT, ""),
         MAY("reads", WORD("public or members"), "Default: the setting stays"),
+        MAY("confirm_joins", FLAG, "Default: the setting stays"),
         MAY("default_category", TEXT, ""),
         MAY("second_call", NUMBER, "30 to 365 days; default 90"),
         MAY("recovery", OBJECT(MAY("officers", NUMBER, "1 to 8; default 2"),

@@ -31,6 +31,7 @@ const struct shape shapes_of_effects[] = {
         COMMAND("comment.reopen"), COMMAND("comment.resolve"),
         COMMAND("member.answer"), COMMAND("member.recover"), COMMAND("member.stop"),
         COMMAND("recovery.withdraw"),
+        COMMAND("member.confirm"), COMMAND("member.invite"),
         COMMAND("proposal.move"), COMMAND("proposal.reject"), COMMAND("proposal.repeat"),
         COMMAND("proposal.transfer"),
         COMMAND("task.add")),

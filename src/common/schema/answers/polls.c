@@ -139,8 +139,9 @@ const struct shape shapes_of_polls[] = {
         F("roll_changes", LIST(OBJECT(
             F("member", ID, ""),
             F("what", WORD("suspended, retired, active, weight, classes, roles, revoked, "
-                           "applicant or historic"), ""),
-            F("index", NUMBER, ""))), "While the poll was open; at most 100"),
+                           "applicant, historic, joined, reinvited, disputed or recovered"), ""),
+            F("index", NUMBER, ""))),
+          "While the poll was open; at most 1,000 joins and new links, and 100 others"),
         MAY("statement", NAMED("statement"), "The latest one"),
         WORDS("decision_words")),
     SHAPE("statement", "What a member says that an outcome means. It binds nobody.",

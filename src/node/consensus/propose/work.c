@@ -6,7 +6,8 @@
 #include "common/codec/envelope.h"
 
 #define SMALL_US       10u
-#define ROLL_CHANGE_US 5u /* time to record a change of a member in one roll */
+#define ROLL_CHANGE_US 5u  /* time to record a change of a member in one roll */
+#define PROOF_US       80u /* time to check the proof of a new key, and to add it */
 #define OPEN_US        50u
 #define CLOSE_US       400u
 /* Time of meeting.call, which counts up to LIMIT_MEETINGS meetings, and of delegation.set. The
@@ -44,6 +45,9 @@ enum work_kind work_kind(struct slice kind)
         {"delegation.set", WORK_CALLS},     {"group.add", WORK_GROUP},
         {"group.remove", WORK_GROUP},       {"constitution.apply", WORK_OPENS},
         {"proposal.repeat", WORK_MOVES},    {"proposal.reject", WORK_CLOSES},
+        {"member.invite", WORK_GROUP},      {"member.join", WORK_ENTERS},
+        {"member.sign-in", WORK_ENTERS},    {"member.confirm", WORK_MEMBER},
+        {"member.dispute", WORK_MEMBER},
     };
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
         if (slice_is_text(kind, kinds[i].kind)) {
@@ -102,6 +106,8 @@ uint32_t work_us(enum work_kind kind, size_t bytes, const struct machine_times *
     case WORK_EMPTIES:
         return holders_us(
             times->members < LIMIT_NAMED_MEMBERS ? times->members : LIMIT_NAMED_MEMBERS, times);
+    case WORK_ENTERS:
+        return PROOF_US + times->open_polls * ROLL_CHANGE_US;
     case WORK_MEMBER:
         return SMALL_US + times->open_polls * ROLL_CHANGE_US;
     }

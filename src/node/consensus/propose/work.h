@@ -23,6 +23,7 @@ enum work_kind {
     WORK_MOVES,    /* may begin the next step of a track, which may open a poll */
     WORK_PROPOSES, /* likewise, and under a constitution may try out its effects */
     WORK_CLOSES,   /* poll.close, poll.cancel */
+    WORK_ENTERS,   /* adds a key, perhaps the first of a member on the rolls of open polls */
     WORK_MEMBER,   /* changes a member */
     WORK_GROUP,    /* changes the members that it names */
     WORK_EMPTIES,  /* removes all holders of a group */

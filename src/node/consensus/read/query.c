@@ -440,7 +440,10 @@ enum conclave_code replica_reply(struct replica *replica, struct slice author, s
 static enum conclave_code screen_command(void *context)
 {
     struct answering *answering = context;
-    return machine_screen(&answering->watch.base, answering->command, answering->answer);
+    struct replica *replica = answering->replica;
+    return machine_screen(&answering->watch.base,
+                          batch_stamp_ms(replica) - replica->times.offset_ms, answering->command,
+                          answering->answer);
 }
 
 enum conclave_code replica_screen(struct replica *replica, struct slice command,

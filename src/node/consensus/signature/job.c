@@ -86,6 +86,15 @@ static enum conclave_code start_decoded(struct replica *replica, struct kv_trans
     if (rv != CONCLAVE_OK) {
         return rv == CONCLAVE_UNKNOWN_AUTHOR ? make_ended(command, JOB_FAILED, job_out) : rv;
     }
+    const uint8_t *named;
+    rv = machine_named_key(transaction, envelope, &named);
+    if (rv != CONCLAVE_OK) {
+        return rv;
+    }
+    if (named != NULL) {
+        memcpy(author.public_key, named, AUTH_PUBLIC_KEY_BYTES);
+        author.more_key_count = 0;
+    }
     uint8_t hash[AUTH_SHA256_BYTES];
     sha256(envelope->bytes, hash);
     const uint8_t *known =

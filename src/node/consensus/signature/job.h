@@ -1,5 +1,6 @@
 /* The check of one command's signature by the host. It tries the author's keys in force, one after
- * the other, and adds a valid signature to the cache of results (results.h). */
+ * the other, or the key that the command names. It adds a valid signature to the cache of results
+ * (results.h). */
 #ifndef CONSENSUS_SIGNATURE_JOB_H
 #define CONSENSUS_SIGNATURE_JOB_H
 

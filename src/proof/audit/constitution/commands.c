@@ -103,8 +103,12 @@ static bool has_reached_aim(const struct audit_case *command)
             field(command, "id").size == 0
                 ? command->author
                 : audit_people_find(&audit->people, field(command, "id"));
-        return owner != NULL && field(command, "key").size == AUDIT_KEY_BYTES &&
-               !audit_people_has_key(owner, field(command, "key").data);
+        if (owner == NULL || field(command, "key").size != AUDIT_KEY_BYTES) {
+            return false;
+        }
+        const struct audit_access *spare = audit_people_access(owner, field(command, "key"));
+        return !audit_people_has_key(owner, field(command, "key").data) &&
+               (spare == NULL || spare->ended);
     }
     return false;
 }

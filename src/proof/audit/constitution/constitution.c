@@ -3,6 +3,7 @@
 #include <stdio.h>
 
 #include "proof/audit/core.h"
+#include "proof/audit/joining.h"
 #include "proof/audit/replaced.h"
 
 void audit_constitution_close(struct audit_constitution *constitution)
@@ -148,7 +149,8 @@ static enum conclave_code check_notices(struct audit *audit, size_t first)
     for (size_t at = first; at < audit->replay.events.taken; at++) {
         const struct audit_event *event = event_at(audit, at);
         if (event->type == AUDIT_EVENT_NOTICE &&
-            (event->number != ++audit->summary.notices || !audit_notices_match(notices, event))) {
+            (event->number != ++audit->summary.notices + audit->replay.events.earlier_notices ||
+             !audit_notices_match(notices, event))) {
             return audit_break(audit, AUDIT_INVARIANT_NOTICES,
                                "notice %llu, of the kind `%s`, tells of nothing that was done here",
                                (unsigned long long)event->number, event->word);
@@ -274,6 +276,7 @@ enum conclave_code audit_constitution_apply(struct audit_case *command)
         return code;
     }
     put_in_force(command, file);
+    audit_joining_set(&audit->people, file->map);
     code = check_file(audit, file, value_bytes(value_get(body, "replaces")));
     if (code == CONCLAVE_OK) {
         code = audit_holders_adopt(audit, file->earlier);

@@ -1,6 +1,7 @@
 /* Checks who may do what by hand, and what a track lets its effects do
  * (docs/reference/CONSTITUTION.md, "Powers"). See constitution.h. */
 #include "proof/audit/core.h"
+#include "proof/audit/joining.h"
 #include "proof/audit/kinds.h"
 #include "proof/audit/poll_change.h"
 
@@ -292,7 +293,11 @@ static void check(struct use *use)
         use->forbidden = "only the file changes policies and tracks";
     } else if (is_about(use, "node.") || is_about(use, "cluster.")) {
         forbid(use, value_get(use->body, "reads") != NULL, "only the file says who reads");
+        forbid(use, value_get(use->body, "confirm_joins") != NULL,
+               "only the file says how to join");
         need(use, "nodes", NO_GROUP);
+    } else if (!is_effect(use) && (is(use, "member.invite") || is(use, "member.confirm"))) {
+        need_membership(use, audit_joining_registers(&use->audit->people, use->body));
     } else if (is(use, "member.admit")) {
         check_admit(use);
     } else if (is(use, "member.update")) {

@@ -71,6 +71,9 @@ static const struct audit_person *owner_of(const struct audit_people *people, st
 {
     for (size_t i = 0; i < people->count; i++) {
         paged_enforce_limit(people->heap);
+        if (audit_people_access(people->all[i], key) != NULL) {
+            return people->all[i];
+        }
         for (uint32_t j = 0; j < people->all[i]->key_count; j++) {
             if (slice_equal(key, slice_of(people->all[i]->keys[j].bytes, AUDIT_KEY_BYTES))) {
                 return people->all[i];
@@ -89,6 +92,9 @@ static enum conclave_code try_remove_key(const struct audit_case *effect)
     if (owner == NULL || (id == NULL ? owner != effect->author : !value_is(id, owner->id)) ||
         !audit_track_allows(effect, "membership", slice_of("", 0))) {
         return MAY_FAIL;
+    }
+    if (audit_people_access(owner, key) != NULL) {
+        return MAY_FAIL; /* only spare keys can be removed, and no links of invitations */
     }
     return audit_people_has_key(owner, key.data)
                ? audit_people_remove_key(people, effect->author, effect->envelope->body)

@@ -5,6 +5,7 @@
 export interface Paths {
   '': HelloAnswer;
   'status': StatusAnswer;
+  'keys/{key}': KeyWhoseAnswer;
   'record/checkpoint': RecordCheckpointAnswer;
   'polls/{poll}/ballots/{member}': BallotGetAnswer;
   'polls/{poll}/ballots': BallotListAnswer;
@@ -101,6 +102,11 @@ export interface Bodies {
   'member.revoke': MemberRevokeBody;
   'member.rotate-key': MemberRotateKeyBody;
   'member.update': MemberUpdateBody;
+  'member.confirm': MemberConfirmBody;
+  'member.dispute': MemberDisputeBody;
+  'member.invite': MemberInviteBody;
+  'member.join': MemberJoinBody;
+  'member.sign-in': MemberSignInBody;
   'node.add': NodeAddBody;
   'node.lead': NodeLeadBody;
   'node.remove': NodeRemoveBody;
@@ -169,6 +175,11 @@ export interface Results {
   'member.revoke': EmptyResult;
   'member.rotate-key': MemberRotateKeyResult;
   'member.update': EmptyResult;
+  'member.confirm': EmptyResult;
+  'member.dispute': EmptyResult;
+  'member.invite': EmptyResult;
+  'member.join': MemberJoinResult;
+  'member.sign-in': EmptyResult;
   'node.add': EmptyResult;
   'node.lead': EmptyResult;
   'node.remove': EmptyResult;
@@ -226,6 +237,40 @@ export type HelloAnswer = {
 };
 
 export type StatusAnswer = Status;
+
+export type KeyWhoseAnswer = {
+  /** The log index of the state that is shown */
+  index: Integer;
+  purpose: 'device' | 'link' | 'passkey' | 'code';
+  state: 'valid' | 'used' | 'replaced' | 'expired' | 'waiting' | 'ended';
+  member: string;
+  /** The member's name */
+  name: string;
+  kind: 'model' | 'person' | 'service';
+  status: 'active' | 'applicant' | 'suspended' | 'retired' | 'historic' | 'revoked';
+  joined: boolean;
+  /** The cluster's name */
+  assembly: string;
+  /** Members ever admitted or invited */
+  members: Integer;
+  /** Of an invitation */
+  inviter: {
+    id: string;
+    name: string;
+  } | null;
+  /** When a link expires */
+  until: Time | null;
+  /** When the key got its state; nil while it is valid */
+  since: Time | null;
+  /** This link has signed a `member.dispute` */
+  disputed: boolean;
+  /** The next poll with the member on its roll. Only for a valid key of an active member */
+  poll: {
+    id: string;
+    title: string;
+    closes_at: Time;
+  } | null;
+};
 
 export type RecordCheckpointAnswer = {
   /** The log index of the state that is shown */
@@ -288,6 +333,8 @@ export type ClusterGetAnswer = {
   reads: 'public' | 'members';
   auto_replace_s: Integer;
   ballot_checks: 'every_node' | 'receiver';
+  /** A second officer must confirm each join */
+  confirm_joins: boolean;
   /** The one in force. Nil: the chairs hold all powers */
   constitution: {
     version: Integer;
@@ -565,8 +612,8 @@ export type MemberGetAnswer = {
   number: Integer;
   name: string;
   kind: 'model' | 'person' | 'service';
-  /** The oldest key in force */
-  key: Hex;
+  /** The oldest device key in force; nil before the join */
+  key: Hex | null;
   weight: Integer;
   classes: Array<string>;
   roles: Array<string>;
@@ -575,7 +622,21 @@ export type MemberGetAnswer = {
   /** When the member was admitted */
   time: Time;
   model: string | null;
+  /** The member has or had a device key */
+  joined: boolean;
+  joined_at: Time | null;
+  /** The holder of a link has reported the invitation as stolen */
+  disputed: boolean;
+  /** Until the join. `waiting` is the device key that waits for `member.confirm` */
+  invitation: {
+    by: string;
+    until: Time;
+    waiting: Hex | null;
+  } | null;
+  /** All device keys, also those that have ended */
   keys: Array<MemberKey>;
+  /** The spare keys in force */
+  spares: Array<SpareKey>;
   /** Under a constitution: the groups that the member holds now */
   groups?: Array<string>;
   /** Under a constitution: what the member may do by hand */
@@ -694,7 +755,7 @@ export type DecisionGetAnswer = {
   /** Under a constitution: it was enacted, and not replaced */
   in_force?: boolean;
   recused?: string;
-  /** While the poll was open; at most 100 */
+  /** While the poll was open; at most 1,000 joins and new links, and 100 others */
   roll_changes: Array<{
     member: string;
     what:
@@ -706,7 +767,11 @@ export type DecisionGetAnswer = {
       | 'roles'
       | 'revoked'
       | 'applicant'
-      | 'historic';
+      | 'historic'
+      | 'joined'
+      | 'reinvited'
+      | 'disputed'
+      | 'recovered';
     index: Integer;
   }>;
   /** The latest one */
@@ -1718,6 +1783,8 @@ export type Warning = {
 
 export type ClusterCounts = {
   members: Integer;
+  /** Members who have not joined */
+  invited: Integer;
   proposals: Integer;
   polls: Integer;
   /** All accepted ones */
@@ -1807,12 +1874,14 @@ export type ClusterDescribeBody = {
   logo?: Bytes;
 };
 
-/** Change read access, automatic replacement and the checks of ballots */
+/** Change the settings of the cluster */
 export type ClusterSetBody = {
   reads?: 'public' | 'members';
   /** Seconds without contact until a voter is replaced; 0: never */
   auto_replace_s?: number;
   ballot_checks?: 'every_node' | 'receiver';
+  /** A second officer must confirm each join */
+  confirm_joins?: boolean;
 };
 
 /** Set aside what the nodes cannot apply */
@@ -2313,6 +2382,8 @@ export type ConstitutionFileInput = {
   text?: string;
   /** Default: the setting stays */
   reads?: 'public' | 'members';
+  /** Default: the setting stays */
+  confirm_joins?: boolean;
   default_category?: string;
   /** 30 to 365 days; default 90 */
   second_call?: number;
@@ -2363,7 +2434,7 @@ export type DelegationEndBody = {
   category?: string;
 };
 
-/** Add a key of your own, for another device */
+/** Add a key of your own: for another device, or a spare key */
 export type MemberAddKeyBody = {
   /** The new public key (Ed25519) */
   key: Bytes;
@@ -2371,6 +2442,7 @@ export type MemberAddKeyBody = {
   proof: Bytes;
   /** The key's name, such as laptop */
   name?: string;
+  spare?: 'passkey' | 'code' | 'link';
 };
 
 /** Correct your own name */
@@ -2385,6 +2457,67 @@ export type MemberRotateKeyBody = {
   key: Bytes;
   /** The new key's signature over the rotation statement */
   proof: Bytes;
+};
+
+/** Confirm a join that waits */
+export type MemberConfirmBody = {
+  /** The member */
+  id: string;
+  /** The device key whose check letters you have compared */
+  key: Bytes;
+};
+
+/** Report that somebody else has used your invitation */
+export type MemberDisputeBody = {
+  /** The link key */
+  by: Bytes;
+};
+
+/** Only `id` and `link` count for a member who is invited again. */
+export type InviteeInput = {
+  id: string;
+  /** Default: the id */
+  name?: string;
+  /** Default person */
+  kind?: 'person' | 'model' | 'service';
+  /** Default active */
+  status?: 'active' | 'applicant';
+  /** The link's public key */
+  link: Bytes;
+};
+
+/** Invite people */
+export type MemberInviteBody = {
+  /** 1 to 100 people */
+  people: Array<InviteeInput>;
+  /** When the links expire: by default in 30 days, at most in 90 */
+  until?: number;
+};
+
+/** Add a device key with a link */
+export type MemberJoinBody = {
+  /** The key that signs the command */
+  by: Bytes;
+  /** The new device key */
+  key: Bytes;
+  /** The new key's signature over the statement for new keys */
+  proof: Bytes;
+  /** The new key's name, such as phone */
+  device?: string;
+  /** Corrects the name in the invitation */
+  name?: string;
+};
+
+/** Add a device key with a passkey or a recovery code */
+export type MemberSignInBody = {
+  /** The key that signs the command */
+  by: Bytes;
+  /** The new device key */
+  key: Bytes;
+  /** The new key's signature over the statement for new keys */
+  proof: Bytes;
+  /** The new key's name, such as phone */
+  device?: string;
 };
 
 /** Mark notices as read */
@@ -2853,6 +2986,11 @@ export type MemberRotateKeyResult = {
   keys: Integer;
 };
 
+export type MemberJoinResult = {
+  /** The key signs nothing before `member.confirm` */
+  waits: boolean;
+};
+
 export type LinkOpenResult = {
   link: Integer;
 };
@@ -3076,6 +3214,8 @@ export type ClusterSetQuoted = {
   /** Seconds without contact until a voter is replaced; 0: never */
   auto_replace_s?: Integer;
   ballot_checks?: 'every_node' | 'receiver';
+  /** A second officer must confirm each join */
+  confirm_joins?: boolean;
 };
 
 export type CommentHideQuoted = {
@@ -3394,6 +3534,8 @@ export type ConstitutionFile = {
   text?: string;
   /** Default: the setting stays */
   reads?: 'public' | 'members';
+  /** Default: the setting stays */
+  confirm_joins?: boolean;
   default_category?: string;
   /** 30 to 365 days; default 90 */
   second_call?: Integer;
@@ -3843,6 +3985,120 @@ export type MemberKeyRemovedEvent = {
   ended: 'removed' | 'replaced';
 };
 
+/** `confirm_joins` was set */
+export type JoiningChangedEvent = {
+  type: 'joining.changed';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** A second officer must confirm each join */
+  confirm_joins: boolean;
+};
+
+/** the holder of a link says that somebody else has used the invitation */
+export type MemberDisputedEvent = {
+  type: 'member.disputed';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The member */
+  member: string;
+};
+
+/** an officer issued a link */
+export type MemberInvitedEvent = {
+  type: 'member.invited';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The member */
+  member: string;
+  /** The officer */
+  by: string;
+  /** When the link expires */
+  until: Time;
+  /** The link replaces an earlier one */
+  again: boolean;
+};
+
+/** somebody used an invitation */
+export type MemberJoinedEvent = {
+  type: 'member.joined';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The member */
+  member: string;
+  /** The first device key */
+  key: Hex;
+  /** The join is not confirmed. The event comes again when it is */
+  waits: boolean;
+};
+
+/** a spare key added a device key */
+export type MemberSignedInEvent = {
+  type: 'member.signed-in';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The member */
+  member: string;
+  /** The new device key */
+  key: Hex;
+  purpose: 'passkey' | 'code' | 'link';
+};
+
+/** a member has another spare key */
+export type MemberSpareAddedEvent = {
+  type: 'member.spare-added';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The member */
+  member: string;
+  /** The public key */
+  key: Hex;
+  /** The key's name; may be empty */
+  name: string;
+  purpose: 'passkey' | 'code' | 'link';
+};
+
+/** a spare key was removed or replaced */
+export type MemberSpareRemovedEvent = {
+  type: 'member.spare-removed';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The member */
+  member: string;
+  /** The public key */
+  key: Hex;
+  /** The key's name; may be empty */
+  name: string;
+  purpose: 'passkey' | 'code' | 'link';
+};
+
 /** there is another leader, or none; `index` is the last applied index */
 export type LeaderChangedEvent = {
   type: 'leader.changed';
@@ -3906,7 +4162,8 @@ export type NoticeAddedEvent = {
     | 'term'
     | 'restore'
     | 'act'
-    | 'manager';
+    | 'manager'
+    | 'dispute';
   /** The member who acted, or empty */
   by: string;
   /** The proposal that it is about, or empty */
@@ -4337,6 +4594,13 @@ export type Event =
   | MemberChangedEvent
   | MemberKeyAddedEvent
   | MemberKeyRemovedEvent
+  | JoiningChangedEvent
+  | MemberDisputedEvent
+  | MemberInvitedEvent
+  | MemberJoinedEvent
+  | MemberSignedInEvent
+  | MemberSpareAddedEvent
+  | MemberSpareRemovedEvent
   | LeaderChangedEvent
   | NodeChangedEvent
   | SeatTakenEvent
@@ -4459,13 +4723,25 @@ export type MemberKey = {
   name: string | null;
 };
 
+export type SpareKey = {
+  key: Hex;
+  purpose: 'passkey' | 'code' | 'link';
+  name: string | null;
+  /** A log index */
+  from: Integer;
+  /** When it was added */
+  time: Time;
+  /** Only a link expires */
+  expires: Time | null;
+};
+
 export type Member = {
   id: string;
   number: Integer;
   name: string;
   kind: 'model' | 'person' | 'service';
-  /** The oldest key in force */
-  key: Hex;
+  /** The oldest device key in force; nil before the join */
+  key: Hex | null;
   weight: Integer;
   classes: Array<string>;
   roles: Array<string>;
@@ -4474,6 +4750,17 @@ export type Member = {
   /** When the member was admitted */
   time: Time;
   model: string | null;
+  /** The member has or had a device key */
+  joined: boolean;
+  joined_at: Time | null;
+  /** The holder of a link has reported the invitation as stolen */
+  disputed: boolean;
+  /** Until the join. `waiting` is the device key that waits for `member.confirm` */
+  invitation: {
+    by: string;
+    until: Time;
+    waiting: Hex | null;
+  } | null;
 };
 
 export type Node = {
@@ -4638,6 +4925,33 @@ export type RecoveryWithdrawQuoted = {
   id: string;
 };
 
+export type MemberConfirmQuoted = {
+  /** The member */
+  id: string;
+  /** The device key whose check letters you have compared */
+  key: Hex;
+};
+
+/** Only `id` and `link` count for a member who is invited again. */
+export type Invitee = {
+  id: string;
+  /** Default: the id */
+  name?: string;
+  /** Default person */
+  kind?: 'person' | 'model' | 'service';
+  /** Default active */
+  status?: 'active' | 'applicant';
+  /** The link's public key */
+  link: Hex;
+};
+
+export type MemberInviteQuoted = {
+  /** 1 to 100 people */
+  people: Array<Invitee>;
+  /** When the links expire: by default in 30 days, at most in 90 */
+  until?: Time;
+};
+
 export type ProposalMoveQuoted = {
   /** The proposal */
   id: string;
@@ -4718,6 +5032,8 @@ export type Act = {
   'member.recover'?: MemberRecoverQuoted;
   'member.stop'?: MemberStopQuoted;
   'recovery.withdraw'?: RecoveryWithdrawQuoted;
+  'member.confirm'?: MemberConfirmQuoted;
+  'member.invite'?: MemberInviteQuoted;
   'proposal.move'?: ProposalMoveQuoted;
   'proposal.reject'?: ProposalRejectQuoted;
   'proposal.repeat'?: ProposalRepeatQuoted;
@@ -4742,7 +5058,8 @@ export type Notice = {
     | 'term'
     | 'restore'
     | 'act'
-    | 'manager';
+    | 'manager'
+    | 'dispute';
   /** The member who acted */
   by: string | null;
   /** The power that was used by hand */
@@ -5131,7 +5448,7 @@ export type Decision = {
   /** Under a constitution: it was enacted, and not replaced */
   in_force?: boolean;
   recused?: string;
-  /** While the poll was open; at most 100 */
+  /** While the poll was open; at most 1,000 joins and new links, and 100 others */
   roll_changes: Array<{
     member: string;
     what:
@@ -5143,7 +5460,11 @@ export type Decision = {
       | 'roles'
       | 'revoked'
       | 'applicant'
-      | 'historic';
+      | 'historic'
+      | 'joined'
+      | 'reinvited'
+      | 'disputed'
+      | 'recovered';
     index: Integer;
   }>;
   /** The latest one */
@@ -5445,6 +5766,7 @@ export type Reply = {
     | ConstitutionApplyResult
     | MemberAdmitResult
     | MemberRotateKeyResult
+    | MemberJoinResult
     | LinkOpenResult
     | PolicyPutResult
     | PollCloseResult
@@ -5560,6 +5882,7 @@ export type TodoItem = {
     | 'apply'
     | 'applicant'
     | 'notices'
+    | 'join'
     | 'recovery'
     | 'recover'
     | 'asks'

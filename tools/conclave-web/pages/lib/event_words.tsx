@@ -185,6 +185,18 @@ const SENTENCES: { [Type in keyof Events]?: (event: Events[Type]) => ComponentCh
       A key of {member(event.member)} was {event.ended}
     </>
   ),
+  'member.invited': (event) => (
+    <>
+      {member(event.by)} invited {member(event.member)}
+    </>
+  ),
+  'member.joined': (event) => <>{member(event.member)} joined</>,
+  'member.disputed': (event) => <>The invitation of {member(event.member)} was disputed</>,
+  'member.signed-in': (event) => <>{member(event.member)} signed in on a new device</>,
+  'member.spare-added': (event) => <>{member(event.member)} added a way to sign in</>,
+  'member.spare-removed': (event) => <>A way for {member(event.member)} to sign in has ended</>,
+  'joining.changed': (event) =>
+    event.confirm_joins ? 'A second officer must confirm each join' : 'Joins need no confirmation',
   'recovery.changed': (event) => (
     <>
       The recovery of {member(event.member)} changed ({event.change})

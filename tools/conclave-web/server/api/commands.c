@@ -4,6 +4,7 @@
 #include "common/base/memory.h"
 #include "common/codec/envelope.h"
 #include "common/json/convert.h"
+#include "common/schema/schema.h"
 #include "server/api/api.h"
 #include "server/api/job.h"
 #include "server/api/signer.h"
@@ -19,7 +20,8 @@ struct command {
     /* Points into the command. NULL: the command is malformed or too large, so nodes refuse it
      * without checking a signature. */
     const uint8_t *signature;
-    uint64_t generation; /* the access generation in which `signer` was prepared */
+    const uint8_t *named_key; /* points into the command; NULL: a device key signs it */
+    uint64_t generation;      /* the access generation in which `signer` was prepared */
     struct signer signer;
     bool passed; /* the command was passed to the cluster */
 };
@@ -40,6 +42,7 @@ static void prepare(struct command *command)
     command->envelope = envelope.bytes;
     command->cluster = envelope.cluster;
     command->signature = large ? NULL : envelope.signature.data;
+    command->named_key = schema_named_key(&envelope);
     access_prepare(access, envelope.author, &command->signer);
     envelope_close(&envelope);
 }
@@ -67,6 +70,18 @@ static bool is_for_cluster(const struct command *command)
            slice_equal(command->cluster, slice_of(hello->cluster_id, sizeof hello->cluster_id));
 }
 
+/* Checks the signature of a command that names its signer. The node decides whose key that is. */
+static bool check_named_key(struct command *command)
+{
+    if (auth_verify(command->named_key, command->envelope, command->signature)) {
+        return true;
+    }
+    command->signer.result = SIGNER_NONE;
+    job_refuse(&command->job, CONCLAVE_BAD_SIGNATURE,
+               "the signature does not verify with the key in `by`");
+    return false;
+}
+
 /* Returns whether to forward the command to the cluster. If not, sets the job's error.
  *
  * A node rate-limits a connection that sends wrong signatures, which would delay the next voters on
@@ -78,6 +93,9 @@ static bool check_signature(struct command *command, struct conclave_client *cli
     struct signer *signer = &command->signer;
     if (command->signature == NULL) {
         return true;
+    }
+    if (command->named_key != NULL) {
+        return check_named_key(command);
     }
     signer_check(signer, client, command->envelope, command->signature);
     if (signer->result == SIGNER_NOT_TOLD && problem_is_retryable(signer->code)) {
@@ -139,7 +157,10 @@ static void charge(const struct command *command)
     enum conclave_code code = command->job.code;
     bool refused = command->passed &&
                    (code == CONCLAVE_BAD_SIGNATURE || code == CONCLAVE_UNKNOWN_AUTHOR);
-    if (refused || command->signer.result == SIGNER_NONE) {
+    /* A node charges its connection for each refusal of a named key. Most are of used links, so
+     * they cost little here. */
+    bool ended = command->named_key != NULL && code != CONCLAVE_OK && !problem_is_retryable(code);
+    if (refused || ended || command->signer.result == SIGNER_NONE) {
         http_charge(command->job.gateway->http, command->request,
                     refused ? LIMIT_WEB_COST_PASSED : LIMIT_WEB_COST_WRONG);
     }

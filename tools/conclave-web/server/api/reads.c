@@ -227,6 +227,16 @@ static void start(struct read *read)
     }
 }
 
+/* Counts a key.whose that has failed towards the rate limit of the client's address. */
+static void charge(const struct read *read, struct http_request *request)
+{
+    enum conclave_code code = read->job.code;
+    if (strcmp(read->source.rule->name, "key.whose") == 0 && !problem_is_retryable(code)) {
+        http_charge(read->job.gateway->http, request,
+                    code == CONCLAVE_BAD_SIGNATURE ? LIMIT_WEB_COST_PASSED : LIMIT_WEB_COST_WRONG);
+    }
+}
+
 /* Answers all waiters that need at most the index `shown`. Returns the others. */
 static struct waiter *answer_waiters(struct read *read, uint64_t shown)
 {
@@ -241,6 +251,7 @@ static struct waiter *answer_waiters(struct read *read, uint64_t shown)
             if (read->job.code == CONCLAVE_OK) {
                 answer_with(waiter->request, read->answer);
             } else {
+                charge(read, waiter->request);
                 job_answer_failure(waiter->request, read->job.code, &read->job.failure);
             }
             memory_free(waiter);

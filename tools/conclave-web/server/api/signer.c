@@ -1,7 +1,6 @@
 /* See signer.h. */
 #include "server/api/signer.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "common/auth/dummy_key.h"
@@ -15,14 +14,6 @@ struct dated_key {
     size_t place;   /* position in the order in which the member got the keys */
 };
 
-static int compare_latest_first(const void *a, const void *b)
-{
-    const struct dated_key *left = a;
-    const struct dated_key *right = b;
-    return left->until != right->until ? (left->until < right->until ? 1 : -1)
-                                       : (left->place < right->place ? 1 : -1);
-}
-
 static role_set role_of(const char *status)
 {
     return strcmp(status, "active") == 0      ? ROLE_SET(ROLE_MEMBER)
@@ -33,19 +24,22 @@ static role_set role_of(const char *status)
 
 void signer_read_keys(struct answer member, struct signer_keys *keys)
 {
-    struct dated_key dated[LIMIT_KEYS_EVER] = {0};
+    struct dated_key dated[SIGNER_KEYS + 1] = {0}; /* the latest first, and one that drops out */
     struct answer items = answer_at(member, "keys");
-    size_t count = answer_count(items, "");
-    count = count < LIMIT_KEYS_EVER ? count : LIMIT_KEYS_EVER;
-    for (size_t i = 0; i < count; i++) {
+    size_t count = 0;
+    for (size_t i = answer_count(items, ""); i-- > 0;) {
         struct answer item = answer_item(items, i);
-        dated[i].until = answer_has(item, "until") ? answer_u64(item, "until") : UINT64_MAX;
-        dated[i].place = i;
+        uint64_t until = answer_has(item, "until") ? answer_u64(item, "until") : UINT64_MAX;
+        size_t at = count;
+        count += count < SIGNER_KEYS ? 1 : 0;
+        for (; at > 0 && dated[at - 1].until < until; at--) {
+            dated[at] = dated[at - 1];
+        }
+        dated[at] = (struct dated_key){.until = until, .place = i};
     }
-    qsort(dated, count, sizeof dated[0], compare_latest_first);
     *keys = (struct signer_keys){.exists = member.json != NULL,
                                  .roles = role_of(answer_text(member, "status"))};
-    for (size_t i = 0; i < count && keys->count < SIGNER_KEYS; i++) {
+    for (size_t i = 0; i < count; i++) {
         struct answer item = answer_item(items, dated[i].place);
         if (convert_hex_parse(answer_text(item, "key"), keys->items[keys->count],
                               AUTH_PUBLIC_KEY_BYTES)) {

@@ -1,0 +1,153 @@
+/* See invitation.h. */
+#include "governance/member/invitation.h"
+
+#include "common/schema/invitation.h"
+#include "governance/state/events.h"
+
+#define INVITATION_VERSION 1u
+#define JOINING_VERSION    1u
+
+/* The name follows these fields. */
+#define INVITATION(FIELD)  \
+    FIELD(U32, inviter)    \
+    FIELD(BYTES, link)     \
+    FIELD(U64, until_ms)   \
+    FIELD(U8, strict)      \
+    FIELD(U8, by_register) \
+    FIELD(U8, waits)       \
+    FIELD(BYTES, device)
+RECORD_FUNCTIONS(invitation, INVITATION)
+
+#define JOINING(FIELD) \
+    FIELD(U8, confirm) \
+    FIELD(U32, invited)
+RECORD_FUNCTIONS(joining, JOINING)
+
+/* --- The cluster's record --- */
+
+enum conclave_code joining_load(struct kv_transaction *transaction, struct joining *joining)
+{
+    struct key key;
+    struct slice value;
+    *joining = (struct joining){0};
+    key_begin(&key, KEY_JOINING);
+    enum conclave_code code = store_get(transaction, &key, &value);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    struct decoder decoder = decoder_of(value);
+    uint8_t version = decode_u8(&decoder);
+    joining_decode(&decoder, joining);
+    return decoder_done(&decoder) && version == JOINING_VERSION ? CONCLAVE_OK : CONCLAVE_CORRUPT;
+}
+
+static enum conclave_code joining_save(struct machine_context *context,
+                                       const struct joining *joining)
+{
+    struct key key;
+    struct buffer *record = record_begin(context, JOINING_VERSION);
+    joining_encode(record, joining);
+    key_begin(&key, KEY_JOINING);
+    return store_put(context->transaction, &key, record);
+}
+
+enum conclave_code joining_set_confirm(struct machine_context *context, bool confirm)
+{
+    const struct joining_changed_event event = {.confirm_joins = confirm};
+    struct joining joining;
+    enum conclave_code code = joining_load(context->transaction, &joining);
+    if (code != CONCLAVE_OK || (joining.confirm != 0) == confirm) {
+        return code;
+    }
+    joining.confirm = confirm ? 1 : 0;
+    code = joining_save(context, &joining);
+    return code == CONCLAVE_OK ? event_emit(context, "joining.changed", &event) : code;
+}
+
+static enum conclave_code count_invited(struct machine_context *context, bool one_more)
+{
+    struct joining joining;
+    enum conclave_code code = joining_load(context->transaction, &joining);
+    joining.invited = one_more ? joining.invited + 1 : joining.invited - 1;
+    return code == CONCLAVE_OK ? joining_save(context, &joining) : code;
+}
+
+/* --- Invitations --- */
+
+enum conclave_code invitation_load(struct kv_transaction *transaction, uint32_t member,
+                                   struct invitation *invitation)
+{
+    struct key key;
+    struct slice value;
+    key_of_u32(&key, KEY_INVITATION, member);
+    enum conclave_code code = store_get(transaction, &key, &value);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    struct decoder decoder = decoder_of(value);
+    uint8_t version = decode_u8(&decoder);
+    invitation_decode(&decoder, invitation);
+    struct slice name = decode_slice(&decoder);
+    if (!decoder_done(&decoder) || version != INVITATION_VERSION ||
+        name.size > sizeof invitation->name) {
+        return CONCLAVE_CORRUPT;
+    }
+    invitation->member = member;
+    invitation->name_size = name.size;
+    memcpy(invitation->name, name.data, name.size);
+    return CONCLAVE_OK;
+}
+
+enum conclave_code invitation_save(struct machine_context *context,
+                                   const struct invitation *invitation)
+{
+    struct key key;
+    struct key waiting;
+    bool known;
+    key_of_u32(&key, KEY_INVITATION, invitation->member);
+    key_of_u32(&waiting, KEY_JOIN_WAITING, invitation->member);
+    enum conclave_code code = store_has(context->transaction, &key, &known);
+    if (code == CONCLAVE_OK && !known) {
+        code = count_invited(context, true);
+    }
+    if (code == CONCLAVE_OK && invitation->waits) {
+        code = store_put_empty(context->transaction, &waiting);
+    }
+    struct buffer *record = record_begin(context, INVITATION_VERSION);
+    invitation_encode(record, invitation);
+    encode_slice(record, slice_of(invitation->name, invitation->name_size));
+    return code == CONCLAVE_OK ? store_put(context->transaction, &key, record) : code;
+}
+
+static enum conclave_code end_key(struct machine_context *context,
+                                  const uint8_t public_key[MEMBER_KEY_BYTES],
+                                  enum member_key_end how)
+{
+    struct access_key key;
+    enum conclave_code code = access_key_load(context->transaction, public_key, &key);
+    if (code == CONCLAVE_OK && key.ended == MEMBER_KEY_IN_FORCE) {
+        return access_key_end(context, &key, how);
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code; /* member.confirm took the record */
+}
+
+enum conclave_code invitation_end(struct machine_context *context, uint32_t member,
+                                  enum member_key_end how)
+{
+    struct invitation invitation;
+    struct key key;
+    enum conclave_code code = invitation_load(context->transaction, member, &invitation);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    code = end_key(context, invitation.waits ? invitation.device : invitation.link, how);
+    if (code == CONCLAVE_OK && invitation.waits) {
+        key_of_u32(&key, KEY_JOIN_WAITING, member);
+        code = store_remove(context->transaction, &key);
+    }
+    if (code == CONCLAVE_OK) {
+        key_of_u32(&key, KEY_INVITATION, member);
+        code = store_remove(context->transaction, &key);
+    }
+    return code == CONCLAVE_OK ? count_invited(context, false) : code;
+}

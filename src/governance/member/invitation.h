@@ -1,0 +1,58 @@
+/* The invitations of members who have not joined (docs/reference/PROTOCOL.md, "Invitations").
+ *
+ * member.invite admits a member without a device key, and issues a link (access_key.h). With the
+ * link, member.join adds the first device key. The inviter has seen the link's secret. So a join
+ * waits for member.confirm by a second officer if the cluster wants that for all joins, or if it
+ * would give more than the inviter could: an office, or a vote after an invitation by `register`.
+ */
+#ifndef GOVERNANCE_INVITATION_H
+#define GOVERNANCE_INVITATION_H
+
+#include "governance/member/access_key.h"
+
+struct invitation {
+    uint32_t member;
+    uint32_t inviter;
+    uint8_t link[MEMBER_KEY_BYTES];
+    uint64_t until_ms;
+    uint8_t strict;      /* 1: `confirm_joins` was set when the link was issued */
+    uint8_t by_register; /* 1: the inviter had only the power `register` */
+    /* A join that waits for member.confirm. Its device key has an access key's record meanwhile. */
+    uint8_t waits;
+    uint8_t device[MEMBER_KEY_BYTES];
+    char name[LIMIT_NAME_BYTES]; /* the member's corrected name */
+    size_t name_size;            /* 0: the name stays */
+};
+
+/* The cluster's setting, and its count. */
+struct joining {
+    uint8_t confirm;  /* `confirm_joins` */
+    uint32_t invited; /* members with an invitation */
+};
+
+enum conclave_code joining_load(struct kv_transaction *transaction, struct joining *joining)
+    MUST_USE;
+
+/* Sets `confirm_joins`, and sends the event if that changes it. */
+enum conclave_code joining_set_confirm(struct machine_context *context, bool confirm) MUST_USE;
+
+/* Returns NOT_FOUND if the member was never invited, has joined, or was revoked. */
+enum conclave_code invitation_load(struct kv_transaction *transaction, uint32_t member,
+                                   struct invitation *invitation) MUST_USE;
+
+/* Stores a new or changed invitation. */
+enum conclave_code invitation_save(struct machine_context *context,
+                                   const struct invitation *invitation) MUST_USE;
+
+/* Removes the member's invitation, if there is one. Ends its link and its waiting key with `how`,
+ * unless they have ended. */
+enum conclave_code invitation_end(struct machine_context *context, uint32_t member,
+                                  enum member_key_end how) MUST_USE;
+
+/* Requires `membership`, or else `register` if `*registers` is set because the command concerns
+ * only applicants. Clears `*registers` if the author has `membership`. */
+enum conclave_code invitation_require_power(struct machine_context *context,
+                                            const struct command *command, bool *registers)
+    MUST_USE;
+
+#endif

@@ -1,0 +1,235 @@
+/* The command member.invite. See invitation.h. */
+#include "common/auth/dummy_key.h"
+#include "common/base/mutant.h"
+#include "common/schema/invitation.h"
+#include "governance/group/power.h"
+#include "governance/member/invitation.h"
+#include "governance/member/member_key.h"
+#include "governance/poll/roll_change.h"
+#include "governance/state/body.h"
+#include "governance/state/daily.h"
+#include "governance/state/events.h"
+#include "governance/state/trial.h"
+
+#define INVITATION_DEFAULT_MS (UINT64_C(30) * 24 * 3600 * 1000)
+
+struct invitee {
+    struct slice id, name, kind, status, link;
+    uint32_t number; /* of a member who is invited again; otherwise 0 */
+    bool applies;    /* the invitee is or becomes an applicant */
+};
+
+struct invite {
+    const struct command *command;
+    struct invitee people[LIMIT_INVITED_AT_ONCE];
+    uint32_t count;
+    struct invitation terms; /* the fields that all invitations share */
+};
+
+/* --- Checks --- */
+
+static enum conclave_code read_invitee(struct machine_context *context, const msgpack_object *item,
+                                       struct invitee *invitee)
+{
+    static const struct codec_field fields[] = {
+        {"id", CODEC_STRING, true, offsetof(struct invitee, id), 0, 0},
+        {"name", CODEC_STRING, false, offsetof(struct invitee, name), 0, 0},
+        {"kind", CODEC_STRING, false, offsetof(struct invitee, kind), 0, 0},
+        {"status", CODEC_STRING, false, offsetof(struct invitee, status), 0, 0},
+        {"link", CODEC_BYTES, true, offsetof(struct invitee, link), MEMBER_KEY_BYTES,
+         MEMBER_KEY_BYTES},
+    };
+    *invitee = (struct invitee){.kind = slice_of_text("person"), .status = slice_of_text("active")};
+    enum conclave_code code = codec_decode_map(item, fields, sizeof fields / sizeof fields[0], true,
+                                               invitee, &context->error);
+    if (code == CONCLAVE_OK) {
+        code = check_id(context, "id", invitee->id);
+    }
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    invitee->applies = slice_is_text(invitee->status, "applicant");
+    if (!invitee->applies && !slice_is_text(invitee->status, "active")) {
+        return refuse(context, REFUSAL_INVITEE_STATUS, .value = invitee->status);
+    }
+    if (member_kind_from_name(invitee->kind) == 0) {
+        return refuse(context, REFUSAL_MEMBER_KIND, .value = invitee->kind);
+    }
+    invitee->name = invitee->name.data == NULL ? invitee->id : invitee->name;
+    return check_text(context, "name", invitee->name, 1, LIMIT_NAME_BYTES);
+}
+
+/* Finds out whether the invitee is a member already. The present status then decides which power
+ * is needed, or `register` could take the seat of an applicant who has become a voter. */
+static enum conclave_code find_member(struct machine_context *context, struct invitee *invitee)
+{
+    struct member member;
+    bool key_ended;
+    enum conclave_code code =
+        member_find(context->transaction, invitee->id, &invitee->number, &key_ended);
+    if (code == CONCLAVE_OK) {
+        code = member_load(context->transaction, invitee->number, &member);
+    }
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    if (member_has_joined(&member) && !MUTANT(joined_invited_again)) {
+        return refuse(context, REFUSAL_INVITEE_JOINED, .member = invitee->id);
+    }
+    if (!member_contributes(&member)) {
+        return refuse(context, REFUSAL_INVITEE_GONE, .member = invitee->id,
+                      .state = slice_of_text(member_status_name(member.status)));
+    }
+    invitee->applies = member.status == MEMBER_APPLICANT;
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code read_people(struct machine_context *context, const msgpack_object *people,
+                                      struct invite *invite)
+{
+    const struct slice field = slice_of_text("people");
+    invite->count = people->via.array.size;
+    if (invite->count == 0) {
+        return refuse(context, REFUSAL_FIELD_FEW, .field = field, .got = 0, .least = 1);
+    }
+    if (invite->count > LIMIT_INVITED_AT_ONCE) {
+        return refuse(context, REFUSAL_FIELD_MANY, .field = field, .got = invite->count,
+                      .limit = LIMIT_INVITED_AT_ONCE);
+    }
+    enum conclave_code code = CONCLAVE_OK;
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < invite->count; i++) {
+        struct invitee *invitee = &invite->people[i];
+        code = read_invitee(context, &people->via.array.ptr[i], invitee);
+        for (uint32_t j = 0; code == CONCLAVE_OK && j < i; j++) {
+            if (slice_equal(invite->people[j].id, invitee->id)) {
+                return refuse(context, REFUSAL_INVITEE_TWICE, .member = invitee->id);
+            }
+        }
+        code = code == CONCLAVE_OK ? find_member(context, invitee) : code;
+    }
+    return code;
+}
+
+static enum conclave_code require_power(struct machine_context *context, struct invite *invite)
+{
+    bool registers = true;
+    for (uint32_t i = 0; i < invite->count; i++) {
+        registers = registers && invite->people[i].applies;
+    }
+    enum conclave_code code = invitation_require_power(context, invite->command, &registers);
+    invite->terms.by_register = registers ? 1 : 0;
+    return code == CONCLAVE_OK && registers
+               ? daily_check(context, invite->command, DAILY_APPLICANTS, invite->count)
+               : code;
+}
+
+enum conclave_code invitation_require_power(struct machine_context *context,
+                                            const struct command *command, bool *registers)
+{
+    const struct slice all = slice_of("", 0);
+    bool allowed;
+    enum conclave_code code = power_allows(context, command, POWER_MEMBERSHIP, all, &allowed);
+    *registers = *registers && !allowed;
+    return code == CONCLAVE_OK ? power_require(context, command,
+                                               *registers ? POWER_REGISTER : POWER_MEMBERSHIP, all)
+                               : code;
+}
+
+static enum conclave_code read_terms(struct machine_context *context, uint64_t until_ms,
+                                     struct invitation *terms)
+{
+    const uint64_t now_ms = context->head.time_ms;
+    terms->until_ms = until_ms == SCHEMA_ABSENT ? now_ms + INVITATION_DEFAULT_MS : until_ms;
+    if (terms->until_ms <= now_ms || terms->until_ms - now_ms > LIMIT_INVITATION_MS) {
+        return refuse(context, REFUSAL_INVITATION_UNTIL, .time = until_ms,
+                      .limit_ms = LIMIT_INVITATION_MS);
+    }
+    struct joining joining;
+    enum conclave_code code = joining_load(context->transaction, &joining);
+    terms->strict = joining.confirm;
+    return code;
+}
+
+/* --- Changes --- */
+
+static enum conclave_code admit(struct machine_context *context, const struct invitee *invitee,
+                                uint32_t *number)
+{
+    struct member member = {.id = invitee->id,
+                            .name = invitee->name,
+                            .kind = (enum member_kind)member_kind_from_name(invitee->kind),
+                            .status = invitee->applies ? MEMBER_APPLICANT : MEMBER_ACTIVE,
+                            .weight = 1,
+                            .model = slice_of("", 0),
+                            .invited = true};
+    memcpy(member.public_key, auth_dummy_key, MEMBER_KEY_BYTES);
+    enum conclave_code code = member_insert(context, &member);
+    *number = member.number;
+    return code;
+}
+
+/* A new link can hand a seat on open rolls to somebody else, so their decisions list it. */
+static enum conclave_code renew(struct machine_context *context, uint32_t member)
+{
+    enum conclave_code code = invitation_end(context, member, MEMBER_KEY_REPLACED);
+    return code == CONCLAVE_OK ? roll_change_tell(context, member, ROLL_CHANGE_REINVITED) : code;
+}
+
+static enum conclave_code invite_one(struct machine_context *context, const struct invite *invite,
+                                     const struct invitee *invitee)
+{
+    struct invitation invitation = invite->terms;
+    invitation.member = invitee->number;
+    memcpy(invitation.link, invitee->link.data, MEMBER_KEY_BYTES);
+    enum conclave_code code = member_check_key_free(context, invitation.link);
+    if (code == CONCLAVE_OK) {
+        code = invitee->number == 0 ? admit(context, invitee, &invitation.member)
+                                    : renew(context, invitee->number);
+    }
+    struct access_key link = {.member = invitation.member,
+                              .inviter = invitation.inviter,
+                              .purpose = PURPOSE_LINK,
+                              .expires_ms = invitation.until_ms};
+    memcpy(link.public_key, invitation.link, MEMBER_KEY_BYTES);
+    if (code == CONCLAVE_OK) {
+        code = access_key_add(context, &link);
+    }
+    if (code == CONCLAVE_OK) {
+        code = invitation_save(context, &invitation);
+    }
+    const struct member_invited_event event = {.member = invitee->id,
+                                               .by = invite->command->envelope->author,
+                                               .until = invitation.until_ms,
+                                               .again = invitee->number != 0};
+    return code == CONCLAVE_OK ? event_emit(context, "member.invited", &event) : code;
+}
+
+static enum conclave_code invite_all(struct machine_context *context, void *argument)
+{
+    const struct invite *invite = argument;
+    enum conclave_code code = CONCLAVE_OK;
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < invite->count; i++) {
+        code = invite_one(context, invite, &invite->people[i]);
+    }
+    return code == CONCLAVE_OK && invite->terms.by_register
+               ? daily_count(context, invite->command, DAILY_APPLICANTS, invite->count)
+               : code;
+}
+
+enum conclave_code member_apply_invite(struct machine_context *context,
+                                       const struct command *command)
+{
+    struct member_invite_body body = {0};
+    struct invite invite = {.command = command, .terms.inviter = command->author};
+    enum conclave_code code = body_decode(context, command, &body);
+    if (code == CONCLAVE_OK) {
+        code = read_people(context, body.people, &invite);
+    }
+    if (code == CONCLAVE_OK) {
+        code = require_power(context, &invite);
+    }
+    if (code == CONCLAVE_OK) {
+        code = read_terms(context, body.until, &invite.terms);
+    }
+    return code == CONCLAVE_OK ? trial_all_or_none(context, invite_all, &invite) : code;
+}

@@ -1,0 +1,240 @@
+/* See joining.h. */
+#include "proof/audit/joining.h"
+
+#define DAY_MS UINT64_C(86400000)
+
+static const struct slice NO_GROUP = {(const uint8_t *)"", 0};
+
+static bool is(const struct audit_case *command, const char *kind)
+{
+    return slice_is_text(command->envelope->kind, kind);
+}
+
+static const msgpack_object *field(const struct audit_case *command, const char *name)
+{
+    return value_get(command->envelope->body, name);
+}
+
+static enum conclave_code object(struct audit_case *command, const char *reason)
+{
+    const struct audit_action action = audit_case_action(command);
+    return audit_action_wrong(&action, "%s", reason);
+}
+
+static enum conclave_code append(struct audit *audit, struct audit_person *person, struct slice key,
+                                 struct audit_access access)
+{
+    if (key.size != AUDIT_KEY_BYTES || audit_people_access(person, key) != NULL) {
+        return CONCLAVE_BAD_REQUEST;
+    }
+    void *grown = paged_resize(audit->people.heap, person->access,
+                               (person->access_count + 1u) * sizeof *person->access);
+    if (grown == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    memcpy(access.bytes, key.data, AUDIT_KEY_BYTES);
+    person->access = grown;
+    person->access[person->access_count++] = access;
+    return CONCLAVE_OK;
+}
+
+/* --- Invitations --- */
+
+bool audit_joining_registers(const struct audit_people *people, const msgpack_object *body)
+{
+    const msgpack_object *list = value_get(body, "people");
+    bool registers = true;
+    for (uint32_t i = 0; i < (list == NULL ? 1 : value_count(list)); i++) {
+        const msgpack_object *item = list == NULL ? body : value_item(list, i);
+        const struct audit_person *person =
+            audit_people_find(people, value_bytes(value_get(item, "id")));
+        registers =
+            registers &&
+            (person != NULL ? person->applies : value_is(value_get(item, "status"), "applicant"));
+    }
+    return registers;
+}
+
+void audit_joining_set(struct audit_people *people, const msgpack_object *map)
+{
+    const msgpack_object *value = value_get(map, "confirm_joins");
+    people->confirm_joins = value == NULL ? people->confirm_joins : value_true(value);
+}
+
+static enum conclave_code invite_one(struct audit_case *command, const msgpack_object *item,
+                                     uint64_t until_ms)
+{
+    struct audit *audit = command->audit;
+    bool bound = audit->constitution.file != NULL;
+    struct audit_person *person =
+        audit_people_find(&audit->people, value_bytes(value_get(item, "id")));
+    if (person == NULL) {
+        enum conclave_code code = audit_people_admit(&audit->people, item, &person);
+        if (code != CONCLAVE_OK) {
+            return code;
+        }
+    }
+    if (person->key_count > 0 || !audit_contributes(person)) {
+        return object(command, "it invites a member who has joined or left");
+    }
+    if (bound) {
+        audit_touch(audit, person);
+    }
+    for (uint32_t i = 0; i < person->access_count; i++) {
+        person->access[i].ended = true;
+    }
+    person->invitation.inviter = command->author->number;
+    person->invitation.strict = audit->people.confirm_joins;
+    person->invitation.by_register = bound &&
+                                     !audit_has_power(&audit->constitution, command->author,
+                                                      "membership", NO_GROUP, audit->times.now_ms);
+    const struct audit_access link = {.purpose = AUDIT_INVITATION, .expires_ms = until_ms};
+    return append(audit, person, value_bytes(value_get(item, "link")), link);
+}
+
+static enum conclave_code invite(struct audit_case *command)
+{
+    const msgpack_object *people = field(command, "people");
+    uint64_t now_ms = command->audit->times.now_ms;
+    uint64_t until_ms = value_u64(field(command, "until"), now_ms + 30 * DAY_MS);
+    enum conclave_code code = until_ms > now_ms + 90 * DAY_MS
+                                  ? object(command, "its links last longer than 90 days")
+                                  : CONCLAVE_OK;
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(people); i++) {
+        code = invite_one(command, value_item(people, i), until_ms);
+    }
+    return code;
+}
+
+/* Returns true if the member is in a group with seats or a power. */
+static bool holds_office(const struct audit *audit, const struct audit_person *person)
+{
+    const msgpack_object *file = audit->constitution.file == NULL ? NULL
+                                                                  : audit->constitution.file->map;
+    const msgpack_object *powers = value_get(file, "powers");
+    bool holds = false;
+    for (uint32_t i = 0; i < person->groups.count; i++) {
+        const char *name = person->groups.items[i];
+        holds = holds || value_get(value_get(value_get(file, "groups"), name), "seats") != NULL;
+        for (uint32_t j = 0; j < value_pairs(powers); j++) {
+            holds = holds || value_lists_text(&powers->via.map.ptr[j].val, name);
+        }
+    }
+    return holds;
+}
+
+static enum conclave_code add_first_key(struct audit_case *command, struct audit_person *person)
+{
+    person->invitation.disputed = false;
+    return audit_people_add_device(&command->audit->people, person,
+                                   value_bytes(field(command, "key")));
+}
+
+static enum conclave_code join(struct audit_case *command)
+{
+    struct audit *audit = command->audit;
+    struct audit_person *person = command->author;
+    if (!audit_contributes(person)) {
+        return object(command, "the member was neither active nor an applicant");
+    }
+    if (!audit->people.confirm_joins && !person->invitation.strict &&
+        !holds_office(audit, person) && (person->applies || !person->invitation.by_register)) {
+        return add_first_key(command, person);
+    }
+    const struct audit_access waiting = {.purpose = AUDIT_WAITING_DEVICE, .expires_ms = UINT64_MAX};
+    return append(audit, person, value_bytes(field(command, "key")), waiting);
+}
+
+static enum conclave_code confirm(struct audit_case *command)
+{
+    struct audit_person *person =
+        audit_people_find(&command->audit->people, value_bytes(field(command, "id")));
+    struct audit_access *key =
+        person == NULL ? NULL : audit_people_access(person, value_bytes(field(command, "key")));
+    if (key == NULL || key->ended || key->purpose != AUDIT_WAITING_DEVICE) {
+        return object(command, "no join with this key was waiting");
+    }
+    if (person->invitation.inviter == command->author->number) {
+        return object(command, "its author was the inviter");
+    }
+    key->ended = true;
+    return add_first_key(command, person);
+}
+
+static enum conclave_code dispute(struct audit_case *command, struct audit_access *link, bool valid)
+{
+    struct audit_person *person = command->author;
+    if (link->purpose != AUDIT_INVITATION || valid || link->disputed) {
+        return object(command, "its key was no used, replaced or expired link, or had signed one");
+    }
+    bool noticed = !person->invitation.disputed && !person->applies;
+    link->disputed = true;
+    person->invitation.disputed = true;
+    const struct audit_notice notice = {.kind = "dispute", .by = person->id};
+    return noticed && command->audit->constitution.file != NULL
+               ? audit_expect_notice(command->audit, notice)
+               : CONCLAVE_OK;
+}
+
+/* --- Spare keys --- */
+
+static enum conclave_code add_spare(struct audit_case *command)
+{
+    struct audit_person *person = command->author;
+    struct audit_access spare = {.purpose = AUDIT_PASSKEY, .expires_ms = UINT64_MAX};
+    if (value_is(field(command, "spare"), "code")) {
+        spare.purpose = AUDIT_CODE;
+    } else if (value_is(field(command, "spare"), "link")) {
+        spare.purpose = AUDIT_SIGN_IN_LINK;
+        spare.expires_ms = command->audit->times.now_ms + DAY_MS;
+    }
+    for (uint32_t i = 0; spare.purpose != AUDIT_PASSKEY && i < person->access_count; i++) {
+        person->access[i].ended |= person->access[i].purpose == spare.purpose;
+    }
+    return append(command->audit, person, value_bytes(field(command, "key")), spare);
+}
+
+/* Checks member.join, member.sign-in and member.dispute. The key `by` has signed them. */
+static enum conclave_code use_key(struct audit_case *command)
+{
+    struct audit_person *person = command->author;
+    struct audit_access *key = audit_people_access(person, value_bytes(field(command, "by")));
+    if (key == NULL || key->purpose == AUDIT_WAITING_DEVICE) {
+        return object(command, "it was signed by no link or spare key of its author");
+    }
+    bool valid = !key->ended && command->audit->times.now_ms <= key->expires_ms;
+    if (is(command, "member.dispute")) {
+        return dispute(command, key, valid);
+    }
+    bool is_link = key->purpose == AUDIT_INVITATION || key->purpose == AUDIT_SIGN_IN_LINK;
+    if (!valid || person->historic || is_link != is(command, "member.join")) {
+        return object(command, "its key had ended, or had another purpose");
+    }
+    key->ended = is_link;
+    return key->purpose == AUDIT_INVITATION
+               ? join(command)
+               : audit_people_add_device(&command->audit->people, person,
+                                         value_bytes(field(command, "key")));
+}
+
+/* --- Commands --- */
+
+bool audit_joining_concerns(const struct envelope *envelope)
+{
+    static const char *const kinds[] = {"member.confirm", "member.dispute", "member.invite",
+                                        "member.join", "member.sign-in"};
+    bool concerns = slice_is_text(envelope->kind, "member.add-key") &&
+                    value_get(envelope->body, "spare") != NULL;
+    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
+        concerns = concerns || slice_is_text(envelope->kind, kinds[i]);
+    }
+    return concerns;
+}
+
+enum conclave_code audit_joining_apply(struct audit_case *command)
+{
+    return is(command, "member.invite")    ? invite(command)
+           : is(command, "member.confirm") ? confirm(command)
+           : is(command, "member.add-key") ? add_spare(command)
+                                           : use_key(command);
+}

@@ -1,0 +1,20 @@
+/* The auditor's own rules for invitations, joining and spare keys (docs/reference/PROTOCOL.md,
+ * "Keys" and "Invitations"). */
+#ifndef AUDIT_JOINING_H
+#define AUDIT_JOINING_H
+
+#include "proof/audit/core.h"
+
+/* Returns true if the command issues or uses a link or a spare key, or confirms a join. */
+bool audit_joining_concerns(const struct envelope *envelope);
+
+/* Checks and records such a command, which was accepted. Fails as audit_record_command does. */
+enum conclave_code audit_joining_apply(struct audit_case *command) MUST_USE;
+
+/* Returns true if a member.invite or member.confirm concerns only applicants. */
+bool audit_joining_registers(const struct audit_people *people, const msgpack_object *body);
+
+/* Takes `confirm_joins` from the body of a cluster.set, or from a constitution, if it is there. */
+void audit_joining_set(struct audit_people *people, const msgpack_object *map);
+
+#endif

@@ -1,0 +1,529 @@
+/* Tests invitations, joining, spare keys and key.whose. The auditor follows every test. The
+ * statements are built from PROTOCOL.md, "Statements". */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <cmocka.h>
+#include <sodium.h>
+
+#include "unit/support/audited.h"
+
+#define DAY_MS (24 * MACHINE_HOUR_MS)
+
+/* Returns the signature by `seed` over a statement: line, cluster id, `head`, the key, `tail`. */
+static const char *sign(const char *line, struct slice head, const char *seed, const char *tail)
+{
+    struct buffer text;
+    uint8_t key[32];
+    assert_int_equal(sodium_hex2bin(key, 32, machine_real_key(seed) + 4, 64, NULL, NULL, NULL), 0);
+    buffer_init(&text, 256);
+    buffer_append(&text, line, strlen(line));
+    buffer_append(&text, audited.cluster, 16);
+    buffer_append(&text, head.data, head.size);
+    buffer_append(&text, key, sizeof key);
+    buffer_append(&text, tail, strlen(tail));
+    const char *signature = machine_signature(seed, buffer_slice(&text));
+    buffer_close(&text);
+    return signature;
+}
+
+static const char *proof(const char *member, const char *seed)
+{
+    return sign("conclave member.add-key v1\n", slice_of("", 0), seed, member);
+}
+
+static const char *whose_signature(const char *seed, uint64_t not_after_ms)
+{
+    uint8_t time[8];
+    for (unsigned i = 0; i < 8; i++) {
+        time[i] = (uint8_t)(not_after_ms >> (56 - 8 * i));
+    }
+    return sign("conclave whose v1\n", slice_of(time, sizeof time), seed, "");
+}
+
+#define WHOSE(key_, signer_, time_)                                                        \
+    "key.whose", "{'key':'%s','not_after':%llu,'signature':'%s'}", machine_real_key(key_), \
+        (unsigned long long)(time_), whose_signature(signer_, time_)
+
+static void expect_whose(const char *seed, const char *path, const char *value)
+{
+    json_t *answer = machine_ask(&audited, WHOSE(seed, seed, audited.time_ms + 1000));
+    machine_expect_at(answer, path, "%s", value);
+    json_decref(answer);
+}
+
+static void expect(const char *method, const char *params, const char *path, const char *value)
+{
+    json_t *answer = machine_ask(&audited, method, "%s", params);
+    machine_expect_at(answer, path, "%s", value);
+    json_decref(answer);
+}
+
+/* Returns the reason of a refusal, or "ok". */
+static const char *outcome(const json_t *reply)
+{
+    const char *reason = json_string_value(json_object_get(reply, "reason"));
+    return reason != NULL ? reason : json_string_value(json_object_get(reply, "code"));
+}
+
+#define EXPECT(outcome_, ...) \
+    assert_string_equal(outcome(machine_submit(&audited, __VA_ARGS__)), outcome_)
+
+static const char *invite_as(const char *officer, const char *id, const char *link,
+                             const char *more)
+{
+    return outcome(machine_submit(&audited, officer, "member.invite",
+                                  "{'people':[{'id':'%s','name':'Mira Primer','link':'%s'%s}]}", id,
+                                  machine_real_key(link), more));
+}
+
+static void invite(const char *id, const char *link)
+{
+    assert_string_equal(invite_as("chair", id, link, ""), "ok");
+}
+
+/* Adds the device key `device` with the key `by`. Afterwards `device` signs for the member. */
+static const char *enter(const char *kind, const char *member, const char *by, const char *device)
+{
+    machine_sign_with(&audited, member, by);
+    const json_t *reply =
+        machine_submit(&audited, member, kind, "{'by':'%s','key':'%s','proof':'%s'}",
+                       machine_real_key(by), machine_real_key(device), proof(member, device));
+    machine_sign_with(&audited, member, device);
+    return outcome(reply);
+}
+
+#define JOIN(outcome_, ...)    assert_string_equal(enter("member.join", __VA_ARGS__), outcome_)
+#define SIGN_IN(outcome_, ...) assert_string_equal(enter("member.sign-in", __VA_ARGS__), outcome_)
+
+static const char *dispute(const char *member, const char *link)
+{
+    machine_sign_with(&audited, member, link);
+    return outcome(
+        machine_submit(&audited, member, "member.dispute", "{'by':'%s'}", machine_real_key(link)));
+}
+
+static const char *add_spare(const char *member, const char *purpose, const char *seed)
+{
+    return outcome(machine_submit(&audited, member, "member.add-key",
+                                  "{'key':'%s','proof':'%s','spare':'%s'}", machine_real_key(seed),
+                                  proof(member, seed), purpose));
+}
+
+static const char *confirm(const char *officer, const char *device)
+{
+    return outcome(machine_submit(&audited, officer, "member.confirm", "{'id':'mira','key':'%s'}",
+                                  machine_real_key(device)));
+}
+
+static void open_poll(const char *id)
+{
+    machine_ok(&audited, "chair", "poll.open",
+               "{'id':'%s','title':'Lunch','closes_at':%llu,"
+               "'questions':[{'id':'q','title':'Q','policy':'simple-majority'}]}",
+               id, (unsigned long long)(audited.time_ms + DAY_MS));
+}
+
+#define BALLOT "ballot.cast", "{'poll':'p','answers':[{'q':'q','a':'yes'}]}"
+
+/* Lets time pass. Log time follows only with an entry. */
+static void wait_for(uint64_t ms)
+{
+    audited.time_ms += ms;
+    (void)machine_submit(&audited, "dee", "notice.acknowledge", "{'through':1}");
+}
+
+/* --- Joining --- */
+
+static void an_invitee_is_on_the_roll_joins_and_votes(void **state)
+{
+    (void)state;
+    invite("mira", "link");
+    open_poll("p");
+    expect("poll.get", "{'id':'p'}", "roll.heads", "6");
+    expect("member.get", "{'id':'mira'}", "key", "null");
+    expect("member.get", "{'id':'mira'}", "kind", "'person'");
+    expect("member.list", "{'invited':true}", "items.0.invitation",
+           "{'by':'chair','until':2593000000,'waiting':null}");
+    expect("cluster.get", "{}", "counts.invited", "1");
+    expect_whose("link", "name", "'Mira Primer'");
+    expect_whose("link", "inviter.id", "'chair'");
+    expect_whose("link", "poll", "{'id':'p','title':'Lunch','closes_at':87400000}");
+    machine_sign_with(&audited, "mira", "link");
+    EXPECT("command_forged", "mira", BALLOT);
+    EXPECT("ok", "mira", "member.join",
+           "{'by':'%s','key':'%s','proof':'%s','name':'Mira P.','device':'phone'}",
+           machine_real_key("link"), machine_real_key("phone"), proof("mira", "phone"));
+    EXPECT("command_forged", "mira", BALLOT);
+    JOIN("signer_ended", "mira", "link", "thief");
+    machine_sign_with(&audited, "mira", "phone");
+    EXPECT("ok", "mira", BALLOT);
+    expect("member.get", "{'id':'mira'}", "name", "'Mira P.'");
+    expect("member.get", "{'id':'mira'}", "joined_at", "1000000");
+    expect("member.get", "{'id':'mira'}", "keys.0.name", "'phone'");
+    expect("member.list", "{'invited':true}", "items", "[]");
+    expect("cluster.get", "{}", "counts.invited", "0");
+    expect_whose("link", "state", "'used'");
+    expect_whose("link", "poll", "null");
+    expect_whose("phone", "purpose", "'device'");
+    assert_string_equal(invite_as("chair", "mira", "second", ""), "invitee_joined");
+    assert_string_equal(invite_as("chair", "ann", "second", ""), "invitee_joined");
+}
+
+static void a_link_works_only_for_its_member(void **state)
+{
+    (void)state;
+    invite("mira", "link");
+    invite("ben", "other");
+    JOIN("signer_unknown", "ben", "link", "phone");
+    JOIN("signer_unknown", "ann", "link", "phone");
+    JOIN("signer_unknown", "mira", "stranger", "phone");
+    JOIN("signer_purpose", "bob", "bob", "phone");
+    SIGN_IN("signer_purpose", "mira", "link", "phone");
+    machine_sign_with(&audited, "mira", "stranger");
+    EXPECT("command_forged", "mira", "member.join", "{'by':'%s','key':'%s','proof':'%s'}",
+           machine_real_key("link"), machine_real_key("phone"), proof("mira", "phone"));
+    machine_sign_with(&audited, "mira", "link");
+    EXPECT("proof_wrong", "mira", "member.join", "{'by':'%s','key':'%s','proof':'%s'}",
+           machine_real_key("link"), machine_real_key("phone"), proof("ben", "phone"));
+    JOIN("member_had_key", "mira", "link", "link");
+    JOIN("ok", "mira", "link", "phone");
+}
+
+static void a_list_is_invited_whole_or_not_at_all(void **state)
+{
+    (void)state;
+#define TWO(second_, link_)                                                     \
+    "chair", "member.invite",                                                   \
+        "{'people':[{'id':'a','link':'%s'},{'id':'" second_ "','link':'%s'}]}", \
+        machine_real_key("one"), machine_real_key(link_)
+    machine_refused(&audited, "duplicate_key", TWO("b", "one"));
+    machine_refused(&audited, "duplicate_key", TWO("b", "ann"));
+    machine_refused(&audited, "duplicate_id", TWO("a", "two"));
+    machine_refused(&audited, "duplicate_id", TWO("ann", "two"));
+    machine_refused(&audited, "bad_request", "chair", "member.invite", "{'people':[]}");
+    assert_string_equal(invite_as("ann", "a", "one", ""), "author_not_chair");
+    assert_string_equal(invite_as("chair", "a", "one", ",'status':'historic'"), "invitee_status");
+    EXPECT("invitation_until", "chair", "member.invite",
+           "{'people':[{'id':'a','link':'%s'}],'until':%llu}", machine_real_key("one"),
+           (unsigned long long)(audited.time_ms + 90 * DAY_MS + 1));
+    machine_ok(&audited, TWO("b", "two"));
+    expect("cluster.get", "{}", "counts.members", "7");
+}
+
+static void links_expire_and_are_replaced(void **state)
+{
+    (void)state;
+    invite("mira", "first");
+    wait_for(30 * DAY_MS);
+    expect_whose("first", "state", "'valid'");
+    wait_for(1);
+    expect_whose("first", "state", "'expired'");
+    JOIN("link_expired", "mira", "first", "phone");
+    assert_string_equal(
+        invite_as("chair", "mira", "second", ",'kind':'model','status':'applicant'"), "ok");
+    expect("member.get", "{'id':'mira'}", "status", "'active'");
+    expect("member.get", "{'id':'mira'}", "kind", "'person'");
+    expect_whose("first", "state", "'replaced'");
+    machine_ok(&audited, "chair", "member.update", "{'id':'mira','status':'suspended'}");
+    JOIN("invitee_gone", "mira", "second", "phone");
+    machine_ok(&audited, "chair", "member.revoke", "{'id':'mira'}");
+    JOIN("signer_ended", "mira", "second", "phone");
+    expect_whose("second", "state", "'ended'");
+    expect("cluster.get", "{}", "counts.invited", "0");
+    assert_string_equal(invite_as("chair", "mira", "third", ""), "invitee_gone");
+}
+
+static void a_decision_lists_new_links_joins_and_disputes(void **state)
+{
+    (void)state;
+    invite("mira", "mailed");
+    open_poll("p");
+    assert_string_equal(dispute("mira", "mailed"), "link_unused");
+    invite("mira", "kept");
+    JOIN("ok", "mira", "kept", "thief");
+    EXPECT("ok", "mira", BALLOT);
+    assert_string_equal(dispute("mira", "mailed"), "ok");
+    assert_string_equal(dispute("mira", "mailed"), "link_disputed_already");
+    assert_string_equal(dispute("mira", "kept"), "ok");
+    open_poll("later");
+    expect("member.get", "{'id':'mira'}", "disputed", "true");
+    expect("notice.list", "{}", "items.0.kind", "'dispute'");
+    expect("notice.list", "{'after':'1'}", "items", "[]");
+    expect("todo", "{'member':'bob'}", "items.2.kind", "'notices'");
+    EXPECT("ok", "bob", "notice.acknowledge", "{'through':1}");
+    machine_ok(&audited, "chair", "poll.close", "{'id':'p'}");
+    machine_ok(&audited, "chair", "poll.close", "{'id':'later'}");
+    const char *decision = "{'poll':'p','question':'q'}";
+    expect("decision.get", decision, "roll_changes.0.what", "'reinvited'");
+    expect("decision.get", decision, "roll_changes.1.what", "'joined'");
+    expect("decision.get", decision, "roll_changes.2.what", "'disputed'");
+    expect("decision.get", decision, "tally.yes.0", "1");
+    expect("decision.get", "{'poll':'later','question':'q'}", "roll_changes", "[]");
+}
+
+static void many_joins_hide_no_dispute(void **state)
+{
+    (void)state;
+    invite("mira", "link0");
+    open_poll("p");
+    for (unsigned i = 1; i <= 120; i++) {
+        char link[16];
+        (void)snprintf(link, sizeof link, "link%u", i);
+        invite("mira", link);
+    }
+    assert_string_equal(dispute("mira", "link0"), "ok");
+    machine_ok(&audited, "chair", "poll.close", "{'id':'p'}");
+    expect("decision.get", "{'poll':'p','question':'q'}", "roll_changes.120.what", "'disputed'");
+}
+
+static void strict_joining_needs_a_second_officer(void **state)
+{
+    (void)state;
+    machine_ok(&audited, "chair", "member.update", "{'id':'ann','add_roles':['chair']}");
+    machine_ok(&audited, "chair", "cluster.set", "{'confirm_joins':true}");
+    invite("mira", "first");
+    JOIN("ok", "mira", "first", "thief");
+    machine_expect_at(audited.replies, "0.result", "{'waits':true}");
+    invite("mira", "second");
+    expect_whose("thief", "state", "'replaced'");
+    machine_ok(&audited, "chair", "cluster.set", "{'confirm_joins':false}");
+    JOIN("ok", "mira", "second", "phone");
+    expect_whose("phone", "state", "'waiting'");
+    open_poll("p");
+    EXPECT("command_forged", "mira", BALLOT);
+    expect("todo", "{'member':'ann'}", "items.1.kind", "'join'");
+    assert_string_equal(confirm("chair", "phone"), "join_own_invitation");
+    assert_string_equal(confirm("bob", "phone"), "author_not_chair");
+    assert_string_equal(confirm("ann", "thief"), "join_not_waiting");
+    assert_string_equal(confirm("ann", "phone"), "ok");
+    assert_string_equal(confirm("ann", "phone"), "join_not_waiting");
+    expect_whose("phone", "state", "'valid'");
+    EXPECT("ok", "mira", BALLOT);
+}
+
+/* --- Powers --- */
+
+/* `chair` is the clerk, and ann and bob are the board (audited.c). */
+#define OFFICES                                              \
+    "'groups':{'registry':{'initial':['cy']},'tenants':{}}," \
+    "'powers':{'register':['registry'],'group:tenants':['clerk']"
+
+static void nobody_gets_an_office_before_joining(void **state)
+{
+    (void)state;
+    invite("mira", "link");
+    EXPECT("not_joined", "chair", "member.update", "{'id':'mira','add_roles':['chair']}");
+    EXPECT("not_joined", "ann", "delegation.set", "{'to':'mira'}");
+    audited_adopt(OFFICES ",'rules':['clerk','board'],'membership':['board','clerk']}");
+    EXPECT("not_joined", "chair", "group.add", "{'group':'board','members':['mira']}");
+    EXPECT("not_joined", "chair", "member.update", "{'id':'mira','add_classes':['board']}");
+    EXPECT("ok", "chair", "group.add", "{'group':'tenants','members':['mira']}");
+    audited_adopt(OFFICES
+                  ",'rules':['clerk','board'],'membership':['board','clerk'],'nodes':['tenants']}");
+    JOIN("ok", "mira", "link", "phone");
+    expect_whose("phone", "state", "'waiting'");
+    assert_string_equal(confirm("cy", "phone"), "power_missing");
+    assert_string_equal(confirm("bob", "phone"), "ok");
+}
+
+static void register_reaches_no_seat_of_a_voter(void **state)
+{
+    (void)state;
+    audited_adopt(OFFICES ",'rules':['clerk','board'],'membership':['board']}");
+    assert_string_equal(invite_as("cy", "mira", "first", ""), "power_missing");
+    assert_string_equal(invite_as("cy", "mira", "first", ",'status':'applicant'"), "ok");
+    assert_string_equal(invite_as("cy", "mira", "second", ""), "ok");
+    EXPECT("ok", "bob", "member.update", "{'id':'mira','status':'active'}");
+    assert_string_equal(invite_as("cy", "mira", "third", ",'status':'applicant'"), "power_missing");
+    JOIN("ok", "mira", "second", "phone");
+    expect_whose("phone", "state", "'waiting'");
+    assert_string_equal(dispute("mira", "first"), "ok");
+    for (unsigned i = 2; i <= 100; i++) {
+        char link[16];
+        (void)snprintf(link, sizeof link, "link%u", i);
+        assert_string_equal(invite_as("cy", "ben", link, ",'status':'applicant'"),
+                            i < 100 ? "ok" : "register_day_full");
+    }
+}
+
+static void only_the_file_decides_who_invites_and_how(void **state)
+{
+    (void)state;
+    audited_adopt(OFFICES ",'nodes':['clerk']},'confirm_joins':true");
+    assert_string_equal(invite_as("chair", "mira", "link", ""), "power_only_by_effect");
+    EXPECT("power_only_in_file", "chair", "cluster.set", "{'confirm_joins':false}");
+    expect("cluster.get", "{}", "confirm_joins", "true");
+    assert_string_equal(invite_as("cy", "mira", "link", ",'status':'applicant'"), "ok");
+    JOIN("ok", "mira", "link", "phone");
+    expect_whose("phone", "state", "'waiting'");
+}
+
+/* --- Spare keys --- */
+
+static void a_spare_key_only_adds_device_keys(void **state)
+{
+    (void)state;
+    open_poll("p");
+    assert_string_equal(add_spare("ann", "passkey", "passkey"), "ok");
+    assert_string_equal(add_spare("ann", "code", "old"), "ok");
+    assert_string_equal(add_spare("ann", "code", "code"), "ok");
+    assert_string_equal(add_spare("ann", "device", "other"), "spare_purpose");
+    expect("member.get", "{'id':'ann'}", "spares.1.purpose", "'code'");
+    machine_sign_with(&audited, "ann", "code");
+    EXPECT("command_forged", "ann", BALLOT);
+    assert_string_equal(add_spare("ann", "passkey", "other"), "command_forged");
+    assert_string_equal(dispute("ann", "code"), "signer_purpose");
+    JOIN("signer_purpose", "ann", "code", "phone");
+    SIGN_IN("signer_ended", "ann", "old", "phone");
+    SIGN_IN("ok", "ann", "code", "phone");
+    SIGN_IN("ok", "ann", "code", "tablet");
+    EXPECT("ok", "ann", BALLOT);
+    EXPECT("ok", "ann", "member.remove-key", "{'key':'%s'}", machine_real_key("code"));
+    EXPECT("key_not_in_force", "bob", "member.remove-key", "{'key':'%s'}",
+           machine_real_key("passkey"));
+    SIGN_IN("signer_ended", "ann", "code", "laptop");
+    machine_ok(&audited, "chair", "member.revoke", "{'id':'ann'}");
+    SIGN_IN("signer_ended", "ann", "passkey", "laptop");
+    expect("member.get", "{'id':'ann'}", "spares", "[]");
+}
+
+static void a_sign_in_link_works_once_within_a_day(void **state)
+{
+    (void)state;
+    assert_string_equal(add_spare("ann", "link", "late"), "ok");
+    wait_for(DAY_MS + 1);
+    JOIN("link_expired", "ann", "late", "phone");
+    machine_sign_with(&audited, "ann", "ann");
+    assert_string_equal(add_spare("ann", "link", "link"), "ok");
+    JOIN("ok", "ann", "link", "phone");
+    JOIN("signer_ended", "ann", "link", "tablet");
+    assert_string_equal(dispute("ann", "link"), "signer_purpose");
+}
+
+static void signing_in_ends_the_oldest_key_and_has_limits(void **state)
+{
+    (void)state;
+    char seed[16];
+    for (unsigned i = 0; i <= 16; i++) {
+        (void)snprintf(seed, sizeof seed, "spare%u", i);
+        assert_string_equal(add_spare("ann", "passkey", seed), i < 16 ? "ok" : "spares_full");
+    }
+    for (unsigned i = 1; i <= 49; i++) {
+        (void)snprintf(seed, sizeof seed, "device%u", i);
+        SIGN_IN(i <= 48 ? "ok" : "keys_day_full", "ann", "spare0", seed);
+        expect_whose("ann", "state", i < 16 ? "'valid'" : "'replaced'");
+    }
+    /* More keys than state machine version 4 allows. */
+    for (unsigned i = 49; i <= 300; i++) {
+        wait_for(MACHINE_HOUR_MS * (i == 49 ? 24 : 1));
+        (void)snprintf(seed, sizeof seed, "device%u", i);
+        SIGN_IN("ok", "ann", "spare0", seed);
+    }
+    /* device285 is the oldest key in force, so device29 is the 256th of those that ended last. */
+    machine_sign_with(&audited, "ann", "device29");
+    EXPECT("key_ended", "ann", BALLOT);
+    machine_sign_with(&audited, "ann", "device28");
+    EXPECT("command_forged", "ann", BALLOT);
+}
+
+/* --- Doors --- */
+
+static void only_the_holder_learns_whose_a_key_is(void **state)
+{
+    (void)state;
+    invite("mira", "link");
+    uint64_t now_ms = audited.time_ms;
+    machine_ask_refused(&audited, CONCLAVE_BAD_SIGNATURE, WHOSE("link", "ann", now_ms));
+    machine_ask_refused(&audited, CONCLAVE_BAD_SIGNATURE, WHOSE("stranger", "ann", now_ms));
+    machine_ask_refused(&audited, CONCLAVE_NOT_FOUND, WHOSE("stranger", "stranger", now_ms));
+    machine_ask_refused(&audited, CONCLAVE_EXPIRED, WHOSE("link", "link", now_ms - 1));
+    machine_ask_refused(&audited, CONCLAVE_NOT_AFTER_TOO_FAR,
+                        WHOSE("link", "link", now_ms + 900001));
+    json_decref(machine_ask(&audited, WHOSE("link", "link", now_ms + 900000)));
+}
+
+/* Expects a node to keep a join out of the log for this reason, or to pass it on ("ok"). */
+static void expect_screened(const char *expected, const char *member, const char *by,
+                            uint64_t now_ms)
+{
+    struct kv_transaction *transaction;
+    struct buffer command;
+    struct buffer packed;
+    json_t *body = machine_json("{'by':'%s','key':'%s','proof':'%s'}", machine_real_key(by),
+                                machine_real_key("tablet"), proof(member, "tablet"));
+    buffer_init(&command, LIMIT_FRAME_BYTES);
+    buffer_init(&packed, LIMIT_FRAME_BYTES);
+    machine_command(&audited, &command, member, NULL, now_ms + 1000, "member.join", body);
+    assert_int_equal(kv_begin(audited.stores[0], false, &transaction), CONCLAVE_OK);
+    assert_int_equal(machine_screen(transaction, now_ms, buffer_slice(&command), &packed),
+                     CONCLAVE_OK);
+    kv_abort(transaction);
+    json_t *reply = packed.size == 0 ? NULL : machine_unpack(buffer_slice(&packed));
+    assert_string_equal(reply == NULL ? "ok" : outcome(reply), expected);
+    json_decref(reply);
+    json_decref(body);
+    buffer_close(&command);
+    buffer_close(&packed);
+}
+
+static void a_join_that_would_fail_needs_no_log_entry(void **state)
+{
+    (void)state;
+    invite("mira", "link");
+    uint64_t now_ms = audited.time_ms;
+    expect_screened("ok", "mira", "link", now_ms + 29 * DAY_MS);
+    expect_screened("link_expired", "mira", "link", now_ms + 31 * DAY_MS);
+    expect_screened("signer_unknown", "ann", "link", now_ms);
+    expect_screened("signer_unknown", "nobody", "link", now_ms);
+    JOIN("ok", "mira", "link", "phone");
+    expect_screened("signer_ended", "mira", "link", now_ms);
+}
+
+static void version_4_knows_none_of_it(void **state)
+{
+    (void)state;
+    machine_audit_open(&audited, NULL, 4);
+    assert_string_equal(invite_as("chair", "mira", "link", ""), "kind_unknown");
+    assert_string_equal(add_spare("chair", "code", "code"), "field_unknown");
+    EXPECT("field_unknown", "chair", "cluster.set", "{'confirm_joins':true}");
+    EXPECT("kind_unknown", "chair", "member.dispute", "{'by':'%s'}", machine_real_key("link"));
+    expect_screened("kind_unknown", "chair", "link", audited.time_ms);
+    expect_whose("chair", "member", "'chair'");
+    machine_audit_finish(&audited);
+    machine_close(&audited);
+}
+
+static int finish(void **state)
+{
+    machine_audit_finish(&audited);
+    return audited_tear_down(state);
+}
+
+#define TEST(name_) cmocka_unit_test_setup_teardown(name_, audited_set_up, finish)
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST(an_invitee_is_on_the_roll_joins_and_votes),
+        TEST(a_link_works_only_for_its_member),
+        TEST(a_list_is_invited_whole_or_not_at_all),
+        TEST(links_expire_and_are_replaced),
+        TEST(a_decision_lists_new_links_joins_and_disputes),
+        TEST(many_joins_hide_no_dispute),
+        TEST(strict_joining_needs_a_second_officer),
+        TEST(nobody_gets_an_office_before_joining),
+        TEST(register_reaches_no_seat_of_a_voter),
+        TEST(only_the_file_decides_who_invites_and_how),
+        TEST(a_spare_key_only_adds_device_keys),
+        TEST(a_sign_in_link_works_once_within_a_day),
+        TEST(signing_in_ends_the_oldest_key_and_has_limits),
+        TEST(only_the_holder_learns_whose_a_key_is),
+        TEST(a_join_that_would_fail_needs_no_log_entry),
+        cmocka_unit_test(version_4_knows_none_of_it),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
