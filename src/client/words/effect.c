@@ -237,8 +237,8 @@ static const struct named_field {
     const char *key;
     enum words_object object;
 } named_fields[] = {
-    {"decision.", "poll", WORDS_POLL},         {"member.", "id", WORDS_MEMBER},
-    {"group.", "members", WORDS_MEMBER},       {"group.", "group", WORDS_GROUP},
+    {"decision.", "poll", WORDS_POLL},         {"member.", "id", WORDS_SUBJECT},
+    {"group.", "members", WORDS_SUBJECT},      {"group.", "group", WORDS_GROUP},
     {"meeting.", "id", WORDS_MEETING},         {"poll.", "id", WORDS_POLL},
     {"proposal.", "id", WORDS_PROPOSAL},       {"task.", "owner", WORDS_MEMBER},
     {"proposal.transfer", "to", WORDS_MEMBER},

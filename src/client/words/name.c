@@ -1,11 +1,11 @@
 /* See name.h. */
 #include "client/words/name.h"
 
-#include "client/words/words.h"
+#include "client/words/time.h"
 
 struct names {
     struct source *source;
-    json_t *known; /* by "METHOD ID", so that a list asks once for each object */
+    json_t *known; /* by kind of object and id, so that a list asks once for each object */
     struct names *outer;
 };
 
@@ -18,6 +18,7 @@ static const struct lookup {
     bool is_quoted;
 } lookups[] = {
     [WORDS_MEMBER] = {"member.get", "id", "name", false},
+    [WORDS_SUBJECT] = {"member.get", "id", "name", false},
     [WORDS_GROUP] = {"group.get", "group", "title", false},
     [WORDS_PROPOSAL] = {"proposal.get", "id", "title", true},
     [WORDS_POLL] = {"poll.get", "id", "title", true},
@@ -46,6 +47,21 @@ bool words_have_names(void)
     return current != NULL;
 }
 
+/* Returns the name of a member. If it might also mean another one, adds what tells them apart. */
+static const char *distinct_name(struct answer member)
+{
+    const char *name = answer_text(member, "name");
+    struct answer bearers = source_ask(current->source, "member.list",
+                                       PARAMS(param_text("named", name), param_number("limit", 2)),
+                                       .scope = member.scope, .is_quiet = true);
+    if (name[0] == '\0' || (answer_count(bearers, "items") == 1 && !answer_has(bearers, "more"))) {
+        return name;
+    }
+    return words_say(member.scope, "text.namesake", "name", name, "date",
+                     words_day(member.scope, answer_u64(member, "time"), 0, false), "number",
+                     answer_text(member, "number"));
+}
+
 /* Returns "" if the object has no name. A name is an ornament, so a failed query fails nothing. */
 static const char *ask(struct scope *scope, const struct lookup *lookup, const char *id)
 {
@@ -54,8 +70,10 @@ static const char *ask(struct scope *scope, const struct lookup *lookup, const c
     struct answer found = source_ask(current->source, lookup->method,
                                      PARAMS(param_text(lookup->param, id)), .scope = &round,
                                      .is_quiet = true);
+    const char *name = scope_safe(scope, lookup == &lookups[WORDS_SUBJECT]
+                                             ? distinct_name(found)
+                                             : answer_text(found, lookup->field));
     current->source->code = before;
-    const char *name = scope_safe(scope, answer_text(found, lookup->field));
     scope_clear(&round);
     return name;
 }
@@ -66,7 +84,7 @@ const char *words_name(struct scope *scope, enum words_object object, const char
         return words_label(id);
     }
     const struct lookup *lookup = &lookups[object];
-    const char *key = scope_join(scope, " ", lookup->method, id);
+    const char *key = scope_format(scope, "%d %s", (int)object, id);
     const char *name = json_string_value(json_object_get(current->known, key));
     if (name == NULL) {
         name = ask(scope, lookup, id);

@@ -7,6 +7,8 @@
 
 enum words_object {
     WORDS_MEMBER,
+    WORDS_SUBJECT, /* a member whom a vote is about. Another member's name must not mislead voters
+                    */
     WORDS_GROUP,
     WORDS_PROPOSAL,
     WORDS_POLL,
