@@ -18,8 +18,9 @@
 static const struct args_option new_options[] = {
     {.name = "template",
      .argument = "NAME",
-     .help = "The template: team (default), apache, association, cncf, debian, governor, hive, "
-             "kubernetes, nodejs, python or rust"},
+     .help =
+         "The template: team (default), apache, association, club, cncf, debian, governor, hive, "
+         "kubernetes, nodejs, python or rust"},
     ARGS_END};
 
 static const struct args_option show_options[] = {

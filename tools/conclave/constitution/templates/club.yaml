@@ -1,0 +1,63 @@
+# The rules of a club with an elected board. The board invites people and runs daily affairs, and
+# all members decide proposals. Each use of a power is a notice to all members.
+#
+# A board that invites could invent a majority. If you fear that, give it `register` instead of
+# `membership`, and vote on applicants as the template `association` does.
+#
+# Admit your members first, and change the places that are marked with EDIT. `initial` lists the ids
+# of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains the format.
+# See what the file would do before you adopt it:  conclave constitution plan FILE
+
+title: Rules of the club # EDIT
+reads: members
+default_category: proposal
+
+groups:
+  board: {title: Board, seats: 3, term: 730d, holdover: 90d, initial: []} # EDIT
+
+powers:
+  membership: [board]
+  recover: [board]
+  polls: [board]
+  meetings: [board]
+  moderate: [board]
+  nodes: [board]
+
+recovery: {officers: 2, wait: 7d} # for members who have lost access
+
+policies:
+  majority: {title: Majority, method: yesno, pass: [1, 2, ">"], quorum: [1, 4, heads]}
+  two-thirds: {title: Two thirds, method: yesno, pass: [2, 3, ">="], quorum: [1, 4, heads]}
+  choice: {title: Choice, method: approval} # for straw polls
+  ranking: {title: Ranking, method: stv}
+
+tracks:
+  proposal:
+    title: Proposal
+    categories: [proposal]
+    managers: [author]
+    steps:
+      - {name: discussion, kind: discussion, at_least: 3d, at_most: 7d, late: next}
+      - {name: vote, kind: vote, by: [members], policy: majority, open_for: 7d}
+
+  elect: # possible in the last quarter of a term, or if a seat is vacant
+    title: Elect to the board
+    effects: [{group.elect: {group: board, members: [$member]}}]
+    steps: [{name: vote, kind: vote, by: [members], policy: majority, open_for: 7d}]
+
+  recall:
+    title: Recall from the board
+    effects: [{group.remove: {group: board, members: [$member]}}]
+    steps: [{name: vote, kind: vote, by: [members], policy: two-thirds, open_for: 7d}]
+
+  membership: # the members undo what the board did, or act in its place
+    title: Change a membership
+    may: [membership, recover, member.revoke]
+    steps: [{name: vote, kind: vote, by: [members], policy: two-thirds, open_for: 7d}]
+
+  amend:
+    title: Change the rules
+    may: [rules]
+    steps:
+      - {name: discussion, kind: discussion, at_least: 14d, at_most: 14d, late: next}
+      - {name: vote, kind: vote, by: [members], policy: two-thirds, open_for: 7d}
