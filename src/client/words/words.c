@@ -1,6 +1,7 @@
 /* See words.h. */
 #include "client/words/words.h"
 
+#include <stdlib.h>
 #include <string.h>
 #include <utf8proc.h>
 
@@ -116,6 +117,14 @@ const char *words_sentences_array(struct scope *scope, const char *const *texts)
         builder_add_item(&sentences, " ", words_sentence(scope, *texts));
     }
     return sentences.text;
+}
+
+const char *words_folded(struct scope *scope, const char *text)
+{
+    utf8proc_uint8_t *folded = utf8proc_NFKC_Casefold((const utf8proc_uint8_t *)text);
+    const char *copy = scope_format(scope, "%s", folded == NULL ? text : (const char *)folded);
+    free(folded);
+    return copy;
 }
 
 const char *words_note(struct scope *scope, const char *text, const char *note)

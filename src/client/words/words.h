@@ -54,6 +54,9 @@ const char *words_number(struct answer answer, const char *path);
 const char *words_capital(struct scope *scope, const char *text);
 const char *words_sentence(struct scope *scope, const char *text);
 
+/* Returns the same text for texts that differ only in letter case or normal form. */
+const char *words_folded(struct scope *scope, const char *text);
+
 /* Returns "text (note)", or only the text if the note is "". */
 const char *words_note(struct scope *scope, const char *text, const char *note);
 

@@ -15,7 +15,7 @@ _conclave() {
     done
     path=${found[0]:-}${found[1]:+/${found[1]}}
     case ${found[0]:-} in
-    todo|vote|delegate|tally|search|report|insight|notify|calendar|mcp|status|top|watch|init|restore|receipt|verify|audit|witness|request|log|export|help|version|completion) path=${found[0]} ;;
+    todo|vote|delegate|tally|search|report|insight|notify|calendar|mcp|invite|join|status|top|watch|init|restore|receipt|verify|audit|witness|request|log|export|help|version|completion) path=${found[0]} ;;
     esac
     case $previous in
     --key|-k|--file|--out|--ca|--cert|--cert-key|--dir)
@@ -24,7 +24,7 @@ _conclave() {
     esac
     options=' --endpoint --key --passphrase-fd --ca --cert --cert-key --timeout --json --stale --no-color --quiet --help --version'
     case $path in
-    '') words="todo poll vote delegate tally decision ballot proposal track task policy constitution import comment meeting search report insight notify calendar mcp member group notice key status top watch cluster init certs backup restore receipt verify audit witness request log export help version completion" ;;
+    '') words="todo poll vote delegate tally decision ballot proposal track task policy constitution import comment meeting search report insight notify calendar mcp invite join member group notice key status top watch cluster init certs backup restore receipt verify audit witness request log export help version completion" ;;
     poll) words="open extend close cancel withdraw waiting list show roll" ;;
     poll/open) options+=" --title --description --question --proposal --option --candidate --winners --none --order --policy --for --until --group --class --category --delegation --delegation-steps --file" ;;
     poll/extend) options+=" --for --until --reason" ;;
@@ -97,6 +97,8 @@ _conclave() {
     notify) options+=" --command --mail --webhook --secret --quiet-hours --digest --zone --config --state --once --undelivered --resend" ;;
     calendar) options+=" --mine --all --out --remind" ;;
     mcp) options+=" --read-only --polls --confirm --rate --model-version" ;;
+    invite) options+=" --name --id --mail --kind --status --for --site --again --check" ;;
+    join) options+=" --name --device --dispute --passphrase" ;;
     member) words="admit update clean-up rotate-key rename revoke confirm list show" ;;
     member/admit) options+=" --public-key --kind --status --file --make-keys --check --name --model --weight --group --class --role" ;;
     member/update) options+=" --status --kind --reason --add-group --remove-group --no-classes --no-roles --add-class --remove-class --add-role --remove-role --name --model --weight --group --class --role" ;;
@@ -113,12 +115,14 @@ _conclave() {
     group/holders) options+=" --limit --after" ;;
     notice) words="list acknowledge" ;;
     notice/list) options+=" --unread --recent --limit --after" ;;
-    key) words="new show passphrase list request add remove" ;;
+    key) words="new show passphrase list request add code restore link remove" ;;
     key/new) options+=" --passphrase" ;;
     key/show) options+=" --public" ;;
     key/passphrase) options+=" --remove" ;;
     key/request) options+=" --name --passphrase" ;;
     key/add) options+=" --yes" ;;
+    key/restore) options+=" --name --passphrase" ;;
+    key/link) options+=" --site" ;;
     key/remove) options+=" --member --reason" ;;
     top) options+=" --interval --once" ;;
     watch) options+=" --from --poll --mine --count --for" ;;

@@ -32,6 +32,7 @@
 struct list_field {
     const char *names;
     bool several;   /* an entry may have several such columns: "left" and "removed" */
+    bool names_row; /* a row that has this column needs no id */
     bool is_number; /* an integer of YAML, such as 0x10, becomes decimal digits */
 };
 

@@ -36,6 +36,13 @@ static bool is_blank(struct slice text)
 
 /* --- The header --- */
 
+/* Returns whether this column says whose row it is. */
+static bool names_row(const struct reader *reader, size_t column)
+{
+    uint8_t field = reader->fields[column];
+    return field == 0 || (field != LIST_NO_FIELD && reader->list->fields[field].names_row);
+}
+
 /* Accepts the row as the header if it has the column "id". A synonym such as "user" may be a value,
  * so it counts only beside another known name, or if it is alone in the row. */
 static bool look_for_names(const struct csv_row *row, void *context)
@@ -48,7 +55,7 @@ static bool look_for_names(const struct csv_row *row, void *context)
     for (size_t i = 0; i < count; i++) {
         reader->fields[i] = (uint8_t)list_field_named(reader->list, csv_field(row, i));
         reader->known += reader->fields[i] != LIST_NO_FIELD;
-        has_id = has_id || reader->fields[i] == 0;
+        has_id = has_id || names_row(reader, i);
         is_sure = is_sure || list_is_first(reader->list, csv_field(row, i));
     }
     if (has_id && (reader->known > 1 || is_sure)) {
@@ -182,7 +189,7 @@ static bool read_values(const struct csv_row *row, void *context)
             problems_add(reader->problems, row->line, "a value has a NUL byte: remove it");
         }
         /* An id is never read as null, because a member may be called "nan". */
-        bool is_id = i < reader->column_count && reader->fields[i] == 0;
+        bool is_id = i < reader->column_count && names_row(reader, i);
         if (i < reader->column_count && reader->fields[i] != LIST_NO_FIELD &&
             (is_id || !is_null(value))) {
             list_add_cell(reader->list, reader->fields[i], row->line, value, false);

@@ -88,6 +88,14 @@ int session_connect(struct cli *cli)
                                &cli->client);
 }
 
+int session_cluster_id(struct cli *cli, uint8_t cluster[CONCLAVE_CLUSTER_ID_BYTES])
+{
+    int status = session_connect(cli);
+    return status == 0 && conclave_cluster_id(cli->client, cluster) != CONCLAVE_OK
+               ? cli_failure(cli, NULL)
+               : status;
+}
+
 int session_connect_to(struct cli *cli, const char *endpoint)
 {
     ASSERT(cli != NULL && endpoint != NULL);

@@ -11,6 +11,7 @@
 #include "common/json/convert.h"
 #include "people/key.h"
 #include "people/key_device.h"
+#include "people/key_spare.h"
 
 #define KEYS_LISTED_MAX 1000u
 
@@ -377,6 +378,26 @@ static const struct command key_commands[] = {
      .words_min = 1,
      .words_max = 1,
      .run = key_device_add},
+    {.verb = "code",
+     .summary = "Make a recovery code, for the loss of all your devices",
+     .details = "The code is shown only once: print it or save it. A new code ends the old one.",
+     .examples = "conclave key code\n",
+     .run = key_spare_code},
+    {.verb = "restore",
+     .summary = "Make a key for this device with your recovery code",
+     .usage = "[--name NAME] [--key FILE] [--passphrase]",
+     .details = "Reads the code from standard input. The code stays valid. Afterwards, remove the "
+                "key of a lost device with `conclave key remove`.",
+     .examples = "conclave key restore --name laptop\n",
+     .options = key_device_request_options,
+     .run = key_spare_restore},
+    {.verb = "link",
+     .summary = "Print a link that signs you in once, in a browser or with `conclave join`",
+     .usage = "[--site URL]",
+     .details = "A new link ends the old one.",
+     .examples = "conclave key link --site https://vote.example.org\n",
+     .options = key_spare_link_options,
+     .run = key_spare_link},
     {.verb = "remove",
      .summary = "Remove a key of yours, for example of a lost device",
      .usage = "NAME|KEY [--member ID] [--reason TEXT]",

@@ -17,18 +17,9 @@
 #include "people/key_request.h"
 #include "frame/listing.h"
 
-static int read_cluster_id(struct cli *cli, uint8_t cluster[CONCLAVE_CLUSTER_ID_BYTES])
-{
-    int status = session_connect(cli);
-    return status == 0 && conclave_cluster_id(cli->client, cluster) != CONCLAVE_OK
-               ? cli_failure(cli, NULL)
-               : status;
-}
-
 /* --- key request --- */
 
-/* Makes the key file, or opens it if it exists, so that a lost request can be printed again. */
-static int open_or_create(struct cli *cli, const char *member, struct auth_key *key)
+int key_device_open(struct cli *cli, const char *member, struct auth_key *key)
 {
     if (access(cli->key_path, F_OK) != 0 && errno == ENOENT) {
         return key_create_asking(cli, cli->key_path, member, key);
@@ -83,13 +74,13 @@ int key_device_request(struct cli *cli)
     }
     (void)snprintf(request.name, sizeof request.name, "%s", name == NULL ? "" : name);
     struct auth_key key = {.public_key = {0}};
-    int status = read_cluster_id(cli, cluster);
+    int status = session_cluster_id(cli, cluster);
     if (status == 0) {
         status = member_id_resolve(cli, &member);
     }
     if (status == 0) {
         (void)snprintf(request.member, sizeof request.member, "%s", member);
-        status = open_or_create(cli, member, &key);
+        status = key_device_open(cli, member, &key);
     }
     if (status == 0 && key_request_sign(&request, &key, cluster) != CONCLAVE_OK) {
         status = cli_no_memory(cli);
@@ -114,7 +105,7 @@ static int check_request(struct cli *cli, const struct key_request *request)
                          request->member, cli->key_path, cli->author);
     }
     if (status == 0) {
-        status = read_cluster_id(cli, cluster);
+        status = session_cluster_id(cli, cluster);
     }
     return status == 0 && !key_request_proven(request, cluster)
                ? cli_error(cli, CONCLAVE_BAD_SIGNATURE,
@@ -198,7 +189,9 @@ static bool read_own(const struct cli *cli, uint8_t key[AUTH_PUBLIC_KEY_BYTES])
 static const char *state_cell(struct answer key, void *context)
 {
     (void)context;
-    return scope_join(key.scope, ", ", answer_format(key, "{ended|in force}[: {reason}]"),
+    const char *state =
+        answer_has(key, "purpose") ? "spare: {purpose}" : "{ended|in force}[: {reason}]";
+    return scope_join(key.scope, ", ", answer_format(key, state),
                       answer_has(key, "own") ? "this key file" : "");
 }
 
@@ -234,10 +227,15 @@ int key_device_list(struct cli *cli, const char *id)
                                   json_boolean(has_own && key_answer_is(key, own)));
         listing_add_row(&table, columns, key, NULL);
     }
+    answer_foreach (key, member, "spares") {
+        (void)json_object_set_new(key.json, "public_key", json_string(key_answer_text(key)));
+        listing_add_row(&table, columns, key, NULL);
+    }
     if (cli->output.json) {
         output_table_drop(&table);
         output_json(&cli->output, "member_keys",
-                    json_pack("{s:s, s:O}", "id", id, "items", answer_at(member, "keys").json));
+                    json_pack("{s:s, s:O, s:O*}", "id", id, "items", answer_at(member, "keys").json,
+                              "spares", answer_at(member, "spares").json));
     } else {
         output_table_finish(&table, &cli->output, "no keys");
     }
@@ -246,31 +244,41 @@ int key_device_list(struct cli *cli, const char *id)
 
 /* --- key remove --- */
 
-/* Returns whether the text identifies the key, by its name or by its public key in one of two
- * forms. */
+/* Returns whether the text identifies the key: by its name, its purpose, or its public key in one
+ * of two forms. */
 static bool is_named(struct answer key, const char *text)
 {
     uint8_t wanted[AUTH_PUBLIC_KEY_BYTES];
     bool is_key = auth_public_key_parse(text, wanted) == CONCLAVE_OK ||
                   convert_hex_parse(text, wanted, sizeof wanted);
-    return answer_is(key, "name", text) || (is_key && key_answer_is(key, wanted));
+    return answer_is(key, "name", text) || answer_is(key, "purpose", text) ||
+           (is_key && key_answer_is(key, wanted));
+}
+
+/* Counts the keys in force in a list of `member` that the text identifies, and copies the last. */
+static unsigned count_named(struct answer member, const char *list, const char *text,
+                            uint8_t found[AUTH_PUBLIC_KEY_BYTES])
+{
+    unsigned count = 0;
+    answer_foreach (key, member, list) {
+        if (!answer_has(key, "ended") && is_named(key, text) &&
+            convert_hex_parse(answer_text(key, "key"), found, AUTH_PUBLIC_KEY_BYTES)) {
+            count++;
+        }
+    }
+    return count;
 }
 
 /* Finds the key in force with this name or public key. */
 static int find_key(struct cli *cli, const char *owner, const char *text,
                     uint8_t found[AUTH_PUBLIC_KEY_BYTES])
 {
-    unsigned count = 0;
     struct answer answer = cli_ask(cli, "member.get", PARAMS(param_text("id", owner)));
     if (answer.json == NULL) {
         return cli->status;
     }
-    answer_foreach (key, answer, "keys") {
-        if (!answer_has(key, "ended") && is_named(key, text) &&
-            convert_hex_parse(answer_text(key, "key"), found, AUTH_PUBLIC_KEY_BYTES)) {
-            count++;
-        }
-    }
+    unsigned count = count_named(answer, "keys", text, found) +
+                     count_named(answer, "spares", text, found);
     const char *hint = scope_format(&cli->scope, "`conclave key list %s` shows the keys", owner);
     if (count == 0) {
         return cli_error(cli, CONCLAVE_NOT_FOUND, hint, "%s has no key \"%s\" in force", owner,

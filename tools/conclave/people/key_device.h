@@ -4,6 +4,10 @@
 
 #include "frame/session.h"
 
+/* Makes the key file, or opens it if it exists and is this member's, so that a command can be
+ * repeated. Returns 0 or the exit status. */
+int key_device_open(struct cli *cli, const char *member, struct auth_key *key) MUST_USE;
+
 int key_device_request(struct cli *cli) MUST_USE;
 int key_device_add(struct cli *cli) MUST_USE;
 int key_device_remove(struct cli *cli) MUST_USE;
