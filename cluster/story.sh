@@ -124,14 +124,16 @@ build() {
 }
 
 tell_kept() { # MEMBER COMMAND...: explains how to use the running cluster, in a browser as MEMBER and with these commands
-    local member=$1
+    local member=$1 site=http://localhost:$((CONCLAVE_LOCAL_PORT + 250)) officer voter
     shift
+    officer=$(conclave key link --site "$site")
+    voter=$(conclave key link --site "$site" --key "$directory/keys/$member.key")
     cat <<TEXT
 
-The cluster is still running in $directory. To vote in a browser:
+The cluster is still running in $directory. Each of these links signs a browser in, once:
 
-  open     http://127.0.0.1:$((CONCLAVE_LOCAL_PORT + 250))/
-  sign in  with the key file $directory/keys/$member.key
+  as the first officer  $officer
+  as $(printf '%-18s' "$member") $voter
 
 To use it in this terminal:
 
