@@ -74,7 +74,7 @@ function Office({ name, group, isNew }: { name: string; group: Group; isNew: boo
   );
   return (
     <Rule title={titleOf(name, group)} path={path}>
-      <div class="sentences">
+      <div class="rule-text">
         {tx('It has {seats}, held for {term}.', { seats, term })} <Powers name={name} />{' '}
         {isNew && <FirstHolders name={name} group={group} />}
       </div>
@@ -87,7 +87,7 @@ function LostAccess() {
   const count = rules.recovery?.officers ?? 2;
   return (
     <Rule title={t('Lost access')}>
-      <div class="sentences">
+      <div class="rule-text">
         {tx('{officers} from {groups} must confirm who is asking.', {
           officers: (
             <NumberValue
@@ -123,7 +123,7 @@ function Openness({ reads }: { reads: string }) {
   const { rules } = useEditing();
   return (
     <Rule title={t('Reading and joining')}>
-      <div class="sentences">
+      <div class="rule-text">
         <ChoiceValue
           path={['reads']}
           question={t('Who can read our votes and texts?')}
@@ -160,14 +160,14 @@ export function Offices({ existing, reads }: { existing: string[]; reads: string
       ))}
       {(isRestructuring || heldBy(rules, 'members').length > 0) && (
         <Rule title={t('All members')}>
-          <div class="sentences">
+          <div class="rule-text">
             <Powers name="members" />
           </div>
         </Rule>
       )}
       {heldBy(rules, 'applicants').length > 0 && (
         <Rule title={t('Applicants')}>
-          <div class="sentences">
+          <div class="rule-text">
             <Powers name="applicants" />
           </div>
         </Rule>

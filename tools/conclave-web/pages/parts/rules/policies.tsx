@@ -57,7 +57,7 @@ function PolicyRule({ name, policy, full }: { name: string; policy: Policy; full
   );
   return (
     <Rule title={titleOf(name, policy)} path={path} full={full}>
-      <div class="sentences">
+      <div class="rule-text">
         <Passing path={path} policy={policy} /> {tx('It counts if {quorum} take part.', { quorum })}{' '}
         {policy.veto && tx('{group} can veto.', { group: groupWords(rules, policy.veto.class) })}{' '}
         {policy.experts && t('Experts must approve too.')}{' '}

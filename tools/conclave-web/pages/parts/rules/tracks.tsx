@@ -166,14 +166,14 @@ function TrackRule({ name, track, words }: { name: string; track: Track; words?:
           {track.for}
         </p>
       )}
-      {isFile && <div class="sentences">{tx('It can be proposed by {groups}.', { groups })}</div>}
+      {isFile && <div class="rule-text">{tx('It can be proposed by {groups}.', { groups })}</div>}
       {track.steps.length === 0 && <p>{t('A chair starts the vote.')}</p>}
       <ol class="rule-steps">
         {track.steps.map((step, at) => {
           const Sentence = SENTENCES[step.kind];
           const own = [...path, 'steps', at];
           return (
-            <li class="sentences" key={step.name}>
+            <li class="rule-text" key={step.name}>
               <Sentence step={step} path={own} />{' '}
               {isRestructuring && step.kind !== 'vote' && (
                 <button class="value" onClick={() => change?.(withValue(rules, own, undefined))}>

@@ -1,0 +1,21 @@
+// Steps on the page of the rules.
+import { fieldOf, press, waitFor } from './browser.mjs';
+
+// Taps these words in the rule with this title, lets `fill` use the dialog, and puts the value in the draft.
+export async function editRule(page, title, words, fill) {
+  await page.bringToFront();
+  const button = await waitFor(page, `"${words}" in the rule "${title}"`, (rule, wanted) => [...document.querySelectorAll('.rules > li')]
+    .filter((item) => item.querySelector('h3 bdi').textContent === rule).flatMap((item) => [...item.querySelectorAll('button.value')])
+    .find((each) => each.querySelector('bdi')?.textContent === wanted), title, words);
+  await button.focus();
+  await page.keyboard.press('Enter');
+  await fill();
+  await press(page, 'Put it in the draft');
+  await waitFor(page, 'the end of the dialog', () => !document.querySelector('dialog'));
+}
+
+// Chooses the radio button or checkbox with this label.
+export async function tick(page, label) {
+  await (await fieldOf(page, label)).focus();
+  await page.keyboard.press('Space');
+}
