@@ -6,6 +6,7 @@ import { t, tx } from '../lib/language.tsx';
 import { isManager, type Reader } from '../lib/reader.ts';
 import { Time } from '../lib/time.tsx';
 import { todoPage } from '../lib/todo.ts';
+import { Name } from './person.tsx';
 import { ReviewForm } from './reviews.tsx';
 
 /** Returns the reader's to-do items about the proposal and its comments. */
@@ -50,6 +51,21 @@ function addressOf(item: Api.TodoItem, proposal: Api.Proposal, reader: Reader) {
   }
 }
 
+/** Says who addressed the reader in a comment. The item itself has only the author's id. */
+function Addressed({ item: { id, kind } }: { item: Api.TodoItem }) {
+  const author = useAnswer('comments/{comment}', { comment: id }).value?.author;
+  const name = author ? <Name id={author} /> : '…';
+  if (kind === 'question') return tx('{name} asked you a question', { name });
+  return kind === 'concern'
+    ? tx('{name} raised a concern', { name })
+    : tx('{name} mentioned you', { name });
+}
+
+function What({ item }: { item: Api.TodoItem }) {
+  if (['question', 'concern', 'mention'].includes(item.kind)) return <Addressed item={item} />;
+  return item.kind === 'reassign' ? t('A task needs another owner') : item.words?.what;
+}
+
 export function NextAction({ proposal, reader }: { proposal: Api.Proposal; reader: Reader }) {
   const items = useTodo(proposal, reader.id);
   const review = items.some(({ kind }) => kind === 'review');
@@ -64,7 +80,7 @@ export function NextAction({ proposal, reader }: { proposal: Api.Proposal; reade
         return (
           <p class="row spread" key={`${item.kind} ${item.id}`}>
             <span>
-              {item.words?.what}
+              <What item={item} />
               {item.kind === 'task' && <small dir="auto">{item.detail || item.title}</small>}
               {item.due !== '0' && (
                 <small>{tx('Due {time}', { time: <Time at={item.due} /> })}</small>

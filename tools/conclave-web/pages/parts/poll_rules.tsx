@@ -43,6 +43,11 @@ export function PollRules({ poll: { questions, state } }: { poll: Api.Poll }) {
           </details>
         ))
       )}
+      {state === 'open' && questions.every(({ rule }) => rule.revote !== 'final') && (
+        <ul class="rule">
+          <li>{t('Voters can change their answers until the vote closes.')}</li>
+        </ul>
+      )}
     </section>
   );
 }

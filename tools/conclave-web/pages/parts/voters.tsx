@@ -11,6 +11,7 @@ import { Face, Name } from './person.tsx';
 
 const PAGE = 200; // ballots that are loaded before the reader asks for more
 const SHOWN = 10;
+const UNFOLDED_MOST = 6; // different answers
 
 /** Shows the member who cast a ballot, and the AI model if the ballot names one. */
 const Voter = ({ ballot: { member, by } }: { ballot: Api.Ballot }) => (
@@ -48,7 +49,7 @@ const answeredBy = (poll: Api.Poll, { answers }: Api.Ballot) => ({
 /** Shows the ballots without reasons, grouped by answer to save space. */
 function Silent({ poll, ballots }: { poll: Api.Poll; ballots: Api.Ballot[] }) {
   const groups = [...Map.groupBy(ballots, ({ answers }) => JSON.stringify(answers)).values()];
-  return (
+  const list = (
     <ul class="alike">
       {groups
         .sort((a, b) => b.length - a.length)
@@ -73,6 +74,19 @@ function Silent({ poll, ballots }: { poll: Api.Poll; ballots: Api.Ballot[] }) {
           </li>
         ))}
     </ul>
+  );
+  if (groups.length <= UNFOLDED_MOST) return list;
+  const count = ballots.length;
+  return (
+    <details class="printed">
+      <summary>
+        {t(
+          { one: '{count} ballot without a reason', other: '{count} ballots without a reason' },
+          { count },
+        )}
+      </summary>
+      {list}
+    </details>
   );
 }
 
@@ -119,7 +133,6 @@ function WithReasons({ poll, ballots }: { poll: Api.Poll; ballots: Api.Ballot[] 
     ballots.length > 0 && (
       <>
         <ul class="reasons">
-          {' '}
           {ballots.slice(0, most).map((ballot) => (
             <Reasons key={ballot.member} poll={poll} ballot={ballot} />
           ))}

@@ -4,13 +4,21 @@ import type * as Api from '../lib/answers.d.ts';
 import { t, tx } from '../lib/language.tsx';
 import { nameWords, phaseOf } from '../lib/steps.ts';
 import { dayAndMonth, exactLength, Time } from '../lib/time.tsx';
-import { Icon } from './icon.tsx';
-import { Loaded, Section } from './parts.tsx';
+import { Icon, type IconName } from './icon.tsx';
+import { Fact, Facts, Loaded, Section } from './parts.tsx';
 import { Name } from './person.tsx';
 
 type TrackStep = Api.TrackMap['steps'][number];
 type Props = { proposal: Api.Proposal };
 type Leg = { name: string; note?: string | false; state: 'done' | 'now' | 'later' | 'missed' };
+
+const ICONS: Record<TrackStep['kind'], IconName> = {
+  review: 'eye',
+  discussion: 'comment',
+  vote: 'vote',
+  enact: 'check',
+  work: 'task',
+};
 
 /** Returns the track of a proposal, in the version with which the proposal began. */
 export const useTrack = ({ track, step }: Api.Proposal) =>
@@ -128,18 +136,17 @@ export function Way({ proposal }: Props) {
   if (!step || !track) return null;
   const from = phaseOf(proposal) === 'ended' ? Infinity : Number(step.number) - 1;
   const ahead = track.track.steps
-    .map(({ name }, i) => ({ name, text: track.words?.steps[i] }))
+    .map(({ name, kind }, i) => ({ name, kind, text: track.words?.steps[i] }))
     .slice(from);
   return (
     <Section title={ahead.length > 0 ? t('What comes next') : t('Its way')}>
-      <ul class="rule">
-        {ahead.map(({ name, text }) => (
-          <li key={name}>
-            <bdi>{nameWords(name)}</bdi>
-            <small>{text}</small>
-          </li>
+      <Facts>
+        {ahead.map(({ name, kind, text }) => (
+          <Fact key={name} icon={ICONS[kind]} title={<bdi>{nameWords(name)}</bdi>}>
+            {text}
+          </Fact>
         ))}
-      </ul>
+      </Facts>
       <details>
         <summary>{t('What happened so far')}</summary>
         <History id={id} />

@@ -14,10 +14,10 @@ import { DecisionLink, ProposalLink } from '../parts/links.tsx';
 import { Listed } from '../parts/listed.tsx';
 import { Markdown } from '../parts/markdown.tsx';
 import { Fact, Facts, Heading, Loaded, Section } from '../parts/parts.tsx';
-import { Name } from '../parts/person.tsx';
 import { RuleOf } from '../parts/poll_rules.tsx';
 import { proposalsOf, ProposalTalk } from '../parts/proposal_talk.tsx';
 import { AboutQuestion } from '../parts/question.tsx';
+import { RollChanges } from '../parts/roll_changes.tsx';
 import { Share } from '../parts/share.tsx';
 import { TallyOf } from '../parts/tally.tsx';
 import { Thread } from '../parts/thread.tsx';
@@ -68,28 +68,6 @@ function Standing({ decision }: { decision: Api.Decision }) {
   );
 }
 
-function changeWords({ member, what }: Api.Decision['roll_changes'][number]) {
-  const values = { name: <Name id={member} /> };
-  switch (what) {
-    case 'weight':
-      return tx('{name} got another weight.', values);
-    case 'classes':
-    case 'roles':
-      return tx('{name} changed groups.', values);
-    case 'revoked':
-      return tx('{name} was revoked.', values);
-    case 'active':
-      return tx('{name} became an active member.', values);
-    case 'suspended':
-      return tx('{name} was suspended.', values);
-    case 'applicant':
-      return tx('{name} became an applicant.', values);
-    case 'retired':
-    case 'historic':
-      return tx('{name} left.', values);
-  }
-}
-
 function Circumstances({ decision, poll }: Props) {
   const { constitution: version, roll_changes: changes, words } = decision;
   return (
@@ -113,14 +91,7 @@ function Circumstances({ decision, poll }: Props) {
           </small>
         )}
       </Fact>
-      {changes.length > 0 && (
-        <Fact icon="flag" title={t('Changes during the vote')}>
-          {changes.map((change) => (
-            <small>{changeWords(change)}</small>
-          ))}
-          <small>{t('The list of voters stayed as it was at the beginning.')}</small>
-        </Fact>
-      )}
+      <RollChanges changes={changes} />
     </Facts>
   );
 }

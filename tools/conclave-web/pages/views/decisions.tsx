@@ -55,12 +55,13 @@ async function load({ all, words, after }: { all: boolean; words: string[]; afte
 function Decision({ decision }: { decision: Api.Decision }) {
   const { poll, question, outcome, tally, time, words } = decision;
   const hasPassed = outcome === 'passed';
+  const date = longDate(Number(time));
   const end = decision.straw ? (
     <Badge>{t('Straw poll')}</Badge>
   ) : hasPassed && !isInForce(decision) ? (
     <Badge>{isUnenacted(decision) ? t('Not enacted') : t('Replaced')}</Badge>
   ) : (
-    <Badge tone={outcomeTone(outcome)}>{words?.outcome}</Badge>
+    !hasPassed && <Badge tone={outcomeTone(outcome)}>{words?.outcome}</Badge>
   );
   return (
     <Item
@@ -69,7 +70,7 @@ function Decision({ decision }: { decision: Api.Decision }) {
       title={tally.title}
       end={end}
     >
-      {longDate(Number(time))} · {words?.reason}
+      {hasPassed && !end ? t('We decided on {date}', { date }) : date} · {words?.reason}
     </Item>
   );
 }
@@ -92,7 +93,7 @@ function Page({ all, words, after }: { all: boolean; words: string[]; after?: st
                 : t('There is no decision yet.')}
             </Empty>
           )}
-          <ul class="list">
+          <ul class="list tagged">
             {items.map((decision) => (
               <Decision key={decision.id} decision={decision} />
             ))}
@@ -147,7 +148,6 @@ export function Decisions({ search }: { search: URLSearchParams }) {
           </label>
           <input
             id="decision-words"
-
             name="q"
             type="search"
             key={text}

@@ -49,7 +49,7 @@ export function OpenPolls({ isQuiet = false }: { isQuiet?: boolean }) {
         {(items) => (
           <>
             {items.length === 0 && <Empty>{t('No vote is open.')}</Empty>}
-            <ul class="list">
+            <ul class="list tagged">
               {items.slice(0, most).map(({ poll, own }) => (
                 <PollItem key={poll.id} poll={poll} own={own} />
               ))}
@@ -96,7 +96,7 @@ function Ended({ after }: { after?: string }) {
       {({ items, next }) => (
         <>
           {items.length === 0 && !after && <Empty>{t('No vote has ended yet.')}</Empty>}
-          <ul class="list">
+          <ul class="list tagged">
             {items.map(({ poll, decisions }) => (
               <PollItem key={poll.id} poll={poll} decisions={decisions} />
             ))}

@@ -244,11 +244,12 @@ function Page({ proposal, reviews }: Props & { reviews: Api.Review[] }) {
             </Section>
           )}
           <NextAction proposal={proposal} reader={reader} />
-        </div>
-        <div class="stack wide aside">
           <Actions proposal={proposal} reader={reader} />
-          <Way proposal={proposal} />
           <ReviewSection proposal={proposal} reviews={reviews} reader={reader} compare={compare} />
+        </div>
+        <Thread on={`proposal/${id}`} manages={manages} owner={author} />
+        <div class="stack wide aside">
+          <Way proposal={proposal} />
           <Versions proposal={proposal} from={from} compare={compare} />
           <Managing proposal={proposal} reader={reader} />
           <Section title={t('Tasks')} id="tasks">
@@ -259,7 +260,6 @@ function Page({ proposal, reviews }: Props & { reviews: Api.Review[] }) {
             />
           </Section>
         </div>
-        <Thread on={`proposal/${id}`} manages={manages} owner={author} />
       </div>
     </>
   );

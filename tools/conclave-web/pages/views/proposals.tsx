@@ -199,7 +199,7 @@ export function Proposals({ search }: { search: URLSearchParams }) {
             )}
             {groupsOf(items.filter(isListed)).map(({ title, found }) => (
               <Section key={title} title={title}>
-                <ul class="list">
+                <ul class="list tagged">
                   {found.map((each) => (
                     <Row
                       key={each.id}

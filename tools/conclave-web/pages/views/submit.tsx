@@ -394,7 +394,6 @@ function SubmitForm({ tracks }: { tracks: Api.Track[] }) {
             <input
               {...attributes}
               name="id"
-
               value={draft.id}
               onInput={(event) => set({ id: event.currentTarget.value.trim() })}
             />

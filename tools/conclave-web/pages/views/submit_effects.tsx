@@ -91,7 +91,6 @@ function Rows({ may, rows, set }: { may: string[]; rows: Row[]; set: (rows: Row[
           {!what.startsWith('empty ') && (
             <MemberPicker
               label={t('Member')}
-
               value={member}
               change={(typed) => change(i, { member: typed })}
             />
@@ -176,7 +175,6 @@ export function Placement({
       {namesMember(chosen) && (
         <MemberPicker
           label={t('The member that it is about')}
-
           value={draft.member ?? ''}
           change={(member) => set({ member })}
         />

@@ -1,6 +1,7 @@
 // The ways in which a group counts votes, as sentences.
 import type * as Api from '../../lib/answers.d.ts';
 import { t, tx } from '../../lib/language.tsx';
+import { own } from '../../lib/own.ts';
 import { freeName, withValue, type Path, type Policy } from '../../lib/rules.ts';
 import { ChoiceValue, ShareValue } from './editors.tsx';
 import { Add, Rule, RuleSection } from './row.tsx';
@@ -104,7 +105,7 @@ export function Policies({ words }: { words?: Record<string, Api.PolicyWords | u
       add={<Add label={t('Add a way of counting')} apply={add} />}
     >
       {Object.entries(rules.policies ?? {}).map(([name, policy]) => (
-        <PolicyRule key={name} name={name} policy={policy} full={words?.[name]?.rule} />
+        <PolicyRule key={name} name={name} policy={policy} full={own(words, name)?.rule} />
       ))}
     </RuleSection>
   );

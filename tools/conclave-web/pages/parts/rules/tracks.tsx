@@ -1,6 +1,7 @@
 // The steps that each kind of proposal goes through, as sentences.
 import type * as Api from '../../lib/answers.d.ts';
 import { t, tx } from '../../lib/language.tsx';
+import { own } from '../../lib/own.ts';
 import { DAY_MS, freeName, withValue, type Path, type Step, type Track } from '../../lib/rules.ts';
 import { ChoiceValue, DurationValue, GroupsValue, NumberValue, PolicyValue } from './editors.tsx';
 import { Add, Rule, RuleSection } from './row.tsx';
@@ -204,7 +205,7 @@ export function Tracks({ words }: { words?: Record<string, Api.TrackWords | unde
       add={<Add label={t('Add a kind of proposal')} apply={add} />}
     >
       {Object.entries(rules.tracks ?? {}).map(([name, track]) => (
-        <TrackRule key={name} name={name} track={track} words={words?.[name]} />
+        <TrackRule key={name} name={name} track={track} words={own(words, name)} />
       ))}
     </RuleSection>
   );
