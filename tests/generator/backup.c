@@ -156,8 +156,7 @@ static void add_end(struct history *history)
 }
 
 /* Writes the file "export" or "backup". They differ in the first and the last line. */
-static void write_file(const struct history *history, const char *name,
-                       char path[HISTORY_PATH_BYTES])
+static void write_file(struct history *history, const char *name, char path[HISTORY_PATH_BYTES])
 {
     bool is_backup = same(name, "backup");
     char block[1 << 14];
@@ -166,7 +165,11 @@ static void write_file(const struct history *history, const char *name,
     ASSERT(file != NULL);
     struct buffer head = begin_map(is_backup ? 6 : 3);
     put_bytes(&head, "cluster", slice_of(history->cluster_id, sizeof history->cluster_id));
-    put_text(&head, "name", "test");
+    struct query_answer answer;
+    const msgpack_object *cluster = queries_get(history, "cluster.get", NULL, &answer);
+    codec_write_text(&head, "name");
+    codec_write_string(&head, value_bytes(value_get(cluster, "name")));
+    queries_close(&answer);
     put_number(&head, "from", 1);
     if (is_backup) {
         put_number(&head, "to", history->index);

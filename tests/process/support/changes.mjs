@@ -80,6 +80,7 @@ const unsigned = [
   /^entry \w+\.term$/,
   /^entry (barrier|configuration)\.type$/,
   /^backup\.(taken|node|from_state|version|recovery)( |$)/,
+  /^export\.name$/,
 ];
 
 // Checks that `verify` names the change and its entry. Otherwise returns the output of `verify`.

@@ -41,8 +41,8 @@ static int copy_members(json_t *to, const json_t *from, const char *const *names
 
 static int check_head(struct verify *verify, const struct audit_summary *summary)
 {
-    static const char *const of_all[] = {"cluster", "name", NULL};
-    static const char *const of_backups[] = {"time", "digest", NULL};
+    static const char *const of_all[] = {"cluster", NULL};
+    static const char *const of_backups[] = {"name", "time", "digest", NULL};
     json_t *cluster = scope_json(&verify->cli->scope, readable_cluster(verify->audit));
     json_t *derived =
         json_pack("{s:O, s:s}", "schema", json_object_get(verify->head, "schema"), "from", "1");
@@ -52,6 +52,8 @@ static int check_head(struct verify *verify, const struct audit_summary *summary
                  copy_members(derived, verify->head, verify_unsigned_of_backups) |
                  json_object_set_new(derived, "to",
                                      json_sprintf("%llu", (unsigned long long)summary->last_index));
+    } else if (failed == 0) {
+        failed = copy_members(derived, verify->head, verify_unsigned_of_exports);
     }
     if (failed != 0) {
         json_decref(derived);

@@ -83,8 +83,9 @@ int verify_usual_entry(struct verify *verify, struct slice text) MUST_USE;
 
 int verify_decision(struct verify *verify, const json_t *json) MUST_USE;
 
-/* Names of the unsigned fields of a backup's first line, ended by NULL. */
+/* Names of the unsigned fields of the first line, ended by NULL. */
 extern const char *const verify_unsigned_of_backups[];
+extern const char *const verify_unsigned_of_exports[];
 
 /* Prints the result if the proof holds. Returns 0, VERIFY_IN_PART or VERIFY_DISPUTED. */
 int verify_print(const struct verify *verify) MUST_USE;

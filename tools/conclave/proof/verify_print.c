@@ -12,6 +12,9 @@ static const char *const unsigned_of_entries[] = {
 const char *const verify_unsigned_of_backups[] = {"taken",   "node",     "from_state",
                                                   "version", "recovery", NULL};
 
+/* An export has the name from the time when it was written, which is not that of its last entry. */
+const char *const verify_unsigned_of_exports[] = {"name", NULL};
+
 static bool is_whole(const struct verify *verify, const struct audit_summary *summary)
 {
     return summary->final_size == summary->leaves && verify->doubt_count == 0 &&
@@ -130,9 +133,11 @@ static void print_not_proven(const struct verify *verify)
     for (i = 0; unsigned_of_entries[i] != NULL; i++) {
         output_print(output, OUTPUT_PLAIN, "%s %s", i == 0 ? "" : ",", unsigned_of_entries[i]);
     }
-    for (i = 0; verify->backup && verify_unsigned_of_backups[i] != NULL; i++) {
+    const char *const *of_head = verify->backup ? verify_unsigned_of_backups
+                                                : verify_unsigned_of_exports;
+    for (i = 0; of_head[i] != NULL; i++) {
         output_print(output, OUTPUT_PLAIN, "%s %s", i == 0 ? "; in the first line" : ",",
-                     verify_unsigned_of_backups[i]);
+                     of_head[i]);
     }
     output_print(output, OUTPUT_PLAIN, "\n");
 }
@@ -190,8 +195,9 @@ static void print_json(const struct verify *verify, const struct audit_summary *
     (void)json_object_set(object, "not_proven", verify->doubts);
     (void)json_object_set_new(
         object, "unsigned",
-        json_pack("{s:o, s:o}", "entry", names_json(unsigned_of_entries), "backup",
-                  names_json(verify->backup ? verify_unsigned_of_backups : none)));
+        json_pack("{s:o, s:o, s:o}", "entry", names_json(unsigned_of_entries), "backup",
+                  names_json(verify->backup ? verify_unsigned_of_backups : none), "export",
+                  names_json(verify->backup ? none : verify_unsigned_of_exports)));
     output_json(&verify->cli->output, "verified", object);
 }
 
