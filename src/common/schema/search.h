@@ -5,7 +5,7 @@
 #include "common/schema/schema.h"
 
 #define TEXT_SEARCH(F) \
-    F(words, TEXT, REQUIRED, 1, LIMIT_TITLE_BYTES, "Up to 8 words, which must all occur") \
+    F(q, TEXT, REQUIRED, 1, LIMIT_TITLE_BYTES, "Up to 8 words, which must all occur") \
     F(after, TEXT, OPTIONAL, 0, 0, "The `next` of the previous page") \
     F(limit, NUMBER, OPTIONAL, 1, LIMIT_PAGE_ITEMS, "The maximum number of items")
 
@@ -13,7 +13,7 @@
     Q(text_search, TEXT_SEARCH, "text.search", .path = "search", \
       .details = "See [Search](SEMANTICS.md#search). One call reads only a part of a large " \
                  "cluster, so a page can be short or empty although it has `more`.", \
-      .example = "{'words': 'lunch', 'limit': 3}")
+      .example = "{'q': 'lunch', 'limit': 3}")
 
 SEARCH_QUERIES(SCHEMA_PARAMS)
 

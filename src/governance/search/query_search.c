@@ -427,7 +427,7 @@ enum conclave_code query_text_search(const struct query *query)
     buffer_init(&search.command, LIMIT_FRAME_BYTES);
     buffer_init(&search.excerpt, LIMIT_PAGE_BYTES);
     page_open(&search.page, params.limit);
-    code = match_open(&search.match, query, "words", params.words);
+    code = match_open(&search.match, query, "q", params.q);
     if (code == CONCLAVE_OK) {
         code = search.poll == NULL ? CONCLAVE_NO_MEMORY : answer(&search, params.after);
     }

@@ -36,7 +36,7 @@ static unsigned expect_all(const char *method, const char *params, const char *e
 static void expect_found(const char *words, const char *expected)
 {
     char params[128];
-    (void)snprintf(params, sizeof params, "'words':'%s'", words);
+    (void)snprintf(params, sizeof params, "'q':'%s'", words);
     (void)expect_all("text.search", params, expected);
 }
 
@@ -72,13 +72,13 @@ static void every_kind_is_found_whatever_the_size_of_a_page(void **state)
     OK("bob", "member.rename", "{'name':'Bob Ponder'}");
     OK("cy", "comment.add", "{'on':'decision/old/q','body':'Ponds need care'}");
     OK("cy", "comment.add", "{'on':'proposal/B','body':'And the pond?'}");
-    assert_int_equal(expect_all("text.search", "'words':'pond'", all), 1);
-    assert_int_equal(expect_all("text.search", "'words':'pond','limit':1", all), 8);
+    assert_int_equal(expect_all("text.search", "'q':'pond'", all), 1);
+    assert_int_equal(expect_all("text.search", "'q':'pond','limit':1", all), 8);
     expect_found("garden  POND", "proposal A");
     expect_found("white", "poll new, decision old/r");
     expect_found("carp", "decision old/q");
     assembly_expect_answer(
-        "text.search", "{'words':'care'}", "items.0",
+        "text.search", "{'q':'care'}", "items.0",
         "{'kind':'comment','id':'1','title':'Spring','excerpt':'Ponds need care',"
         "'on':'decision/old/q'}");
 }
@@ -117,7 +117,7 @@ static void the_excerpt_is_one_line_around_the_word(void **state)
     (void)state;
     OK("ada", "proposal.submit",
        "{'id':'A','title':'A','body':'ﷺﷺﷺﷺ %070d before\\n\\n NEEDLE x%0300d'}", 0, 0);
-    json_t *page = machine_ask(&assembly, "text.search", "{'words':'needle'}");
+    json_t *page = machine_ask(&assembly, "text.search", "{'q':'needle'}");
     machine_expect_at(page, "items.0.excerpt", "'…before NEEDLE x%0223d…'", 0);
     json_decref(page);
 }
@@ -130,19 +130,19 @@ static void one_call_reads_a_bounded_part(void **state)
         OK("chair", "proposal.submit", "{'id':'P%u','title':'T','body':'%060000d%s'}", i, 0,
            i == 49 ? "needle" : "");
     }
-    assert_int_equal(expect_all("text.search", "'words':'needle'", "proposal P49"), 5);
+    assert_int_equal(expect_all("text.search", "'q':'needle'", "proposal P49"), 5);
 }
 
 static void bad_words_and_places_are_refused(void **state)
 {
     (void)state;
-    static const char *const bad[] = {"'words':' '", "'words':'a b c d e f g h i'",
-                                      "'words':'a','after':'x'", "'words':'a','after':'cx'"};
+    static const char *const bad[] = {"'q':' '", "'q':'a b c d e f g h i'", "'q':'a','after':'x'",
+                                      "'q':'a','after':'cx'"};
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
         machine_ask_refused(&assembly, CONCLAVE_BAD_REQUEST, "text.search", "{%s}", bad[i]);
     }
-    machine_ask_refused(&assembly, CONCLAVE_BAD_REQUEST, "text.search", "{'words':'%0257d'}", 0);
-    assembly_expect_answer("text.search", "{'words':'zz','after':'v18446744073709551615'}", "items",
+    machine_ask_refused(&assembly, CONCLAVE_BAD_REQUEST, "text.search", "{'q':'%0257d'}", 0);
+    assembly_expect_answer("text.search", "{'q':'zz','after':'v18446744073709551615'}", "items",
                            "[]");
 }
 

@@ -23,7 +23,7 @@ void reading_text_search(struct agent *agent, const struct agent_tool *tool,
 {
     struct answer arguments = answer_borrow(agent_scope(agent), call->arguments);
     struct pager pager = pager_open(agent_source(agent, result), "id", tool->source,
-                                    PARAMS(param_text("words", answer_text(arguments, "words"))));
+                                    PARAMS(param_text("q", answer_text(arguments, "q"))));
     json_t *items = scope_json(arguments.scope, json_array());
     pager.after = answer_has(arguments, "after") ? answer_text(arguments, "after") : NULL;
     for (unsigned pages = 0; pages < PAGES_MOST && json_array_size(items) < ITEMS_MOST; pages++) {

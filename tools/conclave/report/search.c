@@ -24,7 +24,7 @@ static int run_search(struct cli *cli)
     for (size_t i = 0; i < cli->args.word_count; i++) {
         builder_add_item(&words, " ", args_word(&cli->args, i));
     }
-    return listing_show(cli, &listing, PARAMS(param_text("words", words.text)));
+    return listing_show(cli, &listing, PARAMS(param_text("q", words.text)));
 }
 
 static const struct args_option options[] = {
