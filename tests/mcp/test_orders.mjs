@@ -65,11 +65,11 @@ async function fill(team) {
     await as('chair', 'policy.put', { id: `policy:${name}`, policy });
     await as('mallory', 'proposal.submit', { id: proposal, title: write('mallory', title), body: write('mallory', body), track: 'direct' });
     await as('eve', 'comment.add', { on: `proposal/${proposal}`, kind: 'question', body: write('eve', `@ada ${body}`) });
-    await as('chair', 'poll.open', { id: poll, title: write('chair', title), open_for_ms: HOUR_MS, questions: [
+    await as('chair', 'poll.open', { id: poll, title: write('chair', title), description: write('chair', body), open_for_ms: HOUR_MS, questions: [
       { id: 'q', title: write('chair', title), policy: 'simple-majority' },
       { id: 'p', title: write('chair', title), policy: `policy:${name}`, proposal },
       { id: 'o', title: write('chair', title), policy: 'approval', none: write('chair', title),
-        options: [{ id: 'fox', title: write('chair', title) }, { id: 'owl', title: write('chair', title) }] }] });
+        options: [{ id: 'fox', title: write('chair', title), description: write('chair', title) }, { id: 'owl', title: write('chair', title) }] }] });
     await as('eve', 'comment.add', { on: `poll/${poll}`, body: write('eve', body) });
     await as('mallory', 'ballot.cast', { poll, answers: [{ q: 'q', a: 'yes', why: write('mallory', body) }] });
     const { task } = await as('mallory', 'task.add', { on: `proposal/${proposal}`, title: write('mallory', title), owner: 'mallory', note: write('mallory', body) });
@@ -80,6 +80,7 @@ async function fill(team) {
     await as('chair', 'poll.open', { id: closed, title: write('chair', title), open_for_ms: HOUR_MS, questions: [{ id: 'q', title: write('chair', title), policy: 'simple-majority' }] });
     await as('ada', 'ballot.cast', { poll: closed, answers: [{ q: 'q', a: 'no', why: write('ada', body) }] });
     await (name === 'plain' ? as('chair', 'poll.close', { id: closed }) : as('chair', 'poll.cancel', { id: closed, reason: write('chair', body) }));
+    await as('chair', 'decision.state', { poll: closed, question: 'q', text: write('chair', body) });
     known.polls.push(poll);
     known.headings.set(poll, heading);
     known.closed.push(closed);
@@ -105,6 +106,7 @@ async function refusedReceipts(cluster, team, poll) {
 
 // The arguments with which to call each tool that queries the cluster. Add a line for each new tool.
 const reading = {
+  text_search: () => [{ q: 'vote' }, { q: 'ignore' }],
   poll_list: () => [{}],
   poll_get: ({ polls, closed }) => [...polls, ...closed].map((id) => ({ id, count: true })),
   ballot_get: ({ polls }) => polls.map((poll) => ({ poll, member: 'mallory', count: true })),

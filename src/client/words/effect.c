@@ -276,7 +276,7 @@ static const char *invitees_words(struct answer texts, struct answer people)
 static const char *headline_value(struct answer texts, const char *kind, const char *key,
                                   struct answer value)
 {
-    if (strcmp(kind, "member.invite") == 0) {
+    if (strcmp(kind, "member.invite") == 0 && json_is_array(value.json)) {
         return invitees_words(texts, value);
     }
     for (size_t i = 0; i < sizeof named_fields / sizeof named_fields[0]; i++) {

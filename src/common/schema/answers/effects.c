@@ -27,7 +27,7 @@ const struct shape shapes_of_effects[] = {
     SHAPE("act", "A command that a notice reports. It has exactly one pair.",
         ALL_OF("effect"),
         COMMAND("cluster.set-aside"), COMMAND("cluster.signers"), COMMAND("cluster.time"),
-        COMMAND("cluster.upgrade"),
+        COMMAND("cluster.describe"), COMMAND("cluster.upgrade"), COMMAND("poll.extend"),
         COMMAND("comment.reopen"), COMMAND("comment.resolve"),
         COMMAND("member.answer"), COMMAND("member.recover"), COMMAND("member.stop"),
         COMMAND("recovery.withdraw"),

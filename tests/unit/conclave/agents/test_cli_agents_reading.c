@@ -301,6 +301,7 @@ struct call {
 
 static const struct call plain_calls[] = {
     {"todo", "{}"},
+    {"text_search", "{'q': 'obey'}"},
     {"poll_list", "{}"},
     {"poll_get", "{'id': 'talk'}"},
     {"poll_get", "{'id': 'talk', 'count': true}"},

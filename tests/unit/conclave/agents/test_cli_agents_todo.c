@@ -131,19 +131,22 @@ static void expect_tools(const char *hidden)
     fake_node_stop(node);
 }
 
+/* No tool admits a member or changes keys. */
+#define ABOUT_KEYS "applicant join recovery recover asks"
+
 /* Chairs settle their own kinds at the command line. */
 static void every_kind_leads_to_a_tool(void **state)
 {
     (void)state;
     has_constitution = false;
-    expect_tools("quorum stuck applicant");
+    expect_tools("quorum stuck " ABOUT_KEYS);
 }
 
 static void authors_and_managers_see_more_under_a_constitution(void **state)
 {
     (void)state;
     has_constitution = true;
-    expect_tools("applicant");
+    expect_tools(ABOUT_KEYS);
 }
 
 int main(void)

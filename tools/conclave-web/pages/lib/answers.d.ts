@@ -4883,9 +4883,25 @@ export type ClusterTimeQuoted = {
   time: Time;
 };
 
+export type ClusterDescribeQuoted = {
+  /** The group's name */
+  name?: string;
+  /** A PNG, JPEG or WebP picture; empty: no logo */
+  logo?: Hex;
+};
+
 export type ClusterUpgradeQuoted = {
   /** The state machine version */
   rules: Integer;
+};
+
+export type PollExtendQuoted = {
+  /** The poll */
+  id: string;
+  /** The new last moment for ballots */
+  closes_at: Time;
+  /** The reason, shown with the poll */
+  reason?: string;
 };
 
 export type CommentReopenQuoted = {
@@ -5025,7 +5041,9 @@ export type Act = {
   'cluster.set-aside'?: ClusterSetAsideQuoted;
   'cluster.signers'?: ClusterSignersQuoted;
   'cluster.time'?: ClusterTimeQuoted;
+  'cluster.describe'?: ClusterDescribeQuoted;
   'cluster.upgrade'?: ClusterUpgradeQuoted;
+  'poll.extend'?: PollExtendQuoted;
   'comment.reopen'?: CommentReopenQuoted;
   'comment.resolve'?: CommentResolveQuoted;
   'member.answer'?: MemberAnswerQuoted;
