@@ -60,6 +60,7 @@ const VIEWS: [string, () => Promise<View>][] = [
   ['/groups/:id', async () => (await import('./views/groups.tsx')).Group],
   ['/rules', async () => (await import('./views/rules.tsx')).Rules],
   ['/rules/start', async () => (await import('./views/rules_start.tsx')).RulesStart],
+  ['/settings', async () => (await import('./views/settings.tsx')).Settings],
   ['/constitution', async () => moved('/rules')],
   ['/notices', async () => (await import('./views/notices.tsx')).Notices],
   ['/policies', async () => moved('/rules')],

@@ -34,10 +34,13 @@ async function loadOwn(poll: Api.Poll, member: string) {
   return { voter: roll.items.at(0), ballot, questions };
 }
 
-/** Loads the member's entry in the roll, their ballot or null, and the questions as they see them. */
+const withdrawalsIn = ({ questions }: Api.Poll) =>
+  questions.flatMap(({ options = [] }) => options.filter(({ withdrawn }) => withdrawn)).length;
+
+/** Loads the member's entry in the roll, their ballot or null, and their view of the questions. */
 export const useOwnBallot = (poll: Api.Poll, member: string) =>
   useLoaded(
-    `own ballot ${poll.id} ${member}`,
+    `own ballot ${poll.id} ${member} ${withdrawalsIn(poll)}`,
     () => loadOwn(poll, member),
     (event) => event.poll === poll.id && (event.member === member || event.type !== 'ballot.in'),
   );

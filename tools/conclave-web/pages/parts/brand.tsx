@@ -1,6 +1,7 @@
 // What the frame and the door share: the group's name and logo, and the choice of a language.
 import { useAnswer } from '../lib/answer.ts';
 import { chooseLanguage, language, LANGUAGES, t, type Language } from '../lib/language.tsx';
+import { useLogo } from '../lib/logo.ts';
 
 /** Returns what everybody may know of the cluster. */
 export const useHello = () =>
@@ -8,13 +9,18 @@ export const useHello = () =>
 
 export function Brand() {
   const hello = useHello();
+  const logo = useLogo();
   return (
     <a class="brand" href="/">
-      <svg class="logo" viewBox="0 0 32 32" aria-hidden="true">
-        {[0, 1, 2, 3, 4, 5, 6, 7].map((seat) => (
-          <circle cx="16" cy="8" r="2" transform={`rotate(${45 * seat} 16 16)`} />
-        ))}
-      </svg>
+      {logo ? (
+        <img class="logo" src={logo} alt="" />
+      ) : (
+        <svg class="logo" viewBox="0 0 32 32" aria-hidden="true">
+          {[0, 1, 2, 3, 4, 5, 6, 7].map((seat) => (
+            <circle cx="16" cy="8" r="2" transform={`rotate(${45 * seat} 16 16)`} />
+          ))}
+        </svg>
+      )}
       <bdi>{hello?.name || 'Conclave'}</bdi>
     </a>
   );

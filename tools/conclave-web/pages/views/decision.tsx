@@ -9,6 +9,7 @@ import { isInForce, isUnenacted } from '../lib/tally.ts';
 import { fullTime } from '../lib/time.tsx';
 import { Carried } from '../parts/carried.tsx';
 import { Decided, Ended } from '../parts/decided.tsx';
+import { Extend } from '../parts/extend.tsx';
 import { Icon } from '../parts/icon.tsx';
 import { DecisionLink, ProposalLink } from '../parts/links.tsx';
 import { Listed } from '../parts/listed.tsx';
@@ -19,9 +20,11 @@ import { proposalsOf, ProposalTalk } from '../parts/proposal_talk.tsx';
 import { AboutQuestion } from '../parts/question.tsx';
 import { RollChanges } from '../parts/roll_changes.tsx';
 import { Share } from '../parts/share.tsx';
+import { Statement } from '../parts/statement.tsx';
 import { TallyOf } from '../parts/tally.tsx';
 import { Thread } from '../parts/thread.tsx';
 import { Ballots } from '../parts/voters.tsx';
+import { AboutOptions, Withdrawn } from '../parts/withdraw.tsx';
 
 type Props = { decision: Api.Decision; poll: Api.Poll };
 
@@ -78,6 +81,7 @@ function Circumstances({ decision, poll }: Props) {
         <small>
           <Ended poll={poll} />
         </small>
+        <Extend poll={poll} />
       </Fact>
       <Fact icon="people" title={t('Who could vote')}>
         {words?.voters.map((line) => (
@@ -116,6 +120,7 @@ function Minutes({ decision, poll }: Props) {
     words: decision.tally.words && { ...decision.tally.words, ...words },
   };
   const proposals = proposalsOf([tally]);
+  const part = { ...poll, questions: poll.questions.filter((each) => each.question === question) };
   useUnfolding();
   return (
     <>
@@ -124,6 +129,7 @@ function Minutes({ decision, poll }: Props) {
       <div class="beside">
         <div class="stack wide">
           {reason && <p>{tx('Why it was cancelled: {reason}', { reason })}</p>}
+          <Statement poll={poll} question={question} />
           {poll.description && <Markdown text={poll.description} level={2} isProse />}
           {(proposals.length > 0 || tally.supersedes) && (
             <Section
@@ -138,6 +144,8 @@ function Minutes({ decision, poll }: Props) {
           )}
           <Section title={t('How the votes fell')}>
             <TallyOf tally={tally} open={false} hasOutcome={false} />
+            <Withdrawn poll={part} />
+            <AboutOptions poll={part} />
             <Carried from={decision} />
           </Section>
         </div>
@@ -161,12 +169,7 @@ function Minutes({ decision, poll }: Props) {
           </Section>
         </div>
         <div class="stack wide">
-          <Ballots
-            poll={{
-              ...poll,
-              questions: poll.questions.filter((each) => each.question === question),
-            }}
-          />
+          <Ballots poll={part} />
           <div class="stack wide screen-only">
             {proposals.map((each) => (
               <ProposalTalk key={each.id} {...each} isNamed={proposals.length > 1} />

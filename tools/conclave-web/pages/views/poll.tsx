@@ -17,6 +17,7 @@ import { Ballot, Counted } from '../parts/ballot.tsx';
 import { Carried } from '../parts/carried.tsx';
 import { Decided, Ended } from '../parts/decided.tsx';
 import { Substitute } from '../parts/delegations.tsx';
+import { Extend } from '../parts/extend.tsx';
 import { Icon } from '../parts/icon.tsx';
 import { Insight } from '../parts/insight.tsx';
 import { Listed } from '../parts/listed.tsx';
@@ -28,9 +29,11 @@ import { OpenConcerns, proposalsOf, ProposalTalk } from '../parts/proposal_talk.
 import { AboutQuestion } from '../parts/question.tsx';
 import { Turnout } from '../parts/seats.tsx';
 import { Share } from '../parts/share.tsx';
+import { Statement } from '../parts/statement.tsx';
 import { TallyOf } from '../parts/tally.tsx';
 import { Thread } from '../parts/thread.tsx';
 import { Ballots } from '../parts/voters.tsx';
+import { AboutOptions, Withdraw, Withdrawn } from '../parts/withdraw.tsx';
 import { Voted } from './poll_voted.tsx';
 
 type Props = { poll: Api.Poll };
@@ -105,6 +108,7 @@ function Results({ poll }: Props) {
           )}
           <TallyOf tally={question} open={isOpen} hasOutcome={isOpen || !isOnly} />
           {!(isOnly && isOpen) && <AboutQuestion question={question} />}
+          {!isOpen && isOnly && <Statement poll={poll} question={question.question} />}
           {!isOpen && (
             <p>
               <a href={`/${pathOf('decisions', poll.id, question.question)}`}>
@@ -115,6 +119,7 @@ function Results({ poll }: Props) {
           )}
         </div>
       ))}
+      <AboutOptions poll={poll} />
       <Carried from={poll} />
     </Section>
   );
@@ -266,6 +271,7 @@ function Open({ poll }: Props) {
         {proposals.map((each) => (
           <OpenConcerns key={each.id} {...each} isNamed={proposals.length > 1} />
         ))}
+        <Withdrawn poll={poll} />
         <YourVote poll={poll} />
       </div>
       <div class="stack wide aside">
@@ -275,6 +281,8 @@ function Open({ poll }: Props) {
         </div>
         <PollRules poll={poll} />
         <Tools poll={poll} />
+        <Extend poll={poll} />
+        <Withdraw poll={poll} />
       </div>
       <div class="stack wide">
         <Rest poll={poll} />
@@ -297,12 +305,14 @@ function Closed({ poll, member }: OwnProps) {
       )}
       <Kind poll={poll} />
       <Description poll={poll} />
+      <Withdrawn poll={poll} />
       <div class="beside">
         <Results poll={poll} />
         <div class="stack wide aside">
           <p class="small">
             <Ended poll={poll} />
           </p>
+          <Extend poll={poll} />
           {member && !poll.imported && <PastBallot poll={poll} member={member} />}
           <PollRules poll={poll} />
         </div>

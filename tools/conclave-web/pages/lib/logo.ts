@@ -1,0 +1,19 @@
+// The group's logo. An <img> cannot send the reader's token, so the picture becomes a data: URL.
+import { useAnswer, useLoaded } from './answer.ts';
+import { request } from './api.ts';
+
+async function load() {
+  const response = await request('logo');
+  if (!response.ok) return null; // it was removed or withheld meanwhile
+  const bytes = new Uint8Array(await response.arrayBuffer());
+  const text = Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
+  return `data:${response.headers.get('Content-Type') ?? ''};base64,${btoa(text)}`;
+}
+
+/** Returns the address of the logo, unless there is none or the reader may not see it. */
+export function useLogo() {
+  const cluster = useAnswer('cluster', { words: true }, ({ type }) => type === 'cluster.described');
+  const hash = cluster.value?.logo;
+  return useLoaded(hash ? `logo ${hash}` : null, load, ({ type }) => type.startsWith('text.'))
+    .value;
+}

@@ -1,0 +1,23 @@
+// The names of the reader and of the group, its logo, and who may read.
+import { t } from '../lib/language.tsx';
+import { useReader } from '../lib/reader.ts';
+import { GroupIdentity } from '../parts/identity.tsx';
+import { Heading, Section } from '../parts/parts.tsx';
+import { Rename } from '../parts/rename.tsx';
+
+export function Settings() {
+  const { member, active, applicant } = useReader();
+  return (
+    <>
+      <Heading title={t('Settings')} />
+      <div class="narrow stack wide">
+        {member && (active || applicant) && (
+          <Section title={t('Your name')}>
+            <Rename member={member} />
+          </Section>
+        )}
+        <GroupIdentity />
+      </div>
+    </>
+  );
+}
