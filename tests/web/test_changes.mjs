@@ -34,17 +34,19 @@ async function describeAndExtend({ chair, member, site, team, get }) {
 async function withdraw({ chair, member, team, get }) {
   await sees(chair, 'Withdraw an option');
   await team.submit('m-jan', 'ballot.cast', { poll: 'board', answers: [{ q: 'q', a: ['noor', 'jan'] }] });
-  await team.submit('chair', 'ballot.cast', { poll: 'board', answers: [{ q: 'q', a: ['noor'] }] });
+  await team.submit('chair', 'ballot.cast', { poll: 'board', answers: [{ q: 'q', a: ['noor', 'jan'] }] });
+  await team.submit('m-noor', 'ballot.cast', { poll: 'board', answers: [{ q: 'q', a: ['noor'] }] });
   await waitFor(chair, 'that an officer cannot withdraw after a ballot', () => !document.body.innerText.includes('Withdraw an option'));
 
   await press(member, 'Withdraw as a candidate');
   await fillIn(member, 'Why it is withdrawn (optional)', 'I am moving away.');
   await confirm(member, 'Withdraw for good', '“Noor” can then no longer win.');
   await sees(chair, '“Noor” cannot win. Noor Example withdrew it');
+  await press(member, 'Change my vote');
   await sees(member, 'Has withdrawn, and cannot win.');
   assert.deepEqual(await inspect(member), []);
   await team.submit('chair', 'poll.close', { id: 'board' });
-  assert.deepEqual((await get('decisions/board/q')).tally.winners, ['jan']);
+  assert.deepEqual((await get('decisions/board/q')).tally.verdict.winners, ['jan']);
 }
 
 async function state({ chair, member, site }) {
@@ -115,11 +117,17 @@ async function nameTheGroup({ chair, member, cluster: { directory }, get }) {
 async function verifyRenamed({ cluster, team }) {
   const { index } = await (await fetch(`${cluster.webUrl()}/api/v1/cluster`)).json();
   await team.submit('chair', 'cluster.describe', { name: 'Hillside Gardens' });
+  await team.submit('chair', 'decision.state', { poll: 'board', question: 'q', text: 'Jan begins in July.' });
   const file = path.join(cluster.directory, 'earlier.jsonl');
   assert.equal((await cluster.conclave(['export', '--to', index, '--out', file])).status, 0);
   assert.equal(JSON.parse(fs.readFileSync(file, 'utf8').split('\n')[0]).name, 'Hillside Gardens');
   const { out, error } = await cluster.conclave(['verify', '--export', file]);
   assert.match(out, /never proven.*in the first line name/, error);
+  const backup = path.join(cluster.directory, 'whole.backup');
+  for (const action of ['save', 'verify']) {
+    const result = await cluster.conclave(['backup', action, backup]);
+    assert.equal(result.status, 0, result.error);
+  }
 }
 
 async function chooseReaders({ chair, site }) {
@@ -143,7 +151,7 @@ async function chooseReaders({ chair, site }) {
 
 async function followProposal({ member, site, team }) {
   await team.submit('chair', 'track.put', { id: 'beds', track: { title: 'Beds', steps: [
-    { name: 'review', kind: 'review', by: 'expert:soil', approvals: 1 },
+    { name: 'review', kind: 'review', by: 'expert:soil', approvals: 1, within: DAY_MS },
     { name: 'discussion', kind: 'discussion', at_least: DAY_MS, at_most: 7 * DAY_MS },
     { name: 'vote', kind: 'vote', policy: 'simple-majority', open_for: DAY_MS }] } });
   await team.submit('m-jan', 'proposal.submit', { id: 'compost', title: 'A second compost heap', body: 'By the gate.', track: 'beds' });
@@ -173,7 +181,7 @@ test('changes on the pages', { timeout: 400_000 }, async (t) => {
   await t.test('a statement on the outcome keeps its earlier versions', () => state(world));
   await t.test('members correct their names', () => rename(world));
   await t.test('the group gets a name, and a logo from a large picture', () => nameTheGroup(world));
-  await t.test('an export that ends before the new name verifies', () => verifyRenamed(world));
+  await t.test('exports and backups verify, whenever names and statements were changed', () => verifyRenamed(world));
   await t.test('choosing who may read completes that first step', () => chooseReaders(world));
   await t.test('a review names the awaited reviewer, and a discussion is on Home', () => followProposal(world));
   assert.deepEqual([...chair.faults, ...member.faults], []);

@@ -151,8 +151,9 @@ static int write_decision(struct export *export, struct answer decision)
     if (index < export->first || index >= export->from) {
         return 0;
     }
-    /* An enactment after the last written entry may have changed this field. */
+    /* Entries after the last written one may have changed these fields. */
     (void)json_object_del(decision.json, "in_force");
+    (void)json_object_del(decision.json, "statement");
     if (export->without_links) {
         backup_parts_drop_links(decision.json);
     } else {
