@@ -74,6 +74,8 @@ set(MUTANTS
     "timer_runs_twice|governance/state/timer.c|a timer runs again with the next one"
     "anybody_edits_comment|governance/discussion/comment_apply.c|anybody may edit a comment"
     "reply_on_other_subject|governance/discussion/comment_apply.c|a reply may be on another subject"
+    "withheld_text_shown|governance/text/withheld.c|answers have withheld texts"
+    "anybody_withholds|governance/text/withholding.c|under a constitution, anybody may withhold texts"
     "suspended_may_act|governance/command.c|who is suspended may do what authors may"
     "finished_task_changed|governance/task/task_apply.c|a finished task can be changed"
     "anybody_reviews|governance/track/review.c|anybody may review a proposal"

@@ -213,6 +213,10 @@
 #define LIMIT_SIGN_IN_LINK_MS  (24ull * 3600u * 1000u)
 #define LIMIT_WHOSE_AHEAD_MS   (15ull * 60u * 1000u) /* how far ahead key.whose may expire */
 
+/* Withheld texts. */
+#define LIMIT_WITHHELD_TEXTS     100u /* texts in one text.withhold */
+#define LIMIT_WITHHOLDINGS_A_DAY 100u /* of one member in 24 hours, under a constitution */
+
 /* Constitutions. */
 #define LIMIT_CONSTITUTION_BYTES (64u * 1024u) /* the file, as text and as a packed map */
 #define LIMIT_CONSTITUTION_ITEMS 256u  /* each of its groups, policies, tracks and meetings */

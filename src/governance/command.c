@@ -121,6 +121,8 @@ static const struct need {
     {.kind = "poll.extend", .what = NEEDS_HANDLER},
     {.kind = "poll.open", .what = NEEDS_HANDLER},
     {.kind = "proposal.move", .what = NEEDS_HANDLER},
+    {.kind = "text.restore", .what = NEEDS_HANDLER},
+    {.kind = "text.withhold", .what = NEEDS_HANDLER},
     {.kind = "policy.put", .what = NEEDS_FILE},
     {.kind = "track.put", .what = NEEDS_FILE},
 };

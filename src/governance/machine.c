@@ -17,6 +17,7 @@
 #include "governance/state/head.h"
 #include "governance/state/parts.h"
 #include "governance/state/replies.h"
+#include "governance/text/withheld.h"
 #include "governance/state/timer.h"
 
 /* Greater log times are invalid, because sums with them could overflow. */
@@ -247,7 +248,9 @@ enum conclave_code machine_times(struct kv_transaction *transaction, struct mach
                                     .checks_ballots = head.checks_ballots,
                                     .has_constitution = head.constitution > 0};
     memcpy(times->epoch, head.epoch, sizeof times->epoch);
-    return code;
+    return code == CONCLAVE_OK && head.state_version >= STATE_VERSION_5
+               ? withheld_any(transaction, &times->withholds)
+               : code;
 }
 
 /* Finds the next poll that is due, in order of time. */

@@ -207,6 +207,7 @@ struct machine_times {
     uint32_t members;    /* members that were ever admitted */
     bool checks_ballots; /* every node checks the signatures of ballots (`ballot_checks`) */
     bool has_constitution;
+    bool withholds; /* a withholding of texts is in force (text/withheld.h) */
 };
 enum conclave_code machine_times(struct kv_transaction *transaction, struct machine_times *times)
     MUST_USE;
@@ -231,7 +232,8 @@ struct machine_log {
     void *context;
     enum conclave_code (*read_command)(void *context, uint64_t index, uint32_t position,
                                        struct buffer *command);
-    uint64_t now_ms; /* the log time that an entry written now would get; 0: unknown */
+    uint64_t now_ms;        /* the log time that an entry written now would get; 0: unknown */
+    bool withholds_nothing; /* the caller knows it from machine_times, which saves a look-up */
 };
 
 /* Answers a query (docs/reference/PROTOCOL.md, "Methods") by appending one packed map to `answer`.
@@ -239,7 +241,7 @@ struct machine_log {
  * The first pair of the map is the log index that the answer reflects. Its key is `index`, or
  * `applied` if the map describes something that has an `index` of its own, such as a member or a
  * poll. cluster.get shows `digest` (16 bytes). If `log` is NULL, bodies, rationales and origins are
- * nil.
+ * nil, and withheld texts are not replaced: such answers are only for checks.
  *
  * Returns UNKNOWN_METHOD, BAD_REQUEST, NOT_FOUND or one of the UNKNOWN_* codes, with `error` set,
  * or an error of the store. After an error `answer` is unchanged. */

@@ -1,6 +1,7 @@
 /* Calls the function that answers a query. */
 #include "governance/state/query.h"
 #include "common/schema/schema.h"
+#include "governance/text/withheld.h"
 
 static const struct {
     const char *method;
@@ -48,9 +49,17 @@ enum conclave_code machine_query(struct kv_transaction *transaction, const struc
     }
     ASSERT(query.schema != NULL);
     size_t size_before = answer->size;
-    enum conclave_code code = queries[place].answer(&query);
+    enum conclave_code code = log == NULL || log->withholds_nothing
+                                  ? CONCLAVE_OK
+                                  : withheld_any(transaction, &query.withholds);
+    if (code == CONCLAVE_OK) {
+        code = queries[place].answer(&query);
+    }
     if (code == CONCLAVE_OK) {
         code = answer->status;
+    }
+    if (code == CONCLAVE_OK && query.withholds) {
+        code = withheld_from_answer(&query, size_before);
     }
     if (code != CONCLAVE_OK) {
         answer->size = size_before;

@@ -6,6 +6,7 @@
 #include "common/auth/statement.h"
 #include "generator/fitting.h"
 #include "generator/fitting_bound.h"
+#include "generator/marked.h"
 #include "generator/queries.h"
 
 #define PICK(array_) (array_)[sim_random_below(&draft->random, sizeof(array_) / sizeof(*(array_)))]
@@ -238,11 +239,11 @@ static void append_text(struct draft *draft, const struct schema_field *field, s
         const struct person *person =
             people_pick(&draft->history->people, ROLES_ALL, &draft->random);
         bool capital = sim_random_below(&draft->random, 2) == 0;
-        fitting_append(text, "Because @%c%s says *so*.\n",
+        fitting_append(text, "Because @%c%s" MARKED_PROSE ".\n",
                        capital ? toupper((unsigned char)person->id[0]) : person->id[0],
                        person->id + 1);
     } else {
-        fitting_append(text, "Text %" PRIu64, sim_random_below(&draft->random, 100));
+        fitting_append(text, MARKED_LINE "%" PRIu64, sim_random_below(&draft->random, 100));
     }
 }
 
@@ -304,6 +305,14 @@ static void append_bytes(struct draft *draft, const struct schema_field *field,
         fitting_append(bytes, "%s", chance(&draft->random, 80) ? "\x89PNG\r\n\x1a\n" : "");
     } else if (same(field->name, "bytes")) {
         fitting_append(bytes, MINUTES);
+    } else if (same(field->name, "digests")) { /* of a fifth of the titles and names */
+        for (unsigned i = 0; i < 20; i++) {
+            char line[sizeof MARKED_LINE "99"];
+            (void)snprintf(line, sizeof line, MARKED_LINE "%u",
+                           (unsigned)sim_random_below(&draft->random, 100) % 100);
+            auth_sha256(slice_of_text(line), hash);
+            buffer_append(bytes, hash, sizeof hash);
+        }
     } else if (same(field->name, "sha256")) {
         auth_sha256(slice_of_text(MINUTES), hash);
         buffer_append(bytes, hash, sizeof hash);

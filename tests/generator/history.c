@@ -11,6 +11,7 @@
 #include "generator/campaign.h"
 #include "generator/commands.h"
 #include "generator/described.h"
+#include "generator/marked.h"
 #include "generator/milestones.h"
 #include "generator/queries.h"
 #include "generator/records.h"
@@ -435,6 +436,7 @@ void history_play(const struct history_options *options, struct counts *counts)
 
     play(history, &pending);
     records_check(history);
+    marked_check(history);
     backup_check_all(history);
     counts->histories++;
 

@@ -3,7 +3,8 @@
  *
  * history.c plays the leader: it stamps batches, closes polls and runs timers. commands.c chooses
  * commands and authors, and draft.h writes their bodies. At the end records.c reads the whole
- * state, and backup.c verifies the export and restores the backup.
+ * state, marked.c withholds all texts on trial, and backup.c verifies the export and restores the
+ * backup.
  *
  * The seed chooses the state machine version: 4, the latest, or upgrades in between. Some histories
  * continue after a restore, and some have ids of the greatest length. Some commands and queries

@@ -211,6 +211,11 @@ static enum conclave_code load_daily(const struct record *record)
                   record->value.size == 5 + 8 * (size_t)load_be32(record->value.data + 1));
 }
 
+static enum conclave_code load_withheld(const struct record *record)
+{
+    return expect(envelope_id_valid(record->value));
+}
+
 static enum conclave_code load_sweep(const struct record *record)
 {
     uint32_t restores;
@@ -277,6 +282,8 @@ enum conclave_code loaders_load(struct kv_transaction *transaction, struct slice
         [KEY_GROUP] = load_groups,
         [KEY_SEATS] = load_groups,
         [KEY_DAILY] = load_daily,
+        [KEY_WITHHELD] = load_withheld,
+        [KEY_RESTORED] = load_number,
         [KEY_NOTICE_READ] = load_number,
         [KEY_EFFECT_COMMAND] = load_packed,
         [KEY_ROLL_GROUPS] = load_packed,

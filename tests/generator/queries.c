@@ -4,6 +4,7 @@
 #include "common/codec/writer.h"
 #include "generator/described.h"
 #include "generator/draft.h"
+#include "generator/marked.h"
 #include "governance/state/store.h"
 #include "common/schema/all.h"
 #include "support/world.h"
@@ -83,6 +84,7 @@ const msgpack_object *queries_ask(struct history *history, const char *method, s
     }
     if (code == CONCLAVE_OK) {
         described_check_answer(history, method, &answer->tree.root);
+        marked_check_answer(history, method, &answer->tree.root, buffer_slice(&answer->bytes));
     }
     return code == CONCLAVE_OK ? &answer->tree.root : NULL;
 }

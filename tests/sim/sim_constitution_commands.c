@@ -324,6 +324,12 @@ static struct act try_anything(struct sim *sim, unsigned member)
     if (choice == 94) {
         return ACT("member.revoke", "{'id':'%s'}", any_member(sim));
     }
+    if (choice == 95) {
+        return ACT("text.restore", "{'withholding':1}");
+    }
+    if (choice < 98) {
+        return ACT("text.withhold", "{'ground':'other','digests':'hex:%064d'}", 1);
+    }
     return ACT("notice.acknowledge", "{'through':%" PRIu64 "}",
                1 + draw(sim, sim->constitution->notices + 1));
 }

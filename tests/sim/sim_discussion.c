@@ -74,7 +74,7 @@ static const char *write_comment(struct sim *sim, struct buffer *body)
     codec_write_text(body, "on");
     codec_write_text(body, on);
     codec_write_text(body, "body");
-    codec_write_text(body, "Who pays, @member-1 or @Member-2?");
+    codec_write_text(body, SIM_FIRST_TEXT);
     if (kind < 4) {
         codec_write_text(body, "kind");
         codec_write_text(body, kinds[kind]);
@@ -125,7 +125,7 @@ const char *sim_discussion_command(struct sim *sim, struct buffer *body, unsigne
     codec_write_u64(body, comment);
     if (changes[change].field != NULL) {
         codec_write_text(body, changes[change].field);
-        codec_write_text(body, "On second thoughts");
+        codec_write_text(body, SIM_LATER_TEXT);
     }
     return changes[change].kind;
 }

@@ -10,7 +10,8 @@
 #include "sim/sim_tracks.h"
 #include "sim/sim_unpack.h"
 
-#define DISCUSSION_FROM 4u /* the first state machine version with comments */
+#define DISCUSSION_FROM  4u /* the first state machine version with comments */
+#define WITHHOLDING_FROM 5u
 
 void sim_subjects_open(struct sim *sim)
 {
@@ -24,6 +25,7 @@ void sim_subjects_close(struct sim *sim)
     }
     free(sim->subjects->comments);
     free(sim->subjects->tasks);
+    free(sim->subjects->withholdings);
     free(sim->subjects);
 }
 
@@ -179,6 +181,9 @@ const char *sim_subjects_command(struct sim *sim, struct buffer *body, unsigned 
     if (review != NULL) {
         return review;
     }
+    if (choice < 10 && sim_random_below(&sim->client_random, member == 0 ? 4 : 30) == 0) {
+        return sim_text_command(sim, body);
+    }
     return choice < 10   ? sim_discussion_command(sim, body, member)
            : choice < 12 ? sim_task_command(sim, body, member)
                          : sim_meeting_command(sim, body);
@@ -192,11 +197,15 @@ bool sim_subjects_can_discuss(const struct sim *sim)
 bool sim_subjects_decide_kind(const msgpack_object *kind)
 {
     return unpack_begins(kind, "comment.") || unpack_begins(kind, "task.") ||
-           unpack_begins(kind, "meeting.") || unpack_begins(kind, "proposal.");
+           unpack_begins(kind, "meeting.") || unpack_begins(kind, "proposal.") ||
+           unpack_begins(kind, "text.");
 }
 
 bool sim_subjects_known(const struct sim *sim, const msgpack_object *kind)
 {
+    if (unpack_begins(kind, "text.")) {
+        return sim->model->rules >= WITHHOLDING_FROM;
+    }
     if (unpack_is(kind, "meeting.set-occurrence")) {
         return sim->model->rules >= SIM_ZONES_FROM;
     }
@@ -211,6 +220,9 @@ const char *sim_subjects_decide(struct sim *sim, unsigned author, const msgpack_
 {
     if (unpack_begins(kind, "comment.")) {
         return sim_discussion_decide(sim, author, kind, body);
+    }
+    if (unpack_begins(kind, "text.")) {
+        return sim_text_decide(sim, author, kind, body);
     }
     if (unpack_begins(kind, "task.")) {
         return sim_task_decide(sim, author, kind, body);
@@ -263,6 +275,9 @@ static void compare_comments(struct sim *sim, unsigned node, const struct sim_su
 static void compare(struct sim *sim, unsigned node, const struct sim_subject *subject)
 {
     compare_comments(sim, node, subject);
+    if (sim->broken[0] == 0) {
+        sim_text_compare(sim, node, subject);
+    }
     if (sim->broken[0] == 0 && strncmp(subject->on, "poll/", 5) != 0) {
         sim_task_compare(sim, node, subject);
     }

@@ -17,6 +17,10 @@
 #define SIM_SUBJECTS  (SIM_MEETINGS + SIM_PROPOSALS + SIM_ALL_POLLS * (1u + SIM_QUESTIONS))
 #define SIM_REFERENCE (3u * SIM_NAME)
 
+/* The text of a new comment, and that of an edited one. */
+#define SIM_FIRST_TEXT "Who pays, @member-1 or @Member-2?"
+#define SIM_LATER_TEXT "On second thoughts"
+
 enum sim_number {
     SIM_COMMENTS, /* visible ones */
     SIM_HIDDEN,
@@ -46,6 +50,12 @@ struct sim_comment {
     bool question, concern;
     bool resolved, hidden;
     unsigned texts;
+};
+
+struct sim_withholding {
+    uint64_t from, until; /* the log indexes at which it began and ended */
+    bool is_first_text;
+    char of[SIM_NAME]; /* "": of any member */
 };
 
 struct sim_task {
@@ -88,6 +98,8 @@ struct sim_subjects {
     size_t comment_count, comment_capacity;
     struct sim_task *tasks; /* owned; task 1 is the first */
     size_t task_count, task_capacity;
+    struct sim_withholding *withholdings; /* owned; withholding 1 is the first */
+    size_t withholding_count, withholding_capacity;
     struct sim_meeting meetings[SIM_MEETINGS]; /* "meeting-0" is the first */
 };
 
@@ -145,6 +157,11 @@ void sim_discussion_subject(struct sim *sim, char on[SIM_REFERENCE]);
 const char *sim_discussion_command(struct sim *sim, struct buffer *body, unsigned member);
 const char *sim_discussion_decide(struct sim *sim, unsigned author, const msgpack_object *kind,
                                   const msgpack_object *body);
+
+const char *sim_text_command(struct sim *sim, struct buffer *body);
+const char *sim_text_decide(struct sim *sim, unsigned author, const msgpack_object *kind,
+                            const msgpack_object *body);
+void sim_text_compare(struct sim *sim, unsigned node, const struct sim_subject *subject);
 
 const char *sim_task_command(struct sim *sim, struct buffer *body, unsigned member);
 const char *sim_task_decide(struct sim *sim, unsigned author, const msgpack_object *kind,

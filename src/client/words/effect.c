@@ -13,6 +13,7 @@
 #define HEADLINE_FIELDS 2u
 #define KEY_BYTES       32u
 #define APPLY           "constitution.apply"
+#define DIGEST_DIGITS   64u /* of a SHA-256 in hexadecimal */
 
 /* The first row of a command whose fields are all in the body applies. */
 static const struct headline {
@@ -70,14 +71,16 @@ static const struct headline {
     {"recovery.withdraw", "effect.withdraw_confirmation", {"id"}},
     {"task.add", "effect.add_task", {"owner", "on"}},
     {"task.update", "effect.change_task", {"task"}},
+    {"text.restore", "effect.restore_texts", {"withholding"}},
+    {"text.withhold", "effect.withhold", {"digests", "ground"}},
 };
 
 /* Fields by the form of their values. Each name stands between spaces. A string in any other field
  * is a text of a member. */
 #define NAME_FIELDS                                                                       \
     " add_classes add_roles auto_replace_s ballot_checks before category classes client"  \
-    " comment day entry group id kind members nodes number on order owner part peer"      \
     " option poll question"                                                               \
+    " comment day entry group id kind members nodes number of on order owner part peer"   \
     " policy proposal reads remove_classes remove_roles repeat replaces role roles rules" \
     " status supersedes task to token winners "
 #define TIME_FIELDS     " at closes_at due local time "
@@ -138,6 +141,12 @@ static const char *scalar_words(struct answer texts, const char *key, struct ans
     uint64_t number;
     if (strcmp(key, "key") == 0 || strcmp(key, "by") == 0) {
         return key_words(texts, text);
+    }
+    if (strcmp(key, "digests") == 0 && strlen(text) % DIGEST_DIGITS == 0) {
+        return scope_number(scope, strlen(text) / DIGEST_DIGITS);
+    }
+    if (strcmp(key, "ground") == 0 && is_label(text)) {
+        return words_lookup(scope, "effect.ground.", text, text);
     }
     if (decimal_parse_u64(text, &number)) {
         if (is_listed(scope, TIME_FIELDS, key)) {

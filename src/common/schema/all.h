@@ -25,6 +25,7 @@
 #include "common/schema/task.h"
 #include "common/schema/todo.h"
 #include "common/schema/track.h"
+#include "common/schema/withholding.h"
 
 #define SCHEMA_COMMANDS(C) \
     BALLOT_COMMANDS(C) \
@@ -44,6 +45,7 @@
     PROPOSAL_COMMANDS(C) \
     RECOVERY_COMMANDS(C) \
     TASK_COMMANDS(C) \
+    WITHHOLDING_COMMANDS(C) \
     TRACK_COMMANDS(C)
 
 /* All queries except SESSION_METHODS. */
@@ -68,12 +70,14 @@
     SEARCH_QUERIES(Q) \
     TASK_QUERIES(Q) \
     TODO_QUERIES(Q) \
+    WITHHOLDING_QUERIES(Q) \
     TRACK_QUERIES(Q)
 
 #define SCHEMA_ITEMS(I) \
     COMMENT_ITEMS(I) \
     POLL_ITEMS(I) \
     TODO_ITEMS(I) \
+    WITHHOLDING_ITEMS(I) \
     TRACK_ITEMS(I)
 
 #define SCHEMA_EVENTS(E) \
@@ -94,6 +98,7 @@
     PROPOSAL_EVENTS(E) \
     RECOVERY_EVENTS(E) \
     TASK_EVENTS(E) \
+    WITHHOLDING_EVENTS(E) \
     TRACK_EVENTS(E)
 
 #endif

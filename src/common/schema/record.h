@@ -34,7 +34,9 @@
 
 #define RECORD_QUERIES(Q) \
     Q(log_read, LOG_READ, "log.read", .path = "log/entries", \
-      .details = "Only entries that are committed and applied.", .example = "{'from': 1}") \
+      .details = "Only entries that are committed and applied. A command with a withheld text " \
+                 "is masked, or empty if it was refused.", \
+      .example = "{'from': 1}") \
     Q(record_leaves, RECORD_LEAVES, "record.leaves", .path = "record/leaves", \
       .example = "{'from': 0}") \
     Q(record_proof, RECORD_PROOF, "record.proof", .path = "record/proof", \

@@ -39,8 +39,10 @@ SCHEMA_EVENTS(EVENT_FIELDS)
      .since = (since_), \
      .fields = fields_of_##name_##_body, \
      __VA_ARGS__},
+/* Public reads give to everybody what all readers may read, and no more. */
+#define IF_PUBLIC(roles_) ((ROLE_SET(ROLE_APPLICANT) & (roles_)) != 0 ? ROLES_ALL : (roles_))
 #define METHOD(name_, FIELDS_, method_, roles_, ...) \
-    {.rule = {(method_), ROLES_##roles_, ROLES_ALL}, \
+    {.rule = {(method_), ROLES_##roles_, IF_PUBLIC(ROLES_##roles_)}, \
      .fields = fields_of_##name_##_params, \
      __VA_ARGS__},
 #define QUERY(name_, FIELDS_, method_, ...) METHOD(name_, FIELDS_, method_, READERS, __VA_ARGS__)

@@ -24,6 +24,10 @@
     F(not_after, TIME, REQUIRED, 1, 0, "When the request expires; at most 15 minutes ahead") \
     F(signature, BYTES, REQUIRED, 64, 64, "The key's signature over the statement for key.whose")
 
+#define LOG_ORIGINAL(F) \
+    F(from, INDEX, REQUIRED, 1, UINT64_MAX, "The first entry") \
+    F(limit, NUMBER, OPTIONAL, 1, LIMIT_PAGE_ITEMS, "The maximum number of items")
+
 #define STATUS(F)
 #define RECORD_CHECKPOINT(F)
 #define WATCH(F)
@@ -43,6 +47,10 @@
       .path = "record/checkpoint", \
       .details = "The [checkpoints](RECORD.md#checkpoints) of this node. Never waits.", \
       .example = "{}") \
+    M(log_original, LOG_ORIGINAL, "log.original", MEMBERS, .path = "log/original", \
+      .details = "As `log.read`, with the bytes of commands that have withheld texts. Only for " \
+                 "active members, even if reads are public.", \
+      .example = "{'from': 1}") \
     M(watch, WATCH, "watch", READERS, \
       .details = "Notifications `event` follow until the connection closes.", .example = "{}")
 

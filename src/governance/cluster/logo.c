@@ -7,6 +7,7 @@
 #include "governance/state/body.h"
 #include "governance/state/events.h"
 #include "governance/state/query.h"
+#include "governance/text/withheld.h"
 
 #define LOGO_VERSION 1u
 
@@ -123,10 +124,21 @@ enum conclave_code cluster_apply_describe(struct machine_context *context,
     return code == CONCLAVE_OK ? add_notice(context, command->envelope) : code;
 }
 
+enum conclave_code logo_load_shown(const struct query *query, struct logo *logo)
+{
+    bool withheld = false;
+    enum conclave_code code = logo_load(query->transaction, logo);
+    if (code == CONCLAVE_OK) {
+        code = query_withheld(query, logo->picture, slice_of("", 0), &withheld);
+    }
+    logo->picture.size = withheld ? 0 : logo->picture.size;
+    return code;
+}
+
 enum conclave_code query_cluster_logo(const struct query *query)
 {
     struct logo logo;
-    enum conclave_code code = logo_load(query->transaction, &logo);
+    enum conclave_code code = logo_load_shown(query, &logo);
     if (code != CONCLAVE_OK) {
         return code;
     }

@@ -13,4 +13,7 @@ struct logo {
 /* Loads the logo. `picture` points into the store. */
 enum conclave_code logo_load(struct kv_transaction *transaction, struct logo *logo) MUST_USE;
 
+/* Loads the logo for an answer. A withheld one is empty. */
+enum conclave_code logo_load_shown(const struct query *query, struct logo *logo) MUST_USE;
+
 #endif

@@ -113,7 +113,7 @@ enum conclave_code query_cluster_get(const struct query *query)
         code = code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
     struct logo logo;
-    code = code == CONCLAVE_OK ? logo_load(query->transaction, &logo) : code;
+    code = code == CONCLAVE_OK ? logo_load_shown(query, &logo) : code;
     if (code != CONCLAVE_OK) {
         return code;
     }

@@ -37,6 +37,8 @@ static const struct effect_kind KINDS[] = {
     {"poll.close", poll_apply_close, BY(POLLS), EFFECT_ONLY_WRITTEN | EFFECT_HEAVY},
     {"poll.open", poll_apply_open, BY(POLLS), EFFECT_ONLY_WRITTEN | EFFECT_HEAVY},
     {"task.update", task_apply_update, BY(MODERATE), EFFECT_SHOWS_TEXT},
+    {"text.restore", text_apply_restore, BY(MODERATE), EFFECT_ONLY_WRITTEN},
+    {"text.withhold", text_apply_withhold, BY(MODERATE), EFFECT_ONLY_WRITTEN},
 };
 
 const struct effect_kind *effect_kind_find(struct slice name)

@@ -5,6 +5,7 @@
 #include "governance/proposal/underway.h"
 #include "governance/state/query.h"
 #include "governance/state/recent.h"
+#include "governance/text/withheld.h"
 #include "governance/track/workflow.h"
 #include "common/schema/proposal.h"
 
@@ -180,10 +181,21 @@ static bool has_text(struct slice text, struct slice wanted)
     return false;
 }
 
-static bool is_found(const struct proposal *proposal, struct slice search)
+/* Does not search withheld texts, or a series of searches would spell them out. */
+static enum conclave_code is_found(const struct query *query, const struct proposal *proposal,
+                                   struct slice search, bool *found)
 {
-    return has_text(proposal->id, search) || has_text(proposal->title, search) ||
-           has_text(proposal->category, search) || has_text(proposal->author, search);
+    const struct slice texts[] = {proposal->title, proposal->category};
+    enum conclave_code code = CONCLAVE_OK;
+    *found = has_text(proposal->id, search) || has_text(proposal->author, search);
+    for (size_t i = 0; code == CONCLAVE_OK && !*found && i < sizeof texts / sizeof texts[0]; i++) {
+        bool withheld = true;
+        if (has_text(texts[i], search)) {
+            code = query_withheld(query, texts[i], proposal->author, &withheld);
+        }
+        *found = !withheld;
+    }
+    return code;
 }
 
 static enum conclave_code write_proposal(const struct query *query, void *context, struct slice id,
@@ -199,8 +211,11 @@ static enum conclave_code write_proposal(const struct query *query, void *contex
     if (code == CONCLAVE_OK && items->underway) {
         code = underway_is(query->transaction, &proposal, &wanted);
     }
+    if (code == CONCLAVE_OK && wanted && items->search.size > 0) {
+        code = is_found(query, &proposal, items->search, &wanted);
+    }
     if (code == CONCLAVE_OK && wanted && proposal.time_ms >= items->since_ms &&
-        proposal.time_ms < items->until_ms && is_found(&proposal, items->search)) {
+        proposal.time_ms < items->until_ms) {
         codec_write_map(item, PROPOSAL_PAIRS);
         code = write_pairs(query, &items->reviewers, item, &proposal);
     }

@@ -53,7 +53,8 @@ static void add_text(struct search *search, struct slice text)
 {
     bool fits = match_add(&search->match, text, search->of);
     bool is_first = search->excerpt.size == 0 && match_is_complete(&search->match);
-    if (text.size > 0 && (fits ? !search->excerpt_fits : is_first)) {
+    if (text.size > 0 && (fits ? !search->excerpt_fits : is_first) &&
+        match_may_show(&search->match, text, search->of)) {
         buffer_clear(&search->excerpt);
         match_excerpt(&search->match, text, &search->excerpt);
         search->excerpt_fits = fits;

@@ -5,10 +5,11 @@
 #include "governance/state/context.h"
 
 enum daily_kind {
-    DAILY_APPLICANTS = 1, /* applicants registered; LIMIT_REGISTERED_A_DAY */
-    DAILY_STRAW,          /* questions of straw polls; LIMIT_STRAW_A_DAY */
-    DAILY_KEYS = 4,       /* new keys of a member; LIMIT_KEYS_A_DAY */
-    DAILY_RENAMES = 6,    /* of their own name; LIMIT_RENAMES_A_DAY */
+    DAILY_APPLICANTS = 1,    /* applicants registered; LIMIT_REGISTERED_A_DAY */
+    DAILY_STRAW,             /* questions of straw polls; LIMIT_STRAW_A_DAY */
+    DAILY_KEYS = 4,          /* new keys of a member; LIMIT_KEYS_A_DAY */
+    DAILY_RENAMES = 6,       /* of their own name; LIMIT_RENAMES_A_DAY */
+    DAILY_WITHHOLDINGS = 12, /* by hand, under a constitution. Each is a notice */
     DAILY_AMENDMENTS = 3 /* submitted or revised. Each is a notice, and a flood would bury others */
 };
 

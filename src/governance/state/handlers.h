@@ -73,6 +73,8 @@ struct query;
     H("proposal.withdraw", proposal_apply_withdraw)           \
     H("task.add", task_apply_add)                             \
     H("task.update", task_apply_update)                       \
+    H("text.restore", text_apply_restore)                     \
+    H("text.withhold", text_apply_withhold)                   \
     H("track.put", track_apply_put)
 
 #define QUERY_HANDLERS(H)                               \
@@ -117,6 +119,7 @@ struct query;
     H("task.history", query_task_history)               \
     H("task.list", query_task_list)                     \
     H("text.search", query_text_search)                 \
+    H("text.withholdings", query_text_withholdings)     \
     H("todo", query_todo)                               \
     H("proposal.reviews", query_proposal_reviews)       \
     H("proposal.steps", query_proposal_steps)           \

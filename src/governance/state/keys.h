@@ -120,6 +120,10 @@
  *   SEATS           group u32                   its seats that have a term       seats.c
  *   POWER           name                        its groups, a track that has it  power.c
  *   DAILY           member u32, kind u8         times of commands in a day       daily.c
+ *   WITHHOLDING     withholding u32             a withholding (none: counts)     withholding.c
+ *   WITHHELD        SHA-256, member id, 0,      who withheld it by hand          withholding.c
+ *                   by hand u8, withholding u32
+ *   RESTORED        SHA-256                     withholding that a vote ended    withholding.c
  *   NOTICE          notice u32                  a notice (none: latest number)   notice.c
  *   NOTICE_READ     member u32                  latest notice read u32           notice.c
  *   ACCESS_KEY      public key 32               a link, passkey or code          access_key.c
@@ -228,6 +232,9 @@ enum key_space {
     KEY_SEATS = 0x89,
     KEY_POWER = 0x8a,
     KEY_DAILY = 0x8b,
+    KEY_WITHHOLDING = 0xc0,
+    KEY_WITHHELD = 0xc1,
+    KEY_RESTORED = 0xc2,
     KEY_NOTICE = 0x8c,
     KEY_NOTICE_READ = 0x8d,
     KEY_EFFECTS = 0x90,

@@ -5,6 +5,7 @@
 #include <utf8proc.h>
 
 #include "common/codec/utf8.h"
+#include "governance/text/withheld.h"
 
 #define PARTS_MAX      18u /* the longest decomposition, of U+FDFA */
 #define FOLDED_GROWTH  12u /* its 3 bytes become 33 */
@@ -61,7 +62,7 @@ static void fold(struct slice text, struct buffer *folded)
 enum conclave_code match_open(struct match *match, const struct query *query, const char *field,
                               struct slice words)
 {
-    *match = (struct match){.word_count = 0};
+    *match = (struct match){.query = query};
     buffer_init(&match->words, FOLDED_GROWTH * LIMIT_TITLE_BYTES);
     buffer_init(&match->folded, FOLDED_GROWTH * LIMIT_COMMAND_BYTES);
     if (words.size > LIMIT_TITLE_BYTES) {
@@ -120,9 +121,20 @@ static size_t find(struct match *match, struct slice text)
     return first;
 }
 
+bool match_may_show(struct match *match, struct slice text, struct slice of)
+{
+    bool withheld;
+    enum conclave_code code = query_withheld(match->query, text, of, &withheld);
+    match->failure = match->failure == CONCLAVE_OK ? code : match->failure;
+    return code == CONCLAVE_OK && !withheld;
+}
+
 bool match_add(struct match *match, struct slice text, struct slice of)
 {
-    (void)of;
+    if (!match_may_show(match, text, of)) {
+        match->work += text.size;
+        return false;
+    }
     return find(match, text) != MATCH_NOWHERE;
 }
 

@@ -14,7 +14,9 @@
 #define MATCH_NOWHERE   SIZE_MAX
 
 struct match {
-    struct buffer words; /* folded */
+    const struct query *query;
+    enum conclave_code failure; /* of the store */
+    struct buffer words;        /* folded */
     struct slice word[MATCH_WORDS_MAX];
     uint32_t word_count;
     uint32_t missing;     /* bit i: word[i] was in no text since match_begin */
@@ -31,8 +33,11 @@ void match_close(struct match *match);
 /* Begins an object, whose texts together must have all words. */
 void match_begin(struct match *match);
 
-/* Searches one text of the object. Returns whether it has any of the words. `of` is the id of the
- * member who wrote or bears it, or empty. */
+/* Returns false for a withheld text, of which no excerpt may be made. */
+bool match_may_show(struct match *match, struct slice text, struct slice of);
+
+/* Searches one text of the object, unless it is withheld. Returns whether it has any of the words.
+ * `of` is the id of the member who wrote or bears it, or empty. */
 bool match_add(struct match *match, struct slice text, struct slice of);
 
 /* Searches the object's id, which matches only a word that it starts with. Otherwise short words
@@ -53,10 +58,10 @@ static inline bool match_is_spent(const struct match *match)
 /* Appends one line from around the first word that `text` has, or else from its start. */
 void match_excerpt(struct match *match, struct slice text, struct buffer *excerpt);
 
-/* Returns NO_MEMORY if a text could not be searched. */
+/* Returns the failure if a text could not be searched. */
 static inline enum conclave_code match_status(const struct match *match)
 {
-    return match->folded.status;
+    return match->failure != CONCLAVE_OK ? match->failure : match->folded.status;
 }
 
 #endif

@@ -18,6 +18,7 @@ struct query {
     struct slice digest;
     struct buffer *answer;
     struct codec_error *error;
+    bool withholds; /* the answer will be filtered (text/withheld.h) */
 };
 
 /* Reads the parameters into the struct of the query's description, such as `struct

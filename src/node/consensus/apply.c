@@ -14,6 +14,7 @@
 #include "node/consensus/raft/driver.h"
 #include "governance/cluster/signers.h"
 #include "governance/machine.h"
+#include "governance/text/withheld.h"
 
 /* Limits of one transaction, and of the transactions in one iteration of the event loop. */
 #define TRANSACTION_ENTRIES    64u
@@ -316,6 +317,36 @@ static bool is_late(const struct replica *replica, uint64_t begun_us)
     return clock_monotonic_us(replica->config.clock) - begun_us >= ITERATION_US;
 }
 
+/* Returns the event at `offset` in applying->events, and moves `offset` past it. */
+static struct slice next_event(const struct buffer *events, size_t *offset)
+{
+    uint64_t size;
+    memcpy(&size, events->data + *offset, sizeof size);
+    struct slice event = slice_of(events->data + *offset + sizeof size, (size_t)size);
+    *offset += sizeof size + event.size;
+    return event;
+}
+
+/* Takes withheld texts out of the events for watchers. The stored events keep them. */
+static enum conclave_code filter_events(struct applying *applying)
+{
+    struct buffer events = applying->events;
+    struct buffer filtered;
+    enum conclave_code rv = CONCLAVE_OK;
+    buffer_init(&applying->events, EVENT_BYTES);
+    buffer_init(&filtered, EVENT_BYTES);
+    for (size_t offset = 0; rv == CONCLAVE_OK && offset < events.size;) {
+        buffer_clear(&filtered);
+        rv = withheld_from_event(applying->transaction, next_event(&events, &offset), &filtered);
+        uint64_t size = filtered.size;
+        buffer_append(&applying->events, &size, sizeof size);
+        buffer_append(&applying->events, filtered.data, filtered.size);
+    }
+    buffer_close(&filtered);
+    buffer_close(&events);
+    return rv == CONCLAVE_OK ? applying->events.status : rv;
+}
+
 /* Applies entries up to `last_index` in one transaction, within the limits. A configuration is
  * always the last entry of a transaction. */
 static enum conclave_code apply_transaction(struct applying *applying, uint64_t last_index,
@@ -344,6 +375,9 @@ static enum conclave_code apply_transaction(struct applying *applying, uint64_t 
         goto err;
     }
     rv = applying->events.status;
+    if (rv == CONCLAVE_OK && replica->times.withholds) {
+        rv = filter_events(applying);
+    }
     if (rv != CONCLAVE_OK) {
         goto err;
     }
@@ -385,13 +419,8 @@ enum conclave_code apply_refresh(struct replica *replica, struct kv_transaction 
 static void send_events(struct replica *replica, const struct buffer *events)
 {
     const struct replica_host *host = replica->config.host;
-    size_t offset = 0;
-    while (offset < events->size) {
-        uint64_t size;
-        memcpy(&size, events->data + offset, sizeof size);
-        offset += sizeof size;
-        host->event(host->context, slice_of(events->data + offset, (size_t)size));
-        offset += (size_t)size;
+    for (size_t offset = 0; offset < events->size;) {
+        host->event(host->context, next_event(events, &offset));
     }
 }
 

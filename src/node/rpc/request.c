@@ -28,6 +28,7 @@ static const struct rpc_method methods[] = {
     {.name = "watch", .handle = watch_handle},
     {.name = "record.checkpoint", .handle = query_handle},
     {.name = "key.whose", .handle = query_handle, .linearizable = true},
+    {.name = "log.original", .handle = query_handle, .linearizable = true},
     SCHEMA_QUERIES(QUERY)};
 #undef QUERY
 

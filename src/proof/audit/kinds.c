@@ -64,6 +64,8 @@ static const struct {
     {"proposal.withdraw", AUDIT_SENDERS_CONTRIBUTORS},
     {"task.add", AUDIT_SENDERS_MEMBERS},
     {"task.update", AUDIT_SENDERS_CONTRIBUTORS},
+    {"text.restore", AUDIT_SENDERS_CHAIRS},
+    {"text.withhold", AUDIT_SENDERS_CHAIRS},
     {"track.put", AUDIT_SENDERS_CHAIRS},
 };
 

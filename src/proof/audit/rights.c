@@ -37,6 +37,7 @@ void audit_rights_close(struct audit_rights *rights)
     audit_deadlines_close(&rights->deadlines, rights->heap);
     paged_free(rights->heap, rights->comments);
     paged_free(rights->heap, rights->tasks);
+    paged_free(rights->heap, rights->withholdings);
     *rights = (struct audit_rights){0};
 }
 
@@ -111,6 +112,9 @@ enum conclave_code audit_action_apply(const struct audit_action *action)
     }
     if (audit_kind_begins(action->kind, "task.")) {
         return audit_task_apply(action);
+    }
+    if (audit_kind_begins(action->kind, "text.")) {
+        return audit_text_apply(action);
     }
     if (audit_kind_begins(action->kind, "meeting.")) {
         return audit_meeting_apply(action);

@@ -177,6 +177,8 @@ struct audit_rights {
     size_t comment_count, comment_capacity;
     struct audit_task *tasks;
     size_t task_count, task_capacity;
+    uint8_t *withholdings; /* the state of each (rights_text.c) */
+    size_t withholding_count, withholding_capacity;
     struct audit_index meetings;
     struct audit_meeting *first_meeting;
 };
@@ -267,10 +269,11 @@ struct audit_subject audit_subject_find(const struct audit_rights *rights, struc
 /* Checks a delegation.set (docs/reference/SEMANTICS.md, "Delegation"). */
 enum conclave_code audit_delegation_apply(const struct audit_action *action) MUST_USE;
 
-/* Check and record a command about proposals, comments, tasks or meetings. */
+/* Check and record a command about proposals, comments, tasks, withheld texts or meetings. */
 enum conclave_code audit_proposal_apply(const struct audit_action *action) MUST_USE;
 enum conclave_code audit_comment_apply(const struct audit_action *action) MUST_USE;
 enum conclave_code audit_task_apply(const struct audit_action *action) MUST_USE;
+enum conclave_code audit_text_apply(const struct audit_action *action) MUST_USE;
 enum conclave_code audit_meeting_apply(const struct audit_action *action) MUST_USE;
 
 /* Calls the meetings of a constitution, and cancels the others of earlier files, unless they are

@@ -20,6 +20,7 @@
 #define POLL(id_)                                         \
     "{'id':'" id_ "','title':'T','open_for_ms':86400000," \
     "'questions':[{'id':'q','title':'Q','policy':'majority'}]}"
+#define WITHHOLD "{'ground':'secret','digests':" TOKEN "}"
 #define MAJORITY "{'method':'yesno','pass':[1,2,'>']}"
 /* No member can end this review, so its proposals are stuck. */
 #define STEPS                                                                         \
@@ -183,6 +184,8 @@ static const struct row {
     {"proposal.withdraw", "withdraws A", "{'id':'A','reason':'R'}", .possible = UNBOUND},
     {"task.add", "gives bob a task", .body = "{'on':'proposal/A','title':'T','owner':'bob'}"},
     {"task.update", "changes task 1", .body = "{'task':1,'status':'dropped'}"},
+    {"text.restore", "shows the texts", .body = "{'withholding':1}"},
+    {"text.withhold", "takes down texts", .body = WITHHOLD},
     {"track.put", "of the track t", "{'id':'t','track':{'steps':" STEPS "}}", .possible = UNBOUND},
 };
 
@@ -234,6 +237,7 @@ static void prepare(bool is_bound)
         {"ada", "task.add", "{'on':'proposal/A','title':'T','owner':'bob'}"},
         {"chair", "meeting.call", MEETING("m") ",'repeat':'weekly'}"},
         {"chair", "node.add", NODE("2") "'token':" TOKEN "}"},
+        {"chair", "text.withhold", WITHHOLD},
         {"chair", "poll.open", POLL("tea")},
         {"chair", "poll.open", POLL("old")},
         {"chair", "poll.close", "{'id':'old'}"},

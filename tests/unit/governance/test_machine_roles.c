@@ -401,6 +401,10 @@ static json_t *attempt(const char *kind, const char *body, enum actor actor)
         (void)machine_submit(&fixture, id, "delegation.set",
                              "{'to': 'victim', 'category': 'technical'}");
     }
+    if (strcmp(kind, "text.restore") == 0) {
+        machine_ok(&fixture, "chair", "text.withhold",
+                   "{'ground': 'other', 'digests': " HEX_32 "}");
+    }
     if (strcmp(kind, "ballot.cast") == 0) {
         return machine_submit(&fixture, id, kind, "{'poll': 'p', 'answers': [%s]}",
                               actor == EXPERT ? "{'q': 'e', 'review': 'approve'}"

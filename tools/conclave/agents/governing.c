@@ -7,6 +7,8 @@
 
 #include "agents/contributing.h"
 #include "client/words/words.h"
+#include "common/base/sha256.h"
+#include "common/schema/texts.h"
 #include "frame/member_id.h"
 
 static bool check_bound(struct agent *agent, const struct outbox_call *call,
@@ -109,6 +111,46 @@ static void run_manage(struct agent *agent, const struct agent_tool *tool,
     }
 }
 
+/* --- Comments --- */
+
+static void add_comment_argument(json_t *properties, json_t *required)
+{
+    (void)json_object_set_new(properties, "comment", json_pack("{s:s}", "type", "integer"));
+    (void)json_array_append_new(required, json_string("comment"));
+}
+
+/* Withholds all versions of one comment. An agent cannot name texts by their words, because it
+ * reads texts that may try to make it take down others. */
+static void run_withhold(struct agent *agent, const struct agent_tool *tool,
+                         const struct mcp_call *call, struct mcp_result *result)
+{
+    _Static_assert(LIMIT_COMMENT_VERSIONS <= LIMIT_WITHHELD_TEXTS, "one command is enough");
+    uint8_t digests[LIMIT_COMMENT_VERSIONS][SHA256_BYTES];
+    size_t count = 0;
+    struct answer comment =
+        agent_ask(agent, result, "comment.get",
+                  PARAMS(param_json("comment", json_object_get(call->arguments, "comment")),
+                         param_flag("hidden", true)),
+                  .is_fresh = true);
+    answer_foreach (version, comment, "versions") {
+        const json_t *body = answer_at(version, "body").json;
+        struct slice text = slice_of(json_string_value(body), json_string_length(body));
+        if (count < LIMIT_COMMENT_VERSIONS && !texts_is_withheld(text)) {
+            sha256(text, digests[count++]);
+        }
+    }
+    if (result->outcome == MCP_DONE && count == 0) {
+        agent_fail(result, "nothing was sent: the comment is already withheld");
+    }
+    if (result->outcome == MCP_DONE) {
+        send_command(agent, tool->source,
+                     PARAMS(agent_fields(agent, tool, call->arguments),
+                            param_bytes("digests", slice_of(digests, count * SHA256_BYTES)),
+                            param_text("of", answer_text(comment, "author"))),
+                     result);
+    }
+}
+
 const struct agent_tool agent_governing[] = {
     {.name = "notice_acknowledge",
      .title = "Mark notices as read",
@@ -136,5 +178,14 @@ const struct agent_tool agent_governing[] = {
      .signs = true,
      .replaces = true,
      .run = run_manage},
+    {.name = "comment_withhold",
+     .title = "Take a comment down",
+     .description = "Takes a comment down for all readers. Needs the power moderate.",
+     .source = "text.withhold",
+     .fields = "ground",
+     .add_arguments = add_comment_argument,
+     .signs = true,
+     .replaces = true,
+     .run = run_withhold},
 };
 const size_t agent_governing_count = sizeof agent_governing / sizeof agent_governing[0];

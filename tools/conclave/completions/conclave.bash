@@ -24,7 +24,7 @@ _conclave() {
     esac
     options=' --endpoint --key --passphrase-fd --ca --cert --cert-key --timeout --json --stale --no-color --quiet --help --version'
     case $path in
-    '') words="todo poll vote delegate tally decision ballot proposal track task policy constitution import comment meeting search report insight notify calendar mcp invite join member group notice key status top watch cluster init certs backup restore receipt verify audit witness request log export help version completion" ;;
+    '') words="todo poll vote delegate tally decision ballot proposal track task policy constitution import comment meeting text search report insight notify calendar mcp invite join member group notice key status top watch cluster init certs backup restore receipt verify audit witness request log export help version completion" ;;
     poll) words="open extend close cancel withdraw waiting list show roll" ;;
     poll/open) options+=" --title --description --question --proposal --option --candidate --winners --none --order --policy --for --until --group --class --category --delegation --delegation-steps --file" ;;
     poll/extend) options+=" --for --until --reason" ;;
@@ -91,6 +91,11 @@ _conclave() {
     meeting/agenda) options+=" --since --set" ;;
     meeting/cancel) options+=" --reason" ;;
     meeting/list) options+=" --all --since --limit --recent --after" ;;
+    text) words="find withhold restore withholdings" ;;
+    text/find) options+=" --entry --of" ;;
+    text/withhold) options+=" --ground --reason --entry --of --yes" ;;
+    text/restore) options+=" --reason" ;;
+    text/withholdings) options+=" --after --limit" ;;
     search) options+=" --limit" ;;
     report) options+=" --period --since --until --zone --format --out --prometheus" ;;
     insight) options+=" --since --answers" ;;

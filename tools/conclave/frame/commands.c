@@ -16,7 +16,7 @@ static const struct {
     {"proposals",
      {&cli_group_proposal, &cli_group_track, &cli_group_task, &cli_group_policy,
       &cli_group_constitution, &cli_group_import}},
-    {"discussion", {&cli_group_comment, &cli_group_meeting}},
+    {"discussion", {&cli_group_comment, &cli_group_meeting, &cli_group_text}},
     {"overview",
      {&cli_group_search, &cli_group_report, &cli_group_insight, &cli_group_notify,
       &cli_group_calendar, &cli_group_mcp}},

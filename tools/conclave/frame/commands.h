@@ -15,6 +15,7 @@ extern const struct command_group cli_group_meeting;
 extern const struct command_group cli_group_member;
 extern const struct command_group cli_group_group;
 extern const struct command_group cli_group_notice;
+extern const struct command_group cli_group_text;
 extern const struct command_group cli_group_policy;
 extern const struct command_group cli_group_constitution;
 extern const struct command_group cli_group_proposal;

@@ -107,6 +107,19 @@ static bool has_index(const msgpack_object *entry, uint64_t index)
            found->via.u64 == index;
 }
 
+static bool has_masked(const struct source_packed *entries)
+{
+    for (uint32_t i = 0; i < entries->count; i++) {
+        msgpack_object_array commands = backup_items(&entries->items[i], "commands");
+        for (uint32_t j = 0; j < commands.size; j++) {
+            if (backup_member(&commands.ptr[j], "withheld") != NULL) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 static void pause_after(struct export *export, struct answer page,
                         const struct source_packed *entries)
 {
@@ -150,6 +163,13 @@ int export_entries(struct export *export)
     int status = 0;
     progress_begin(&progress);
     while (status == 0 && export->from <= export->to && pager_next(&log)) {
+        if (has_masked(&entries) && strcmp(log.query.method, "log.read") == 0) {
+            /* Proofs need the signed bytes, which only members get. */
+            log.query.method = "log.original";
+            pager_seek(&log, export->from);
+            log.wanted = export->to - export->from + 1;
+            continue;
+        }
         status = write_page(export, log.page, &entries);
         progress_show(&progress, export->entries, export->commands);
         log.page_items = export->pace.page_entries;

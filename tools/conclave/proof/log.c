@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "common/auth/set_aside.h"
+#include "common/schema/texts.h"
 #include "frame/commands.h"
 #include "frame/listing.h"
 #include "frame/member_id.h"
@@ -40,6 +41,10 @@ static void print_command(const struct output *output, struct answer command)
     output_safe(output, OUTPUT_PLAIN, answer_text(command, "author"));
     output_print(output, OUTPUT_PLAIN, "  ");
     output_safe(output, OUTPUT_DIM, answer_text(command, "request"));
+    if (answer_has(command, "withheld")) {
+        output_print(output, OUTPUT_NOTICE, "  " TEXTS_WITHHELD_PREFIX "%" PRIu64 "]",
+                     answer_u64(command, "withheld"));
+    }
     output_print(output, OUTPUT_PLAIN, "\n");
 }
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "common/base/decimal.h"
+#include "common/schema/texts.h"
 #include "proof/readable.h"
 #include "common/json/convert.h"
 #include "proof/verify_lines.h"
@@ -271,6 +272,30 @@ static json_t *without_later_links(struct verify *verify, struct scope *scope, c
     return failed != 0 || scope->failed ? NULL : copy;
 }
 
+/* Puts the marks of withheld texts from the export's decision into the derived one. The withholding
+ * may be later than the last exported entry, so the log cannot confirm them. The recursion is
+ * bounded, because the codec limits the depth of `derived`. */
+static void adopt_marks(const json_t *shown, json_t *derived)
+{
+    const char *key;
+    json_t *value;
+    if (json_is_string(shown) && json_is_string(derived) &&
+        texts_is_withheld(slice_of(json_string_value(shown), json_string_length(shown)))) {
+        (void)json_string_set(derived, json_string_value(shown)); /* else the two differ */
+    }
+    for (size_t i = 0; i < json_array_size(derived); i++) {
+        adopt_marks(json_array_get(shown, i), json_array_get(derived, i));
+    }
+    json_object_foreach(derived, key, value)
+    {
+        const char *digests = strcmp(key, "digests") == 0 ? convert_text(shown, key) : "";
+        if (digests[0] != '\0' && strspn(digests, "0") == json_string_length(value)) {
+            (void)json_string_set(value, digests); /* those of a withholding in force are zeros */
+        }
+        adopt_marks(json_object_get(shown, key), value);
+    }
+}
+
 static int compare_decision(struct verify *verify, const json_t *json)
 {
     struct scope scope = {.parent = &verify->cli->scope};
@@ -285,6 +310,7 @@ static int compare_decision(struct verify *verify, const json_t *json)
     } else if (shown != NULL) {
         drop_foreign_link(verify, &scope, shown, derived);
     }
+    adopt_marks(shown, derived);
     int status = verify_compare(verify, convert_u64(json, "index"), shown, derived);
     scope_clear(&scope);
     return status;

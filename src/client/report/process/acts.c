@@ -344,6 +344,7 @@ static const struct kind {
     {.prefix = "proposal.withdraw", "votes", describe_edit},
     {.prefix = "task.add", "other", describe_new_task, {"task", "owner", NULL}},
     {.prefix = "task.update", "other", describe_task, {"tasks", "task", NULL}},
+    {.prefix = "text.", "other"},
     {.prefix = "track.put", "rules", describe_track},
 };
 

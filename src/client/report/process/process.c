@@ -34,6 +34,7 @@ static const struct trace {
     {"proposal.transferred", NULL},
     {"task.added", NULL},
     {"task.changed", "task"},
+    {"text.", NULL},
     {"time.", NULL},
     {"track.", "track"},
 };
@@ -166,9 +167,12 @@ static void add_notices(struct walk *walk, uint64_t index)
 static bool reports(struct answer notice, uint64_t index, struct answer command)
 {
     struct answer body = answer_field(answer_at(notice, "effect"), answer_text(command, "kind"));
+    /* The hashes of a withholding become zeros, perhaps between the queries for the two. */
+    bool is_same = answer_is(command, "kind", "text.withhold")
+                       ? body.json != NULL
+                       : json_equal(body.json, answer_at(command, "body").json);
     return answer_u64(notice, "index") == index &&
-           answer_is(notice, "by", answer_text(command, "author")) &&
-           json_equal(body.json, answer_at(command, "body").json);
+           answer_is(notice, "by", answer_text(command, "author")) && is_same;
 }
 
 /* --- Log entries --- */

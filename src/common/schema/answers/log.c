@@ -7,6 +7,7 @@
 
 const struct shape shapes_of_log[] = {
     ANSWER("log.read", PAGE(NAMED("entry")), F("last", NUMBER, "The last applied index")),
+    ANSWER("log.original", PAGE(NAMED("entry")), F("last", NUMBER, "The last applied index")),
     SHAPE("entry", "",
         F("index", NUMBER, ""),
         F("term", NUMBER, ""),
@@ -14,7 +15,8 @@ const struct shape shapes_of_log[] = {
         F("time", TIME, "The leader's timestamp"),
         MAY("log_time", TIME, "If it differs because it was set back"),
         F("closes", LIST(ID), "Polls due for closing"),
-        F("commands", LIST(OBJECT(F("command", BASE64, ""), F("code", TEXT, ""))),
+        F("commands", LIST(OBJECT(F("command", BASE64, ""), F("code", TEXT, ""),
+                                  MAY("withheld", NUMBER, "Masked because of this withholding"))),
           "A copy has the same code, so count by envelope"),
         MAY("notices", LIST(BASE64), "In batches of version 2")),
 
@@ -31,6 +33,10 @@ const struct shape shapes_of_log[] = {
         F("index", NUMBER, "The log entry"),
         F("time", TIME, "Its log time"),
         MAY("position", NUMBER, "Among its events, from 0. Not in `leader.changed`")),
+
+    RESULT("text.withhold", F("withholding", NUMBER, "")),
+    ANSWER("text.withholdings", PAGE(NAMED("withholding"))),
+    SHAPE("withholding", "", ITEM_OF("text.withholdings")),
 
     ANSWER("record.checkpoint",
         STATE_INDEX,

@@ -15,8 +15,10 @@
 #include "node/consensus/read/entry_read.h"
 #include "node/consensus/read/record.h"
 #include "governance/machine.h"
+#include "governance/text/withheld.h"
 
 #define LOG_READ_METHOD        "log.read"
+#define LOG_ORIGINAL_METHOD    "log.original" /* the RPC layer allows it only to members */
 #define LOG_READ_LIMIT_DEFAULT 100u
 #define ENTRY_PAIRS            6u
 #define COUNT_OF(array)        (sizeof(array) / sizeof((array)[0]))
@@ -30,6 +32,7 @@ struct page {
     enum conclave_code *codes; /* room for LIMIT_BATCH_COMMANDS codes */
     /* log time has been set back, so it may differ from the entries' timestamps */
     bool set_back;
+    bool masks; /* commands with withheld texts are masked */
 };
 
 static void write_entry_head(struct buffer *buffer, uint32_t pairs, uint64_t index, uint64_t term,
@@ -46,21 +49,36 @@ static void write_entry_head(struct buffer *buffer, uint32_t pairs, uint64_t ind
     codec_write_u64(buffer, time_ms);
 }
 
-static void write_commands(struct buffer *buffer, const struct batch *batch,
-                           const enum conclave_code *codes)
+static enum conclave_code write_commands(struct page *page, const struct batch *batch)
 {
+    struct buffer *buffer = &page->items;
+    struct buffer masked;
+    enum conclave_code rv = CONCLAVE_OK;
+    buffer_init(&masked, LIMIT_ANSWER_BYTES);
     codec_write_text(buffer, "commands");
     codec_write_array(buffer, batch->command_count);
-    for (uint32_t i = 0; i < batch->command_count; i++) {
+    for (uint32_t i = 0; rv == CONCLAVE_OK && i < batch->command_count; i++) {
         struct slice command;
-        enum conclave_code rv = codec_get_bytes(&batch->commands[i], &command);
+        uint32_t withholding = 0;
+        rv = codec_get_bytes(&batch->commands[i], &command);
         ASSERT(rv == CONCLAVE_OK); /* batch_decode has checked it */
-        codec_write_map(buffer, 2);
+        if (page->masks) {
+            buffer_clear(&masked);
+            rv = withheld_from_command(page->transaction, command, page->codes[i] == CONCLAVE_OK,
+                                       &withholding, &masked);
+        }
+        codec_write_map(buffer, withholding == 0 ? 2 : 3);
         codec_write_text(buffer, "command");
-        codec_write_bytes(buffer, command);
+        codec_write_bytes(buffer, withholding == 0 ? command : buffer_slice(&masked));
         codec_write_text(buffer, "code");
-        codec_write_text(buffer, conclave_code_name(codes[i]));
+        codec_write_text(buffer, conclave_code_name(page->codes[i]));
+        if (withholding != 0) {
+            codec_write_text(buffer, "withheld");
+            codec_write_u64(buffer, withholding);
+        }
     }
+    buffer_close(&masked);
+    return rv;
 }
 
 /* Writes the field `notices`, even if the batch has no internal commands: its presence shows that
@@ -126,11 +144,11 @@ static enum conclave_code write_batch_entry(struct page *page, uint64_t index, u
         ASSERT(rv == CONCLAVE_OK);
         codec_write_string(&page->items, poll);
     }
-    write_commands(&page->items, batch, page->codes);
+    rv = write_commands(page, batch);
     if (has_internal) {
         write_internal_commands(&page->items, batch);
     }
-    return CONCLAVE_OK;
+    return rv;
 }
 
 static enum conclave_code write_entry(struct page *page, uint64_t index,
@@ -249,16 +267,23 @@ static enum conclave_code decode_params(const msgpack_object *object,
     return rv;
 }
 
+static bool reads_log(struct slice method)
+{
+    return slice_is_text(method, LOG_READ_METHOD) || slice_is_text(method, LOG_ORIGINAL_METHOD);
+}
+
 static enum conclave_code read_log(struct replica *replica, struct kv_transaction *transaction,
-                                   const msgpack_object *object, struct buffer *answer,
-                                   struct codec_error *error)
+                                   const msgpack_object *object, bool original,
+                                   struct buffer *answer, struct codec_error *error)
 {
     struct log_read_params params;
     enum conclave_code rv = decode_params(object, &params, error);
     if (rv != CONCLAVE_OK) {
         return rv;
     }
-    struct page page = {.transaction = transaction, .set_back = replica->times.offset_ms != 0};
+    struct page page = {.transaction = transaction,
+                        .set_back = replica->times.offset_ms != 0,
+                        .masks = replica->times.withholds && !original};
     page.codes = memory_allocate(LIMIT_BATCH_COMMANDS * sizeof *page.codes);
     if (page.codes == NULL) {
         return CONCLAVE_NO_MEMORY;
@@ -302,8 +327,9 @@ static enum conclave_code answer_query(void *context)
     if (rv != CONCLAVE_OK) {
         return rv;
     }
-    if (slice_is_text(method, LOG_READ_METHOD)) {
-        return read_log(replica, transaction, answering->params, answering->answer,
+    if (reads_log(method)) {
+        return read_log(replica, transaction, answering->params,
+                        slice_is_text(method, LOG_ORIGINAL_METHOD), answering->answer,
                         answering->error);
     }
     if (record_is_query(method)) {
@@ -312,7 +338,8 @@ static enum conclave_code answer_query(void *context)
     }
     const struct machine_log log = {.context = &answering->reader,
                                     .read_command = command_reader_read,
-                                    .now_ms = batch_stamp_ms(replica) - replica->times.offset_ms};
+                                    .now_ms = batch_stamp_ms(replica) - replica->times.offset_ms,
+                                    .withholds_nothing = !replica->times.withholds};
     return machine_query(transaction, &log, method, answering->params, replica->state.applied_index,
                          slice_of(replica->state.digest, sizeof replica->state.digest),
                          answering->answer, answering->error);
@@ -396,8 +423,7 @@ enum conclave_code replica_query(struct replica *replica, struct slice method,
 {
     ASSERT(replica != NULL && params != NULL && answer != NULL && error != NULL);
     error->text[0] = 0;
-    if (!slice_is_text(method, LOG_READ_METHOD) && !record_is_query(method) &&
-        !machine_is_query(method)) {
+    if (!reads_log(method) && !record_is_query(method) && !machine_is_query(method)) {
         return CONCLAVE_UNKNOWN_METHOD;
     }
     struct answering answering = {

@@ -14,6 +14,7 @@
 #include "node/consensus/raft/configuration.h"
 #include "governance/cluster/signers.h"
 #include "governance/machine.h"
+#include "governance/text/withheld.h"
 #include "proof/record/receipt.h"
 
 #define LEAVES_DEFAULT  100u
@@ -510,15 +511,37 @@ static enum conclave_code add_reply(struct receipt_making *making, const struct 
     return CONCLAVE_OK;
 }
 
+/* Finds the withholding because of which a receipt proves only the leaf, without command and reply.
+ * Leaves `withholding` unchanged if nothing is withheld. */
+static enum conclave_code find_withheld(const struct receipt_making *making,
+                                        const struct record_leaf *leaf, uint32_t *withholding)
+{
+    struct leaf decoded;
+    if (!making->replica->times.withholds) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code rv = leaf_decode(&decoded, leaf->bytes);
+    if (rv == CONCLAVE_OK) {
+        rv = withheld_from_command(making->transaction, leaf->command,
+                                   slice_is_text(decoded.code, "ok"), withholding, NULL);
+        leaf_close(&decoded);
+    }
+    return rv;
+}
+
 static enum conclave_code make_receipt(void *context, const struct record_leaf *leaf)
 {
     struct receipt_making *making = context;
     struct receipt *receipt = &making->receipt;
+    uint32_t withholding = 0;
     receipt->leaf = leaf->bytes;
-    if (leaf->command.size <= RECEIPT_COMMAND_BYTES_MAX) {
-        receipt->command = leaf->command;
+    enum conclave_code rv = find_withheld(making, leaf, &withholding);
+    if (rv == CONCLAVE_OK && withholding == 0) {
+        if (leaf->command.size <= RECEIPT_COMMAND_BYTES_MAX) {
+            receipt->command = leaf->command;
+        }
+        rv = add_reply(making, leaf);
     }
-    enum conclave_code rv = add_reply(making, leaf);
     if (rv == CONCLAVE_OK) {
         receipt_write(making->text, receipt);
         rv = making->text->status;

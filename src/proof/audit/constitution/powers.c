@@ -320,6 +320,9 @@ static void check(struct use *use)
         check_ending(use);
     } else if (is_about(use, "meeting.")) {
         check_meeting(use);
+    } else if (is_about(use, "text.")) {
+        need(use, "moderate", NO_GROUP);
+        use->noticed = true;
     } else if (is(use, "comment.hide") || is(use, "comment.unhide") ||
                (is(use, "task.update") && is_effect(use))) {
         need(use, "moderate", NO_GROUP);

@@ -7,6 +7,7 @@ export interface Paths {
   'status': StatusAnswer;
   'keys/{key}': KeyWhoseAnswer;
   'record/checkpoint': RecordCheckpointAnswer;
+  'log/original': LogOriginalAnswer;
   'polls/{poll}/ballots/{member}': BallotGetAnswer;
   'polls/{poll}/ballots': BallotListAnswer;
   'cluster': ClusterGetAnswer;
@@ -54,6 +55,7 @@ export interface Paths {
   'tasks': TaskListAnswer;
   'decisions/overdue': DecisionOverdueAnswer;
   'todo': TodoAnswer;
+  'withholdings': TextWithholdingsAnswer;
   'proposals/{id}/reviews': ProposalReviewsAnswer;
   'proposals/{id}/steps': ProposalStepsAnswer;
   'tracks/{id}': TrackGetAnswer;
@@ -133,6 +135,8 @@ export interface Bodies {
   'recovery.withdraw': RecoveryWithdrawBody;
   'task.add': TaskAddBody;
   'task.update': TaskUpdateBody;
+  'text.restore': TextRestoreBody;
+  'text.withhold': TextWithholdBody;
   'proposal.move': ProposalMoveBody;
   'proposal.reject': ProposalRejectBody;
   'proposal.repeat': ProposalRepeatBody;
@@ -206,6 +210,8 @@ export interface Results {
   'recovery.withdraw': EmptyResult;
   'task.add': TaskAddResult;
   'task.update': EmptyResult;
+  'text.restore': EmptyResult;
+  'text.withhold': TextWithholdResult;
   'proposal.move': EmptyResult;
   'proposal.reject': EmptyResult;
   'proposal.repeat': EmptyResult;
@@ -282,6 +288,20 @@ export type RecordCheckpointAnswer = {
   note: string | null;
   /** If the signers are not the nodes of genesis */
   links?: Array<Base64>;
+};
+
+export type LogOriginalAnswer = {
+  items: Array<Entry>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+  /** The last applied index */
+  last: Integer;
 };
 
 export type BallotGetAnswer = {
@@ -1061,6 +1081,18 @@ export type DecisionOverdueAnswer = {
 
 export type TodoAnswer = {
   items: Array<TodoItem>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+};
+
+export type TextWithholdingsAnswer = {
+  items: Array<Withholding>;
   /** The log index of the state that is shown */
   index: Integer;
   /** Whether another page follows */
@@ -2689,6 +2721,25 @@ export type MemberReplaceKeysBody = {
   reason?: string;
 };
 
+/** Show withheld texts again */
+export type TextRestoreBody = {
+  /** The number of the withholding */
+  withholding: number;
+  /** The reason, which everybody can read */
+  reason?: string;
+};
+
+/** Withhold texts or names from every answer */
+export type TextWithholdBody = {
+  /** The SHA-256 of each whole text, one after the other */
+  digests: Bytes;
+  ground: 'secret' | 'personal' | 'unlawful' | 'abusive' | 'other';
+  /** Only where they are this member's name, comments or reasons */
+  of?: string;
+  /** More about the ground, for everybody to read */
+  reason?: string;
+};
+
 /** A command that runs when its proposal is enacted. It has exactly one pair. Authors cannot write `group.elect`, and no effect can set `ballot_checks`. */
 export type EffectInput = {
   'cluster.archive'?: ClusterArchiveBody;
@@ -2716,6 +2767,8 @@ export type EffectInput = {
   'poll.cancel'?: PollCancelBody;
   'poll.close'?: PollCloseBody;
   'poll.open'?: PollOpenBody;
+  'text.restore'?: TextRestoreBody;
+  'text.withhold'?: TextWithholdBody;
 };
 
 /** Revise a proposal */
@@ -3026,6 +3079,10 @@ export type TaskAddResult = {
   task: Integer;
 };
 
+export type TextWithholdResult = {
+  withholding: Integer;
+};
+
 export type ProposalReviewResult = {
   approvals: Integer;
   needed: Integer;
@@ -3047,6 +3104,27 @@ export type Catalogue = {
 
 /** Bytes, in base64url without padding */
 export type Base64 = string;
+
+export type Entry = {
+  index: Integer;
+  term: Integer;
+  type: 'batch' | 'barrier' | 'configuration';
+  /** The leader's timestamp */
+  time: Time;
+  /** If it differs because it was set back */
+  log_time?: Time;
+  /** Polls due for closing */
+  closes: Array<string>;
+  /** A copy has the same code, so count by envelope */
+  commands: Array<{
+    command: Base64;
+    code: string;
+    /** Masked because of this withholding */
+    withheld?: Integer;
+  }>;
+  /** In batches of version 2 */
+  notices?: Array<Base64>;
+};
 
 /** `abstain`, or an answer that fits the method. Yesno: `yes` or `no`. Score: a score, or a map with the scores of all options. Approval: an array of options (`[]`: none). Ranked and stv: an array of options, best first. Ranked also allows equal options and `none`: `["b",["a","c"],"none"]`. */
 export type Choice = 'yes' | 'no' | 'abstain' | Integer | Array<string | Array<string>> | Record<string, Integer>;
@@ -4446,6 +4524,37 @@ export type TaskChangedEvent = {
   status: 'open' | 'doing' | 'done' | 'dropped';
 };
 
+/** withheld texts are shown again */
+export type TextRestoredEvent = {
+  type: 'text.restored';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The number of the withholding */
+  withholding: Integer;
+  /** Who ended it by hand, or empty */
+  by: string;
+};
+
+/** texts were withheld: drop your copies */
+export type TextWithheldEvent = {
+  type: 'text.withheld';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** Its number, from 1 */
+  withholding: Integer;
+  ground: 'secret' | 'personal' | 'unlawful' | 'abusive' | 'other';
+  /** Who withheld them by hand, or empty */
+  by: string;
+};
+
 /** the time of a proposal's step is over */
 export type ProposalLateEvent = {
   type: 'proposal.late';
@@ -4620,6 +4729,8 @@ export type Event =
   | RecoveryChangedEvent
   | TaskAddedEvent
   | TaskChangedEvent
+  | TextRestoredEvent
+  | TextWithheldEvent
   | ProposalLateEvent
   | ProposalReportDueEvent
   | ProposalReviewedEvent
@@ -4864,6 +4975,23 @@ export type PollOpenQuoted = {
   description?: string;
 };
 
+export type TextRestoreQuoted = {
+  /** The number of the withholding */
+  withholding: Integer;
+  /** The reason, which everybody can read */
+  reason?: string;
+};
+
+export type TextWithholdQuoted = {
+  /** The SHA-256 of each whole text, one after the other */
+  digests: Hex;
+  ground: 'secret' | 'personal' | 'unlawful' | 'abusive' | 'other';
+  /** Only where they are this member's name, comments or reasons */
+  of?: string;
+  /** More about the ground, for everybody to read */
+  reason?: string;
+};
+
 export type ClusterSetAsideQuoted = {
   /** The entry at which the nodes are halted */
   entry: Integer;
@@ -5038,6 +5166,8 @@ export type Act = {
   'poll.cancel'?: PollCancelQuoted;
   'poll.close'?: PollCloseQuoted;
   'poll.open'?: PollOpenQuoted;
+  'text.restore'?: TextRestoreQuoted;
+  'text.withhold'?: TextWithholdQuoted;
   'cluster.set-aside'?: ClusterSetAsideQuoted;
   'cluster.signers'?: ClusterSignersQuoted;
   'cluster.time'?: ClusterTimeQuoted;
@@ -5241,6 +5371,8 @@ export type Effect = {
   'poll.cancel'?: PollCancelQuoted;
   'poll.close'?: PollCloseQuoted;
   'poll.open'?: PollOpenQuoted;
+  'text.restore'?: TextRestoreQuoted;
+  'text.withhold'?: TextWithholdQuoted;
 };
 
 export type Option = {
@@ -5742,25 +5874,6 @@ export type Proposal = {
   words?: ProposalWords;
 };
 
-export type Entry = {
-  index: Integer;
-  term: Integer;
-  type: 'batch' | 'barrier' | 'configuration';
-  /** The leader's timestamp */
-  time: Time;
-  /** If it differs because it was set back */
-  log_time?: Time;
-  /** Polls due for closing */
-  closes: Array<string>;
-  /** A copy has the same code, so count by envelope */
-  commands: Array<{
-    command: Base64;
-    code: string;
-  }>;
-  /** In batches of version 2 */
-  notices?: Array<Base64>;
-};
-
 export type Reply = {
   /** `ok`, or the kind of refusal */
   code: string;
@@ -5792,6 +5905,7 @@ export type Reply = {
     | ProposalReviseResult
     | ProposalSubmitResult
     | TaskAddResult
+    | TextWithholdResult
     | ProposalReviewResult
     | TrackPutResult;
   /** Which of the refusals with this `code`; from version 4 on */
@@ -5921,6 +6035,26 @@ export type TodoItem = {
   due: Time;
   /** With the parameter `words` */
   words?: TodoWords;
+};
+
+export type Withholding = {
+  /** Its number */
+  id: string;
+  /** When the texts were withheld */
+  time: Time;
+  /** Who withheld them by hand, or empty */
+  by: string;
+  /** The proposal whose effect did, or empty */
+  proposal: string;
+  /** How many */
+  texts: Integer;
+  /** The member to whose texts it is limited, or empty */
+  of: string;
+  ground: 'secret' | 'personal' | 'unlawful' | 'abusive' | 'other';
+  /** More about the ground, or empty */
+  reason: string;
+  /** When they were restored, or 0 */
+  restored: Time;
 };
 
 export type Review = {

@@ -25,6 +25,7 @@
 #include "common/base/memory.h"
 #include "server/limits.h"
 #include "server/live/messages.h"
+#include "server/live/types.h"
 
 /* The time limit for one call of libconclave. It is short, because the pauses between the retries
  * of a call grow. */
@@ -284,10 +285,22 @@ static void *run(void *context)
 
 /* --- On the event loop --- */
 
-/* Drops the oldest messages beyond LIMIT_WEB_FEED_BYTES. */
-static void drop_old(struct feed *feed)
+/* Returns whether the message changes which texts are withheld. */
+static bool outdates_texts(const struct message *message)
 {
-    while (feed->kept_bytes > LIMIT_WEB_FEED_BYTES && feed->kept.first != feed->kept.last) {
+    uint64_t types;
+    struct slice unknown;
+    bool known = types_parse("text.withheld,text.restored", &types, &unknown);
+    ASSERT(known);
+    return types_match(types, slice_of(message->text, message->size));
+}
+
+/* Drops the messages before the log index `outdated`, and the oldest beyond LIMIT_WEB_FEED_BYTES.
+ * Readers get such messages from the cluster again. */
+static void drop_old(struct feed *feed, uint64_t outdated)
+{
+    while (feed->kept.first != feed->kept.last &&
+           (feed->kept_bytes > LIMIT_WEB_FEED_BYTES || feed->kept.first->index < outdated)) {
         struct message *oldest = feed->kept.first;
         feed->kept.first = oldest->next;
         feed->kept.first->previous = NULL;
@@ -331,15 +344,17 @@ static void messages_delivered(evutil_socket_t wakeup, short what, void *context
         begin_anew(feed, delivery.begins, delivery.index);
     }
     struct message *message = delivery.list.first;
+    uint64_t outdated = 0;
     list_join(&feed->kept, &delivery.list);
     for (; message != NULL; message = message->next) {
         feed->kept_bytes += message->size;
+        outdated = outdates_texts(message) ? message->index : outdated;
         if (delivery.begins == 0) {
             feed->listener(feed->context, message->index, slice_of(message->text, message->size));
         }
     }
     feed->index = delivery.index == 0 ? feed->index : delivery.index;
-    drop_old(feed);
+    drop_old(feed, outdated);
     if (starting && feed_state(feed) != FEED_STARTING) {
         feed->started(feed->context);
     }

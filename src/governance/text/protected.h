@@ -1,0 +1,17 @@
+/* The texts that are shown although they are withheld, so that an officer cannot use the power
+ * `moderate` against a constitution. Without a constitution there are none, because a chair could
+ * as well cancel the vote or change the rules. */
+#ifndef GOVERNANCE_PROTECTED_H
+#define GOVERNANCE_PROTECTED_H
+
+#include "common/schema/texts.h"
+#include "governance/machine.h"
+
+/* Sets `shown` if the text at `place` belongs to the constitution in force. If the officer `by` has
+ * withheld it, and not a vote, also if it belongs to an open binding vote, or to an undecided
+ * proposal whose effects name that officer. */
+enum conclave_code protected_text(struct kv_transaction *transaction,
+                                  const struct texts_place *place, struct slice by, bool *shown)
+    MUST_USE;
+
+#endif

@@ -1,0 +1,323 @@
+/* See withheld.h. */
+#include "governance/text/withheld.h"
+
+#include <stdio.h>
+
+#include "common/auth/genesis.h"
+#include "common/base/mutant.h"
+#include "common/codec/object.h"
+#include "common/schema/schema.h"
+#include "governance/state/query.h"
+#include "governance/text/protected.h"
+#include "governance/text/withholding.h"
+
+#define MARK_BYTES sizeof TEXTS_WITHHELD_PREFIX "4294967295]"
+/* A refused command can have 100,000 values, and hashing all would slow down log.read. */
+#define REFUSED_VALUES_MOST 256u
+
+/* Replaces the withheld texts in one parsed value. */
+struct filter {
+    struct kv_transaction *transaction;
+    struct codec_tree *tree; /* owns the value, and the texts that are put into it */
+    struct slice author;     /* if the value is a command's body; otherwise empty */
+    uint32_t number;         /* the withholding of the last replaced text; 0: none was replaced */
+    uint32_t values;         /* of a refused command, so far */
+};
+
+enum conclave_code withheld_any(struct kv_transaction *transaction, bool *any)
+{
+    struct withholding_counts counts;
+    enum conclave_code code = withholding_counts(transaction, &counts);
+    *any = counts.in_force > 0;
+    return code;
+}
+
+/* --- One text --- */
+
+static enum conclave_code find_for(struct kv_transaction *transaction, const uint8_t *digest,
+                                   struct slice member, struct withholding_hit *hit)
+{
+    return hit->number == 0 && envelope_id_valid(member)
+               ? withholding_find(transaction, digest, member, hit)
+               : CONCLAVE_OK;
+}
+
+/* Finds the withholding of a text: one for all members, for `member`, or for a member whom a map
+ * around the text names. `place` may be NULL. */
+static enum conclave_code find(struct kv_transaction *transaction, struct slice text,
+                               struct slice member, const struct texts_place *place,
+                               struct withholding_hit *hit)
+{
+    static const char *const owners[] = {"id", "member", "author", "by"};
+    uint8_t digest[SHA256_BYTES];
+    bool any;
+    *hit = (struct withholding_hit){0};
+    sha256(text, digest);
+    enum conclave_code code = withholding_names(transaction, digest, &any);
+    if (code != CONCLAVE_OK || !any) {
+        return code;
+    }
+    code = withholding_find(transaction, digest, slice_of("", 0), hit);
+    code = code == CONCLAVE_OK ? find_for(transaction, digest, member, hit) : code;
+    for (; code == CONCLAVE_OK && place != NULL; place = place->outer) {
+        for (size_t i = 0; code == CONCLAVE_OK && i < sizeof owners / sizeof owners[0]; i++) {
+            code =
+                find_for(transaction, digest, texts_bytes(texts_field(place->map, owners[i])), hit);
+        }
+    }
+    return code;
+}
+
+enum conclave_code query_withheld(const struct query *query, struct slice text, struct slice member,
+                                  bool *withheld)
+{
+    struct withholding_hit hit = {0};
+    enum conclave_code code = query->withholds && text.size > 0
+                                  ? find(query->transaction, text, member, NULL, &hit)
+                                  : CONCLAVE_OK;
+    *withheld = hit.number != 0;
+    return code;
+}
+
+/* Puts the mark of a withholding in the place of a str, and empties a bin. */
+static enum conclave_code replace(struct filter *filter, msgpack_object *text, uint32_t number)
+{
+    filter->number = number;
+    if (text->type == MSGPACK_OBJECT_BIN) {
+        text->via.bin.size = 0;
+        return CONCLAVE_OK;
+    }
+    char *mark = msgpack_zone_malloc(filter->tree->zone, MARK_BYTES);
+    if (mark == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    (void)snprintf(mark, MARK_BYTES, TEXTS_WITHHELD_PREFIX "%u]", number);
+    *text = codec_text_object(slice_of_text(mark));
+    return CONCLAVE_OK;
+}
+
+/* Replaces the hashes in a text.withhold by zeros while they are in force, because a hash confirms
+ * a guess of a name or a password. */
+static enum conclave_code filter_digests(struct filter *filter, msgpack_object *value,
+                                         const struct texts_place *place)
+{
+    static const char zeros[SHA256_BYTES * LIMIT_WITHHELD_TEXTS];
+    struct slice digests = texts_bytes(value);
+    struct slice of = texts_bytes(texts_field(place->map, "of"));
+    struct withholding_hit hit = {0};
+    enum conclave_code code = CONCLAVE_OK;
+    if (value->type != MSGPACK_OBJECT_BIN || digests.size > sizeof zeros ||
+        of.size > LIMIT_ID_BYTES) {
+        return CONCLAVE_OK;
+    }
+    for (size_t at = 0; code == CONCLAVE_OK && hit.number == 0 && at + SHA256_BYTES <= digests.size;
+         at += SHA256_BYTES) {
+        code = withholding_find(filter->transaction, digests.data + at, of, &hit);
+    }
+    if (hit.number != 0) {
+        filter->number = hit.number;
+        value->via.bin.ptr = zeros;
+    }
+    return code;
+}
+
+static enum conclave_code filter_text(void *context, msgpack_object *text,
+                                      const struct texts_place *place)
+{
+    struct filter *filter = context;
+    struct withholding_hit hit;
+    bool shown = false;
+    if (strcmp(place->field, "digests") == 0) {
+        return filter_digests(filter, text, place);
+    }
+    enum conclave_code code =
+        find(filter->transaction, texts_bytes(text), filter->author, place, &hit);
+    if (code != CONCLAVE_OK || hit.number == 0) {
+        return code;
+    }
+    code = protected_text(filter->transaction, place, hit.by, &shown);
+    return code == CONCLAVE_OK && !shown ? replace(filter, text, hit.number) : code;
+}
+
+/* --- Commands --- */
+
+/* Looks at every value, because a refused command need not match any description. LIMIT_NESTING
+ * bounds the recursion. */
+static enum conclave_code search_refused(struct filter *filter, const msgpack_object *value,
+                                         const struct texts_place *outer)
+{
+    const struct texts_place place = {.outer = outer, .map = value};
+    struct withholding_hit hit = {0};
+    enum conclave_code code = CONCLAVE_OK;
+    if (value->type == MSGPACK_OBJECT_MAP) {
+        for (uint32_t i = 0; code == CONCLAVE_OK && i < value->via.map.size; i++) {
+            code = search_refused(filter, &value->via.map.ptr[i].val, &place);
+        }
+    } else if (value->type == MSGPACK_OBJECT_ARRAY) {
+        for (uint32_t i = 0; code == CONCLAVE_OK && i < value->via.array.size; i++) {
+            code = search_refused(filter, &value->via.array.ptr[i], outer);
+        }
+    } else if (filter->number == 0 && texts_bytes(value).size > 0 &&
+               filter->values++ < REFUSED_VALUES_MOST) {
+        code = find(filter->transaction, texts_bytes(value), filter->author, outer, &hit);
+        filter->number = hit.number;
+    }
+    return code;
+}
+
+/* A refused command can also be named as a whole, by the hash of its envelope. */
+static enum conclave_code filter_refused(struct filter *filter, const struct envelope *envelope)
+{
+    struct withholding_hit hit;
+    enum conclave_code code =
+        find(filter->transaction, envelope->bytes, filter->author, NULL, &hit);
+    filter->number = hit.number;
+    return code == CONCLAVE_OK ? search_refused(filter, envelope->body, NULL) : code;
+}
+
+/* Empties a file in a masked command, such as an imported ballot: it repeats the other fields. */
+static enum conclave_code empty_file(void *context, msgpack_object *text,
+                                     const struct texts_place *place)
+{
+    (void)context;
+    if (text->type == MSGPACK_OBJECT_BIN && strcmp(place->field, "digests") != 0) {
+        text->via.bin.size = 0;
+    }
+    return CONCLAVE_OK;
+}
+
+/* With the nonce and the leaf, anybody could test a guess of the text. The nonce is replaced by the
+ * start of the hash in the leaf, so that readers can still tell copies from other commands. */
+static enum conclave_code write_masked(const struct envelope *envelope, struct buffer *masked)
+{
+    static const uint8_t zeros[ENVELOPE_SIGNATURE_BYTES];
+    uint8_t digest[SHA256_BYTES];
+    struct envelope head = *envelope;
+    struct buffer bytes;
+    enum conclave_code code = texts_of_command(envelope->kind, envelope->body, empty_file, NULL);
+    sha256(envelope->bytes, digest);
+    head.nonce = slice_of(digest, ENVELOPE_NONCE_BYTES);
+    buffer_init(&bytes, LIMIT_ANSWER_BYTES);
+    envelope_write_head(&bytes, &head);
+    codec_write_object(&bytes, envelope->body);
+    envelope_write_command(masked, buffer_slice(&bytes), slice_of(zeros, sizeof zeros));
+    code = code == CONCLAVE_OK ? bytes.status : code;
+    buffer_close(&bytes);
+    return code == CONCLAVE_OK ? masked->status : code;
+}
+
+enum conclave_code withheld_from_command(struct kv_transaction *transaction, struct slice command,
+                                         bool accepted, uint32_t *number, struct buffer *masked)
+{
+    struct envelope envelope;
+    struct codec_error error;
+    *number = 0;
+    enum conclave_code code = envelope_decode(&envelope, command, &error);
+    if (code != CONCLAVE_OK) {
+        return store_failed(code) ? code : CONCLAVE_OK; /* no node lets such bytes into the log */
+    }
+    struct filter filter = {
+        .transaction = transaction, .tree = &envelope.tree, .author = envelope.author};
+    if (!accepted) {
+        code = filter_refused(&filter, &envelope);
+    } else if (!genesis_founds(&envelope)) { /* every proof begins with the founding command */
+        code = texts_of_command(envelope.kind, envelope.body, filter_text, &filter);
+    }
+    *number = filter.number;
+    if (code == CONCLAVE_OK && accepted && filter.number != 0 && masked != NULL) {
+        code = write_masked(&envelope, masked);
+    }
+    envelope_close(&envelope);
+    return code;
+}
+
+/* --- Answers and events --- */
+
+static uint64_t number_in(const msgpack_object *map, const char *field)
+{
+    const msgpack_object *value = texts_field(map, field);
+    return value != NULL && value->type == MSGPACK_OBJECT_POSITIVE_INTEGER ? value->via.u64 : 0;
+}
+
+/* Filters the answer to `request`. A refusal can quote a part of a text, which has another hash. So
+ * it loses its sentence and details if its command has a withheld text. */
+static enum conclave_code filter_reply(const struct query *query, struct filter *filter)
+{
+    const msgpack_object *reply = texts_field(&filter->tree->root, "reply");
+    if (reply == NULL || slice_is_text(texts_bytes(texts_field(reply, "code")), "ok")) {
+        return CONCLAVE_OK;
+    }
+    struct buffer command;
+    uint32_t number = 0;
+    buffer_init(&command, LIMIT_FRAME_BYTES);
+    enum conclave_code code =
+        query->log->read_command(query->log->context, number_in(reply, "index"),
+                                 (uint32_t)number_in(reply, "position"), &command);
+    code = code == CONCLAVE_OK ? command.status : code;
+    if (code == CONCLAVE_OK) {
+        code = withheld_from_command(filter->transaction, buffer_slice(&command), false, &number,
+                                     NULL);
+    }
+    buffer_close(&command);
+    for (uint32_t i = 0; code == CONCLAVE_OK && number != 0 && i < reply->via.map.size; i++) {
+        msgpack_object_kv *pair = &reply->via.map.ptr[i];
+        if (codec_is_text(&pair->key, slice_of_text("message"))) {
+            code = replace(filter, &pair->val, number);
+        } else if (codec_is_text(&pair->key, slice_of_text("details"))) {
+            pair->val = (msgpack_object){.type = MSGPACK_OBJECT_MAP};
+        }
+    }
+    return code;
+}
+
+enum conclave_code withheld_from_answer(const struct query *query, size_t start)
+{
+    struct buffer *answer = query->answer;
+    const char *method = query->schema->rule.name;
+    struct codec_tree tree;
+    if (MUTANT(withheld_text_shown) || strcmp(method, "constitution.check") == 0) {
+        return CONCLAVE_OK; /* it only repeats the file of whoever asks */
+    }
+    enum conclave_code code =
+        codec_parse(&tree, slice_of(answer->data + start, answer->size - start));
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NO_MEMORY ? code : CONCLAVE_INTERNAL;
+    }
+    struct filter filter = {.transaction = query->transaction, .tree = &tree};
+    code = strcmp(method, "request") == 0
+               ? filter_reply(query, &filter)
+               : texts_of_answer(method, &tree.root, filter_text, &filter);
+    if (code == CONCLAVE_OK && filter.number != 0) {
+        struct buffer filtered; /* the tree points into the answer */
+        buffer_init(&filtered, answer->limit);
+        codec_write_object(&filtered, &tree.root);
+        answer->size = start;
+        buffer_append(answer, filtered.data, filtered.size);
+        code = filtered.status == CONCLAVE_OK ? answer->status : filtered.status;
+        buffer_close(&filtered);
+    }
+    codec_tree_close(&tree);
+    return code;
+}
+
+enum conclave_code withheld_from_event(struct kv_transaction *transaction, struct slice event,
+                                       struct buffer *filtered)
+{
+    /* Nearly all events are ballots, which have no text. An event begins with its type. */
+    static const char ballot[] = "\xa4type\xa9"
+                                 "ballot.in";
+    struct codec_tree tree;
+    if (event.size > sizeof ballot && memcmp(event.data + 1, ballot, sizeof ballot - 1) == 0) {
+        codec_write_raw(filtered, event);
+        return filtered->status;
+    }
+    enum conclave_code code = codec_parse(&tree, event);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NO_MEMORY ? code : CONCLAVE_INTERNAL;
+    }
+    struct filter filter = {.transaction = transaction, .tree = &tree};
+    code = texts_of_event(&tree.root, filter_text, &filter);
+    codec_write_object(filtered, &tree.root);
+    codec_tree_close(&tree);
+    return code == CONCLAVE_OK ? filtered->status : code;
+}
