@@ -103,6 +103,7 @@ const char *calendar_make(struct source *source, const struct calendar_options *
     if (cluster.json == NULL) {
         return "";
     }
+    making.view.site = options->site;
     const char *name = answer_text(cluster, "name");
     if (options->member != NULL) {
         name = scope_format(source->scope, "%s: %s", name, options->member);

@@ -7,6 +7,7 @@
 
 struct calendar_options {
     const char *member; /* only events that concern this member; NULL: all events */
+    const char *site;   /* events link to the pages there; NULL or "": they have commands */
     uint64_t remind_ms; /* how long before each event to remind; 0: no reminders */
 };
 

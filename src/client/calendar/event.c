@@ -4,6 +4,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "client/words/page.h"
 #include "client/words/words.h"
 
 #define DEADLINE_MS (15u * UINT64_C(60000)) /* how long the event of a deadline lasts */
@@ -25,6 +26,22 @@ static void summarize(struct event *event, const char *id, struct answer item)
     const char *text = words_say(item.scope, id, "title", answer_text(item, "title"));
     event->summary = event->cancelled ? words_say(item.scope, "calendar.cancelled", "text", text)
                                       : text;
+}
+
+/* Sets the description to `text` and a last line. That is the link to the page of `subject` if the
+ * calendar has a site, and otherwise the command. `subject` and `command` are templates. */
+static void describe(struct event *event, const struct event_view *view, struct answer item,
+                     const char *text, const char *subject, const char *command)
+{
+    struct scope *scope = item.scope;
+    if (view->site != NULL && view->site[0] != '\0') {
+        event->url = scope_format(scope, "%s%s", view->site,
+                                  page_of_subject(scope, answer_format(item, subject)));
+    }
+    event->description = scope_format(
+        scope, "%s%s", text,
+        event->url != NULL ? event->url
+                           : scope_format(scope, "conclave %s", answer_format(item, command)));
 }
 
 /* Returns whether a meeting or a cancelled event at this time is recent enough to be shown. */
@@ -95,8 +112,7 @@ bool event_of_meeting(const struct event_view *view, struct answer meeting, stru
     answer_foreach (topic, meeting, "agenda") {
         builder_format(&text, "%zu. %s\n", topic_index + 1, answer_text(topic, ""));
     }
-    builder_add(&text, answer_format(meeting, "conclave meeting show {id}"));
-    event->description = text.text;
+    describe(event, view, meeting, text.text, "meeting/{id}", "meeting show {id}");
     /* A repeating meeting has no end date. So after its cancellation it is shown for a month. */
     return event->repeat == EVENT_ONCE ? is_recent(view, event->begins_ms)
                                        : !event->cancelled || is_recent(view, changed_ms);
@@ -112,8 +128,7 @@ bool event_of_poll(const struct event_view *view, struct answer poll, struct eve
     event->sequence = answer_u64(poll, "extended") + (event->cancelled ? 1 : 0);
     event->changed_ms = answer_u64(poll, event->cancelled ? "closed_at" : "opened_at");
     summarize(event, "calendar.vote", poll);
-    event->description =
-        answer_format(poll, event->cancelled ? "conclave poll show {id}" : "conclave vote {id}");
+    describe(event, view, poll, "", "poll/{id}", event->cancelled ? "poll show {id}" : "vote {id}");
     return event->cancelled ? is_recent(view, event->begins_ms) : strcmp(state, "open") == 0;
 }
 
@@ -126,9 +141,8 @@ bool event_of_task(const struct event_view *view, struct answer task, struct eve
     event->sequence = changes_of(task, "changes");
     event->changed_ms = answer_u64(task, "changed");
     summarize(event, "calendar.task", task);
-    event->description = answer_format(
-        task, event->cancelled ? "For {owner}, on {on}\nconclave task show {task}"
-                               : "For {owner}, on {on}\nconclave task update {task} --status done");
+    describe(event, view, task, answer_format(task, "For {owner}, on {on}\n"), "{on}",
+             event->cancelled ? "task show {task}" : "task update {task} --status done");
     return due_ms != 0 && strcmp(status, "done") != 0 &&
            (!event->cancelled || is_recent(view, due_ms));
 }
@@ -188,10 +202,8 @@ bool event_of_step(const struct event_view *view, struct answer proposal, struct
     begin_proposal(event, view, proposal, "step-{id}-{step.since}", due_ms);
     summarize(event, kinds[i].what, proposal);
     bool is_own_review = i == 0 && is_author(view, proposal); /* authors do not review */
-    event->description = scope_format(
-        proposal.scope, "%s\nconclave %s",
-        answer_format(proposal, "Step {step.name} of proposal {id}"),
-        answer_format(proposal, is_own_review ? "proposal show {id}" : kinds[i].command));
+    describe(event, view, proposal, answer_format(proposal, "Step {step.name} of proposal {id}\n"),
+             "proposal/{id}", is_own_review ? "proposal show {id}" : kinds[i].command);
     return true;
 }
 
@@ -205,7 +217,8 @@ bool event_of_report(const struct event_view *view, struct answer proposal, stru
     }
     begin_proposal(event, view, proposal, "report-{id}-{step.report_due}", due_ms);
     summarize(event, "calendar.report", proposal);
-    event->description = answer_format(
-        proposal, "{author} reports on the work for proposal {id}\nconclave comment add {id}");
+    describe(event, view, proposal,
+             answer_format(proposal, "{author} reports on the work for proposal {id}\n"),
+             "proposal/{id}", "comment add {id}");
     return true;
 }

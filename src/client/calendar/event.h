@@ -41,6 +41,7 @@ struct event {
     const char *uid; /* stays the same when the event changes */
     const char *summary;
     const char *description;
+    const char *url;   /* of its page; NULL if there is none */
     const char *place; /* "" if there is none */
     uint64_t begins_ms;
     uint64_t lasts_ms; /* duration of the event, at least a second */
@@ -60,6 +61,7 @@ struct event {
 /* The context of a conversion. */
 struct event_view {
     const char *cluster;  /* the cluster's id */
+    const char *site;     /* see struct calendar_options */
     uint64_t now_ms;      /* log time, so that the same log gives the same calendar */
     struct answer member; /* answer to member.get: only events for this member; missing: all */
 };

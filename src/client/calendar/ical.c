@@ -53,6 +53,7 @@
     F(icalproperty_new_tzid)            \
     F(icalproperty_new_tzoffsetfrom)    \
     F(icalproperty_new_tzoffsetto)      \
+    F(icalproperty_new_url)             \
     F(icalproperty_new_uid)             \
     F(icalproperty_new_version)         \
     F(icalproperty_new_x)               \
@@ -448,6 +449,9 @@ static void add_component(struct ical *ical, const struct event *event,
     }
     put(ical, component, lib.icalproperty_new_summary(clean(ical, event->summary, false)));
     put_description(ical, component, event, moved);
+    if (event->url != NULL) {
+        put(ical, component, lib.icalproperty_new_url(event->url));
+    }
     if (event->place[0] != '\0') {
         put(ical, component, lib.icalproperty_new_location(clean(ical, event->place, false)));
     }

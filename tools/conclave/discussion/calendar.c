@@ -4,6 +4,7 @@
 #include <sys/stat.h>
 
 #include "client/calendar/calendar.h"
+#include "client/words/page.h"
 #include "frame/commands.h"
 #include "client/answer/format.h"
 #include "files/out_file.h"
@@ -86,9 +87,14 @@ static int deliver(struct cli *cli, const struct buffer *text, size_t events)
 
 static int run_calendar(struct cli *cli)
 {
-    struct calendar_options options;
+    const char *site = args_text(&cli->args, "site");
+    struct calendar_options options = {.site = site == NULL ? "" : page_site(&cli->scope, site)};
     struct buffer text;
     size_t events;
+    if (options.site == NULL) {
+        return cli_usage(cli, "--site: write the address of the pages, such as "
+                              "https://vote.example.org");
+    }
     int status = choose_member(cli, &options.member);
     if (status == 0) {
         status = parse_reminder(cli, &options.remind_ms);
@@ -118,6 +124,9 @@ static const struct args_option calendar_options[] = {
     {.name = "remind",
      .argument = "DURATION",
      .help = "Add a reminder so long before each event, such as 1h or 1d (default: none)"},
+    {.name = "site",
+     .argument = "URL",
+     .help = "Link each event to its web page at this address (default: show a command)"},
     ARGS_END};
 
 static const struct command calendar_commands[] = {

@@ -3,16 +3,12 @@
 
 #include <sodium.h>
 #include <string.h>
-#include <time.h>
 
+#include "client/words/page.h"
 #include "client/words/time.h"
 #include "client/words/todo.h"
 #include "common/json/convert.h"
 #include "voting/todo_item.h"
-
-/* these bytes encode to 76 base64 characters, the longest line (RFC 2045) */
-#define MAIL_LINE_BYTES    57u
-#define ENCODED_WORD_BYTES 39u /* keeps a header's line below 76 characters (RFC 2047) */
 
 json_t *message_make(const char *cluster, const char *member, struct answer items, uint64_t now_ms)
 {
@@ -53,13 +49,13 @@ static const char *safe_text(struct answer item, const char *path)
     return scope_safe(item.scope, answer_text(item, path));
 }
 
-static void add_item(struct builder *text, struct answer item)
+const char *message_item(struct answer item, const char *site)
 {
     struct scope *scope = item.scope;
     uint64_t due_ms = answer_u64(item, "due");
-    const char *line =
-        words_say(scope, "todo.item", "what", words_capital(scope, words_todo(item)), "title",
-                  words_note(scope, safe_text(item, "title"), safe_text(item, "detail")));
+    const char *what = words_capital(scope, words_todo(item));
+    const char *title = words_note(scope, safe_text(item, "title"), safe_text(item, "detail"));
+    const char *line = words_say(scope, "todo.item", "what", what, "title", title);
     if (answer_is(item, "change", "reminder")) {
         line = words_say(scope, "todo.reminder", "text", line);
     }
@@ -69,7 +65,9 @@ static void add_item(struct builder *text, struct answer item)
     answer_foreach (notice, item, "notices") {
         line = scope_format(scope, "%s\n  - %s", line, safe_text(notice, ""));
     }
-    builder_format(text, "%s\n", scope_join(scope, "\n  ", line, due, safe_text(item, "command")));
+    return scope_join(scope, "\n  ", line, due,
+                      site[0] == '\0' ? safe_text(item, "command")
+                                      : scope_format(scope, "%s%s", site, page_of_todo(item)));
 }
 
 const char *message_text(struct answer message, size_t items_max)
@@ -86,7 +84,7 @@ const char *message_text(struct answer message, size_t items_max)
         size_t *left = todo_is_vote(item) ? &votes_left : &others_left;
         if (*left > 0) {
             (*left)--;
-            add_item(&text, item);
+            builder_format(&text, "%s\n", message_item(item, ""));
         } else if (todo_is_vote(item)) {
             builder_add_item(&other_polls, " ", safe_text(item, "id"));
         }
@@ -103,76 +101,37 @@ const char *message_text(struct answer message, size_t items_max)
 
 /* --- Mail --- */
 
-static void add_base64(struct builder *mail, const char *bytes, size_t size)
+/* Returns the title of the first item, and how many items follow. */
+static const char *subject_of(struct answer items)
 {
-    char encoded[MAIL_LINE_BYTES / 3 * 4 + 1];
-    ASSERT(size <= MAIL_LINE_BYTES);
-    builder_add(mail, sodium_bin2base64(encoded, sizeof encoded, (const uint8_t *)bytes, size,
-                                        sodium_base64_VARIANT_ORIGINAL));
+    struct scope *scope = items.scope;
+    size_t count = answer_count(items, "");
+    const char *title = answer_text(items, "0.title");
+    if (title[0] == '\0') {
+        title = words_count(scope, "todo.waiting", count);
+    } else if (count > 1) {
+        title = words_count(scope, "todo.mail_more", count - 1, "title", title);
+    }
+    return words_say(scope, "todo.mail_subject", "text", title);
 }
 
-/* Adds the subject. If a translation is not ASCII, adds it as encoded words (RFC 2047), each with
- * whole characters. */
-static void add_subject(struct builder *mail, const char *subject)
+const char *message_mail(struct answer message, const struct recipient *recipient, uint64_t now_ms)
 {
-    size_t left = strlen(subject);
-    bool is_ascii = true;
-    for (size_t i = 0; i < left; i++) {
-        is_ascii = is_ascii && (unsigned char)subject[i] < 0x80;
-    }
-    if (is_ascii) {
-        builder_format(mail, "Subject: %s\n", subject);
-        return;
-    }
-    builder_add(mail, "Subject:");
-    while (left > 0) {
-        size_t size = left < ENCODED_WORD_BYTES ? left : ENCODED_WORD_BYTES;
-        while (((unsigned char)subject[size] & 0xc0u) == 0x80u) {
-            size--;
-        }
-        builder_add(mail, " =?UTF-8?B?");
-        add_base64(mail, subject, size);
-        builder_add(mail, "?=\n");
-        subject += size;
-        left -= size;
-    }
-}
-
-/* Adds the time of a mail, such as "Mon, 21 Dec 2026 14:00:00 +0000". */
-static void add_date(struct builder *mail, uint64_t now_ms)
-{
-    static const char *const days[] = {"Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"};
-    static const char *const months[] = {"Jan", "Feb", "Mar", "Apr", "May", "Jun",
-                                         "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"};
-    time_t seconds = (time_t)(now_ms / 1000u);
-    struct tm utc;
-    if (gmtime_r(&seconds, &utc) != NULL) {
-        builder_format(mail, "Date: %s, %d %s %d %02d:%02d:%02d +0000\n", days[utc.tm_wday],
-                       utc.tm_mday, months[utc.tm_mon], utc.tm_year + 1900, utc.tm_hour, utc.tm_min,
-                       utc.tm_sec);
-    }
-}
-
-const char *message_mail(struct answer message, const char *address, uint64_t now_ms)
-{
-    ASSERT(address != NULL);
+    ASSERT(recipient != NULL);
     struct scope *scope = message.scope;
-    struct builder mail = builder_begin(scope);
-    const char *waiting = words_count(scope, "todo.waiting", answer_count(message, "data.items"));
-    const char *body = scope_format(
-        scope, "%s\n\n%s",
-        words_say(scope, "todo.mail_greeting", "member", answer_text(message, "subject")),
-        message_text(message, SIZE_MAX));
-    builder_format(&mail, "To: %s\n", address);
-    add_subject(&mail, words_say(scope, "todo.mail_subject", "text", waiting));
-    add_date(&mail, now_ms);
-    builder_add(&mail, answer_format(message, "Message-ID: <{id}@conclave.invalid>\n"));
-    builder_add(&mail,
-                "Auto-Submitted: auto-generated\nMIME-Version: 1.0\n"
-                "Content-Type: text/plain; charset=UTF-8\nContent-Transfer-Encoding: base64\n\n");
-    for (size_t at = 0, size = strlen(body); at < size; at += MAIL_LINE_BYTES) {
-        add_base64(&mail, body + at, size - at < MAIL_LINE_BYTES ? size - at : MAIL_LINE_BYTES);
-        builder_add(&mail, "\n");
+    struct answer items = answer_at(message, "data.items");
+    struct builder body = builder_begin(scope);
+    builder_format(
+        &body, "%s\n\n",
+        words_say(scope, "todo.mail_greeting", "member", answer_text(message, "subject")));
+    answer_foreach (item, items, "") {
+        builder_format(&body, "%s\n", message_item(item, recipient->site));
     }
-    return mail.text;
+    const struct mime_mail mail = {.from = recipient->from,
+                                   .to = recipient->target,
+                                   .subject = subject_of(items),
+                                   .id = answer_text(message, "id"),
+                                   .body = body.text,
+                                   .time_ms = now_ms};
+    return mime_write(scope, &mail);
 }

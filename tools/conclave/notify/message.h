@@ -3,6 +3,7 @@
 #define NOTIFY_MESSAGE_H
 
 #include "client/answer/answer.h"
+#include "notify/recipient.h"
 
 #define MESSAGE_ID_BYTES 40u /* "msg_", 32 hexadecimal digits, and a NUL */
 
@@ -24,8 +25,11 @@ const json_t *message_items(const json_t *message);
  * terminal, and line breaks in titles become spaces. */
 const char *message_text(struct answer message, size_t items_max);
 
-/* Returns a mail (RFC 5322) with the text in base64. The headers are ASCII and contain no text of
- * members. `address` must be valid in a header. */
-const char *message_mail(struct answer message, const char *address, uint64_t now_ms);
+/* Returns one item as in message_text, without the last line break. Unless `site` is "", it ends
+ * with the link to its page instead of a command. */
+const char *message_item(struct answer item, const char *site);
+
+/* Returns a mail for sendmail, to a recipient whose target is an address. */
+const char *message_mail(struct answer message, const struct recipient *recipient, uint64_t now_ms);
 
 #endif

@@ -13,8 +13,10 @@
 
 #define SECRET_TEXT_BYTES 256u
 
-const char *const recipient_keys[RECIPIENT_KEYS] = {"command",     "mail",   "webhook", "secret",
-                                                    "quiet_hours", "digest", "zone"};
+static const char NO_ADDRESS[] = "it must be one address, such as ada@example.org";
+
+const char *const recipient_keys[RECIPIENT_KEYS] = {
+    "command", "mail", "webhook", "secret", "quiet_hours", "digest", "zone", "from", "site"};
 
 void recipient_init(struct recipient *recipient)
 {
@@ -36,17 +38,6 @@ static const char *set_target(struct scope *scope, struct recipient *recipient,
     recipient->channel = channel;
     memcpy(recipient->target, value, strlen(value) + 1);
     return NULL;
-}
-
-/* Returns whether a text is a single address that is valid in a mail header: ASCII letters, digits
- * and the special characters of RFC 5322 "atom", with one @ inside. */
-static bool is_address(const char *text)
-{
-    static const char allowed[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
-                                  ".!#$%&'*+-/=?^_`{|}~@[]:";
-    const char *at = strchr(text, '@');
-    return at != NULL && at != text && at[1] != '\0' && strchr(at + 1, '@') == NULL &&
-           text[0] != '-' && text[strspn(text, allowed)] == '\0';
 }
 
 /* Reads a secret from a file. Refuses the file if other users have access to it. Returns the
@@ -93,8 +84,8 @@ const char *recipient_set(struct scope *scope, struct recipient *recipient, enum
     case RECIPIENT_KEY_COMMAND:
         return set_target(scope, recipient, RECIPIENT_COMMAND, value);
     case RECIPIENT_KEY_MAIL:
-        return is_address(value) ? set_target(scope, recipient, RECIPIENT_MAIL, value)
-                                 : "it must be one address, such as ada@example.org";
+        return mime_is_address(value) ? set_target(scope, recipient, RECIPIENT_MAIL, value)
+                                      : NO_ADDRESS;
     case RECIPIENT_KEY_WEBHOOK:
         problem = fetch_check_url(scope, value);
         return problem != NULL ? problem : set_target(scope, recipient, RECIPIENT_WEBHOOK, value);
@@ -109,6 +100,19 @@ const char *recipient_set(struct scope *scope, struct recipient *recipient, enum
             return "this machine does not know the time zone; write it as Europe/Berlin";
         }
         memcpy(recipient->zone, value, strlen(value) + 1);
+        return NULL;
+    case RECIPIENT_KEY_FROM:
+        if (!mime_is_address(value)) {
+            return NO_ADDRESS;
+        }
+        memcpy(recipient->from, value, strlen(value) + 1);
+        return NULL;
+    case RECIPIENT_KEY_SITE:
+        value = page_site(scope, value);
+        if (value == NULL) {
+            return "write the address of the pages, such as https://vote.example.org";
+        }
+        memcpy(recipient->site, value, strlen(value) + 1);
         return NULL;
     case RECIPIENT_KEYS:
         break;

@@ -5,7 +5,9 @@
 #include <conclave/limits.h>
 
 #include "client/answer/scope.h"
+#include "client/words/page.h"
 #include "notify/hours.h"
+#include "notify/mime.h"
 #include "notify/signature.h"
 
 enum recipient_channel {
@@ -28,6 +30,8 @@ struct recipient {
     struct hours quiet; /* quiet hours, in which messages are delayed; empty: none */
     /* time of the daily digest, in minutes after midnight, or RECIPIENT_NO_DIGEST */
     unsigned digest;
+    char from[MIME_ADDRESS_BYTES]; /* the sender of mails; "": sendmail chooses */
+    char site[PAGE_SITE_BYTES];    /* mails link to the pages there; "": they have commands */
 };
 
 /* The settings of a recipient: keys of the file, and options of `conclave notify`. */
@@ -39,6 +43,8 @@ enum recipient_key {
     RECIPIENT_KEY_QUIET_HOURS,
     RECIPIENT_KEY_DIGEST,
     RECIPIENT_KEY_ZONE,
+    RECIPIENT_KEY_FROM,
+    RECIPIENT_KEY_SITE,
     RECIPIENT_KEYS
 };
 

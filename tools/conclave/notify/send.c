@@ -60,16 +60,17 @@ static const char *run_command(const char *command, struct answer message)
 }
 
 /* Returns the problem, or NULL. */
-static const char *send_mail(const char *address, struct answer message, uint64_t now_ms)
+static const char *send_mail(const struct recipient *recipient, struct answer message,
+                             uint64_t now_ms)
 {
     /* sendmail is often in /usr/sbin, which may be missing in PATH. */
     static const char run[] =
         "PATH=\"$PATH:/usr/sbin:/usr/lib\"; command -v sendmail >/dev/null || { "
         "echo 'conclave: there is no program sendmail: install a mail server, or msmtp-mta' >&2; "
         "exit 127; }; exec sendmail -i -- \"$1\"";
-    const char *const words[] = {"/bin/sh", "-c", run, "sh", address, NULL};
+    const char *const words[] = {"/bin/sh", "-c", run, "sh", recipient->target, NULL};
     const char *const variables[] = {NULL};
-    const char *mail = message_mail(message, address, now_ms);
+    const char *mail = message_mail(message, recipient, now_ms);
     return message.scope->failed ? NO_MEMORY
                                  : program_run(message.scope, words, variables, slice_of_text(mail),
                                                PROGRAM_TIMEOUT_MS);
@@ -143,7 +144,7 @@ void send_message(const struct recipient *recipient, struct answer message, uint
         result->problem = run_command(recipient->target, message);
         break;
     case RECIPIENT_MAIL:
-        result->problem = send_mail(recipient->target, message, now_ms);
+        result->problem = send_mail(recipient, message, now_ms);
         break;
     case RECIPIENT_WEBHOOK:
         post(recipient, message, now_ms, result);

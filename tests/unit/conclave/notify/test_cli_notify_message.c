@@ -146,12 +146,14 @@ static void a_mail_has_our_headers_only(void **state)
     char expected[1024];
     uint8_t body[1024];
     size_t size;
-    const char *mail = message_mail(answer_borrow(&texts, message), "ada@example.org", MONDAY_MS);
+    const struct recipient ada = {.target = "ada@example.org", .from = "vote@example.org"};
+    const char *mail = message_mail(answer_borrow(&texts, message), &ada, MONDAY_MS);
     (void)snprintf(expected, sizeof expected,
+                   "From: Conclave\n <vote@example.org>\n"
                    "To: ada@example.org\n"
-                   "Subject: Conclave: 1 thing waits for you\n"
+                   "Subject: =?UTF-8?B?Q29uY2xhdmU6IEvDpHNlIEJjYzogZXZlQGV4YW1wbGUub3JnIA==?=\n"
                    "Date: Mon, 21 Dec 2026 14:00:00 +0000\n"
-                   "Message-ID: <%s@conclave.invalid>\n"
+                   "Message-ID: <%s@example.org>\n"
                    "Auto-Submitted: auto-generated\n"
                    "MIME-Version: 1.0\n"
                    "Content-Type: text/plain; charset=UTF-8\n"
@@ -183,7 +185,8 @@ static void a_translated_subject_stays_ascii(void **state)
     assert_int_equal(json_dump_file(scope_json(&scope, translation), path, 0), 0);
     assert_null(catalogue_load(&scope, path));
     scratch_remove(directory);
-    const char *mail = message_mail(answer_borrow(&scope, NULL), "ada@example.org", 0);
+    const struct recipient ada = {.target = "ada@example.org"};
+    const char *mail = message_mail(answer_borrow(&scope, NULL), &ada, 0);
     assert_non_null(
         strstr(mail, "\nSubject: =?UTF-8?B?xbzFvMW8xbzFvMW8xbzFvMW8xbzFvMW8xbzFvMW8xbzFvMW8xbw=?=\n"
                      " =?UTF-8?B?xbw=?=\nDate: "));

@@ -1,0 +1,34 @@
+/* Writes a mail of plain text (RFC 5322, RFC 2045). The result is ASCII, whatever its texts
+ * contain: the body is in base64, and names and subjects are encoded words (RFC 2047) unless they
+ * are harmless. */
+#ifndef NOTIFY_MIME_H
+#define NOTIFY_MIME_H
+
+#include "client/answer/scope.h"
+
+#define MIME_ADDRESS_BYTES 255u /* with the NUL (RFC 5321, section 4.5.3.1.3) */
+
+/* Addresses must satisfy mime_is_address. Fields that are NULL or "" are left out. */
+struct mime_mail {
+    const char *from, *from_name;
+    const char *to;
+    const char *reply_to;
+    const char *subject;
+    const char *id;          /* letters, digits and "_", unique to the mail */
+    const char *unsubscribe; /* the URL for one-click unsubscribing (RFC 8058) */
+    const char *body;
+    uint64_t time_ms;
+    bool has_crlf; /* lines end as SMTP requires, and not as sendmail does */
+};
+
+/* Returns whether a text is a single address that is valid in a header: ASCII letters, digits and
+ * the special characters of RFC 5322 "atom", with one @ inside. */
+bool mime_is_address(const char *text);
+
+/* Like mime_is_address, for addresses from other people. Refuses local users, IP addresses and the
+ * characters with which an address can name a route through other servers. */
+bool mime_is_public_address(const char *text);
+
+const char *mime_write(struct scope *scope, const struct mime_mail *mail) MUST_USE;
+
+#endif
