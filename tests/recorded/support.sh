@@ -53,7 +53,7 @@ start_node() { # FLAG...
 }
 
 start_gateway() {
-    LD_PRELOAD=$preload "$programs/conclave-web" --listen $GATEWAY --endpoints $NODE \
+    LD_PRELOAD=$preload "$programs/conclave-web" --listen $GATEWAY --endpoints $NODE --site https://vote.example.org \
         --address-requests 0 2>.gateway.log &
     servers+=($!)
     wait_for curl -fs "http://$GATEWAY/api/v1/cluster"

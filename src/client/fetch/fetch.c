@@ -1,67 +1,20 @@
 /* See fetch.h. */
 #include "client/fetch/fetch.h"
 
-#define CURL_DISABLE_TYPECHECK
-#include <curl/curl.h>
-#undef curl_easy_setopt
-#undef curl_easy_getinfo
-
-#include "common/base/library.h"
-
-#define CURL_FUNCTIONS(F)  \
-    F(curl_easy_cleanup)   \
-    F(curl_easy_escape)    \
-    F(curl_easy_getinfo)   \
-    F(curl_easy_init)      \
-    F(curl_easy_perform)   \
-    F(curl_easy_setopt)    \
-    F(curl_easy_strerror)  \
-    F(curl_global_init)    \
-    F(curl_slist_append)   \
-    F(curl_slist_free_all) \
-    F(curl_url)            \
-    F(curl_url_cleanup)    \
-    F(curl_url_get)        \
-    F(curl_url_set)        \
-    F(curl_url_strerror)   \
-    F(curl_free)
-
-static struct {
-    CURL_FUNCTIONS(LIBRARY_FUNCTION)
-} curl;
-
-/* Loads libcurl at the first call. Returns NULL, or the problem. */
-static const char *start(struct scope *scope)
-{
-    static const struct library_symbol symbols[] = {CURL_FUNCTIONS(LIBRARY_SYMBOL)};
-    static bool started;
-    if (started) {
-        return NULL;
-    }
-    char reason[LIBRARY_PROBLEM_BYTES];
-    if (!library_load("libcurl.so.4", symbols, sizeof symbols / sizeof symbols[0], &curl, reason)) {
-        return scope_format(scope, "%s (install the package libcurl4)", reason);
-    }
-    CURLcode code = curl.curl_global_init(CURL_GLOBAL_DEFAULT);
-    if (code != CURLE_OK) {
-        return scope_format(scope, "libcurl does not start: %s", curl.curl_easy_strerror(code));
-    }
-    started = true;
-    return NULL;
-}
+#include "client/fetch/libcurl.h"
 
 const char *fetch_check_url(struct scope *scope, const char *url)
 {
-    const char *problem = start(scope);
+    const char *problem = libcurl_start(scope);
     if (problem != NULL) {
         return problem;
     }
-    CURLU *parsed = curl.curl_url();
+    CURLU *parsed = libcurl.curl_url();
     char *scheme = NULL;
     CURLUcode code = parsed == NULL ? CURLUE_OUT_OF_MEMORY
-                                    : curl.curl_url_set(parsed, CURLUPART_URL, url, 0);
+                                    : libcurl.curl_url_set(parsed, CURLUPART_URL, url, 0);
     if (code == CURLUE_OK) {
-        code = curl.curl_url_get(parsed, CURLUPART_SCHEME, &scheme, 0);
+        code = libcurl.curl_url_get(parsed, CURLUPART_SCHEME, &scheme, 0);
     }
     bool accepted = code == CURLUE_OK &&
                     (strcmp(scheme, "http") == 0 || strcmp(scheme, "https") == 0);
@@ -69,22 +22,22 @@ const char *fetch_check_url(struct scope *scope, const char *url)
         (code == CURLUE_OK || code == CURLUE_BAD_SCHEME || code == CURLUE_UNSUPPORTED_SCHEME)) {
         problem = "not an http or https URL, such as https://example.org/path";
     } else if (!accepted) {
-        problem = scope_format(scope, "not a URL: %s", curl.curl_url_strerror(code));
+        problem = scope_format(scope, "not a URL: %s", libcurl.curl_url_strerror(code));
     }
-    curl.curl_free(scheme);
-    curl.curl_url_cleanup(parsed);
+    libcurl.curl_free(scheme);
+    libcurl.curl_url_cleanup(parsed);
     return problem;
 }
 
 const char *fetch_form_add(struct scope *scope, struct buffer *form, const char *name,
                            const char *value)
 {
-    const char *problem = start(scope);
+    const char *problem = libcurl_start(scope);
     if (problem != NULL) {
         return problem;
     }
     ASSERT(strlen(value) <= INT_MAX);
-    char *encoded = curl.curl_easy_escape(NULL, value, (int)strlen(value));
+    char *encoded = libcurl.curl_easy_escape(NULL, value, (int)strlen(value));
     if (encoded == NULL) {
         return "not enough memory for the request";
     }
@@ -92,7 +45,7 @@ const char *fetch_form_add(struct scope *scope, struct buffer *form, const char 
     buffer_append(form, name, strlen(name));
     buffer_append(form, "=", 1);
     buffer_append(form, encoded, strlen(encoded));
-    curl.curl_free(encoded);
+    libcurl.curl_free(encoded);
     return NULL;
 }
 
@@ -129,7 +82,7 @@ static CURLcode set_options(CURL *handle, const struct fetch_request *request,
 {
     CURLcode code = CURLE_OK;
 #define SET(option_, value_) \
-    code = code == CURLE_OK ? curl.curl_easy_setopt(handle, (option_), (value_)) : code
+    code = code == CURLE_OK ? libcurl.curl_easy_setopt(handle, (option_), (value_)) : code
     SET(CURLOPT_URL, request->url);
     SET(CURLOPT_PROTOCOLS_STR, "http,https");
     SET(CURLOPT_USERAGENT, "conclave/" CONCLAVE_VERSION);
@@ -152,7 +105,7 @@ static CURLcode set_options(CURL *handle, const struct fetch_request *request,
 
 static bool add_header(struct curl_slist **list, const char *header)
 {
-    struct curl_slist *longer = curl.curl_slist_append(*list, header);
+    struct curl_slist *longer = libcurl.curl_slist_append(*list, header);
     if (longer == NULL) {
         return false;
     }
@@ -178,7 +131,7 @@ static bool add_headers(const struct fetch_request *request, struct curl_slist *
 static uint64_t retry_after_ms(CURL *handle)
 {
     curl_off_t seconds = 0;
-    if (curl.curl_easy_getinfo(handle, CURLINFO_RETRY_AFTER, &seconds) != CURLE_OK ||
+    if (libcurl.curl_easy_getinfo(handle, CURLINFO_RETRY_AFTER, &seconds) != CURLE_OK ||
         seconds <= 0) {
         return 0;
     }
@@ -201,7 +154,7 @@ static const char *problem_of(struct scope *scope, CURLcode code, const struct t
         return "not enough memory for the answer";
     }
     return transfer->error[0] != '\0' ? scope_copy(scope, slice_of_text(transfer->error))
-                                      : curl.curl_easy_strerror(code);
+                                      : libcurl.curl_easy_strerror(code);
 }
 
 const char *fetch(struct scope *scope, const struct fetch_request *request,
@@ -216,16 +169,16 @@ const char *fetch(struct scope *scope, const struct fetch_request *request,
     }
     struct transfer transfer = {.body = &answer->body};
     struct curl_slist *headers = NULL;
-    CURL *handle = curl.curl_easy_init();
+    CURL *handle = libcurl.curl_easy_init();
     CURLcode code = handle != NULL && add_headers(request, &headers)
                         ? set_options(handle, request, headers, &transfer)
                         : CURLE_OUT_OF_MEMORY;
     if (code == CURLE_OK) {
-        code = curl.curl_easy_perform(handle);
+        code = libcurl.curl_easy_perform(handle);
     }
     long status = 0;
     if (code == CURLE_OK) {
-        code = curl.curl_easy_getinfo(handle, CURLINFO_RESPONSE_CODE, &status);
+        code = libcurl.curl_easy_getinfo(handle, CURLINFO_RESPONSE_CODE, &status);
     }
     problem = problem_of(scope, code, &transfer);
     if (problem == NULL) {
@@ -234,8 +187,8 @@ const char *fetch(struct scope *scope, const struct fetch_request *request,
     } else {
         fetch_close(answer);
     }
-    curl.curl_easy_cleanup(handle);
-    curl.curl_slist_free_all(headers);
+    libcurl.curl_easy_cleanup(handle);
+    libcurl.curl_slist_free_all(headers);
     return problem;
 }
 

@@ -141,6 +141,41 @@ static enum conclave_code check_endpoints(const char *text, const char *where,
                                                : refuse_count(where, LIMIT_ENDPOINTS, error);
 }
 
+static enum conclave_code check_site(const char *text, const char *where,
+                                     struct settings_error *error)
+{
+    struct scope scope = {0};
+    bool is_valid = text[0] == '\0' || page_site(&scope, text) != NULL;
+    scope_clear(&scope);
+    if (!is_valid) {
+        settings_error_set(error, "%s: \"%s\" is no URL such as https://vote.example.org", where,
+                           text);
+    }
+    return is_valid ? CONCLAVE_OK : CONCLAVE_CONFIG;
+}
+
+static enum conclave_code check_mailer(const char *text, const char *where,
+                                       struct settings_error *error)
+{
+    union net_address address;
+    struct codec_error why;
+    if (text[0] == '\0') {
+        return CONCLAVE_OK;
+    }
+    if (net_address_parse(text, false, &address, &why) != CONCLAVE_OK) {
+        settings_error_set(error, "%s: %s", where, why.text);
+        return CONCLAVE_CONFIG;
+    }
+    if (!net_address_is_loopback(&address)) {
+        settings_error_set(error,
+                           "%s: requests to the mailer are not encrypted: run it on this machine, "
+                           "or reach it through a tunnel",
+                           where);
+        return CONCLAVE_CONFIG;
+    }
+    return CONCLAVE_OK;
+}
+
 /* --- The table --- */
 
 static const struct setting_info settings[WEB_SETTINGS] = {
@@ -155,6 +190,13 @@ static const struct setting_info settings[WEB_SETTINGS] = {
                   .default_value = "", .value_name = "PATH",
                   .help = "path below which browsers reach the pages, such as /vote; a proxy may "
                           "remove it or not"},
+    [WEB_SITE] = {"web", "site", "CONCLAVE_WEB_SITE", "site", SETTING_TEXT, .check = check_site,
+                  .default_value = "", .value_name = "URL",
+                  .help = "address of the pages in calendars; by default https:// and the first "
+                          "of the hosts"},
+    [WEB_MAILER] = {"web", "mailer", "CONCLAVE_WEB_MAILER", "mailer", SETTING_TEXT,
+                    .check = check_mailer, .default_value = "", .value_name = "IP:PORT",
+                    .help = "address of `conclave notify --serve`; without it, nobody gets mail"},
     [WEB_CERTIFICATE] = {"web", "certificate", "CONCLAVE_WEB_CERTIFICATE", "certificate",
                          SETTING_TEXT, .default_value = "", .value_name = "FILE",
                          .help = "certificate for browsers, with its chain (PEM); SIGHUP reloads "
@@ -286,6 +328,22 @@ static enum conclave_code check_listen(const struct web_config *config,
     return CONCLAVE_OK;
 }
 
+static void fill_site(struct web_config *config)
+{
+    struct scope scope = {0};
+    const char *site = text_of(config, WEB_SITE);
+    if (site == NULL && config->hosts.count > 0) {
+        site = scope_format(&scope, "https://%s%s", config->hosts.words[0], config->root);
+    } else if (site == NULL && config->listen.count > 0) {
+        site = scope_format(&scope, "%s://%s%s",
+                            config->http.certificate == NULL ? "http" : "https",
+                            config->listen.words[0], config->root);
+    }
+    site = site == NULL ? NULL : page_site(&scope, site);
+    (void)snprintf(config->site, sizeof config->site, "%s", site == NULL ? "" : site);
+    scope_clear(&scope);
+}
+
 static void fill_options(struct web_config *config)
 {
     const struct settings *from = &config->settings;
@@ -325,6 +383,8 @@ static void fill_options(struct web_config *config)
         .certificate_key_file = text_of(config, WEB_CLIENT_KEY),
     };
     config->metrics_address = text_of(config, WEB_METRICS_ADDRESS);
+    config->mailer = text_of(config, WEB_MAILER);
+    fill_site(config);
 }
 
 enum conclave_code web_config_load(struct web_config *config, int argc, char **argv,

@@ -4,6 +4,7 @@
 
 #include <conclave/client.h>
 
+#include "client/words/page.h"
 #include "common/base/logger.h"
 #include "server/http/http.h"
 #include "common/service/settings_load.h"
@@ -15,6 +16,8 @@ enum web_setting {
     WEB_LISTEN,
     WEB_HOSTS,
     WEB_PATH,
+    WEB_SITE,
+    WEB_MAILER,
     WEB_CERTIFICATE,
     WEB_CERTIFICATE_KEY,
     WEB_PROXIES,
@@ -54,6 +57,8 @@ struct web_config {
     struct conclave_options cluster;
     struct conclave_key key;     /* the gateway's member key; all zeros: none */
     const char *metrics_address; /* NULL: none */
+    const char *mailer;          /* its address; NULL: none */
+    char site[PAGE_SITE_BYTES];  /* the setting, or what follows from the others */
 };
 
 /* Reads the configuration, and checks everything that needs no other file. Returns CONFIG with

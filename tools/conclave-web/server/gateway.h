@@ -11,6 +11,7 @@
 struct api;
 struct feed;
 struct forks;
+struct mail;
 struct monitoring;
 struct pages;
 
@@ -23,6 +24,8 @@ struct gateway {
     struct monitoring *monitoring;
     struct pages *pages;
     struct feed *feed; /* the cluster's events */
+    struct mail *mail; /* the connection to the mailer; NULL: there is none */
+    const char *site;  /* the URL of the pages, for links in calendars */
     struct api *api;   /* the state of the HTTP API */
 };
 

@@ -54,6 +54,12 @@
  * token. */
 #define LIMIT_WEB_STREAM_MS (15u * 60u * 1000u)
 
+/* Most requests that wait for the mailer, and how long it may take for one. Each counts as
+ * LIMIT_WEB_COST_MAIL more requests towards the rate limit of the client's address. */
+#define LIMIT_WEB_MAIL_WAITING 256u
+#define LIMIT_WEB_MAIL_S       30
+#define LIMIT_WEB_COST_MAIL    4u
+
 /* Time limit for collecting the status of all nodes, of which some may hang. */
 #define LIMIT_WEB_HEALTH_MS 1500u
 

@@ -12,6 +12,7 @@
 #include "common/base/file_owner.h"
 #include "common/base/logger.h"
 #include "client/report/timezone.h"
+#include "server/api/mail.h"
 #include "server/api/openapi.h"
 #include "server/config.h"
 #include "server/forks.h"
@@ -127,7 +128,8 @@ static void serve(struct gateway *gateway, const struct web_config *config)
 
 static enum exit_status run(struct web_config *config)
 {
-    struct gateway gateway = {.cluster = &config->cluster, .base = event_base_new()};
+    struct gateway gateway = {
+        .cluster = &config->cluster, .site = config->site, .base = event_base_new()};
     struct scope scope = {0};
     struct builder problem = builder_begin(&scope);
     struct conclave_failure failure = {0};
@@ -139,6 +141,9 @@ static enum exit_status run(struct web_config *config)
     enum conclave_code code = api_open(&gateway);
     if (code == CONCLAVE_OK) {
         code = pages_open(config->http.root, &gateway.pages);
+    }
+    if (code == CONCLAVE_OK) {
+        code = mail_open(&gateway, config->mailer);
     }
     if (code == CONCLAVE_OK) {
         code = http_open(gateway.base, &config->http, &gateway.http, &problem);
@@ -166,6 +171,7 @@ static enum exit_status run(struct web_config *config)
         (void)fprintf(stderr, "conclave-web: %s\n", reason);
     }
     upstream_close(gateway.upstream);
+    mail_close(&gateway);
     forks_close(gateway.forks);
     monitoring_close(gateway.monitoring);
     http_close(gateway.http);

@@ -99,8 +99,8 @@ _conclave() {
     search) options+=" --limit" ;;
     report) options+=" --period --since --until --zone --format --out --prometheus" ;;
     insight) options+=" --since --answers" ;;
-    notify) options+=" --command --mail --webhook --secret --quiet-hours --digest --zone --config --state --once --undelivered --resend" ;;
-    calendar) options+=" --mine --all --out --remind" ;;
+    notify) options+=" --command --mail --webhook --secret --quiet-hours --digest --zone --from --site --config --state --once --undelivered --resend --serve --relay --relay-login --relay-ca --reply-to --listen --invitations" ;;
+    calendar) options+=" --mine --all --out --remind --site" ;;
     mcp) options+=" --read-only --polls --confirm --rate --model-version" ;;
     invite) options+=" --name --id --mail --kind --status --for --site --again --check" ;;
     join) options+=" --name --device --dispute --passphrase" ;;

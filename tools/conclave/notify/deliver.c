@@ -207,7 +207,11 @@ static int plan_next(struct delivery *delivery, struct served *member, struct an
     int status = 0;
     bool done = plan_make(member->recipient, answer, &stored->told, now_ms, &plan);
     bool has_news = done && json_array_size(plan.items) > 0;
-    if (has_news) {
+    if (has_news && delivery->hand_over != NULL) {
+        status = delivery->hand_over(delivery->context, member->recipient->member,
+                                     answer_borrow(answer.scope, plan.items),
+                                     notices_told(answer_borrow(answer.scope, stored->told.items)));
+    } else if (has_news) {
         struct answer items = answer_borrow(answer.scope, plan.items);
         delegate_add(delivery->cli, member->recipient->member, items);
         /* A message that was not delivered loses its item for the notices, so tell them again. */
@@ -218,9 +222,9 @@ static int plan_next(struct delivery *delivery, struct served *member, struct an
     }
     if (!done) {
         status = cli_no_memory(delivery->cli);
-    } else if (has_news || stored->wake_ms != plan.wake_ms ||
-               stored->told.digest_ms != plan.told.digest_ms ||
-               json_equal(stored->told.items, plan.told.items) == 0) {
+    } else if (status == 0 && (has_news || stored->wake_ms != plan.wake_ms ||
+                               stored->told.digest_ms != plan.told.digest_ms ||
+                               json_equal(stored->told.items, plan.told.items) == 0)) {
         json_decref(stored->told.items);
         stored->told = plan.told;
         stored->wake_ms = plan.wake_ms;

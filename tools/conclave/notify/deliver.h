@@ -23,6 +23,10 @@ struct delivery {
     struct served *members;
     size_t count;
     uint64_t failed; /* number of failed attempts to deliver */
+    /* If set, takes the planned items instead of the recipient's channel, and must store them
+     * before it returns. `notice` is the result of notices_told. Returns 0 or the exit status. */
+    int (*hand_over)(void *context, const char *member, struct answer items, uint64_t notice);
+    void *context;
 };
 
 /* Returns the cluster's time without a query: this machine's clock, corrected by the difference at

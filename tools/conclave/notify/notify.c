@@ -1,10 +1,11 @@
 /* conclave notify: tells members what waits for them, by a command, by mail, or by a webhook.
  *
  * service.c follows the log, deliver.c serves one member, plan.c decides what to send and when, and
- * send.c sends it. state.c stores what must survive a crash. */
+ * send.c sends it. state.c stores what must survive a crash. mailer/ builds --serve on these. */
 
 #include "frame/commands.h"
 #include "frame/session.h"
+#include "mailer/mailer.h"
 #include "notify/service.h"
 #include "notify/undelivered.h"
 #include "voting/todo.h"
@@ -12,17 +13,33 @@
 /* The options that configure notifications for the user's own member, indexed by enum
  * recipient_key. */
 static const char *const setting_options[RECIPIENT_KEYS] = {
-    "command", "mail", "webhook", "secret", "quiet-hours", "digest", "zone"};
+    "command", "mail", "webhook", "secret", "quiet-hours", "digest", "zone", "from", "site"};
 
-/* Returns the name of the first option in setting_options that the user gave, or NULL. */
-static const char *find_setting(const struct cli *cli)
+/* Returns the first of these options that the user gave, or NULL. */
+static const char *find_option(const struct cli *cli, const char *const *names, size_t count)
 {
-    for (size_t i = 0; i < RECIPIENT_KEYS; i++) {
-        if (args_given(&cli->args, setting_options[i])) {
-            return setting_options[i];
+    for (size_t i = 0; i < count; i++) {
+        if (args_given(&cli->args, names[i])) {
+            return names[i];
         }
     }
     return NULL;
+}
+
+/* Checks that the options are all for the mailer, or none. Returns 0 or the exit status. */
+static int check_mode(struct cli *cli)
+{
+    static const char *const mailer[] = {"relay",    "relay-login", "relay-ca",
+                                         "reply-to", "listen",      "invitations"};
+    static const char *const others[] = {"command",     "mail",   "webhook", "secret",
+                                         "quiet-hours", "digest", "config",  "once",
+                                         "undelivered", "resend"};
+    bool serves = args_given(&cli->args, "serve");
+    const char *wrong = serves ? find_option(cli, others, sizeof others / sizeof others[0])
+                               : find_option(cli, mailer, sizeof mailer / sizeof mailer[0]);
+    return wrong == NULL
+               ? 0
+               : cli_usage(cli, "--%s %s --serve", wrong, serves ? "does not go with" : "needs");
 }
 
 /* Reads the recipient from the options: the member whose key is used, and the settings. */
@@ -60,14 +77,15 @@ static int read_recipients(struct cli *cli, struct recipient *own, struct config
         *config = (struct config){.recipients = own, .count = 1};
         return read_options(cli, own);
     }
-    if (find_setting(cli) != NULL) {
-        return cli_usage(cli, "--%s and --config: write all settings into the file",
-                         find_setting(cli));
+    const char *setting = find_option(cli, setting_options, RECIPIENT_KEYS);
+    if (setting != NULL) {
+        return cli_usage(cli, "--%s and --config: write all settings into the file", setting);
     }
     const char *problem = config_read(&cli->scope, path, config);
     return problem == NULL ? 0 : cli_error(cli, CONCLAVE_CONFIG, "", "%s", problem);
 }
 
+/* Serves the recipients, or runs the mailer if `config` is NULL. */
 static int run_service(struct cli *cli, struct state *state, const struct config *config)
 {
     int status = session_connect(cli);
@@ -75,7 +93,8 @@ static int run_service(struct cli *cli, struct state *state, const struct config
         status = state_open(cli, state);
     }
     if (status == 0) {
-        status = service_run(cli, state, config, args_given(&cli->args, "once"));
+        status = config == NULL ? mailer_run(cli, state)
+                                : service_run(cli, state, config, args_given(&cli->args, "once"));
     }
     state_close(state);
     return status;
@@ -87,7 +106,14 @@ static int run_notify(struct cli *cli)
     struct recipient own;
     struct config config = {.count = 0};
     cli->stale = false; /* a node that lags would hide what is new */
-    int status = state_find(cli, &state);
+    int status = check_mode(cli);
+    if (status != 0) {
+        return status;
+    }
+    status = state_find(cli, &state);
+    if (status == 0 && args_given(&cli->args, "serve")) {
+        return run_service(cli, &state, NULL);
+    }
     if (status == 0 && args_given(&cli->args, "undelivered")) {
         return undelivered_print(cli, &state);
     }
@@ -123,6 +149,10 @@ static const struct args_option notify_options[] = {
     {.name = "zone",
      .argument = "ZONE",
      .help = "The time zone of these times, such as Europe/Berlin (default: this machine's)"},
+    {.name = "from", .argument = "ADDRESS", .help = "The sender of mails"},
+    {.name = "site",
+     .argument = "URL",
+     .help = "Link to the web pages at this address in mails, instead of showing commands"},
     {.name = "config", .argument = "FILE", .help = "Notify the members in this file"},
     {.name = "state",
      .argument = "DIR",
@@ -131,21 +161,39 @@ static const struct args_option notify_options[] = {
     {.name = "undelivered",
      .help = "Show the messages that are not delivered yet, or could not be"},
     {.name = "resend", .help = "Send them once more, and end"},
+    {.name = "serve", .help = "Be the mailer of a web gateway, for all members"},
+    {.name = "relay",
+     .argument = "URL",
+     .help = "The mailer's SMTP relay: smtps://HOST:465, or smtp://HOST:587 for STARTTLS"},
+    {.name = "relay-login", .argument = "FILE", .help = "Log in with USER:PASSWORD of this file"},
+    {.name = "relay-ca",
+     .argument = "FILE",
+     .help = "Verify the relay with these certificates (default: those of the system)"},
+    {.name = "reply-to", .argument = "ADDRESS", .help = "Where answers to the mailer's mails go"},
+    {.name = "listen",
+     .argument = "IP:PORT",
+     .help = "Where the gateway reaches the mailer (default 127.0.0.1:8025)"},
+    {.name = "invitations",
+     .argument = "N",
+     .help = "Mail at most so many invitations a day (default 1000)"},
     ARGS_END};
 
 static const struct command notify_commands[] = {
     {.summary = "Tell members what waits for them, as soon as it does",
-     .usage = "(--command COMMAND | --mail ADDRESS | --webhook URL | --config FILE)",
+     .usage = "(--command COMMAND | --mail ADDRESS | --webhook URL | --config FILE | --serve)",
      .details =
          "Runs until it is stopped. Sends each item of the to-do list once when it is new, "
          "and again a day and an hour before its deadline. Without --config, it notifies "
          "the member whose key is used. docs/guides/NOTIFICATIONS.md describes the messages, the "
-         "file, and what is guaranteed.",
+         "file, and what is guaranteed. With --serve, members give their addresses and choices on "
+         "the web pages: see docs/operating/MAIL.md.",
      .examples = "conclave notify --command 'notify-send Conclave \"$CONCLAVE_TEXT\"'\n"
                  "conclave notify --mail ada@example.org --quiet-hours 22:00-07:00\n"
                  "conclave notify --webhook https://example.org/hook --secret hook.secret\n"
                  "conclave notify --config notify.ini\n"
-                 "conclave notify --undelivered\n",
+                 "conclave notify --undelivered\n"
+                 "conclave notify --serve --site https://vote.example.org --from vote@example.org "
+                 "--relay smtps://smtp.example.org\n",
      .options = notify_options,
      .run = run_notify},
 };

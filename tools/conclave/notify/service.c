@@ -17,6 +17,7 @@
 #include <string.h>
 
 #include "common/base/clock.h"
+#include "common/base/memory.h"
 #include "frame/member_id.h"
 #include "frame/session.h"
 #include "common/json/convert.h"
@@ -31,10 +32,12 @@
 #define RETRY_MS       1000u
 #define WAIT_MOST_MS   500u /* longest wait for an event, so that a signal is noticed soon */
 #define EVENTS_MS      100u /* the longest time for reading events before members are served */
+#define WORK_MS        100u /* the longest wait of the hook `work`, which an event cannot end */
 #define PLACE_GAP_MS   5000u
 
 struct service {
     struct delivery delivery;
+    const struct service_hooks *hooks; /* NULL: none */
     struct conclave_place stored_place;
     bool lost;                /* no node answers, and the user was told */
     uint64_t read_next_ms;    /* no list is read before this monotonic time */
@@ -100,7 +103,15 @@ static int compare_id(const void *id, const void *member)
     return strcmp(id, ((const struct served *)member)->recipient->member);
 }
 
-static void handle_event(struct service *service, const struct conclave_event *event)
+static struct served *find(const struct delivery *delivery, const char *id)
+{
+    return delivery->count == 0 ? NULL
+                                : bsearch(id, delivery->members, delivery->count,
+                                          sizeof *delivery->members, compare_id);
+}
+
+/* Returns 0 or the exit status. */
+static int handle_event(struct service *service, const struct conclave_event *event)
 {
     struct delivery *delivery = &service->delivery;
     struct scope scope = {.parent = &delivery->cli->scope};
@@ -111,13 +122,20 @@ static void handle_event(struct service *service, const struct conclave_event *e
         mark_all(service);
     }
     answer_foreach (id, ids, "") {
-        struct served *member = bsearch(answer_text(id, ""), delivery->members, delivery->count,
-                                        sizeof *delivery->members, compare_id);
+        struct served *member = find(delivery, answer_text(id, ""));
         if (member != NULL) {
             mark(member);
         }
     }
+    int status = 0;
+    if (service->hooks != NULL) {
+        struct conclave_place after = conclave_follow_place(delivery->cli->client);
+        status = object.json == NULL
+                     ? cli_no_memory(delivery->cli)
+                     : service->hooks->event(service->hooks->context, object, &after);
+    }
     scope_clear(&scope);
+    return status;
 }
 
 /* Starts to follow the events from `place` on. If the cluster no longer has them, or its log is
@@ -149,7 +167,10 @@ static int handle_events(struct service *service, uint64_t wait_ms)
         wait_ms = 0;
         if (code == CONCLAVE_OK) {
             report_reachable(service);
-            handle_event(service, &event);
+            int status = handle_event(service, &event);
+            if (status != 0) {
+                return status;
+            }
         } else if (code == CONCLAVE_NOT_FOUND || code == CONCLAVE_BAD_REQUEST) {
             code = follow_from(service, &(struct conclave_place){0});
         }
@@ -167,6 +188,9 @@ static int store_place(struct service *service)
     struct conclave_place place = conclave_follow_place(delivery->cli->client);
     if (place.index == service->stored_place.index &&
         place.position == service->stored_place.position) {
+        return 0;
+    }
+    if (service->hooks != NULL && !service->hooks->is_stored(service->hooks->context)) {
         return 0;
     }
     for (size_t i = 0; i < delivery->count; i++) {
@@ -195,6 +219,9 @@ static bool is_due(const struct served *member, uint64_t now_ms, uint64_t cluste
 static struct served *choose(struct service *service)
 {
     struct delivery *delivery = &service->delivery;
+    if (delivery->count == 0) {
+        return NULL;
+    }
     uint64_t now_ms = clock_ms();
     uint64_t cluster_ms = delivery_now_ms(delivery);
     struct served *due = NULL;
@@ -261,6 +288,11 @@ static int follow(struct service *service)
         }
         uint64_t wait_ms = service->read_next_ms > now_ms ? service->read_next_ms - now_ms
                                                           : JOIN_MS;
+        if (status == 0 && service->hooks != NULL) {
+            status = service->hooks->work(service->hooks->context,
+                                          wait_ms < WORK_MS ? wait_ms : WORK_MS);
+            wait_ms = 0;
+        }
         if (status == 0) {
             status = handle_events(service, wait_ms < WAIT_MOST_MS ? wait_ms : WAIT_MOST_MS);
         }
@@ -406,5 +438,62 @@ int service_run(struct cli *cli, const struct state *state, const struct config 
     for (size_t i = 0; i < config->count; i++) {
         state_member_close(&delivery->members[i].stored);
     }
+    return status;
+}
+
+/* --- Recipients that change --- */
+
+int service_add(struct service *service, const struct recipient *recipient)
+{
+    struct delivery *delivery = &service->delivery;
+    ASSERT(service->hooks != NULL && find(delivery, recipient->member) == NULL);
+    struct served *members =
+        memory_resize(delivery->members, (delivery->count + 1) * sizeof *members);
+    if (members == NULL) {
+        return cli_no_memory(delivery->cli);
+    }
+    delivery->members = members;
+    size_t at = delivery->count++;
+    for (; at > 0 && compare_id(recipient->member, &members[at - 1]) < 0; at--) {
+        members[at] = members[at - 1];
+    }
+    members[at] = (struct served){.recipient = recipient};
+    return state_read_member(delivery->cli, delivery->state, recipient->member,
+                             &members[at].stored);
+}
+
+int service_remove(struct service *service, const char *member)
+{
+    struct delivery *delivery = &service->delivery;
+    struct served *served = find(delivery, member);
+    ASSERT(service->hooks != NULL && served != NULL);
+    state_member_close(&served->stored);
+    delivery->count--;
+    memmove(served, served + 1,
+            (delivery->count - (size_t)(served - delivery->members)) * sizeof *served);
+    return state_delete_member(delivery->cli, delivery->state, member);
+}
+
+int service_run_hooked(struct cli *cli, const struct state *state,
+                       const struct service_hooks *hooks)
+{
+    ASSERT(cli != NULL && cli->client != NULL && hooks != NULL);
+    struct service service = {.delivery = {.cli = cli,
+                                           .state = state,
+                                           .hand_over = hooks->hand_over,
+                                           .context = hooks->context},
+                              .hooks = hooks};
+    struct delivery *delivery = &service.delivery;
+    handle_signals();
+    int status = begin(&service, false);
+    if (status == 0 && !stopping) {
+        status = hooks->begin(hooks->context, &service, delivery->cluster);
+        mark_all(&service); /* the stored place may have been lost */
+        status = status == 0 ? follow(&service) : status;
+    }
+    for (size_t i = 0; i < delivery->count; i++) {
+        state_member_close(&delivery->members[i].stored);
+    }
+    memory_free(delivery->members);
     return status;
 }

@@ -63,9 +63,8 @@ static const char *path_of(struct scope *scope, const struct state *state, const
                         folder[0] == '\0' ? "" : "/", name);
 }
 
-/* Writes an object, and releases the reference. */
-static int write_object(struct cli *cli, const struct state *state, const char *folder,
-                        const char *name, json_t *object)
+int state_write(struct cli *cli, const struct state *state, const char *folder, const char *name,
+                json_t *object)
 {
     struct scope scope = {.parent = &cli->scope};
     const char *path = path_of(&scope, state, folder, name);
@@ -78,9 +77,8 @@ static int write_object(struct cli *cli, const struct state *state, const char *
     return status;
 }
 
-/* Reads an object into the scope of `object`, which stays missing if there is no such file. */
-static int read_object(struct cli *cli, const struct state *state, const char *folder,
-                       const char *name, struct answer *object)
+int state_read(struct cli *cli, const struct state *state, const char *folder, const char *name,
+               struct answer *object)
 {
     const char *path = path_of(object->scope, state, folder, name);
     struct buffer text;
@@ -109,6 +107,17 @@ static int read_object(struct cli *cli, const struct state *state, const char *f
         status = report(cli, code, path);
     }
     buffer_close(&text);
+    return status;
+}
+
+int state_delete(struct cli *cli, const struct state *state, const char *folder, const char *name)
+{
+    struct scope scope = {.parent = &cli->scope};
+    const char *path = path_of(&scope, state, folder, name);
+    int status = scope.failed                           ? cli_no_memory(cli)
+                 : unlink(path) == 0 || errno == ENOENT ? 0
+                                                        : report(cli, CONCLAVE_IO, path);
+    scope_clear(&scope);
     return status;
 }
 
@@ -150,7 +159,7 @@ int state_read_place(struct cli *cli, const struct state *state, const char *clu
 {
     struct scope scope = {.parent = &cli->scope};
     struct answer object = answer_borrow(&scope, NULL);
-    int status = read_object(cli, state, "", "place", &object);
+    int status = state_read(cli, state, "", "place", &object);
     if (object.json != NULL && !answer_is(object, "cluster", cluster)) {
         status = cli_error(cli, CONCLAVE_WRONG_CLUSTER,
                            "use a directory for each cluster: --state DIR",
@@ -166,10 +175,10 @@ int state_read_place(struct cli *cli, const struct state *state, const char *clu
 int state_write_place(struct cli *cli, const struct state *state, const char *cluster,
                       const struct conclave_place *place)
 {
-    return write_object(cli, state, "", "place",
-                        json_pack("{s:s, s:I, s:I}", "cluster", cluster, "index",
-                                  (json_int_t)place->index, "position",
-                                  (json_int_t)place->position));
+    return state_write(cli, state, "", "place",
+                       json_pack("{s:s, s:I, s:I}", "cluster", cluster, "index",
+                                 (json_int_t)place->index, "position",
+                                 (json_int_t)place->position));
 }
 
 /* --- Members --- */
@@ -179,7 +188,7 @@ int state_read_member(struct cli *cli, const struct state *state, const char *id
 {
     struct scope scope = {.parent = &cli->scope};
     struct answer object = answer_borrow(&scope, NULL);
-    int status = read_object(cli, state, MEMBERS, id, &object);
+    int status = state_read(cli, state, MEMBERS, id, &object);
     json_t *told = answer_at(object, "told").json;
     json_t *message = answer_at(object, "message").json;
     *member = (struct state_member){
@@ -200,13 +209,18 @@ int state_write_member(struct cli *cli, const struct state *state, const char *i
                        const struct state_member *member)
 {
     uint64_t wake_ms = member->wake_ms < INT64_MAX ? member->wake_ms : INT64_MAX;
-    return write_object(cli, state, MEMBERS, id,
-                        json_pack("{s:O, s:I, s:I, s:O?, s:i, s:I, s:I, s:s}", "told",
-                                  member->told.items, "digest", (json_int_t)member->told.digest_ms,
-                                  "wake", (json_int_t)wake_ms, "message", member->message,
-                                  "attempts", (int)member->attempts, "retry",
-                                  (json_int_t)member->retry_ms, "pause",
-                                  (json_int_t)member->pause_ms, "receiver", member->receiver));
+    return state_write(cli, state, MEMBERS, id,
+                       json_pack("{s:O, s:I, s:I, s:O?, s:i, s:I, s:I, s:s}", "told",
+                                 member->told.items, "digest", (json_int_t)member->told.digest_ms,
+                                 "wake", (json_int_t)wake_ms, "message", member->message,
+                                 "attempts", (int)member->attempts, "retry",
+                                 (json_int_t)member->retry_ms, "pause",
+                                 (json_int_t)member->pause_ms, "receiver", member->receiver));
+}
+
+int state_delete_member(struct cli *cli, const struct state *state, const char *id)
+{
+    return state_delete(cli, state, MEMBERS, id);
 }
 
 void state_member_close(struct state_member *member)
@@ -221,9 +235,9 @@ void state_member_close(struct state_member *member)
 int state_keep_undelivered(struct cli *cli, const struct state *state, const json_t *message,
                            const char *problem, uint64_t now_ms)
 {
-    return write_object(cli, state, UNDELIVERED, message_id(message),
-                        json_pack("{s:O, s:s, s:o}", "message", message, "problem", problem,
-                                  "failed", json_sprintf("%" PRIu64, now_ms)));
+    return state_write(cli, state, UNDELIVERED, message_id(message),
+                       json_pack("{s:O, s:s, s:o}", "message", message, "problem", problem,
+                                 "failed", json_sprintf("%" PRIu64, now_ms)));
 }
 
 struct listing {
@@ -243,7 +257,7 @@ static bool add_message(const char *name, void *context)
     const char *id =
         scope_format(&scope, "%.*s", (int)LIMIT_ID_BYTES,
                      scope_copy(&scope, slice_of(name, strlen(name) - strlen(".json"))));
-    listing->status = read_object(listing->cli, listing->state, listing->folder, id, &object);
+    listing->status = state_read(listing->cli, listing->state, listing->folder, id, &object);
     if (json_is_object(answer_at(object, "message").json) &&
         json_array_append(listing->messages, object.json) != 0) {
         listing->status = report(listing->cli, CONCLAVE_NO_MEMORY, name);
@@ -319,11 +333,5 @@ struct answer state_waiting(struct cli *cli, const struct state *state)
 
 int state_forget_undelivered(struct cli *cli, const struct state *state, const json_t *message)
 {
-    struct scope scope = {.parent = &cli->scope};
-    const char *path = path_of(&scope, state, UNDELIVERED, message_id(message));
-    int status = scope.failed                           ? cli_no_memory(cli)
-                 : unlink(path) == 0 || errno == ENOENT ? 0
-                                                        : report(cli, CONCLAVE_IO, path);
-    scope_clear(&scope);
-    return status;
+    return state_delete(cli, state, UNDELIVERED, message_id(message));
 }

@@ -4,6 +4,8 @@
  *     place.json            the cluster, and the place in its events up to which all are handled
  *     member/ID.json        what the member was told, and the message that is being delivered
  *     undelivered/ID.json   a message that could not be delivered, with the reason
+ *     mailbox/ID.json       only for the mailer: see mailer/mailbox.h
+ *     limits.json           likewise
  *
  * Each write is durable and replaces a whole file. A message is stored before its first delivery,
  * and removed after the last one. So after a crash the same message is sent again, with its id. */
@@ -38,6 +40,16 @@ int state_find(struct cli *cli, struct state *state) MUST_USE;
 int state_open(struct cli *cli, struct state *state) MUST_USE;
 void state_close(struct state *state);
 
+/* Write, read and delete the JSON object in FOLDER/NAME.json. `folder` may be "". state_write
+ * releases the reference. state_read reads into the scope of `object`, which stays missing if there
+ * is no such file. They return 0 or the exit status. */
+int state_write(struct cli *cli, const struct state *state, const char *folder, const char *name,
+                json_t *object) MUST_USE;
+int state_read(struct cli *cli, const struct state *state, const char *folder, const char *name,
+               struct answer *object) MUST_USE;
+int state_delete(struct cli *cli, const struct state *state, const char *folder, const char *name)
+    MUST_USE;
+
 /* Reads the stored position in the event stream. It has index 0 if there is none yet. Refuses the
  * files of another cluster. Returns 0 or the exit status. */
 int state_read_place(struct cli *cli, const struct state *state, const char *cluster,
@@ -51,6 +63,7 @@ int state_read_member(struct cli *cli, const struct state *state, const char *id
                       struct state_member *member) MUST_USE;
 int state_write_member(struct cli *cli, const struct state *state, const char *id,
                        const struct state_member *member) MUST_USE;
+int state_delete_member(struct cli *cli, const struct state *state, const char *id) MUST_USE;
 void state_member_close(struct state_member *member);
 
 /* Stores a message that could not be delivered. Returns 0 or the exit status. */

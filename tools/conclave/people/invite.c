@@ -8,6 +8,7 @@
 #include "frame/commands.h"
 #include "frame/warnings.h"
 #include "people/invite_list.h"
+#include "people/invite_mail.h"
 #include "people/link.h"
 
 #define PEOPLE_IN_COMMAND 100u
@@ -19,6 +20,7 @@ struct inviting {
     struct answer people;
     uint64_t until_ms; /* 0: the cluster's default */
     json_t *warnings;
+    bool has_mailer; /* false once it has failed */
     size_t invited;
 };
 
@@ -94,6 +96,8 @@ static int invite_some(struct inviting *inviting, struct answer people)
     if (reply.json == NULL) {
         return cli->status;
     }
+    inviting->has_mailer = inviting->has_mailer &&
+                           invite_mail(cli, inviting->form.site, people, &inviting->warnings);
     answer_foreach (person, people, "") {
         hand_over(inviting, person);
         inviting->invited++;
@@ -166,6 +170,7 @@ static int run(struct cli *cli)
         return cli->status;
     }
     bool is_check = args_given(&cli->args, "check");
+    inviting.has_mailer = inviting.form.site != NULL;
     status = is_check ? 0 : invite_all(&inviting);
     if (status != 0 && inviting.invited == 0) {
         json_decref(inviting.warnings);

@@ -4,6 +4,7 @@
 #include "client/answer/answer.h"
 #include "common/base/memory.h"
 #include "server/api/commands.h"
+#include "server/api/mail.h"
 #include "server/api/openapi.h"
 #include "server/api/preview.h"
 #include "server/api/reads.h"
@@ -30,10 +31,16 @@ void api_handle(struct gateway *gateway, struct http_request *request)
     path += path[0] == '/';
     bool is_command = strcmp(path, "commands") == 0;
     bool is_preview = strcmp(path, "preview") == 0;
-    if (!check_method(request, is_command || is_preview)) {
+    bool is_mail = strncmp(path, "mail", 4) == 0 && (path[4] == '\0' || path[4] == '/');
+    /* The link for unsubscribing can also be opened. */
+    bool posts_mail = is_mail && path[4] == '/' &&
+                      (strcmp(path, "mail/unsubscribe") != 0 || http_method(request) != HTTP_GET);
+    if (!check_method(request, is_command || is_preview || posts_mail)) {
         return;
     }
-    if (is_command) {
+    if (is_mail) {
+        mail_answer(gateway, request, path + 4);
+    } else if (is_command) {
         commands_answer(gateway, request);
     } else if (is_preview) {
         preview_answer(gateway, request);

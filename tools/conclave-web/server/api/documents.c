@@ -175,7 +175,8 @@ static void make_calendar(struct api_job *job, struct conclave_client *client)
         job_answer_json(job, calendar_list(source, member[0] == '\0' ? NULL : member));
         return;
     }
-    const struct calendar_options options = {.member = member[0] == '\0' ? NULL : member};
+    const struct calendar_options options = {.member = member[0] == '\0' ? NULL : member,
+                                             .site = job->gateway->site};
     size_t events;
     job->type = "text/calendar; charset=utf-8";
     const char *problem = calendar_make(source, &options, &job->answer, &events);
