@@ -70,10 +70,12 @@ install(CODE "
         \"${PROJECT_BINARY_DIR}/conclaved@.service\" @ONLY)
     configure_file(\"${PROJECT_SOURCE_DIR}/cluster/conclave-backup.service\"
         \"${PROJECT_BINARY_DIR}/conclave-backup.service\" @ONLY)
+    configure_file(\"${PROJECT_SOURCE_DIR}/cluster/conclave-mail.service\"
+        \"${PROJECT_BINARY_DIR}/conclave-mail.service\" @ONLY)
     configure_file(\"${PROJECT_SOURCE_DIR}/cluster/conclave-web.service\"
         \"${PROJECT_BINARY_DIR}/conclave-web.service\" @ONLY)" COMPONENT runtime)
 install(FILES "${PROJECT_BINARY_DIR}/conclaved.service" "${PROJECT_BINARY_DIR}/conclaved@.service"
     "${PROJECT_BINARY_DIR}/conclave-web.service" "${PROJECT_BINARY_DIR}/conclave-backup.service" cluster/conclave-backup.timer
-    DESTINATION lib/systemd/system COMPONENT runtime)
+    "${PROJECT_BINARY_DIR}/conclave-mail.service" DESTINATION lib/systemd/system COMPONENT runtime)
 install(FILES cluster/conclave.sysusers DESTINATION lib/sysusers.d RENAME conclave.conf
     COMPONENT runtime)
