@@ -1,0 +1,124 @@
+// Mail for tests: an SMTP server on loopback (smtp-server), and the mailer of a cluster that sends to it. postal-mime reads the mails.
+//
+//   const cluster = await Cluster.start(t, 3, { web: true });
+//   const relay = await startMail(t, cluster);
+//   const { subject, text, links } = await relay.next('mira@example.org', /invites you/);
+import assert from 'node:assert/strict';
+import { createHash, randomBytes, sign } from 'node:crypto';
+import fs from 'node:fs';
+import path from 'node:path';
+import PostalMime from 'postal-mime';
+import { SMTPServer } from 'smtp-server';
+import { makeCertificate } from '../../process/support/certificate.mjs';
+import { until } from '../../process/support/cluster.mjs';
+
+export const SENDER = 'vote@example.org';
+const PATIENCE_MS = 90_000;
+
+export class Relay {
+  mails = []; // each is {to, subject, text, links, header(name), from, isEncrypted, user}
+  attempts = []; // the recipient of each RCPT, also if it was refused
+  replyTo = () => 250; // returns the reply code for a recipient
+  port = 0;
+
+  // `tls` is "starttls", "smtps" or "none". With `login`, "USER:PASSWORD", the relay accepts mail only after it.
+  static async start(t, directory, { tls = 'starttls', login } = {}) {
+    const relay = Object.assign(new Relay(), { tls, login });
+    relay.files = await makeCertificate(directory, `relay-${randomBytes(4).toString('hex')}`, 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256',
+      '-addext', 'subjectAltName=IP:127.0.0.1');
+    await relay.listen();
+    t.after(() => relay.close());
+    return relay;
+  }
+
+  get url() {
+    return `${this.tls === 'smtps' ? 'smtps' : 'smtp'}://127.0.0.1:${this.port}`;
+  }
+
+  // The options with which a mailer uses this relay.
+  get options() {
+    return ['--relay', this.url, '--relay-ca', this.files.certificate, '--from', SENDER];
+  }
+
+  // Also continues after `close`, on the same port.
+  async listen() {
+    const refusal = (responseCode, message) => Object.assign(new Error(message), { responseCode });
+    this.server = new SMTPServer({
+      secure: this.tls === 'smtps',
+      disabledCommands: [...(this.tls === 'none' ? ['STARTTLS'] : []), ...(this.login ? [] : ['AUTH'])],
+      key: fs.readFileSync(this.files.key),
+      cert: fs.readFileSync(this.files.certificate),
+      disableReverseLookup: true,
+      closeTimeout: 1,
+      onAuth: ({ username, password }, _, done) => (`${username}:${password}` === this.login ? done(null, { user: username }) : done(refusal(535, 'wrong password'))),
+      onRcptTo: ({ address }, _, done) => {
+        this.attempts.push(address);
+        const code = this.replyTo(address);
+        done(code === 250 ? null : refusal(code, code < 500 ? 'try again later' : 'no such user'));
+      },
+      onData: (stream, session, done) => stream.toArray().then((parts) => this.#keep(Buffer.concat(parts), session)).then(() => done(), done),
+    });
+    this.server.on('error', () => {}); // a client hung up, as it must after a wrong certificate
+    await new Promise((resolve) => this.server.listen(this.port, '127.0.0.1', resolve));
+    this.port = this.server.server.address().port;
+  }
+
+  close() {
+    return new Promise((resolve) => this.server.close(resolve));
+  }
+
+  async #keep(raw, { envelope, secure, user }) {
+    const { subject, text, from, headers } = await PostalMime.parse(raw);
+    const header = (name) => headers.find(({ key }) => key === name.toLowerCase())?.value;
+    for (const { address } of envelope.rcptTo) {
+      this.mails.push({ to: address, subject, text, from, header, links: text.match(/^https?:\/\/\S+/gm) ?? [], isEncrypted: secure, user });
+    }
+  }
+
+  // Returns the mails to an address whose subject matches.
+  all(address, subject = /^/) {
+    return this.mails.filter((mail) => mail.to === address && subject.test(mail.subject));
+  }
+
+  // Waits for such a mail that no earlier call has returned.
+  async next(address, subject = /^/) {
+    const mail = await until(`a mail to ${address} about ${subject}`, () => this.all(address, subject).find(({ isRead }) => !isRead), PATIENCE_MS)
+      .catch((error) => assert.fail([error.message, ...this.all(address).map((each) => `got: ${each.subject}`), this.log?.()].join('\n')));
+    return Object.assign(mail, { isRead: true });
+  }
+}
+
+// Starts a relay and the cluster's mailer, and restarts the gateway for it. Links lead to cluster.webUrl(), unless the options have --site.
+// Returns the relay, with `log()` for the mailer's output and `restartMailer()`.
+export async function startMail(t, cluster, ...options) {
+  const relay = await Relay.start(t, cluster.directory);
+  relay.log = () => fs.readFileSync(path.join(cluster.data, 'mailer.log'), 'utf8');
+  relay.restartMailer = () => cluster.local('mail', ...relay.options, ...(options.includes('--site') ? [] : ['--site', cluster.webUrl()]), ...options);
+  await relay.restartMailer();
+  return relay;
+}
+
+// Returns the headers of a signed request, as docs/reference/HTTP.md describes them. `cluster` is the cluster's id, 16 bytes.
+export function signMail({ cluster, member, key, action, body, notAfter = Date.now() + 600_000 }) {
+  const time = Buffer.alloc(8);
+  time.writeBigUInt64BE(BigInt(notAfter));
+  const statement = Buffer.concat([Buffer.from('conclave mail v1\n'), cluster, time, randomBytes(16),
+    createHash('sha256').update(`${action}\n${body}`).digest(), key.publicKey, Buffer.from(member)]);
+  return { 'Conclave-Signature': Buffer.concat([statement, sign(null, statement, key.privateKey)]).toString('base64url') };
+}
+
+// Sends a request to the mailer, signed by `member` of a Team unless that is null. Returns the answer, or the problem with its `code`.
+export async function askMailer(site, team, member, action, fields = {}) {
+  const body = JSON.stringify(fields);
+  const signed = member && signMail({ cluster: team.cluster, member, key: team.key(member), action, body });
+  return (await fetch(`${site}/api/v1/mail/${action}`, { method: 'POST', body, headers: { 'Content-Type': 'application/json', ...signed } })).json();
+}
+
+// Gives a member of a Team a confirmed address. The team must have sent a command before.
+export async function subscribe(site, team, relay, member, address = `${member}@example.org`, more = {}) {
+  assert.equal((await askMailer(site, team, member, 'change', { address, ...more })).pending, address);
+  const isLink = (link) => link.includes('/mail/confirm#');
+  let link;
+  while (!link) link = (await relay.next(address)).links.find(isLink);
+  assert.deepEqual(await askMailer(site, team, null, 'confirm', { token: new URL(link).hash.slice(1) }), { address });
+}
