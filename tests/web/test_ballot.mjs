@@ -1,7 +1,10 @@
 // What voters meet on a phone: the taps of a vote, rankings, names in other scripts, ties, concerns beside the ballot, a poll that closes while
 // they type, and decisions on paper.
 import assert from 'node:assert/strict';
+import { randomBytes, sign } from 'node:crypto';
 import test from 'node:test';
+import { keyOf, makeCommand } from '../chaos/lib/rpc.mjs';
+import { callPatiently } from '../process/support/chair.mjs';
 import { Cluster } from '../process/support/cluster.mjs';
 import { fieldOf, fillIn, inspect, launch, open, press, sees, signIn, waitFor } from './support/browser.mjs';
 import { Team } from './support/world.mjs';
@@ -24,14 +27,14 @@ const ask = (team, id, question) => team.submit('chair', 'poll.open', { id, titl
 const vote = (team, member, poll, a, why) => team.submit(member, 'ballot.cast', { poll, answers: [{ q: 'q', a, ...(why && { why }) }] });
 
 async function voteInTwoTaps({ page, site, team, get }) {
-  await team.submit('m-soren', 'proposal.submit', { id: 'fee', title: '提高年费', body: 'Water costs more.' });
+  await team.submit('m-soren', 'proposal.submit', { id: 'fee', title: '提高年费', body: 'Water costs more.\nSo do seeds.' });
   await team.submit('m-noor', 'comment.add', { on: 'proposal/fee', kind: 'concern', body: '@m-soren can people pay in two halves?' });
   await ask(team, 'fee', { title: '提高年费', proposal: 'fee' });
   await vote(team, 'm-soren', 'fee', 'yes');
   await vote(team, 'm-noor', 'fee', 'no', 'هذا كثير.');
   await page.goto(`${site}/polls/fee`);
-  for (const text of ['Water costs more.', 'Proposed by Søren Eksempel', '1 concern is open.', '@Søren Eksempel can people pay in two halves?',
-    'Anybody who visits this site sees your name with your answer.', 'Choose an answer', 'هذا كثير.']) await sees(page, text);
+  for (const text of ['Water costs more.\nSo do seeds.', 'Proposed by Søren Eksempel', '1 concern is open.', '@Søren Eksempel can people pay in two halves?',
+    'Anybody who visits this site sees your name with your answer.', 'Choose an answer', 'هذا كثير.', 'Voters can change their answers']) await sees(page, text);
   assert.doesNotMatch(await textOf(page, 'main'), /m-(soren|noor|wang)|Nobody has commented/);
   assert.equal(await page.$('.ballot :checked'), null);
   assert.equal(await page.$eval('.reason', (reason) => getComputedStyle(reason).direction), 'rtl');
@@ -126,6 +129,44 @@ async function closeWhileTyping({ page, site, team }) {
   assert.deepEqual(await inspect(page), []);
 }
 
+async function askByName({ page, site, team }) {
+  await team.submit('m-noor', 'proposal.submit', { id: 'hens', title: 'Hens', body: 'Six of them.' });
+  await team.submit('m-soren', 'comment.add', { on: 'proposal/hens', kind: 'question', body: '@m-wang will you feed them?' });
+  await page.goto(`${site}/proposals/hens`);
+  for (const text of ['Søren Eksempel asked you a question', '@王示例 will you feed them?', `${NOOR} proposed this`]) await sees(page, text);
+  assert.doesNotMatch(await textOf(page, 'main'), /m-(soren|noor|wang)/);
+}
+
+// Sends a command that the key of an invitee's link signs.
+async function submitByLink(team, { id, link }, kind, body = {}) {
+  const { command } = makeCommand({ cluster: team.cluster, author: id, key: link, kind, body: { by: link.publicKey, ...body }, lifetimeMs: HOUR_MS });
+  assert.equal((await callPatiently(team.connection, 'submit', { command })).code, 'ok');
+}
+
+function join(team, invitee) {
+  const { publicKey: key, privateKey } = keyOf(randomBytes(32));
+  const statement = Buffer.concat([Buffer.from('conclave member.add-key v1\n'), team.cluster, key, Buffer.from(invitee.id)]);
+  return submitByLink(team, invitee, 'member.join', { key, proof: sign(null, statement, privateKey) });
+}
+
+async function listJoins({ page, site, team }) {
+  const invitees = Array.from({ length: 11 }, (_, i) => ({ id: `m-new${i}`, name: `Newcomer ${i}`, link: keyOf(randomBytes(32)) }));
+  await team.submit('chair', 'member.invite', { people: invitees.map(({ id, name, link }) => ({ id, name, link: link.publicKey })) });
+  const [early, ...late] = invitees;
+  await join(team, early);
+  await ask(team, 'pond', { title: 'A pond?' });
+  for (const invitee of late) await join(team, invitee);
+  await submitByLink(team, late[2], 'member.dispute');
+  await team.submit('chair', 'poll.close', { id: 'pond' });
+
+  await page.goto(`${site}/decisions/pond/q`);
+  await sees(page, 'Reported that somebody else used their invitation: Newcomer 3\nJoined: 10 members');
+  assert.deepEqual(await inspect(page), []);
+  await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
+  const listed = await page.$$eval('.facts details[open] > bdi', (names) => names.map(({ innerText }) => innerText));
+  assert.deepEqual(listed, late.map(({ name }) => name));
+}
+
 test('voting on a phone', { timeout: 300_000 }, async (t) => {
   const cluster = await Cluster.start(t, 3, { web: true });
   const team = new Team(cluster.data, cluster.portBase + 101);
@@ -140,5 +181,7 @@ test('voting on a phone', { timeout: 300_000 }, async (t) => {
   await t.test('an election shows its winners and numbers first', () => readElection(world));
   await t.test('a decision prints with dates and names', () => print(world));
   await t.test('a poll closes while a voter types', () => closeWhileTyping(world));
+  await t.test('a proposal names the member who asks', () => askByName(world));
+  await t.test('a decision lists those who joined or reported a stolen link during the vote', () => listJoins(world));
   assert.deepEqual(page.faults, []);
 });

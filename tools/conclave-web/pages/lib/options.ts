@@ -14,9 +14,9 @@ export const hasOptions = (question: Api.Tally): question is OptionTally =>
 export const titleOf = ({ options, none }: OptionTally, id: string): string =>
   options.find((option) => option.id === id)?.title ?? (id === NONE && none ? none : id);
 
-/** Returns true if the rule is one for electing people, whom the pages show with initials. */
-export const isElection = ({ method, none }: OptionTally) =>
-  method === 'stv' || (method === 'ranked' && !none);
+/** Returns true if the options are likely to be people, whom the pages show with initials. */
+export const isElection = ({ method, none, options }: OptionTally) =>
+  method === 'stv' || (method === 'ranked' && !none) || options.some(({ member }) => member);
 
 const NAMES_MOST = 10;
 

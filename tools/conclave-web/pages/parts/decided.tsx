@@ -46,6 +46,18 @@ function Picture({ tally }: { tally: Api.Tally }) {
   );
 }
 
+/** Returns the reason for the outcome, or the turnout if the reason only names the winners. */
+function summaryOf(tally: Api.Tally) {
+  const isPlain =
+    tally.method === 'stv' &&
+    tally.verdict.outcome === 'passed' &&
+    tally.result?.winners.length === Number(tally.seats) &&
+    !tally.tiebreaks?.length;
+  return isPlain
+    ? t('{count} of {of} answered.', { count: Number(tally.answers), of: Number(tally.roll.heads) })
+    : tally.words?.reason;
+}
+
 /** `title` is the heading. The question stands below it if it differs. */
 export function Decided({ tally, time, title }: { tally: Api.Tally; time: string; title: string }) {
   const { outcome } = tally.verdict;
@@ -64,7 +76,7 @@ export function Decided({ tally, time, title }: { tally: Api.Tally; time: string
         </p>
       )}
       {outcome !== 'cancelled' && <Picture tally={tally} />}
-      <p class="soft">{tally.words?.reason}</p>
+      <p class="soft">{summaryOf(tally)}</p>
     </header>
   );
 }

@@ -48,7 +48,9 @@ function OfKind({ kind, changes }: { kind: Kind; changes: Change[] }) {
   return (
     <details class="printed">
       <summary>
-        {sentences(t({ one: '{count} member', other: '{count} members' }, { count }))[kind]}
+        <span>
+          {sentences(t({ one: '{count} member', other: '{count} members' }, { count }))[kind]}
+        </span>
       </summary>
       {names}
     </details>
