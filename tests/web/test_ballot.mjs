@@ -91,6 +91,17 @@ async function readElection({ page, site, team }) {
   assert.ok(winners.every(({ top }) => top < PHONE.height), 'the winners are on the first screen');
   assert.deepEqual((await boxesOf(page, '.race .sum')).map(({ text }) => text), ['3', '2', '1', '0']);
   assert.ok((await boxesOf(page, '.race :is(.sum, bdi)')).every(({ left, right }) => left >= 0 && right <= PHONE.width));
+  await press(page, 'The count, round by round');
+  await sees(page, `“${NOOR}” +1`);
+  const [name, gain] = await page.evaluate((texts) => texts.map((text) => {
+    const round = [...document.querySelectorAll('.numbered li')].find(({ innerText }) => innerText.includes('+1'));
+    const node = [round, ...round.children].flatMap(({ childNodes }) => [...childNodes]).findLast(({ data }) => data?.includes(text));
+    const range = new Range();
+    range.setStart(node, node.data.indexOf(text));
+    range.setEnd(node, node.data.indexOf(text) + text.length);
+    return range.getBoundingClientRect().toJSON();
+  }), [NOOR, '+1']);
+  assert.ok(gain.left >= name.right || gain.top >= name.bottom, 'the votes that move to an Arabic name stand after it');
   assert.deepEqual(await inspect(page), []);
 }
 

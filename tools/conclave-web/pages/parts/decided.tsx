@@ -5,6 +5,7 @@ import { hasOptions, isElection, titleOf, type OptionTally } from '../lib/option
 import { fullTime, longDate } from '../lib/time.tsx';
 import { Icon } from './icon.tsx';
 import { Face, Name } from './person.tsx';
+import { Quoting } from './quoting.tsx';
 import { VoteKey, VoteSeats } from './seats.tsx';
 import { averageOf } from './tally.tsx';
 
@@ -76,7 +77,9 @@ export function Decided({ tally, time, title }: { tally: Api.Tally; time: string
         </p>
       )}
       {outcome !== 'cancelled' && <Picture tally={tally} />}
-      <p class="soft">{summaryOf(tally)}</p>
+      <p class="soft">
+        <Quoting text={summaryOf(tally)} />
+      </p>
     </header>
   );
 }

@@ -8,6 +8,7 @@ import { passingShare } from '../lib/tally.ts';
 import { outcomeTone } from '../lib/tone.ts';
 import { Badge } from './parts.tsx';
 import { Face } from './person.tsx';
+import { Quoting } from './quoting.tsx';
 import { Bar, type Piece } from './tally_bar.tsx';
 
 type Props = { tally: OptionTally; open: boolean };
@@ -301,7 +302,9 @@ function Stages({ tally }: { tally: OptionTally }) {
     <>
       <ol class="numbered small">
         {tally.words?.stages.map((sentence) => (
-          <li>{sentence}</li>
+          <li>
+            <Quoting text={sentence} />
+          </li>
         ))}
       </ol>
       <div class="scroll" tabindex={0} role="group" aria-label={t('Rounds of the count')}>
@@ -362,7 +365,7 @@ export function OptionFigures({ tally, open }: Props) {
   const hasStages = method === 'stv' && !open && Boolean(result.stages?.length);
   const explanation = words?.explanation.map((text) => (
     <p key={text} class="small">
-      {text}
+      <Quoting text={text} />
     </p>
   ));
   if (method !== 'ranked' && !hasStages)

@@ -5,6 +5,7 @@ import { hasOptions } from '../lib/options.ts';
 import { baseOf, passingShare, quorumOf, votesOn } from '../lib/tally.ts';
 import { outcomeTone } from '../lib/tone.ts';
 import { Badge } from './parts.tsx';
+import { Quoting } from './quoting.tsx';
 import { OptionFigures } from './result.tsx';
 import { Bar, type Piece } from './tally_bar.tsx';
 
@@ -89,8 +90,8 @@ export function TallyOf({
     <div class="stack tight">
       {hasOutcome && (
         <p>
-          <Badge tone={outcomeTone(verdict.outcome)}>{words?.outcome}</Badge>
-          {reason && ` ${reason}`}
+          <Badge tone={outcomeTone(verdict.outcome)}>{words?.outcome}</Badge>{' '}
+          <Quoting text={reason} />
         </p>
       )}
       {hasOptions(tally) ? (
@@ -105,7 +106,15 @@ export function TallyOf({
         </div>
       )}
       <Answered tally={tally} />
-      {[words?.experts, words?.vetoes].map((text) => text && text !== reason && <p>{text}</p>)}
+      {[words?.experts, words?.vetoes].map(
+        (text) =>
+          text &&
+          text !== reason && (
+            <p>
+              <Quoting text={text} />
+            </p>
+          ),
+      )}
     </div>
   );
 }

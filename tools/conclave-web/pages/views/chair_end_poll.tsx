@@ -11,6 +11,7 @@ import { ChairsOnly } from '../parts/chairs_only.tsx';
 import { Ended } from '../parts/decided.tsx';
 import { Input } from '../parts/input.tsx';
 import { Badge, Heading, Loaded, Section } from '../parts/parts.tsx';
+import { Quoting } from '../parts/quoting.tsx';
 
 function Ending({ poll }: { poll: Api.Poll }) {
   const [reason, setReason] = useState('');
@@ -34,7 +35,9 @@ function Ending({ poll }: { poll: Api.Poll }) {
                   {question.words?.outcome}
                 </Badge>
               </p>
-              <p class="quiet small">{question.words?.reason}</p>
+              <p class="quiet small">
+                <Quoting text={question.words?.reason} />
+              </p>
             </li>
           ))}
         </ul>

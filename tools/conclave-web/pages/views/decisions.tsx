@@ -13,6 +13,7 @@ import { longDate } from '../lib/time.tsx';
 import { outcomeTone } from '../lib/tone.ts';
 import { Glyph } from '../parts/icon.tsx';
 import { Badge, Empty, Heading, Item, Loaded, Tabs } from '../parts/parts.tsx';
+import { Quoting } from '../parts/quoting.tsx';
 
 const PAGE = 25;
 
@@ -70,7 +71,8 @@ function Decision({ decision }: { decision: Api.Decision }) {
       title={tally.title}
       end={end}
     >
-      {hasPassed && !end ? t('We decided on {date}', { date }) : date} · {words?.reason}
+      {hasPassed && !end ? t('We decided on {date}', { date }) : date} ·{' '}
+      <Quoting text={words?.reason} />
     </Item>
   );
 }

@@ -113,6 +113,7 @@ const Versions = ({ proposal: { history, revision }, from, compare }: Props & Co
     </Section>
   );
 
+/** Shows the reviews. During the later steps they are folded, to make way for the discussion. */
 function ReviewSection({
   proposal,
   reviews,
@@ -129,6 +130,15 @@ function ReviewSection({
   const mayChange =
     mine && phaseOf(proposal) === 'review' && mine.step === proposal.step?.name && !mine.outdated;
   if (reviews.length === 0) return null;
+  if (!['review', 'revision', 'ended'].includes(phaseOf(proposal))) {
+    const count = reviews.length;
+    return (
+      <details id="reviews">
+        <summary>{t({ one: '{count} review', other: '{count} reviews' }, { count })}</summary>
+        <Reviews reviews={reviews} compare={compare} />
+      </details>
+    );
+  }
   return (
     <Section title={t('Reviews')} id="reviews">
       <Reviews reviews={reviews} compare={compare} />
