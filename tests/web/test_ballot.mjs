@@ -79,7 +79,7 @@ async function rank({ page, site, team, get }) {
   assert.deepEqual((await get('polls/board/ballots/m-wang')).answers[0].a, ['noor', 'jan']);
 }
 
-// Of 5 votes, a seat takes 2. Max has 3, and the spare one moves on to Noor, who has 1.
+// Of 5 votes, a seat takes 2. Max has 3, and the spare one moves on to Noor, who has 1. It is 3 times 0.33333.
 async function readElection({ page, site, team }) {
   for (const member of ['m-soren', 'm-noor', 'm-ada']) await vote(team, member, 'board', ['max', 'noor', 'carla']);
   await vote(team, 'chair', 'board', ['carla']);
@@ -92,15 +92,15 @@ async function readElection({ page, site, team }) {
   assert.deepEqual((await boxesOf(page, '.race .sum')).map(({ text }) => text), ['3', '2', '1', '0']);
   assert.ok((await boxesOf(page, '.race :is(.sum, bdi)')).every(({ left, right }) => left >= 0 && right <= PHONE.width));
   await press(page, 'The count, round by round');
-  await sees(page, `“${NOOR}” +1`);
+  await sees(page, `“${NOOR}” +0.99999`);
   const [name, gain] = await page.evaluate((texts) => texts.map((text) => {
-    const round = [...document.querySelectorAll('.numbered li')].find(({ innerText }) => innerText.includes('+1'));
+    const round = [...document.querySelectorAll('.numbered li')].find(({ innerText }) => innerText.includes('+0.99999'));
     const node = [round, ...round.children].flatMap(({ childNodes }) => [...childNodes]).findLast(({ data }) => data?.includes(text));
     const range = new Range();
     range.setStart(node, node.data.indexOf(text));
     range.setEnd(node, node.data.indexOf(text) + text.length);
     return range.getBoundingClientRect().toJSON();
-  }), [NOOR, '+1']);
+  }), [NOOR, '+0.99999']);
   assert.ok(gain.left >= name.right || gain.top >= name.bottom, 'the votes that move to an Arabic name stand after it');
   assert.deepEqual(await inspect(page), []);
 }

@@ -101,6 +101,8 @@ test('a proposal says where it stands, and who is awaited', { timeout: 300_000 }
   });
 
   await t.test('a review that has enough reviewers again names them', async () => {
+    await page.reload(); // so that no request that the submission caused is pending
+    await shows(page, 'This needs 1 more reviewer.');
     await team.admit('m-ben', { name: 'Ben Sample', roles: ['chair'] });
     await shows(page, 'This needs 1 more approval. We are waiting for Ben Sample.');
   });

@@ -1,10 +1,11 @@
 // A proposal: its text, its steps, reviews, tasks and discussion.
 import { useRef, useState } from 'preact/hooks';
-import { useAnswer } from '../lib/answer.ts';
+import { useAnswer, type Loading } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import type { ClusterEvent } from '../lib/live.ts';
+import { changesMember } from '../lib/people.ts';
 import { isManager, useReader, type Reader } from '../lib/reader.ts';
 import { nameWords, phaseOf } from '../lib/steps.ts';
 import { longDate } from '../lib/time.tsx';
@@ -277,7 +278,13 @@ function Page({ proposal, reviews }: Props & { reviews: Api.Review[] }) {
 
 export function Proposal({ id }: { id: string }) {
   const mine = (event: ClusterEvent) => event.proposal === id || event.on === `proposal/${id}`;
-  const proposal = useAnswer('proposals/{id}', { id }, mine);
+  // No event of the proposal says that its review has enough reviewers again.
+  const proposal: Loading<Api.ProposalGetAnswer> = useAnswer(
+    'proposals/{id}',
+    { id },
+    (event) =>
+      mine(event) || (proposal.value?.step?.stuck === 'no_reviewers' && changesMember(event)),
+  );
   const reviews = useAnswer('proposals/{id}/reviews', { id, limit: 1000 }, mine);
   if (proposal.value && reviews.value)
     return <Page proposal={proposal.value} reviews={reviews.value.items} />;
