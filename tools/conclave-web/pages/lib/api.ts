@@ -12,7 +12,7 @@ export type ListRoute = {
 export type Item<R extends ListRoute> = Api.Paths[R]['items'][number];
 
 /** The parameters of a query. Those that are undefined or null are left out. */
-export type Params = Record<string, string | number | boolean | undefined | null>;
+export type Params = Record<string, string | string[] | number | boolean | undefined | null>;
 /** The names in braces in a route. */
 type Placeholder<R> = R extends `${string}{${infer Name}}${infer Rest}`
   ? Name | Placeholder<Rest>
@@ -129,7 +129,9 @@ function addressOf(route: string, params: Params) {
   const query = new URLSearchParams();
   for (const [name, value] of Object.entries(params)) {
     if (value === undefined || value === null) continue;
-    if (route.includes(`{${name}}`)) route = route.replace(`{${name}}`, encodeURIComponent(value));
+    if (Array.isArray(value)) for (const each of value) query.append(name, each);
+    else if (route.includes(`{${name}}`))
+      route = route.replace(`{${name}}`, encodeURIComponent(value));
     else query.set(name, String(value));
   }
   const text = query.toString();

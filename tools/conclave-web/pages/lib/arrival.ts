@@ -1,6 +1,7 @@
 // Sets the title, the keyboard focus and the scroll position after a change of the page.
 import { useEffect } from 'preact/hooks';
 import { arrivalHere } from './router.ts';
+import { setTitle } from './title.ts';
 
 /**
  * Calls `move` after each change of the page's size, until it returns true or the reader scrolls,
@@ -40,9 +41,9 @@ function focus(element: Element | null) {
 }
 
 /**
- * Moves the focus for screen readers and the keyboard: to the heading if the reader followed a
- * link, and after "back" to the link by which the reader had left the page. `path` is the address
- * of the displayed page.
+ * Moves the focus for screen readers and the keyboard: to the heading (or the field marked
+ * `data-first-focus`) if the reader followed a link, and after "back" to the link by which the
+ * reader had left the page. `path` is the address of the displayed page.
  */
 export function useArrival(path: string | undefined) {
   useEffect(() => {
@@ -53,12 +54,12 @@ export function useArrival(path: string | undefined) {
     const look = () => {
       const heading = main.querySelector('h1');
       if (!heading) return;
-      const title = `${heading.textContent} - Conclave`;
-      if (document.title !== title) document.title = title;
+      setTitle({ page: heading.dataset.title ?? heading.textContent });
       if (arrived) return;
       arrived = true;
       const left = by === 'history' ? main.querySelector(`a[href="${CSS.escape(from)}"]`) : null;
-      if (!main.contains(document.activeElement)) focus(left ?? heading);
+      if (!main.contains(document.activeElement))
+        focus(left ?? main.querySelector('[data-first-focus]') ?? heading);
     };
     const observer = new MutationObserver(look);
     observer.observe(main, { childList: true, subtree: true, characterData: true });

@@ -4,13 +4,15 @@
 // are fetched when a part asks for them. Events keep all of them up to date.
 import { useEffect, useState } from 'preact/hooks';
 import type * as Api from './answers.d.ts';
-import { get, orNull } from './api.ts';
+import { get } from './api.ts';
 import { t } from './language.tsx';
 import { listen, watchState } from './live.ts';
 import { changesMember } from './people.ts';
 import { dateOf } from './time.tsx';
 
 const FIRST_PAGE = 200;
+/** The most members that one request can name. */
+const IDS_MOST = 50;
 
 /** Null for a member who does not exist, or who could not be loaded. */
 const known = new Map<string, Api.Member | null>();
@@ -39,8 +41,10 @@ async function fetchWanted() {
   const ids = [...wanted];
   wanted.clear();
   for (const id of ids) if (!known.has(id)) known.set(id, null);
-  const found = await Promise.all(ids.map((id) => orNull(get('members/{id}', { id }))));
-  for (const member of found) if (member) known.set(member.id, member);
+  for (let from = 0; from < ids.length; from += IDS_MOST) {
+    const { items } = await get('members', { ids: ids.slice(from, from + IDS_MOST) });
+    for (const member of items) known.set(member.id, member);
+  }
 }
 
 async function load() {

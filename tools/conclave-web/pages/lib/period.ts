@@ -1,5 +1,6 @@
 // The periods of reports: days, weeks (ISO 8601), months and quarters of the reader's calendar. The
 // arithmetic is in UTC, which has no summer time.
+import { locale, t } from './language.tsx';
 
 const DAY_MS = 86_400_000;
 type Kind = 'week' | 'month' | 'quarter';
@@ -55,26 +56,26 @@ export function periodBeside(name: string, steps: number) {
   );
 }
 
-/** Returns the title of a period: "Week 52 of 2026", "December 2026", "Fourth quarter of 2026". */
+/** Returns the title of a period: "Week 52 of 2026", "December 2026", "Quarter 4 of 2026". */
 export function titleOf(name: string) {
   const period = parse(name);
-  if (name === 'all') return 'Everything';
+  if (name === 'all') return t('Everything');
   if (!period)
     return (
       {
-        day: 'The last 24 hours',
-        week: 'The last 7 days',
-        month: 'The last 30 days',
-        quarter: 'The last 91 days',
+        day: t('The last 24 hours'),
+        week: t('The last 7 days'),
+        month: t('The last 30 days'),
+        quarter: t('The last 91 days'),
       }[name] ?? name
     );
   const { kind, begins, year, number } = period;
-  if (kind === 'week') return `Week ${number} of ${year}`;
+  if (kind === 'week') return t('Week {number} of {year}', { number, year: String(year) });
   if (kind === 'month')
-    return new Date(begins).toLocaleDateString('en', {
+    return new Date(begins).toLocaleDateString(locale, {
       month: 'long',
       year: 'numeric',
       timeZone: 'UTC',
     });
-  return `${['First', 'Second', 'Third', 'Fourth'][number - 1]} quarter of ${year}`;
+  return t('Quarter {number} of {year}', { number, year: String(year) });
 }

@@ -2,6 +2,7 @@
 // milliseconds since 1970.
 import { useEffect, useState } from 'preact/hooks';
 import { locale, t } from './language.tsx';
+import { withoutMarks } from './numbers.ts';
 import { capital, message } from './words.ts';
 
 const UNITS = [
@@ -19,10 +20,12 @@ const LANGUAGE = locale === 'en' ? 'en-GB' : locale;
 /** Returns a function that formats times. It prepares itself at its first use, which is slow. */
 function formatter(options: Intl.DateTimeFormatOptions) {
   let format: Intl.DateTimeFormat | undefined;
-  return (ms: number) => (format ??= new Intl.DateTimeFormat(LANGUAGE, options)).format(ms);
+  return (ms: number) =>
+    withoutMarks((format ??= new Intl.DateTimeFormat(LANGUAGE, options)).format(ms));
 }
 
 const CLOCK = { hour: 'numeric', minute: '2-digit' } as const;
+const SHORT_DATE = { day: 'numeric', month: 'short', year: 'numeric' } as const;
 const LONG_DAY = { weekday: 'long', day: 'numeric', month: 'long' } as const;
 const relative = new Intl.RelativeTimeFormat(LANGUAGE);
 const named = new Intl.RelativeTimeFormat(LANGUAGE, { numeric: 'auto' });
@@ -40,7 +43,7 @@ export function fromNow(ms: number) {
 }
 
 /** Formats "22 Dec 2026, 14:30". */
-export const dateTime = formatter({ dateStyle: 'medium', timeStyle: 'short' });
+export const dateTime = formatter({ ...SHORT_DATE, ...CLOCK });
 
 /** Formats "Tue 22 Dec, 14:30". */
 export const dayAndTime = formatter({ weekday: 'short', day: 'numeric', month: 'short', ...CLOCK });
@@ -61,13 +64,19 @@ export const fullTime = formatter({
 export const clockTime = formatter({ timeStyle: 'short' });
 
 /** Formats "22 Dec 2026". */
-export const dateOf = formatter({ dateStyle: 'medium' });
+export const dateOf = formatter(SHORT_DATE);
 
 /** Formats "22 December 2026". */
 export const longDate = formatter({ dateStyle: 'long' });
 
 /** Formats "22 Dec". */
 export const dayAndMonth = formatter({ day: 'numeric', month: 'short' });
+
+/** Formats "19 Oct 2026 to 25 Oct 2026", or only one day. */
+export function dateRange(first: number, last: number) {
+  const [from, to] = [dateOf(first), dateOf(last)];
+  return from === to ? from : t('{from} to {to}', { from, to });
+}
 
 const longDay = formatter(LONG_DAY);
 const monthOf = formatter({ month: 'short' });

@@ -1,9 +1,16 @@
-// Sets the title of the browser window for pages whose heading is loaded later.
+// Sets the title of the browser window: that of the page, and the name of the group.
 import { useEffect } from 'preact/hooks';
 import { visible } from './visible.ts';
 
-export function useTitle(title: string) {
-  useEffect(() => {
-    document.title = `${visible(title)} - Conclave`;
-  }, [title]);
+const parts = { page: '', group: 'Conclave' };
+
+export function setTitle(changed: Partial<typeof parts>) {
+  const { page, group } = Object.assign(parts, changed);
+  const title = visible(page ? `${page} · ${group}` : group);
+  if (document.title !== title) document.title = title;
+}
+
+/** Sets the title for pages whose heading is loaded later. */
+export function useTitle(page: string) {
+  useEffect(() => setTitle({ page }), [page]);
 }

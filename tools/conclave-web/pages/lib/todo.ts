@@ -29,7 +29,13 @@ export function todoPage({ kind, id, on }: Api.TodoItem) {
     case 'apply':
       return '/submit';
     case 'applicant':
+    case 'join':
       return `/${pathOf('members', id)}`;
+    case 'recovery':
+    case 'recover':
+      return `/people/recover?${new URLSearchParams({ member: id })}`;
+    case 'asks':
+      return '/people';
     default:
       return on ? pageOf(on) : '/';
   }

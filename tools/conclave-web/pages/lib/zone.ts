@@ -1,6 +1,7 @@
 // Time zones in the format of meetings: a name, and the offsets from UTC that this browser knows
 // (docs/guides/MEETINGS.md, "Time zones").
 import type * as Api from './answers.d.ts';
+import { locale, t } from './language.tsx';
 
 const DAY_S = 86_400;
 const YEAR_S = 31_556_952;
@@ -68,14 +69,27 @@ export function isKnownZone(name: string) {
   }
 }
 
-/** Describes the repetition of a meeting: "on Mondays at 17:00 in Europe/Berlin". */
+/** Describes the repetition of a meeting: "Every Monday at 17:00 in Europe/Berlin". */
 export function repetitionOf({ repeat, at, local = at, zone }: Api.Meeting) {
   const first = new Date(Number(local));
-  const days =
-    repeat === 'weekly'
-      ? `on ${first.toLocaleDateString('en', { weekday: 'long', timeZone: 'UTC' })}s`
-      : repeat === 'yearly'
-        ? `on ${first.toLocaleDateString('en', { month: 'long', day: 'numeric', timeZone: 'UTC' })}`
-        : `on day ${first.getUTCDate()}`;
-  return `${repeat}, ${days} at ${first.toISOString().slice(11, 16)} in ${zone?.name ?? 'UTC'}`;
+  const format = (options: Intl.DateTimeFormatOptions) =>
+    first.toLocaleString(locale, { ...options, timeZone: 'UTC' });
+  const when = {
+    time: format({ timeStyle: 'short', hourCycle: 'h23' }),
+    zone: zone?.name ?? 'UTC',
+  };
+  const day = first.getUTCDate();
+  if (repeat === 'weekly')
+    return t('Every {weekday} at {time} in {zone}', {
+      ...when,
+      weekday: format({ weekday: 'long' }),
+    });
+  if (repeat === 'yearly')
+    return t('Every year on {date} at {time} in {zone}', {
+      ...when,
+      date: format({ month: 'long', day: 'numeric' }),
+    });
+  return repeat === 'monthly'
+    ? t('On day {day} of every month at {time} in {zone}', { ...when, day })
+    : t('On day {day} of every third month at {time} in {zone}', { ...when, day });
 }

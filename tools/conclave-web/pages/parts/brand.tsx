@@ -1,14 +1,17 @@
 // What the frame and the door share: the group's name and logo, and the choice of a language.
+import { useEffect } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
 import { chooseLanguage, language, LANGUAGES, t, type Language } from '../lib/language.tsx';
 import { useLogo } from '../lib/logo.ts';
+import { setTitle } from '../lib/title.ts';
 
 /** Returns what everybody may know of the cluster. */
 export const useHello = () =>
   useAnswer('', {}, ({ type }) => type.startsWith('cluster.') || type === 'leader.changed').value;
 
 export function Brand() {
-  const hello = useHello();
+  const group = useHello()?.name || 'Conclave';
+  useEffect(() => setTitle({ group }), [group]);
   const logo = useLogo();
   return (
     <a class="brand" href="/">
@@ -21,7 +24,7 @@ export function Brand() {
           ))}
         </svg>
       )}
-      <bdi>{hello?.name || 'Conclave'}</bdi>
+      <bdi>{group}</bdi>
     </a>
   );
 }

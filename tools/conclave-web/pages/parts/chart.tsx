@@ -2,6 +2,8 @@
 // name and value as text.
 import type { ComponentChildren } from 'preact';
 import { useId } from 'preact/hooks';
+import { locale, t } from '../lib/language.tsx';
+import { withoutMarks } from '../lib/numbers.ts';
 import { Table, type Column } from './parts.tsx';
 
 /**
@@ -17,6 +19,10 @@ type Mark = { at: number | string; name: string };
 const TONES: Pattern[] = ['accent', 'warn', 'quiet', 'good', 'bad'];
 const BAR_PX = 24;
 const ROW_PX = 20;
+
+/** Formats a share for readers: 78 is "78%". */
+export const percentText = (value: number) =>
+  withoutMarks((value / 100).toLocaleString(locale, { style: 'percent' }));
 
 const percent = (value: number) => `${Math.round(value * 1e5) / 1e3}%`;
 
@@ -178,11 +184,11 @@ export function Chart({
   return (
     <section class="chart">
       <h3>{title}</h3>
-      {note && <p class="quiet small">{note}</p>}
+      {note && <p class="small">{note}</p>}
       {children}
       {table && (
-        <details class="small">
-          <summary>As a table</summary>
+        <details>
+          <summary>{t('As a table')}</summary>
           <Table caption={title} {...table} />
         </details>
       )}
@@ -304,17 +310,17 @@ export function Trail({
   });
   const rounded = (value: number) => Math.round(value * 10) / 10;
   const latest = values.at(-1) ?? null;
-  const now = latest === null ? 'not known' : rounded(latest);
+  const now = latest === null ? t('not known') : rounded(latest);
   return (
     <div class="trail">
-      <span class="quiet small">{rounded(most)}</span>
+      <span class="small">{rounded(most)}</span>
       <svg
         viewBox={`0 -2 1000 ${HEIGHT + 4}`}
         preserveAspectRatio="none"
         height={HEIGHT + 4}
         width="100%"
         role="img"
-        aria-label={`${label}: now ${now}, at most ${rounded(most)}`}
+        aria-label={t('{label}: now {now}, at most {most}', { label, now, most: rounded(most) })}
       >
         <line
           class="axis"
@@ -326,7 +332,7 @@ export function Trail({
         />
         <path d={path} vector-effect="non-scaling-stroke" />
       </svg>
-      <span class="quiet small">0</span>
+      <span class="small">0</span>
     </div>
   );
 }

@@ -21,7 +21,8 @@ export const Input = ({ label, help, wrong, value, change, as, type, ...more }: 
     {(attributes) => {
       const onInput = (event: { currentTarget: { value: string } }) =>
         change(event.currentTarget.value);
-      const shared = { value, onInput, ...more, ...attributes };
+      const dir = type ? undefined : ('auto' as const);
+      const shared = { dir, value, onInput, ...more, ...attributes };
       if (as === 'textarea') return <textarea {...shared} />;
       // Preact's types need an element for each type of input.
       if (type === 'number') return <input type="number" {...shared} />;

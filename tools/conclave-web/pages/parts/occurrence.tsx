@@ -1,5 +1,6 @@
 // One occurrence of a meeting that repeats.
 import type * as Api from '../lib/answers.d.ts';
+import { t } from '../lib/language.tsx';
 import { dateTime } from '../lib/time.tsx';
 import { Badge } from './parts.tsx';
 
@@ -10,17 +11,11 @@ export const OccurrenceLine = ({
   occurrence: Api.Occurrence;
 }) => (
   <>
-    {dateTime(Number(regular))} {status === 'cancelled' && <Badge tone="bad">Cancelled</Badge>}
+    {dateTime(Number(regular))}{' '}
+    {status === 'cancelled' && <Badge tone="bad">{t('Cancelled')}</Badge>}
     {status === 'moved' && (
-      <>
-        <Badge tone="accent">Moved</Badge> to {dateTime(Number(at))}
-      </>
+      <Badge tone="accent">{t('Moved to {time}', { time: dateTime(Number(at)) })}</Badge>
     )}
-    {reason && (
-      <>
-        <br />
-        <span class="quiet small">{reason}</span>
-      </>
-    )}
+    {reason && <small dir="auto">{reason}</small>}
   </>
 );

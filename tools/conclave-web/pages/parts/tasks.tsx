@@ -3,28 +3,36 @@ import type { ComponentChildren, TargetedEvent } from 'preact';
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
-import { needMember } from '../lib/member_id.ts';
+import { t, tx } from '../lib/language.tsx';
 import { useProblem } from '../lib/problem.ts';
 import { may, type Reader } from '../lib/reader.ts';
 import { submitOnce } from '../lib/submit_once.ts';
-import { dateTime, Time, TimeIn } from '../lib/time.tsx';
-import { pageOf } from '../lib/todo.ts';
+import { dateTime, Time } from '../lib/time.tsx';
 import type { Tone } from '../lib/tone.ts';
-import { Member } from './comment.tsx';
+import { MemberPicker } from './member_picker.tsx';
 import { Badge, Empty, Failure, Field, Loaded } from './parts.tsx';
+import { Face, Name } from './person.tsx';
+import { Subject } from './subject.tsx';
 
-export const TASK_STATES: Record<string, { tone: Tone; name: string }> = {
-  open: { tone: '', name: 'open' },
-  doing: { tone: 'accent', name: 'in progress' },
-  done: { tone: 'good', name: 'done' },
-  dropped: { tone: '', name: 'dropped' },
-};
+const TONES: Record<string, Tone> = { doing: 'accent', done: 'good' };
+
+const stateName = (status: Api.Task['status']) =>
+  ({ open: t('Open##a task'), doing: t('In progress'), done: t('Done'), dropped: t('Dropped') })[
+    status
+  ];
 
 const STATUS_ORDER = ['open', 'doing', 'done', 'dropped'] as const;
 
 export const isUnfinished = ({ status }: Api.Task) => status === 'open' || status === 'doing';
 export const isOverdue = (task: Api.Task) =>
   isUnfinished(task) && task.due !== '0' && Number(task.due) < Date.now();
+
+export const TaskBadge = ({ task }: { task: Api.Task }) =>
+  isOverdue(task) ? (
+    <Badge tone="bad">{t('Overdue')}</Badge>
+  ) : (
+    <Badge tone={TONES[task.status]}>{stateName(task.status)}</Badge>
+  );
 
 /** Shows a form that submits a command. */
 function Form({
@@ -60,7 +68,7 @@ function Form({
         </button>
         {close && (
           <button type="button" onClick={close}>
-            Cancel
+            {t('Cancel')}
           </button>
         )}
       </div>
@@ -79,13 +87,13 @@ function Change({ task, close }: { task: Api.Task; close: () => void }) {
     });
   return (
     <Form
-      button="Save"
+      button={t('Save')}
       close={close}
       send={send}
       ready={status !== task.status || note.trim() !== ''}
     >
       <fieldset>
-        <legend>{task.title} is</legend>
+        <legend>{t('How far is it?')}</legend>
         <div class="row">
           {STATUS_ORDER.map((value) => (
             <label class="choice">
@@ -95,12 +103,12 @@ function Change({ task, close }: { task: Api.Task; close: () => void }) {
                 checked={status === value}
                 onChange={() => setStatus(value)}
               />
-              {TASK_STATES[value].name}
+              {stateName(value)}
             </label>
           ))}
         </div>
       </fieldset>
-      <Field label="Note" help="Optional: what came out of it, or why it waits">
+      <Field label={t('Note')} help={t('Optional: what came out of it, or why it waits')}>
         {(attributes) => (
           <input
             {...attributes}
@@ -126,11 +134,16 @@ function History({ task }: { task: Api.Task }) {
         <ul class="notes small">
           {items.map((change) => (
             <li>
-              <span class="quiet">
-                {change.author}, <Time at={change.time} />:
+              <span class="soft">
+                <Name id={change.author} />, <Time at={change.time} />:
               </span>{' '}
-              {TASK_STATES[change.status].name}
-              {change.note && <> – {change.note}</>}
+              {stateName(change.status)}
+              {change.note && (
+                <>
+                  {' '}
+                  – <bdi>{change.note}</bdi>
+                </>
+              )}
             </li>
           ))}
         </ul>
@@ -149,52 +162,49 @@ function Item({
   showSubject: boolean;
 }) {
   const [open, setOpen] = useState('');
-  const state = TASK_STATES[task.status];
+  const time = <Time at={task.due} />;
   return (
-    <li class="stack tight">
-      <div class="row spread">
-        <span class={isUnfinished(task) ? '' : 'quiet'}>{task.title}</span>
-        <span>
-          {isOverdue(task) ? (
-            <Badge tone="bad">overdue</Badge>
-          ) : (
-            <Badge tone={state.tone}>{state.name}</Badge>
-          )}
-        </span>
-      </div>
-      <p class="quiet small">
-        <Member id={task.owner} />
-        {isUnfinished(task) && task.due !== '0' && (
-          <>
-            , <TimeIn id={isOverdue(task) ? 'time.was_due' : 'time.due'} at={task.due} />
-          </>
-        )}
-        {showSubject && (
-          <>
-            , for <a href={pageOf(task.on)}>{task.on.replace(/^\w+\//, '')}</a>
-          </>
-        )}
-      </p>
-      {open === 'history' && <History task={task} />}
-      {open === 'change' ? (
-        <Change task={task} close={() => setOpen('')} />
-      ) : (
-        <div class="row actions">
-          {mayChange && (
-            <button type="button" onClick={() => setOpen('change')}>
-              {isUnfinished(task) ? 'Finish or change' : 'Open again'}
-              <span class="hidden">: {task.title}</span>
-            </button>
-          )}
-          <button
-            type="button"
-            aria-expanded={open === 'history'}
-            onClick={() => setOpen(open ? '' : 'history')}
-          >
-            Notes<span class="hidden"> on {task.title}</span>
-          </button>
+    <li class="task">
+      <Face id={task.owner} />
+      <div class="grow stack">
+        <div class="row spread">
+          <b class={isUnfinished(task) ? '' : 'soft'}>
+            <bdi>{task.title}</bdi>
+          </b>
+          <TaskBadge task={task} />
         </div>
-      )}
+        <p class="row small">
+          <Name id={task.owner} link />
+          {isUnfinished(task) && task.due !== '0' && (
+            <span>
+              {isOverdue(task) ? tx('Was due {time}', { time }) : tx('Due {time}', { time })}
+            </span>
+          )}
+          {showSubject && <Subject on={task.on} />}
+        </p>
+        {open === 'history' && <History task={task} />}
+        {open === 'change' ? (
+          <Change task={task} close={() => setOpen('')} />
+        ) : (
+          <div class="row">
+            {mayChange && (
+              <button type="button" class="link small" onClick={() => setOpen('change')}>
+                {isUnfinished(task) ? t('Finish or change') : t('Open again')}
+                <span class="unseen">: {task.title}</span>
+              </button>
+            )}
+            <button
+              type="button"
+              class="link small"
+              aria-expanded={open === 'history'}
+              onClick={() => setOpen(open ? '' : 'history')}
+            >
+              {t('Notes')}
+              <span class="unseen">: {task.title}</span>
+            </button>
+          </div>
+        )}
+      </div>{' '}
     </li>
   );
 }
@@ -238,36 +248,41 @@ function Add({
   const set = (name: string) => (event: TargetedEvent<HTMLInputElement>) =>
     setTask({ ...task, [name]: event.currentTarget.value });
   const past = task.due !== '' && new Date(task.due).getTime() <= Date.now();
-  const ownerId = async () =>
-    task.owner.trim() === reader.id ? reader.id : (await needMember(task.owner.trim())).id;
   const send = async () =>
     submitOnce('task.add', {
       on,
       title: task.title.trim(),
-      owner: await ownerId(),
+      owner: task.owner,
       due: task.due ? new Date(task.due).getTime() : undefined,
     });
   return (
     <Form
-      button="Add the task"
+      button={t('Add the task')}
       close={close}
       send={send}
-      ready={task.title.trim() !== '' && task.owner.trim() !== '' && !past}
+      ready={task.title.trim() !== '' && task.owner !== '' && !past}
     >
-      <Field label="What is to be done?">
+      <Field label={t('What is to be done?')}>
         {(attributes) => (
           <input {...attributes} value={task.title} onInput={set('title')} maxlength={250} />
         )}
       </Field>
       {manages && (
-        <Field label="Who does it?" help="The id of a member">
-          {(attributes) => <input {...attributes} value={task.owner} onInput={set('owner')} />}
-        </Field>
+        <MemberPicker
+          label={t('Who does it?')}
+          value={task.owner}
+          change={(owner) => setTask({ ...task, owner })}
+        />
       )}
       <Field
-        label="Until when?"
-        help="Optional"
-        wrong={past && `${dateTime(new Date(task.due).getTime())} is over.`}
+        label={t('Until when?')}
+        help={t('Optional')}
+        wrong={
+          past &&
+          t('{time} is over. Choose a later time.', {
+            time: dateTime(new Date(task.due).getTime()),
+          })
+        }
       >
         {(attributes) => (
           <input {...attributes} type="datetime-local" value={task.due} onInput={set('due')} />
@@ -289,7 +304,7 @@ export function Tasks({ on, reader, manages }: { on: string; reader: Reader; man
     <Loaded from={answer}>
       {({ items }) => (
         <>
-          {items.length === 0 && !adding && <Empty>There are no tasks yet.</Empty>}
+          {items.length === 0 && !adding && <Empty>{t('There are no tasks yet.')}</Empty>}
           <TaskList tasks={items} reader={reader} manages={manages} />
           {adding ? (
             <Add
@@ -302,7 +317,7 @@ export function Tasks({ on, reader, manages }: { on: string; reader: Reader; man
             reader.id !== '' && (
               <div>
                 <button type="button" onClick={() => setAdding(true)}>
-                  Add a task
+                  {t('Add a task')}
                 </button>
               </div>
             )

@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 import { useAnswer, useLoaded } from '../lib/answer.ts';
 import { get, pathOf } from '../lib/api.ts';
 import { useIdentity } from '../lib/keys.ts';
+import { t } from '../lib/language.tsx';
 import { list } from '../lib/pages.ts';
 import { maySome, useReader } from '../lib/reader.ts';
 import { urlOf } from '../lib/root.ts';
@@ -69,13 +70,13 @@ function Days({ items }: { items: Dated[] }) {
   const days = new Map<string, Dated[]>();
   const now = Date.now();
   for (const item of items) {
-    const day = Number(item.at) < now && !item.repeat ? 'Overdue' : dayOf(Number(item.at));
+    const day = Number(item.at) < now && !item.repeat ? t('Overdue') : dayOf(Number(item.at));
     days.set(day, [...(days.get(day) ?? []), item]);
   }
   if (items.length === 0)
     return (
-      <Section title="Nothing is planned">
-        <Empty>No meeting is called, and nothing has a deadline.</Empty>
+      <Section title={t('Nothing is planned')}>
+        <Empty>{t('No meeting is called, and nothing has a deadline.')}</Empty>
       </Section>
     );
   return [...days].map(([day, events]) => (
@@ -85,20 +86,21 @@ function Days({ items }: { items: Dated[] }) {
           <li>
             <time dateTime={new Date(Number(at)).toISOString()}>{clockTime(Number(at))}</time>
             <span>
-              <a href={pageOf(uid)}>{title}</a>
+              <a href={pageOf(uid)}>
+                <bdi>{title}</bdi>
+              </a>
               {place && (
-                <>
-                  <br />
-                  <span class="quiet small">{place}</span>
-                </>
+                <small>
+                  <bdi>{place}</bdi>
+                </small>
               )}
             </span>
             {repeat ? (
-              <Badge tone="accent">meeting, {repeat}</Badge>
+              <Badge tone="accent">{t('Regular meeting')}</Badge>
             ) : uid.startsWith('meeting-') ? (
-              <Badge tone="accent">meeting</Badge>
+              <Badge tone="accent">{t('Meeting')}</Badge>
             ) : (
-              <span class="quiet small">
+              <span class="small">
                 <Time at={at} />
               </span>
             )}
@@ -118,23 +120,24 @@ function Subscribe({ member }: { member: string | undefined }) {
     setCopied(true);
   };
   return (
-    <Section title="In your own calendar">
+    <Section title={t('In your own calendar')} card>
       {start?.reads === 'members' ? (
         <p>
-          Only members may read this cluster, and calendar programs cannot sign. Save the file from
-          time to time, or let <code>conclave calendar</code> write it.
+          {t('Only members may read here, and calendar programs cannot sign in.')}{' '}
+          {t('Save the file from time to time.')}
         </p>
       ) : (
         <>
           <p>
-            Add this address to your calendar program as a subscription (“from URL”). It then stays
-            up to date by itself.
+            {t('Add this address to your calendar program as a subscription.')}{' '}
+            {t('It then stays up to date by itself.')}
           </p>
-          <Field label="Address">
+          <Field label={t('Address')}>
             {(attributes) => (
               <input
                 {...attributes}
                 readonly
+                dir="ltr"
                 value={address}
                 onFocus={(event) => event.currentTarget.select()}
               />
@@ -144,7 +147,7 @@ function Subscribe({ member }: { member: string | undefined }) {
       )}
       <div class="row">
         {start?.reads !== 'members' && (
-          <Action run={copy}>{copied ? 'Copied' : 'Copy the address'}</Action>
+          <Action run={copy}>{copied ? t('Copied') : t('Copy the address')}</Action>
         )}
         <Action
           run={() =>
@@ -154,7 +157,7 @@ function Subscribe({ member }: { member: string | undefined }) {
             )
           }
         >
-          Save as a file
+          {t('Save as a file')}
         </Action>
       </div>
     </Section>
@@ -178,28 +181,28 @@ export function Calendar({ search }: { search: URLSearchParams }) {
   return (
     <>
       <Heading
-        title="Calendar"
+        title={t('Calendar')}
         actions={
           maySome(reader, 'meetings') && (
             <a class="button" href="/chair/meeting">
-              Call a meeting
+              {t('Call a meeting')}
             </a>
           )
         }
       >
-        Meetings and deadlines, in the time of your device ({timeZone()}).
+        {t('Meetings and deadlines, in the time of your device ({zone}).', { zone: timeZone() })}
       </Heading>
       {id && (
         <label class="choice">
           <input type="checkbox" checked={own} onChange={show} />
-          Only what concerns me
+          {t('Only what concerns me')}
         </label>
       )}
       <div class="columns">
-        <div class="stack">
+        <div class="stack wide">
           <Loaded from={events}>
             {(items) => (
-              <Shortened items={items} step={EVENTS_STEP} more="Show more events">
+              <Shortened items={items} step={EVENTS_STEP} more={t('Show more events')}>
                 {(shown) => <Days items={shown} />}
               </Shortened>
             )}

@@ -3,6 +3,8 @@ import { useRef, useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { get, orNull, pathOf } from '../lib/api.ts';
+import { readKept, useKept } from '../lib/kept.ts';
+import { t, tx } from '../lib/language.tsx';
 import { idFrom } from '../lib/people.ts';
 import { groupsUnder, may, useReader } from '../lib/reader.ts';
 import { navigate } from '../lib/router.ts';
@@ -12,7 +14,8 @@ import { zoneOf } from '../lib/zone.ts';
 import { Act } from '../parts/act.tsx';
 import { ChairsOnly } from '../parts/chairs_only.tsx';
 import { Choice, Input } from '../parts/input.tsx';
-import { Loaded, Section } from '../parts/parts.tsx';
+import { Heading, Loaded, Section } from '../parts/parts.tsx';
+import { AgendaInput } from './chair_meeting_agenda.tsx';
 import { ChangeOccurrence, ChangeZone } from './chair_meeting_series.tsx';
 
 const MINUTE_MS = 60_000;
@@ -22,14 +25,14 @@ const MINUTE_MS = 60_000;
  */
 const ZONES_FROM = 5;
 type Repetition = NonNullable<Api.Meeting['repeat']> | 'never';
-const REPETITIONS: [Repetition, string][] = [
-  ['never', 'never'],
-  ['weekly', 'every week'],
-  ['monthly', 'every month'],
+const repetitions = (): [Repetition, string][] => [
+  ['never', t('never')],
+  ['weekly', t('every week')],
+  ['monthly', t('every month')],
 ];
-const LONG_REPETITIONS: [Repetition, string][] = [
-  ['quarterly', 'every three months'],
-  ['yearly', 'every year'],
+const longRepetitions = (): [Repetition, string][] => [
+  ['quarterly', t('every three months')],
+  ['yearly', t('every year')],
 ];
 
 const hasZones = (cluster?: Api.Paths['cluster']) => Number(cluster?.rules) >= ZONES_FROM;
@@ -83,9 +86,9 @@ const topicsOf = (agenda: string) =>
 /** Returns the fields of the command, or throws an Error that says what is missing. */
 function fieldsOf({ title, at, minutes, repeat, place, agenda }: Draft, sendsAt = true) {
   const begins = Date.parse(at);
-  if (!title.trim()) throw new Error('Enter a title first.');
-  if (sendsAt && !(begins > Date.now())) throw new Error('Choose a beginning that is not over.');
-  if (!(Number(minutes) > 0)) throw new Error('Enter the length in minutes.');
+  if (!title.trim()) throw new Error(t('Enter a title first.'));
+  if (sendsAt && !(begins > Date.now())) throw new Error(t('Choose a beginning that is not over.'));
+  if (!(Number(minutes) > 0)) throw new Error(t('Enter the length in minutes.'));
   return {
     title: title.trim(),
     at: begins,
@@ -126,15 +129,6 @@ async function freeId(title: string, at: number) {
   }
 }
 
-const AgendaInput = (field: { value: string; change: (value: string) => void }) => (
-  <Input
-    as="textarea"
-    label="Agenda"
-    help="One topic a line, such as “Holidays” or “proposal/H-003”"
-    {...field}
-  />
-);
-
 /** Shows the fields of a meeting. `zone` is the time zone in which it will repeat. */
 function Fields({
   draft,
@@ -147,33 +141,38 @@ function Fields({
 }) {
   const cluster = useCluster();
   const repeats = hasZones(cluster)
-    ? `It keeps its day and time in ${zone}.`
-    : 'It keeps its day and time in UTC, until this cluster is upgraded ' +
-      'and a chair gives it a time zone.';
+    ? t('It keeps its day and time in {zone}.', { zone })
+    : t('It keeps its day and time in UTC, until our servers are upgraded.');
   const field = (name: keyof Draft) => ({
     value: draft[name],
     change: (value: string) => change({ [name]: value }),
   });
   return (
     <>
-      <Input label="Title" maxlength={200} {...field('title')} />
+      <Input label={t('Title')} maxlength={200} {...field('title')} />
       <Input
         type="datetime-local"
-        label="Begins"
-        help={`Your time: ${timeZone()}`}
+        label={t('Begins')}
+        help={t('Your time: {zone}', { zone: timeZone() })}
         {...field('at')}
       />
-      <Input type="number" min="1" max="10080" label="Length in minutes" {...field('minutes')} />
+      <Input
+        type="number"
+        min="1"
+        max="10080"
+        label={t('Length in minutes')}
+        {...field('minutes')}
+      />
       <Choice
-        label="Repeat"
+        label={t('Repeat')}
         help={cluster && draft.repeat !== 'never' && repeats}
-        options={hasZones(cluster) ? [...REPETITIONS, ...LONG_REPETITIONS] : REPETITIONS}
+        options={hasZones(cluster) ? [...repetitions(), ...longRepetitions()] : repetitions()}
         value={draft.repeat}
         change={(repeat) => change({ repeat })}
       />
       <Input
-        label="Place"
-        help="An address or a link. Can stay empty."
+        label={t('Place')}
+        help={t('An address or a link. Can stay empty.')}
         maxlength={200}
         {...field('place')}
       />
@@ -182,24 +181,44 @@ function Fields({
   );
 }
 
-function useEdits(): [Partial<Draft>, (more: Partial<Draft>) => void] {
-  const [edits, setEdits] = useState<Partial<Draft>>({});
-  return [edits, (more) => setEdits((old) => ({ ...old, ...more }))];
+/** Returns what was typed into a form, which survives a reload, and functions to change it. */
+function useEdits<Values>(name: string) {
+  const [edits, setEdits] = useKept<Partial<Values>>(name, {});
+  return {
+    edits,
+    change: (more: Partial<Values>) => setEdits({ ...edits, ...more }),
+    discard: () => setEdits(null),
+  };
 }
 
+const Discard = ({ edits, discard }: { edits: object; discard: () => void }) =>
+  Object.keys(edits).length > 0 && (
+    <p class="row small">
+      {t('This browser keeps your draft.')}
+      <button type="button" class="link" onClick={discard}>
+        {t('Discard the draft')}
+      </button>
+    </p>
+  );
+
 /** Returns the groups for which the reader may call a meeting. '' stands for all members. */
-function useMeetingGroups() {
+function useMeetingGroups(): [id: string, title: string][] {
   const reader = useReader();
   const all = useAnswer(reader.bound ? 'groups' : null, { limit: 1000 }).value?.items ?? [];
-  return may(reader, 'meetings')
+  const titleOf = (id: string) =>
+    id ? all.find((group) => group.id === id)?.title || id : t('All members');
+  const ids = may(reader, 'meetings')
     ? ['', ...all.map(({ id }) => id)]
     : groupsUnder(reader.powers, 'meetings');
+  return ids.map((id) => [id, titleOf(id)]);
 }
 
 function Call() {
   const groups = useMeetingGroups();
-  const [group, setGroup] = useState(groups[0]);
-  const [edits, change] = useEdits();
+  const { edits, change, discard } = useEdits<Draft & { group: string }>(
+    `meeting ${useReader().id}`,
+  );
+  const [group] = groups.find(([id]) => id === edits.group) ?? groups[0];
   const draft: Draft = {
     title: '',
     at: '',
@@ -225,37 +244,45 @@ function Call() {
   };
   return (
     <div class="narrow">
-      <Section title="The meeting">
+      <div class="stack">
         <Fields draft={draft} change={change} />
-        {groups.some(Boolean) && (
+        {groups.some(([id]) => id) && (
           <Choice
-            label="Who meets"
+            label={t('Who meets')}
             value={group}
-            change={setGroup}
-            options={groups.map((each) => [each, each || 'all members'])}
+            change={(chosen) => change({ group: chosen })}
+            options={groups}
           />
         )}
         <Act
           key={JSON.stringify([draft, group])}
-          label="Call the meeting"
+          label={t('Call the meeting')}
           main
           command={command}
-          onDone={(body) => navigate(`/${pathOf('meetings', body.id)}`)}
+          onDone={(body) => {
+            discard();
+            navigate(`/${pathOf('meetings', body.id)}`);
+          }}
         >
           <p>
-            <strong>Everybody sees it in the calendar.</strong> You can change or cancel it later.
+            <strong>{t('Everybody sees it in the calendar.')}</strong>{' '}
+            {t('You can change or cancel it later.')}
           </p>
         </Act>
-      </Section>
+        <Discard edits={edits} discard={discard} />
+      </div>
     </div>
   );
 }
 
 function Change({ meeting }: { meeting: Api.Meeting }) {
-  const [edits, change] = useEdits();
+  const member = useReader().id;
+  // A draft belongs to one version of the meeting, so it cannot undo another member's change.
+  const nameFor = ({ id, sequence }: Api.Meeting) => `meeting ${member} ${id} ${sequence}`;
   const atFirstEdit = useRef(meeting);
-  if (Object.keys(edits).length === 0) atFirstEdit.current = meeting;
+  if (!readKept(nameFor(atFirstEdit.current))) atFirstEdit.current = meeting;
   const before = atFirstEdit.current;
+  const { edits, change, discard } = useEdits<Draft>(nameFor(before));
   const draft = { ...draftOf(before), ...edits };
   const [reason, setReason] = useState('');
   const { id, repeat, sequence } = meeting;
@@ -263,12 +290,9 @@ function Change({ meeting }: { meeting: Api.Meeting }) {
   const isSeries = hasZones(useCluster()) && repeat;
   const command = async (): Promise<Command<'meeting.update'>> => {
     if (sequence !== before.sequence)
-      throw new Error(
-        'Another member has changed this meeting in the meantime. ' +
-          'Load the page again to see how it is now.',
-      );
+      throw new Error(t('Another member has changed this meeting meanwhile. Load the page again.'));
     const names = DRAFT_FIELDS.filter((name) => draft[name] !== draftOf(before)[name]);
-    if (names.length === 0) throw new Error('You have not changed anything yet.');
+    if (names.length === 0) throw new Error(t('You have not changed anything yet.'));
     const fields = fieldsOf(draft, names.includes('at'));
     const changed = names
       .map((name) => (name === 'minutes' ? 'for_ms' : name))
@@ -284,7 +308,7 @@ function Change({ meeting }: { meeting: Api.Meeting }) {
   };
   return (
     <div class="narrow stack wide">
-      <Section title="Change it">
+      <Section title={t('Change it')}>
         <Fields
           draft={draft}
           change={change}
@@ -292,19 +316,26 @@ function Change({ meeting }: { meeting: Api.Meeting }) {
         />
         <Act
           key={JSON.stringify(draft)}
-          label="Change the meeting"
+          label={t('Change the meeting')}
           main
           command={command}
-          onDone={toMeeting}
+          onDone={() => {
+            discard();
+            toMeeting();
+          }}
         >
           <p>
-            <strong>Calendars that subscribe to this one change too.</strong>
-            {repeat && ' All later repetitions follow.'}
-            {Boolean(meeting.exceptions?.length) &&
-              ' Occurrences stay cancelled or moved only if the meeting is still on their days. ' +
-                'Otherwise, first cancel those that are moved.'}
+            <strong>{t('Calendars that subscribe to this one change too.')}</strong>{' '}
+            {repeat && t('All later repetitions follow.')}
           </p>
+          {Boolean(meeting.exceptions?.length) && (
+            <p>
+              {t('Occurrences stay cancelled or moved only if the meeting is still on their days.')}{' '}
+              {t('Otherwise, first cancel those that are moved.')}
+            </p>
+          )}
         </Act>
+        <Discard edits={edits} discard={discard} />
       </Section>
       {isSeries && (
         <>
@@ -312,17 +343,17 @@ function Change({ meeting }: { meeting: Api.Meeting }) {
           <ChangeZone meeting={meeting} onDone={toMeeting} />
         </>
       )}
-      <Section title="Cancel it">
+      <Section title={t('Cancel it')}>
         <Input
-          label="Reason"
-          help="Everybody can read it. Can stay empty."
+          label={t('Reason')}
+          help={t('Everybody can read it. Can stay empty.')}
           maxlength={200}
           value={reason}
           change={setReason}
         />
         <Act
           key={reason}
-          label="Cancel the meeting"
+          label={t('Cancel the meeting')}
           danger
           command={() => ({
             kind: 'meeting.cancel',
@@ -333,10 +364,10 @@ function Change({ meeting }: { meeting: Api.Meeting }) {
           <p>
             <strong>
               {repeat
-                ? 'The meeting and all its repetitions are cancelled.'
-                : 'The meeting is cancelled.'}
+                ? t('The meeting and all its repetitions are cancelled.')
+                : t('The meeting is cancelled.')}
             </strong>{' '}
-            This cannot be undone, but you can call a new one.
+            {t('This cannot be undone, but you can call a new one.')}
           </p>
         </Act>
       </Section>
@@ -349,12 +380,12 @@ function SetAgenda({ meeting: { id, agenda } }: { meeting: Api.Meeting }) {
   const [typed, setTyped] = useState(agenda.join('\n'));
   return (
     <div class="narrow">
-      <Section title="Set the agenda">
-        <p>Only an enacted proposal can move or cancel this meeting.</p>
+      <Section title={t('Set the agenda')}>
+        <p>{t('Only an enacted proposal can move or cancel this meeting.')}</p>
         <AgendaInput value={typed} change={setTyped} />
         <Act
           key={typed}
-          label="Save the agenda"
+          label={t('Save the agenda')}
           main
           command={() => ({ kind: 'meeting.update', body: { id, agenda: topicsOf(typed) } })}
           onDone={() => navigate(`/${pathOf('meetings', id)}`)}
@@ -366,7 +397,7 @@ function SetAgenda({ meeting: { id, agenda } }: { meeting: Api.Meeting }) {
 
 export const NewMeeting = () => (
   <>
-    <h1 tabindex={-1}>Call a meeting</h1>
+    <h1 tabindex={-1}>{t('Call a meeting')}</h1>
     <ChairsOnly powers={['meetings']}>
       <Call />
     </ChairsOnly>
@@ -381,12 +412,18 @@ export function ChangeMeeting({ id }: { id: string }) {
   );
   return (
     <>
-      <h1 tabindex={-1}>
-        {answer.value ? `Change or cancel: ${answer.value.title}` : 'Change or cancel a meeting'}
-      </h1>
-      <p>
-        <a href={`/${pathOf('meetings', id)}`}>See the meeting</a>
-      </p>
+      <Heading
+        title={
+          answer.value
+            ? tx('Change or cancel: {title}', { title: answer.value.title })
+            : t('Change or cancel a meeting')
+        }
+        actions={
+          <a class="button" href={`/${pathOf('meetings', id)}`}>
+            {t('See the meeting')}
+          </a>
+        }
+      />
       <ChairsOnly powers={['meetings']}>
         <Loaded from={answer}>
           {(meeting) =>
@@ -398,8 +435,10 @@ export function ChangeMeeting({ id }: { id: string }) {
               )
             ) : (
               <p class="note" role="status">
-                This meeting is {meeting.status === 'cancelled' ? 'cancelled' : 'over'}, and cannot
-                be changed. <a href="/chair/meeting">Call a new one</a>
+                {meeting.status === 'cancelled'
+                  ? t('This meeting is cancelled, and cannot be changed.')
+                  : t('This meeting is over, and cannot be changed.')}{' '}
+                <a href="/chair/meeting">{t('Call a new one')}</a>
               </p>
             )
           }

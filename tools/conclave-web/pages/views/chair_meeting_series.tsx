@@ -2,6 +2,7 @@
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
+import { t } from '../lib/language.tsx';
 import type { Command } from '../lib/sign.ts';
 import { dateTime, timeZone } from '../lib/time.tsx';
 import { isKnownZone, repetitionOf, zoneOf } from '../lib/zone.ts';
@@ -12,12 +13,13 @@ import { Loaded, Section } from '../parts/parts.tsx';
 const OFFERED = 60;
 
 function optionOf({ day, status, at, regular }: Api.Occurrence): [string, string] {
-  const notes = {
-    regular: '',
-    moved: ` (moved to ${dateTime(Number(at))})`,
-    cancelled: ' (cancelled)',
+  const time = dateTime(Number(regular));
+  const texts = {
+    regular: time,
+    moved: t('{time} (moved to {other})', { time, other: dateTime(Number(at)) }),
+    cancelled: t('{time} (cancelled)', { time }),
   };
-  return [day, dateTime(Number(regular)) + notes[status]];
+  return [day, texts[status]];
 }
 
 function OccurrenceForm({
@@ -42,54 +44,61 @@ function OccurrenceForm({
   });
   const why = reason.trim() || undefined;
   const move = () => {
-    if (!(Date.parse(at) > Date.now())) throw new Error('Choose a new beginning that is not over.');
+    if (!(Date.parse(at) > Date.now()))
+      throw new Error(t('Choose a new beginning that is not over.'));
     return commandOf({ status: 'moved', at: Date.parse(at), reason: why });
   };
-  const when = dateTime(Number(regular));
+  const time = dateTime(Number(regular));
   return (
     <>
-      <Choice label="Occurrence" options={occurrences.map(optionOf)} value={day} change={choose} />
+      <Choice
+        label={t('Occurrence')}
+        options={occurrences.map(optionOf)}
+        value={day}
+        change={choose}
+      />
       <Input
-        label="Why"
-        help="Everybody can read it. Can stay empty."
+        label={t('Why')}
+        help={t('Everybody can read it. Can stay empty.')}
         maxlength={200}
         value={reason}
         change={setReason}
       />
       <Input
         type="datetime-local"
-        label="New beginning"
-        help={`Only to move it. Your time: ${timeZone()}`}
+        label={t('New beginning')}
+        help={t('Only to move it. Your time: {zone}', { zone: timeZone() })}
         value={at}
         change={setAt}
       />
       <div class="stack" key={JSON.stringify([day, at, reason])}>
-        <Act label="Move this occurrence" command={move} onDone={onDone}>
+        <Act label={t('Move this occurrence')} command={move} onDone={onDone}>
           <p>
-            <strong>Only the meeting of {when} is moved.</strong> The others stay as they are.
+            <strong>{t('Only the meeting of {time} is moved.', { time })}</strong>{' '}
+            {t('The others stay as they are.')}
           </p>
         </Act>
         {status !== 'cancelled' && (
           <Act
-            label="Cancel this occurrence"
+            label={t('Cancel this occurrence')}
             danger
             command={() => commandOf({ status: 'cancelled', reason: why })}
             onDone={onDone}
           >
             <p>
-              <strong>Only the meeting of {when} is cancelled.</strong> You can restore it until
-              then.
+              <strong>{t('Only the meeting of {time} is cancelled.', { time })}</strong>{' '}
+              {t('You can restore it until then.')}
             </p>
           </Act>
         )}
         {status !== 'regular' && (
           <Act
-            label="Restore this occurrence"
+            label={t('Restore this occurrence')}
             command={() => commandOf({ status: 'regular' })}
             onDone={onDone}
           >
             <p>
-              <strong>The meeting takes place on {when} again.</strong>
+              <strong>{t('The meeting takes place on {time} again.', { time })}</strong>
             </p>
           </Act>
         )}
@@ -111,7 +120,7 @@ export function ChangeOccurrence({
     (event) => event.type.startsWith('meeting.') && event.meeting === id,
   );
   return (
-    <Section title="Cancel or move one occurrence">
+    <Section title={t('Cancel or move one occurrence')}>
       <Loaded from={answer}>
         {({ items }) =>
           items.length > 0 && <OccurrenceForm id={id} occurrences={items} onDone={onDone} />
@@ -133,30 +142,31 @@ export function ChangeZone({ meeting, onDone }: { meeting: Api.Meeting; onDone: 
     body: { id: meeting.id, zone: zoneOf(name, Number(meeting.at)) },
   });
   return (
-    <Section title="Its time zone">
-      <p>It repeats {repetitionOf(meeting)}.</p>
+    <Section title={t('Its time zone')}>
+      <p>{repetitionOf(meeting)}</p>
       <Choice
-        label="Time zone"
-        help="Renew the rules if the law on summer time has changed."
+        label={t('Time zone')}
+        help={t('Renew the rules if the law on summer time has changed.')}
         options={options}
         value={name}
         change={setName}
       />
       <Act
         key={name}
-        label={name === present ? 'Renew the rules' : 'Change the time zone'}
+        label={name === present ? t('Renew the rules') : t('Change the time zone')}
         command={command}
         onDone={onDone}
       >
         {name === present ? (
           <p>
-            <strong>The meeting keeps its local time.</strong> It takes the rules for {name} from
-            this browser.
+            <strong>{t('The meeting keeps its local time.')}</strong>{' '}
+            {t('It takes the rules for {zone} from this browser.', { zone: name })}
           </p>
         ) : (
           <p>
-            <strong>The next occurrence keeps its time.</strong>{' '}
-            {`Later ones follow the clocks in ${name}.`} Cancelled and moved occurrences stay so.
+            <strong>{t('The next occurrence keeps its time.')}</strong>{' '}
+            {t('Later ones follow the clocks in {zone}.', { zone: name })}{' '}
+            {t('Cancelled and moved occurrences stay so.')}
           </p>
         )}
       </Act>

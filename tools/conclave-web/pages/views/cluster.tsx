@@ -4,64 +4,67 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { get } from '../lib/api.ts';
-import { dateOf, lengthOf } from '../lib/time.tsx';
+import { locale, t, tx } from '../lib/language.tsx';
+import { dateOf, fromNow, lengthOf } from '../lib/time.tsx';
 import { Chart, Trail } from '../parts/chart.tsx';
 import { Governed } from '../parts/governed.tsx';
-import { Badge, Figures, Heading, Loaded, Section, Table } from '../parts/parts.tsx';
+import { Action, Badge, Figures, Heading, Loaded, Section, Table } from '../parts/parts.tsx';
 
 const EACH_MS = 1000;
 const SAMPLES = 120;
 const SOON_MS = 30 * 86_400_000;
 const DISK_LOW = 0.15; // the same share as in the alerts for Prometheus
-const BYTE_UNITS = ['B', 'kB', 'MB', 'GB', 'TB', 'PB'];
+const BYTE_UNITS = ['byte', 'kilobyte', 'megabyte', 'gigabyte', 'terabyte', 'petabyte'];
 
 type Sample = { at: number; ballots: number | null; lag: number | null };
 
 function sentenceOf({ health, up, of }: Api.Health): [string, 'good' | 'warn' | 'bad'] {
-  if (health === 'healthy') return [`Healthy: all ${of} nodes are up`, 'good'];
+  const counts = { up: Number(up), count: Number(of) };
+  if (health === 'healthy') return [t('Healthy: all {count} nodes are up', counts), 'good'];
   if (health === 'degraded')
     return [
-      `Degraded, ${up} of ${of} nodes are well: votes are counted, but something is wrong`,
+      t(
+        'Degraded, {up} of {count} nodes are well: votes are counted, but something is wrong',
+        counts,
+      ),
       'warn',
     ];
   if (health === 'halted')
     return [
-      'Halted: the nodes cannot apply an entry, and nobody can vote until it is set aside',
+      t('Halted: the nodes cannot apply an entry, and nobody can vote until it is set aside'),
       'bad',
     ];
-  return [`No quorum, ${up} of ${of} nodes are up: nothing can be decided`, 'bad'];
+  return [t('No quorum, {up} of {count} nodes are up: nothing can be decided', counts), 'bad'];
 }
 
 /** Shows a command with a button that copies it. */
 function Command({ command }: { command: string }) {
   const [copied, setCopied] = useState(false);
-  const copy = () =>
-    navigator.clipboard.writeText(command).then(
-      () => setCopied(true),
-      () => {},
-    );
+  const copy = () => navigator.clipboard.writeText(command).then(() => setCopied(true));
   return (
-    <span class="command">
+    <div class="command">
       <code>{command}</code>
-      <button type="button" onClick={copy}>
-        {copied ? 'Copied' : 'Copy'}
-        <span class="hidden"> {command}</span>
-      </button>
-    </span>
+      <Action run={copy}>
+        {copied ? t('Copied') : t('Copy')}
+        <span class="unseen"> {command}</span>
+      </Action>
+    </div>
   );
 }
 
 function Warnings({ warnings }: { warnings: Api.Health['warnings'] }) {
   const tones: Record<string, string> = { critical: 'bad', warning: 'warn', note: '' };
   return (
-    <ul class="warnings" aria-label="Warnings">
+    <ul class="warnings" aria-label={t('Warnings')}>
       {warnings.map(({ level, text, command, where }) => (
         <li class={`note ${tones[level]}`}>
-          <p>{text}</p>
-          <p class="row">
-            <Command command={command} />
-            {where && <span class="quiet small">{where}</span>}
+          <p lang="en" dir="ltr">
+            {text}
           </p>
+          <div class="row">
+            <Command command={command} />
+            {where && <span class="small">{where}</span>}
+          </div>
         </li>
       ))}
     </ul>
@@ -72,7 +75,10 @@ function Warnings({ warnings }: { warnings: Api.Health['warnings'] }) {
 function sizeOf(bytes: number) {
   const power = Math.min(Math.floor(Math.log10(Math.max(bytes, 1)) / 3), BYTE_UNITS.length - 1);
   const value = bytes / 1000 ** power;
-  return `${value < 10 ? Math.floor(value * 10) / 10 : Math.floor(value)} ${BYTE_UNITS[power]}`;
+  return (value < 10 ? Math.floor(value * 10) / 10 : Math.floor(value)).toLocaleString(locale, {
+    style: 'unit',
+    unit: BYTE_UNITS[power],
+  });
 }
 
 /** Shows the free space of the node's disk. Nodes of older releases report only a full disk. */
@@ -80,17 +86,21 @@ function Disk({ node: { up, why, status } }: { node: Api.NodeHealth }) {
   if (!up || !status) return '–';
   const { free, size } = status.disk ?? {};
   if (`${why ?? ''} ${status.why}`.includes('disk: '))
-    return <Badge tone="bad">{free ? `only ${sizeOf(Number(free))} free` : 'full'}</Badge>;
-  if (free === undefined) return 'has space';
-  const text = `${sizeOf(Number(free))} free`;
+    return (
+      <Badge tone="bad">
+        {free ? t('only {size} free', { size: sizeOf(Number(free)) }) : t('full')}
+      </Badge>
+    );
+  if (free === undefined) return t('has space');
+  const text = t('{size} free', { size: sizeOf(Number(free)) });
   return Number(free) < DISK_LOW * Number(size) ? <Badge tone="warn">{text}</Badge> : text;
 }
 
 function Expiry({ ms }: { ms: string | undefined }) {
-  if (ms === undefined) return 'no TLS';
+  if (ms === undefined) return t('no TLS');
   const left = Number(ms) - Date.now();
   return left < SOON_MS ? (
-    <Badge tone={left < SOON_MS / 4 ? 'bad' : 'warn'}>in {lengthOf(Math.max(left, 0))}</Badge>
+    <Badge tone={left < SOON_MS / 4 ? 'bad' : 'warn'}>{fromNow(Number(ms))}</Badge>
   ) : (
     dateOf(Number(ms))
   );
@@ -99,7 +109,9 @@ function Expiry({ ms }: { ms: string | undefined }) {
 function clockOf(offset: string | null) {
   if (offset === null) return '–';
   const ms = Number(offset);
-  return Math.abs(ms) < 500 ? 'right' : `${lengthOf(Math.abs(ms))} ${ms < 0 ? 'behind' : 'ahead'}`;
+  if (Math.abs(ms) < 500) return t('right##of a clock');
+  const duration = lengthOf(Math.abs(ms));
+  return ms < 0 ? t('{duration} behind', { duration }) : t('{duration} ahead', { duration });
 }
 
 function Nodes({ nodes }: { nodes: Api.NodeHealth[] }) {
@@ -107,12 +119,12 @@ function Nodes({ nodes }: { nodes: Api.NodeHealth[] }) {
     const { node: id, address, up, lag, status, clock_offset_ms: offset } = node;
     const role =
       !up || !status ? (
-        <Badge tone="bad">down</Badge>
+        <Badge tone="bad">{t('down##of a server')}</Badge>
       ) : (
         <Badge tone={status.state === 'leader' ? 'accent' : ''}>{status.state}</Badge>
       );
     return [
-      `Node ${id}`,
+      t('Node {node}', { node: id }),
       role,
       <span class="id">{address}</span>,
       lag ?? '–',
@@ -126,21 +138,21 @@ function Nodes({ nodes }: { nodes: Api.NodeHealth[] }) {
   return (
     <>
       <Table
-        caption="Nodes"
+        caption={t('Nodes')}
         columns={[
-          'Node',
-          'Role',
-          'Address',
-          { name: 'Lag', number: true },
-          'Disk',
-          'Clock',
-          'Certificate',
-          'Version',
-          'Up for',
+          t('Node'),
+          t('Role'),
+          t('Address'),
+          { name: t('Lag'), number: true },
+          t('Disk'),
+          t('Clock'),
+          t('Certificate'),
+          t('Version'),
+          t('Up for'),
         ]}
         rows={rows}
       />
-      <p class="quiet small">Lag: entries of the log that the node has not stored yet.</p>
+      <p class="small">{t('Lag: entries of the log that the node has not stored yet.')}</p>
     </>
   );
 }
@@ -175,8 +187,8 @@ const rateText = (rate: number | null | undefined) =>
   rate === null || rate === undefined
     ? '–'
     : rate < 10
-      ? String(Math.round(rate * 10) / 10)
-      : Math.round(rate).toLocaleString('en');
+      ? rate.toLocaleString(locale, { maximumFractionDigits: 1 })
+      : Math.round(rate).toLocaleString(locale);
 
 export function Cluster() {
   const health = useLoaded('health', () => get('health', {}));
@@ -190,9 +202,8 @@ export function Cluster() {
   const latest = samples.at(-1);
   return (
     <>
-      <Heading title="Cluster">
-        {health.value &&
-          [health.value.name ?? 'No node answers', health.value.cluster].filter(Boolean).join(', ')}
+      <Heading title={t('Servers')}>
+        {t('Several servers, called nodes, each keep all our records.')}
       </Heading>
       <Governed />
       <Loaded from={health}>
@@ -204,47 +215,59 @@ export function Cluster() {
                 <b>{sentence}</b>
               </p>
               {health.problem && (
-                <p class="note warn">The server does not answer now. This is what it said last.</p>
+                <p class="note warn">
+                  {t('The server does not answer now. This is what it said last.')}
+                </p>
               )}
               {value.warnings.length > 0 && <Warnings warnings={value.warnings} />}
               <Figures
                 items={[
-                  { name: 'Ballots a second', value: rateText(latest?.ballots) },
+                  { name: t('Ballots a second'), value: rateText(latest?.ballots) },
                   {
-                    name: 'Ballots in all',
-                    value: value.counts ? Number(value.counts.ballots).toLocaleString('en') : '–',
+                    name: t('Ballots in all'),
+                    value: value.counts ? Number(value.counts.ballots).toLocaleString(locale) : '–',
                   },
-                  { name: 'Greatest lag', value: latest?.lag ?? '–', note: 'entries' },
+                  { name: t('Greatest lag'), value: latest?.lag ?? '–', note: t('entries') },
                   {
-                    name: 'State machine',
-                    value: value.rules.in_force ? `version ${value.rules.in_force}` : '–',
+                    name: t('State machine'),
+                    value: value.rules.in_force
+                      ? t('Version {number}', { number: Number(value.rules.in_force) })
+                      : '–',
                   },
                 ]}
               />
-              <Section title="Nodes">
+              <Section title={t('Nodes')}>
                 <Nodes nodes={value.nodes} />
               </Section>
-              <Section title="Live">
+              <Section title={t('Live')}>
                 <div class="charts">
                   <Chart
-                    title="Ballots a second"
-                    note="Since this page was opened, two minutes at most"
+                    title={t('Ballots a second')}
+                    note={t('Since this page was opened, two minutes at most')}
                   >
                     <Trail
-                      label="Ballots a second"
+                      label={t('Ballots a second')}
                       values={samples.map(({ ballots }) => ballots)}
                       length={SAMPLES}
                     />
                   </Chart>
-                  <Chart title="Greatest lag of a node" note="Entries that it has not stored yet">
+                  <Chart
+                    title={t('Greatest lag of a node')}
+                    note={t('Entries that it has not stored yet')}
+                  >
                     <Trail
-                      label="Greatest lag in entries"
+                      label={t('Greatest lag in entries')}
                       values={samples.map(({ lag }) => lag)}
                       length={SAMPLES}
                     />
                   </Chart>
                 </div>
               </Section>
+              {value.cluster && (
+                <p class="small">
+                  {tx('The id of this cluster is {id}.', { id: <code>{value.cluster}</code> })}
+                </p>
+              )}{' '}
             </>
           );
         }}

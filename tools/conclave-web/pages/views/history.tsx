@@ -2,22 +2,37 @@
 import { useRef, useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
-import { get, pathOf } from '../lib/api.ts';
-import { wordsOf } from '../lib/event_words.tsx';
-import { clockTime, dayOf } from '../lib/time.tsx';
-import { Empty, Heading, Loaded, Section } from '../parts/parts.tsx';
+import { get } from '../lib/api.ts';
+import { ballotsWords, wordsOf } from '../lib/event_words.tsx';
+import { t } from '../lib/language.tsx';
+import { clockTime, dayOf, fullTime } from '../lib/time.tsx';
+import { Empty, Heading, Loaded, Section, Shortened } from '../parts/parts.tsx';
 
 /** The number of log entries that are loaded at once. */
 const PART = 200;
 const PAGE = 1000;
+/** One entry can have hundreds of events, and each row loads a name or a title. */
+const ROWS_STEP = 200;
 
 /**
- * Combines consecutive ballots of the same poll into one item.
+ * Combines consecutive ballots of the same poll into one item. Leaves out `member.changed` if
+ * another event of its entry says what has changed.
  * @param events the latest first
  */
 function joined(events: Api.Event[]) {
   const rows: { event: Api.Event; count: number }[] = [];
+  const told = new Set(
+    events.flatMap((event) =>
+      event.type !== 'member.changed' && 'member' in event ? `${event.index} ${event.member}` : [],
+    ),
+  );
   for (const event of events) {
+    if (
+      event.type === 'member.changed' &&
+      event.status === 'active' &&
+      told.has(`${event.index} ${event.member}`)
+    )
+      continue;
     const last = rows.at(-1);
     if (
       event.type === 'ballot.in' &&
@@ -43,27 +58,26 @@ async function loadLatest(count: number) {
   }
 }
 
-function Days({ events }: { events: Api.Event[] }) {
-  const days = Map.groupBy(joined(events), ({ event }) => dayOf(Number(event.time)));
-  if (days.size === 0) return <Empty>Nothing has happened yet.</Empty>;
+function Days({ all }: { all: ReturnType<typeof joined> }) {
+  const days = Map.groupBy(all, ({ event }) => dayOf(Number(event.time)));
+  if (days.size === 0) return <Empty>{t('Nothing has happened yet.')}</Empty>;
   return [...days].map(([day, rows]) => (
     <Section key={day} title={day}>
       <ul class="list agenda">
         {rows.map(({ event, count }) => (
           <li key={`${event.index} ${event.position}`}>
-            <time dateTime={new Date(Number(event.time)).toISOString()}>
+            <time
+              dateTime={new Date(Number(event.time)).toISOString()}
+              title={fullTime(Number(event.time))}
+            >
               {clockTime(Number(event.time))}
             </time>
-            <span>
-              {count > 1 && event.type === 'ballot.in' ? (
-                <>
-                  {count} ballots in <a href={`/${pathOf('polls', event.poll)}`}>{event.poll}</a>
-                </>
-              ) : (
-                wordsOf(event)
-              )}
-            </span>
-            <span class="quiet small">entry {event.index}</span>
+            <p>
+              {count > 1 && event.type === 'ballot.in'
+                ? ballotsWords(event.poll, count)
+                : wordsOf(event)}
+            </p>
+            <span class="small wide-only">{t('Entry {index}', { index: event.index })}</span>
           </li>
         ))}
       </ul>
@@ -82,13 +96,22 @@ export function History() {
   if (latest.value || latest.problem) before.current = latest.value;
   return (
     <>
-      <Heading title="History">
-        What the cluster has decided and written down, the latest first. Nobody can change it later.
+      <Heading
+        title={t('History')}
+        actions={
+          <a class="button" href="/notices">
+            {t('Notices')}
+          </a>
+        }
+      >
+        {t('Everything that we have done here, the latest first. Nobody can change it later.')}
       </Heading>
       <Loaded from={{ ...latest, value: before.current }}>
         {({ first, events }) => (
           <>
-            <Days events={events} />
+            <Shortened items={joined(events)} step={ROWS_STEP} more={t('Show more')}>
+              {(rows) => <Days all={rows} />}
+            </Shortened>
             {first > 1 && (
               <div>
                 <button
@@ -96,7 +119,7 @@ export function History() {
                   aria-busy={!latest.value}
                   onClick={() => setCount(count + PART)}
                 >
-                  Show earlier entries
+                  {t('Show earlier entries')}
                 </button>
               </div>
             )}

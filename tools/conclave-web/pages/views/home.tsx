@@ -1,289 +1,158 @@
-// The home page: the member's to-do list, open polls, and recent decisions.
+// Home: what needs the member, what is under way, and what was decided.
 import { useEffect } from 'preact/hooks';
-import { useAnswer, useLoaded, type Loading } from '../lib/answer.ts';
+import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
-import { get, pathOf } from '../lib/api.ts';
-import { decisionsOf } from '../lib/decided.ts';
+import { pathOf } from '../lib/api.ts';
 import { allPending } from '../lib/draft.ts';
-import { useIdentity, useWaiting } from '../lib/keys.ts';
-import { useReader } from '../lib/reader.ts';
-import { Time, TimeIn } from '../lib/time.tsx';
-import { todoPage } from '../lib/todo.ts';
-import { outcomeTone } from '../lib/tone.ts';
-import { Badge, Empty, Loaded, Section } from '../parts/parts.tsx';
-import { PollItem } from '../parts/poll_item.tsx';
+import { useIdentity } from '../lib/keys.ts';
+import { t, tx } from '../lib/language.tsx';
+import { useReader, type Reader } from '../lib/reader.ts';
+import { useHello } from '../parts/brand.tsx';
+import { lazy } from '../parts/lazy.tsx';
+import { Loaded, Status } from '../parts/parts.tsx';
+import { Decided, NextMeeting } from './home_decided.tsx';
+import { Todo } from './home_todo.tsx';
+import { UnderWay } from './home_under_way.tsx';
 
-const SHOWN = 6;
+const FirstRun = lazy(async () => (await import('../parts/first_run.tsx')).FirstRun);
 
-function Waiting({ item }: { item: Api.TodoItem }) {
-  const { what, action, due } = item.words ?? {};
-  const isLate = item.due !== '0' && Number(item.due) < Date.now();
+/** Greets by the whole name, because its first word is the family name in many countries. */
+function greeting(name: string) {
+  const hour = new Date().getHours();
+  if (hour >= 4 && hour < 12) return tx('Good morning, {name}.', { name });
+  return hour >= 12 && hour < 18
+    ? tx('Good afternoon, {name}.', { name })
+    : tx('Good evening, {name}.', { name });
+}
+
+function needsOf({ items, more }: Api.TodoAnswer) {
+  const count = items.length;
+  if (more)
+    return t(
+      { one: 'More than {count} thing needs you.', other: 'More than {count} things need you.' },
+      { count },
+    );
+  return count === 0
+    ? t('Nothing needs you at the moment.')
+    : t({ one: '{count} thing needs you.', other: '{count} things need you.' }, { count });
+}
+
+/** Suggests what a member can do whose to-do list is empty. */
+function Idle({ reader: { id, active, applicant } }: { reader: Reader }) {
+  if (applicant)
+    return (
+      <Status
+        icon="clock"
+        action={
+          <a class="button" href={`/${pathOf('members', id)}`}>
+            {t('See how far it is')}
+          </a>
+        }
+      >
+        {t('The members decide about your application now.')}
+      </Status>
+    );
   return (
-    <li class="row spread todo">
-      <div>
-        <p>
-          <strong>{item.title}</strong>
-        </p>
-        <p class="quiet small">
-          {what}
-          {item.due !== '0' && (
-            <>
-              {' '}
-              ·{' '}
-              <span class={isLate ? 'wrong' : ''}>
-                {isLate ? (
-                  <TimeIn id="time.was_due" at={item.due} />
-                ) : (
-                  <>
-                    {due} <Time at={item.due} />
-                  </>
-                )}
-              </span>
-            </>
-          )}
-        </p>
-      </div>
-      <a class={item.kind === 'vote' ? 'button main' : 'button'} href={todoPage(item)}>
-        {action}
-        <span class="hidden">: {item.title}</span>
-      </a>
-    </li>
+    <Status
+      tone="good"
+      icon="check"
+      action={
+        active && (
+          <a class="button" href="/submit">
+            {t('Make a proposal')}
+          </a>
+        )
+      }
+    >
+      {t('When a vote opens, or somebody asks you something, you will find it here.')}
+    </Status>
   );
 }
 
-/** Suggests actions to a member whose to-do list is empty. */
-function Idle({ member, status }: { member: string; status: string }) {
-  if (status === 'applicant') {
-    return (
-      <>
-        <p>Nothing waits for you. The members decide about your application now.</p>
-        <p>
-          <a class="button" href={`/${pathOf('members', member)}`}>
-            See how far it is
-          </a>
-        </p>
-      </>
-    );
-  }
+const Aside = () => (
+  <div class="stack wide">
+    <Decided />
+    <NextMeeting />
+  </div>
+);
+
+function ForMember({ member }: { member: string }) {
+  const reader = useReader();
+  const todo = useAnswer('todo', { member }, () => true);
+  useEffect(() => {
+    if (allPending(member).length > 0)
+      import('../lib/cast.ts').then(({ resume }) => resume(member));
+  }, [member]);
+  const me = reader.member;
   return (
     <>
-      <p>
-        Nothing waits for you. As soon as a vote opens, or somebody asks you something, it appears
-        here.
-      </p>
-      {status === 'active' && (
-        <p class="row">
-          <a class="button" href="/submit">
-            Propose something
-          </a>
-          <a href="/proposals">See what others propose</a>
-        </p>
-      )}
+      <header class="stack tight">
+        <h1 tabindex={-1} data-title={t('Home')}>
+          {me ? greeting(me.name || member) : t('Home')}
+        </h1>
+        <p class="lead">{todo.value && needsOf(todo.value)}</p>
+      </header>
+      <div class="columns">
+        <div class="stack wide">
+          {reader.chair && <FirstRun />}
+          <section class="stack tight" aria-label={t('For you')}>
+            {me?.status === 'suspended' && (
+              <Status tone="warn" icon="warning">
+                {t('You are suspended: you can vote only in polls that were open before.')}
+              </Status>
+            )}
+            <Loaded from={todo}>
+              {({ items }) =>
+                items.length > 0 ? (
+                  <Todo items={items} member={member} />
+                ) : (
+                  me && <Idle reader={reader} />
+                )
+              }
+            </Loaded>
+          </section>
+          {(todo.value || todo.problem) && (
+            <UnderWay reader={reader} todo={todo.value?.items ?? []} />
+          )}
+        </div>
+        <Aside />
+      </div>
     </>
   );
 }
 
-function Todo({ member, todo }: { member: string; todo: Loading<Api.Paths['todo']> }) {
-  const { member: me } = useReader();
+function ForVisitor() {
+  const name = useHello()?.name;
   return (
-    <Section title="Your to-do list">
-      {me?.status === 'suspended' && (
-        <p class="note warn">
-          You are suspended: you can vote only in polls that were open before.
-        </p>
-      )}
-      <Loaded from={todo}>
-        {({ items, more }) =>
-          items.length === 0 ? (
-            me && <Idle member={member} status={me.status} />
-          ) : (
-            <>
-              <ul class="list">
-                {items.map((item) => (
-                  <Waiting key={`${item.kind} ${item.id} ${item.on}`} item={item} />
-                ))}
-              </ul>
-              {more && <p class="quiet">There is more: it appears as you go on.</p>}
-            </>
-          )
-        }
-      </Loaded>
-    </Section>
-  );
-}
-
-/**
- * Returns the open polls. For a member, returns only the polls in which the member has voted,
- * because the to-do list on the same page has the others.
- */
-async function loadOpen(member: string | undefined) {
-  if (!member) return (await get('polls', { state: 'open' })).items;
-  const [own, waiting] = await Promise.all([
-    get('polls', { state: 'open', member, limit: 1000 }),
-    get('polls/waiting', { member, limit: 1000 }),
-  ]);
-  const waits = new Set(waiting.items.map(({ id }) => id));
-  return own.items.filter(({ id }) => !waits.has(id));
-}
-
-/** Orders polls by deadline, but straw polls last, so that they cannot displace a binding vote. */
-const byUrgency = (a: Api.PollSummary, b: Api.PollSummary) =>
-  Number(a.straw ?? false) - Number(b.straw ?? false) || Number(a.closes_at) - Number(b.closes_at);
-
-function OpenPolls({ member }: { member?: string }) {
-  const polls = useLoaded(
-    `open polls on the first page ${member}`,
-    () => loadOpen(member),
-    (event) => event.type.startsWith('poll.') || event.type === 'ballot.in',
-  );
-  if (member && (!polls.value || polls.value.length === 0)) return null;
-  return (
-    <Section title={member ? 'You have voted' : 'Open votes'}>
-      <Loaded from={polls}>
-        {(items) => {
-          const soonest = [...items].sort(byUrgency);
-          return (
-            <>
-              {items.length === 0 && <Empty>No vote is open.</Empty>}
-              <ul class="list">
-                {soonest.slice(0, SHOWN).map((poll) => (
-                  <PollItem key={poll.id} poll={poll} />
-                ))}
-              </ul>
-              <p>
-                <a href="/polls">All polls</a>
-              </p>
-            </>
-          );
-        }}
-      </Loaded>
-    </Section>
-  );
-}
-
-/** Returns the latest decisions. Straw polls are left out, or any member could bury these. */
-async function loadDecisions() {
-  const params = { newest: true, binding: true, state: 'closed', limit: 4 * SHOWN };
-  let page = await get('polls', params);
-  const { items } = page;
-  while (page.next && items.length < SHOWN) {
-    page = await get('polls', { ...params, after: page.next });
-    items.push(...page.items);
-  }
-  const latest = items.sort((a, b) => Number(b.closed_at) - Number(a.closed_at)).slice(0, SHOWN);
-  return { items: (await decisionsOf(latest)).flat().slice(0, SHOWN) };
-}
-
-function Decided() {
-  const decisions = useLoaded(
-    'decided lately',
-    loadDecisions,
-    (event) => event.type === 'poll.closed',
-  );
-  return (
-    <Section title="Decided lately">
-      <Loaded from={decisions}>
-        {({ items }) => (
-          <>
-            {items.length === 0 && <Empty>Nothing was decided yet.</Empty>}
-            <ul class="list">
-              {items.map(({ poll, question, outcome, time, tally, words }) => (
-                <li key={`${poll}/${question}`}>
-                  <p>
-                    <a href={`/${pathOf('decisions', poll, question)}`}>{tally.title}</a>
-                  </p>
-                  <p class="small">{words?.reason}</p>
-                  <p class="row small">
-                    <Badge tone={outcomeTone(outcome)}>{words?.outcome}</Badge>
-                    <span class="quiet">
-                      <Time at={time} />
-                    </span>
-                  </p>
-                </li>
-              ))}
-            </ul>
-            <p>
-              <a href="/decisions">All decisions</a>
-            </p>
-          </>
-        )}
-      </Loaded>
-    </Section>
-  );
-}
-
-/** Welcomes readers who have no key, or whose key the cluster does not know yet. */
-function Welcome() {
-  const waiting = useWaiting();
-  if (waiting) {
-    return (
-      <Section title={`Almost there, ${waiting.name || waiting.member}`}>
-        <p>
-          {waiting.way === 'join'
-            ? 'You can vote only after you are admitted.'
-            : 'Confirm this browser on your other device.'}
-        </p>
-        <p>
-          <a class="button main" href="/keys">
-            See what to do
-          </a>
-        </p>
-      </Section>
-    );
-  }
-  return (
-    <Section title="Take part">
-      <p>
-        Here a team decides together. Everybody sees who voted how, and why. Nobody can change a
-        vote of somebody else.
-      </p>
-      <ol>
-        <li>Make a key in your browser. There is no password.</li>
-        <li>Send a link to whoever admits members.</li>
-        <li>Vote, ask, and propose something yourself.</li>
-      </ol>
-      <p>
-        <a class="button main" href="/keys">
-          Join, or sign in
-        </a>
-      </p>
-    </Section>
-  );
-}
-
-function Start({ member }: { member?: string }) {
-  const todo = useAnswer(member ? 'todo' : null, { member }, () => true);
-  useEffect(() => {
-    if (member && allPending(member).length > 0)
-      import('../lib/cast.ts').then(({ resume }) => resume(member));
-  }, [member]);
-  const open = <OpenPolls member={member} />;
-  return (
-    <div class="columns">
-      <div class="stack">
-        {member ? (
-          <Todo member={member} todo={todo} />
-        ) : (
-          <>
-            <Welcome />
-            {open}
-          </>
-        )}
+    <>
+      <header class="stack tight">
+        <h1 tabindex={-1} data-title={t('Home')}>
+          {name ? tx('Welcome to {name}.', { name }) : t('Home')}
+        </h1>
+        <p class="lead">{t('Here we propose, discuss and decide together.')}</p>
+      </header>
+      <div class="columns">
+        <div class="stack wide">
+          <Status
+            icon="people"
+            action={
+              <a class="button main" href="/sign-in">
+                {t('Sign in')}
+              </a>
+            }
+          >
+            {t('Members sign in to vote. If you are new, ask a member for an invitation.')}
+          </Status>
+          <UnderWay reader={useReader()} todo={[]} />
+        </div>
+        <Aside />
       </div>
-      <div class="stack">
-        <Decided />
-        {member && open}
-      </div>
-    </div>
+    </>
   );
 }
 
 export function Home() {
   const who = useIdentity();
-  return (
-    <>
-      <h1 tabindex={-1}>{who === null ? 'Decide together' : 'Home'}</h1>
-      {who !== undefined && <Start key={who?.member} member={who?.member} />}
-    </>
-  );
+  if (who === undefined) return null;
+  return who ? <ForMember key={who.member} member={who.member} /> : <ForVisitor />;
 }

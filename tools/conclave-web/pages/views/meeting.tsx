@@ -1,46 +1,21 @@
-// A meeting: its time, place and agenda.
-import { useAnswer, useLoaded } from '../lib/answer.ts';
+// A meeting: its time and place, its agenda with the results, who took part, and its notes.
+import { useEffect } from 'preact/hooks';
+import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
-import { get, pathOf } from '../lib/api.ts';
+import { pathOf } from '../lib/api.ts';
+import { t, tx } from '../lib/language.tsx';
 import { may, useReader } from '../lib/reader.ts';
-import { dateTime, lengthOf, Time } from '../lib/time.tsx';
+import { fullTime, lengthOf, Time } from '../lib/time.tsx';
 import { repetitionOf } from '../lib/zone.ts';
+import { Icon } from '../parts/icon.tsx';
 import { OccurrenceLine } from '../parts/occurrence.tsx';
-import { Badge, Empty, Heading, Loaded, Section } from '../parts/parts.tsx';
+import { Badge, Fact, Facts, Heading, Loaded, Section } from '../parts/parts.tsx';
+import { Name } from '../parts/person.tsx';
+import { Subject } from '../parts/subject.tsx';
 import { Thread } from '../parts/thread.tsx';
+import { Agenda, Attendance, heldSpan } from './meeting_record.tsx';
 
-const PLACES: Record<string, string> = {
-  proposal: 'proposals',
-  poll: 'polls',
-  decision: 'decisions',
-  meeting: 'meetings',
-};
-
-/** Loads the title of a subject whose kind is in PLACES. */
-async function titleOf(kind: string, [id, question]: string[]) {
-  if (kind === 'decision')
-    return (await get('decisions/{poll}/{question}', { poll: id, question })).tally.title;
-  const route =
-    kind === 'proposal' ? 'proposals/{id}' : kind === 'poll' ? 'polls/{id}' : 'meetings/{id}';
-  return (await get(route, { id })).title;
-}
-
-/**
- * Shows a topic of the agenda: a text, or for a subject such as "proposal/H-003" a link with its
- * title.
- */
-function Topic({ topic }: { topic: string }) {
-  const [kind, ...ids] = topic.split('/');
-  const place = ids.length === 0 ? undefined : PLACES[kind];
-  const { value: title } = useLoaded(place ? `title of ${topic}` : null, () => titleOf(kind, ids));
-  if (!place) return topic;
-  return (
-    <>
-      <a href={`/${pathOf(place, ...ids)}`}>{title ?? topic}</a>{' '}
-      <span class="quiet small">{kind}</span>
-    </>
-  );
-}
+const DAY_MS = 86_400_000;
 
 function Place({ place }: { place: string }) {
   const isLink = /^https?:\/\//.test(place) && URL.canParse(place);
@@ -49,100 +24,52 @@ function Place({ place }: { place: string }) {
       {place}
     </a>
   ) : (
-    place
+    <bdi>{place}</bdi>
   );
 }
 
-function About({ meeting }: { meeting: Api.Meeting }) {
-  const reader = useReader();
-  const {
-    id,
-    title,
-    at,
-    next,
-    for_ms: length,
-    repeat,
-    place,
-    agenda,
-    author,
-    status,
-    reason,
-    group,
-    origin = 'hand',
-    exceptions = [],
-  } = meeting;
+function State({ meeting: { status, reason, next } }: { meeting: Api.Meeting }) {
+  if (status === 'cancelled')
+    return (
+      <>
+        <Badge tone="bad">{t('Cancelled')}</Badge> <bdi>{reason}</bdi>
+      </>
+    );
+  if (!next) return t('This meeting is over.');
+  return Number(next) > Date.now()
+    ? tx('Begins {time}', { time: <Time at={next} /> })
+    : t('This meeting is taking place now.');
+}
+
+function callerOf({ origin, author }: Api.Meeting) {
+  const name = <Name id={author} link />;
+  if (origin === 'constitution') return <a href="/rules">{t('Called by our rules')}</a>;
+  return origin === 'effect'
+    ? tx('Called by a proposal of {name}', { name })
+    : tx('Called by {name}', { name });
+}
+
+function Circumstances({ meeting }: { meeting: Api.Meeting }) {
+  const { at, next, previous, for_ms: length, repeat, place, group, exceptions = [] } = meeting;
   const coming = next
     ? exceptions.filter((each) => Number(each.at) + Number(length) > Date.now())
     : [];
-  const shown = next ?? at;
   return (
-    <>
-      <Heading
-        title={title}
-        actions={
-          may(reader, 'meetings', group) &&
-          next && (
-            <a class="button" href={`/chair/${pathOf('meetings', id)}`}>
-              {origin === 'hand' ? 'Change or cancel' : 'Set the agenda'}
-            </a>
-          )
-        }
-      >
-        {status === 'cancelled' ? (
-          <>
-            <Badge tone="bad">Cancelled</Badge> {reason}
-          </>
-        ) : next ? (
-          <>
-            Begins <Time at={next} />
-          </>
-        ) : (
-          'This meeting is over.'
-        )}
-      </Heading>
-      <Section title="When and where">
-        <dl class="facts">
-          <dt>Begins</dt>
-          <dd>{dateTime(Number(shown))}</dd>
-          <dt>Lasts</dt>
-          <dd>{lengthOf(Number(length))}</dd>
-          {repeat && (
-            <>
-              <dt>Repeats</dt>
-              <dd>{repetitionOf(meeting)}</dd>
-            </>
-          )}
-          {place && (
-            <>
-              <dt>Place</dt>
-              <dd>
-                <Place place={place} />
-              </dd>
-            </>
-          )}
-          {group && (
-            <>
-              <dt>Group</dt>
-              <dd>
-                <a href={`/${pathOf('groups', group)}`}>{group}</a>
-              </dd>
-            </>
-          )}
-          <dt>Called by</dt>
-          <dd>
-            {origin === 'constitution' ? (
-              <a href="/constitution">the constitution</a>
-            ) : (
-              <>
-                {origin === 'effect' && 'an enacted proposal of '}
-                <a href={`/${pathOf('members', author)}`}>{author}</a>
-              </>
-            )}
-          </dd>
-        </dl>
+    <div class="stack wide">
+      <Section title={t('When and where')}>
+        <Facts>
+          <Fact icon="clock" title={fullTime(Number(next ?? previous ?? at))}>
+            {t('Lasts {duration}', { duration: lengthOf(Number(length)) })}
+          </Fact>
+          {repeat && <Fact icon="calendar" title={repetitionOf(meeting)} />}
+          {place && <Fact icon="place" title={<Place place={place} />} />}
+          <Fact icon="people" title={group ? <Subject on={`group/${group}`} /> : t('All members')}>
+            {callerOf(meeting)}
+          </Fact>
+        </Facts>
       </Section>
       {coming.length > 0 && (
-        <Section title="Exceptions">
+        <Section title={t('Exceptions')}>
           <ul class="list">
             {coming.map((each) => (
               <li key={each.day}>
@@ -152,20 +79,40 @@ function About({ meeting }: { meeting: Api.Meeting }) {
           </ul>
         </Section>
       )}
-      <Section title="Agenda">
-        {agenda.length === 0 ? (
-          <Empty>There is no agenda yet.</Empty>
-        ) : (
-          <ol class="topics">
-            {agenda.map((topic) => (
-              <li>
-                <Topic topic={topic} />
-              </li>
-            ))}
-          </ol>
-        )}
-      </Section>
-      <Thread on={`meeting/${id}`} title="Notes and discussion" />
+    </div>
+  );
+}
+
+function About({ meeting }: { meeting: Api.Meeting }) {
+  const reader = useReader();
+  const { id, title, next, group, origin = 'hand' } = meeting;
+  const span = heldSpan(meeting);
+  const actions = (
+    <>
+      {may(reader, 'meetings', group) && next && (
+        <a class="button" href={`/chair/${pathOf('meetings', id)}`}>
+          {origin === 'hand' ? t('Change or cancel') : t('Set the agenda')}
+        </a>
+      )}
+      <button type="button" onClick={() => print()}>
+        <Icon name="print" />
+        {t('Print')}
+      </button>
+    </>
+  );
+  return (
+    <>
+      <Heading title={<bdi>{title}</bdi>} actions={actions}>
+        <State meeting={meeting} />
+      </Heading>
+      <div class="columns facts-first">
+        <Circumstances meeting={meeting} />
+        <div class="stack wide">
+          <Agenda meeting={meeting} />
+          {span && <Attendance meeting={meeting} span={span} />}
+          <Thread on={`meeting/${id}`} title={t('Notes and discussion')} />
+        </div>
+      </div>
     </>
   );
 }
@@ -176,5 +123,14 @@ export function Meeting({ id }: { id: string }) {
     { id },
     (event) => event.type.startsWith('meeting.') && event.meeting === id,
   );
-  return <Loaded from={meeting}>{(value) => <About meeting={value} />}</Loaded>;
+  const { value } = meeting;
+  // No event tells that a meeting begins or ends.
+  useEffect(() => {
+    if (!value?.next) return undefined;
+    const untilStart = Number(value.next) - Date.now();
+    const wait = untilStart > 0 ? untilStart : untilStart + Number(value.for_ms);
+    const timer = setTimeout(meeting.reload, Math.min(Math.max(wait, 0), DAY_MS) + 1000);
+    return () => clearTimeout(timer);
+  }, [value]);
+  return <Loaded from={meeting}>{(loaded) => <About meeting={loaded} />}</Loaded>;
 }

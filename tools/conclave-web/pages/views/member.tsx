@@ -17,7 +17,7 @@ import { answerTone } from '../lib/tone.ts';
 import { Delegations } from '../parts/delegations.tsx';
 import { keysInForce } from '../parts/new_keys.tsx';
 import { Badge, Empty, Loaded, Section } from '../parts/parts.tsx';
-import { TASK_STATES } from '../parts/tasks.tsx';
+import { TaskBadge } from '../parts/tasks.tsx';
 import { Since } from './keys_own.tsx';
 import { ManageMember } from './member_manage.tsx';
 
@@ -218,7 +218,7 @@ function Tasks({ member }: { member: string }) {
                   <li class="row spread">
                     <span>{task.title}</span>
                     <span class="quiet small">
-                      {TASK_STATES[task.status].name}
+                      <TaskBadge task={task} />
                       {task.due !== '0' && (task.status === 'open' || task.status === 'doing') && (
                         <>
                           , <TimeIn id="time.due" at={task.due} />

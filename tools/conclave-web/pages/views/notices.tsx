@@ -1,32 +1,37 @@
 // The notices to all members, the newest first.
 import { reloadAll, useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
-import { pathOf } from '../lib/api.ts';
+import { t } from '../lib/language.tsx';
 import type { ClusterEvent } from '../lib/live.ts';
 import { usePages } from '../lib/pages.ts';
 import { useReader } from '../lib/reader.ts';
 import { submitOnce } from '../lib/submit_once.ts';
 import { Time } from '../lib/time.tsx';
+import { capital } from '../lib/words.ts';
+import { Glyph } from '../parts/icon.tsx';
 import { Action, Badge, Empty, Heading, Loaded } from '../parts/parts.tsx';
+import { Face } from '../parts/person.tsx';
+import { Subject } from '../parts/subject.tsx';
 
 const isNotice = (event: ClusterEvent) => event.type === 'notice.added';
 
 const Item = ({ notice, isUnread }: { notice: Api.Notice; isUnread: boolean }) => (
-  <li class="stack tight">
-    <p>{notice.words?.text}</p>
-    <p class="row small">
-      {isUnread && <Badge tone="warn">unread</Badge>}
-      <Badge>{notice.words?.kind}</Badge>
-      <span class="quiet">
+  <li>
+    {notice.by ? <Face id={notice.by} /> : <Glyph name="bell" />}
+    <div class="grow">
+      <p>{capital(notice.words?.text ?? '')}</p>
+      <p class="row small">
+        {isUnread && <Badge tone="warn">{t('Unread')}</Badge>}
+        <Badge>{notice.words?.kind}</Badge>
         <Time at={notice.time} />
-      </span>
-      {notice.proposal && (
-        <a href={`/${pathOf('proposals', notice.proposal)}`}>Proposal {notice.proposal}</a>
-      )}
-      {notice.kind === 'constitution' && (
-        <a href={`/constitution?version=${notice.version}`}>Version {notice.version}</a>
-      )}
-    </p>
+        {notice.proposal && <Subject on={`proposal/${notice.proposal}`} />}
+        {notice.kind === 'constitution' && (
+          <a href={`/rules?version=${notice.version}`}>
+            {t('Version {number}', { number: Number(notice.version) })}
+          </a>
+        )}
+      </p>
+    </div>
   </li>
 );
 
@@ -48,17 +53,16 @@ export function Notices() {
     first !== undefined && Number(number) >= Number(first.number);
   return (
     <>
-      <Heading title="Notices">
-        Under a <a href="/constitution">constitution</a>, all members are told of each change of its
-        rules, members and offices.
+      <Heading title={t('Notices')}>
+        {t('All members are told when our rules, members or offices change.')}
       </Heading>
       <Loaded from={loaded}>
         {({ items, more }) => (
-          <section class="card" aria-label="All notices">
-            {items.length === 0 && <Empty>There are no notices.</Empty>}
+          <section class="stack" aria-label={t('All notices')}>
+            {items.length === 0 && <Empty>{t('There are no notices.')}</Empty>}
             {items.some(isUnread) && (
               <Action kind="main" run={() => acknowledge(items[0])}>
-                Mark all as read
+                {t('Mark all as read')}
               </Action>
             )}
             <ul class="list">
@@ -69,7 +73,7 @@ export function Notices() {
             {more && (
               <div>
                 <button type="button" onClick={showMore}>
-                  Show earlier notices
+                  {t('Show earlier notices')}
                 </button>
               </div>
             )}

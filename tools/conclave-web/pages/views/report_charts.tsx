@@ -4,20 +4,21 @@ import { useLoaded } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { get } from '../lib/api.ts';
 import { useIdentity } from '../lib/keys.ts';
-import { plural } from '../lib/numbers.ts';
+import { t, tx } from '../lib/language.tsx';
 import { clockTime, dayAndMonth } from '../lib/time.tsx';
-import { Chart, Columns, Rows } from '../parts/chart.tsx';
+import { Chart, Columns, percentText, Rows } from '../parts/chart.tsx';
 import { Field, Loaded } from '../parts/parts.tsx';
+import { Name } from '../parts/person.tsx';
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
-const LENGTHS: [number, string][] = [
-  [HOUR_MS, 'up to an hour'],
-  [DAY_MS, 'up to a day'],
-  [3 * DAY_MS, 'up to 3 days'],
-  [7 * DAY_MS, 'up to a week'],
-  [30 * DAY_MS, 'up to 30 days'],
-  [Infinity, 'longer'],
+const lengths = (): [number, string][] => [
+  [HOUR_MS, t('up to an hour')],
+  [DAY_MS, t('up to a day')],
+  [3 * DAY_MS, t('up to 3 days')],
+  [7 * DAY_MS, t('up to a week')],
+  [30 * DAY_MS, t('up to 30 days')],
+  [Infinity, t('longer')],
 ];
 const AGREEMENT_POLLS = 30;
 const AGREEMENT_MEMBERS = 15;
@@ -62,7 +63,7 @@ export function TurnoutChart({
     return {
       name: nameOf(since, widthOf(activity)),
       value,
-      text: value === null ? '' : `${value} %`,
+      text: value === null ? '' : percentText(value),
       voted,
       of,
       count: ended.length,
@@ -70,42 +71,53 @@ export function TurnoutChart({
   });
   return (
     <Chart
-      title="Turnout"
-      note={
-        `Of all who could vote, in ${plural(votes.length, 'vote')}, ` +
-        'by the day on which they ended'
-      }
+      title={t('Turnout')}
+      note={t(
+        {
+          one: 'Of all who could vote, in {count} vote, by the day of its end',
+          other: 'Of all who could vote, in {count} votes, by the day of their end',
+        },
+        { count: votes.length },
+      )}
       table={{
-        columns: ['From', 'Votes that ended', 'Ballots', 'Turnout'],
+        columns: [t('From'), t('Votes that ended'), t('Ballots'), t('Turnout')],
         rows: items.map(({ name, count, voted, of, text }) => [
           name,
           count,
-          `${voted} of ${of}`,
+          t('{part} of {whole}', { part: voted, whole: of }),
           text || '–',
         ]),
       }}
     >
-      <Columns label="Turnout" items={items} most={100} />
+      <Columns label={t('Turnout')} items={items} most={100} />
     </Chart>
   );
 }
 
 /** Shows how long votes were open. */
 export function DurationChart({ votes }: { votes: Api.ReportDecision[] }) {
-  const counts = LENGTHS.map(([most, name], i) => {
+  const counts = lengths().map(([most, name], i, all) => {
     const value = votes.filter(
-      ({ opened, closed }) =>
-        closed - opened <= most && closed - opened > (LENGTHS[i - 1]?.[0] ?? -1),
+      ({ opened, closed }) => closed - opened <= most && closed - opened > (all[i - 1]?.[0] ?? -1),
     ).length;
     return { name, value, text: String(value) };
   });
   return (
     <Chart
-      title="How long votes took"
-      note={`From the opening to the result, in ${plural(votes.length, 'vote')}`}
-      table={{ columns: ['Time', 'Votes'], rows: counts.map(({ name, text }) => [name, text]) }}
+      title={t('How long votes took')}
+      note={t(
+        {
+          one: 'From the opening to the result, in {count} vote',
+          other: 'From the opening to the result, in {count} votes',
+        },
+        { count: votes.length },
+      )}
+      table={{
+        columns: [t('Time'), t('Votes')],
+        rows: counts.map(({ name, text }) => [name, text]),
+      }}
     >
-      <Rows label="Votes by their length" items={counts} />
+      <Rows label={t('Votes by their length')} items={counts} />
     </Chart>
   );
 }
@@ -116,21 +128,21 @@ export function DurationChart({ votes }: { votes: Api.ReportDecision[] }) {
  */
 export function ActivityChart({ activity }: { activity: Api.Report['activity'] }) {
   const kinds = [
-    ['ballots', 'Ballots'],
-    ['comments', 'Comments'],
-    ['proposals', 'Proposals'],
-    ['decisions', 'Decisions'],
+    ['ballots', t('Ballots')],
+    ['comments', t('Comments')],
+    ['proposals', t('Proposals')],
+    ['decisions', t('Decisions')],
   ] as const;
   const names = activity.map(({ since }) => nameOf(since, widthOf(activity)));
   return (
     <Chart
-      title="Timeline of the log"
-      note="Each row has its own scale, which begins at 0"
+      title={t('What happened when')}
+      note={t('Each row has its own scale, which begins at 0')}
       table={{
-        columns: ['From', ...kinds.map(([, name]) => name)],
+        columns: [t('From'), ...kinds.map(([, name]) => name)],
         rows: activity.map((part, i) => [
           names[i],
-          ...kinds.map(([kind]) => part[kind] ?? 'not known'),
+          ...kinds.map(([kind]) => part[kind] ?? t('not known')),
         ]),
       }}
     >
@@ -209,23 +221,26 @@ export function AgreementChart({
         const rows = others
           .slice(0, AGREEMENT_MEMBERS)
           .map(({ id, same, of }) => ({
-            name: nameOfMember(id),
+            name: <Name id={id} />,
             value: same / of,
-            text: `${same} of ${of}`,
+            text: t('{part} of {whole}', { part: same, whole: of }),
           }));
         return (
           <Chart
-            title="Who answers alike"
-            note={
-              `How often others gave the same answer as ${nameOfMember(member)}, ` +
-              `of the questions that both answered, in ${plural(polls.length, 'vote')}`
-            }
+            title={t('Who answers alike')}
+            note={tx(
+              {
+                one: 'How often others answered like {name}, in {count} vote',
+                other: 'How often others answered like {name}, in {count} votes',
+              },
+              { name: nameOfMember(member), count: polls.length },
+            )}
             table={{
-              columns: ['Member', 'Same answer', 'Questions of both'],
-              rows: others.map(({ id, same, of }) => [nameOfMember(id), same, of]),
+              columns: [t('Member'), t('Same answer'), t('Questions of both')],
+              rows: others.map(({ id, same, of }) => [<bdi>{nameOfMember(id)}</bdi>, same, of]),
             }}
           >
-            <Field label="Compared with">
+            <Field label={t('Compared with')}>
               {(attributes) => (
                 <select
                   {...attributes}
@@ -238,7 +253,11 @@ export function AgreementChart({
                 </select>
               )}
             </Field>
-            <Rows label={`Same answers as ${nameOfMember(member)}`} items={rows} most={1} />
+            <Rows
+              label={t('Same answers as {name}', { name: nameOfMember(member) })}
+              items={rows}
+              most={1}
+            />
           </Chart>
         );
       }}

@@ -2,6 +2,7 @@
 import { useLoaded } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { get, pathOf } from '../lib/api.ts';
+import { t } from '../lib/language.tsx';
 import { baseOf, passingShare, quorumOf, votesOn } from '../lib/tally.ts';
 import { dateOf } from '../lib/time.tsx';
 import { outcomeTone } from '../lib/tone.ts';
@@ -28,21 +29,22 @@ function Votes({ tally }: { tally: Api.Tally }) {
   const total = Number(roll.weight);
   const needed = neededOf(tally, baseOf(tally));
   const equal = roll.heads === roll.weight;
-  const marks = [{ at: needed, name: `${needed} yes needed` }];
+  const marks = [{ at: needed, name: t('{count} yes needed', { count: needed }) }];
   if (rule.quorum && equal) {
     const quorum = quorumOf(tally);
-    marks.push({ at: quorum, name: `quorum: ${quorum}` });
+    marks.push({ at: quorum, name: t('quorum: {count}', { count: quorum }) });
   }
   const parts: Part[] = [
-    { name: 'yes', value: yes.weight, tone: 'good' },
-    { name: 'no', value: no.weight, tone: 'bad' },
+    { name: t('yes'), value: yes.weight, tone: 'good' },
+    { name: t('no'), value: no.weight, tone: 'bad' },
   ];
-  if (abstain.weight > 0) parts.push({ name: 'abstained', value: abstain.weight, tone: 'quiet' });
+  if (abstain.weight > 0)
+    parts.push({ name: t('abstained'), value: abstain.weight, tone: 'quiet' });
   return (
     <Bar
-      label="Votes"
+      label={t('Votes')}
       total={total}
-      rest={equal ? 'not voted' : 'weight that did not vote'}
+      rest={equal ? t('not voted') : t('weight that did not vote')}
       marks={marks}
       parts={parts}
     />
@@ -53,13 +55,13 @@ function Votes({ tally }: { tally: Api.Tally }) {
 function Binding({ decision }: { decision: Api.ReportDecision }) {
   const { voters = [], effects = [], constitution, straw, force } = decision;
   const sentences = [
-    straw && 'A straw poll, which binds nobody.',
-    voters.length > 1 && `Could vote: ${voters.join('; ')}.`,
-    constitution && `Under version ${constitution} of the constitution.`,
-    force && `In force: ${force}.`,
-    effects.length > 0 && `Effects: ${effects.join('; ')}.`,
+    straw && t('A straw poll, which binds nobody.'),
+    voters.length > 1 && t('Could vote: {voters}.', { voters: voters.join('; ') }),
+    constitution && t('Under version {number} of the constitution.', { number: constitution }),
+    force && t('In force: {state}.', { state: force }),
+    effects.length > 0 && t('Effects: {effects}.', { effects: effects.join('; ') }),
   ].filter(Boolean);
-  return sentences.length > 0 ? <p class="quiet small">{sentences.join(' ')}</p> : null;
+  return sentences.length > 0 ? <p class="small">{sentences.join(' ')}</p> : null;
 }
 
 export function Decided({ decided }: { decided: Api.ReportDecision[] }) {
@@ -75,26 +77,28 @@ export function Decided({ decided }: { decided: Api.ReportDecision[] }) {
       ),
   );
   return (
-    <Section title="Decided">
-      {decided.length === 0 && <Empty>No vote ended in this time.</Empty>}
+    <Section title={t('Decided')}>
+      {decided.length === 0 && <Empty>{t('No vote ended in this time.')}</Empty>}
       <ul class="list">
         {shown.map((decision, i) => {
           const { id, title, outcome, arithmetic, closed, imported } = decision;
           const { tally, words } = decisions.value?.[i] ?? {};
           return (
-            <li class="stack">
+            <li class="stack tight">
               <div class="row spread">
-                <a href={`/${pathOf('decisions', ...id.split('/'))}`}>{title}</a>
+                <a href={`/${pathOf('decisions', ...id.split('/'))}`}>
+                  <bdi>{title}</bdi>
+                </a>
                 <span class="row">
                   {words && <Badge tone={outcomeTone(outcome)}>{words.outcome}</Badge>}
-                  <span class="quiet small">{dateOf(closed)}</span>
+                  <span class="small">{dateOf(closed)}</span>
                 </span>
               </div>
               {tally?.method === 'yesno' && !imported && outcome !== 'cancelled' && (
                 <Votes tally={tally} />
               )}
-              <p class="quiet small">
-                {imported ? 'From minutes of an earlier time' : arithmetic.join('; ')}
+              <p class="small">
+                {imported ? t('From minutes of an earlier time') : arithmetic.join('; ')}
               </p>
               <Binding decision={decision} />
             </li>
@@ -102,7 +106,9 @@ export function Decided({ decided }: { decided: Api.ReportDecision[] }) {
         })}
       </ul>
       {decided.length > SHOWN_MOST && (
-        <p class="quiet">and {decided.length - SHOWN_MOST} more, in the CSV file below</p>
+        <p class="soft">
+          {t('and {count} more, in the CSV file', { count: decided.length - SHOWN_MOST })}
+        </p>
       )}
     </Section>
   );

@@ -1,15 +1,17 @@
 // The process in a report: acts by hand, and changes of rules, members and offices.
 import type * as Api from '../lib/answers.d.ts';
+import { t } from '../lib/language.tsx';
 import { dateTime } from '../lib/time.tsx';
 import { Empty, Section } from '../parts/parts.tsx';
 
 const SHOWN_MOST = 20;
-const TOPICS = [
-  ['rules', 'Rules'],
-  ['members', 'Members and offices'],
-  ['votes', 'Polls and proposals'],
-  ['other', 'Meetings, comments, tasks and nodes'],
-] as const;
+const topics = () =>
+  [
+    ['rules', t('Rules')],
+    ['members', t('Members and offices')],
+    ['votes', t('Polls and proposals')],
+    ['other', t('Meetings, comments, tasks and servers')],
+  ] as const;
 
 /** Lists the lines of a topic in order of time. Of a long list, shows those that weigh most. */
 function Topic({ title, lines }: { title: string; lines: Api.ReportProcess['lines'] }) {
@@ -25,16 +27,19 @@ function Topic({ title, lines }: { title: string; lines: Api.ReportProcess['line
         {shown.map(({ text, acts, first, last }) => (
           <li>
             <bdi>{text}</bdi>
-            <br />
-            <span class="quiet small">
-              {acts > 1 && `${acts.toLocaleString('en')} acts, `}
-              {[...new Set([dateTime(first), dateTime(last)])].join(' to ')}
-            </span>
+            <small>
+              {acts > 1 && `${t({ one: '{count} act', other: '{count} acts' }, { count: acts })}, `}
+              {dateTime(first) === dateTime(last)
+                ? dateTime(first)
+                : t('{from} to {to}', { from: dateTime(first), to: dateTime(last) })}
+            </small>
           </li>
         ))}
       </ul>
       {lines.length > SHOWN_MOST && (
-        <p class="quiet">and {lines.length - SHOWN_MOST} more, in the CSV file below</p>
+        <p class="soft">
+          {t('and {count} more, in the CSV file', { count: lines.length - SHOWN_MOST })}
+        </p>
       )}
     </>
   );
@@ -44,23 +49,25 @@ export function Process({ process }: { process: Api.ReportProcess }) {
   const { lines, has_events, has_repairs, archived } = process;
   const whole = has_events && archived === 0;
   return (
-    <Section title="Process">
+    <Section title={t('Process')}>
       {whole && lines.length === 0 && (
         <Empty>
-          {has_repairs ? 'Nobody acted by hand' : 'No act by hand was found'}, and no rule, member
-          or office changed.
+          {has_repairs
+            ? t('Nobody acted by hand, and no rule, member or office changed.')
+            : t('No act by hand was found, and no rule, member or office changed.')}
         </Empty>
       )}
-      {TOPICS.map(([topic, title]) => (
+      {topics().map(([topic, title]) => (
         <Topic title={title} lines={lines.filter((line) => line.topic === topic)} />
       ))}
       {!whole && (
-        <p class="note warn">Acts may be missing, because a part of the log is too old to read.</p>
+        <p class="note warn">
+          {t('Acts may be missing, because a part of the log is too old to read.')}
+        </p>
       )}
       {!has_repairs && (
-        <p class="quiet">
-          Before state machine version 5, reports lack changes of the signers by hand, entries that
-          were set aside, and all restores but the last.
+        <p class="soft">
+          {t('Until our servers are upgraded, reports can lack repairs of our records.')}
         </p>
       )}
     </Section>

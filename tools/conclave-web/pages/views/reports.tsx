@@ -4,39 +4,55 @@ import { useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { get, pathOf, Problem } from '../lib/api.ts';
+import { locale, t, tx } from '../lib/language.tsx';
 import { kindOf, periodAt, periodBeside, titleOf } from '../lib/period.ts';
 import { navigate } from '../lib/router.ts';
 import { saveAnswer, saveTable } from '../lib/save.ts';
-import { dateOf, dateTime, lengthOf, TimeIn, timeZone, zoneOffset } from '../lib/time.tsx';
-import { Action, Empty, Field, Figures, Heading, Loaded, Section, Table } from '../parts/parts.tsx';
+import { dateRange, fullTime, lengthOf, Time, timeZone, zoneOffset } from '../lib/time.tsx';
+import { percentText } from '../parts/chart.tsx';
+import { Icon } from '../parts/icon.tsx';
+import {
+  Action,
+  Empty,
+  Field,
+  Figures,
+  Heading,
+  Item,
+  Loaded,
+  Section,
+  Table,
+  Tabs,
+} from '../parts/parts.tsx';
+import { Name } from '../parts/person.tsx';
 import { ActivityChart, AgreementChart, DurationChart, TurnoutChart } from './report_charts.tsx';
 import { Decided } from './report_decided.tsx';
 import { Process } from './report_process.tsx';
 
 const SHOWN_MOST = 20;
-const MEASURES: Record<string, string> = {
-  decisions: 'Decisions',
-  passed: 'Passed',
-  turnout: 'Turnout',
-  time_to_decision: 'Median time to decide',
-  proposals: 'New proposals',
-  comments: 'Comments',
-  participants: 'People who took part',
-  reasons: 'Ballots with a reason',
-};
-const SPANS = [
-  ['week', 'Week'],
-  ['month', 'Month'],
-  ['quarter', 'Quarter'],
-] as const;
+const measureNames = (): Record<string, string> => ({
+  decisions: t('Decisions'),
+  passed: t('Passed'),
+  turnout: t('Turnout'),
+  time_to_decision: t('Median time to decide'),
+  proposals: t('New proposals'),
+  comments: t('Comments'),
+  participants: t('People who took part'),
+  reasons: t('Ballots with a reason'),
+});
+const spans = () =>
+  [
+    ['week', t('Week')],
+    ['month', t('Month')],
+    ['quarter', t('Quarter')],
+  ] as const;
 
 function measured(value: number | null, unit: string) {
   if (value === null) return '–';
   return unit === 'ms'
     ? lengthOf(value)
     : unit === 'percent'
-      ? `${value} %`
-      : value.toLocaleString('en');
+      ? percentText(value)
+      : value.toLocaleString(locale);
 }
 
 const addressOf = (period: string) => `/reports?period=${encodeURIComponent(period)}`;
@@ -50,42 +66,53 @@ function Periods({ period, now }: { period: string; now: number }) {
     event.preventDefault();
     const { from, to } = Object.fromEntries(new FormData(event.currentTarget));
     const problem =
-      !from || !to ? 'Choose both days.' : from > to ? 'The first day is after the last one.' : '';
+      !from || !to
+        ? t('Choose both days.')
+        : from > to
+          ? t('The first day is after the last one.')
+          : '';
     setWrong(problem);
     if (!problem) navigate(addressOf(from === to ? String(from) : `${from}..${to}`));
   };
   return (
-    <nav class="periods" aria-label="Period">
-      <div class="row">
-        {SPANS.map(([each, name]) => (
-          <a
-            class="button"
-            href={addressOf(periodAt(each, now))}
-            aria-current={each === kind ? 'true' : undefined}
-          >
-            {name}
-          </a>
-        ))}
+    <div class="periods">
+      <div class="row spread">
+        <Tabs
+          label={t('Period')}
+          items={spans().map(([each, text]) => ({
+            href: addressOf(periodAt(each, now)),
+            text,
+            current: each === kind,
+          }))}
+        />
+        {kind && before && after && (
+          <div class="row">
+            <a class="button" href={addressOf(before)}>
+              <Icon name="back" />
+              {titleOf(before)}
+            </a>
+            {after <= periodAt(kind, now) && (
+              <a class="button" href={addressOf(after)}>
+                {titleOf(after)}
+                <Icon name="next" />
+              </a>
+            )}
+          </div>
+        )}
       </div>
-      {kind && before && after && (
-        <div class="row">
-          <a href={addressOf(before)}>← {titleOf(before)}</a>
-          {after <= periodAt(kind, now) && <a href={addressOf(after)}>{titleOf(after)} →</a>}
-        </div>
-      )}
       <details>
-        <summary>Other days</summary>
+        <summary>{t('Other days')}</summary>
         <form class="row days" onSubmit={choose} noValidate>
-          <Field label="First day">
+          <Field label={t('First day')}>
             {(attributes) => <input type="date" name="from" {...attributes} />}
           </Field>
-          <Field label="Last day" wrong={wrong}>
+          <Field label={t('Last day')} wrong={wrong}>
             {(attributes) => <input type="date" name="to" {...attributes} />}
           </Field>
-          <button>Show</button>
+          <button>{t('Show')}</button>
         </form>
       </details>
-    </nav>
+    </div>
   );
 }
 
@@ -143,15 +170,15 @@ function Downloads({ report, period }: { report: Api.Report; period: string }) {
     );
   return (
     <div class="screen-only">
-      <Section title="Take it with you">
+      <Section title={t('Take it with you')}>
         <div class="row">
-          <Action run={file('html', 'html')}>HTML page</Action>
-          <Action run={file('markdown', 'md')}>Markdown</Action>
-          <Action run={decisions}>Decisions as CSV</Action>
-          <Action run={people}>People as CSV</Action>
-          <Action run={acts}>Acts as CSV</Action>
+          <Action run={file('html', 'html')}>{t('HTML page')}</Action>
+          <Action run={file('markdown', 'md')}>{t('Markdown')}</Action>
+          <Action run={decisions}>{t('Decisions as CSV')}</Action>
+          <Action run={people}>{t('People as CSV')}</Action>
+          <Action run={acts}>{t('Acts as CSV')}</Action>
           <button type="button" onClick={() => print()}>
-            Print
+            {t('Print')}
           </button>
         </div>
       </Section>
@@ -159,11 +186,17 @@ function Downloads({ report, period }: { report: Api.Report; period: string }) {
   );
 }
 
-/** Returns how many members will probably vote, or '' if there is no forecast. */
-function expectedWords({ expected }: Api.ReportPoll) {
-  if (!expected) return '';
-  const { from, to } = expected;
-  return `, ${from === to ? to : `${from} to ${to}`} expected`;
+/** Says how many members have voted, and how many probably will. */
+function turnoutWords({ voted, of, expected, straw }: Api.ReportPoll) {
+  const range =
+    expected &&
+    (expected.from === expected.to
+      ? expected.to
+      : t('{from} to {to}', { from: expected.from, to: expected.to }));
+  const turnout = expected
+    ? t('{count} of {roll} voted, {range} expected', { count: voted, roll: of, range: range ?? '' })
+    : t('{count} of {roll} voted', { count: voted, roll: of });
+  return straw ? `${turnout} · ${t('Straw poll')}` : turnout;
 }
 
 /** Lists the open polls and proposals, and late items. */
@@ -173,9 +206,7 @@ function Open({ open, late }: { open: Api.Report['open']; late: Api.Report['task
       href: `/${pathOf('polls', poll.id)}`,
       title: poll.title,
       due: poll.closes,
-      text:
-        `${poll.voted} of ${poll.of} voted${expectedWords(poll)}` +
-        (poll.straw ? ', straw poll' : ''),
+      text: turnoutWords(poll),
     })),
     ...open.proposals
       .filter(({ stage, passed, stuck }) => stage !== 'voting' || passed || stuck)
@@ -189,30 +220,24 @@ function Open({ open, late }: { open: Api.Report['open']; late: Api.Report['task
       href: '/tasks',
       title: task.title,
       due: task.due,
-      text: `task of ${task.owner}`,
+      text: tx('A task of {name}', { name: <Name id={task.owner} /> }),
     })),
   ];
   items.sort((a, b) => (a.due || Infinity) - (b.due || Infinity));
   return (
-    <Section title="On its way now">
-      {items.length === 0 && <Empty>Nothing is open.</Empty>}
+    <Section title={t('On its way now')}>
+      {items.length === 0 && <Empty>{t('Nothing is open.')}</Empty>}
       <ul class="list">
         {items.slice(0, SHOWN_MOST).map(({ href, title, due, text }) => (
-          <li class="row spread">
-            <span>
-              <a href={href}>{title}</a>
-              <br />
-              <span class="quiet small">{text}</span>
-            </span>
-            {due > 0 && (
-              <span class="small">
-                <TimeIn id="time.due" at={due} />
-              </span>
-            )}
-          </li>
+          <Item href={href} title={title}>
+            {text}
+            {due > 0 && <> · {tx('Due {time}', { time: <Time at={due} /> })}</>}
+          </Item>
         ))}
       </ul>
-      {items.length > SHOWN_MOST && <p class="quiet">and {items.length - SHOWN_MOST} more</p>}
+      {items.length > SHOWN_MOST && (
+        <p class="soft">{t('and {count} more', { count: items.length - SHOWN_MOST })}</p>
+      )}
     </Section>
   );
 }
@@ -230,27 +255,27 @@ function People({ people }: { people: Api.ReportPerson[] }) {
   );
   const number = (name: string) => ({ name, number: true });
   return (
-    <Section title="Who took part">
+    <Section title={t('Who took part')}>
       {people.length === 0 ? (
-        <Empty>Nobody did anything in this time.</Empty>
+        <Empty>{t('Nobody did anything in this time.')}</Empty>
       ) : (
         <>
           <Table
-            caption="Contributions of each member"
+            caption={t('Contributions of each member')}
             columns={[
-              'Member',
-              number('Votes'),
-              number('Reasons'),
-              number('Comments'),
-              number('Reviews'),
-              number('Proposals'),
-              number('Tasks'),
+              t('Member'),
+              number(t('Votes')),
+              number(t('Reasons')),
+              number(t('Comments')),
+              number(t('Reviews')),
+              number(t('Proposals')),
+              number(t('Tasks')),
             ]}
             rows={sorted
               .slice(0, SHOWN_MOST)
               .map((person) => [
-                <a href={`/${pathOf('members', person.id)}`}>{person.name || person.id}</a>,
-                `${person.ballots} of ${person.of}`,
+                <Name id={person.id} link />,
+                t('{part} of {whole}', { part: person.ballots, whole: person.of }),
                 person.reasons,
                 person.comments,
                 person.reviews,
@@ -259,7 +284,9 @@ function People({ people }: { people: Api.ReportPerson[] }) {
               ])}
           />
           {people.length > SHOWN_MOST && (
-            <p class="quiet">and {people.length - SHOWN_MOST} more, in the CSV file</p>
+            <p class="soft">
+              {t('and {count} more, in the CSV file', { count: people.length - SHOWN_MOST })}
+            </p>
           )}
         </>
       )}
@@ -275,27 +302,29 @@ function Report({ report, period }: { report: Api.Report; period: string }) {
       {alerts.map((alert) => (
         <p class={`note ${alert.level === 'critical' ? 'bad' : 'warn'}`}>
           <span>
-            <b>{alert.level === 'critical' ? 'Urgent' : 'Look at this'}:</b> {alert.text}
+            <b>{alert.level === 'critical' ? t('Urgent') : t('Look at this')}:</b>{' '}
+            <bdi>{alert.text}</bdi>
           </span>
         </p>
       ))}
-      <Section title="In short">
+      <Section title={t('In short')}>
         <ul class="sentences">
           {summary.map((sentence) => (
-            <li>{sentence}</li>
+            <li dir="auto">{sentence}</li>
           ))}
         </ul>
       </Section>
       <Figures
         items={measures.map(({ name, unit, now, before }) => ({
-          name: MEASURES[name] ?? name,
+          name: measureNames()[name] ?? name,
           value: measured(now, unit),
-          note: before === null ? undefined : `before: ${measured(before, unit)}`,
+          note:
+            before === null ? undefined : t('before: {value}', { value: measured(before, unit) }),
         }))}
       />
       <Decided decided={decided} />
       <Process process={report.process} />
-      <Section title="In pictures">
+      <Section title={t('In pictures')}>
         <div class="charts">
           <TurnoutChart votes={votes} activity={activity} until={report.period.until} />
           <DurationChart votes={votes} />
@@ -308,9 +337,12 @@ function Report({ report, period }: { report: Api.Report; period: string }) {
         <Open open={open} late={tasks.items} />
       </div>
       <Downloads report={report} period={period} />
-      <p class="quiet small">
-        Made from the cluster's log up to {dateTime(report.log.time)}, entry {report.log.index}.
-        Days are those of the time zone {report.period.zone}.
+      <p class="small">
+        {t('Made from our records up to {time}, entry {index}.', {
+          time: fullTime(report.log.time),
+          index: report.log.index,
+        })}{' '}
+        {t('Days are those of the time zone {zone}.', { zone: report.period.zone ?? 'UTC' })}
       </p>
     </>
   );
@@ -330,15 +362,13 @@ const load = (period: string) =>
 export function Reports({ search }: { search: URLSearchParams }) {
   const period = search.get('period') || 'week';
   const report = useLoaded(`report ${period}`, () => load(period));
-  const since =
-    report.value &&
-    [...new Set([dateOf(report.value.period.since), dateOf(report.value.period.until - 1)])].join(
-      ' to ',
-    );
+  const since = report.value && dateRange(report.value.period.since, report.value.period.until - 1);
   const title = /^\d{4}-\d\d-\d\d/.test(period) && since ? since : titleOf(period);
   return (
     <>
-      <Heading title={`Report: ${title}`}>{since && since !== title ? since : ''}</Heading>
+      <Heading title={t('Report: {title}', { title })}>
+        {since && since !== title ? since : ''}
+      </Heading>
       <Periods key={period} period={period} now={Date.now()} />
       <Loaded from={report}>{(value) => <Report report={value} period={period} />}</Loaded>
     </>

@@ -1,10 +1,11 @@
 // The list of tasks: the reader's own, overdue ones, or all.
 import type * as Api from '../lib/answers.d.ts';
 import type { Params } from '../lib/api.ts';
+import { t } from '../lib/language.tsx';
 import { readList, usePages } from '../lib/pages.ts';
 import { useReader } from '../lib/reader.ts';
 import { saveTable } from '../lib/save.ts';
-import { Action, Empty, Heading, Loaded, Section } from '../parts/parts.tsx';
+import { Action, Empty, Heading, Loaded, Section, Tabs } from '../parts/parts.tsx';
 import { isOverdue, isUnfinished, TaskList } from '../parts/tasks.tsx';
 
 const EXPORT_MOST = 100_000;
@@ -13,9 +14,9 @@ export function AllTasks({ search }: { search: URLSearchParams }) {
   const reader = useReader();
   const show = search.get('show') ?? (reader.id ? 'mine' : 'open');
   const shown: [string, string, Params][] = [
-    ['mine', 'Mine', { owner: reader.id || undefined }],
-    ['open', 'Unfinished', { unfinished: true }],
-    ['all', 'All', {}],
+    ['mine', t('Mine'), { owner: reader.id || undefined }],
+    ['open', t('Unfinished'), { unfinished: true }],
+    ['all', t('All'), {}],
   ];
   const [, , params] = shown.find(([name]) => name === show) ?? shown[1];
   const { loaded, showMore } = usePages('tasks', params, 'place', (event) =>
@@ -41,31 +42,27 @@ export function AllTasks({ search }: { search: URLSearchParams }) {
   };
   const groups = (items: Api.Task[]) =>
     [
-      { title: 'Overdue', found: items.filter(isOverdue) },
-      { title: 'To do', found: items.filter((each) => isUnfinished(each) && !isOverdue(each)) },
-      { title: 'Finished', found: items.filter((each) => !isUnfinished(each)) },
+      { title: t('Overdue'), found: items.filter(isOverdue) },
+      { title: t('To do'), found: items.filter((each) => isUnfinished(each) && !isOverdue(each)) },
+      { title: t('Finished'), found: items.filter((each) => !isUnfinished(each)) },
     ].filter(({ found }) => found.length > 0);
   return (
     <>
-      <Heading title="Tasks">Who does what until when, to carry out what was decided.</Heading>
-      <nav class="row filters" aria-label="Which tasks">
-        {shown
+      <Heading title={t('Tasks')}>
+        {t('Who does what until when, to carry out what we decided.')}
+      </Heading>
+      <Tabs
+        label={t('Which tasks')}
+        items={shown
           .filter(([name]) => name !== 'mine' || reader.id)
-          .map(([name, title]) => (
-            <a href={`/tasks?show=${name}`} aria-current={name === show ? 'page' : undefined}>
-              {title}
-            </a>
-          ))}
-      </nav>
+          .map(([name, text]) => ({ href: `/tasks?show=${name}`, text, current: name === show }))}
+      />
       <Loaded from={loaded}>
         {({ items, more }) => (
           <>
             {items.length === 0 && (
-              <Section title="Nothing to do">
-                <Empty>
-                  There are no such tasks. They are added on the page of a proposal, a decision or a
-                  meeting.
-                </Empty>
+              <Section title={t('Nothing to do')}>
+                <Empty>{t('Tasks are added on the page of a proposal or a decision.')}</Empty>
               </Section>
             )}
             {groups(items).map(({ title, found }) => (
@@ -74,8 +71,8 @@ export function AllTasks({ search }: { search: URLSearchParams }) {
               </Section>
             ))}
             <div class="row">
-              {more && <button onClick={showMore}>Show more</button>}
-              {items.length > 0 && <Action run={save}>Save as a table (CSV)</Action>}
+              {more && <button onClick={showMore}>{t('Show more')}</button>}
+              {items.length > 0 && <Action run={save}>{t('Save as a table (CSV)')}</Action>}
             </div>
           </>
         )}

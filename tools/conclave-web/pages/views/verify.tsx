@@ -7,15 +7,18 @@ import type * as Api from '../lib/answers.d.ts';
 import { get } from '../lib/api.ts';
 import type { Given } from '../lib/entries.ts';
 import { canSign, keyOfText, keyText, useIdentity, type Identity } from '../lib/keys.ts';
+import { locale, t, tx } from '../lib/language.tsx';
 import { signedWords } from '../lib/option_entries.ts';
 import { useProblem } from '../lib/problem.ts';
 import { receiptFile, savedReceipts } from '../lib/receipts.ts';
 import { fromHex } from '../lib/sign.ts';
-import { Time } from '../lib/time.tsx';
+import { fullTime, Time } from '../lib/time.tsx';
 import { isSignedBy, verifyReceipt, type Proof } from '../lib/verify/receipt.ts';
 import { KeyNeeded } from '../lib/verify/signers.ts';
 import { IdInput } from '../parts/input.tsx';
-import { Failure, Loaded, Section } from '../parts/parts.tsx';
+import { Failure, Heading, Loaded, Section } from '../parts/parts.tsx';
+import { Name } from '../parts/person.tsx';
+import { Subject } from '../parts/subject.tsx';
 
 /**
  * Finds the key that signed the command. Returns "own" for the key in this browser, "cluster" for a
@@ -35,82 +38,103 @@ function ballotIn({ kind, body }: NonNullable<Proof['command']>) {
   return body as Api.BallotCastBody;
 }
 
-const Ballot = ({ answers }: { answers: Given[] }) => (
-  <ul class="list answers">
-    {answers.map(({ q, why, ...answer }) => (
-      <li>
-        <p class="row spread">
-          <span>{q}</span>
-          <strong>{signedWords(answer)}</strong>
-        </p>
-        {why && <div class="reason">{why}</div>}
-      </li>
-    ))}
-  </ul>
-);
+/** Shows the answers as they were signed. `poll` is given if this cluster has their titles. */
+function Ballot({ answers, poll }: { answers: Given[]; poll: string | null }) {
+  const questions = useAnswer(poll ? 'polls/{id}' : null, { id: poll ?? '' }).value?.questions;
+  return (
+    <ul class="list answers">
+      {answers.map(({ q, why, ...answer }) => (
+        <li>
+          <p class="row spread">
+            <bdi>{questions?.find(({ question }) => question === q)?.title ?? q}</bdi>
+            <strong>{signedWords(answer)}</strong>
+          </p>
+          {why && (
+            <div class="reason" dir="auto">
+              {why}
+            </div>
+          )}
+        </li>
+      ))}
+    </ul>
+  );
+}
 
 function Proven({ proof, signer }: { proof: Proof; signer: string }) {
   const { command, code, index, time, size, nodes, of, signedAt, cluster } = proof;
   const here = useAnswer('', {});
   const isHere = here.value?.cluster === cluster;
   const ballot = command && ballotIn(command);
+  // The ids of another cluster mean other people and polls here.
+  const name = command && (isHere ? <Name id={command.author} /> : command.author);
   const what = ballot
-    ? `the ballot of ${command.author} in the poll "${ballot.poll}"`
+    ? tx('The record has the ballot of {name} on {vote}, exactly as it was signed.', {
+        name,
+        vote: isHere ? <Subject on={`poll/${ballot.poll}`} /> : ballot.poll,
+      })
     : command
-      ? `the command ${command.kind} of ${command.author}`
-      : 'a command, of which the receipt has only the hash';
+      ? tx('The record has the command {kind} of {name}, exactly as it was signed.', {
+          name,
+          kind: command.kind,
+        })
+      : t('The record has a command, of which the receipt has only the hash.');
+  const signers = {
+    nodes: new Intl.ListFormat(locale).format(nodes.map(String)),
+    all: of,
+    time: <Time at={signedAt} />,
+  };
   return (
     <>
       <p class="note good">
-        <strong>Proven.</strong> The log has {what}, exactly as it was signed, and it was{' '}
-        {code === 'ok' ? 'accepted' : `refused (${code})`}.
+        <strong>{t('Proven.')}</strong> {what}{' '}
+        {code === 'ok' ? t('It was accepted.') : t('It was refused ({code}).', { code })}
       </p>
-      {ballot && <Ballot answers={ballot.answers} />}
-      <dl class="facts">
-        <dt>Decided</dt>
-        <dd>
-          <Time at={time} />, in log entry {index}
-        </dd>
-        <dt>Signed by</dt>
-        <dd>
-          nodes {nodes.join(' and ')} ({of} can sign), for a log of {String(size)} commands,{' '}
-          <Time at={signedAt} />
-        </dd>
-        <dt>Cluster</dt>
-        <dd>
-          <code class="id">{cluster}</code>
-          {here.value &&
-            (isHere ? ', the one of this page' : '. This is not the cluster of this page')}
-        </dd>
-        <dt>Voter's key</dt>
-        <dd>
+      {here.value && !isHere && (
+        <p class="note warn">{t('This is not the cluster of this page.')}</p>
+      )}
+      {ballot && <Ballot answers={ballot.answers} poll={isHere ? ballot.poll : null} />}
+      <p>
+        {
           {
-            {
-              own: 'The ballot was signed with the key in this browser.',
-              cluster:
-                `The signature is by a key that this cluster names ` +
-                `as that of ${command?.author}.`,
-              unknown: 'Whose key signed it is not known here.',
-            }[signer]
-          }
+            own: t('The ballot was signed with the key in this browser.'),
+            cluster: tx('The signature is by a key that this cluster names as that of {name}.', {
+              name,
+            }),
+            unknown: t('Whose key signed it is not known here.'),
+          }[signer]
+        }
+      </p>
+      <dl class="facts small">
+        <dt>{t('Recorded')}</dt>
+        <dd>
+          {t('{time}, as entry {index}', { time: fullTime(Number(time)), index: String(index) })}
+        </dd>
+        <dt>{t('Signed by')}</dt>
+        <dd>{tx('Servers {nodes} (of {all}), {time}', signers)}</dd>
+        <dt>{t('Commands on record')}</dt>
+        <dd>{size.toLocaleString(locale)}</dd>
+        <dt>{t('Cluster')}</dt>
+        <dd>
+          <code>{cluster}</code>
         </dd>
       </dl>
-      <h3>What this does not prove</h3>
-      <ul>
+      <h3>{t('What this does not prove')}</h3>
+      <ul class="sentences">
         <li>
-          That this is the right cluster: compare its id with the one that somebody you trust gave
-          you.
+          {t('That this is the right cluster: compare its id with one from somebody you trust.')}
         </li>
         <li>
-          That a later ballot has not replaced this one. The poll's page shows the ballot that
-          counts.
+          {t('That no later ballot replaced this one. The page of the vote shows which counts.')}
         </li>
         <li>
-          That this page is honest: whoever does not trust this server runs{' '}
-          <code>conclave verify</code> with the receipt's file.
+          {tx('That this page is honest. If you doubt it, check the file with {command}.', {
+            command: <code>conclave verify</code>,
+          })}
         </li>
         {proof.byChair && (
-          <li>That the signing nodes were chosen by a majority: one member appointed them.</li>
+          <li>
+            {t('That the signing nodes were chosen by a majority: one member appointed them.')}
+          </li>
         )}
       </ul>
     </>
@@ -124,19 +148,21 @@ function TrustedKey({ member, trust }: { member: string; trust: (key: Uint8Array
   return (
     <>
       <p class="note warn">
-        <strong>Not proven yet.</strong> The receipt says that {member} appointed the signing nodes,
-        but it cannot prove whose key that was. Name the key only if you know that {member} was a
-        chair, or held the power to manage the nodes.
+        <strong>{t('Not proven yet.')}</strong>{' '}
+        {tx('The receipt says that {name} appointed the signing nodes, but not with which key.', {
+          name: member,
+        })}{' '}
+        {tx('Name the key only if you know that {name} had the power to do so.', { name: member })}
       </p>
       <IdInput
-        label={`Public key of ${member}`}
-        help="It begins with ed25519:. Get it from somebody you trust, not with the receipt."
+        label={tx('Public key of {name}', { name: member })}
+        help={t('It begins with “ed25519:”. Get it from somebody you trust, not with the receipt.')}
         value={typed}
         change={setTyped}
       />
       <p>
         <button disabled={!key} onClick={() => key && trust(key)}>
-          Check with this key
+          {t('Check with this key')}
         </button>
       </p>
     </>
@@ -152,12 +178,14 @@ function Result({ text }: { text: string }) {
     return { proof, signer: await signerOf(proof, who) };
   });
   return (
-    <Section title="Result">
+    <Section title={t('Result')} card>
       <div role="status" class="stack">
         {checked.problem instanceof KeyNeeded ? (
           <>
             {trusted.length > 0 && (
-              <p class="note bad">The keys that you named are not enough, or one is wrong.</p>
+              <p class="note bad">
+                {t('The keys that you named are not enough, or one is wrong.')}
+              </p>
             )}
             <TrustedKey
               member={checked.problem.member}
@@ -166,8 +194,8 @@ function Result({ text }: { text: string }) {
           </>
         ) : checked.problem ? (
           <p class="note bad">
-            <strong>Not proven:</strong> {checked.problem.message}. The receipt was changed or is
-            incomplete, or its log contradicts what was signed.
+            <strong>{t('Not proven:')}</strong> <bdi lang="en">{checked.problem.message}.</bdi>{' '}
+            {t('The receipt was changed or is incomplete, or it contradicts what was signed.')}
           </p>
         ) : (
           <Loaded from={checked}>
@@ -186,18 +214,19 @@ function Saved({ choose }: { choose: (text: string) => void }) {
     <Loaded from={saved}>
       {(receipts) =>
         receipts.length > 0 && (
-          <Section title="Receipts in this browser">
+          <Section title={t('Receipts in this browser')}>
             <ul class="list">
               {receipts.map((receipt) => (
                 <li class="row spread" key={receipt.id}>
                   <span>
-                    {receipt.title}{' '}
-                    <span class="quiet small">
-                      {receipt.member}, <Time at={receipt.time} />
+                    <bdi>{receipt.title}</bdi>{' '}
+                    <span class="small">
+                      <Name id={receipt.member} />, <Time at={receipt.time} />
                     </span>
                   </span>
                   <button onClick={() => choose(receipt.text)}>
-                    Check<span class="hidden"> {receiptFile(receipt)}</span>
+                    {t('Check')}
+                    <span class="unseen"> {receiptFile(receipt)}</span>
                   </button>
                 </li>
               ))}
@@ -227,9 +256,11 @@ export function Verify({ search }: { search: URLSearchParams }) {
   if (!canSign())
     return (
       <>
-        <h1 tabindex={-1}>Check a receipt</h1>
+        <h1 tabindex={-1}>{t('Check a receipt')}</h1>
         <p class="note bad">
-          Browsers check signatures only on pages from an https address, or from this machine.
+          {t(
+            'Browsers check signatures only on pages from an https address, or from this machine.',
+          )}
         </p>
       </>
     );
@@ -239,21 +270,19 @@ export function Verify({ search }: { search: URLSearchParams }) {
   };
   return (
     <>
-      <h1 tabindex={-1}>Check a receipt</h1>
-      <p>
-        A receipt proves that a vote is in the log. It is checked here, in your browser, without
-        asking the cluster.
-      </p>
+      <Heading title={t('Check a receipt')}>
+        {t('A receipt proves that a vote is on the record. Your browser checks it itself.')}
+      </Heading>
       {problem && <Failure problem={problem} />}
       {text && <Result key={text} text={text} />}
       <Saved choose={setText} />
-      <Section title="Another receipt">
+      <Section title={t('Another receipt')}>
         <div class="field">
-          <label for="receipt-file">A file that ends with .tlog-proof</label>
+          <label for="receipt-file">{t('A file that ends with .tlog-proof')}</label>
           <input id="receipt-file" type="file" onChange={readFile} />
         </div>
         <div class="field">
-          <label for="receipt-text">Or its text</label>
+          <label for="receipt-text">{t('Or its text')}</label>
           <textarea
             id="receipt-text"
             class="id"
@@ -268,7 +297,7 @@ export function Verify({ search }: { search: URLSearchParams }) {
             disabled={pasted.trim() === ''}
             onClick={() => setText(`${pasted.trim()}\n`)}
           >
-            Check the text
+            {t('Check the text')}
           </button>
         </p>
       </Section>

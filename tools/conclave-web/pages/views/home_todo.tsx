@@ -1,0 +1,182 @@
+// The to-do list on Home. The most urgent vote comes first, as a card.
+import { useAnswer } from '../lib/answer.ts';
+import type * as Api from '../lib/answers.d.ts';
+import { t, tx } from '../lib/language.tsx';
+import type { ClusterEvent } from '../lib/live.ts';
+import { dayAndTime, fullTime, timeLeft } from '../lib/time.tsx';
+import { todoPage } from '../lib/todo.ts';
+import { capital } from '../lib/words.ts';
+import { Glyph, Icon, type IconName } from '../parts/icon.tsx';
+import { Badge, Item, Shortened } from '../parts/parts.tsx';
+import { Face, Faces, Name } from '../parts/person.tsx';
+import { Turnout } from '../parts/seats.tsx';
+import { Title } from '../parts/subject.tsx';
+
+const STEP = 10;
+const FACES = 3;
+const SOON_MS = 3 * 86_400_000;
+
+const ICONS: Record<string, IconName> = {
+  vote: 'vote',
+  quorum: 'pie',
+  task: 'task',
+  reassign: 'task',
+  plan: 'task',
+  review: 'eye',
+  discuss: 'comment',
+  revise: 'pencil',
+  report: 'pencil',
+  repeat: 'vote',
+  stuck: 'warning',
+  apply: 'people',
+  applicant: 'people',
+  join: 'people',
+  asks: 'people',
+  notices: 'bell',
+  meeting: 'calendar',
+  moved: 'calendar',
+  cancelled: 'calendar',
+  answered: 'comment',
+};
+
+function Due({ item: { kind, due } }: { item: Api.TodoItem }) {
+  const at = Number(due);
+  if (at === 0 || kind === 'moved' || kind === 'cancelled') return <Icon name="next" />;
+  const left = at - Date.now();
+  return (
+    <Badge tone={kind === 'meeting' || left > SOON_MS ? '' : left < 0 ? 'bad' : 'warn'}>
+      <time dateTime={new Date(at).toISOString()} title={fullTime(at)}>
+        {kind === 'meeting' ? dayAndTime(at) : timeLeft(at)}
+      </time>
+    </Badge>
+  );
+}
+
+function NextVote({ item }: { item: Api.TodoItem }) {
+  const { id, title, detail, words } = item;
+  const concerns = (event: ClusterEvent) => event.poll === id;
+  const poll = useAnswer('polls/{id}', { id }, concerns).value;
+  const ballots = useAnswer('polls/{poll}/ballots', { poll: id, limit: FACES }, concerns).value;
+  const voted = Number(poll?.voted ?? 0);
+  return (
+    <div class="card up ahead">
+      <div class="stack">
+        <div class="stack tight">
+          <div class="row">
+            <span class="eyebrow">
+              <Icon name="vote" />
+              {poll?.straw ? t('Straw poll') : t('Your vote')}
+            </span>
+            <Due item={item} />
+          </div>
+          <h2 class="question" id="next-vote">
+            <bdi>{title}</bdi>
+          </h2>
+          {detail && <small>{capital(words?.what ?? '')}</small>}
+        </div>
+        <div class="row wrap">
+          <a class="button main" href={todoPage(item)} aria-describedby="next-vote">
+            {t('Read and vote')}
+          </a>
+          {voted > 0 && <Faces ids={ballots?.items.map(({ member }) => member) ?? []} />}
+          {poll && (
+            <span class="small">
+              {voted === 0
+                ? t('Nobody has voted yet')
+                : t({ one: '{count} has voted', other: '{count} have voted' }, { count: voted })}
+            </span>
+          )}
+        </div>
+      </div>
+      {poll && <Turnout voted={voted} of={Number(poll.roll.heads)} />}
+    </div>
+  );
+}
+
+/** Shows an item that a comment has caused, with the comment's author. */
+function Addressed({ item }: { item: Api.TodoItem }) {
+  const author = useAnswer('comments/{comment}', { comment: item.id }).value?.author;
+  if (!author) return <Waiting item={item} />;
+  const name = <Name id={author} />;
+  const title =
+    item.kind === 'question'
+      ? tx('{name} asked you a question', { name })
+      : item.kind === 'concern'
+        ? tx('{name} raised a concern', { name })
+        : tx('{name} mentioned you', { name });
+  return (
+    <Item
+      lead={<Face id={author} />}
+      href={`${todoPage(item)}#comment-${item.id}`}
+      title={title}
+      end={<Due item={item} />}
+    >
+      <Title on={item.on} />
+    </Item>
+  );
+}
+
+/** Shows an item about a member who has lost access. `isOwn` if that is the reader. */
+function Recovery({ item, isOwn }: { item: Api.TodoItem; isOwn: boolean }) {
+  const name = <Name id={item.id} />;
+  const [title, advice] =
+    item.kind === 'recover'
+      ? [tx('{name} has lost access', { name }), t('Call them, and then confirm the request.')]
+      : isOwn
+        ? [t('Somebody is recovering your account'), t('If that is not you, stop it now.')]
+        : [
+            tx('{name} is getting access again', { name }),
+            t('If you doubt that they asked for it, tell them.'),
+          ];
+  return (
+    <Item
+      lead={<Glyph name="shield" tone={isOwn ? 'bad' : 'warn'} />}
+      href={isOwn ? '/lost/stop' : todoPage(item)}
+      title={title}
+      end={<Due item={item} />}
+    >
+      {advice}
+    </Item>
+  );
+}
+
+const Waiting = ({ item }: { item: Api.TodoItem }) => (
+  <Item
+    lead={
+      <Glyph
+        name={ICONS[item.kind] ?? 'shield'}
+        tone={item.kind === 'vote' ? 'good' : item.kind === 'stuck' ? 'warn' : ''}
+      />
+    }
+    href={todoPage(item)}
+    title={item.title || (item.words?.action ?? '')}
+    end={<Due item={item} />}
+  >
+    {capital(item.words?.what ?? '')}
+  </Item>
+);
+
+export function Todo({ items, member }: { items: Api.TodoItem[]; member: string }) {
+  const next = items.find(({ kind }) => kind === 'vote');
+  const others = items.filter((item) => item !== next);
+  return (
+    <>
+      {next && <NextVote item={next} />}
+      <Shortened items={others} step={STEP} more={t('Show more')}>
+        {(shown) => (
+          <ul class="list bare">
+            {shown.map((item) => {
+              const key = `${item.kind} ${item.id} ${item.on}`;
+              if (item.kind === 'recovery' || item.kind === 'recover')
+                return <Recovery key={key} item={item} isOwn={item.id === member} />;
+              const Row = ['question', 'concern', 'mention'].includes(item.kind)
+                ? Addressed
+                : Waiting;
+              return <Row key={key} item={item} />;
+            })}
+          </ul>
+        )}
+      </Shortened>
+    </>
+  );
+}

@@ -1,0 +1,230 @@
+// What happened at a meeting: the results of its votes, who took part, and its minutes.
+//
+// The cluster has no list of attendance. But every ballot and note is signed and has a time, so
+// those who cast or wrote one during the meeting are known to have taken part.
+import { useLoaded } from '../lib/answer.ts';
+import type * as Api from '../lib/answers.d.ts';
+import { get } from '../lib/api.ts';
+import { decisionsOf } from '../lib/decided.ts';
+import { useKept } from '../lib/kept.ts';
+import { locale, t } from '../lib/language.tsx';
+import type { ClusterEvent } from '../lib/live.ts';
+import { useNames } from '../lib/names.ts';
+import { readList } from '../lib/pages.ts';
+import { may, useReader } from '../lib/reader.ts';
+import { submitOnce } from '../lib/submit_once.ts';
+import { fullTime } from '../lib/time.tsx';
+import { Icon } from '../parts/icon.tsx';
+import { Input } from '../parts/input.tsx';
+import { DecisionItem, outcomeText } from '../parts/outcome.tsx';
+import { Action, Badge, Empty, Loaded, Section, Shortened } from '../parts/parts.tsx';
+import { Person } from '../parts/person.tsx';
+import { isSubject, Subject, titleOf } from '../parts/subject.tsx';
+
+const READ_MOST = 10_000;
+const PEOPLE_STEP = 50;
+/** Minutes name this many people, because they must fit into a comment. */
+const NAMED_MOST = 200;
+
+/** A topic of the agenda, with the vote that belongs to it. */
+type Topic = { topic: string; title: string; poll: string | null; decisions: Api.Decision[] };
+/** The time of an occurrence that has begun. */
+type Span = { since: number; until: number };
+
+async function loadTopic(topic: string): Promise<Topic> {
+  if (!isSubject(topic)) return { topic, title: topic, poll: null, decisions: [] };
+  const [kind, id, question] = topic.split('/');
+  const poll =
+    kind === 'proposal'
+      ? (await get('proposals/{id}', { id })).poll
+      : kind === 'meeting'
+        ? null
+        : id;
+  const [decisions = []] = await decisionsOf(poll ? [{ id: poll }] : []);
+  const isOwn = ({ tally }: Api.Decision) =>
+    kind === 'decision'
+      ? tally.question === question
+      : kind === 'poll' || tally.proposal === null || tally.proposal === id;
+  return { topic, title: await titleOf(topic), poll, decisions: decisions.filter(isOwn) };
+}
+
+const useTopics = ({ id, sequence, agenda }: Api.Meeting) =>
+  useLoaded(
+    `topics of ${id} ${sequence}`,
+    () => Promise.all(agenda.map(loadTopic)),
+    ({ type }) => type.startsWith('poll.'),
+  );
+
+/** Returns the running occurrence, or else the last one. Returns null if none has begun. */
+export function heldSpan({ at, next, previous, status, for_ms: length }: Api.Meeting): Span | null {
+  const hasBegun = (time?: string | null) => Boolean(time) && Number(time) <= Date.now();
+  const begun = [next, previous, status === 'called' && !next ? at : null].find(hasBegun);
+  return begun ? { since: Number(begun), until: Number(begun) + Number(length) } : null;
+}
+
+async function loadPresent(on: string, polls: string[], { since, until }: Span) {
+  const [notes, ...ballots] = await Promise.all([
+    readList('comments', { on, since }, 'comment', READ_MOST),
+    ...polls.map((poll) =>
+      readList('polls/{poll}/ballots', { poll, words: undefined }, 'member', READ_MOST),
+    ),
+  ]);
+  const isDuring = ({ time }: { time: string }) => Number(time) >= since && Number(time) < until;
+  return [
+    ...new Set([
+      ...notes.items.filter(isDuring).map(({ author }) => author),
+      ...ballots.flatMap(({ items }) => items.filter(isDuring).map(({ member }) => member)),
+    ]),
+  ];
+}
+
+export function Agenda({ meeting }: { meeting: Api.Meeting }) {
+  const topics = useTopics(meeting);
+  return (
+    <Section title={t('Agenda')}>
+      <Loaded from={topics}>
+        {(items) =>
+          items.length === 0 ? (
+            <Empty>{t('There is no agenda yet.')}</Empty>
+          ) : (
+            <ol class="topics">
+              {items.map(({ topic, title, poll, decisions }) => (
+                <li>
+                  {isSubject(topic) ? <Subject on={topic} title={title} /> : <bdi>{title}</bdi>}{' '}
+                  {poll && decisions.length === 0 && <Badge tone="good">{t('Vote open')}</Badge>}
+                  {decisions.length > 0 && (
+                    <ul class="list bare">
+                      {decisions.map((decision) => (
+                        <DecisionItem key={decision.id} decision={decision} />
+                      ))}
+                    </ul>
+                  )}
+                </li>
+              ))}
+            </ol>
+          )
+        }
+      </Loaded>
+    </Section>
+  );
+}
+
+/** Drafts minutes from the record. They are published as a note on the meeting. */
+function Minutes({
+  on,
+  span,
+  topics,
+  present,
+}: {
+  on: string;
+  span: Span;
+  topics: Topic[];
+  present: string[];
+}) {
+  const [text, setText] = useKept<string | null>(`minutes ${useReader().id} ${on}`, null);
+  const named = present.slice(0, NAMED_MOST);
+  const nameOf = useNames(named);
+  const draft = () =>
+    setText(
+      [
+        `## ${t('Minutes of {time}', { time: fullTime(span.since) })}`,
+        present.length > NAMED_MOST
+          ? t(
+              { one: '{count} member took part.', other: '{count} members took part.' },
+              { count: present.length },
+            )
+          : t('Took part: {names}', {
+              names: new Intl.ListFormat(locale).format(named.map(nameOf)),
+            }),
+        ...topics.flatMap(({ title, decisions }, i) => [
+          `### ${i + 1}. ${title}`,
+          ...decisions.map((decision) => `${decision.tally.title} – **${outcomeText(decision)}**`),
+        ]),
+      ].join('\n\n'),
+    );
+  if (text === null)
+    return (
+      <div>
+        <button type="button" onClick={draft}>
+          <Icon name="pencil" />
+          {t('Write the minutes')}
+        </button>
+      </div>
+    );
+  const publish = async () => {
+    await submitOnce('comment.add', { on, body: text });
+    setText(null);
+  };
+  return (
+    <div class="stack screen-only">
+      <Input
+        as="textarea"
+        label={t('Minutes')}
+        help={t('Add what was said, and who else was there. They appear among the notes.')}
+        value={text}
+        change={setText}
+      />
+      <div class="row top">
+        <Action kind="main" run={publish} disabled={text.trim() === ''}>
+          {t('Publish the minutes')}
+        </Action>
+        <button type="button" onClick={() => setText(null)}>
+          {t('Discard the draft')}
+        </button>
+      </div>
+    </div>
+  );
+}
+
+export function Attendance({ meeting, span }: { meeting: Api.Meeting; span: Span }) {
+  const reader = useReader();
+  const on = `meeting/${meeting.id}`;
+  const topics = useTopics(meeting).value;
+  const polls = [...new Set(topics?.flatMap(({ poll }) => poll ?? []))];
+  const isRunning = Date.now() < span.until;
+  const concerns = (event: ClusterEvent) =>
+    isRunning && (event.on === on || polls.includes(event.poll ?? ''));
+  const present = useLoaded(
+    topics ? `present ${on} ${span.since} ${polls.join()}` : null,
+    () => loadPresent(on, polls, span),
+    concerns,
+  );
+  return (
+    <Section title={t('Who took part')} aside={<span class="small">{fullTime(span.since)}</span>}>
+      <p class="small">
+        {t('These members wrote a note during the meeting, or voted on its agenda.')}
+      </p>
+      <Loaded from={present}>
+        {(ids) => (
+          <>
+            {ids.length === 0 && <Empty>{t('Nobody is recorded.')}</Empty>}
+            <Shortened items={ids} step={PEOPLE_STEP} more={t('Show more')}>
+              {(shown) => (
+                <ul class="row present">
+                  {shown.map((id) => (
+                    <li key={id}>
+                      <Person id={id} />
+                    </li>
+                  ))}
+                </ul>
+              )}
+            </Shortened>
+            {isRunning && reader.active && !ids.includes(reader.id) && (
+              <Action
+                kind="main"
+                run={() =>
+                  submitOnce('comment.add', { on, body: t('I am here.') }).then(present.reload)
+                }
+              >
+                {t('Note that I am here')}
+              </Action>
+            )}
+            {may(reader, 'meetings', meeting.group) && (
+              <Minutes on={on} span={span} topics={topics ?? []} present={ids} />
+            )}
+          </>
+        )}
+      </Loaded>
+    </Section>
+  );
+}
