@@ -165,6 +165,15 @@ enum conclave_code audit_fault_of(const struct audit_case *command, const char *
     return code;
 }
 
+/* Returns the key in the field `by` if that key signs this kind of command, and otherwise NULL. */
+static const uint8_t *named_key(const struct envelope *envelope)
+{
+    struct slice by = value_bytes(value_get(envelope->body, "by"));
+    return by.size == AUDIT_KEY_BYTES && audit_senders_of(envelope->kind) == AUDIT_SENDERS_NAMED_KEY
+               ? by.data
+               : NULL;
+}
+
 /* Checks the signature with the person's keys in force. A command without effect (refused, or a
  * repeated copy) may also be signed with a key that was replaced, removed or revoked. */
 static enum conclave_code check_signature(struct audit_case *command,
@@ -174,10 +183,8 @@ static enum conclave_code check_signature(struct audit_case *command,
         return audit_fault_of(command,
                               "a command was accepted whose author's key had been revoked");
     }
-    struct slice by = value_bytes(value_get(command->envelope->body, "by"));
-    if (by.size == AUDIT_KEY_BYTES &&
-        audit_senders_of(command->envelope->kind) == AUDIT_SENDERS_NAMED_KEY) {
-        return audit_check_named_key(command, by.data);
+    if (named_key(command->envelope) != NULL) {
+        return audit_check_named_key(command, named_key(command->envelope));
     }
     bool rotates = slice_is_text(command->envelope->kind, "member.rotate-key");
     return audit_check_signature(command->audit, command->position, command->envelope, person,
@@ -296,6 +303,9 @@ static enum conclave_code process_envelope(struct audit_case *command)
     if (ok && !ours) {
         return audit_fault_of(command,
                               "a command that was signed for another cluster was accepted");
+    }
+    if (ok && command->author == NULL && audit->proof_only && named_key(envelope) != NULL) {
+        return audit_check_named_key(command, named_key(envelope)); /* an invitee has no keys */
     }
     if (ok && command->author == NULL) {
         return audit_fault_of(command, "a command was accepted whose author is not a member");
