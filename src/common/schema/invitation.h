@@ -28,7 +28,7 @@
     C(member_confirm, MEMBER_CONFIRM, "member.confirm", STATE_VERSION_5, CHAIRS, \
       .summary = "Confirm a join that waits", \
       .details = "Needs the same power as the invitation, and another officer than the inviter.", \
-      .example = "{'id': 'mira', 'key': 'hex:00'}", .done = "{id} has joined") \
+      .example = "{'id': 'mira', 'key': 'hex:00'}") \
     C(member_dispute, MEMBER_DISPUTE, "member.dispute", STATE_VERSION_5, NAMED_KEY, \
       .summary = "Report that somebody else has used your invitation", \
       .details = "Once for each link of an invitation that was used or replaced, or has expired. " \

@@ -151,9 +151,10 @@ static enum conclave_code must_wait(struct machine_context *context, const struc
     enum conclave_code code = joining_load(context->transaction, &joining);
     *waits = joining.confirm || invitation->strict ||
              (invitation->by_register && member->status != MEMBER_APPLICANT);
-    if (code == CONCLAVE_OK) {
-        code = holds_office(context->transaction, &member->classes, waits);
+    if (code != CONCLAVE_OK || MUTANT(office_joins_at_once)) {
+        return code;
     }
+    code = holds_office(context->transaction, &member->classes, waits);
     return code == CONCLAVE_OK ? holds_office(context->transaction, &member->roles, waits) : code;
 }
 
@@ -243,7 +244,7 @@ static enum conclave_code check_confirmer(struct machine_context *context,
         memcmp(invitation->device, key.data, MEMBER_KEY_BYTES) != 0) {
         return refuse(context, REFUSAL_JOIN_NOT_WAITING, .member = member->id);
     }
-    if (invitation->inviter == command->author) {
+    if (invitation->inviter == command->author && !MUTANT(inviter_confirms)) {
         return refuse(context, REFUSAL_JOIN_OWN_INVITATION, .member = member->id);
     }
     return member_contributes(member) ? CONCLAVE_OK : refuse_status(context, member);

@@ -5,6 +5,7 @@
 #include "common/schema/session.h"
 #include "governance/cluster/cluster.h"
 #include "governance/member/member_key.h"
+#include "governance/member/member_table.h"
 #include "governance/poll/poll.h"
 #include "governance/poll/roll.h"
 #include "governance/state/head.h"
@@ -150,12 +151,29 @@ static enum conclave_code write_poll(const struct query *query, const struct who
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
+/* Before state machine version 4 there is no table of members, so all of them count. */
+static enum conclave_code count_active(struct kv_transaction *transaction, uint32_t *count)
+{
+    struct machine_head head;
+    struct member_rows rows;
+    enum conclave_code code = head_load(transaction, &head);
+    *count = code == CONCLAVE_OK ? head.members : 0;
+    for (uint32_t place = 0; code == CONCLAVE_OK &&
+                             (code = member_table_read(transaction, place, &rows)) == CONCLAVE_OK;
+         place++) {
+        for (uint32_t i = 0; i < rows.count; i++) {
+            *count -= rows.rows[i].active ? 0u : 1u;
+        }
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
 static enum conclave_code write_answer(const struct query *query, const struct whose *whose,
                                        const struct cluster_record *cluster, uint64_t now_ms)
 {
-    struct machine_head head;
+    uint32_t members;
     struct member member;
-    enum conclave_code code = head_load(query->transaction, &head);
+    enum conclave_code code = count_active(query->transaction, &members);
     if (code == CONCLAVE_OK) {
         code = member_load(query->transaction, whose->member, &member);
     }
@@ -172,7 +190,7 @@ static enum conclave_code write_answer(const struct query *query, const struct w
     pair_text(answer, "status", member_status_name(member.status));
     pair_bool(answer, "joined", member_has_joined(&member));
     pair_string(answer, "assembly", cluster->name);
-    pair_u64(answer, "members", head.members);
+    pair_u64(answer, "members", members);
     code = write_inviter(query, whose->inviter);
     pair_time_or_nil(answer, "until", whose->until_ms);
     pair_time_or_nil(answer, "since", whose->since_ms);

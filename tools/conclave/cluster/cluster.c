@@ -36,6 +36,8 @@ static int run_show(struct cli *cli)
     output_field(output, "ballot checks",
                  answer_is(cluster, "ballot_checks", "every_node") ? "every node"
                                                                    : "receiver only");
+    output_field(output, "joins",
+                 answer_has(cluster, "confirm_joins") ? "a second officer confirms them" : "");
     output_field(output, "archive", cluster_archive_text(cluster));
     for (size_t i = 0; i < sizeof counted / sizeof counted[0]; i++) {
         output_field(output, counted[i], answer_text(answer_at(cluster, "counts"), counted[i]));
@@ -56,7 +58,8 @@ static int parse_auto_replace(struct cli *cli, const char *text, uint64_t *secon
 }
 
 static const char *describe_changes(struct scope *scope, const char *reads,
-                                    const char *auto_replace, const char *ballot_checks)
+                                    const char *auto_replace, const char *ballot_checks,
+                                    const char *confirm_joins)
 {
     struct builder changes = builder_begin(scope);
     if (reads != NULL) {
@@ -79,6 +82,12 @@ static const char *describe_changes(struct scope *scope, const char *reads,
                 ? "only the node that receives a ballot checks its signature now, so a single "
                   "node can forge ballots"
                 : "every node checks the signatures of ballots now");
+    }
+    if (confirm_joins != NULL) {
+        builder_add_item(&changes, "; ",
+                         strcmp(confirm_joins, "on") == 0
+                             ? "a second officer must confirm each join now"
+                             : "joins with new links need no confirmation now");
     }
     return changes.text;
 }
@@ -108,28 +117,44 @@ static int check_ballot_checks(struct cli *cli, const char *text)
                : cli_usage(cli, "--ballot-checks %s: not every_node or receiver", text);
 }
 
+static int check_confirm_joins(struct cli *cli, const char *text)
+{
+    return strcmp(text, "on") == 0 || strcmp(text, "off") == 0
+               ? check_rules(cli, "--confirm-joins", STATE_VERSION_5)
+               : cli_usage(cli, "--confirm-joins %s: not on or off", text);
+}
+
 static int run_set(struct cli *cli)
 {
     const char *reads = args_text(&cli->args, "reads");
     const char *auto_replace = args_text(&cli->args, "auto-replace");
     const char *ballot_checks = args_text(&cli->args, "ballot-checks");
+    const char *joins = args_text(&cli->args, "confirm-joins");
     uint64_t seconds = 0;
-    if (reads == NULL && auto_replace == NULL && ballot_checks == NULL) {
-        return cli_usage(cli, "nothing to change: give --reads, --auto-replace or --ballot-checks");
+    if (reads == NULL && auto_replace == NULL && ballot_checks == NULL && joins == NULL) {
+        return cli_usage(
+            cli,
+            "nothing to change: give --reads, --auto-replace, --ballot-checks or --confirm-joins");
     }
     int status = auto_replace == NULL ? 0 : parse_auto_replace(cli, auto_replace, &seconds);
     if (status == 0 && ballot_checks != NULL) {
         status = check_ballot_checks(cli, ballot_checks);
     }
+    if (status == 0 && joins != NULL) {
+        status = check_confirm_joins(cli, joins);
+    }
     if (status != 0) {
         return status;
     }
-    struct answer reply =
-        cli_submit(cli, "cluster.set",
-                   PARAMS(param_text("reads", reads),
-                          param_if(auto_replace != NULL, param_number("auto_replace_s", seconds)),
-                          param_text("ballot_checks", ballot_checks)));
-    return cli_done(cli, reply, describe_changes(&cli->scope, reads, auto_replace, ballot_checks));
+    struct answer reply = cli_submit(
+        cli, "cluster.set",
+        PARAMS(param_text("reads", reads),
+               param_if(auto_replace != NULL, param_number("auto_replace_s", seconds)),
+               param_text("ballot_checks", ballot_checks),
+               param_if(joins != NULL,
+                        param_flag("confirm_joins", joins != NULL && strcmp(joins, "on") == 0))));
+    return cli_done(cli, reply,
+                    describe_changes(&cli->scope, reads, auto_replace, ballot_checks, joins));
 }
 
 static int run_archive(struct cli *cli)
@@ -176,6 +201,9 @@ static const struct args_option set_options[] = {
     {.name = "ballot-checks",
      .argument = "WHO",
      .help = "Which nodes check the signature of a ballot: every_node, or only its receiver"},
+    {.name = "confirm-joins",
+     .argument = "WHEN",
+     .help = "on: a second officer must confirm each join of an invited member; or off"},
     ARGS_END};
 
 static const struct command cluster_commands[] = {
@@ -326,8 +354,8 @@ static const struct command cluster_commands[] = {
      .options = cluster_describe_options,
      .run = cluster_run_describe},
     {.verb = "set",
-     .summary = "Change reads, ballot checks and automatic replacement (chair, or power nodes)",
-     .usage = "[--reads WHO] [--auto-replace TIME] [--ballot-checks WHO]",
+     .summary = "Change the settings of the cluster (chair, or power nodes)",
+     .usage = "[--reads WHO] [--auto-replace TIME] [--ballot-checks WHO] [--confirm-joins WHEN]",
      .details = "Commands need a signature in any case. If only members may read, the command line "
                 "proves your identity with your key. With --auto-replace, a standby that has "
                 "caught up replaces a voter that the leader could not reach for that long. If the "

@@ -104,14 +104,13 @@ _conclave() {
     mcp) options+=" --read-only --polls --confirm --rate --model-version" ;;
     invite) options+=" --name --id --mail --kind --status --for --site --again --check" ;;
     join) options+=" --name --device --dispute --passphrase" ;;
-    member) words="admit update clean-up rotate-key rename revoke confirm list show" ;;
+    member) words="admit update confirm clean-up rotate-key rename revoke list show" ;;
     member/admit) options+=" --public-key --kind --status --file --make-keys --check --name --model --weight --group --class --role" ;;
     member/update) options+=" --status --kind --reason --add-group --remove-group --no-classes --no-roles --add-class --remove-class --add-role --remove-role --name --model --weight --group --class --role" ;;
     member/clean-up) options+=" --since --reason --check" ;;
     member/rotate-key) options+=" --new-key" ;;
     member/revoke) options+=" --reason" ;;
-    member/confirm) options+=" --key" ;;
-    member/list) options+=" --limit --after" ;;
+    member/list) options+=" --invited --limit --after" ;;
     group) words="add remove resign list show holders" ;;
     group/add) options+=" --reason" ;;
     group/remove) options+=" --all --reason" ;;
@@ -143,7 +142,7 @@ _conclave() {
     cluster/time) options+=" --yes" ;;
     cluster/archive) options+=" --before" ;;
     cluster/describe) options+=" --name --logo --no-logo" ;;
-    cluster/set) options+=" --reads --auto-replace --ballot-checks" ;;
+    cluster/set) options+=" --reads --auto-replace --ballot-checks --confirm-joins" ;;
     cluster/set-aside) options+=" --part" ;;
     init) options+=" --name --chair --chair-name --node --tls --out --reads --passphrase" ;;
     certs) words="ca node client renew rotate retire list show" ;;

@@ -52,8 +52,8 @@ const char *letters_code(struct scope *scope, const uint8_t secret[LETTERS_SECRE
     return text;
 }
 
-/* Returns NULL, or what is wrong with the characters of a code. */
-static const char *read_letters(const char *text, uint8_t code[CODE_BYTES])
+/* Reads `count` characters. Returns NULL, or what is wrong with them as those of a code. */
+static const char *read_letters(const char *text, size_t count, uint8_t code[CODE_BYTES])
 {
     size_t bit = 0;
     for (; *text != '\0'; text++) {
@@ -66,7 +66,7 @@ static const char *read_letters(const char *text, uint8_t code[CODE_BYTES])
         if (found == NULL) {
             return "it has a character that no code has";
         }
-        if (bit == (size_t)CODE_LETTERS * LETTER_BITS) {
+        if (bit == count * LETTER_BITS) {
             return "it has more than 28 characters";
         }
         for (unsigned left = LETTER_BITS; left > 0; left--, bit++) {
@@ -74,14 +74,14 @@ static const char *read_letters(const char *text, uint8_t code[CODE_BYTES])
             code[bit / 8u] |= (uint8_t)(value << (7u - bit % 8u));
         }
     }
-    return bit < (size_t)CODE_LETTERS * LETTER_BITS ? "it has fewer than 28 characters" : NULL;
+    return bit < count * LETTER_BITS ? "it has fewer than 28 characters" : NULL;
 }
 
 const char *letters_read_code(const char *text, uint8_t secret[LETTERS_SECRET_BYTES])
 {
     uint8_t typed[CODE_BYTES] = {0};
     uint8_t right[CODE_BYTES];
-    const char *fault = read_letters(text, typed);
+    const char *fault = read_letters(text, CODE_LETTERS, typed);
     add_check_bits(typed, right);
     if (fault == NULL && memcmp(typed, right, CODE_BYTES) != 0) {
         fault = "it has a typing error";
@@ -97,6 +97,15 @@ const char *letters_check(struct scope *scope, const uint8_t key[AUTH_PUBLIC_KEY
     uint8_t digest[AUTH_SHA256_BYTES];
     auth_sha256(slice_of(key, AUTH_PUBLIC_KEY_BYTES), digest);
     return in_groups(scope, digest, CHECK_LETTERS);
+}
+
+bool letters_match(const char *text, const uint8_t key[AUTH_PUBLIC_KEY_BYTES])
+{
+    uint8_t typed[CODE_BYTES] = {0};
+    uint8_t digest[AUTH_SHA256_BYTES];
+    auth_sha256(slice_of(key, AUTH_PUBLIC_KEY_BYTES), digest);
+    return read_letters(text, CHECK_LETTERS, typed) == NULL &&
+           memcmp(typed, digest, CHECK_LETTERS * LETTER_BITS / 8u) == 0;
 }
 
 const char *letters_new_id(struct scope *scope)

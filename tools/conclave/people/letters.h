@@ -17,6 +17,9 @@ const char *letters_read_code(const char *text, uint8_t secret[LETTERS_SECRET_BY
 /* Returns the first 80 bits of a public key's hash, as four groups of four characters. */
 const char *letters_check(struct scope *scope, const uint8_t key[AUTH_PUBLIC_KEY_BYTES]);
 
+/* Returns true if `text` has the check letters of the key. It is read like a code. */
+bool letters_match(const char *text, const uint8_t key[AUTH_PUBLIC_KEY_BYTES]);
+
 /* Returns a random id for a member. */
 const char *letters_new_id(struct scope *scope);
 

@@ -5,12 +5,14 @@
 #include "client/constitution/effect_preview.h"
 #include "client/words/group.h"
 #include "common/base/state_version.h"
+#include "common/json/convert.h"
 #include "frame/commands.h"
 #include "frame/listing.h"
 #include "frame/member_id.h"
 #include "frame/session.h"
 #include "frame/warnings.h"
 #include "people/key.h"
+#include "people/letters.h"
 #include "people/member_clean_up.h"
 #include "people/member_key.h"
 #include "people/member_list.h"
@@ -304,6 +306,39 @@ static int run_update(struct cli *cli)
                     scope_format(&cli->scope, "updated %s", id));
 }
 
+/* The officer types the letters that the invitee reads out. No command shows those of the waiting
+ * key, because an officer who copied them would confirm a thief. */
+static int run_confirm(struct cli *cli)
+{
+    uint8_t key[AUTH_PUBLIC_KEY_BYTES];
+    struct answer member = ask_member(cli);
+    if (member.json == NULL) {
+        return cli->status;
+    }
+    const char *id = answer_text(member, "id");
+    if (!convert_hex_parse(answer_text(member, "invitation.waiting"), key, sizeof key)) {
+        return cli_error(cli, CONCLAVE_WRONG_STAGE, "`conclave todo` lists the joins that wait",
+                         "no join of %s waits for confirmation", id);
+    }
+    if (!letters_match(args_word(&cli->args, 1), key)) {
+        return cli_error(cli, CONCLAVE_BAD_VALUE,
+                         "ask for the letters again. If they still differ, somebody else has used "
+                         "the link: invite the member again",
+                         "these are not the 16 check letters of the key that waits");
+    }
+    struct answer reply =
+        cli_submit(cli, "member.confirm",
+                   PARAMS(param_text("id", id), param_bytes("key", slice_of(key, sizeof key))));
+    return cli_done(cli, reply, scope_format(&cli->scope, "%s has joined", id));
+}
+
+static const char *status_text(struct answer member, void *context)
+{
+    (void)context;
+    return answer_format(member,
+                         answer_has(member, "invitation") ? "{status}, invited" : "{status}");
+}
+
 static enum output_style status_style(struct answer member)
 {
     bool is_pending = answer_is(member, "status", "suspended") ||
@@ -318,7 +353,7 @@ static const struct listing_column columns[] = {
     {"NAME", OUTPUT_SHRINK, "{name}"},
     {"KIND", OUTPUT_LEFT, "{kind}"},
     {"WEIGHT", OUTPUT_RIGHT, "{weight}"},
-    {"STATUS", OUTPUT_LEFT, "{status}", .style = status_style},
+    {"STATUS", OUTPUT_LEFT, .text = status_text, .style = status_style},
     {"GROUPS", OUTPUT_WRAP, .text = member_words_groups},
     {NULL},
 };
@@ -337,7 +372,9 @@ static int run_list(struct cli *cli)
                                     .nothing = "no members",
                                     .columns = columns,
                                     .context = file.json};
-    return listing_show(cli, &listing, NULL);
+    return listing_show(
+        cli, &listing,
+        PARAMS(param_if(args_given(&cli->args, "invited"), param_flag("invited", true))));
 }
 
 /* Prints the member's keys, including ended ones, except the key that is shown as "public key". */
@@ -366,6 +403,23 @@ static void print_groups(const struct output *output, struct answer member)
     }
 }
 
+static void print_joining(const struct output *output, struct answer member)
+{
+    if (answer_has(member, "invitation")) {
+        output_field(
+            output, "invited",
+            answer_format(member, answer_has(member, "invitation.waiting")
+                                      ? "by {invitation.by}; the join waits for confirmation"
+                                      : "by {invitation.by}, until {invitation.until:time}"));
+    } else if (answer_has(member, "joined_at") &&
+               answer_u64(member, "joined_at") != answer_u64(member, "time")) {
+        output_field(output, "joined", answer_format(member, "{joined_at:time}"));
+    }
+    if (answer_has(member, "disputed")) {
+        output_field(output, "disputed", "the holder of a link says that somebody else used it");
+    }
+}
+
 static int run_show(struct cli *cli)
 {
     static const char *const fields[] = {"id",    "number", "name",  "kind",
@@ -373,7 +427,8 @@ static int run_show(struct cli *cli)
     const struct output *output = &cli->output;
     struct answer member = ask_member(cli);
     const char *key = key_answer_text(member);
-    (void)json_object_set_new(member.json, "public_key", json_string(key));
+    (void)json_object_set_new(member.json, "public_key",
+                              key[0] == '\0' ? json_null() : json_string(key));
     if (cli_printed(cli, "member", member)) {
         return cli->status;
     }
@@ -383,6 +438,7 @@ static int run_show(struct cli *cli)
     print_groups(output, member);
     output_field(output, "public key", key);
     output_field(output, "admitted", answer_format(member, "{time:time|-} (log {index})"));
+    print_joining(output, member);
     print_other_keys(output, member);
     return 0;
 }
@@ -461,7 +517,10 @@ static const struct args_option update_options[] = {
     MEMBER_OPTIONS,
     ARGS_END};
 
-static const struct args_option list_options[] = {LISTING_PAGE_OPTIONS, ARGS_END};
+static const struct args_option list_options[] = {
+    {.name = "invited", .help = "Only the members who have not joined"},
+    LISTING_PAGE_OPTIONS,
+    ARGS_END};
 
 static const struct command member_commands[] = {
     {.verb = "admit",
@@ -502,6 +561,15 @@ static const struct command member_commands[] = {
      .words_min = 1,
      .words_max = 1,
      .run = run_update},
+    {.verb = "confirm",
+     .summary = "Confirm a join that waits (chair, or power membership or register)",
+     .usage = "ID LETTERS",
+     .details = "Call or meet the member, who reads out the 16 check letters from the page or from "
+                "`conclave join`. The officer who invited the member cannot confirm the join.",
+     .examples = "conclave member confirm mira 7Q2M-XK4D-90TB-HE3W\n",
+     .words_min = 2,
+     .words_max = 2,
+     .run = run_confirm},
     {.verb = "clean-up",
      .summary = "Remove what a member has added to everybody's lists (chair, or manager)",
      .usage = "ID --since TIME (--reason TEXT | --check)",

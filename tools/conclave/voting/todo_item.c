@@ -34,7 +34,7 @@ static const struct {
     {"moved", "meeting show {id}"},
     {"cancelled", "meeting show {id}"},
     {"notices", "notice acknowledge {id}"},
-    {"join", "member show {id}"},
+    {"join", "member confirm {id} LETTERS"},
     {"recovery", "recovery list"},
     {"recover", "recovery confirm {id}"},
     {"asks", "link asks"},

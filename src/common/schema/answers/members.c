@@ -64,7 +64,7 @@ const struct shape shapes_of_members[] = {
         F("status", WORD("active, applicant, suspended, retired, historic or revoked"), ""),
         F("joined", FLAG, ""),
         F("assembly", TEXT, "The cluster's name"),
-        F("members", NUMBER, "Members ever admitted or invited"),
+        F("members", NUMBER, "Active members, also those who have not joined"),
         F("inviter", NULLABLE(OBJECT(F("id", ID, ""), F("name", TEXT, ""))), "Of an invitation"),
         F("until", NULLABLE(TIME), "When a link expires"),
         F("since", NULLABLE(TIME), "When the key got its state; nil while it is valid"),

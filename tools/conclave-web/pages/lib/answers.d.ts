@@ -257,7 +257,7 @@ export type KeyWhoseAnswer = {
   joined: boolean;
   /** The cluster's name */
   assembly: string;
-  /** Members ever admitted or invited */
+  /** Active members, also those who have not joined */
   members: Integer;
   /** Of an invitation */
   inviter: {
