@@ -307,6 +307,18 @@ static bool is_accepted(struct campaign *campaign)
     return accepted;
 }
 
+/* Calls the vote again if members who have not joined may have kept it from passing. */
+static bool call_again(struct campaign *campaign)
+{
+    const struct people *people = &campaign->history->people;
+    bool has_invitees = false;
+    for (uint32_t i = 0; i < people->count; i++) {
+        has_invitees = has_invitees || people->all[i].is_invited;
+    }
+    begin_body(campaign, 1, campaign->id);
+    return has_invitees && send_as_members(campaign, "proposal.repeat", 1);
+}
+
 void campaign_amend(struct history *history)
 {
     struct campaign campaign;
@@ -322,7 +334,7 @@ void campaign_amend(struct history *history)
         (void)snprintf(id, sizeof id, "last-%u", attempt);
         bool goes_on = submit(&campaign);
         for (unsigned round = 0; goes_on && round < ROUNDS_MOST; round++) {
-            goes_on = advance(&campaign);
+            goes_on = advance(&campaign) || call_again(&campaign);
         }
         if (is_accepted(&campaign)) {
             history->counts->milestones[MILESTONE_FINAL_AMENDMENT]++;

@@ -30,7 +30,7 @@ static const struct weight weights[] = {
     {"node.lead", 2},          {"member.rotate-key", 2},  {"cluster.signers", 2},
     {"constitution.apply", 1}, {"group.add", 1},          {"group.elect", 1},
     {"group.remove", 1},       {"notice.acknowledge", 1}, {"proposal.reject", 1},
-    {"proposal.repeat", 1}};
+    {"proposal.repeat", 1},    {"member.join", 8}};
 
 /* The differences under a constitution. */
 static const struct weight bound_weights[] = {
@@ -228,9 +228,20 @@ static void sign(const struct draft *draft, struct slice body, struct buffer *co
     write_command(history, &sender, draft->name, body, command);
 }
 
-/* Returns whether nodes would let the command into the log. They refuse one that cannot be decoded,
- * one that founds a cluster, and an upgrade to a version that they do not all know. Log time goes
- * back to 1970 only near the end of a history, because no deadline passes after that. */
+static bool is_forged(const struct history *history, const struct envelope *envelope)
+{
+    struct kv_transaction *transaction;
+    enum machine_signer signer;
+    history_expect(history, kv_begin(history->replay.kv, false, &transaction), "reading the state");
+    history_expect(history, machine_signer(transaction, envelope, &signer), "finding the signer");
+    kv_abort(transaction);
+    return signer == MACHINE_SIGNER_NONE;
+}
+
+/* Returns whether nodes would let the command into the log. They refuse a forged one, one that
+ * cannot be decoded, one that founds a cluster, and an upgrade to a version that they do not all
+ * know. Log time goes back to 1970 only near the end of a history, because no deadline passes after
+ * that. */
 static bool is_admitted(const struct history *history, const struct buffer *command)
 {
     struct envelope envelope;
@@ -244,7 +255,7 @@ static bool is_admitted(const struct history *history, const struct buffer *comm
     admitted &= !slice_is_text(envelope.kind, "cluster.time") ||
                 value_u64(value_get(envelope.body, "time"), UINT64_MAX) != 1 ||
                 history->drafted > history->options.commands / 10 * 9;
-    admitted &= !genesis_founds(&envelope);
+    admitted &= !genesis_founds(&envelope) && !is_forged(history, &envelope);
     envelope_close(&envelope);
     return admitted;
 }
@@ -414,6 +425,9 @@ static void learn_object(struct history *history, const struct schema_command *s
     author = author == history->people.count ? 0 : author;
     ASSERT(value_copy_id(topic, slice_of(kind, strcspn(kind, "."))));
     uint64_t number = value_u64(value_get(result, topic), 0);
+    if (same(kind, "member.invite")) {
+        people_refresh_all(history);
+    }
     if (number > 0) {
         add_numbered(history, topic, number, author);
     }

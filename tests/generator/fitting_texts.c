@@ -5,6 +5,7 @@
 
 #include "common/auth/statement.h"
 #include "generator/fitting.h"
+#include "generator/fitting_access.h"
 #include "generator/fitting_bound.h"
 #include "generator/marked.h"
 #include "generator/queries.h"
@@ -326,7 +327,7 @@ static void append_bytes(struct draft *draft, const struct schema_field *field,
 
 void fitting_slice(struct draft *draft, const struct schema_field *field, struct buffer *text)
 {
-    if (bound_slice(draft, field, text)) {
+    if (access_slice(draft, field, text) || bound_slice(draft, field, text)) {
         return;
     }
     if (field->type == SCHEMA_ID) {

@@ -4,7 +4,7 @@
 #include "governance/cluster/signers.h"
 #include "governance/group/seats.h"
 #include "governance/meeting/meeting.h"
-#include "governance/member/member.h"
+#include "governance/member/invitation.h"
 #include "governance/member/member_table.h"
 #include "governance/poll/roll_change.h"
 #include "governance/state/labels.h"
@@ -57,6 +57,12 @@ static enum conclave_code load_member_key(const struct record *record)
     key_of_id(&key, KEY_MEMBER_KEY, record->rest);
     enum conclave_code code = store_get_u32(record->transaction, &key, &number);
     return code == CONCLAVE_OK ? member_load(record->transaction, number, &member) : code;
+}
+
+static enum conclave_code load_access_key(const struct record *record)
+{
+    struct access_key key;
+    return access_key_load(record->transaction, record->rest.data, &key);
 }
 
 static enum conclave_code load_class_set_hash(const struct record *record)
@@ -262,6 +268,8 @@ enum conclave_code loaders_load(struct kv_transaction *transaction, struct slice
         [KEY_REPLY] = load_reply,
         [KEY_SIGNERS] = load_signers,
         [KEY_MEMBER_KEY] = load_member_key,
+        [KEY_ACCESS_KEY] = load_access_key,
+        [KEY_ROLL_JOINS] = load_number,
         [KEY_CLASS_SET_HASH] = load_class_set_hash,
         [KEY_CLASS_SET] = load_class_set,
         [KEY_SET_PACK] = load_set_pack,

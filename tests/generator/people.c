@@ -1,12 +1,14 @@
 /* See people.h. */
 #include "generator/people.h"
 
+#include "common/auth/dummy_key.h"
 #include "common/codec/writer.h"
 #include "generator/queries.h"
 
 void people_found(struct history *history, const struct auth_key *key)
 {
     history->people.keys[history->people.key_count++] = *key;
+    auth_key_from_seed(&history->people.stranger, (const uint8_t[32]){[31] = 1});
     people_use_keys(&history->people, 1);
     people_refresh(history, slice_of_text("chair"));
 }
@@ -36,6 +38,9 @@ static const struct auth_key *secret_of(const struct history *history, const uin
             return &history->people.keys[i];
         }
     }
+    if (memcmp(history->people.stranger.public_key, public_key, AUTH_PUBLIC_KEY_BYTES) == 0) {
+        return &history->people.stranger;
+    }
     history_fail(history, "a member has a key that no command gave to anybody");
 }
 
@@ -64,8 +69,10 @@ void people_refresh(struct history *history, struct slice id)
     struct person *person = &people->all[place];
     people->count += place == people->count;
     ASSERT(value_copy_id(person->id, id));
-    person->roles = author.roles;
-    person->keys[0] = secret_of(history, author.public_key);
+    person->is_invited = memcmp(author.public_key, auth_dummy_key, AUTH_PUBLIC_KEY_BYTES) == 0;
+    person->roles = person->is_invited ? 0 : author.roles;
+    person->keys[0] = person->is_invited ? &people->stranger
+                                         : secret_of(history, author.public_key);
     person->key_count = 1 + author.more_key_count;
     for (unsigned i = 0; i < author.more_key_count; i++) {
         person->keys[1 + i] = secret_of(history, author.more_keys[i]);

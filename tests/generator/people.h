@@ -15,7 +15,8 @@ struct history;
 
 struct person {
     char id[LIMIT_ID_BYTES + 1];
-    role_set roles;
+    role_set roles;  /* none before the join */
+    bool is_invited; /* and has not joined. keys[0] is then the key `stranger` */
     uint32_t key_count;
     const struct auth_key *keys[LIMIT_KEYS_IN_FORCE]; /* in force, or ended by the revocation */
     const struct auth_key *ended_key;                 /* the latest one that ended, or NULL */
@@ -25,6 +26,7 @@ struct people {
     uint32_t count, key_count, used_key_count;
     struct person all[PEOPLE_MOST];
     struct auth_key keys[PEOPLE_KEYS];
+    struct auth_key stranger; /* signs in vain for members who have not joined */
 };
 
 /* Adds the chair of genesis. */

@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 
+#include "common/auth/statement.h"
 #include "common/codec/writer.h"
 #include "generator/queries.h"
 
@@ -188,6 +189,35 @@ static void read_events(struct history *history)
     }
 }
 
+/* Sends key.whose for every key of the history. */
+static void ask_whose(struct history *history)
+{
+    struct buffer text;
+    buffer_init(&text, LIMIT_QUERY_BYTES);
+    for (uint32_t i = 0; i < history->people.key_count; i++) {
+        const struct auth_key *key = &history->people.keys[i];
+        uint64_t not_after_ms = history->now_ms + LIMIT_WHOSE_AHEAD_MS;
+        uint8_t signature[AUTH_SIGNATURE_BYTES];
+        struct query_answer answer;
+        buffer_clear(&text);
+        statement_whose(&text, history->cluster_id, not_after_ms, key->public_key);
+        auth_sign(key, buffer_slice(&text), signature);
+        buffer_clear(&text);
+        codec_write_map(&text, 3);
+        codec_write_text(&text, "key");
+        codec_write_bytes(&text, slice_of(key->public_key, sizeof key->public_key));
+        codec_write_text(&text, "not_after");
+        codec_write_u64(&text, not_after_ms);
+        codec_write_text(&text, "signature");
+        codec_write_bytes(&text, slice_of(signature, sizeof signature));
+        if (queries_ask(history, "key.whose", buffer_slice(&text), &answer) == NULL && i == 0) {
+            history_fail(history, "key.whose does not know the key of the first chair");
+        }
+        queries_close(&answer);
+    }
+    buffer_close(&text);
+}
+
 void sweep_all(struct history *history)
 {
     size_t count;
@@ -196,10 +226,12 @@ void sweep_all(struct history *history)
     buffer_init(&sweep.pairs, LIMIT_QUERY_BYTES);
     for (size_t i = 0; i < count; i++) {
         sweep.query = &queries[i];
-        if (machine_is_query(slice_of_text(queries[i].rule.name))) {
+        if (machine_is_query(slice_of_text(queries[i].rule.name)) &&
+            queries_reads_state(&queries[i])) {
             vary_required(&sweep, queries[i].fields());
         }
     }
     buffer_close(&sweep.pairs);
     read_events(history);
+    ask_whose(history);
 }

@@ -106,7 +106,8 @@ static bool set(struct sim *sim, unsigned author, const msgpack_object *body)
         return false;
     }
     if (delegation.to == author ||
-        (delegation.to != SIM_NOBODY && !model->members[delegation.to].active)) {
+        (delegation.to != SIM_NOBODY &&
+         (!model->members[delegation.to].active || model->members[delegation.to].key_count == 0))) {
         return false;
     }
     struct sim_delegation *earlier = find(model, author, delegation.poll, delegation.category);

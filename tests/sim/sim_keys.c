@@ -4,11 +4,12 @@
 
 #include <stdio.h>
 
-#include "common/codec/writer.h"
 #include "sim/sim_delegation.h"
+#include "sim/sim_joining.h"
 #include "sim/sim_op.h"
 #include "sim/sim_tracks.h"
 #include "sim/sim_unpack.h"
+#include "sim/sim_write.h"
 
 #define KEYS_FROM     4u /* the first state machine version with several keys */
 #define KEYS_AT_ONCE  16u
@@ -19,7 +20,7 @@ static uint64_t draw(struct sim *sim, uint64_t bound)
     return sim_random_below(&sim->client_random, bound);
 }
 
-static struct auth_key make_key(const char *id, unsigned number)
+struct auth_key sim_keys_make(const char *id, unsigned number)
 {
     struct actor actor;
     char name[LIMIT_ID_BYTES + 16];
@@ -49,7 +50,7 @@ static struct sim_key *find_key(struct sim_member *member, struct slice bytes)
     return NULL;
 }
 
-static void append_key(struct sim_member *member, struct slice bytes)
+void sim_keys_append(struct sim_member *member, struct slice bytes)
 {
     ASSERT(member->key_count < SIM_KEYS && bytes.size == sizeof member->keys[0].bytes);
     struct sim_key *key = &member->keys[member->key_count++];
@@ -59,37 +60,44 @@ static void append_key(struct sim_member *member, struct slice bytes)
 
 void sim_keys_admit(struct sim_member *member, const msgpack_object *body)
 {
-    append_key(member, unpack_bytes(unpack_get(body, "key")));
+    sim_keys_append(member, unpack_bytes(unpack_get(body, "key")));
 }
 
 void sim_keys_begin(struct sim_member *member)
 {
-    struct auth_key key = make_key(member->id, 0);
-    append_key(member, slice_of(key.public_key, sizeof key.public_key));
+    struct auth_key key = sim_keys_make(member->id, 0);
+    sim_keys_append(member, slice_of(key.public_key, sizeof key.public_key));
 }
 
-bool sim_keys_check(struct sim *sim, unsigned author, const msgpack_object *command)
+const char *sim_keys_check(struct sim *sim, unsigned author, const msgpack_object *command,
+                           const msgpack_object *envelope)
 {
     struct sim_member *member = &sim->model->members[author];
-    struct slice envelope = unpack_bytes(unpack_item(command, 0));
+    if (sim_joining_names_signer(unpack_bytes(unpack_item(envelope, 5)))) {
+        struct slice by = unpack_bytes(unpack_get(unpack_item(envelope, 6), "by"));
+        bool is_foreign = sim_joining_find(member, by) == NULL;
+        SOMETIMES(sim, is_foreign, access_key_foreign);
+        return is_foreign ? "bad_signature" : NULL;
+    }
+    struct slice bytes = unpack_bytes(unpack_item(command, 0));
     struct slice signature = unpack_bytes(unpack_item(command, 1));
     ASSERT(signature.size == AUTH_SIGNATURE_BYTES);
     for (unsigned i = 0; i < member->key_count; i++) {
-        if (member->keys[i].in_force &&
-            auth_verify(member->keys[i].bytes, envelope, signature.data)) {
+        if (member->keys[i].in_force && auth_verify(member->keys[i].bytes, bytes, signature.data)) {
             sim->model->signer = i;
-            return true;
+            return NULL;
         }
     }
     sim_count(sim, SIM_key_ended);
-    return false;
+    return "key_revoked";
 }
 
-static bool is_used(struct sim_model *model, struct slice bytes)
+bool sim_keys_is_used(struct sim_model *model, struct slice bytes)
 {
     bool used = false;
     for (unsigned i = 0; i < model->member_count; i++) {
-        used = used || find_key(&model->members[i], bytes) != NULL;
+        used = used || find_key(&model->members[i], bytes) != NULL ||
+               sim_joining_find(&model->members[i], bytes) != NULL;
     }
     return used;
 }
@@ -103,6 +111,12 @@ static const char *remove_key(struct sim *sim, unsigned author, const msgpack_ob
         owner = unpack_is(id, model->members[i].id) ? &model->members[i] : owner;
     }
     struct sim_key *key = find_key(owner, unpack_bytes(unpack_get(body, "key")));
+    struct sim_access *spare = sim_joining_find(owner, unpack_bytes(unpack_get(body, "key")));
+    if (spare != NULL && !spare->ended && spare->purpose != SIM_INVITATION) {
+        spare->ended = true;
+        sim_count(sim, SIM_spare_removed);
+        return "ok";
+    }
     if (key == NULL || !key->in_force || count_in_force(owner) == 1) {
         return owner->revoked ? "key_revoked" : "bad_value";
     }
@@ -133,10 +147,10 @@ const char *sim_keys_decide(struct sim *sim, unsigned author, const msgpack_obje
     if (!rotates && count_in_force(member) == KEYS_AT_ONCE) {
         return "limit_reached";
     }
-    if (is_used(model, bytes)) {
+    if (sim_keys_is_used(model, bytes)) {
         return "duplicate_key";
     }
-    append_key(member, bytes);
+    sim_keys_append(member, bytes);
     member->keys[model->signer].in_force = !rotates;
     sim_count(sim, rotates ? SIM_key_replaced : SIM_key_added);
     return "ok";
@@ -153,6 +167,9 @@ const char *sim_keys_revoke(struct sim *sim, unsigned number)
     member->active = member->applies = member->historic = false;
     for (unsigned i = 0; i < member->key_count; i++) {
         member->keys[i].in_force = false;
+    }
+    for (unsigned i = 0; i < member->access_count; i++) {
+        member->access[i].ended = true;
     }
     sim_delegation_end_all(sim->model, number);
     sim_tracks_reviewers_changed(sim);
@@ -174,34 +191,31 @@ struct auth_key sim_keys_of(const struct sim *sim, const struct actor *actor)
     while (number < model->member_count && strcmp(model->members[number].id, actor->id) != 0) {
         number++;
     }
-    if (number == model->member_count || model->members[number].key_count == 1) {
+    if (number == model->member_count || model->members[number].key_count <= 1) {
         return actor->key;
     }
     const struct sim_member *member = &model->members[number];
     unsigned in_force = count_in_force(member);
     if (in_force == 0) {
         ASSERT(member->revoked);
-        return make_key(actor->id, member->key_count - 1);
+        return sim_keys_make(actor->id, member->key_count - 1);
     }
     uint64_t skipped = sim->now_ms % in_force;
     unsigned place = 0;
     while (!member->keys[place].in_force || skipped-- > 0) {
         place++;
     }
-    return make_key(actor->id, place);
+    return sim_keys_make(actor->id, place);
 }
 
-static void pair_bytes(struct buffer *body, const char *name, struct slice value)
+bool sim_keys_have_room(const struct sim_member *member)
 {
-    codec_write_text(body, name);
-    codec_write_bytes(body, value);
+    return member->key_count < SIM_KEYS && count_in_force(member) < KEYS_OF_A_RUN;
 }
 
-/* Writes a new key and its proof (PROTOCOL.md, "Statements"). */
-static void write_new(struct sim *sim, struct buffer *body, const struct sim_member *member,
-                      const struct auth_key *old)
+void sim_keys_pair_new(struct sim *sim, struct buffer *body, const char *id,
+                       const struct auth_key *key, const struct auth_key *old)
 {
-    struct auth_key key = make_key(member->id, member->key_count);
     uint8_t proof[AUTH_SIGNATURE_BYTES];
     struct buffer text;
     const char *line = old == NULL ? "conclave member.add-key v1\n"
@@ -212,22 +226,33 @@ static void write_new(struct sim *sim, struct buffer *body, const struct sim_mem
     if (old != NULL) {
         buffer_append(&text, old->public_key, sizeof old->public_key);
     }
-    buffer_append(&text, key.public_key, sizeof key.public_key);
-    buffer_append(&text, member->id, strlen(member->id));
+    buffer_append(&text, key->public_key, sizeof key->public_key);
+    buffer_append(&text, id, strlen(id));
     ASSERT(text.status == CONCLAVE_OK);
-    auth_sign(&key, buffer_slice(&text), proof);
+    auth_sign(key, buffer_slice(&text), proof);
     buffer_close(&text);
-    buffer_clear(body);
-    codec_write_map(body, 2);
-    pair_bytes(body, "key", slice_of(key.public_key, sizeof key.public_key));
-    pair_bytes(body, "proof", slice_of(proof, sizeof proof));
+    pair_key(body, "key", key->public_key);
+    codec_write_text(body, "proof");
+    codec_write_bytes(body, slice_of(proof, sizeof proof));
 }
 
-/* Writes a random key of the member. It may have ended, or be the member's only key in force. */
+static void write_new(struct sim *sim, struct buffer *body, const struct sim_member *member,
+                      const struct auth_key *old)
+{
+    const struct auth_key key = sim_keys_make(member->id, member->key_count);
+    buffer_clear(body);
+    codec_write_map(body, 2);
+    sim_keys_pair_new(sim, body, member->id, &key, old);
+}
+
+/* Writes a random key of the member, of any purpose. It may have ended, or be the member's only
+ * device key in force. */
 static void pair_any_key(struct sim *sim, struct buffer *body, const struct sim_member *member)
 {
-    const struct sim_key *key = &member->keys[draw(sim, member->key_count)];
-    pair_bytes(body, "key", slice_of(key->bytes, sizeof key->bytes));
+    uint64_t place = draw(sim, member->key_count + member->access_count);
+    pair_key(body, "key",
+             place < member->key_count ? member->keys[place].bytes
+                                       : member->access[place - member->key_count].bytes);
 }
 
 const char *sim_keys_command(struct sim *sim, struct buffer *body, unsigned number)
@@ -236,13 +261,13 @@ const char *sim_keys_command(struct sim *sim, struct buffer *body, unsigned numb
     uint64_t choice = draw(sim, count_in_force(member) > 1 ? 6 : 3);
     bool full = member->key_count == SIM_KEYS;
     if (choice == 0 && !full) {
-        struct actor actor = {.key = make_key(member->id, 0)};
+        struct actor actor = {.key = sim_keys_make(member->id, 0)};
         memcpy(actor.id, member->id, sizeof member->id);
         struct auth_key old = sim_keys_of(sim, &actor); /* this key also signs the command */
         write_new(sim, body, member, &old);
         return "member.rotate-key";
     }
-    if (choice < 3 && !full && count_in_force(member) < KEYS_OF_A_RUN) {
+    if (choice < 3 && sim_keys_have_room(member)) {
         write_new(sim, body, member, NULL);
         return "member.add-key";
     }

@@ -16,9 +16,15 @@ void sim_keys_admit(struct sim_member *member, const msgpack_object *body);
 /* Likewise, with the key that follows from the id. */
 void sim_keys_begin(struct sim_member *member);
 
+void sim_keys_append(struct sim_member *member, struct slice bytes);
+
+/* Returns true if any member has or had this key, for any purpose. */
+bool sim_keys_is_used(struct sim_model *model, struct slice bytes);
+
 /* Finds the key that signed the command, [envelope, signature], and remembers it for the functions
- * below. Returns false if the command must be refused because of its key. */
-bool sim_keys_check(struct sim *sim, unsigned author, const msgpack_object *command);
+ * below. Returns the refusal if the key may not sign for the author, and otherwise NULL. */
+const char *sim_keys_check(struct sim *sim, unsigned author, const msgpack_object *command,
+                           const msgpack_object *envelope);
 
 /* Decides member.add-key, member.remove-key and member.rotate-key. Returns NULL for other kinds. */
 const char *sim_keys_decide(struct sim *sim, unsigned author, const msgpack_object *kind,
@@ -26,6 +32,17 @@ const char *sim_keys_decide(struct sim *sim, unsigned author, const msgpack_obje
 
 /* Decides a member.revoke by the chair. */
 const char *sim_keys_revoke(struct sim *sim, unsigned number);
+
+/* Returns the member's key with this number, from 0. */
+struct auth_key sim_keys_make(const char *id, unsigned number);
+
+/* Returns true if a run may give the member another device key. */
+bool sim_keys_have_room(const struct sim_member *member);
+
+/* Writes the pairs `key` and `proof` (PROTOCOL.md, "Statements"). `old`: the key that is replaced,
+ * or NULL. */
+void sim_keys_pair_new(struct sim *sim, struct buffer *body, const char *id,
+                       const struct auth_key *key, const struct auth_key *old);
 
 /* Writes a command that changes the member's own keys. Returns its kind. */
 const char *sim_keys_command(struct sim *sim, struct buffer *body, unsigned member);

@@ -10,6 +10,7 @@
 #include "sim/sim_changes.h"
 #include "sim/sim_constitution.h"
 #include "sim/sim_delegation.h"
+#include "sim/sim_joining.h"
 #include "sim/sim_keys.h"
 #include "sim/sim_membership.h"
 #include "sim/sim_op.h"
@@ -389,6 +390,7 @@ static const char *apply(struct sim *sim, unsigned author, const msgpack_object 
         return "unknown_kind";
     }
     const char *bound = sim_changes_decide(sim, author, kind, body);
+    bound = bound != NULL ? bound : sim_joining_decide(sim, author, kind, body);
     bound = bound != NULL ? bound : sim_constitution_decide(sim, kind, body);
     if (bound != NULL) {
         return bound;
@@ -516,8 +518,8 @@ static void decide(struct sim *sim, const msgpack_object *bytes, const msgpack_o
     const struct sim_kept *kept = find_kept(model, author, nonce);
     kept = kept != NULL && is_forgotten(sim, kept, decision->position) ? NULL : kept;
     decision->not_after_ms = not_after_ms;
-    if (kept == NULL && !sim_keys_check(sim, author, bytes)) {
-        decision->code = "key_revoked";
+    decision->code = kept == NULL ? sim_keys_check(sim, author, bytes, envelope) : NULL;
+    if (decision->code != NULL) {
         return;
     }
     if (kept == NULL) {

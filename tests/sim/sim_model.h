@@ -25,6 +25,8 @@
 #define SIM_PLACES    (SIM_OPTIONS + 1) /* the options, and `none` */
 #define SIM_STAGES    (SIM_OPTIONS + 1) /* limit for the stages of an stv count */
 
+#define SIM_ACCESS_KEYS 12u /* limit for all links and spare keys that a member ever has */
+
 #define SIM_NOBODY SIM_MEMBERS /* instead of the number of a member */
 
 struct sim_proposal;
@@ -198,10 +200,27 @@ struct sim_key {
     bool in_force;
 };
 
+enum sim_purpose {
+    SIM_INVITATION,
+    SIM_SIGN_IN_LINK,
+    SIM_PASSKEY,
+    SIM_CODE
+};
+
+/* A link or a spare key. */
+struct sim_access {
+    uint8_t bytes[32];
+    enum sim_purpose purpose;
+    uint64_t until_ms;
+    bool ended, disputed;
+};
+
 struct sim_member {
     char id[SIM_NAME];
     struct sim_key keys[SIM_KEYS]; /* in the order in which the member got them */
-    unsigned key_count;
+    unsigned key_count;            /* 0: the member has not joined */
+    struct sim_access access[SIM_ACCESS_KEYS];
+    unsigned access_count;
     uint64_t weight;
     char classes[SIM_LABELS][SIM_NAME];
     unsigned class_count;

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <xxhash.h>
 
+#include "sim/sim_joining.h"
 #include "sim/sim_keys.h"
 #include "sim/sim_model.h"
 #include "sim/sim_unpack.h"
@@ -13,10 +14,11 @@
 #define PAST 48u
 
 struct known {
-    uint64_t hash;   /* 0: unused */
-    uint64_t answer; /* hash of the first answer; 0: none yet */
-    unsigned actor;  /* its author */
-    bool elsewhere;  /* another client may have sent it too */
+    uint64_t hash;     /* 0: unused */
+    uint64_t answer;   /* hash of the first answer; 0: none yet */
+    unsigned actor;    /* its author */
+    bool names_signer; /* a link or a spare key has signed it */
+    bool elsewhere;    /* another client may have sent it too */
 };
 
 struct sim_ops {
@@ -105,7 +107,8 @@ struct sim_op *sim_op_make(struct sim *sim, unsigned actor, const char *kind, st
                                                                : sim_wall_ms(sim);
     struct actor *author = sim_op_actor(sim, actor);
     const struct auth_key first = author->key;
-    author->key = sim_keys_of(sim, author);
+    author->key = sim_joining_names_signer(slice_of_text(kind)) ? sim_joining_signer(sim, body)
+                                                                : sim_keys_of(sim, author);
     actor_command(author, &ops->command, sim->cluster_id, known_ms + life_ms, kind, body);
     author->key = first;
     struct slice bytes = buffer_slice(&ops->command);
@@ -119,6 +122,7 @@ struct sim_op *sim_op_make(struct sim *sim, unsigned actor, const char *kind, st
     }
     know(ops, op->hash);
     find(ops, op->hash)->actor = actor;
+    find(ops, op->hash)->names_signer = sim_joining_names_signer(slice_of_text(kind));
     size_t at = (size_t)(ops->made++ % PAST);
     free(ops->past[at].bytes);
     ops->past[at].bytes = copy_of(bytes);
@@ -182,8 +186,8 @@ static bool same_code(const char *expected, const msgpack_object *code)
     return strcmp(expected, "?") == 0 ? !unpack_is(code, "ok") : unpack_is(code, expected);
 }
 
-/* Checks a reply without a log entry. Only a refusal can be one, and only for an author who was not
- * active. Under versions 2 to 4 the status is no reason for it. */
+/* Checks a reply without a log entry. Only a refusal can be one, and only for a link, a spare key,
+ * or an author who was not active. Under versions 2 to 4 the status is no reason for it. */
 static void check_screened(struct sim *sim, const struct sim_op *op, const msgpack_object *code)
 {
     const struct sim_model *model = sim->model;
@@ -194,7 +198,9 @@ static void check_screened(struct sim *sim, const struct sim_op *op, const msgpa
         was_inactive = was_inactive || (member->was_inactive && strcmp(member->id, author) == 0);
     }
     bool by_status = !unpack_is(code, "expired") && !unpack_is(code, "nonce_reused");
-    if (unpack_is(code, "ok") || !was_inactive || (by_status && model->rules < 5)) {
+    bool names_signer = find(sim->ops, op->hash)->names_signer;
+    if (unpack_is(code, "ok") || (!was_inactive && !names_signer) ||
+        (by_status && model->rules < 5)) {
         sim_break(sim, "I9: a command of %s was answered without a log entry", author);
     }
 }
@@ -248,7 +254,7 @@ void sim_op_reply(struct sim *sim, const struct sim_op *op, struct slice bytes)
     struct known *known = find(sim->ops, op->hash);
     uint64_t hash = XXH3_64bits(bytes.data, bytes.size);
     if (!unpack_is(code, "expired") && !unpack_is(code, "nonce_reused") &&
-        !unpack_is(code, "key_revoked")) {
+        !unpack_is(code, "key_revoked") && !unpack_is(code, "bad_signature")) {
         if (known->answer != 0 && known->answer != hash) {
             sim_break(sim, "I2: a command was answered in two ways");
         }

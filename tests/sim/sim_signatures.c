@@ -10,9 +10,10 @@
 #include "governance/machine.h"
 #include "sim/sim_disk.h"
 #include "sim/sim_host.h"
-#include "sim/sim_model.h"
+#include "sim/sim_joining.h"
 #include "sim/sim_queue.h"
 #include "sim/sim_record.h"
+#include "sim/sim_unpack.h"
 
 #define CHECKS_FROM 5u /* the first state machine version in which every node checks */
 #define FORGERIES   32u
@@ -140,6 +141,9 @@ static bool try_key(struct sim_node *node, const struct envelope *envelope, cons
 static bool try_keys(struct sim_node *node, const struct envelope *envelope,
                      const struct machine_author *author)
 {
+    if (sim_joining_names_signer(envelope->kind)) {
+        return try_key(node, envelope, unpack_bytes(unpack_get(envelope->body, "by")).data);
+    }
     bool valid = try_key(node, envelope, author->public_key);
     for (unsigned i = 0; !valid && i < author->more_key_count; i++) {
         valid = try_key(node, envelope, author->more_keys[i]);

@@ -22,6 +22,12 @@ static inline void pair_flag(struct buffer *body, const char *name, bool value)
     codec_write_bool(body, value);
 }
 
+static inline void pair_key(struct buffer *body, const char *name, const uint8_t key[32])
+{
+    codec_write_text(body, name);
+    codec_write_bytes(body, slice_of(key, 32));
+}
+
 /* Writes an array with one text. */
 static inline void pair_list(struct buffer *body, const char *name, const char *item)
 {

@@ -12,7 +12,7 @@ import { checker, packages, walk } from './support/schemas.mjs';
 import { fill, fillOptions } from './support/world.mjs';
 import { launch, open, shows, signIn } from './support/browser.mjs';
 import { startGateway } from './support/gateway.mjs';
-import { bearer } from './support/token.mjs';
+import { bearer, whose } from './support/token.mjs';
 
 const HOUR_MS = 3_600_000;
 
@@ -88,7 +88,7 @@ test('the HTTP API', { timeout: 600_000 }, async (t) => {
     const outcome = `commands/ada/${signed.nonce}`;
     const { paths } = JSON.parse(description);
     const unchecked = new Set(Object.keys(paths));
-    for (const [address, words] of [...routes, [outcome], [`${outcome}/receipt`]]) {
+    for (const [address, words] of [...routes, [whose({ cluster: team.cluster, key: team.key('ada') })], [outcome], [`${outcome}/receipt`]]) {
       const answer = await get(address);
       const body = await answer.json();
       assert.equal(answer.status, 200, `${address}: ${JSON.stringify(body)}`);

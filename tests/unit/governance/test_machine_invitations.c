@@ -9,6 +9,7 @@
 #include <cmocka.h>
 #include <sodium.h>
 
+#include "proof/audit/core.h"
 #include "unit/support/audited.h"
 
 #define DAY_MS (24 * MACHINE_HOUR_MS)
@@ -150,6 +151,7 @@ static void an_invitee_is_on_the_roll_joins_and_votes(void **state)
            "{'by':'chair','until':2593000000,'waiting':null}");
     expect("cluster.get", "{}", "counts.invited", "1");
     expect_whose("link", "name", "'Mira Primer'");
+    expect_whose("link", "members", "6");
     expect_whose("link", "inviter.id", "'chair'");
     expect_whose("link", "poll", "{'id':'p','title':'Lunch','closes_at':87400000}");
     machine_sign_with(&audited, "mira", "link");
@@ -230,6 +232,7 @@ static void links_expire_and_are_replaced(void **state)
     expect_whose("first", "state", "'replaced'");
     machine_ok(&audited, "chair", "member.update", "{'id':'mira','status':'suspended'}");
     JOIN("invitee_gone", "mira", "second", "phone");
+    expect_whose("second", "members", "5");
     machine_ok(&audited, "chair", "member.revoke", "{'id':'mira'}");
     JOIN("signer_ended", "mira", "second", "phone");
     expect_whose("second", "state", "'ended'");
@@ -348,6 +351,16 @@ static void register_reaches_no_seat_of_a_voter(void **state)
         assert_string_equal(invite_as("cy", "ben", link, ",'status':'applicant'"),
                             i < 100 ? "ok" : "register_day_full");
     }
+}
+
+static void notices_count_on_under_a_constitution(void **state)
+{
+    (void)state;
+    invite("mira", "link");
+    JOIN("ok", "mira", "link", "thief");
+    assert_string_equal(dispute("mira", "link"), "ok");
+    audited_adopt("");
+    expect("notice.list", "{}", "items.1.number", "2");
 }
 
 static void only_the_file_decides_who_invites_and_how(void **state)
@@ -483,6 +496,19 @@ static void a_join_that_would_fail_needs_no_log_entry(void **state)
     expect_screened("signer_ended", "mira", "link", now_ms);
 }
 
+static void a_join_verifies_without_the_second_opinion(void **state)
+{
+    (void)state;
+    auditor->proof_only = true;
+    invite("mira", "first");
+    invite("mira", "second");
+    open_poll("p");
+    assert_string_equal(dispute("mira", "first"), "ok");
+    JOIN("signer_ended", "mira", "first", "thief");
+    JOIN("ok", "mira", "second", "phone");
+    EXPECT("ok", "mira", BALLOT);
+}
+
 static void version_4_knows_none_of_it(void **state)
 {
     (void)state;
@@ -517,12 +543,14 @@ int main(void)
         TEST(strict_joining_needs_a_second_officer),
         TEST(nobody_gets_an_office_before_joining),
         TEST(register_reaches_no_seat_of_a_voter),
+        TEST(notices_count_on_under_a_constitution),
         TEST(only_the_file_decides_who_invites_and_how),
         TEST(a_spare_key_only_adds_device_keys),
         TEST(a_sign_in_link_works_once_within_a_day),
         TEST(signing_in_ends_the_oldest_key_and_has_limits),
         TEST(only_the_holder_learns_whose_a_key_is),
         TEST(a_join_that_would_fail_needs_no_log_entry),
+        TEST(a_join_verifies_without_the_second_opinion),
         cmocka_unit_test(version_4_knows_none_of_it),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -109,8 +109,8 @@ static void send_file(void)
     constitution_put(&assembly, "chair", constitution_file("{}"));
 }
 
-/* Adds a second key first, because the last key of a member cannot be removed. */
-static void send_remove_key(void)
+/* Returns the proof of the new key "phone". */
+static const char *phone_proof(const char *member)
 {
     struct buffer statement;
     buffer_init(&statement, LIMIT_COMMAND_BYTES);
@@ -118,12 +118,44 @@ static void send_remove_key(void)
     assert_int_equal(sodium_hex2bin(key, sizeof key, machine_real_key("phone") + 4, 2 * sizeof key,
                                     NULL, NULL, NULL),
                      0);
-    statement_new_key(&statement, assembly.cluster, slice_of_text("ada"), key);
-    machine_ok(&assembly, "ada", "member.add-key", "{'key':'%s','proof':'%s'}",
-               machine_real_key("phone"), machine_signature("phone", buffer_slice(&statement)));
+    statement_new_key(&statement, assembly.cluster, slice_of_text(member), key);
+    const char *proof = machine_signature("phone", buffer_slice(&statement));
     buffer_close(&statement);
+    return proof;
+}
+
+/* Adds a second key first, because the last key of a member cannot be removed. */
+static void send_remove_key(void)
+{
+    machine_ok(&assembly, "ada", "member.add-key", "{'key':'%s','proof':'%s'}",
+               machine_real_key("phone"), phone_proof("ada"));
     machine_submit(&assembly, "chair", "member.remove-key", "{'id':'ada','key':'%s'}",
                    machine_real_key("ada"));
+}
+
+/* A second officer has invited the member before the period of the report. */
+static void send_confirm(void)
+{
+    json_t *cluster = machine_ask(&assembly, "cluster.get", "{}");
+    bool is_bound = json_is_object(json_object_get(cluster, "constitution"));
+    json_decref(cluster);
+    if (is_bound) {
+        constitution_put(&assembly, "chair",
+                         constitution_file("{'confirm_joins':true,'groups':{'root':{},'board':{}},"
+                                           "'powers':{'rules':['root','board'],"
+                                           "'membership':['root','board']}}"));
+    } else {
+        machine_ok(&assembly, "chair", "member.update", "{'id':'ada','add_roles':['chair']}");
+        machine_ok(&assembly, "chair", "cluster.set", "{'confirm_joins':true}");
+    }
+    machine_ok(&assembly, "ada", "member.invite", "{'people':[{'id':'dora','link':'%s'}]}",
+               machine_real_key("link"));
+    machine_sign_with(&assembly, "dora", "link");
+    machine_ok(&assembly, "dora", "member.join", "{'by':'%s','key':'%s','proof':'%s'}",
+               machine_real_key("link"), machine_real_key("phone"), phone_proof("dora"));
+    begin();
+    machine_submit(&assembly, "chair", "member.confirm", "{'id':'dora','key':'%s'}",
+                   machine_real_key("phone"));
 }
 
 /* --- All commands --- */
@@ -163,6 +195,8 @@ static const struct row {
      .body = "{'id':'m','day':'2027-01-22','status':'cancelled'}"},
     {"meeting.update", "changes the meeting m", .body = "{'id':'m','title':'N'}"},
     {"member.admit", "admits the new member", .body = "{'id':'dora','key':" KEY "}"},
+    {"member.confirm", "confirms that dora has joined", .send = send_confirm},
+    {"member.invite", "invites dora", .body = "{'people':[{'id':'dora','link':" KEY "}]}"},
     {"member.remove-key", "removes the key", .possible = UNBOUND, .send = send_remove_key},
     {"member.revoke", "revokes all keys", "{'id':'bob','reason':'R'}", .possible = UNBOUND},
     {"member.update", "sets the voting", .body = "{'id':'bob','weight':2}"},
@@ -193,7 +227,7 @@ static const struct row {
 static const char ordinary[] =
     " ballot.cast comment.acknowledge comment.add comment.edit delegation.end delegation.set"
     " group.elect member.add-key member.rotate-key notice.acknowledge proposal.review"
-    " member.rename proposal.submit ";
+    " member.dispute member.join member.rename member.sign-in proposal.submit ";
 
 /* These need a younger cluster: see the_report_says_what_version_4_lacks. */
 static const char early[] = " cluster.upgrade genesis ";

@@ -1,0 +1,279 @@
+/* See sim_joining.h. */
+#include "sim/sim_joining.h"
+
+#include <stdio.h>
+
+#include "sim/sim_constitution.h"
+#include "sim/sim_keys.h"
+#include "sim/sim_policy.h"
+#include "sim/sim_unpack.h"
+#include "sim/sim_write.h"
+
+#define JOINING_FROM 5u /* the first state machine version with invitations and spare keys */
+
+static uint64_t draw(struct sim *sim, uint64_t bound)
+{
+    return sim_random_below(&sim->client_random, bound);
+}
+
+/* The i-th link or spare key of a member follows from the id and i, like the device keys. */
+static struct auth_key make_key(const char *id, unsigned number)
+{
+    return sim_keys_make(id, SIM_KEYS + number);
+}
+
+bool sim_joining_names_signer(struct slice kind)
+{
+    return slice_is_text(kind, "member.join") || slice_is_text(kind, "member.sign-in") ||
+           slice_is_text(kind, "member.dispute");
+}
+
+struct sim_access *sim_joining_find(struct sim_member *member, struct slice bytes)
+{
+    for (unsigned i = 0; i < member->access_count; i++) {
+        if (slice_equal(bytes, slice_of(member->access[i].bytes, AUTH_PUBLIC_KEY_BYTES))) {
+            return &member->access[i];
+        }
+    }
+    return NULL;
+}
+
+struct auth_key sim_joining_signer(const struct sim *sim, struct slice body)
+{
+    msgpack_unpacked map;
+    struct sim_member *member = sim->model->members;
+    const struct sim_access *key;
+    msgpack_unpacked_init(&map);
+    ASSERT(msgpack_unpack_next(&map, (const char *)body.data, body.size, NULL) ==
+           MSGPACK_UNPACK_SUCCESS);
+    while ((key = sim_joining_find(member, unpack_bytes(unpack_get(&map.data, "by")))) == NULL) {
+        member++;
+        ASSERT(member < sim->model->members + sim->model->member_count);
+    }
+    msgpack_unpacked_destroy(&map);
+    return make_key(member->id, (unsigned)(key - member->access));
+}
+
+/* --- The rules --- */
+
+/* Adds a key. It ends the earlier ones of its purpose, unless it is a passkey. */
+static void append(struct sim_member *member, struct slice bytes, enum sim_purpose purpose,
+                   uint64_t until_ms)
+{
+    for (unsigned i = 0; purpose != SIM_PASSKEY && i < member->access_count; i++) {
+        member->access[i].ended = member->access[i].ended || member->access[i].purpose == purpose;
+    }
+    ASSERT(member->access_count < SIM_ACCESS_KEYS && bytes.size == AUTH_PUBLIC_KEY_BYTES);
+    struct sim_access *key = &member->access[member->access_count++];
+    *key = (struct sim_access){.purpose = purpose, .until_ms = until_ms};
+    memcpy(key->bytes, bytes.data, bytes.size);
+}
+
+static const char *invite(struct sim *sim, const msgpack_object *body)
+{
+    struct sim_model *model = sim->model;
+    const msgpack_object *invitee = unpack_item(unpack_get(body, "people"), 0);
+    struct slice link = unpack_bytes(unpack_get(invitee, "link"));
+    uint64_t until_ms = unpack_u64(unpack_get(body, "until"), model->time_ms + 30 * SIM_DAY_MS);
+    unsigned number = sim_model_member(model, unpack_get(invitee, "id"));
+    if (number != SIM_NOBODY && model->members[number].key_count > 0) {
+        sim_count(sim, SIM_invitee_had_joined);
+        return "duplicate_id";
+    }
+    if (number != SIM_NOBODY && !model->members[number].active && !model->members[number].applies) {
+        return "not_active";
+    }
+    if (until_ms <= model->time_ms) {
+        return "bad_value";
+    }
+    if (sim_keys_is_used(model, link)) {
+        return "duplicate_key";
+    }
+    sim_count(sim, number == SIM_NOBODY ? SIM_member_invited : SIM_member_invited_again);
+    if (number == SIM_NOBODY) {
+        ASSERT(model->member_count < SIM_MEMBERS);
+        number = model->member_count++;
+        model->members[number] = (struct sim_member){.weight = 1, .active = true};
+        sim_model_name(model->members[number].id, unpack_get(invitee, "id"));
+    }
+    append(&model->members[number], link, SIM_INVITATION, until_ms);
+    return "ok";
+}
+
+static const char *add_spare(struct sim *sim, struct sim_member *member, const msgpack_object *body)
+{
+    const msgpack_object *spare = unpack_get(body, "spare");
+    struct slice bytes = unpack_bytes(unpack_get(body, "key"));
+    if (member->historic) {
+        return "not_active";
+    }
+    if (sim_keys_is_used(sim->model, bytes)) {
+        return "duplicate_key";
+    }
+    if (unpack_is(spare, "link")) {
+        append(member, bytes, SIM_SIGN_IN_LINK, sim->model->time_ms + SIM_DAY_MS);
+    } else {
+        append(member, bytes, unpack_is(spare, "code") ? SIM_CODE : SIM_PASSKEY, UINT64_MAX);
+    }
+    sim_count(sim, SIM_spare_added);
+    return "ok";
+}
+
+static bool is_link(const struct sim_access *key)
+{
+    return key->purpose == SIM_INVITATION || key->purpose == SIM_SIGN_IN_LINK;
+}
+
+static bool is_valid(const struct sim *sim, const struct sim_access *key)
+{
+    return !key->ended && sim->model->time_ms <= key->until_ms;
+}
+
+static const char *dispute(struct sim *sim, const struct sim_member *member, struct sim_access *key)
+{
+    if (key->purpose != SIM_INVITATION) {
+        return "unauthorised";
+    }
+    if (member->revoked) {
+        return "not_active";
+    }
+    if (is_valid(sim, key) || key->disputed) {
+        return "wrong_stage";
+    }
+    key->disputed = true;
+    sim_count(sim, SIM_invitation_disputed);
+    return "ok";
+}
+
+static const char *enter(struct sim *sim, struct sim_member *member, struct sim_access *key,
+                         struct slice device)
+{
+    if (!is_valid(sim, key)) {
+        sim_count(sim, key->ended ? SIM_access_key_ended : SIM_link_expired);
+        return "key_revoked";
+    }
+    if (key->purpose == SIM_INVITATION ? !member->active && !member->applies : member->historic) {
+        return "not_active";
+    }
+    if (sim_keys_is_used(sim->model, device)) {
+        return "duplicate_key";
+    }
+    sim_keys_append(member, device);
+    key->ended = is_link(key);
+    sim_count(sim, key->purpose == SIM_INVITATION ? SIM_member_joined : SIM_member_signed_in);
+    return "ok";
+}
+
+const char *sim_joining_decide(struct sim *sim, unsigned author, const msgpack_object *kind,
+                               const msgpack_object *body)
+{
+    struct sim_member *member = &sim->model->members[author];
+    if (unpack_is(kind, "member.invite")) {
+        return invite(sim, body);
+    }
+    if (unpack_is(kind, "member.add-key") && unpack_get(body, "spare") != NULL) {
+        return add_spare(sim, member, body);
+    }
+    if (!sim_joining_names_signer(unpack_bytes(kind))) {
+        return NULL;
+    }
+    struct sim_access *key = sim_joining_find(member, unpack_bytes(unpack_get(body, "by")));
+    ASSERT(key != NULL); /* sim_keys_check has found it */
+    if (unpack_is(kind, "member.dispute")) {
+        return dispute(sim, member, key);
+    }
+    return is_link(key) == unpack_is(kind, "member.join")
+               ? enter(sim, member, key, unpack_bytes(unpack_get(body, "key")))
+               : "unauthorised";
+}
+
+/* --- Commands --- */
+
+static const char *write_invitation(struct sim *sim, struct buffer *body, const char *id,
+                                    unsigned number)
+{
+    const struct auth_key link = make_key(id, number);
+    bool is_brief = draw(sim, 3) == 0;
+    buffer_clear(body);
+    codec_write_map(body, 1u + is_brief);
+    codec_write_text(body, "people");
+    codec_write_array(body, 1);
+    codec_write_map(body, 2);
+    pair(body, "id", id);
+    pair_key(body, "link", link.public_key);
+    if (is_brief) {
+        pair_number(body, "until", sim->model->time_ms + draw(sim, 1500));
+    }
+    return "member.invite";
+}
+
+static bool can_invite(const struct sim *sim)
+{
+    return sim->model->rules >= JOINING_FROM && !sim->constitution->is_played;
+}
+
+const char *sim_joining_invite(struct sim *sim, struct buffer *body, const char *id)
+{
+    return can_invite(sim) && draw(sim, 10) == 0 ? write_invitation(sim, body, id, 0) : NULL;
+}
+
+const char *sim_joining_command_of_chair(struct sim *sim, struct buffer *body)
+{
+    const struct sim_model *model = sim->model;
+    if (!can_invite(sim)) {
+        return NULL;
+    }
+    const struct sim_member *member = &model->members[model->member_count - 1];
+    return draw(sim, member->key_count == 0 ? 4 : 30) == 0 && member->access_count < SIM_ACCESS_KEYS
+               ? write_invitation(sim, body, member->id, member->access_count)
+               : NULL;
+}
+
+static const char *write_spare(struct sim *sim, struct buffer *body,
+                               const struct sim_member *member)
+{
+    static const char *const purposes[] = {"passkey", "code", "code", "link"};
+    const struct auth_key key = make_key(member->id, member->access_count);
+    buffer_clear(body);
+    codec_write_map(body, 3);
+    sim_keys_pair_new(sim, body, member->id, &key, NULL);
+    pair(body, "spare", purposes[draw(sim, 4)]);
+    return "member.add-key";
+}
+
+/* Writes a command that a link or spare key of `owner` signs for `member`. Prefers the latest key,
+ * and the kind of command that fits it. */
+static const char *write_use(struct sim *sim, struct buffer *body, const struct sim_member *member,
+                             const struct sim_member *owner)
+{
+    uint64_t place = draw(sim, 2) == 0 ? owner->access_count - 1 : draw(sim, owner->access_count);
+    const struct sim_access *key = &owner->access[place];
+    bool disputes = draw(sim, key->purpose == SIM_INVITATION ? 4 : 20) == 0 ||
+                    !sim_keys_have_room(member);
+    buffer_clear(body);
+    codec_write_map(body, disputes ? 1 : 3);
+    pair_key(body, "by", key->bytes);
+    if (disputes) {
+        return "member.dispute";
+    }
+    const struct auth_key device = sim_keys_make(member->id, member->key_count);
+    sim_keys_pair_new(sim, body, member->id, &device, NULL);
+    return is_link(key) == (draw(sim, 12) != 0) ? "member.join" : "member.sign-in";
+}
+
+const char *sim_joining_command(struct sim *sim, struct buffer *body, unsigned number)
+{
+    const struct sim_model *model = sim->model;
+    const struct sim_member *member = &model->members[number];
+    if (model->rules < JOINING_FROM || (member->key_count > 0 && draw(sim, 14) != 0)) {
+        return NULL;
+    }
+    const struct sim_member *other = &model->members[draw(sim, model->member_count)];
+    if (other->access_count > 0 && draw(sim, 8) == 0) {
+        return write_use(sim, body, member, other);
+    }
+    if (member->key_count == 0 || (member->access_count > 0 && draw(sim, 3) != 0)) {
+        return write_use(sim, body, member, member);
+    }
+    return member->access_count < SIM_ACCESS_KEYS ? write_spare(sim, body, member) : NULL;
+}
