@@ -86,7 +86,7 @@ set(MUTANTS
     "track_poll_closes_late|governance/track/workflow_vote.c|the poll of a track's vote closes too late"
     "removed_key_accepted|governance/member/member_signature.c|commands that are signed with a removed key have their effect"
     "ended_access_key_accepted|governance/member/join_apply.c|a link or spare key that has ended adds a device key"
-    "foreign_access_key_accepted|governance/member/member_signature.c|a link or spare key adds a device key to another member"
+    "foreign_access_key_accepted|governance/member/member_signature.c+governance/member/join_apply.c|a link or spare key adds a device key to another member"
     "joined_invited_again|governance/member/invite_apply.c|a member who has joined gets a new link"
     "option_revote_added|governance/tally/contest.c|a revote on options is added to the first ballot"
     "carried_options_ignored|governance/tally/contest_decide.c|carried votes for options are left out"

@@ -26,7 +26,7 @@ const routes = [
   ['members/a%3Ab%2Bc', 'member show a:b+c'], ['policies'], ['policies/score', 'policy show score'], ['tracks'], ['tracks/hive', 'track show hive'], ['tasks'], ['tasks/1'], ['tasks/1/history'],
   ['comments?on=proposal%2FH-001'], ['comments/1'], ['comments/count?on=proposal/H-001'], ['comments/threads'], ['meetings'], ['meetings/weekly'], ['meetings/weekly/occurrences'], ['todo?member=ada'], ['cluster'], ['nodes'],
   ['log/entries?from=1&limit=3'], ['log/events?from=1&limit=3'], ['record/checkpoint'], ['record/leaves?from=0&limit=2'], ['record/proof?leaf=0'], ['record/receipt?poll=lunch&member=cleo'], ['record/signers'], ['status'], [''],
-  ['withholdings'], ['search?q=threads'], ['members?named=lind'], ['members?ids=ada&ids=bob'],
+  ['withholdings'], ['recoveries'], ['links'], ['asks'], ['search?q=threads'], ['members?named=lind'], ['members?ids=ada&ids=bob'],
   ['groups'], ['groups/chair'], ['groups/chair/holders'], ['notices'], ['constitution/versions'], ['plan?proposal=H-001'],
   ['health'], ['reports?period=day'], ['reports?period=2026-12-01..2026-W53'], ['insights?poll=lunch', 'insight lunch'], ['insights?poll=autumn'], ['reports?period=all&zone=-03:30'], ['calendar?format=json'], ['calendar?format=json&member=bob'], ['openapi.json'],
 ];

@@ -39,7 +39,7 @@
       .details = "`active` needs the power `membership`. For the other answers, `register` is " \
                  "enough.", \
       .example = "{'id': 'm-0123456789ab', 'status': 'applicant'}") \
-    C(member_ask, MEMBER_ASK, "member.ask", STATE_VERSION_5, KEY_HOLDERS, \
+    C(member_ask, MEMBER_ASK, "member.ask", STATE_VERSION_5, NAMED_KEY, \
       .summary = "Ask to join, with an open link", \
       .details = "The link's key signs it, and its author is the member who opened the link. A " \
                  "request lapses after 30 days.", \

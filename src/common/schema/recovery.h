@@ -18,8 +18,7 @@
     F(reason, TEXT, OPTIONAL, 0, LIMIT_TITLE_BYTES, "The reason, stored in the log")
 
 #define MEMBER_STOP(F) \
-    F(by, BYTES, REQUIRED, 32, 32, "The device key or spare key that signs this command") \
-    F(key, BYTES, REQUIRED, 32, 32, "The key that the recovery adds")
+    F(by, BYTES, REQUIRED, 32, 32, "The device key or spare key that signs this command")
 
 #define RECOVERY_WITHDRAW(F) F(id, ID, REQUIRED, 0, 0, "The member whose key you confirmed")
 
@@ -35,12 +34,12 @@
       .details = "Possible only as an effect, on a track that may use `recover`. It also ends " \
                  "spare keys and any recovery, and nobody can stop it.", \
       .example = "{'id': 'bob', 'key': 'hex:00', 'proof': 'hex:00', 'reason': 'phone stolen'}") \
-    C(member_stop, MEMBER_STOP, "member.stop", STATE_VERSION_5, KEY_HOLDERS, \
+    C(member_stop, MEMBER_STOP, "member.stop", STATE_VERSION_5, NAMED_KEY, \
       .summary = "Stop the recovery of your own seat", \
       .details = "Signed by the key `by`: a device key or spare key in force, or one that a " \
                  "chair has removed. For 30 days after the wait, a key that is older than the " \
                  "recovered one ends that key and all later ones.", \
-      .example = "{'by': 'hex:00', 'key': 'hex:00'}") \
+      .example = "{'by': 'hex:00'}") \
     C(recovery_withdraw, RECOVERY_WITHDRAW, "recovery.withdraw", STATE_VERSION_5, CHAIRS, \
       .summary = "Withdraw your confirmation of a member's new key", \
       .details = "Needs the power `recover`. The wait ends if too few confirmations remain.", \

@@ -26,6 +26,8 @@ static const struct effect_kind KINDS[] = {
     {"meeting.update", meeting_apply_update, BY(MEETINGS), 0},
     {"member.admit", member_apply_admit, BY(MEMBERSHIP) | BY(REGISTER), EFFECT_ON_MEMBER},
     {"member.remove-key", member_apply_remove_key, BY(MEMBERSHIP), EFFECT_ON_MEMBER},
+    {"member.replace-keys", member_apply_replace_keys, BY(RECOVER),
+     EFFECT_ONLY_WRITTEN | EFFECT_ON_MEMBER},
     {"member.revoke", member_apply_revoke, BY(MEMBERSHIP), EFFECT_ON_MEMBER},
     {"member.update", member_apply_update, BY(MEMBERSHIP) | BY(REGISTER) | BY(GROUP),
      EFFECT_ON_MEMBER},

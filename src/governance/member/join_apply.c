@@ -37,7 +37,9 @@ static enum conclave_code entrance_open(struct machine_context *context,
     if (store_failed(code)) {
         return code;
     }
-    if (code != CONCLAVE_OK || entrance->by.purpose == PURPOSE_DEVICE ||
+    /* Another member's access key is the author's device key, if member.replace-keys took it. */
+    bool is_own = entrance->by.member == command->author || MUTANT(foreign_access_key_accepted);
+    if (code != CONCLAVE_OK || !is_own || entrance->by.purpose == PURPOSE_DEVICE ||
         (entrance->by.purpose == PURPOSE_LINK) != by_link) {
         return refuse_purpose(context, command);
     }

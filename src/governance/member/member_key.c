@@ -209,23 +209,12 @@ enum conclave_code member_keys_author(struct kv_transaction *transaction,
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
-static enum conclave_code find_device(struct kv_transaction *transaction,
-                                      const struct member *member, struct access_key *facts)
+static enum conclave_code find_ended(struct kv_transaction *transaction,
+                                     const struct member *member, struct access_key *facts)
 {
-    struct member_keys keys;
-    enum conclave_code code = member_keys_load(transaction, member, &keys);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    uint32_t place = member_keys_find(&keys, facts->public_key);
-    if (place < keys.count) {
-        facts->from_index = keys.items[place].from_index;
-        access_key_set_name(facts, member_key_name(&keys.items[place]));
-        return CONCLAVE_OK;
-    }
     for (uint32_t number = member->keys; number > 0; number--) {
         struct member_old_key old;
-        code = member_old_key_load(transaction, member->number, number, &old);
+        enum conclave_code code = member_old_key_load(transaction, member->number, number, &old);
         if (code == CONCLAVE_OK &&
             memcmp(old.public_key, facts->public_key, MEMBER_KEY_BYTES) == 0) {
             facts->ended = (uint8_t)old.how;
@@ -245,18 +234,29 @@ enum conclave_code member_key_facts(struct kv_transaction *transaction,
                                     const uint8_t public_key[MEMBER_KEY_BYTES],
                                     struct access_key *facts)
 {
-    enum conclave_code code = access_key_load(transaction, public_key, facts);
-    if (code != CONCLAVE_NOT_FOUND) {
-        return code;
-    }
     struct member member;
+    struct member_keys keys;
+    struct access_key access;
     *facts = (struct access_key){.purpose = PURPOSE_DEVICE};
     memcpy(facts->public_key, public_key, MEMBER_KEY_BYTES);
-    code = member_key_owner(transaction, public_key, &facts->member);
-    if (code == CONCLAVE_OK) {
-        code = member_load(transaction, facts->member, &member);
+    enum conclave_code code = member_key_owner(transaction, public_key, &facts->member);
+    code = code == CONCLAVE_OK ? member_load(transaction, facts->member, &member) : code;
+    code = code == CONCLAVE_OK ? member_keys_load(transaction, &member, &keys) : code;
+    if (code != CONCLAVE_OK) {
+        return code;
     }
-    return code == CONCLAVE_OK ? find_device(transaction, &member, facts) : code;
+    /* Keys in force come first, because member.replace-keys can take over an access key. */
+    uint32_t place = member_keys_find(&keys, public_key);
+    if (place < keys.count) {
+        facts->from_index = keys.items[place].from_index;
+        access_key_set_name(facts, member_key_name(&keys.items[place]));
+        return CONCLAVE_OK;
+    }
+    code = access_key_load(transaction, public_key, &access);
+    if (code == CONCLAVE_OK) {
+        *facts = access;
+    }
+    return code == CONCLAVE_NOT_FOUND ? find_ended(transaction, &member, facts) : code;
 }
 
 enum conclave_code member_key_owner(struct kv_transaction *transaction,

@@ -92,6 +92,10 @@ enum conclave_code member_check_key_free(struct machine_context *context,
 
 /* --- Changes, for the handlers of commands (member_key_apply.c) --- */
 
+/* Refuses a new key of the member `id` whose proof is wrong. */
+enum conclave_code member_key_check_holder(struct machine_context *context, struct slice id,
+                                           struct slice key, struct slice proof) MUST_USE;
+
 /* Refuses a new key of the member `id` that is not free, or whose proof is wrong. */
 enum conclave_code member_key_check_proof(struct machine_context *context, struct slice id,
                                           struct slice key, struct slice proof) MUST_USE;

@@ -6,6 +6,7 @@
 #include "governance/member/member_key.h"
 #include "governance/member/member_power.h"
 #include "governance/poll/roll_change.h"
+#include "governance/recovery/recovery_keys.h"
 #include "governance/state/body.h"
 #include "governance/state/daily.h"
 #include "governance/state/events.h"
@@ -56,14 +57,21 @@ enum conclave_code member_key_count(struct machine_context *context, const struc
                : daily_count(context, command, DAILY_KEYS, 1);
 }
 
-enum conclave_code member_key_check_proof(struct machine_context *context, struct slice id,
-                                          struct slice key, struct slice proof)
+enum conclave_code member_key_check_holder(struct machine_context *context, struct slice id,
+                                           struct slice key, struct slice proof)
 {
     struct buffer text;
     buffer_init(&text, STATEMENT_BYTES_MAX);
     statement_new_key(&text, context->cluster_id, id, key.data);
     enum conclave_code code = check_proof(context, &text, key, proof);
     buffer_close(&text);
+    return code;
+}
+
+enum conclave_code member_key_check_proof(struct machine_context *context, struct slice id,
+                                          struct slice key, struct slice proof)
+{
+    enum conclave_code code = member_key_check_holder(context, id, key, proof);
     return code == CONCLAVE_OK ? member_check_key_free(context, key.data) : code;
 }
 
@@ -156,10 +164,12 @@ static enum conclave_code remove_spare(struct machine_context *context, const st
     if (store_failed(code)) {
         return code;
     }
-    return code == CONCLAVE_OK && key.member == member->number && key.inviter == 0 &&
-                   key.ended == MEMBER_KEY_IN_FORCE
-               ? end_spare(context, member, &key, how)
-               : refuse(context, REFUSAL_KEY_NOT_IN_FORCE, .member = member->id);
+    if (code != CONCLAVE_OK || key.member != member->number || key.inviter != 0 ||
+        key.ended != MEMBER_KEY_IN_FORCE) {
+        return refuse(context, REFUSAL_KEY_NOT_IN_FORCE, .member = member->id);
+    }
+    code = key.purpose == PURPOSE_LINK ? code : recovery_guard(context, member, key.from_index);
+    return code == CONCLAVE_OK ? end_spare(context, member, &key, how) : code;
 }
 
 static enum conclave_code remove_key(struct machine_context *context, const struct member *before,
@@ -182,7 +192,10 @@ static enum conclave_code remove_key(struct machine_context *context, const stru
     }
     struct member after = *before;
     const struct member_key removed = end_key(&keys, place);
-    code = member_key_end(context, after.number, &removed, how, reason);
+    code = recovery_guard(context, before, removed.from_index);
+    if (code == CONCLAVE_OK) {
+        code = member_key_end(context, after.number, &removed, how, reason);
+    }
     if (code == CONCLAVE_OK) {
         code = member_keys_save(context, &keys, &after);
     }
@@ -293,18 +306,27 @@ static enum conclave_code add_own_device(struct machine_context *context,
     return code == CONCLAVE_OK ? add_device(context, member, body->key, body->name) : code;
 }
 
-/* Ends the spare key that a new code or link replaces. Refuses if there is no room. */
+/* Ends the spare keys that a new code or link replaces, but no code that can stop a recovery.
+ * Refuses if there is no room. */
 static enum conclave_code make_spare_room(struct machine_context *context,
                                           const struct member *member, enum key_purpose purpose)
 {
     struct spare_keys spares;
+    uint64_t kept_before = 0;
+    uint32_t ended = 0;
     enum conclave_code code = spare_keys_load(context->transaction, member->number, &spares);
+    if (code == CONCLAVE_OK && purpose == PURPOSE_CODE) {
+        code = recovery_guards_before(context, member, &kept_before);
+    }
     for (uint32_t i = 0; code == CONCLAVE_OK && i < spares.count; i++) {
-        if (purpose != PURPOSE_PASSKEY && spares.items[i].purpose == purpose) {
-            return end_spare(context, member, &spares.items[i], MEMBER_KEY_REPLACED);
+        struct access_key *spare = &spares.items[i];
+        if (purpose != PURPOSE_PASSKEY && spare->purpose == purpose &&
+            spare->from_index >= kept_before) {
+            code = end_spare(context, member, spare, MEMBER_KEY_REPLACED);
+            ended++;
         }
     }
-    return code == CONCLAVE_OK && spares.count == LIMIT_SPARE_KEYS
+    return code == CONCLAVE_OK && spares.count - ended == LIMIT_SPARE_KEYS
                ? refuse(context, REFUSAL_SPARES_FULL, .member = member->id,
                         .limit = LIMIT_SPARE_KEYS)
                : code;
@@ -407,6 +429,9 @@ enum conclave_code member_apply_remove_key(struct machine_context *context,
     if (code == CONCLAVE_OK && !reached) {
         code = remove_key(context, &owner, body.key, MEMBER_KEY_REMOVED, body.reason);
     }
+    if (code == CONCLAVE_OK && command->enactment == NULL && owner.number != command->author) {
+        code = recovery_key_taken(context, &owner, body.key);
+    }
     buffer_close(&record);
     return code;
 }
@@ -460,6 +485,9 @@ static enum conclave_code rotate(struct machine_context *context, const struct c
     }
     if (code == CONCLAVE_OK) {
         code = check_rotation(context, before, &keys.items[place], body);
+    }
+    if (code == CONCLAVE_OK) {
+        code = recovery_guard(context, before, keys.items[place].from_index);
     }
     if (code != CONCLAVE_OK) {
         return code;
@@ -577,6 +605,9 @@ enum conclave_code member_apply_revoke(struct machine_context *context,
     buffer_init(&record, KV_VALUE_BYTES);
     struct member before;
     code = member_named(context, body.id, &record, &before);
+    if (code == CONCLAVE_OK && command->enactment == NULL && before.number == command->author) {
+        code = recovery_guard(context, &before, 0);
+    }
     if (code == CONCLAVE_OK && (before.status != MEMBER_REVOKED || command->enactment == NULL)) {
         code = revoke(context, &before, &body);
     }

@@ -9,6 +9,8 @@ enum daily_kind {
     DAILY_STRAW,             /* questions of straw polls; LIMIT_STRAW_A_DAY */
     DAILY_KEYS = 4,          /* new keys of a member; LIMIT_KEYS_A_DAY */
     DAILY_RENAMES = 6,       /* of their own name; LIMIT_RENAMES_A_DAY */
+    DAILY_CONFIRMED = 8,     /* keys confirmed for recoveries; LIMIT_CONFIRMED_A_DAY */
+    DAILY_LINKS = 9,         /* open links; LIMIT_LINKS_A_DAY */
     DAILY_WITHHOLDINGS = 12, /* by hand, under a constitution. Each is a notice */
     DAILY_AMENDMENTS = 3 /* submitted or revised. Each is a notice, and a flood would bury others */
 };

@@ -36,21 +36,28 @@ struct query;
     H("group.add", group_apply_add)                           \
     H("group.elect", group_apply_elect)                       \
     H("group.remove", group_apply_remove)                     \
+    H("link.close", link_apply_close)                         \
+    H("link.open", link_apply_open)                           \
     H("meeting.call", meeting_apply_call)                     \
     H("meeting.cancel", meeting_apply_cancel)                 \
     H("meeting.set-occurrence", meeting_apply_set_occurrence) \
     H("meeting.update", meeting_apply_update)                 \
     H("member.add-key", member_apply_add_key)                 \
     H("member.admit", member_apply_admit)                     \
+    H("member.answer", member_apply_answer)                   \
+    H("member.ask", member_apply_ask)                         \
     H("member.confirm", member_apply_confirm)                 \
     H("member.dispute", member_apply_dispute)                 \
     H("member.invite", member_apply_invite)                   \
     H("member.join", member_apply_join)                       \
+    H("member.recover", member_apply_recover)                 \
     H("member.remove-key", member_apply_remove_key)           \
     H("member.rename", member_apply_rename)                   \
+    H("member.replace-keys", member_apply_replace_keys)       \
     H("member.revoke", member_apply_revoke)                   \
     H("member.rotate-key", member_apply_rotate_key)           \
     H("member.sign-in", member_apply_sign_in)                 \
+    H("member.stop", member_apply_stop)                       \
     H("member.update", member_apply_update)                   \
     H("node.add", node_apply_add)                             \
     H("node.lead", node_apply_lead)                           \
@@ -71,6 +78,7 @@ struct query;
     H("proposal.submit", proposal_apply_submit)               \
     H("proposal.transfer", proposal_apply_transfer)           \
     H("proposal.withdraw", proposal_apply_withdraw)           \
+    H("recovery.withdraw", recovery_apply_withdraw)           \
     H("task.add", task_apply_add)                             \
     H("task.update", task_apply_update)                       \
     H("text.restore", text_apply_restore)                     \
@@ -78,6 +86,7 @@ struct query;
     H("track.put", track_apply_put)
 
 #define QUERY_HANDLERS(H)                               \
+    H("ask.list", query_ask_list)                       \
     H("ballot.get", query_ballot_get)                   \
     H("ballot.list", query_ballot_list)                 \
     H("cluster.get", query_cluster_get)                 \
@@ -98,6 +107,7 @@ struct query;
     H("group.holders", query_group_holders)             \
     H("group.list", query_group_list)                   \
     H("key.whose", query_key_whose)                     \
+    H("link.list", query_link_list)                     \
     H("meeting.get", query_meeting_get)                 \
     H("meeting.list", query_meeting_list)               \
     H("meeting.occurrences", query_meeting_occurrences) \
@@ -113,6 +123,7 @@ struct query;
     H("poll.waiting", query_poll_waiting)               \
     H("proposal.get", query_proposal_get)               \
     H("proposal.list", query_proposal_list)             \
+    H("recovery.list", query_recovery_list)             \
     H("request", query_request)                         \
     H("tally", query_tally)                             \
     H("task.get", query_task_get)                       \

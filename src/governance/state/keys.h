@@ -132,6 +132,15 @@
  *   JOIN_WAITING    member u32                  empty; it needs member.confirm   invitation.c
  *   JOINING                                     confirm_joins, invited members   invitation.c
  *   ROLL_JOINS      roll u32                    its changes that are joins u32   roll_change.c
+ *   RECOVERY        member id                   the latest recovery              recovery.c
+ *   RECOVERY_KEY    public key 32               member u32; it was confirmed     recovery.c
+ *   RECOVERY_STOP   member u32, public key 32   until when it stops recoveries   recovery_keys.c
+ *   OPEN_LINK       link u32                    a link (none: latest number)     open_link.c
+ *   OPEN_LINK_KEY   public key 32               link u32                         open_link.c
+ *   ASK             id                          a request to join                open_link.c
+ *   ASK_KEY         public key 32               id of the request                open_link.c
+ *   ASK_OF          link u32, place u32         id of the request                open_link.c
+ *   ASK_QUEUE       time u64, id                empty; it has no answer          open_link.c
  *
  * A subject (state/subject.h) is its kind u8 and its id. The scope of a delegation
  * (delegation/delegation.h) is its kind u8, and an id that ends with a zero byte.
@@ -250,6 +259,15 @@ enum key_space {
     KEY_JOIN_WAITING = 0xa3,
     KEY_JOINING = 0xa4,
     KEY_ROLL_JOINS = 0xa5,
+    KEY_RECOVERY = 0xb0,
+    KEY_RECOVERY_KEY = 0xb1,
+    KEY_RECOVERY_STOP = 0xb2,
+    KEY_OPEN_LINK = 0xb3,
+    KEY_OPEN_LINK_KEY = 0xb4,
+    KEY_ASK = 0xb5,
+    KEY_ASK_KEY = 0xb6,
+    KEY_ASK_OF = 0xb7,
+    KEY_ASK_QUEUE = 0xb8,
     KEY_LEFT_TRACK = 0x9a
 };
 

@@ -18,7 +18,8 @@ enum timer_kind {
     TIMER_STEP = 1, /* a step of a proposal's track; `number` is chosen by governance/track */
     TIMER_SWEEP,    /* proposals must be brought under a new constitution; `number` is 0 */
     TIMER_VOTES,    /* votes that wait may be able to open; `number` is 0 */
-    TIMER_REVIEWS   /* open reviews must be counted again; `number` is 0 */
+    TIMER_REVIEWS,  /* open reviews must be counted again; `number` is 0 */
+    TIMER_RECOVERY  /* the wait of the recovery of the member with this number */
 };
 
 /* The handlers, which the state machine calls when a timer is due:
@@ -31,12 +32,13 @@ enum timer_kind {
  *
  * If many timers are due, or the cluster had no leader, a timer runs some time after its deadline.
  * Commands may be decided in between, so they must compare the deadline with log time. */
-#define TIMER_HANDLERS(H)             \
-    H(TIMER_TERM, group_timer_term)   \
-    H(TIMER_STEP, track_timer_step)   \
-    H(TIMER_SWEEP, track_timer_sweep) \
-    H(TIMER_VOTES, track_timer_votes) \
-    H(TIMER_REVIEWS, track_timer_reviews)
+#define TIMER_HANDLERS(H)                 \
+    H(TIMER_TERM, group_timer_term)       \
+    H(TIMER_STEP, track_timer_step)       \
+    H(TIMER_SWEEP, track_timer_sweep)     \
+    H(TIMER_VOTES, track_timer_votes)     \
+    H(TIMER_REVIEWS, track_timer_reviews) \
+    H(TIMER_RECOVERY, recovery_timer)
 
 /* Sets a timer. It is due as soon as log time is past `due_ms`. As with the deadline of a poll, a
  * command at exactly `due_ms` is still in time. Each combination of time, kind and number is one

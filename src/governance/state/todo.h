@@ -24,6 +24,8 @@
     S(todo_stuck)           /* for managers: proposals that cannot go forward */           \
     S(todo_applicants)      /* applicants who have not applied, or wait for a chair */     \
     S(todo_joins)           /* joins that wait for confirmation */                         \
+    S(todo_asks)            /* one item for all requests to join */                        \
+    S(todo_recoveries)      /* recoveries that wait, or lack a confirmation */             \
     S(todo_notices)         /* one item for all unread notices */                          \
     S(todo_meetings)        /* meetings within a week, also if moved or cancelled */
 

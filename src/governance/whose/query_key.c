@@ -6,8 +6,10 @@
 #include "governance/cluster/cluster.h"
 #include "governance/member/member_key.h"
 #include "governance/member/member_table.h"
+#include "governance/open_link/open_link.h"
 #include "governance/poll/poll.h"
 #include "governance/poll/roll.h"
+#include "governance/recovery/recovery.h"
 #include "governance/state/head.h"
 #include "governance/state/query.h"
 
@@ -19,10 +21,11 @@
 struct whose {
     const char *purpose;
     const char *state;
-    uint32_t member;
+    uint32_t member;  /* 0: a stranger, who has made the request `ask` */
     uint32_t inviter; /* 0: none */
     uint64_t until_ms, since_ms;
     bool disputed;
+    struct ask ask;
 };
 
 static enum conclave_code check_request(const struct query *query,
@@ -82,6 +85,71 @@ static enum conclave_code find_member_key(struct kv_transaction *transaction,
     return CONCLAVE_OK;
 }
 
+static enum conclave_code find_open_link(struct kv_transaction *transaction,
+                                         const uint8_t *public_key, uint64_t now_ms,
+                                         struct whose *whose)
+{
+    static const char *const states[] = {[OPEN_LINK_OPEN] = "valid",
+                                         [OPEN_LINK_FULL] = "used",
+                                         [OPEN_LINK_EXPIRED] = "expired",
+                                         [OPEN_LINK_CLOSED] = "ended",
+                                         [OPEN_LINK_POWERLESS] = "ended"};
+    struct open_link link;
+    enum open_link_state state = OPEN_LINK_CLOSED;
+    enum conclave_code code = open_link_find(transaction, public_key, &link);
+    code = code == CONCLAVE_OK ? open_link_state(transaction, &link, now_ms, &state) : code;
+    if (code == CONCLAVE_OK) {
+        *whose = (struct whose){.purpose = "open",
+                                .state = states[state],
+                                .member = link.officer,
+                                .until_ms = link.until_ms};
+    }
+    return code;
+}
+
+/* Describes a key that an officer has confirmed, and that was not granted. */
+static enum conclave_code find_confirmed(struct kv_transaction *transaction,
+                                         const uint8_t *public_key, uint64_t now_ms,
+                                         struct whose *whose)
+{
+    struct member member;
+    struct recovery recovery;
+    *whose = (struct whose){.purpose = "device", .state = "expired"};
+    enum conclave_code code = recovery_key_member(transaction, public_key, &whose->member);
+    code = code == CONCLAVE_OK ? member_load(transaction, whose->member, &member) : code;
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    code = recovery_load(transaction, &member, now_ms, &recovery);
+    if (code == CONCLAVE_OK && recovery_find_key(&recovery, public_key) < recovery.count) {
+        whose->state = recovery.state == RECOVERY_STOPPED ? "ended" : "waiting";
+        whose->since_ms = recovery.since_ms;
+        whose->until_ms = recovery.state == RECOVERY_WAITING ? recovery.until_ms : 0;
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+static enum conclave_code find_ask(struct kv_transaction *transaction, const uint8_t *public_key,
+                                   uint64_t now_ms, struct whose *whose)
+{
+    *whose = (struct whose){.purpose = "device"};
+    enum conclave_code code = ask_find(transaction, public_key, &whose->ask);
+    whose->state = whose->ask.answered              ? "ended"
+                   : ask_waits(&whose->ask, now_ms) ? "waiting"
+                                                    : "expired";
+    whose->until_ms = whose->ask.time_ms + ASK_LASTS_MS;
+    return code;
+}
+
+static enum conclave_code find_key(struct kv_transaction *transaction, const uint8_t *key,
+                                   uint64_t now_ms, struct whose *whose)
+{
+    enum conclave_code code = find_member_key(transaction, key, now_ms, whose);
+    code = code == CONCLAVE_NOT_FOUND ? find_open_link(transaction, key, now_ms, whose) : code;
+    code = code == CONCLAVE_NOT_FOUND ? find_confirmed(transaction, key, now_ms, whose) : code;
+    return code == CONCLAVE_NOT_FOUND ? find_ask(transaction, key, now_ms, whose) : code;
+}
+
 static enum conclave_code write_inviter(const struct query *query, uint32_t number)
 {
     codec_write_text(query->answer, "inviter");
@@ -127,7 +195,7 @@ static enum conclave_code find_poll(struct kv_transaction *transaction, uint32_t
     return CONCLAVE_NOT_FOUND;
 }
 
-/* A key that has ended learns no titles, or every old link would be a way to read them. */
+/* Open links and keys that have ended learn no titles, or they would be a way to read them. */
 static enum conclave_code write_poll(const struct query *query, const struct whose *whose,
                                      const struct member *member, uint64_t now_ms)
 {
@@ -135,7 +203,8 @@ static enum conclave_code write_poll(const struct query *query, const struct who
     if (poll == NULL) {
         return CONCLAVE_NO_MEMORY;
     }
-    bool may_know = strcmp(whose->state, "valid") == 0 && member->status == MEMBER_ACTIVE;
+    bool may_know = strcmp(whose->state, "valid") == 0 && strcmp(whose->purpose, "open") != 0 &&
+                    member->status == MEMBER_ACTIVE;
     enum conclave_code code = may_know ? find_poll(query->transaction, member->number, now_ms, poll)
                                        : CONCLAVE_NOT_FOUND;
     codec_write_text(query->answer, "poll");
@@ -172,9 +241,11 @@ static enum conclave_code write_answer(const struct query *query, const struct w
                                        const struct cluster_record *cluster, uint64_t now_ms)
 {
     uint32_t members;
-    struct member member;
+    struct member member = {.id = ask_id(&whose->ask),
+                            .name = slice_of(whose->ask.name, whose->ask.name_size),
+                            .kind = MEMBER_PERSON};
     enum conclave_code code = count_active(query->transaction, &members);
-    if (code == CONCLAVE_OK) {
+    if (code == CONCLAVE_OK && whose->member != 0) {
         code = member_load(query->transaction, whose->member, &member);
     }
     if (code != CONCLAVE_OK) {
@@ -187,8 +258,9 @@ static enum conclave_code write_answer(const struct query *query, const struct w
     pair_string(answer, "member", member.id);
     pair_string(answer, "name", member.name);
     pair_text(answer, "kind", member_kind_name(member.kind));
-    pair_text(answer, "status", member_status_name(member.status));
-    pair_bool(answer, "joined", member_has_joined(&member));
+    pair_text(answer, "status",
+              whose->member == 0 ? "stranger" : member_status_name(member.status));
+    pair_bool(answer, "joined", whose->member != 0 && member_has_joined(&member));
     pair_string(answer, "assembly", cluster->name);
     pair_u64(answer, "members", members);
     code = write_inviter(query, whose->inviter);
@@ -211,7 +283,7 @@ enum conclave_code query_key_whose(const struct query *query)
         code = check_request(query, &params, &cluster, now_ms);
     }
     if (code == CONCLAVE_OK) {
-        code = find_member_key(query->transaction, params.key.data, now_ms, &whose);
+        code = find_key(query->transaction, params.key.data, now_ms, &whose);
     }
     if (code == CONCLAVE_OK) {
         return write_answer(query, &whose, &cluster, now_ms);

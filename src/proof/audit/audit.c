@@ -67,6 +67,7 @@ void audit_close(struct audit *audit)
     audit_polls_close(&audit->polls);
     audit_policies_close(&audit->policies);
     audit_tracks_close(&audit->tracks);
+    audit_asks_close(&audit->asks, audit->people.heap);
     audit_people_close(&audit->people);
     buffer_close(&audit->batch);
     buffer_close(&audit->note);

@@ -5,6 +5,7 @@
 #include "proof/audit/audit.h"
 #include "proof/audit/constitution/constitution.h"
 #include "proof/audit/kinds.h"
+#include "proof/audit/open_link.h"
 #include "proof/audit/rights.h"
 #include "proof/audit/people.h"
 #include "proof/audit/poll.h"
@@ -35,6 +36,7 @@ struct audit {
     uint64_t founded_index; /* index of the last entry that founded or restored a cluster */
     uint64_t batch_index;   /* index of the last entry that was a batch */
     struct audit_people people;
+    struct audit_asks asks;
     struct audit_policies policies;
     struct audit_polls polls;
     struct audit_tracks tracks;

@@ -20,6 +20,7 @@ static const struct form {
     [AUDIT_EVENT_STUCK] = {"proposal.stuck", "proposal", "", "why", "step", ""},
     [AUDIT_EVENT_ENACTED] = {"proposal.enacted", "proposal", "", "", "", "revision"},
     [AUDIT_EVENT_REPLACED] = {"proposal.replaced", "proposal", "", "", "by", ""},
+    [AUDIT_EVENT_RECOVERY] = {"recovery.changed", "", "member", "change", "", ""},
 };
 
 void audit_events_close(struct audit_events *events)
@@ -63,6 +64,8 @@ static enum conclave_code append(struct audit_events *events, enum audit_event_t
     (void)value_copy_id(event->track, value_bytes(value_get(map, "track")));
     struct slice sha256 = value_bytes(value_get(map, "sha256"));
     memcpy(event->sha256, sha256.data, sha256.size == sizeof event->sha256 ? sha256.size : 0);
+    struct slice key = value_bytes(value_get(map, "key"));
+    memcpy(event->key, key.data, key.size == sizeof event->key ? key.size : 0);
     return CONCLAVE_OK;
 }
 
@@ -79,13 +82,18 @@ enum conclave_code audit_events_add(struct audit_events *events, struct part par
     while (type < count && !audit_event_is(packed, forms[type].type)) {
         type++;
     }
-    if (type == count) {
+    if (audit_event_is(packed, forms[AUDIT_EVENT_RECOVERY].type)) {
+        type = AUDIT_EVENT_RECOVERY;
+    } else if (type == count) {
+        return CONCLAVE_OK;
+    }
+    if (type == AUDIT_EVENT_RECOVERY && part.kind == PART_COMMAND) {
         return CONCLAVE_OK;
     }
     struct codec_tree tree;
     enum conclave_code code = codec_parse(&tree, packed);
     if (code == CONCLAVE_OK) {
-        events->bound = true;
+        events->bound = events->bound || type != AUDIT_EVENT_RECOVERY;
         code = append(events, (enum audit_event_type)type, part, &tree.root);
         codec_tree_close(&tree);
     }

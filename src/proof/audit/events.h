@@ -13,18 +13,19 @@
 #include "common/codec/part.h"
 
 enum audit_event_type {
-    AUDIT_EVENT_ADOPTED, /* constitution.adopted */
-    AUDIT_EVENT_GROUP,   /* group.changed */
-    AUDIT_EVENT_NOTICE,  /* notice.added */
-    AUDIT_EVENT_MEMBER,  /* member.changed */
-    AUDIT_EVENT_OPENED,  /* poll.opened */
-    AUDIT_EVENT_CLOSED,  /* poll.closed */
-    AUDIT_EVENT_STAGE,   /* proposal.changed */
-    AUDIT_EVENT_STEP,    /* proposal.step */
-    AUDIT_EVENT_LATE,    /* proposal.late */
-    AUDIT_EVENT_STUCK,   /* proposal.stuck */
-    AUDIT_EVENT_ENACTED, /* proposal.enacted */
-    AUDIT_EVENT_REPLACED /* proposal.replaced */
+    AUDIT_EVENT_ADOPTED,  /* constitution.adopted */
+    AUDIT_EVENT_GROUP,    /* group.changed */
+    AUDIT_EVENT_NOTICE,   /* notice.added */
+    AUDIT_EVENT_MEMBER,   /* member.changed */
+    AUDIT_EVENT_OPENED,   /* poll.opened */
+    AUDIT_EVENT_CLOSED,   /* poll.closed */
+    AUDIT_EVENT_STAGE,    /* proposal.changed */
+    AUDIT_EVENT_STEP,     /* proposal.step */
+    AUDIT_EVENT_LATE,     /* proposal.late */
+    AUDIT_EVENT_STUCK,    /* proposal.stuck */
+    AUDIT_EVENT_ENACTED,  /* proposal.enacted */
+    AUDIT_EVENT_REPLACED, /* proposal.replaced */
+    AUDIT_EVENT_RECOVERY  /* recovery.changed, if a timer has sent it */
 };
 
 /* The table in events.c says which field of each type of event is kept where. */
@@ -38,6 +39,7 @@ struct audit_event {
     uint64_t number;
     char track[LIMIT_ID_BYTES + 1]; /* only of a step */
     uint8_t sha256[32];             /* only of a constitution */
+    uint8_t key[32];                /* only of a recovery */
 };
 
 /* A struct of zeros is an empty list. */
@@ -52,7 +54,7 @@ struct audit_events {
 void audit_events_close(struct audit_events *events);
 
 /* Keeps a packed event if it has one of the types above, and the cluster has a constitution.
- * Errors: NO_MEMORY. */
+ * Recoveries need none. Errors: NO_MEMORY. */
 enum conclave_code audit_events_add(struct audit_events *events, struct part part,
                                     struct slice packed) MUST_USE;
 

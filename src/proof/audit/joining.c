@@ -1,6 +1,8 @@
 /* See joining.h. */
 #include "proof/audit/joining.h"
 
+#include "proof/audit/recovery.h"
+
 #define DAY_MS UINT64_C(86400000)
 
 static const struct slice NO_GROUP = {(const uint8_t *)"", 0};
@@ -21,8 +23,8 @@ static enum conclave_code object(struct audit_case *command, const char *reason)
     return audit_action_wrong(&action, "%s", reason);
 }
 
-static enum conclave_code append(struct audit *audit, struct audit_person *person, struct slice key,
-                                 struct audit_access access)
+enum conclave_code audit_access_add(struct audit *audit, struct audit_person *person,
+                                    struct slice key, struct audit_access access)
 {
     if (key.size != AUDIT_KEY_BYTES || audit_people_access(person, key) != NULL) {
         return CONCLAVE_BAD_REQUEST;
@@ -89,7 +91,7 @@ static enum conclave_code invite_one(struct audit_case *command, const msgpack_o
                                      !audit_has_power(&audit->constitution, command->author,
                                                       "membership", NO_GROUP, audit->times.now_ms);
     const struct audit_access link = {.purpose = AUDIT_INVITATION, .expires_ms = until_ms};
-    return append(audit, person, value_bytes(value_get(item, "link")), link);
+    return audit_access_add(audit, person, value_bytes(value_get(item, "link")), link);
 }
 
 static enum conclave_code invite(struct audit_case *command)
@@ -142,7 +144,7 @@ static enum conclave_code join(struct audit_case *command)
         return add_first_key(command, person);
     }
     const struct audit_access waiting = {.purpose = AUDIT_WAITING_DEVICE, .expires_ms = UINT64_MAX};
-    return append(audit, person, value_bytes(field(command, "key")), waiting);
+    return audit_access_add(audit, person, value_bytes(field(command, "key")), waiting);
 }
 
 static enum conclave_code confirm(struct audit_case *command)
@@ -188,10 +190,13 @@ static enum conclave_code add_spare(struct audit_case *command)
         spare.purpose = AUDIT_SIGN_IN_LINK;
         spare.expires_ms = command->audit->times.now_ms + DAY_MS;
     }
-    for (uint32_t i = 0; spare.purpose != AUDIT_PASSKEY && i < person->access_count; i++) {
+    bool keeps_older = spare.purpose == AUDIT_CODE &&
+                       audit_recovery_guards(person, command->audit->times.now_ms);
+    for (uint32_t i = keeps_older ? person->recovery.older_access : 0;
+         spare.purpose != AUDIT_PASSKEY && i < person->access_count; i++) {
         person->access[i].ended |= person->access[i].purpose == spare.purpose;
     }
-    return append(command->audit, person, value_bytes(field(command, "key")), spare);
+    return audit_access_add(command->audit, person, value_bytes(field(command, "key")), spare);
 }
 
 /* Checks member.join, member.sign-in and member.dispute. The key `by` has signed them. */
@@ -199,7 +204,7 @@ static enum conclave_code use_key(struct audit_case *command)
 {
     struct audit_person *person = command->author;
     struct audit_access *key = audit_people_access(person, value_bytes(field(command, "by")));
-    if (key == NULL || key->purpose == AUDIT_WAITING_DEVICE) {
+    if (key == NULL || key->purpose >= AUDIT_WAITING_DEVICE) {
         return object(command, "it was signed by no link or spare key of its author");
     }
     bool valid = !key->ended && command->audit->times.now_ms <= key->expires_ms;

@@ -17,4 +17,9 @@ bool audit_joining_registers(const struct audit_people *people, const msgpack_ob
 /* Takes `confirm_joins` from the body of a cluster.set, or from a constitution, if it is there. */
 void audit_joining_set(struct audit_people *people, const msgpack_object *map);
 
+/* Gives the person a key that is no device key. Errors: BAD_REQUEST if the key is invalid or there
+ * already; NO_MEMORY. */
+enum conclave_code audit_access_add(struct audit *audit, struct audit_person *person,
+                                    struct slice key, struct audit_access access) MUST_USE;
+
 #endif

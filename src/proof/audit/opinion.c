@@ -3,6 +3,7 @@
 #include "proof/audit/core.h"
 #include "proof/audit/joining.h"
 #include "proof/audit/poll_change.h"
+#include "proof/audit/recovery.h"
 #include "proof/audit/replaced.h"
 
 #define RULES_EARLY_END 4u /* first state machine version that records early closing */
@@ -70,10 +71,35 @@ enum conclave_code audit_record_member(struct audit_case *command)
     if (slice_is_text(envelope->kind, "member.update")) {
         return audit_people_update(&audit->people, envelope->body);
     }
+    if (person == command->author && command->enacted == NULL &&
+        audit_recovery_guards(person, audit->times.now_ms)) {
+        const struct audit_action action = audit_case_action(command);
+        return audit_action_wrong(&action, "older keys could still stop the author's recovery");
+    }
     if (person != NULL) {
         audit_delegations_revoke(&audit->polls.delegations, person->number);
     }
     return audit_people_revoke(&audit->people, envelope->body);
+}
+
+static enum conclave_code record_keys(struct audit_case *command)
+{
+    struct audit *audit = command->audit;
+    const struct envelope *envelope = command->envelope;
+    if (audit_joining_concerns(envelope)) {
+        return audit_joining_apply(command);
+    }
+    if (slice_is_text(envelope->kind, "member.rotate-key")) {
+        return audit_people_rotate(&audit->people, command->author, command->signer,
+                                   envelope->body);
+    }
+    if (slice_is_text(envelope->kind, "member.add-key")) {
+        return audit_people_add_key(&audit->people, command->author, envelope->body);
+    }
+    if (slice_is_text(envelope->kind, "member.remove-key")) {
+        return audit_people_remove_key(&audit->people, command->author, envelope->body);
+    }
+    return CONCLAVE_OK;
 }
 
 enum conclave_code audit_record_command(struct audit_case *command)
@@ -111,18 +137,15 @@ enum conclave_code audit_record_command(struct audit_case *command)
     if (audit_changes_member(envelope->kind)) {
         return audit_record_member(command);
     }
-    if (audit_joining_concerns(envelope)) {
-        return audit_joining_apply(command);
+    if (audit_open_link_concerns(envelope->kind)) {
+        return audit_open_link_apply(command);
     }
-    if (slice_is_text(envelope->kind, "member.rotate-key")) {
-        return audit_people_rotate(&audit->people, command->author, command->signer,
-                                   envelope->body);
+    if (audit_recovery_concerns(envelope->kind)) {
+        return audit_recovery_apply(command);
     }
-    if (slice_is_text(envelope->kind, "member.add-key")) {
-        return audit_people_add_key(&audit->people, command->author, envelope->body);
-    }
-    if (slice_is_text(envelope->kind, "member.remove-key")) {
-        return audit_people_remove_key(&audit->people, command->author, envelope->body);
+    if (audit_kind_begins(envelope->kind, "member.")) {
+        enum conclave_code code = record_keys(command);
+        return code == CONCLAVE_OK ? audit_recovery_check_keys(command) : code;
     }
     if (slice_is_text(envelope->kind, "delegation.set")) {
         return audit_delegations_set(&audit->polls.delegations, &audit->people,
@@ -252,6 +275,9 @@ enum conclave_code audit_opinion_begin(struct audit *audit, const struct audit_e
         code = code == CONCLAVE_OK ? audit_part_end(audit) : code;
     }
     note_lost_timers(&audit->times, &audit->replay.parts);
+    if (code == CONCLAVE_OK && audit->constitution.file == NULL) {
+        code = audit_recovery_follow_all(audit);
+    }
     if (code == CONCLAVE_OK && audit->replay.follows_timers) {
         return audit->constitution.file != NULL ? audit_parts_of_timers(audit)
                                                 : audit_workflow_run_follow_timers(audit);

@@ -12,6 +12,7 @@ static void person_free(struct paged *heap, struct audit_person *person)
 {
     paged_free(heap, person->keys);
     paged_free(heap, person->access);
+    paged_free(heap, person->recovery.confirmations);
     paged_free(heap, person->classes.items);
     paged_free(heap, person->roles.items);
     paged_free(heap, person->groups.items);
@@ -206,6 +207,8 @@ enum conclave_code audit_people_copy(struct audit_people *people, const struct a
         *made = *person;
         made->classes = made->roles = (struct audit_labels){0};
         made->model = NULL;
+        made->recovery.confirmations = NULL;
+        made->recovery.count = 0;
         made->touched = false;
         made->keys = paged_allocate(people->heap, person->key_count + 1u, sizeof *made->keys);
         made->access =
@@ -246,11 +249,18 @@ static enum conclave_code append_key(struct paged *heap, struct audit_person *pe
     struct audit_key *added = &person->keys[person->key_count++];
     memcpy(added->bytes, key.data, AUDIT_KEY_BYTES);
     added->ended = false;
+    added->stops_until_ms = 0;
     return CONCLAVE_OK;
 }
 
 enum conclave_code audit_people_admit(struct audit_people *people, const msgpack_object *body,
                                       struct audit_person **person)
+{
+    return audit_people_admit_with(people, body, value_bytes(value_get(body, "key")), person);
+}
+
+enum conclave_code audit_people_admit_with(struct audit_people *people, const msgpack_object *body,
+                                           struct slice key, struct audit_person **person)
 {
     struct slice id = value_bytes(value_get(body, "id"));
     if (audit_people_find(people, id) != NULL) {
@@ -262,10 +272,8 @@ enum conclave_code audit_people_admit(struct audit_people *people, const msgpack
     }
     made->weight = 1;
     made->active = true;
-    enum conclave_code code =
-        value_get(body, "link") != NULL
-            ? CONCLAVE_OK
-            : append_key(people->heap, made, value_bytes(value_get(body, "key")));
+    enum conclave_code code = value_get(body, "link") != NULL ? CONCLAVE_OK
+                                                              : append_key(people->heap, made, key);
     if (code == CONCLAVE_OK) {
         code = value_copy_id(made->id, id) ? change(people->heap, made, body)
                                            : CONCLAVE_BAD_REQUEST;

@@ -17,10 +17,11 @@ struct audit_labels {
 
 struct audit_key {
     uint8_t bytes[AUDIT_KEY_BYTES];
-    bool ended; /* replaced, removed or revoked */
+    bool ended;              /* replaced, removed or revoked */
+    uint64_t stops_until_ms; /* if it has ended: until when it can stop recoveries, or 0 */
 };
 
-/* A link, a passkey or a recovery code (joining.h). */
+/* A key of a member that signs no ordinary commands (joining.h, open_link.h, recovery.h). */
 struct audit_access {
     uint8_t bytes[AUDIT_KEY_BYTES];
     enum {
@@ -28,10 +29,36 @@ struct audit_access {
         AUDIT_SIGN_IN_LINK,
         AUDIT_PASSKEY,
         AUDIT_CODE,
-        AUDIT_WAITING_DEVICE
+        AUDIT_WAITING_DEVICE,
+        AUDIT_OPEN_LINK,
+        AUDIT_CONFIRMED_DEVICE /* reserved for a recovery */
     } purpose;
     bool ended, disputed;
-    uint64_t expires_ms; /* UINT64_MAX: never */
+    uint64_t expires_ms;     /* UINT64_MAX: never */
+    uint64_t stops_until_ms; /* as in struct audit_key */
+    uint64_t asks_left;      /* of an open link */
+    bool asks_refused;
+};
+
+struct audit_confirmation {
+    uint32_t officer;
+    uint64_t time_ms;
+    uint8_t key[AUDIT_KEY_BYTES];
+};
+
+/* The latest recovery of a member (recovery.h). */
+struct audit_recovery {
+    enum {
+        AUDIT_CONFIRMING,
+        AUDIT_WAITING,
+        AUDIT_GRANTED,
+        AUDIT_STOPPED
+    } state;
+    uint64_t index, until_ms; /* where a state after the first began, and when it ends */
+    struct audit_confirmation *confirmations; /* owned, and not in a copy of the register */
+    uint32_t count;
+    /* At the grant: key_count, access_count, and how many of those keys could stop it. */
+    uint32_t older_keys, older_access, guarded;
 };
 
 /* The latest invitation of a member. */
@@ -50,6 +77,7 @@ struct audit_person {
     struct audit_access *access;
     uint32_t access_count;
     struct audit_invitation invitation;
+    struct audit_recovery recovery;
     bool revoked;
     uint64_t weight;
     bool active;
@@ -93,6 +121,10 @@ const char *audit_people_status(const struct audit_person *person);
  * NO_MEMORY. */
 enum conclave_code audit_people_admit(struct audit_people *people, const msgpack_object *body,
                                       struct audit_person **person) MUST_USE;
+
+/* Does the same for a body that lacks the key. */
+enum conclave_code audit_people_admit_with(struct audit_people *people, const msgpack_object *body,
+                                           struct slice key, struct audit_person **person) MUST_USE;
 
 /* Applies the body of member.update: replaces the given fields, and adds and removes single labels.
  * Errors: NOT_FOUND, BAD_REQUEST, NO_MEMORY. */

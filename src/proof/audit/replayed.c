@@ -18,8 +18,16 @@ void audit_replayed_close(struct audit_replayed *replayed)
 
 /* --- Members --- */
 
-static bool is_new_key(const struct audit_replayed *replayed, struct slice key)
+static bool is_new_key(const struct audit *audit, struct slice key)
 {
+    const struct audit_replayed *replayed = &audit->replayed;
+    const struct audit_events *events = &audit->replay.events;
+    for (size_t i = 0; i < events->count; i++) { /* timers run before commands */
+        if (events->all[i].type == AUDIT_EVENT_RECOVERY &&
+            slice_equal(key, slice_of(events->all[i].key, AUDIT_KEY_BYTES))) {
+            return true;
+        }
+    }
     for (size_t at = 0; at < replayed->new_keys.size; at += AUDIT_KEY_BYTES) {
         if (slice_equal(key, slice_of(replayed->new_keys.data + at, AUDIT_KEY_BYTES))) {
             return true;
@@ -40,7 +48,7 @@ static void add_key(struct audit *audit, const msgpack_object *item)
     struct slice bytes = value_bytes(value_get(item, "key"));
     struct audit_key key = {.ended = value_u64(value_get(item, "until"), index) < index};
     ASSERT(bytes.size == sizeof key.bytes);
-    if (value_u64(value_get(item, "from"), index) < index || is_new_key(replayed, bytes)) {
+    if (value_u64(value_get(item, "from"), index) < index || is_new_key(audit, bytes)) {
         memcpy(key.bytes, bytes.data, sizeof key.bytes);
         buffer_append(&replayed->keys, &key, sizeof key);
     }
@@ -108,6 +116,23 @@ enum conclave_code audit_replayed_nodes_held(const struct audit *audit, bool *he
 
 /* --- Commands --- */
 
+/* Records the first key of a stranger whom member.answer has admitted. */
+static enum conclave_code note_answer(struct audit *audit, const msgpack_object *body)
+{
+    struct buffer answer;
+    struct codec_tree tree = {0};
+    buffer_init(&answer, LIMIT_ANSWER_BYTES);
+    enum conclave_code code =
+        audit_ask(audit, "member.get", value_bytes(value_get(body, "id")), &answer, &tree);
+    struct slice key = value_bytes(value_get(value_item(value_get(&tree.root, "keys"), 0), "key"));
+    if (key.size == AUDIT_KEY_BYTES) {
+        buffer_append(&audit->replayed.new_keys, key.data, key.size);
+    }
+    codec_tree_close(&tree);
+    buffer_close(&answer);
+    return audit_is_failure(code) ? code : audit->replayed.new_keys.status;
+}
+
 enum conclave_code audit_replayed_apply(const struct audit_case *command)
 {
     struct audit *audit = command->audit;
@@ -117,6 +142,10 @@ enum conclave_code audit_replayed_apply(const struct audit_case *command)
     }
     if (slice_is_text(envelope->kind, SIGNERS_KIND)) {
         return audit_record_link(audit, command->bytes, true);
+    }
+    if (slice_is_text(envelope->kind, "member.answer") &&
+        !value_is(value_get(envelope->body, "status"), "refused")) {
+        return note_answer(audit, envelope->body);
     }
     audit->summary.ballots += slice_is_text(envelope->kind, "ballot.cast");
     audit->times.was_set = audit->times.was_set || slice_is_text(envelope->kind, "cluster.time");

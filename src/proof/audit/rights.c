@@ -176,6 +176,9 @@ static bool blames_author(struct slice kind, enum conclave_code code)
     if (audit_kind_begins(kind, "group.")) {
         return false; /* without a constitution, nobody may send these */
     }
+    if (slice_is_text(kind, "member.replace-keys")) {
+        return false; /* only an effect */
+    }
     if (slice_is_text(kind, "member.confirm")) {
         return false; /* also refused to the chair who has invited the member */
     }

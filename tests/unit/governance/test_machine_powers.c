@@ -1,4 +1,6 @@
 /* Tests the powers of a constitution: who may change members, keys and nodes, and restore. */
+#include <stdlib.h>
+
 #include "common/schema/schema.h"
 #include "governance/cluster/set_aside.h"
 #include "support/actors.h"
@@ -64,6 +66,27 @@ static bool is_screened(const char *author, const char *kind, const char *text)
 
 /* --- The chair --- */
 
+/* Sends the example of a command as the chair, with its keys and proofs in their full size. */
+static const json_t *send_example(const struct schema_command *command)
+{
+    json_t *body = machine_json("%s", command->example);
+    if (json_object_get(body, "key") != NULL) {
+        json_object_set_new(body, "key", json_string(machine_key("new")));
+    }
+    if (json_object_get(body, "proof") != NULL) {
+        json_object_set_new(body, "proof", json_sprintf("hex:%0128d", 0));
+    }
+    json_t *person = json_array_get(json_object_get(body, "people"), 0);
+    if (person != NULL) {
+        json_object_set_new(person, "link", json_string(machine_key("new")));
+    }
+    char *text = json_dumps(body, 0);
+    const json_t *reply = machine_submit(&fixture, "chair", command->rule.name, "%s", text);
+    free(text);
+    json_decref(body);
+    return reply;
+}
+
 static void a_chair_can_send_no_command_of_chairs(void **state)
 {
     (void)state;
@@ -75,7 +98,7 @@ static void a_chair_can_send_no_command_of_chairs(void **state)
         if (commands[i].rule.allowed != ROLES_CHAIRS) {
             continue;
         }
-        const json_t *reply = machine_submit(&fixture, "chair", kind, "%s", commands[i].example);
+        const json_t *reply = send_example(&commands[i]);
         const char *code = json_string_value(json_object_get(reply, "code"));
         /* Handlers that decide for themselves first look for the poll, meeting or proposal. */
         if (strcmp(code, "not_chair") != 0 && strncmp(code, "unknown_", strlen("unknown_")) != 0 &&
@@ -321,7 +344,8 @@ static void a_suspended_holder_has_no_power_and_stays_out_of_the_log(void **stat
     for (size_t i = 0; i < count; i++) {
         const char *kind = commands[i].rule.name;
         if (commands[i].rule.allowed != ROLES_NONE && strcmp(kind, "ballot.cast") != 0) {
-            assert_int_equal(is_screened("bob", kind, "{'x':1}"), strstr(kind, "-key") == NULL);
+            bool is_own_key = strstr(kind, "-key") != NULL && strstr(kind, "-keys") == NULL;
+            assert_int_equal(is_screened("bob", kind, "{'x':1}"), !is_own_key);
         }
     }
     assert_true(is_screened("bob", "member.revoke", "{'id':'cy'}"));

@@ -60,9 +60,9 @@ static const struct {
     char letter;
     const char *code;
 } letters[] = {
-    {'Y', "ok"},           {'u', "unknown_author"}, {'k', "key_revoked"}, {'a', "not_active"},
-    {'c', "not_chair"},    {'o', "not_author"},     {'r', "not_on_roll"}, {'d', "duplicate_id"},
-    {'n', "not_reviewer"}, {'v', "bad_value"},
+    {'Y', "ok"},           {'u', "unknown_author"}, {'k', "key_revoked"},    {'a', "not_active"},
+    {'c', "not_chair"},    {'o', "not_author"},     {'r', "not_on_roll"},    {'d', "duplicate_id"},
+    {'n', "not_reviewer"}, {'v', "bad_value"},      {'m', "unknown_member"},
 };
 
 #define TWICE(text)  text text
@@ -473,6 +473,26 @@ static const char *expected_of(const char *kind)
     return NULL;
 }
 
+/* The examples of these commands do not fit the world: they need a halt, real keys or a request. So
+ * whoever may send them is refused for the body. Their own tests have the rest. */
+static const char *expected_of_unfit(const char *kind)
+{
+    static const char *const unfit[][2] = {
+        {"ukaaccccvaakaa", " cluster.set-aside link.close link.open member.confirm "
+                           "member.recover member.replace-keys recovery.withdraw "},
+        {"ukaaccccmaakaa", " member.answer "},
+        {"ukaavvvvvaakaa", " member.ask member.dispute member.join member.sign-in member.stop "},
+    };
+    char word[64];
+    (void)snprintf(word, sizeof word, " %s ", kind);
+    for (size_t i = 0; i < sizeof unfit / sizeof unfit[0]; i++) {
+        if (strstr(unfit[i][1], word) != NULL) {
+            return unfit[i][0];
+        }
+    }
+    return NULL;
+}
+
 /* Commands that are missing in the table are sent with the example in their description. The same
  * authors must be accepted as for a command in the table with the same roles. */
 static void later_commands_by_everybody(void **state)
@@ -490,8 +510,8 @@ static void later_commands_by_everybody(void **state)
                                                          : NULL;
         if (expected_of(kind) != NULL || needs_constitution(kind)) {
             found++;
-        } else if (strcmp(kind, "cluster.set-aside") == 0) { /* accepted only after a halt */
-            (void)try_all(kind, "ukaaccccvaakaa", schema[i].example, schema[i].since);
+        } else if (expected_of_unfit(kind) != NULL) {
+            (void)try_all(kind, expected_of_unfit(kind), schema[i].example, schema[i].since);
         } else if (like == NULL) {
             fail_msg("%s is for roles of its own: give it a line in `commands`", kind);
         } else {

@@ -278,6 +278,12 @@ static void describe_edit(struct draft *draft)
                                      "id", id_of(draft)));
 }
 
+/* Strangers can cause any number of refusals, which change no member. */
+static void describe_answer(struct draft *draft)
+{
+    draft->is_ordinary = answer_is(draft->act.body, "status", "refused");
+}
+
 static void describe_resolution(struct draft *draft)
 {
     struct answer event = take_event(draft, "comment", "comment");
@@ -321,15 +327,20 @@ static const struct kind {
     {.prefix = "group.add", "members", NULL, {"add", "members", ""}},
     {.prefix = "group.elect", "members", NULL, {"elect", "members", ""}},
     {.prefix = "group.remove", "members", describe_resignation, {"remove", "members", ""}},
+    {.prefix = "link.", "members"},
     {.prefix = "meeting.", "other"},
     {.prefix = "member.admit",
      "members",
      describe_member,
      {"admit", "id", " key kind model name "}},
+    {.prefix = "member.answer", "members", describe_answer},
     {.prefix = "member.confirm", "members"},
     {.prefix = "member.invite", "members"},
+    {.prefix = "member.recover", "members"},
     {.prefix = "member.remove-key", "members", describe_key},
+    {.prefix = "member.replace-keys", "members"},
     {.prefix = "member.revoke", "members", NULL, {"revoke", "id", ""}},
+    {.prefix = "member.stop", "members"},
     {.prefix = "member.update", "members", describe_member, {"update", "id", ""}},
     {.prefix = "node.", "other"},
     {.prefix = "policy.put", "rules", describe_policy},
@@ -342,6 +353,7 @@ static const struct kind {
     {.prefix = "proposal.revise", "votes", describe_edit},
     {.prefix = "proposal.transfer", "votes"},
     {.prefix = "proposal.withdraw", "votes", describe_edit},
+    {.prefix = "recovery.", "members"},
     {.prefix = "task.add", "other", describe_new_task, {"task", "owner", NULL}},
     {.prefix = "task.update", "other", describe_task, {"tasks", "task", NULL}},
     {.prefix = "text.", "other"},

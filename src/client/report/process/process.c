@@ -17,11 +17,13 @@ static const struct trace {
     const char *subject; /* if not NULL, the event is kept, and found again by this field */
 } traces[] = {
     {"archive.", NULL},
+    {"ask.", NULL},
     {"checks.", NULL},
     {"cluster.", NULL},
     {"comment.changed", "comment"},
     {"decision.stated", NULL},
     {"group.", NULL},
+    {"link.", NULL},
     {"meeting.", NULL},
     {"member.", "member"},
     {"node.", NULL},
@@ -32,6 +34,7 @@ static const struct trace {
     {"proposal.step", NULL},
     {"proposal.stuck", NULL},
     {"proposal.transferred", NULL},
+    {"recovery.", NULL},
     {"task.added", NULL},
     {"task.changed", "task"},
     {"text.", NULL},

@@ -47,7 +47,9 @@ enum work_kind work_kind(struct slice kind)
         {"proposal.repeat", WORK_MOVES},    {"proposal.reject", WORK_CLOSES},
         {"member.invite", WORK_GROUP},      {"member.join", WORK_ENTERS},
         {"member.sign-in", WORK_ENTERS},    {"member.confirm", WORK_MEMBER},
-        {"member.dispute", WORK_MEMBER},
+        {"member.dispute", WORK_MEMBER},    {"member.recover", WORK_ENTERS},
+        {"member.ask", WORK_ENTERS},        {"member.stop", WORK_CALLS},
+        {"link.close", WORK_CLOSES},
     };
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
         if (slice_is_text(kind, kinds[i].kind)) {

@@ -4,6 +4,7 @@
 
 #include "proof/audit/core.h"
 #include "proof/audit/joining.h"
+#include "proof/audit/recovery.h"
 #include "proof/audit/replaced.h"
 
 void audit_constitution_close(struct audit_constitution *constitution)
@@ -135,6 +136,8 @@ static enum conclave_code follow(struct audit *audit, const struct audit_event *
         return audit_steps_follow(audit, event);
     case AUDIT_EVENT_REPLACED:
         return follow_replacing(audit, event);
+    case AUDIT_EVENT_RECOVERY:
+        return audit_recovery_follow(audit, event);
     case AUDIT_EVENT_ENACTED: /* before all others */
     case AUDIT_EVENT_NOTICE:  /* after all others */
         return CONCLAVE_OK;

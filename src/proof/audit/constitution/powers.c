@@ -92,7 +92,8 @@ static bool has(const struct use *use, const char *power, struct slice group)
 static void need(struct use *use, const char *power, struct slice group)
 {
     use->noticed = use->noticed || strcmp(power, "membership") == 0 ||
-                   strcmp(power, "group") == 0 || strcmp(power, "nodes") == 0;
+                   strcmp(power, "group") == 0 || strcmp(power, "nodes") == 0 ||
+                   strcmp(power, "recover") == 0;
     if (use->power == NULL && !has(use, power, group)) {
         use->power = power;
         use->group = group;
@@ -133,6 +134,16 @@ static void need_membership(struct use *use, bool registers)
 {
     bool only_registers = registers && !has(use, "membership", NO_GROUP);
     need(use, only_registers ? "register" : "membership", NO_GROUP);
+}
+
+/* Checks link.open, link.close and member.answer. Only the gift of a vote is a notice. */
+static void check_open_link(struct use *use)
+{
+    if (value_is(value_get(use->body, "status"), "active")) {
+        need(use, "membership", NO_GROUP);
+    } else if (!has(use, "membership", NO_GROUP)) {
+        need(use, "register", NO_GROUP);
+    }
 }
 
 static void check_admit(struct use *use)
@@ -298,6 +309,11 @@ static void check(struct use *use)
         need(use, "nodes", NO_GROUP);
     } else if (!is_effect(use) && (is(use, "member.invite") || is(use, "member.confirm"))) {
         need_membership(use, audit_joining_registers(&use->audit->people, use->body));
+    } else if (!is_effect(use) && (is_about(use, "link.") || is(use, "member.answer"))) {
+        check_open_link(use);
+    } else if (is_effect(use) ? is(use, "member.replace-keys")
+                              : is(use, "member.recover") || is(use, "recovery.withdraw")) {
+        need(use, "recover", NO_GROUP);
     } else if (is(use, "member.admit")) {
         check_admit(use);
     } else if (is(use, "member.update")) {

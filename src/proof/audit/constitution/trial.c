@@ -7,6 +7,7 @@
  * that an honest return is never disputed. Functions return OK if the trial goes on. */
 #include "common/base/memory.h"
 #include "proof/audit/core.h"
+#include "proof/audit/recovery.h"
 #include "proof/audit/replaced.h"
 
 #define MAY_FAIL CONCLAVE_BAD_REQUEST
@@ -91,6 +92,9 @@ static enum conclave_code try_remove_key(const struct audit_case *effect)
     const struct audit_person *owner = owner_of(people, key);
     if (owner == NULL || (id == NULL ? owner != effect->author : !value_is(id, owner->id)) ||
         !audit_track_allows(effect, "membership", slice_of("", 0))) {
+        return MAY_FAIL;
+    }
+    if (audit_recovery_guards(owner, effect->audit->times.now_ms)) {
         return MAY_FAIL;
     }
     if (audit_people_access(owner, key) != NULL) {

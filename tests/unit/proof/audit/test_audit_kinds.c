@@ -53,7 +53,7 @@ static void the_auditor_knows_every_command(void **state)
 static void a_kind_is_not_known_by_its_prefix(void **state)
 {
     (void)state;
-    assert_int_equal(audit_senders_of(slice_of_text("poll.extend")), AUDIT_SENDERS_UNKNOWN);
+    assert_int_equal(audit_senders_of(slice_of_text("poll.invented")), AUDIT_SENDERS_UNKNOWN);
 }
 
 int main(void)

@@ -247,13 +247,23 @@ export type StatusAnswer = Status;
 export type KeyWhoseAnswer = {
   /** The log index of the state that is shown */
   index: Integer;
-  purpose: 'device' | 'link' | 'passkey' | 'code';
+  /** `open`: an open link */
+  purpose: 'device' | 'link' | 'passkey' | 'code' | 'open';
   state: 'valid' | 'used' | 'replaced' | 'expired' | 'waiting' | 'ended';
+  /** For an open link, the member who opened it */
   member: string;
   /** The member's name */
   name: string;
   kind: 'model' | 'person' | 'service';
-  status: 'active' | 'applicant' | 'suspended' | 'retired' | 'historic' | 'revoked';
+  /** `stranger`: has asked to join, and is no member */
+  status:
+    | 'active'
+    | 'applicant'
+    | 'suspended'
+    | 'retired'
+    | 'historic'
+    | 'revoked'
+    | 'stranger';
   joined: boolean;
   /** The cluster's name */
   assembly: string;
@@ -264,7 +274,7 @@ export type KeyWhoseAnswer = {
     id: string;
     name: string;
   } | null;
-  /** When a link expires */
+  /** When a link or a request expires, or a recovery is granted */
   until: Time | null;
   /** When the key got its state; nil while it is valid */
   since: Time | null;
@@ -2839,8 +2849,6 @@ export type MemberRecoverBody = {
 export type MemberStopBody = {
   /** The device key or spare key that signs this command */
   by: Bytes;
-  /** The key that the recovery adds */
-  key: Bytes;
 };
 
 /** Withdraw your confirmation of a member's new key */
@@ -5060,8 +5068,6 @@ export type MemberRecoverQuoted = {
 export type MemberStopQuoted = {
   /** The device key or spare key that signs this command */
   by: Hex;
-  /** The key that the recovery adds */
-  key: Hex;
 };
 
 export type RecoveryWithdrawQuoted = {
