@@ -62,7 +62,7 @@ static const struct {
 } letters[] = {
     {'Y', "ok"},           {'u', "unknown_author"}, {'k', "key_revoked"},    {'a', "not_active"},
     {'c', "not_chair"},    {'o', "not_author"},     {'r', "not_on_roll"},    {'d', "duplicate_id"},
-    {'n', "not_reviewer"}, {'v', "bad_value"},      {'m', "unknown_member"},
+    {'n', "not_reviewer"}, {'v', "bad_value"},      {'m', "unknown_member"}, {'p', "unknown_poll"},
 };
 
 #define TWICE(text)  text text
@@ -480,6 +480,8 @@ static const char *expected_of_unfit(const char *kind)
     static const char *const unfit[][2] = {
         {"ukaaccccvaakaa", " cluster.set-aside link.close link.open member.confirm "
                            "member.recover member.replace-keys recovery.withdraw "},
+        {"ukaaccccpaakaa", " decision.state poll.extend "},
+        {"ukaapppppaakaa", " poll.withdraw "},
         {"ukaaccccmaakaa", " member.answer "},
         {"ukaavvvvvaakaa", " member.ask member.dispute member.join member.sign-in member.stop "},
     };

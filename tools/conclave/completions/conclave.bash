@@ -24,7 +24,7 @@ _conclave() {
     esac
     options=' --endpoint --key --passphrase-fd --ca --cert --cert-key --timeout --json --stale --no-color --quiet --help --version'
     case $path in
-    '') words="todo poll vote delegate tally decision ballot proposal track task policy constitution import comment meeting text search report insight notify calendar mcp invite join member group notice key status top watch cluster init certs backup restore receipt verify audit witness request log export help version completion" ;;
+    '') words="todo poll vote delegate tally decision ballot proposal track task policy constitution import comment meeting text search report insight notify calendar mcp invite join link member group notice key recovery status top watch cluster init certs backup restore receipt verify audit witness request log export help version completion" ;;
     poll) words="open extend close cancel withdraw waiting list show roll" ;;
     poll/open) options+=" --title --description --question --proposal --option --candidate --winners --none --order --policy --for --until --group --class --category --delegation --delegation-steps --file" ;;
     poll/extend) options+=" --for --until --reason" ;;
@@ -104,6 +104,11 @@ _conclave() {
     mcp) options+=" --read-only --polls --confirm --rate --model-version" ;;
     invite) options+=" --name --id --mail --kind --status --for --site --again --check" ;;
     join) options+=" --name --device --dispute --passphrase" ;;
+    link) words="open asks answer close list" ;;
+    link/open) options+=" --name --most --for --site" ;;
+    link/asks) options+=" --limit --after" ;;
+    link/close) options+=" --refuse" ;;
+    link/list) options+=" --limit --after" ;;
     member) words="admit update confirm clean-up rotate-key rename revoke list show" ;;
     member/admit) options+=" --public-key --kind --status --file --make-keys --check --name --model --weight --group --class --role" ;;
     member/update) options+=" --status --kind --reason --add-group --remove-group --no-classes --no-roles --add-class --remove-class --add-role --remove-role --name --model --weight --group --class --role" ;;
@@ -128,6 +133,12 @@ _conclave() {
     key/restore) options+=" --name --passphrase" ;;
     key/link) options+=" --site" ;;
     key/remove) options+=" --member --reason" ;;
+    recovery) words="request confirm stop effect withdraw list" ;;
+    recovery/request) options+=" --passphrase" ;;
+    recovery/confirm) options+=" --letters" ;;
+    recovery/stop) options+=" --code" ;;
+    recovery/effect) options+=" --letters" ;;
+    recovery/list) options+=" --limit --after" ;;
     top) options+=" --interval --once" ;;
     watch) options+=" --from --poll --mine --count --for" ;;
     cluster) words="show status add replace promote demote remove transfer address ticket upgrade signers time archive describe set set-aside" ;;

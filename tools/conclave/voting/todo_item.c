@@ -36,7 +36,7 @@ static const struct {
     {"notices", "notice acknowledge {id}"},
     {"join", "member confirm {id} LETTERS"},
     {"recovery", "recovery list"},
-    {"recover", "recovery confirm {id}"},
+    {"recover", "recovery confirm {id} --letters LETTERS"},
     {"asks", "link asks"},
     {"apply", "proposal submit {id} --track {track} --title Application --file application.md"},
     {"applicant", "member show {id}"},
