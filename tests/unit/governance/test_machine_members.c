@@ -8,6 +8,10 @@
 
 #include "unit/support/machine_fixture.h"
 
+/* The fields of a member who was admitted with a key, and has no spare keys. */
+#define ADMITTED \
+    "'joined': true, 'joined_at': 1000000, 'disputed': false, 'invitation': null, 'spares': []"
+
 static struct machine_fixture fixture;
 
 static int open_fixture(void **state)
@@ -54,7 +58,7 @@ static void genesis_makes_the_cluster(void **state)
                       "[3, '127.0.0.1:7103', '127.0.0.1:7003', " NODE_KEY("03") "]");
     machine_expect_at(cluster, "counts",
                       "{'members': 1, 'proposals': 0, 'polls': 0, 'ballots': 0, 'commands': 1, "
-                      "'refused': 0, 'seats_taken': 0}");
+                      "'refused': 0, 'seats_taken': 0, 'invited': 0}");
     json_decref(cluster);
 
     json_t *chair = machine_ask(&fixture, "member.get", "{'id': 'chair'}");
@@ -62,8 +66,8 @@ static void genesis_makes_the_cluster(void **state)
         chair,
         "{'applied': 1, 'id': 'chair', 'number': 1, 'name': 'chair', 'kind': 'person', "
         "'key': '%s', 'weight': 1, 'classes': [], 'roles': ['chair'], 'status': 'active', "
-        "'index': 1, 'time': 1000000, 'model': null, 'keys': [{'key': '%s', 'from': 1, "
-        "'until': null, "
+        "'index': 1, 'time': 1000000, 'model': null, " ADMITTED ", "
+        "'keys': [{'key': '%s', 'from': 1, 'until': null, "
         "'until_time': null, 'ended': null, 'reason': null, 'name': null}]}",
         machine_key("chair"), machine_key("chair"));
     json_decref(chair);
@@ -183,7 +187,7 @@ static void admit_and_show(void **state)
         "{'applied': 2, 'id': 'ann', 'number': 2, 'name': 'Ann', 'kind': 'service', "
         "'key': '%s', 'weight': 1000000000, 'classes': ['general', 'collaborator'], "
         "'roles': ['expert:technical'], 'status': 'active', 'index': 2, 'time': 1000000, "
-        "'model': null, "
+        "'model': null, " ADMITTED ", "
         "'keys': [{'key': '%s', 'from': 2, 'until': null, "
         "'until_time': null, 'ended': null, 'reason': null, 'name': null}]}",
         machine_key("ann"), machine_key("ann"));
@@ -272,15 +276,13 @@ static void update_replaces_the_given_fields(void **state)
     machine_ok(&fixture, "chair", "member.update", "{'id': 'ann', 'classes': ['b', 'c']}");
     machine_ok(&fixture, "chair", "member.update", "{'id': 'ann', 'name': 'Ann B.'}");
     json_t *member = machine_ask(&fixture, "member.get", "{'id': 'ann'}");
-    machine_expect(
-        member,
-        "{'applied': 5, 'id': 'ann', 'number': 2, 'name': 'Ann B.', 'kind': 'model', "
-        "'key': '%s', 'weight': 5, 'classes': ['b', 'c'], 'roles': ['chair'], "
-        "'status': 'active', 'index': 2, 'time': 1000000, 'model': null, 'keys': [{'key': "
-        "'%s', 'from': "
-        "2, 'until': null, "
-        "'until_time': null, 'ended': null, 'reason': null, 'name': null}]}",
-        machine_key("ann"), machine_key("ann"));
+    machine_expect(member,
+                   "{'applied': 5, 'id': 'ann', 'number': 2, 'name': 'Ann B.', 'kind': 'model', "
+                   "'key': '%s', 'weight': 5, 'classes': ['b', 'c'], 'roles': ['chair'], "
+                   "'status': 'active', 'index': 2, 'time': 1000000, 'model': null, " ADMITTED ", "
+                   "'keys': [{'key': '%s', 'from': 2, 'until': null, "
+                   "'until_time': null, 'ended': null, 'reason': null, 'name': null}]}",
+                   machine_key("ann"), machine_key("ann"));
     json_decref(member);
     machine_ok(&fixture, "ann", "member.update", "{'id': 'ann', 'status': 'suspended'}");
     machine_expect_at(fixture.events, "0.status", "'suspended'");
