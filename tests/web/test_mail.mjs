@@ -180,7 +180,7 @@ test('the mailer', async (t) => {
     for (const member of ['eva', 'mira']) await vote(member, 'roof', 'yes');
     await team.submit('ada', 'poll.close', { id: 'roof' });
     const mail = await relay.next('bob@example.org', /^Result: Ein Dach/);
-    assert.match(mail.text, /x@example.org: (accepted|approved|passed)/i);
+    assert.match(mail.text, /has ended\.\s+Passed/);
     assert.equal(mail.links[0], `${site}/polls/roof`);
     assert.deepEqual(relay.all('bob@example.org', /^Reminder/), []);
   });
@@ -194,6 +194,12 @@ test('the mailer', async (t) => {
       if (Date.now() - begun < attempt * 4000) await relay.next('eva@example.org', new RegExp(`^Reminder: Soon ${attempt}`));
       await team.submit('ada', 'poll.cancel', { id: `soon${attempt}`, reason: 'It was a test.' });
     }
+  });
+
+  await t.test('a question is mailed at once', async () => {
+    await team.submit('bob', 'comment.add', { on: 'poll/roof', kind: 'question', body: 'Who pays for it?' });
+    const { links } = await relay.next('ada@example.org', /^A question waits for your answer: Ein Dach/);
+    assert.equal(links[0], `${site}/polls/roof`);
   });
 
   await t.test('the digest comes at 08:00, and has only what still matters', async () => {
@@ -263,6 +269,20 @@ test('the mailer', async (t) => {
     assert.equal(relay.all('bob@example.org', /^Getting back into/).length, 1);
   });
 
+  await t.test('the owner is warned of a recovery three times, until it is stopped', async () => {
+    const { key, proof } = newKey('mira');
+    await team.submit('chair', 'member.recover', { id: 'mira', key, proof });
+    await relay.next('ada@example.org', /^A member's new key needs another confirmation/);
+    await team.submit('ada', 'member.recover', { id: 'mira', key, proof });
+    const mail = await relay.next('mira@example.org', /^Somebody is recovering your access/);
+    assert.deepEqual(mail.links, [`${site}/lost/stop`]);
+    const warnings = () => lettersOf('mira').filter(({ what }) => what === 'recovery');
+    await until('the first warning is recorded as sent', () => warnings().length === 2);
+    assert.deepEqual(warnings().map(({ at }) => Math.round((at - Date.now()) / HOUR_MS)), [3.5 * 24, 6 * 24]);
+    await team.submit('mira', 'member.stop', { by: team.key('mira').publicKey, key });
+    await until('the other warnings are dropped', () => warnings().length === 0);
+  });
+
   await t.test('only the mailer has addresses, and deletes that of a member who leaves', async () => {
     assert.deepEqual((await ask('ada', 'addresses', { ids: ['bob', 'kim'] })).items, [{ id: 'bob', address: 'bob@example.org', refused: null }]);
     assert.deepEqual(filesWith(cluster.data, 'bob@example.org'), [mailboxFile('bob')]);
@@ -276,6 +296,20 @@ test('the mailer', async (t) => {
     const calendar = (await (await fetch(`${site}/api/v1/calendar`, { headers })).text()).replaceAll('\r\n ', '');
     assert.ok(calendar.includes(`\r\nURL:${site}/polls/tea\r\n`), calendar);
     assert.doesNotMatch(calendar, /conclave vote/);
+  });
+
+  await t.test('300 people get their own links', async () => {
+    const numbers = Array.from({ length: 300 }, (_, i) => i);
+    const list = path.join(cluster.directory, 'many.csv');
+    fs.writeFileSync(list, ['name,email', ...numbers.map((i) => `Person ${i},p${i}@example.org`)].join('\n'));
+    assert.deepEqual((await cluster.json(['invite', list, '--site', site])).items.filter(({ link }) => link), []);
+    const links = new Set();
+    for (const i of numbers) {
+      const mail = await relay.next(`p${i}@example.org`, /invites you/);
+      assert.ok(mail.text.startsWith(`Hello Person ${i},`));
+      links.add(mail.links[0]);
+    }
+    assert.equal(links.size, 300);
   });
 
   await t.test('no mail came twice, except after a crash with the same id', () => {

@@ -1,5 +1,6 @@
 // The mailer with relays that need TLS or a login, refuse mails, or are down.
 import assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
@@ -77,12 +78,17 @@ test('the mailer and its relay', async (t) => {
     await reports(/the relay takes no mail/);
     await team.submit('chair', 'poll.cancel', { id: 'gone', reason: 'A mistake.' });
     await openPoll('cups', 'New cups');
+    await openPoll('rude', 'An insult');
+    await until('a letter about it', () => fs.readFileSync(path.join(cluster.data, 'mailer/mailbox/eva.json'), 'utf8').includes('"rude"'));
+    await team.submit('chair', 'text.withhold', { digests: createHash('sha256').update('An insult').digest(), ground: 'abusive' });
     assert.equal((await ask('ada', 'settings')).address, 'ada@example.org', 'requests are answered meanwhile');
     await relay.listen();
     for (const id of ['ada', 'bob', 'eva']) {
       await relay.next(`${id}@example.org`, /^New cups/);
       assert.deepEqual(relay.all(`${id}@example.org`, /^Withdrawn/), []);
+      await relay.next(`${id}@example.org`, /^\[withheld #1\]$/);
     }
+    assert.deepEqual(relay.mails.filter(({ subject, text }) => `${subject}${text}`.includes('insult')), []);
     await until('the refusal is forgotten', async () => (await ask('bob', 'settings')).refused === null);
   });
 

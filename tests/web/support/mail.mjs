@@ -71,7 +71,7 @@ export class Relay {
     const { subject, text, from, headers } = await PostalMime.parse(raw);
     const header = (name) => headers.find(({ key }) => key === name.toLowerCase())?.value;
     for (const { address } of envelope.rcptTo) {
-      this.mails.push({ to: address, subject, text, from, header, links: text.match(/^https?:\/\/\S+/gm) ?? [], isEncrypted: secure, user });
+      this.mails.push({ to: address, subject, text, from, header, links: text.match(/(?<=^ *)https?:\/\/\S+/gm) ?? [], isEncrypted: secure, user });
     }
   }
 

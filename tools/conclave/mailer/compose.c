@@ -10,6 +10,7 @@
 #include "client/words/outcome.h"
 #include "client/words/result.h"
 #include "client/words/time.h"
+#include "client/words/todo.h"
 #include "notify/delegate.h"
 #include "notify/message.h"
 #include "notify/notices.h"
@@ -140,9 +141,11 @@ static const char *say_result(struct draft *draft, struct answer item)
             const struct words_question question = {tally, true, WORDS_TITLES};
             outcome = scope_safe(scope, words_winners(question));
         }
+        bool is_whole = answer_is(tally, "title", answer_text(poll, "title"));
         builder_format(&lines, "\n  %s",
-                       words_say(scope, "mail.result.line", "question", safe(tally, "title"),
-                                 "outcome", outcome));
+                       is_whole ? words_capital(scope, outcome)
+                                : words_say(scope, "mail.result.line", "question",
+                                            safe(tally, "title"), "outcome", outcome));
     }
     say(draft, lines.text, answer_format(item, "/polls/{id}"));
     return words_say(scope, "mail.result.subject", "title", safe(poll, "title"));
@@ -231,6 +234,7 @@ static const char *say_todo(struct draft *draft, struct answer wanted)
     struct answer alone = answer_own(scope, json_pack("[O]", item.json));
     bool is_reminder = answer_is(wanted, "topic", "deadlines") ||
                        answer_is(wanted, "topic", "reminders");
+    const char *title = safe(item, "title");
     if (answer_is(item, "kind", "vote")) {
         delegate_add(draft->mailer->cli, member, alone);
         say_vote(draft, item, is_reminder);
@@ -239,8 +243,9 @@ static const char *say_todo(struct draft *draft, struct answer wanted)
         /* The details of other items are English, and have ids. */
         (void)json_object_del(item.json, "detail");
         say(draft, message_item(item, draft->mailer->site), NULL);
+        title = words_say(scope, "todo.item", "what", words_capital(scope, words_todo(item)),
+                          "title", title);
     }
-    const char *title = safe(item, "title");
     return is_reminder ? words_say(scope, "todo.reminder", "text", title) : title;
 }
 

@@ -226,7 +226,7 @@ static struct answer make_item(struct scope *scope, const char *topic, const cha
 static const char *topic_of(struct answer item)
 {
     static const char *const personal[] = {"question", "answered",  "mention", "review", "revise",
-                                           "stuck",    "applicant", "recover", "asks"};
+                                           "stuck",    "applicant", "recover", "asks",   "join"};
     if (answer_is(item, "change", "reminder")) {
         return "deadlines";
     }
