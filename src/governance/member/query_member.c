@@ -108,6 +108,9 @@ static enum conclave_code write_keys(const struct query *query, const struct mem
             continue;
         }
         code = member_old_key_load(query->transaction, member->number, i, &old);
+        if (member->keys - i >= LIMIT_KEYS_EVER) { /* with all texts, the answer would not fit */
+            old.name = old.reason = slice_of_text("");
+        }
         if (code == CONCLAVE_OK) {
             write_old_key(query->answer, &old);
         }

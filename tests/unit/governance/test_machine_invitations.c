@@ -443,6 +443,25 @@ static void signing_in_ends_the_oldest_key_and_has_limits(void **state)
     EXPECT("command_forged", "ann", BALLOT);
 }
 
+/* The answer to member.get must fit, also with the longest names and reasons. */
+static void a_member_has_4096_device_keys_at_most(void **state)
+{
+    (void)state;
+    char seed[16];
+    for (unsigned i = 2; i <= 4096; i++) {
+        (void)snprintf(seed, sizeof seed, "device%u", i);
+        audited.time_ms += MACHINE_HOUR_MS;
+        EXPECT("ok", "ann", "member.add-key", "{'key':'%s','proof':'%s','name':'%0*u'}",
+               machine_real_key(seed), proof("ann", seed), (int)LIMIT_NAME_BYTES, i);
+        EXPECT("ok", "ann", "member.remove-key", "{'key':'%s','reason':'%0*u'}",
+               machine_real_key(seed), (int)LIMIT_TITLE_BYTES, i);
+    }
+    EXPECT("keys_full", "ann", "member.add-key", "{'key':'%s','proof':'%s'}",
+           machine_real_key("phone"), proof("ann", "phone"));
+    expect("member.get", "{'id':'ann'}", "keys.4095.ended", "'removed'");
+    expect("member.get", "{'id':'ann'}", "keys.3839.reason", "null");
+}
+
 /* --- Doors --- */
 
 static void only_the_holder_learns_whose_a_key_is(void **state)
@@ -548,6 +567,7 @@ int main(void)
         TEST(a_spare_key_only_adds_device_keys),
         TEST(a_sign_in_link_works_once_within_a_day),
         TEST(signing_in_ends_the_oldest_key_and_has_limits),
+        TEST(a_member_has_4096_device_keys_at_most),
         TEST(only_the_holder_learns_whose_a_key_is),
         TEST(a_join_that_would_fail_needs_no_log_entry),
         TEST(a_join_verifies_without_the_second_opinion),

@@ -663,7 +663,7 @@ export type MemberGetAnswer = {
     until: Time;
     waiting: Hex | null;
   } | null;
-  /** All device keys, also those that have ended */
+  /** All device keys. Ended ones before the last 256 lack `name` and `reason` */
   keys: Array<MemberKey>;
   /** The spare keys in force */
   spares: Array<SpareKey>;
