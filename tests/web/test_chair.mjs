@@ -147,25 +147,28 @@ async function changeMembers({ ada, chair, site, get }) {
   const is = (id, status) => until(`${id} is ${status}`, async () => (await get(`members/${id}`)).status === status);
   await ada.goto(`${site}/members/dan`);
   await choose(ada, 'Status', 'suspended');
-  await confirm(ada, 'Make Dan suspended', 'is not on the roll of later polls');
+  await confirm(ada, 'Change the status', 'Dan takes no part in anything new');
   await is('dan', 'suspended');
-  await sees(ada, 'suspended');
+  await ada.waitForSelector('.member-head ::-p-text(Suspended)');
   await ada.goto(`${site}/members/dan`);
   await choose(ada, 'Status', 'active');
-  await confirm(ada, 'Make Dan active', 'will be on the roll');
+  await confirm(ada, 'Change the status', 'Dan will take part in votes');
   await is('dan', 'active');
 
   await ada.goto(`${site}/members/gwen`);
-  await fillIn(ada, 'Groups', 'expert:law no!label');
-  await confirm(ada, 'Save the groups', 'This holds for polls that open from now on.');
-  await sees(ada, '"no!label" is not a label');
-  await fillIn(ada, 'Groups', 'expert:law');
-  await confirm(ada, 'Save the groups', 'This holds for polls that open from now on.');
+  await (await fieldOf(ada, 'Experts: technical')).click();
+  await press(ada, 'A new group');
+  await fillIn(ada, 'Name of the group', '!?');
+  await press(ada, 'Add to the list');
+  await sees(ada, 'The name of a group needs Latin letters or digits.');
+  await fillIn(ada, 'Name of the group', 'expert:law');
+  await press(ada, 'Add to the list');
+  await confirm(ada, 'Save the groups', 'This holds for votes that open from now on.');
   await until('the new role', async () => (await get('members/gwen')).roles.join() === 'expert:law');
 
   await chair.goto(`${site}/members/leo`);
-  await press(chair, 'A lost or stolen key');
-  await confirm(chair, 'Revoke this member for good', 'Leo can never sign again');
+  await press(chair, 'A stolen device or link');
+  await confirm(chair, 'Shut this member out for good', 'Leo can return only by a new invitation');
   await is('leo', 'revoked');
 }
 

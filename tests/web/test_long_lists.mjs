@@ -1,10 +1,11 @@
 // Tests that pages of a large cluster load only what they show, and the rest when the reader asks for it.
 import assert from 'node:assert/strict';
+import { createHash } from 'node:crypto';
 import path from 'node:path';
 import test from 'node:test';
 import { Cluster } from '../process/support/cluster.mjs';
 import { submitEach } from '../process/support/history.mjs';
-import { fillIn, launch, open, press, sees, signIn } from './support/browser.mjs';
+import { launch, open, press, sees, signIn } from './support/browser.mjs';
 
 const times = (count, make) => Array.from({ length: count }, (_, i) => make(String(i).padStart(3, '0')));
 
@@ -13,7 +14,7 @@ test('long lists', { timeout: 600_000 }, async (t) => {
   const site = cluster.webUrl();
   const submit = (kind, bodies) => submitEach(cluster, bodies.length, (i) => ({ kind, body: bodies[i] }));
   const poll = (id, title) => ({ id, title, open_for_ms: 86_400_000, questions: [{ id: 'q', title: 'Shall we?', policy: 'simple-majority' }] });
-  await submit('member.admit', times(249, (n) => ({ id: `m${n}`, key: Buffer.alloc(32, `m${n}`), status: n === '248' ? 'applicant' : 'active' })));
+  await submit('member.admit', times(9999, (n) => ({ id: `m${n}`, key: createHash('sha256').update(n).digest(), status: n === '248' ? 'applicant' : 'active' })));
   await submit('poll.open', [poll('first', 'The first poll')]);
   await submit('poll.open', times(10, (n) => poll(`later-${n}`, 'A later poll')));
   await submit('proposal.submit', [{ id: 'first', title: 'The first proposal', body: '' }]);
@@ -33,24 +34,19 @@ test('long lists', { timeout: 600_000 }, async (t) => {
   const listsOfMembers = () => [...new Set(requests.filter((request) => request.startsWith('members?')))];
   const text = () => page.evaluate(() => document.body.innerText);
 
-  await t.test('all members are loaded only for a search', async () => {
+  await t.test('all of 10,000 members are loaded only for a search', async () => {
     await visit('/members');
-    await sees(page, '250 of 250 members');
-    assert.deepEqual(listsOfMembers(), ['members?limit=100']);
+    await sees(page, 'Show 100 more');
+    await sees(page, '100 of 10,000 are listed.');
+    assert.deepEqual(listsOfMembers().filter((request) => request.includes('after=')), []);
     await press(page, 'Show 100 more');
+    await sees(page, '200 of 10,000 are listed.');
     await sees(page, 'm198');
-    await sees(page, 'Show 50 more');
-    await visit('/members');
-    await fillIn(page, 'Search', 'm24');
-    await sees(page, '9 of 250 members');
+    await page.type('input[aria-label="Find somebody"]', 'm998');
+    await sees(page, '11 of 11 are listed.');
     await visit('/members?status=applicant');
-    await sees(page, '1 of 250 members');
-  });
-
-  await t.test('chairs see applicants without loading all members', async () => {
-    await visit('/chair');
+    await sees(page, '1 of 1 are listed.');
     await sees(page, 'm248');
-    assert.deepEqual(listsOfMembers(), ['members?applicants=true&limit=1000']);
   });
 
   await t.test("a member's page has the latest votes and proposals", async () => {

@@ -1,4 +1,4 @@
-// Tests how people join, use existing keys, and add and remove a second device, only by keyboard. The long tier repeats this in Firefox.
+// Tests how members stay in, only by keyboard: passkeys, recovery codes, further devices and key files. The long tier repeats a part in Firefox.
 // The command line uses the key files that the pages save, and the pages use those of the command line.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
@@ -6,112 +6,215 @@ import path from 'node:path';
 import test from 'node:test';
 import { Cluster, until } from '../process/support/cluster.mjs';
 import { byTier } from '../process/support/tier.mjs';
-import { fillIn, launch, open, press, sees, shows, signIn, waitFor } from './support/browser.mjs';
+import { fillIn, inspect, launch, open, press, sees, shows, signIn, waitFor } from './support/browser.mjs';
+import { addAuthenticator, clearStorage, invite, lettersIn, linkIn, startGroup, textOf } from './support/people.mjs';
 
 const PASSPHRASE = 'correct horse';
 const VISITS = byTier(5, 12);
+const NAME = 'Kim <b>Sample</b>';
+const SIGNED_IN = `Signed in as ${NAME}`;
 
-// Returns the text that the page offers for copying under this name.
-const copied = (page, name) => page.waitForSelector(`[role=group][aria-label="${name}"]`).then((element) => element.evaluate((found) => found.innerText));
-
-// Starts a browser that saves files in the directory. Returns the browser, and a function that creates a device: a browser context with its own
-// storage.
-async function launchSaving(t, name, directory) {
-  fs.mkdirSync(directory);
-  // Firefox's panel of downloads would take the keyboard input.
-  const extraPrefsFirefox = { 'browser.download.folderList': 2, 'browser.download.dir': directory, 'browser.download.alwaysOpenPanel': false };
-  const browser = await launch(t, name, name === 'firefox' ? { extraPrefsFirefox } : {});
-  const downloadBehavior = { policy: 'allow', downloadPath: directory };
-  return { browser, newDevice: () => browser.createBrowserContext(name === 'firefox' ? {} : { downloadBehavior }) };
+async function join({ chair, site, device }, name) {
+  const page = await device(await invite(chair, site, name));
+  await press(page, `Join as ${name}`);
+  await sees(page, `Signed in as ${name}`);
+  return page;
 }
 
-// Makes a key in the page, and lets the chair admit its owner by the link. Returns the page and the saved key file.
-async function join({ device, site, chair, saved, id }) {
-  const page = await open(device, `${site}/keys`);
-  await press(page, 'I am new here');
-  await fillIn(page, 'Your name', `Kim <b>${id}</b>`);
-  await fillIn(page, 'Your id', 'chair');
-  await press(page, 'Make my key');
-  await sees(page, 'There is already a member chair.');
-  await fillIn(page, 'Your id', id);
-  await press(page, 'Make my key');
-  await press(page, `Save ${id}.key`);
-  const file = path.join(saved, `${id}.key`);
-  await until('the saved key file', async () => fs.existsSync(file) && fs.statSync(file).size > 0);
-  await press(page, 'I have saved it: go on');
-  await chair.goto(await copied(page, 'Link for the chair'));
-  await sees(chair, `Kim <b>${id}</b> wants to join`);
-  await press(chair, 'Admit as a member');
-  await sees(chair, 'can vote in all polls that open from now on');
-  await press(chair, 'Admit as a member');
-  await sees(page, `Signed in as ${id}`);
-  return { page, file };
-}
-
-// Adds a second device, and then removes its key.
-async function addAndRemoveDevice({ page, device, site, id }) {
-  const phone = await open(device, `${site}/keys`);
-  await press(phone, 'I am a member on another device');
-  await fillIn(phone, 'Your id', id);
-  await fillIn(phone, 'Name of this device', 'Old phone');
-  await press(phone, 'Ask my other device');
-  await page.goto(await copied(phone, 'Link for the other device'));
-  const letters = await phone.$eval('.check', (element) => element.innerText);
-  await sees(page, letters);
-  await press(page, 'It shows the same letters');
-  await press(page, 'Add this device');
-  await sees(phone, `Signed in as ${id}`);
-  await press(page, 'Your keys');
-  await sees(page, 'Old phone');
-  const remove = await waitFor(page, 'the button that removes the old phone',
-    () => [...document.querySelectorAll('li')].find((row) => row.innerText.includes('Old phone'))?.querySelector('button.danger'));
+// Removes the key whose row on the page of the account has this text.
+async function remove(page, text, name) {
+  const button = await waitFor(page, `the button that removes "${text}"`,
+    (wanted) => [...document.querySelectorAll('li')].find((row) => row.innerText.includes(wanted))?.querySelector('button.danger'), text);
   await page.bringToFront();
-  await remove.focus();
+  await button.focus();
   await page.keyboard.press('Enter');
-  await sees(page, 'can no longer sign as you');
-  await press(page, 'Remove “Old phone”');
-  await sees(phone, 'The cluster does not accept the key of this browser');
+  await sees(page, 'will never work again');
+  await press(page, `Remove “${name}”`);
 }
 
-async function unlock({ device, site, file, mistaken }) {
-  const page = await open(device, `${site}/keys`);
+async function enterCode(page, code) {
+  await fillIn(page, 'Recovery code', code);
+  await press(page, 'Sign in with the code');
+}
+
+async function chooseFile(page, file) {
   await press(page, 'I have a key file');
   await (await page.waitForSelector('input[type=file]')).uploadFile(file);
-  if (mistaken) {
-    await fillIn(page, 'Passphrase of locked', 'wrong horse');
-    await press(page, 'Unlock and sign in');
-    await sees(page, 'The passphrase is wrong');
-  }
-  await fillIn(page, 'Passphrase of locked', PASSPHRASE);
+}
+
+async function useCode({ kim, site, device }) {
+  await kim.goto(`${site}/account`);
+  await press(kim, 'Get a recovery code');
+  const old = await lettersIn(kim);
+  await press(kim, 'I have kept it');
+  await press(kim, 'Replace my recovery code');
+  const code = await lettersIn(kim);
+  assert.match(code, /^(\w{4}-){6}\w{4}$/);
+  await press(kim, 'I have kept it');
+
+  const page = await device('/polls/lunch?from=mail');
+  await press(page, 'Sign in');
+  await press(page, 'I have a recovery code');
+  await page.reload();
+  await press(page, 'I have a recovery code');
+  await enterCode(page, code.slice(0, -1));
+  await sees(page, 'This code has a typing error.');
+  await enterCode(page, old);
+  await sees(page, 'This code was replaced or removed.');
+  await enterCode(page, code.toLowerCase());
+  await sees(page, SIGNED_IN);
+  await waitFor(page, 'the page that the reader came from', () => location.pathname + location.search === '/polls/lunch?from=mail');
+  await sees(kim, 'New in your account');
+  await press(kim, 'It was me');
+  return code;
+}
+
+async function addByLink({ kim, site, device }) {
+  await kim.goto(`${site}/account`);
+  await press(kim, 'Add a device');
+  const link = await linkIn(kim, 'Link for the new device');
+  const tablet = await device(link);
+  await press(tablet, `Sign in as ${NAME}`);
+  await sees(tablet, SIGNED_IN);
+  await sees(await device(link), 'This link no longer works.');
+}
+
+async function addByRequest({ kim, device }) {
+  const phone = await device('/keys');
+  await press(phone, 'I’m signed in on another device');
+  await press(phone, 'Show a code here instead');
+  assert.doesNotMatch(await textOf(phone), /\bid\b/);
+  await fillIn(phone, 'Your name', 'kim');
+  await press(phone, NAME);
+  await fillIn(phone, 'Name of this device', 'Old phone');
+  await press(phone, 'Ask my other device');
+  const link = await linkIn(phone, 'Link for the other device');
+  await phone.reload();
+  assert.equal(await linkIn(phone, 'Link for the other device'), link);
+  await kim.goto(link);
+  await sees(kim, await lettersIn(phone));
+  await press(kim, 'It shows the same letters');
+  await press(kim, 'Add this device');
+  await sees(phone, SIGNED_IN);
+  await press(kim, 'See your account');
+  await remove(kim, 'Old phone', 'Old phone');
+  await sees(phone, 'This browser is no longer signed in');
+}
+
+async function unlock({ cluster, device }) {
+  const file = path.join(cluster.directory, 'locked.key');
+  const made = await cluster.conclave(['key', 'new', 'locked', '--passphrase', '--passphrase-fd', '0'], { key: file, input: `${PASSPHRASE}\n` });
+  assert.equal(made.status, 0, made.error);
+  await cluster.admit('locked');
+  const page = await device('/sign-in');
+  await chooseFile(page, file);
+  await fillIn(page, 'Passphrase', 'wrong horse');
+  await press(page, 'Unlock and sign in');
+  await sees(page, 'The passphrase is wrong');
+  await fillIn(page, 'Passphrase', PASSPHRASE);
   await press(page, 'Unlock and sign in');
   await sees(page, 'Signed in as locked');
 }
 
-test('people join, bring their keys, and add and remove devices', { timeout: 600_000 }, async (t) => {
-  const cluster = await Cluster.start(t, 3, { web: true });
-  const site = cluster.webUrl();
-  const locked = path.join(cluster.directory, 'locked.key');
-  const made = await cluster.conclave(['key', 'new', 'locked', '--passphrase', '--passphrase-fd', '0'], { key: locked, input: `${PASSPHRASE}\n` });
-  assert.equal(made.status, 0, made.error);
-  await cluster.admit('locked');
-  await Promise.all(byTier(['chrome'], ['chrome', 'firefox']).map(async (name) => {
-    const saved = path.join(cluster.directory, name);
-    const { browser, newDevice } = await launchSaving(t, name, saved);
-    const chair = await open(browser, site);
-    await signIn(chair, site, path.join(cluster.data, 'chair.key'));
-    const { page, file } = await join({ device: await newDevice(), site, chair, saved, id: `kim-${name}` });
+async function usePasskey(group) {
+  const page = await join(group, 'Mira Primer');
+  await addAuthenticator(page);
+  await page.goto(`${group.site}/account`);
+  await sees(page, 'This browser may forget you in a week.');
+  await press(page, 'Save a passkey');
+  await sees(page, 'Passkey from');
+  assert.deepEqual(await inspect(page), []);
+  await clearStorage(page);
+  await page.goto(`${group.site}/sign-in`);
+  await press(page, 'Sign in with a passkey');
+  await sees(page, 'Signed in as Mira Primer');
+  const [{ id }] = await group.named('Mira Primer');
+  const { keys, spares } = await group.member(id);
+  assert.deepEqual([keys.length, spares.map(({ purpose }) => purpose)], [2, ['passkey']]);
+}
 
-    // The new member is on the roll of the next poll, and the saved file signs a ballot.
-    await cluster.json(['poll', 'open', name, '--title', 'Lunch', '--question', 'pizza,title=Shall there be pizza?', '--for', '1h']);
-    const key = path.join(cluster.directory, `${name}.key`);
-    fs.writeFileSync(key, fs.readFileSync(file), { mode: 0o600 }); // the command line refuses key files that others can read
-    await cluster.json(['vote', name, 'yes'], { key });
+async function refuseWeakPasskey(group) {
+  const page = await join(group, 'Ben Sample');
+  await addAuthenticator(page, { hasPrf: false });
+  await page.goto(`${group.site}/account`);
+  await press(page, 'Save a passkey');
+  await sees(page, 'Use a recovery code instead.');
+  assert.deepEqual((await group.member((await group.named('Ben Sample'))[0].id)).spares, []);
+}
 
-    await addAndRemoveDevice({ page, device: await newDevice(), site, id: `kim-${name}` });
-    await unlock({ device: await newDevice(), site, file: locked, mistaken: name === 'chrome' });
-    assert.deepEqual([page.faults, chair.faults], [[], []]);
-  }));
-});
+async function outlastDevice(group) {
+  const { cluster, site, device } = group;
+  const page = await join(group, 'Noor Mithal');
+  await page.goto(`${site}/account`);
+  await page.evaluate(() => { // takes the file in place of the browser's folder of downloads
+    URL.createObjectURL = (blob) => { blob.text().then((text) => { globalThis.saved = text; }); return 'about:blank'; };
+    HTMLAnchorElement.prototype.click = () => {};
+  });
+  await press(page, 'For the command line');
+  await press(page, 'Save a new key file');
+  const key = path.join(cluster.directory, 'noor.key');
+  fs.writeFileSync(key, await (await waitFor(page, 'the key file', () => globalThis.saved)).jsonValue(), { mode: 0o600 });
+  const [{ id }] = await group.named('Noor Mithal');
+  await remove(page, 'This browser', (await group.member(id)).keys[0].name);
+  await sees(page, 'I have a key file');
+  await cluster.json(['comment', 'add', 'poll/lunch', 'The file still works.'], { key });
+  await signIn(await device('/account'), site, key);
+}
+
+async function speakGerman({ kim, site }) {
+  await kim.goto(`${site}/account`);
+  await sees(kim, 'An AI model made the translations');
+  await kim.select('main select.language', 'de');
+  await waitFor(kim, 'the page in German', () => document.documentElement.lang === 'de');
+}
+
+async function keepPrivate(group, code) {
+  const { cluster, team, site, device } = group;
+  await team.admit('leo');
+  await team.submit('chair', 'cluster.set', { reads: 'members' });
+  await until('the gateway refuses visitors', async () => !(await fetch(`${site}/api/v1/polls`)).ok);
+  await join(group, 'Kaisa Esimerkki');
+
+  const stranger = path.join(cluster.directory, 'stranger.key');
+  assert.equal((await cluster.conclave(['key', 'new', 'stranger', '--key', stranger])).status, 0);
+  const page = await device('/sign-in');
+  await chooseFile(page, stranger);
+  await sees(page, 'You’re not a member yet');
+  assert.doesNotMatch(await textOf(page), /Signed in/);
+
+  await signIn(page, site, team.keyFile('leo'));
+  await team.submit('chair', 'member.revoke', { id: 'leo' });
+  await page.goto(`${site}/polls/lunch`);
+  await press(page, 'See your account');
+  await sees(page, 'Your membership was ended.');
+  await press(page, 'Sign out, and sign in another way');
+  await chooseFile(page, team.keyFile('leo'));
+  await sees(page, 'This file no longer works');
+  await press(page, 'I have a recovery code');
+  await enterCode(page, code);
+  await sees(page, SIGNED_IN);
+}
+
+for (const browser of byTier(['chrome'], ['chrome', 'firefox'])) {
+  test(`members stay in, in ${browser}`, { timeout: 900_000 }, async (t) => {
+    const group = await startGroup(t, browser);
+    group.kim = await join(group, NAME);
+    await group.cluster.json(['poll', 'open', 'lunch', '--title', 'Lunch', '--question', 'pizza,title=Shall there be pizza?', '--for', '1h']);
+    let code;
+    await t.test('the newest code signs in, and returns to the same page', async () => { code = await useCode(group); });
+    await t.test('a link adds a device, once', () => addByLink(group));
+    await t.test('a request adds a device without an id, also after a reload', () => addByRequest(group));
+    await t.test('a locked key file signs in', () => unlock(group));
+    await t.test('a key file outlasts the device that has saved it', () => outlastDevice(group));
+    if (browser === 'chrome') { // only Chromium has a virtual authenticator with PRF
+      await t.test('a passkey signs in after the browser has deleted its storage', () => usePasskey(group));
+      await t.test('a passkey without PRF is refused', () => refuseWeakPasskey(group));
+    }
+    await t.test('the account has the choice of a language', () => speakGerman(group));
+    await t.test('if only members may read, people join, and a useless key has a way out', () => keepPrivate(group, code));
+    assert.deepEqual(group.faults(), []);
+  });
+}
 
 test('a visitor who leaves the first page while it creates its database can sign in', { timeout: 300_000 }, async (t) => {
   const cluster = await Cluster.start(t, 3, { web: true });
@@ -130,7 +233,7 @@ test('a visitor who leaves the first page while it creates its database can sign
     };
   }));
   const page = await open(browser, site);
-  await page.goto(`${site}/keys`);
+  await page.goto(`${site}/account`);
   await other.evaluate(() => globalThis.giveUp());
   await sees(page, 'I have a key file');
 });
@@ -140,7 +243,7 @@ test('a member stays signed in whose tabs leave pages that still read the key', 
   const site = cluster.webUrl();
   const browser = await launch(t, 'wholeChrome');
   await signIn(await open(browser, site), site, await cluster.admit('ada'));
-  await Promise.all(['/polls', '/members', '/cluster'].map(async (address) => {
+  await Promise.all(['/polls', '/people', '/cluster'].map(async (address) => {
     const page = await open(browser, site);
     for (let visit = 0; visit < VISITS; visit++) await page.goto(`${site}${address}?visit=${visit}`);
     await shows(page, 'Signed in as');
@@ -149,7 +252,8 @@ test('a member stays signed in whose tabs leave pages that still read the key', 
 
 test('a key that the browser fails to commit is reported', { timeout: 300_000 }, async (t) => {
   const cluster = await Cluster.start(t, 3, { web: true });
-  const page = await open(await launch(t), `${cluster.webUrl()}/keys`);
+  const page = await open(await launch(t), `${cluster.webUrl()}/account`);
+  await press(page, 'I have a key file');
   await page.evaluate(() => { // as on a full disk, the request succeeds and the transaction fails
     const { put } = IDBObjectStore.prototype;
     IDBObjectStore.prototype.put = function putInVain(...values) {
@@ -159,7 +263,6 @@ test('a key that the browser fails to commit is reported', { timeout: 300_000 },
     };
   });
   const input = await waitFor(page, 'the field for a key file', () => document.querySelector('input[type=file]'));
-  await press(page, 'I have a key file');
   await input.uploadFile(await cluster.admit('ada'));
   await shows(page, 'This browser could not store it.');
 });

@@ -103,13 +103,13 @@ export async function confirm(page, label, effect) {
   await press(page, label);
 }
 
-// Signs in with a key file, as a person does on the page /keys.
+// Signs in with a key file, as a person does on the page /account.
 export async function signIn(page, site, keyFile) {
-  await page.goto(`${site}/keys`);
+  await page.goto(`${site}/account`);
+  await press(page, 'I have a key file');
   const input = await waitFor(page, 'the field for a key file', () => document.querySelector('input[type=file]'));
   await input.uploadFile(keyFile);
-  const [, member] = fs.readFileSync(keyFile, 'utf8').split(/\s+/);
-  await shows(page, `Signed in as ${member}`);
+  await shows(page, 'Signed in as');
 }
 
 // Returns a line for each violation of WCAG 2.2 AA or of axe's best practices on the page, and one if the page is wider than the window.

@@ -91,8 +91,8 @@ export async function request(path: string, options: RequestInit = {}) {
     });
   };
   try {
-    // This route needs no token, so suspended members can read it too.
-    if (path.split('?')[0] === '') return await send(null);
+    // These routes need no token, so suspended members and removed keys can read them too.
+    if (path.split('?')[0] === '' || path.startsWith('keys/')) return await send(null);
     const bearer = await authorise(null);
     const response = await send(bearer);
     const renewed = (await needsToken(response)) ? await authorise(bearer ?? '') : null;

@@ -5,11 +5,12 @@
 // channel, because the browser discards a frozen page that receives a message. Web Locks do not
 // help, because Chromium 156 stops granting a lock if a page is frozen while it waits for that
 // lock.
+import { t } from './language.tsx';
 import { errorOf } from './problem.ts';
 import { storedName } from './root.ts';
 
-const NOT_STORED =
-  'This browser could not store it. Free some space on this device, and try again.';
+const notStored = () =>
+  t('This browser could not store it. Free some space on this device, and try again.');
 const EVICT_EACH_MS = 500;
 const evictions = new BroadcastChannel('conclave-evictions');
 evictions.onmessage = () => {}; // browsers deliver messages only to pages that listen
@@ -24,7 +25,7 @@ const finished = <T>(request: IDBRequest<T>): Promise<T> =>
 const committed = (transaction: IDBTransaction) =>
   new Promise((resolve, reject) => {
     transaction.oncomplete = resolve;
-    transaction.onabort = () => reject(new Error(NOT_STORED, { cause: transaction.error }));
+    transaction.onabort = () => reject(new Error(notStored(), { cause: transaction.error }));
   });
 
 /**

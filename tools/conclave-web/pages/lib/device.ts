@@ -8,24 +8,25 @@
 // that somebody else has.
 import { get } from './api.ts';
 import { fromBase64, toBase64, type Identity } from './keys.ts';
+import { t } from './language.tsx';
 import { urlOf } from './root.ts';
 import { fromHex } from './sign.ts';
+import { join } from './verify/bytes.ts';
 
 const HEAD = 'conclave-key~1~';
 const STATEMENT = 'conclave member.add-key v1\n';
 
 export type DeviceRequest = { member: string; key: Uint8Array; proof: Uint8Array; name: string };
 
-export async function writeRequest({ member, publicKey, key }: Identity, name: string) {
-  const text = new TextEncoder();
-  const { cluster } = await get('', {});
-  const statement = Uint8Array.from([
-    ...text.encode(STATEMENT),
-    ...fromHex(cluster),
-    ...publicKey,
-    ...text.encode(member),
-  ]);
-  const proof = new Uint8Array(await crypto.subtle.sign('Ed25519', key, statement));
+/** Returns the signature with which a new key agrees to be this member's. */
+export async function proofOf({ member, publicKey, key }: Identity) {
+  const statement = join(STATEMENT, fromHex((await get('', {})).cluster), publicKey, member);
+  return new Uint8Array(await crypto.subtle.sign('Ed25519', key, statement));
+}
+
+export async function writeRequest(identity: Identity, name: string) {
+  const { member, publicKey } = identity;
+  const proof = await proofOf(identity);
   // "~" separates the parts, and encodeURIComponent does not encode it.
   const encoded = encodeURIComponent(name).replaceAll('~', '%7E');
   return HEAD + [member, toBase64(publicKey), toBase64(proof), encoded].join('~');
@@ -53,9 +54,7 @@ export function readRequest(text: string): DeviceRequest {
     name === undefined ||
     more.length > 0
   ) {
-    throw new Error(
-      'This is not a request of another device, or a part of it is missing. Copy it again.',
-    );
+    throw new Error(t('A part of this link is missing. Copy all of it, and try again.'));
   }
   return { member, key: fromBase64(key), proof: fromBase64(proof), name: decoded(name) };
 }
@@ -63,6 +62,10 @@ export function readRequest(text: string): DeviceRequest {
 /** Returns the link that the other device opens. */
 export const requestLink = (request: string) =>
   urlOf(`/keys/add?request=${encodeURIComponent(request)}`);
+
+/** Returns the link with which officers confirm a recovery. The mailer writes the same. */
+export const recoveryLink = (request: string) =>
+  urlOf(`/people/recover?request=${encodeURIComponent(request)}`);
 
 /** Returns the beginning of a key, which people compare on two screens. */
 export const checkCode = (key: Uint8Array) =>
@@ -80,13 +83,13 @@ export function deviceName() {
       [/Edg\//, 'Edge'],
       [/Chrom/, 'Chrome'],
       [/Safari/, 'Safari'],
-    ]) ?? 'Browser';
+    ]) ?? t('Browser');
   const system = find([
     [/Android/, 'Android'],
     [/iPhone|iPad/, 'iOS'],
     [/Windows/, 'Windows'],
-    [/Mac OS/, 'a Mac'],
+    [/Mac OS/, 'macOS'],
     [/Linux/, 'Linux'],
   ]);
-  return system ? `${browser} on ${system}` : browser;
+  return system ? t('{browser} on {system}', { browser, system }) : browser;
 }

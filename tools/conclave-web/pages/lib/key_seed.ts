@@ -1,38 +1,58 @@
-// Handles the secret seed of a key: makes new seeds, reads and writes key files, and derives the
-// identity. Only the page for signing in sees a seed.
+// Makes keys: for this device, from the secret of a link or a spare key, and from key files.
 import { getPublicKeyAsync } from '@noble/ed25519';
-import { fromBase64, keepWaiting, signWith, toBase64, type Identity } from './keys.ts';
+import { fromBase64, toBase64, type Identity } from './keys.ts';
+import { t } from './language.tsx';
+import { fromHex } from './sign.ts';
+
+/** A key whose member is not known yet. */
+export type KeyPair = Pick<Identity, 'key' | 'publicKey'>;
 
 const FILE_HEAD = 'conclave-secret-key-v1';
 const LOCKED_FILE_HEAD = 'conclave-secret-key-v2';
-/**
- * The beginning of an Ed25519 private key in PKCS #8 (RFC 8410); the 32 bytes of the seed follow.
- */
-const PKCS8_HEAD = Uint8Array.of(
-  0x30,
-  0x2e,
-  2,
-  1,
-  0,
-  0x30,
-  5,
-  6,
-  3,
-  0x2b,
-  0x65,
-  0x70,
-  4,
-  0x22,
-  4,
-  0x20,
-);
+/** The beginning of an Ed25519 private key in PKCS #8 (RFC 8410). The seed follows. */
+const PKCS8_HEAD = fromHex('302e020100300506032b657004220420');
 
-const importSeed = (seed: Uint8Array) =>
-  crypto.subtle.importKey('pkcs8', Uint8Array.from([...PKCS8_HEAD, ...seed]), 'Ed25519', false, [
+/** Makes a key for this device. No script ever sees its secret. */
+export async function newDeviceKey(): Promise<KeyPair> {
+  const { privateKey, publicKey } = await crypto.subtle.generateKey({ name: 'Ed25519' }, false, [
     'sign',
+    'verify',
   ]);
+  const raw = await crypto.subtle.exportKey('raw', publicKey);
+  return { key: privateKey, publicKey: new Uint8Array(raw) };
+}
 
-/** Makes a new secret key. The member must save the key file before the browser stores the key. */
+/**
+ * Returns the key of a seed. A library computes the public key, because Firefox 140 cannot export
+ * the public part of an imported key (its bug 1932396).
+ */
+export async function keyOfSeed(seed: Uint8Array): Promise<KeyPair> {
+  const stored = Uint8Array.from([...PKCS8_HEAD, ...seed]);
+  return {
+    key: await crypto.subtle.importKey('pkcs8', stored, 'Ed25519', false, ['sign']),
+    publicKey: Uint8Array.from(await getPublicKeyAsync(seed)),
+  };
+}
+
+/** Derives the key of a link, a passkey or a recovery code from its secret (RFC 5869). */
+export async function keyOfSecret(kind: 'link' | 'passkey' | 'code', secret: Uint8Array) {
+  const material = await crypto.subtle.importKey('raw', Uint8Array.from(secret), 'HKDF', false, [
+    'deriveBits',
+  ]);
+  const info = new TextEncoder().encode(`conclave ${kind} v1`);
+  const how = { name: 'HKDF', hash: 'SHA-256', salt: new Uint8Array(), info };
+  return keyOfSeed(new Uint8Array(await crypto.subtle.deriveBits(how, material, 256)));
+}
+
+/** Returns the key as that of a member. */
+export const identityOf = (member: string, { key, publicKey }: KeyPair): Identity => ({
+  member,
+  publicKey,
+  key,
+  made: Date.now(),
+});
+
+/** Returns the seed for a new key file. */
 export const newSeed = () => crypto.getRandomValues(new Uint8Array(32));
 
 export const keyFile = (member: string, seed: Uint8Array) =>
@@ -46,45 +66,7 @@ export function readKeyFile(text: string): { member: string; seed: Uint8Array | 
   const [head, secret] = text.trim().split(/\r?\n/);
   const [format, member] = (head ?? '').split(' ');
   if (format === LOCKED_FILE_HEAD && member) return { member, seed: null };
-  if (format !== FILE_HEAD || !member || !/^[\w-]{43}$/.test(secret?.trim() ?? '')) {
-    throw new Error(
-      'This is not a key file of Conclave. ' +
-        'Choose the file that "conclave key new" or this page has written.',
-    );
-  }
+  if (format !== FILE_HEAD || !member || !/^[\w-]{43}$/.test(secret?.trim() ?? ''))
+    throw new Error(t('This is not a key file of Conclave. Choose another file.'));
   return { member, seed: fromBase64(secret.trim()) };
-}
-
-/**
- * Derives the identity from a seed. A library computes the public key, because Firefox 140 cannot
- * export the public part of an imported key (its bug 1932396).
- */
-async function identityOf(member: string, seed: Uint8Array): Promise<Identity> {
-  return {
-    member,
-    publicKey: Uint8Array.from(await getPublicKeyAsync(seed)),
-    key: await importSeed(seed),
-    made: Date.now(),
-  };
-}
-
-/** Stores this key as the identity of this browser. */
-export const useSeed = async (member: string, seed: Uint8Array) =>
-  signWith(await identityOf(member, seed));
-
-/**
- * Stores a key that the cluster does not know yet. `requestOf` returns the request to add this key
- * to the cluster.
- */
-export async function waitWithSeed(
-  {
-    way,
-    member,
-    name,
-    seed,
-  }: { way: 'join' | 'device'; member: string; name: string; seed: Uint8Array },
-  requestOf: (identity: Identity) => string | Promise<string>,
-) {
-  const made = await identityOf(member, seed);
-  await keepWaiting({ ...made, way, name, request: await requestOf(made) });
 }

@@ -1,7 +1,7 @@
 // The member's key in this browser.
 //
 // The secret key is in IndexedDB, as a CryptoKey that cannot be exported. So no script can read it.
-// It is lost if the browser clears its storage, so members save a key file first.
+// It is lost if the browser clears its storage, so the pages offer a spare key (spare.ts).
 import { useEffect, useState } from 'preact/hooks';
 import { storeAccess } from './database.ts';
 
@@ -13,15 +13,18 @@ export type Identity = {
   made: number;
 };
 /**
- * A key that the cluster does not know yet. `way` is "join" for a new member, and "device" for
- * another device of a member. `request` is the text with which a chair, or another device, adds the
- * key to the cluster.
+ * How a key gets into the cluster: by a link or a spare key that is at hand, by an officer's answer
+ * to a request, by recovery, or by another device. Earlier releases also stored "join", for a key
+ * that an officer admits.
  */
-export type Waiting = Identity & { way: 'join' | 'device'; name: string; request: string };
+export type Way = 'enrol' | 'ask' | 'recovery' | 'device' | 'join';
+/** A key that cannot sign yet. `request` is the text with which somebody else adds it, if any. */
+export type Waiting = Identity & { way: Way; name: string; request: string; isMailed?: boolean };
 
 const CURRENT = 'current';
 const WAITING = 'waiting';
 const SEEN = 'seen';
+const TRIAL = 'trial';
 
 const withStore = storeAccess('conclave', 'identities');
 
@@ -99,6 +102,12 @@ export async function identity() {
   return current ?? null;
 }
 
+/** Returns the key that cannot sign yet, or null. */
+export async function waitingKey() {
+  await read();
+  return waiting ?? null;
+}
+
 /** Renders the component again when a key of this browser changes. */
 function useKeys() {
   const [, render] = useState(0);
@@ -163,6 +172,17 @@ export async function forget() {
   await changed();
 }
 
+/** Returns true if this browser stores the key and gives it back. */
+export async function canStore(key: CryptoKey) {
+  try {
+    await withStore('readwrite', (store) => store.put(key, TRIAL));
+    const found = await withStore<unknown>('readonly', (store) => store.get(TRIAL));
+    return found instanceof CryptoKey;
+  } catch {
+    return false;
+  }
+}
+
 /** Returns the member's public keys that this browser already knows, or null if it knows none. */
 export const seenKeys = async (member: string): Promise<string[] | null> =>
   (await withStore<string[] | undefined>('readonly', (store) => store.get(`${SEEN} ${member}`))) ??
@@ -170,6 +190,12 @@ export const seenKeys = async (member: string): Promise<string[] | null> =>
 
 export const setSeenKeys = (member: string, keys: string[]) =>
   withStore('readwrite', (store) => store.put(keys, `${SEEN} ${member}`));
+
+/** Marks a key (hexadecimal) that this browser adds, so that it gives no warning about it. */
+export async function markSeen(member: string, key: string) {
+  const seen = await seenKeys(member);
+  if (seen) await setSeenKeys(member, [...seen, key]);
+}
 
 /**
  * Returns true if this browser can sign. Browsers do not allow it on pages that were loaded over

@@ -3,6 +3,7 @@
 import { xchacha20poly1305 } from '@noble/ciphers/chacha.js';
 import { argon2idAsync } from '@noble/hashes/argon2.js';
 import { fromBase64 } from './keys.ts';
+import { t } from './language.tsx';
 
 const NONCE_BYTES = 24;
 /**
@@ -15,15 +16,14 @@ const MEMORY_MOST_KIB = 1024 * 1024;
 /** Returns the secret key in the file. */
 export async function unlockKeyFile(text: string, passphrase: string): Promise<Uint8Array> {
   const lines = text.replaceAll('\r\n', '\n').trimEnd().split('\n');
-  const [, publicKey, cost, sealed] = lines;
+  const [, , cost, sealed] = lines;
   const [, passes, memory, salt] =
     /^argon2id ([1-9]\d{0,2}) ([1-9]\d{0,7}) ([\w-]{22})$/.exec(cost ?? '') ?? [];
   if (lines.length !== 4 || !salt || !/^[\w-]{96}$/.test(sealed))
-    throw new Error('This key file is damaged. Use another copy of it.');
+    throw new Error(t('This key file is damaged. Use another copy of it.'));
   if (Number(passes) > PASSES_MOST || Number(memory) > MEMORY_MOST_KIB) {
     throw new Error(
-      'Unlocking this file takes more memory than a browser has. ' +
-        'Lock a copy of it again with "conclave key passphrase".',
+      t('This file needs too much memory. Lock it again with “conclave key passphrase”.'),
     );
   }
   const key = await argon2idAsync(new TextEncoder().encode(passphrase), fromBase64(salt), {
@@ -39,6 +39,6 @@ export async function unlockKeyFile(text: string, passphrase: string): Promise<U
       bytes.subarray(NONCE_BYTES),
     );
   } catch {
-    throw new Error(`The passphrase is wrong, or the file of ${publicKey} was changed.`);
+    throw new Error(t('The passphrase is wrong, or the file was changed.'));
   }
 }

@@ -2,6 +2,7 @@
 // as in tools/conclave/frame/member_id.h.
 import type * as Api from './answers.d.ts';
 import { get, orNull } from './api.ts';
+import { locale, t } from './language.tsx';
 import { wrongId } from './people.ts';
 
 /** Returns the members who have this id in any letter case. */
@@ -22,8 +23,10 @@ export async function findMember(id: string): Promise<Api.Member | null> {
   const ids = (await membersSpelled(id)).map((member) => member.id);
   if (ids.length > 1)
     throw new Error(
-      `“${id}” is ambiguous, because several members have this id in other capitals. ` +
-        `Write ${ids.join(' or ')}.`,
+      t('Several members have the id “{id}” in other capitals. Write {ids}.', {
+        id,
+        ids: new Intl.ListFormat(locale, { type: 'disjunction' }).format(ids),
+      }),
     );
   return ids.length === 0 ? null : get('members/{id}', { id: ids[0] });
 }
@@ -31,7 +34,6 @@ export async function findMember(id: string): Promise<Api.Member | null> {
 /** Like findMember, but also throws an Error if there is no such member. */
 export async function needMember(id: string): Promise<Api.Member> {
   const member = await findMember(id);
-  if (!member)
-    throw new Error(`There is no member with the id “${id}”. The page Members shows all ids.`);
+  if (!member) throw new Error(t('There is no member with the id “{id}”.', { id }));
   return member;
 }

@@ -1,7 +1,7 @@
 // Checks and texts about members that several pages share.
 import type * as Api from './answers.d.ts';
+import { t } from './language.tsx';
 import type { ClusterEvent } from './live.ts';
-import { urlOf } from './root.ts';
 import type { Tone } from './tone.ts';
 
 /** Matches valid ids of members, polls and meetings, as src/common/codec/envelope.c does. */
@@ -11,8 +11,8 @@ const ID = /^[A-Za-z0-9][\w.:+-]{0,63}$/;
 export function wrongId(id: string) {
   if (ID.test(id)) return null;
   return id === ''
-    ? 'Enter an id.'
-    : 'An id has 1 to 64 letters, digits and . _ - : +, and begins with a letter or a digit.';
+    ? t('Enter an id.')
+    : t('An id has 1 to 64 letters, digits and . _ - : +, and begins with a letter or a digit.');
 }
 
 /** Suggests an id for a title or a name: ada-lind for "Ada Lind". */
@@ -25,17 +25,53 @@ export const idFrom = (text: string) =>
     .replace(/^-+|-+$/g, '')
     .slice(0, 48);
 
-export const STATUSES: Record<string, { tone: Tone; means: string }> = {
-  active: { tone: 'good', means: 'votes, and takes part in everything' },
-  applicant: {
-    tone: 'accent',
-    means: 'applies for membership: comments and submits proposals, but does not vote',
-  },
-  suspended: { tone: 'warn', means: 'cannot vote in new polls for the time being' },
-  retired: { tone: '', means: 'has left, and may return' },
-  historic: { tone: '', means: 'voted before this cluster existed' },
-  revoked: { tone: 'bad', means: 'has no valid key, and can return only as a new member' },
+/** The longest name that a field takes. The cluster's limit is 128 bytes. */
+export const NAME_MOST = 60;
+
+/** Returns the name to greet somebody with: "Mira" for "Mira Primer", but not "Dr." or "Lee,". */
+export const callingName = (name: string) =>
+  /^(\p{L}[\p{L}\p{M}-]{2,}) [^,]+$/u.exec(name)?.[1] ?? name;
+
+/** Returns the same text for names that differ only in accents, letter case, spaces or commas. */
+export const foldedName = (name: string) =>
+  name
+    .normalize('NFKD')
+    .replace(/\p{M}/gu, '')
+    .toLowerCase()
+    .replace(/[\s,]+/g, ' ')
+    .trim();
+
+type Status = Api.Member['status'];
+
+export const STATUS_TONES: Record<Status, Tone> = {
+  active: 'good',
+  applicant: '',
+  suspended: 'warn',
+  retired: '',
+  historic: '',
+  revoked: 'bad',
 };
+
+export const statusWords = (status: Status) =>
+  ({
+    active: t('Member'),
+    applicant: t('Applicant'),
+    suspended: t('Suspended'),
+    retired: t('Has left'),
+    historic: t('From earlier records'),
+    revoked: t('Shut out'),
+  })[status];
+
+export const kindWords = (kind: Api.Member['kind']) =>
+  ({ person: t('Person'), model: t('AI agent'), service: t('Service') })[kind];
+
+/** Returns the keys with which the member can sign now. */
+export const keysInForce = (member: Api.MemberGetAnswer) =>
+  member.keys.filter((key) => key.until === null);
+
+/** Returns the member's passkeys and recovery code. */
+export const sparesInForce = (member: Api.MemberGetAnswer) =>
+  (member.spares ?? []).filter((key) => key.purpose !== 'link');
 
 type Stored = Pick<Api.Member, 'classes' | 'roles'>;
 
@@ -51,13 +87,29 @@ export function storedGroups(groups: string[], now: Stored = { classes: [], role
   };
 }
 
-/** Returns a group in words: "expert:technical" is "technical expert". */
-export const labelWords = (label: string) =>
-  label.startsWith('expert:') ? `${label.slice(7)} expert` : label;
+/** Returns a group without a title in words: "expert:technical" is "Experts: technical". */
+export function labelWords(label: string) {
+  if (label === 'chair') return t('Chairs');
+  if (label.startsWith('expert:')) return t('Experts: {field}', { field: label.slice(7) });
+  const words = label.replaceAll('-', ' ');
+  return words.slice(0, 1).toUpperCase() + words.slice(1);
+}
+
+/**
+ * Returns the label for the typed name of a group, or '' if it has no Latin letters. "Chair" and
+ * "Technical expert" mean the groups that have powers and review.
+ */
+export function labelOf(typed: string) {
+  const [, before, after] = /^(?:(.+) experts?|experts?[: ]+(.+))$/i.exec(typed.trim()) ?? [];
+  const field = idFrom(before ?? after ?? '').slice(0, 24);
+  if (field) return `expert:${field}`;
+  const label = idFrom(typed).slice(0, 32);
+  return label === 'chairs' ? 'chair' : label;
+}
 
 /** Returns whether an event changes the member whom it names. */
 export const changesMember = ({ type }: ClusterEvent) =>
-  type.startsWith('member.') || type === 'group.changed';
+  type.startsWith('member.') || type === 'group.changed' || type === 'recovery.changed';
 
 /** Returns a function that tests whether an event may change this member. */
 export const aboutMember =
@@ -67,10 +119,6 @@ export const aboutMember =
 
 /** Splits a typed list of labels: "general, expert:technical". */
 export const labelsOf = (text: string) => text.split(/[\s,]+/).filter(Boolean);
-
-/** Returns the link with which a chair admits a new member. */
-export const admitLink = ({ id, key, name }: { id: string; key: string; name: string }) =>
-  urlOf(`/chair/admit?${new URLSearchParams({ id, key, name })}`);
 
 /** Quotes a word for a shell. */
 export const shellWord = (text: string) =>

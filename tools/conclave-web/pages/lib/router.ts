@@ -27,6 +27,11 @@ let arrival: Arrival = { by: 'load', scroll: 0, from: '' };
 /** Returns how the reader came to the present page. */
 export const arrivalHere = () => arrival;
 
+let before = '';
+
+/** Returns the address, with its query, that the reader last left by a link, or ''. */
+export const addressBefore = () => before;
+
 function arrive(by: 'link' | 'history', next: number) {
   arrival = { by, scroll: scrolls.get(next) ?? 0, from: present };
   here = next;
@@ -43,6 +48,7 @@ export function navigate(address: string, { replace = false }: { replace?: boole
     history.replaceState(history.state, '', ROOT + address);
     arrive('link', here);
   } else {
+    before = (belowRoot(location.pathname) ?? '/') + location.search + location.hash;
     const next = Math.max(here, ...scrolls.keys()) + 1;
     history.pushState({ page: next }, '', ROOT + address);
     arrive('link', next);

@@ -2,7 +2,8 @@
 import { encode } from '@msgpack/msgpack';
 import type * as Api from './answers.d.ts';
 import { get, Problem, problemOf, request } from './api.ts';
-import { identity } from './keys.ts';
+import { identity, type Identity } from './keys.ts';
+import { t } from './language.tsx';
 
 /** The kind of a command, such as "ballot.cast". */
 export type Kind = keyof Api.Bodies;
@@ -40,11 +41,16 @@ export async function prepare() {
 }
 
 /**
- * Signs a command with this browser's key. The same bytes may be sent again: they take effect once.
+ * Signs a command with `other`, or else with this browser's key. The same bytes may be sent again:
+ * they take effect once.
  */
-export async function sign(kind: string, body: object): Promise<Uint8Array<ArrayBuffer>> {
-  const signer = await identity();
-  if (!signer) throw new Problem({ code: 'key_locked', detail: 'This browser has no key.' });
+export async function sign(
+  kind: string,
+  body: object,
+  other?: Pick<Identity, 'member' | 'key'>,
+): Promise<Uint8Array<ArrayBuffer>> {
+  const signer = other ?? (await identity());
+  if (!signer) throw new Problem({ code: 'key_locked', detail: t('You’re not signed in.') });
   const { cluster, epoch, time, at } = await prepare().catch((problem: unknown) => {
     if (known) return known;
     throw problem;
@@ -66,7 +72,7 @@ export async function signEnvelope(
   key: CryptoKey,
   fields: unknown[],
 ): Promise<Uint8Array<ArrayBuffer>> {
-  const envelope = encode(fields);
+  const envelope = encode(fields, { ignoreUndefined: true });
   const signature = new Uint8Array(
     await crypto.subtle.sign('Ed25519', key, new Uint8Array(envelope)),
   );
@@ -82,7 +88,7 @@ export async function post(command: Uint8Array<ArrayBuffer>): Promise<Api.Reply>
   });
   if (!response.ok) throw await problemOf(response);
   return (await response.json().catch(() => {
-    throw new Problem({ code: 'unreachable', detail: 'The answer was cut off.' });
+    throw new Problem({ code: 'unreachable', detail: t('The answer was cut off.') });
   })) as Api.Reply;
 }
 

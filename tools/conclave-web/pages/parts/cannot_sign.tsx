@@ -1,16 +1,15 @@
-// A message for pages that were loaded over plain HTTP from another machine, because browsers do
-// not let them sign.
+// Says why a browser cannot sign, and what works instead.
+import { t, tx } from '../lib/language.tsx';
 
+/** For pages that were loaded over plain HTTP from another machine. */
 export const CannotSign = () => (
   <div class="note bad stack" role="alert">
     <p>
-      <strong>You can read here, but not sign in.</strong> Browsers sign only on pages with an https
-      address, or on the machine itself. This page came by plain http from{' '}
-      <span class="id">{location.host}</span>.
+      <strong>{t('You can read here, but not sign in.')}</strong>{' '}
+      {tx('Browsers allow that only at an https address, and {host} has none.', {
+        host: location.host,
+      })}
     </p>
-    <p>
-      Ask who operates this cluster for its https address. Until then, the command line works:{' '}
-      <code>conclave vote</code>.
-    </p>
+    <p>{t('Ask whoever runs this site for its https address.')}</p>
   </div>
 );

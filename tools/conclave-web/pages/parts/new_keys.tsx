@@ -1,51 +1,81 @@
-// Warns members of keys that were added to their account from another device.
+// Warns members, on every page, of keys that were added to their account elsewhere, and of a
+// recovery of their account.
 import { useEffect, useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
-import { seenKeys, setSeenKeys, useIdentity } from '../lib/keys.ts';
-import { aboutMember } from '../lib/people.ts';
+import { seenKeys, setSeenKeys, useIdentity, type Identity } from '../lib/keys.ts';
+import { locale, t, tx } from '../lib/language.tsx';
+import { aboutMember, keysInForce, sparesInForce } from '../lib/people.ts';
+import { fromHex } from '../lib/sign.ts';
+import { keyName, type AnyKey } from './key_list.tsx';
+import { Status } from './parts.tsx';
 
-/** Returns the keys with which the member can sign now. */
-export const keysInForce = (member: Api.MemberGetAnswer) =>
-  member.keys.filter((key) => key.until === null);
+const isSame = (hex: string, key: Uint8Array) => fromHex(hex).join() === key.join();
 
-function Watch({ member }: { member: string }) {
-  const { value } = useAnswer('members/{id}', { id: member }, aboutMember(member));
-  const [news, setNews] = useState<Api.MemberKey[]>([]);
-  const keys = value ? keysInForce(value) : [];
+type Props = { member: Api.MemberGetAnswer; who: Identity };
+
+function Added({ member, who }: Props) {
+  const [news, setNews] = useState<AnyKey[]>([]);
+  const keys = [...keysInForce(member), ...sparesInForce(member)];
   const names = keys.map((key) => key.key);
   useEffect(() => {
-    if (!value) return;
-    seenKeys(member).then(async (seen) => {
-      if (seen === null) await setSeenKeys(member, names);
-      else setNews(keys.filter((key) => !seen.includes(key.key)));
+    seenKeys(member.id).then(async (seen) => {
+      if (seen === null) await setSeenKeys(member.id, names);
+      else setNews(keys.filter(({ key }) => !seen.includes(key) && !isSame(key, who.publicKey)));
     });
-  }, [value && names.join()]);
+  }, [names.join()]);
   const accept = async () => {
-    await setSeenKeys(member, names);
+    await setSeenKeys(member.id, names);
     setNews([]);
   };
+  const list = new Intl.ListFormat(locale).format(news.map(keyName));
   return (
     news.length > 0 && (
-      <div class="note warn stack" role="status">
-        <p>
-          <strong>
-            {news.length === 1
-              ? 'A key was added to yours'
-              : `${news.length} keys were added to yours`}
-          </strong>
-          : {news.map((key) => key.name || 'a key without a name').join(', ')}. Whoever has it can
-          vote as you. If this was not you, <a href="/keys">remove it</a> now.
-        </p>
-        <div>
-          <button onClick={accept}>It was me</button>
-        </div>
-      </div>
+      <Status tone="warn" icon="shield" action={<button onClick={accept}>{t('It was me')}</button>}>
+        <b>{tx('New in your account: {list}.', { list })}</b>{' '}
+        <a href="/account">{t('If that wasn’t you, remove it now.')}</a>
+      </Status>
     )
+  );
+}
+
+function Recovering({ member, who }: Props) {
+  const answer = useAnswer('recoveries', { member: member.id }, aboutMember(member.id));
+  const [recovery] = answer.value?.items ?? [];
+  const addedAt = (key: Uint8Array) =>
+    Number(member.keys.find((each) => isSame(each.key, key))?.from);
+  const isOlder = recovery && addedAt(who.publicKey) < addedAt(fromHex(recovery.key));
+  if (!recovery || recovery.state === 'stopped' || (recovery.state === 'granted' && !isOlder))
+    return null;
+  return (
+    <Status
+      tone="bad"
+      icon="warning"
+      action={
+        <a class="button" href="/lost/stop">
+          {t('It wasn’t me')}
+        </a>
+      }
+    >
+      <b>{t('Somebody has told the officers that you lost access.')}</b>{' '}
+      {recovery.state === 'granted'
+        ? t('Their device can now vote as you.')
+        : t('Unless you stop it, their device will be able to vote as you.')}
+    </Status>
   );
 }
 
 export function NewKeys() {
   const who = useIdentity();
-  return who && <Watch key={who.member} member={who.member} />;
+  const id = who?.member;
+  const { value } = useAnswer(who ? 'members/{id}' : null, { id }, aboutMember(id ?? ''));
+  return (
+    who &&
+    value && (
+      <>
+        <Recovering member={value} who={who} />
+        <Added key={id} member={value} who={who} />
+      </>
+    )
+  );
 }

@@ -1,35 +1,33 @@
-// Admits a member. A new member sends a chair the link to this page.
+// Admits somebody who has made their own key. Earlier releases gave newcomers a link to this page.
 import { useState } from 'preact/hooks';
 import { useLoaded } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { keyOfText, keyText } from '../lib/keys.ts';
+import { t, tx } from '../lib/language.tsx';
 import { findMember } from '../lib/member_id.ts';
-import { labelsOf, storedGroups, wrongId } from '../lib/people.ts';
+import { kindWords, NAME_MOST, storedGroups, wrongId } from '../lib/people.ts';
 import { may, useReader } from '../lib/reader.ts';
 import { fromHex } from '../lib/sign.ts';
 import { Act } from '../parts/act.tsx';
 import { ChairsOnly } from '../parts/chairs_only.tsx';
-import { Choice, IdInput, Input } from '../parts/input.tsx';
-import { Failure, Section } from '../parts/parts.tsx';
+import { GroupChoice } from '../parts/group_choice.tsx';
+import { Choice, Input } from '../parts/input.tsx';
+import { Failure, Heading, Loaded, Section } from '../parts/parts.tsx';
 
-function Form({
-  id,
-  name: proposed,
-  publicKey,
-}: {
-  id: string;
-  name: string;
-  publicKey: Uint8Array;
-}) {
+type Newcomer = { id: string; name: string; publicKey: Uint8Array };
+
+const KINDS: Api.Member['kind'][] = ['person', 'model', 'service'];
+
+function Form({ id, name: proposed, publicKey }: Newcomer) {
   const reader = useReader();
   const admits = may(reader, 'membership');
   const [name, setName] = useState(proposed);
   const [status, setStatus] = useState<'active' | 'applicant'>(admits ? 'active' : 'applicant');
   const [kind, setKind] = useState<Api.Member['kind']>('person');
-  const [groups, setGroups] = useState('');
+  const [groups, setGroups] = useState<string[]>([]);
   const votes = status === 'active';
-  const { classes, roles } = storedGroups(labelsOf(groups));
+  const { classes, roles } = storedGroups(groups);
   const body = {
     id,
     key: publicKey,
@@ -39,127 +37,91 @@ function Form({
     classes: classes.length > 0 ? classes : undefined,
     roles: roles.length > 0 ? roles : undefined,
   };
+  const values = { name: name || id };
   return (
-    <div class="narrow">
-      <Section title={`${proposed || id} wants to join`}>
-        <dl class="facts">
-          <dt>id</dt>
-          <dd class="id">{id}</dd>
-          <dt>key</dt>
-          <dd class="id">{keyText(publicKey)}</dd>
-        </dl>
-        <p>
-          Did you get this link from {proposed || id} in person, or by a way that you trust? Whoever
-          has made the link gets the membership.
-        </p>
-        <Input label="Name" value={name} change={setName} maxlength={60} />
-        {admits && (
-          <Choice
-            label="As"
-            value={status}
-            change={setStatus}
-            options={[
-              ['active', 'a member, who votes'],
-              ['applicant', 'an applicant, about whom the members vote'],
-            ]}
-          />
-        )}
+    <Section title={tx('{name} wants to join', { name: proposed || id })}>
+      <p>
+        {t('Whoever has made this link gets the membership. Do you trust the way that it came?')}
+      </p>
+      <Input label={t('Name')} value={name} change={setName} maxlength={NAME_MOST} />
+      {admits && (
         <Choice
-          label="Kind"
-          value={kind}
-          change={setKind}
+          label={t('Status')}
+          value={status}
+          change={setStatus}
           options={[
-            ['person', 'person'],
-            ['model', 'model'],
-            ['service', 'service'],
+            ['active', t('Member')],
+            ['applicant', t('Applicant')],
           ]}
         />
-        {reader.chair && (
-          <IdInput
-            label="Groups"
-            help="Can stay empty. Rules and polls can be for some groups only."
-            value={groups}
-            change={setGroups}
-          />
-        )}
-        <Act
-          key={[name, status, kind, classes].join()}
-          label={votes ? 'Admit as a member' : 'Register as an applicant'}
-          main
-          command={() => ({ kind: 'member.admit', body })}
-        >
-          <p>
-            <strong>
-              {votes
-                ? `${name || id} can vote in all polls that open from now on.`
-                : `${name || id} can comment and submit proposals, and apply for membership.`}
-            </strong>
-            {votes && ' Polls that are open now keep their roll.'}
-          </p>
-        </Act>
-      </Section>
-    </div>
+      )}
+      <Choice
+        label={t('Kind')}
+        value={kind}
+        change={setKind}
+        options={KINDS.map((each) => [each, kindWords(each)])}
+      />
+      {reader.chair && <GroupChoice value={groups} change={setGroups} />}
+      <Act
+        key={[name, status, kind, groups].join()}
+        label={votes ? t('Admit as a member') : t('Let them apply')}
+        main
+        command={() => ({ kind: 'member.admit', body })}
+      >
+        <p>
+          {votes
+            ? tx('{name} will take part in votes that open from now on.', values)
+            : tx('{name} can comment and propose, but takes no part in later votes.', values)}
+        </p>
+      </Act>
+    </Section>
   );
 }
 
-function Admit(props: { id: string; name: string; publicKey: Uint8Array }) {
-  const { value: found, problem } = useLoaded(
-    `member to admit ${props.id}`,
-    async () => ({ member: await findMember(props.id) }),
-    (event) =>
-      event.type.startsWith('member.') && event.member?.toLowerCase() === props.id.toLowerCase(),
+function Admit(newcomer: Newcomer) {
+  const { id, publicKey } = newcomer;
+  const found = useLoaded(
+    `member to admit ${id}`,
+    () => findMember(id),
+    (event) => event.type.startsWith('member.') && event.member?.toLowerCase() === id.toLowerCase(),
   );
-  const { bound } = useReader();
-  const value = found?.member;
-  if (value?.id === props.id && keyText(fromHex(value.key)) === keyText(props.publicKey)) {
-    return (
-      <>
-        <p class="note good" role="status">
-          {value.name || props.id} is admitted. The page of {value.name || props.id} has noticed it.
-        </p>
-        <p class="row">
-          <a class="button" href={`/${pathOf('members', props.id)}`}>
-            {bound ? 'See the member' : 'Groups'}
-          </a>
-          <a href="/chair">{bound ? 'Your powers' : 'For chairs'}</a>
-        </p>
-      </>
-    );
-  }
-  if (value)
-    return (
-      <p class="note bad" role="alert">
-        There is already another member {value.id}. Ask for a link with another id.
-      </p>
-    );
-  if (found) return <Form {...props} />;
-  return problem ? (
-    <Failure problem={problem} />
-  ) : (
-    <p class="quiet" role="status">
-      Loading …
-    </p>
+  return (
+    <Loaded from={found}>
+      {(member) =>
+        !member ? (
+          <Form {...newcomer} />
+        ) : member.id === id && keyText(fromHex(member.key ?? '')) === keyText(publicKey) ? (
+          <p class="note good" role="status">
+            {tx('{name} is admitted. Please tell them.', { name: member.name || id })}{' '}
+            <a href={`/${pathOf('members', id)}`}>{t('See the member')}</a>
+          </p>
+        ) : (
+          <p class="note bad" role="alert">
+            {tx('There is already another member {id}. Send an invitation instead.', {
+              id: member.id,
+            })}
+          </p>
+        )
+      }
+    </Loaded>
   );
 }
 
 export function AdmitMember({ search }: { search: URLSearchParams }) {
   const id = search.get('id') ?? '';
   const key = keyOfText(search.get('key') ?? '');
-  const isWhole = key && !wrongId(id);
   return (
-    <>
-      <h1 tabindex={-1}>Admit a member</h1>
+    <div class="stack entry">
+      <Heading title={t('Admit a member')} />
       <ChairsOnly powers={['membership', 'register']}>
-        {isWhole ? (
-          <Admit id={id} name={(search.get('name') ?? '').slice(0, 60)} publicKey={key} />
+        {key && !wrongId(id) ? (
+          <Admit id={id} name={(search.get('name') ?? '').slice(0, NAME_MOST)} publicKey={key} />
         ) : (
           <Failure
-            problem={
-              new Error('A part of this link is missing. Ask for it again, and copy all of it.')
-            }
+            problem={new Error(t('A part of this link is missing. Copy all of it, and try again.'))}
           />
         )}
       </ChairsOnly>
-    </>
+    </div>
   );
 }

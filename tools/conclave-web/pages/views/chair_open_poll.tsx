@@ -21,6 +21,7 @@ import { deadlineOf, timeZone, toLocalInput } from '../lib/time.tsx';
 import { Act } from '../parts/act.tsx';
 import { ChairsOnly } from '../parts/chairs_only.tsx';
 import { Tick, toggled } from '../parts/choices.tsx';
+import { ExpiredLinks } from '../parts/expired_links.tsx';
 import { Choice, IdInput, Input } from '../parts/input.tsx';
 import { Listed } from '../parts/listed.tsx';
 import { Fact, Facts, Heading, Loaded, Section } from '../parts/parts.tsx';
@@ -390,6 +391,7 @@ function Form({ policies, proposals, proposal }: Omit<Context, 'nameOf'> & { pro
       </div>
       <div class="stack">
         <Preview draft={draft} members={members} context={context} />
+        <ExpiredLinks />
         <WhoIsTold />
         <Act
           key={JSON.stringify(draft)}

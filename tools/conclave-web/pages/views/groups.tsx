@@ -1,47 +1,91 @@
-// The groups, and one group with its holders.
+// The groups, and one group with its holders and their terms.
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
-import type { ClusterEvent } from '../lib/live.ts';
-import { needMember } from '../lib/member_id.ts';
+import { concernsGroups, titleOf, useGroups } from '../lib/groups.ts';
+import { t, tx } from '../lib/language.tsx';
 import { usePages } from '../lib/pages.ts';
 import { may, useReader, type Reader } from '../lib/reader.ts';
 import type { Command } from '../lib/sign.ts';
-import { dateTime } from '../lib/time.tsx';
+import { dateOf, dateTime } from '../lib/time.tsx';
 import { Act } from '../parts/act.tsx';
-import { Member } from '../parts/comment.tsx';
 import { Governed } from '../parts/governed.tsx';
-import { IdInput, Input } from '../parts/input.tsx';
-import { Badge, Empty, Heading, Loaded, Section } from '../parts/parts.tsx';
+import { Input } from '../parts/input.tsx';
+import { MemberPicker } from '../parts/member_picker.tsx';
+import { Badge, Empty, Heading, Item, Loaded, Section } from '../parts/parts.tsx';
+import { Face, Faces, Name } from '../parts/person.tsx';
 
-const concernsGroups = ({ type }: ClusterEvent) =>
-  type === 'group.changed' || type === 'member.changed' || type === 'constitution.adopted';
+const CARDS = 6;
+const FACES = 3;
 
 const More = ({ show }: { show: () => void }) => (
   <div>
     <button type="button" onClick={show}>
-      Show more
+      {t('Show more')}
     </button>
   </div>
 );
+
+function Card({ group }: { group: Api.Group }) {
+  const holders =
+    useAnswer('groups/{group}/holders', { group: group.id, limit: 20 }, concernsGroups).value
+      ?.items ?? [];
+  const ends = holders.flatMap(({ until }) => (until ? [Number(until)] : []));
+  return (
+    <a class="card row group" href={`/${pathOf('groups', group.id)}`}>
+      <span class="grow">
+        <b>
+          <bdi>{titleOf(group)}</bdi>
+        </b>
+        <small>
+          {ends.length > 0
+            ? t('Until {date}', { date: dateOf(Math.min(...ends)) })
+            : group.words?.size}
+        </small>
+      </span>
+      <Faces ids={holders.slice(0, FACES).map(({ id }) => id)} />
+    </a>
+  );
+}
+
+/** Shows the first groups, those with powers before the others. */
+export function GroupCards() {
+  const weight = ({ id, powers }: Api.Group) => Number(id === 'chair' || powers.length > 0);
+  const groups = useGroups().sort((a, b) => weight(b) - weight(a));
+  return (
+    groups.length > 0 && (
+      <section class="stack tight" aria-label={t('Groups')}>
+        <div class="thirds">
+          {groups.slice(0, CARDS).map((group) => (
+            <Card key={group.id} group={group} />
+          ))}
+        </div>
+        {groups.length > CARDS && (
+          <a class="link" href="/groups">
+            {t('All groups')}
+          </a>
+        )}
+      </section>
+    )
+  );
+}
 
 export function Groups() {
   const { loaded, showMore } = usePages('groups', {}, 'id', concernsGroups);
   return (
     <>
-      <Heading title="Groups">Groups vote, review, and hold powers.</Heading>
+      <Heading title={t('Groups')}>{t('Groups vote, review, and hold powers.')}</Heading>
       <Governed />
       <Loaded from={loaded}>
         {({ items, more }) => (
-          <section class="card" aria-label="All groups">
-            {items.length === 0 && <Empty>There are no groups.</Empty>}
+          <section class="stack tight" aria-label={t('All groups')}>
+            {items.length === 0 && <Empty>{t('There are no groups.')}</Empty>}
             <ul class="list">
-              {items.map(({ id, title, words }) => (
-                <li class="row spread">
-                  <a href={`/${pathOf('groups', id)}`}>{title || id}</a>
-                  <span class="quiet small">{words?.size}</span>
-                </li>
+              {items.map((group) => (
+                <Item href={`/${pathOf('groups', group.id)}`} title={titleOf(group)}>
+                  {group.words?.size}
+                </Item>
               ))}
             </ul>
             {more && <More show={showMore} />}
@@ -52,6 +96,22 @@ export function Groups() {
   );
 }
 
+const Holder = ({ holder: { id, active, until, successor } }: { holder: Api.Holder }) => (
+  <Item
+    lead={<Face id={id} />}
+    href={`/${pathOf('members', id)}`}
+    title={<Name id={id} />}
+    end={!active && <Badge tone="warn">{t('Suspended')}</Badge>}
+  >
+    {until && (
+      <>
+        {tx('The term ends on {time}.', { time: dateTime(Number(until)) })}{' '}
+        {successor && tx('{name} is elected for the next one.', { name: <Name id={successor} /> })}
+      </>
+    )}
+  </Item>
+);
+
 function Holders({ group, reader }: { group: string; reader: Reader }) {
   const { loaded, showMore } = usePages('groups/{group}/holders', { group }, 'id', concernsGroups);
   const resign = (): Command<'group.remove'> => ({
@@ -59,29 +119,14 @@ function Holders({ group, reader }: { group: string; reader: Reader }) {
     body: { group, members: [reader.id] },
   });
   return (
-    <Section title="Holders">
+    <Section title={t('Who is in it')}>
       <Loaded from={loaded}>
         {({ items, more }) => (
           <>
-            {items.length === 0 && !more && <Empty>Nobody is in this group.</Empty>}
+            {items.length === 0 && !more && <Empty>{t('Nobody is in this group.')}</Empty>}
             <ul class="list">
-              {items.map(({ id, name, active, until, successor }) => (
-                <li class="row spread" key={id}>
-                  <span>
-                    <a href={`/${pathOf('members', id)}`}>{name || id}</a>{' '}
-                    {!active && <Badge tone="warn">suspended</Badge>}
-                  </span>
-                  {until && (
-                    <span class="quiet small">
-                      The term ends on {dateTime(Number(until))}
-                      {successor && (
-                        <>
-                          ; <Member id={successor} /> is elected for the next one
-                        </>
-                      )}
-                    </span>
-                  )}
-                </li>
+              {items.map((holder) => (
+                <Holder key={holder.id} holder={holder} />
               ))}
             </ul>
             {more && <More show={showMore} />}
@@ -89,9 +134,9 @@ function Holders({ group, reader }: { group: string; reader: Reader }) {
         )}
       </Loaded>
       {reader.bound && reader.labels.includes(group) && (
-        <Act label="Resign" danger command={resign}>
+        <Act label={t('Resign')} danger command={resign}>
           <p>
-            <strong>You leave this group at once, and lose its powers.</strong>
+            <strong>{t('You leave this group at once, and lose its powers.')}</strong>
           </p>
         </Act>
       )}
@@ -103,19 +148,26 @@ function Holders({ group, reader }: { group: string; reader: Reader }) {
 function Change({ group }: { group: string }) {
   const [member, setMember] = useState('');
   const [reason, setReason] = useState('');
-  const command = (kind: 'group.add' | 'group.remove') => async () => {
-    if (!member.trim()) throw new Error('Enter the id of a member first.');
-    const { id } = await needMember(member.trim());
-    return { kind, body: { group, members: [id], reason: reason.trim() || undefined } };
+  const command = (kind: 'group.add' | 'group.remove') => () => {
+    if (!member) throw new Error(t('Choose a member first.'));
+    return { kind, body: { group, members: [member], reason: reason.trim() || undefined } };
   };
-  const shared = { onDone: () => setMember(''), children: <p>All members get a notice of it.</p> };
+  const shared = {
+    onDone: () => setMember(''),
+    children: <p>{t('All members get a notice of it.')}</p>,
+  };
   return (
-    <Section title="Add or remove a holder">
-      <IdInput label="Member" help="The id of a member" value={member} change={setMember} />
-      <Input label="Reason (optional)" value={reason} change={setReason} maxlength={200} />
-      <div class="stack" key={`${member} ${reason}`}>
-        <Act label="Add to the group" main command={command('group.add')} {...shared} />
-        <Act label="Remove from the group" danger command={command('group.remove')} {...shared} />
+    <Section title={t('Add or remove somebody')}>
+      <MemberPicker label={t('Member')} value={member} change={setMember} />
+      <Input label={t('Reason (optional)')} value={reason} change={setReason} maxlength={200} />
+      <div class="stack tight" key={`${member} ${reason}`}>
+        <Act label={t('Add to the group')} main command={command('group.add')} {...shared} />
+        <Act
+          label={t('Remove from the group')}
+          danger
+          command={command('group.remove')}
+          {...shared}
+        />
       </div>
     </Section>
   );
@@ -126,23 +178,26 @@ function About({ group: { id, words } }: { group: Api.Group }) {
   return (
     <div class="columns">
       <Holders group={id} reader={reader} />
-      <div class="stack">
+      <div class="stack wide">
         {words && words.powers.length > 0 && (
-          <Section title="Each holder can, alone">
-            <ul>
+          <Section title={t('Each holder can, alone')}>
+            <ul class="list">
               {words.powers.map((power) => (
                 <li>{power}</li>
               ))}
             </ul>
           </Section>
         )}
+        {reader.chair && (
+          <p class="small">{t('To add or remove somebody, open them in People.')}</p>
+        )}
         {reader.bound &&
           (may(reader, 'group', id) ? (
             <Change group={id} />
           ) : (
             <p>
-              You cannot change this group alone, but you can <a href="/submit">propose a change</a>
-              .
+              {t('You cannot change this group alone.')}{' '}
+              <a href="/submit">{t('Propose a change')}</a>
             </p>
           ))}
       </div>
@@ -152,9 +207,14 @@ function About({ group: { id, words } }: { group: Api.Group }) {
 
 export function Group({ id }: { id: string }) {
   const answer = useAnswer('groups/{group}', { group: id }, concernsGroups);
+  const all = (
+    <a class="link" href="/groups">
+      {t('All groups')}
+    </a>
+  );
   return (
     <>
-      <Heading title={answer.value?.title || id} actions={<a href="/groups">All groups</a>}>
+      <Heading title={<bdi>{titleOf(answer.value ?? { id, title: '' })}</bdi>} actions={all}>
         {answer.value?.words?.size}
       </Heading>
       <Loaded from={answer}>{(group) => <About group={group} />}</Loaded>

@@ -10,6 +10,7 @@ import { useReader, type Reader } from '../lib/reader.ts';
 import { useHello } from '../parts/brand.tsx';
 import { lazy } from '../parts/lazy.tsx';
 import { Loaded, Status } from '../parts/parts.tsx';
+import { SpareOffer } from '../parts/spare_offer.tsx';
 import { Decided, NextMeeting } from './home_decided.tsx';
 import { Todo } from './home_todo.tsx';
 import { UnderWay } from './home_under_way.tsx';
@@ -111,6 +112,7 @@ function ForMember({ member }: { member: string }) {
               }
             </Loaded>
           </section>
+          <SpareOffer />
           {(todo.value || todo.problem) && (
             <UnderWay reader={reader} todo={todo.value?.items ?? []} />
           )}

@@ -1,61 +1,54 @@
 // The forms with which chairs, or the holders of a power, change a member.
 import { useState } from 'preact/hooks';
 import type * as Api from '../lib/answers.d.ts';
-import { keyText } from '../lib/keys.ts';
-import { labelsOf, storedGroups } from '../lib/people.ts';
+import { t, tx } from '../lib/language.tsx';
+import { keysInForce, sparesInForce, statusWords, storedGroups } from '../lib/people.ts';
 import { may, type Reader } from '../lib/reader.ts';
+import { urlOf } from '../lib/root.ts';
 import { fromHex } from '../lib/sign.ts';
 import { Act } from '../parts/act.tsx';
-import { Choice, IdInput, Input } from '../parts/input.tsx';
-import { keysInForce } from '../parts/new_keys.tsx';
+import { GroupChoice } from '../parts/group_choice.tsx';
+import { Choice, Input } from '../parts/input.tsx';
+import { keyName } from '../parts/key_list.tsx';
 import { Section } from '../parts/parts.tsx';
+import { Rename } from '../parts/rename.tsx';
+import { PassLink } from '../parts/pass_link.tsx';
 
-/** The statuses that a chair can give, in the order in which the form offers them. */
+/** The statuses that an officer can give, in the order in which the form offers them. */
 const OFFERED = ['active', 'applicant', 'suspended', 'retired'] as const;
+type Offered = (typeof OFFERED)[number];
+type Props = { member: Api.MemberGetAnswer; name: string };
 
-const EFFECTS: Record<string, string> = {
-  active: 'will be on the roll of polls that open from now on.',
-  applicant: 'can comment and submit proposals, but is not on the roll of later polls.',
-  suspended:
-    'cannot comment or submit anything, and is not on the roll of later polls. ' +
-    'You can end this at any time.',
-  retired:
-    'cannot comment or submit anything, and is not on the roll of later polls. ' +
-    'This can be undone.',
-};
+const effectOf = (status: Offered, name: string) =>
+  ({
+    active: tx('{name} will take part in votes that open from now on.', { name }),
+    applicant: tx('{name} can comment and propose, but takes no part in later votes.', { name }),
+    suspended: tx('{name} takes no part in anything new, until you end this.', { name }),
+    retired: tx('{name} takes no part in anything new, and may return later.', { name }),
+  })[status];
 
-function Status({
-  member,
-  name,
-  offered = OFFERED,
-}: {
-  member: Api.MemberGetAnswer;
-  name: string;
-  offered?: readonly (typeof OFFERED)[number][];
-}) {
-  const [status, setStatus] = useState(member.status);
-  const options = member.status in EFFECTS ? offered : [member.status, ...offered];
+function Status({ member, name, offered }: Props & { offered: readonly Offered[] }) {
+  const [chosen, setChosen] = useState(member.status);
+  const status = offered.find((each) => each === chosen && each !== member.status);
   return (
     <>
       <Choice
-        label="Status"
-        value={status}
-        change={setStatus}
-        options={options.map((each) => [each, each])}
+        label={t('Status')}
+        value={chosen}
+        change={setChosen}
+        options={[...new Set([...offered, member.status])].map((each) => [each, statusWords(each)])}
       />
-      {status !== member.status && status !== 'revoked' && (
+      {status && (
         <Act
           key={status}
-          label={`Make ${name} ${status}`}
+          label={t('Change the status')}
           danger={status !== 'active'}
           command={() => ({ kind: 'member.update', body: { id: member.id, status } })}
         >
           <p>
-            <strong>
-              {name} {EFFECTS[status]}
-            </strong>
+            <strong>{effectOf(status, name)}</strong>
           </p>
-          <p>Polls that are open now keep their roll: who is on it can still vote there.</p>
+          <p>{t('Who takes part in the votes that are open now doesn’t change.')}</p>
         </Act>
       )}
     </>
@@ -72,92 +65,98 @@ function changes(name: string, before: string[], after: string[]) {
   };
 }
 
-function Labels({ member, name }: { member: Api.MemberGetAnswer; name: string }) {
-  const [groups, setGroups] = useState(
-    [...new Set([...member.classes, ...member.roles])].join(' '),
-  );
-  const { classes, roles } = storedGroups(labelsOf(groups), member);
+function Labels({ member, name }: Props) {
+  const [groups, setGroups] = useState([...new Set([...member.classes, ...member.roles])]);
+  const { classes, roles } = storedGroups(groups, member);
   const change = {
     ...changes('roles', member.roles, roles),
     ...changes('classes', member.classes, classes),
   };
-  const isChair = roles.includes('chair');
+  const [wasChair, isChair] = [member.roles.includes('chair'), roles.includes('chair')];
   return (
     <>
-      <IdInput
-        label="Groups"
-        help="Such as board, chair or expert:technical. Rules and polls can name groups."
-        value={groups}
-        change={setGroups}
-      />
+      <GroupChoice value={groups} change={setGroups} />
       {Object.keys(change).length > 0 && (
         <Act
-          key={groups}
-          label="Save the groups"
+          key={groups.join()}
+          label={t('Save the groups')}
+          main
           command={() => ({ kind: 'member.update', body: { id: member.id, ...change } })}
         >
-          <p>
-            <strong>This holds for polls that open from now on.</strong> Open polls keep their roll.
-          </p>
-          {isChair && !member.roles.includes('chair') && (
+          <p>{t('This holds for votes that open from now on.')}</p>
+          {isChair && !wasChair && (
             <p>
-              As a chair, {name} can admit and suspend members, open and close polls, and change the
-              nodes.
+              {tx('As a chair, {name} can admit members, open votes and change all rules.', {
+                name,
+              })}
             </p>
           )}
-          {!isChair && member.roles.includes('chair') && <p>{name} will no longer be a chair.</p>}
+          {!isChair && wasChair && <p>{tx('{name} will no longer be a chair.', { name })}</p>}
         </Act>
       )}
     </>
   );
 }
 
-function LostKeys({ member, name }: { member: Api.MemberGetAnswer; name: string }) {
+const LostAccess = ({ member, name }: Props) => (
+  <details>
+    <summary>{t('Has lost access')}</summary>
+    <div class="stack tight">
+      <p class="small">
+        {tx('Send {name} this link. It has no secret, and lets them ask.', { name })}
+      </p>
+      <PassLink
+        label={t('Link to get back in')}
+        link={urlOf(`/lost?member=${encodeURIComponent(member.id)}`)}
+        message={t('Open this link to get back in.')}
+      />
+    </div>
+  </details>
+);
+
+function Stolen({ member, name }: Props) {
   const [reason, setReason] = useState('');
-  const keys = keysInForce(member);
-  if (keys.length === 0) return null;
+  const devices = keysInForce(member);
+  const spares = sparesInForce(member);
   const given = reason.trim() || undefined;
   return (
     <details>
-      <summary>A lost or stolen key</summary>
-      <div class="stack">
+      <summary>{t('A stolen device or link')}</summary>
+      <div class="stack tight">
         <Input
-          label="Reason"
-          help="Everybody can read it."
+          label={t('Reason')}
+          help={t('Everybody can read it.')}
           value={reason}
           change={setReason}
           maxlength={120}
         />
-        {keys.length > 1 &&
-          keys.map((entry) => {
-            const key = fromHex(entry.key);
-            return (
-              <Act
-                key={`${entry.key} ${reason}`}
-                label={`Remove ${entry.name || keyText(key).slice(0, 16)}`}
-                danger
-                command={() => ({
-                  kind: 'member.remove-key',
-                  body: { key, id: member.id, reason: given },
-                })}
-              >
-                <p>
-                  <strong>This device can no longer sign as {name}.</strong> The other keys stay
-                  valid.
-                </p>
-              </Act>
-            );
-          })}
+        {[...(devices.length > 1 ? devices : []), ...spares].map((entry) => (
+          <Act
+            key={`${entry.key} ${reason}`}
+            label={t('Remove “{name}”', { name: keyName(entry) })}
+            danger
+            command={() => ({
+              kind: 'member.remove-key',
+              body: { key: fromHex(entry.key), id: member.id, reason: given },
+            })}
+          >
+            <p>
+              <strong>{tx('“{name}” will never work again.', { name: keyName(entry) })}</strong>{' '}
+              {spares.length === 0 && tx('{name} has no passkey or recovery code.', { name })}
+            </p>
+          </Act>
+        ))}
         <Act
           key={reason}
-          label="Revoke this member for good"
+          label={t('Shut this member out for good')}
           danger
           command={() => ({ kind: 'member.revoke', body: { id: member.id, reason: given } })}
         >
           <p>
-            <strong>{name} can never sign again, and this cannot be undone.</strong> The id{' '}
-            {member.id} stays taken: {name} can return only as a new member, with another id. Votes
-            that were cast still count.
+            <strong>
+              {tx('{name} can return only by a new invitation. This cannot be undone.', { name })}
+            </strong>{' '}
+            {t('Votes that were cast still count.')}
           </p>
         </Act>
       </div>
@@ -166,27 +165,28 @@ function LostKeys({ member, name }: { member: Api.MemberGetAnswer; name: string 
 }
 
 export function ManageMember({ member, reader }: { member: Api.MemberGetAnswer; reader: Reader }) {
-  const name = member.name || member.id;
-  const version = [member.status, ...member.roles, '', ...member.classes].join(' ');
-  if (member.status === 'revoked') return null;
-  if (!reader.chair) {
-    const changesAll = may(reader, 'membership') && member.status !== 'historic';
-    if (!changesAll && !(may(reader, 'register') && member.status === 'applicant')) return null;
-    return (
-      <Section title="Membership" key={version}>
-        <Status
-          member={member}
-          name={name}
-          offered={changesAll ? OFFERED : ['applicant', 'retired']}
-        />
-      </Section>
-    );
-  }
+  const props = { member, name: member.name || member.id };
+  const changesAll = reader.chair || (may(reader, 'membership') && member.status !== 'historic');
+  const changesSome = changesAll || (may(reader, 'register') && member.status === 'applicant');
+  const recovers = may(reader, 'recover') && member.joined !== false && member.id !== reader.id;
+  if (member.status === 'revoked' || !(changesSome || recovers)) return null;
   return (
-    <Section title="For chairs" key={version}>
-      <Status member={member} name={name} />
-      <Labels member={member} name={name} />
-      <LostKeys member={member} name={name} />
+    <Section
+      title={t('For officers')}
+      key={[member.status, ...member.roles, '', ...member.classes].join(' ')}
+    >
+      {changesSome && (
+        <Status {...props} offered={changesAll ? OFFERED : ['applicant', 'retired']} />
+      )}
+      {reader.chair && <Labels {...props} />}
+      {changesSome && (
+        <details>
+          <summary>{t('Correct the name or kind')}</summary>
+          <Rename member={member} />
+        </details>
+      )}
+      {recovers && <LostAccess {...props} />}
+      {reader.chair && <Stolen {...props} />}
     </Section>
   );
 }

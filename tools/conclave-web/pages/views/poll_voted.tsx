@@ -13,6 +13,7 @@ import { Answers } from '../parts/answer.tsx';
 import { Counted } from '../parts/ballot.tsx';
 import { Icon } from '../parts/icon.tsx';
 import { Turnout } from '../parts/seats.tsx';
+import { SpareOffer } from '../parts/spare_offer.tsx';
 
 /** Links to another poll that waits for the member. */
 function NextVote({ member, poll }: { member: string; poll: string }) {
@@ -85,6 +86,7 @@ export function Voted({
               : t('The vote closes on {time} at the latest. Yours is final.', { time })}
         </p>
         <NextVote member={member} poll={poll.id} />
+        <SpareOffer />
         <div class="row">
           <button onClick={leave}>
             {poll.state === 'open' ? t('See the votes so far') : t('See the result')}

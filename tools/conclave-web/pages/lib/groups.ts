@@ -1,0 +1,22 @@
+// The groups of the cluster, and their titles.
+import { useAnswer } from './answer.ts';
+import type * as Api from './answers.d.ts';
+import type { ClusterEvent } from './live.ts';
+import { labelWords } from './people.ts';
+
+export const concernsGroups = ({ type }: ClusterEvent) =>
+  type === 'group.changed' || type === 'member.changed' || type === 'constitution.adopted';
+
+export const titleOf = ({ id, title }: Pick<Api.Group, 'id' | 'title'>) => title || labelWords(id);
+
+/** Returns the groups, without those that consist of all members or applicants. */
+export const useGroups = () =>
+  useAnswer('groups', { limit: 1000 }, concernsGroups).value?.items.filter(
+    ({ id }) => id !== 'members' && id !== 'applicants',
+  ) ?? [];
+
+/** Returns a function that gives the title of a group. */
+export function useGroupTitles() {
+  const groups = useGroups();
+  return (id: string) => titleOf(groups.find((group) => group.id === id) ?? { id, title: '' });
+}

@@ -1,0 +1,57 @@
+// Offers officers to renew the links of those who were invited, but have not joined.
+import { useLoaded } from '../lib/answer.ts';
+import type * as Api from '../lib/answers.d.ts';
+import { t } from '../lib/language.tsx';
+import { list } from '../lib/pages.ts';
+import { may, useReader, type Reader } from '../lib/reader.ts';
+import { navigate } from '../lib/router.ts';
+import { Action, Status } from './parts.tsx';
+
+/** Returns those who have not joined, unless `isWanted` is false. */
+export const useInvited = (isWanted: boolean) =>
+  useLoaded(
+    isWanted ? 'invited' : null,
+    () => list('members', { invited: true }, 'id'),
+    ({ type }) => type.startsWith('member.'),
+  ).value?.filter(({ joined }) => joined === false) ?? []; // earlier releases ignore `invited`
+
+export const mayInvite = (reader: Reader, { status }: Pick<Api.Member, 'status'>) =>
+  (status === 'active' && may(reader, 'membership')) ||
+  (status === 'applicant' && (may(reader, 'membership') || may(reader, 'register')));
+
+export const hasExpired = ({ invitation }: Api.Member) =>
+  Boolean(invitation && !invitation.waiting && Number(invitation.until) < Date.now());
+
+/** Replaces the links of these members, and shows the page that hands them over. */
+export async function renewLinks(reader: Reader, members: Api.Member[]) {
+  const { addToRound } = await import('../lib/inviting.ts');
+  addToRound(
+    reader.id,
+    members.map(({ id, name }) => ({ id, name })),
+  );
+  navigate('/people/invite');
+}
+
+export function ExpiredLinks() {
+  const reader = useReader();
+  const expired = useInvited(mayInvite(reader, { status: 'applicant' })).filter(
+    (member) => hasExpired(member) && mayInvite(reader, member),
+  );
+  return (
+    expired.length > 0 && (
+      <Status
+        tone="warn"
+        icon="clock"
+        action={<Action run={() => renewLinks(reader, expired)}>{t('Send new links')}</Action>}
+      >
+        {t(
+          {
+            one: '{count} person cannot join, because their invitation has expired.',
+            other: '{count} people cannot join, because their invitations have expired.',
+          },
+          { count: expired.length },
+        )}
+      </Status>
+    )
+  );
+}

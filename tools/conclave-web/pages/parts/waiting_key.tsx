@@ -1,0 +1,196 @@
+// Shown while the key of this browser cannot sign yet: what it waits for, and what to do. Asks the
+// cluster about the key, which also works if only members may read, and signs in when it is valid.
+import type { ComponentChildren } from 'preact';
+import { useEffect } from 'preact/hooks';
+import { useLoaded } from '../lib/answer.ts';
+import { checkCode, recoveryLink, requestLink } from '../lib/device.ts';
+import { whose, type Whose } from '../lib/enrol.ts';
+import { forgetWaiting, keyText, signWith, useWaiting, type Waiting } from '../lib/keys.ts';
+import { t, tx } from '../lib/language.tsx';
+import { shellWord } from '../lib/people.ts';
+import { dateTime } from '../lib/time.tsx';
+import { CheckLetters } from './check_letters.tsx';
+import { Loaded } from './parts.tsx';
+import { PassLink } from './pass_link.tsx';
+import { Code } from './qr_code.tsx';
+
+const ASK_FIRST_MS = 2000;
+const ASK_MOST_MS = 60_000;
+
+/** Returns the cluster's answer about the key. Asks again, ever more rarely, while it is seen. */
+function useWhose(waiting: Waiting | null) {
+  const name = waiting && `state of the waiting key ${keyText(waiting.publicKey)}`;
+  const found = useLoaded(name, async () => waiting && whose(waiting));
+  useEffect(() => {
+    if (!name) return undefined;
+    let timer = 0;
+    const ask = (pauseMs: number) => {
+      clearTimeout(timer);
+      timer = setTimeout(() => {
+        if (document.hidden) return;
+        found.reload();
+        ask(Math.min(ASK_MOST_MS, pauseMs * 1.1));
+      }, pauseMs);
+    };
+    const begin = () => ask(ASK_FIRST_MS);
+    begin();
+    document.addEventListener('visibilitychange', begin);
+    return () => {
+      clearTimeout(timer);
+      document.removeEventListener('visibilitychange', begin);
+    };
+  }, [name]);
+  useEffect(() => {
+    if (waiting && found.value?.state === 'valid') signWith(waiting);
+  }, [found.value?.state]);
+  return found;
+}
+
+const ComeBack = () => (
+  <p class="small">
+    {t('You can close this page, and come back in this same browser.')}{' '}
+    {t('Do so every few days: some browsers forget a site after a week.')}
+  </p>
+);
+
+const ForDevice = ({ waiting }: { waiting: Waiting }) => (
+  <>
+    <p class="lead">{t('Scan this with the device that is signed in, or open the link there.')}</p>
+    <Code text={requestLink(waiting.request)} label={t('QR code of the link below')} />
+    <p>{t('The other device shows the same letters:')}</p>
+    <p class="letters" dir="ltr">
+      {checkCode(waiting.publicKey)}
+    </p>
+    <PassLink
+      label={t('Link for the other device')}
+      link={requestLink(waiting.request)}
+      message=""
+    />
+    <details>
+      <summary>{t('The other device uses the command line')}</summary>
+      <p class="id" dir="ltr" translate={false}>
+        conclave key add {shellWord(waiting.request)}
+      </p>
+    </details>
+  </>
+);
+
+const ToOfficer = ({ waiting }: { waiting: Waiting }) => (
+  <PassLink
+    label={t('Link for the officers')}
+    link={waiting.way === 'recovery' ? recoveryLink(waiting.request) : waiting.request}
+    message={t('Please open this link, to let me in.')}
+  />
+);
+
+function ForRecovery({ waiting, found }: { waiting: Waiting; found: Whose | null }) {
+  if (found?.until)
+    return (
+      <>
+        <p class="lead" role="status">
+          {tx('The officers have confirmed. You’re back in on {date}.', {
+            date: dateTime(Number(found.until)),
+          })}
+        </p>
+        <p>{t('Until then all members can see this, so that nobody takes a seat unnoticed.')}</p>
+        <ComeBack />
+      </>
+    );
+  return (
+    <>
+      <p class="lead" role="status">
+        {found
+          ? t('An officer has confirmed. Call another one, and read these letters aloud:')
+          : t('Meet or call an officer, and read these letters aloud:')}
+      </p>
+      <CheckLetters of={waiting.publicKey} />
+      <p>
+        {waiting.isMailed
+          ? t('We have emailed the officers this link. It has no secret.')
+          : t('Send the officers this link first. It has no secret.')}
+      </p>
+      <ToOfficer waiting={waiting} />
+      <ComeBack />
+    </>
+  );
+}
+
+function Progress({ waiting, found }: { waiting: Waiting; found: Whose | null }) {
+  if (found && found.state !== 'waiting' && found.state !== 'valid')
+    return (
+      <p class="note warn" role="status">
+        {found.state === 'expired'
+          ? t('Nobody answered your request in time. Talk to an officer, and start again.')
+          : t('Your request was turned down or stopped. Talk to an officer.')}
+      </p>
+    );
+  switch (waiting.way) {
+    case 'device':
+      return <ForDevice waiting={waiting} />;
+    case 'recovery':
+      return <ForRecovery waiting={waiting} found={found} />;
+    case 'join':
+      return (
+        <>
+          <p class="lead">{t('Nobody has been told yet. Send this link to an officer.')}</p>
+          <ToOfficer waiting={waiting} />
+        </>
+      );
+    case 'ask':
+      return (
+        <>
+          <p class="lead" role="status">
+            {t('Your request is with the officers. This page lets you in when they say yes.')}
+          </p>
+          <ComeBack />
+        </>
+      );
+    case 'enrol':
+      return (
+        <>
+          <p class="lead" role="status">
+            {t('This group checks everyone who joins. Call an officer, and read these letters:')}
+          </p>
+          <CheckLetters of={waiting.publicKey} />
+          <p>{t('It must be another officer than the one who invited you.')}</p>
+          <ComeBack />
+        </>
+      );
+  }
+}
+
+/** Shows what the stored key waits for, if `concerns` accepts it, and otherwise `children`. */
+export function UnlessWaiting({
+  concerns = () => true,
+  children,
+}: {
+  concerns?: (waiting: Waiting) => boolean;
+  children: ComponentChildren;
+}) {
+  const stored = useWaiting();
+  const waiting = stored && concerns(stored) ? stored : null;
+  const from = useWhose(waiting);
+  if (stored === undefined) return null;
+  // With these ways, the key is stored before a command that may never reach the cluster.
+  const isUnsent =
+    (waiting?.way === 'ask' && !from.value) ||
+    (waiting?.way === 'enrol' && from.value?.state !== 'waiting');
+  if (!waiting || isUnsent) return children;
+  return (
+    <>
+      <h1 tabindex={-1}>{t('Almost there')}</h1>
+      <Loaded from={from}>{(found) => <Progress waiting={waiting} found={found} />}</Loaded>
+      <details>
+        <summary>{t('Start again')}</summary>
+        <div class="stack">
+          <p>{t('This browser then forgets the request, and it can never let you in.')}</p>
+          <div>
+            <button class="danger" onClick={forgetWaiting}>
+              {t('Forget this request')}
+            </button>
+          </div>
+        </div>
+      </details>
+    </>
+  );
+}

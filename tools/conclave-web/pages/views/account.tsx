@@ -1,0 +1,272 @@
+// The account of the member who is signed in: spare keys, devices, mail, language and delegation.
+import { useState } from 'preact/hooks';
+import { useAnswer, useLoaded } from '../lib/answer.ts';
+import type * as Api from '../lib/answers.d.ts';
+import { pathOf } from '../lib/api.ts';
+import { whose } from '../lib/enrol.ts';
+import { forgetRound } from '../lib/inviting.ts';
+import { forget, keyText, useIdentity, type Identity } from '../lib/keys.ts';
+import { t, tx } from '../lib/language.tsx';
+import { hasPasskeys } from '../lib/passkey.ts';
+import { aboutMember, keysInForce, sparesInForce } from '../lib/people.ts';
+import { navigate } from '../lib/router.ts';
+import { save } from '../lib/save.ts';
+import { fromHex } from '../lib/sign.ts';
+import { addCode, addKeyFile, addPasskey, addSignInLink } from '../lib/spare.ts';
+import { toHex } from '../lib/verify/bytes.ts';
+import { Act } from '../parts/act.tsx';
+import { LanguageChoice } from '../parts/brand.tsx';
+import { Code } from '../parts/qr_code.tsx';
+import { OwnDelegations } from '../parts/delegations.tsx';
+import { Input } from '../parts/input.tsx';
+import { keyName, KeyRow, type AnyKey } from '../parts/key_list.tsx';
+import { Action, Badge, Heading, Loaded, Section } from '../parts/parts.tsx';
+import { PassLink } from '../parts/pass_link.tsx';
+import { NewCode } from '../parts/spare_keys.tsx';
+import { Step } from '../parts/step.tsx';
+import { Ways } from './sign_in.tsx';
+
+type Own = { member: Api.MemberGetAnswer; who: Identity; reload: () => Promise<void> };
+
+async function signOut({ member }: Identity) {
+  forgetRound(member);
+  await forget();
+}
+
+const Remove = ({ entry, onDone }: { entry: AnyKey; onDone: () => void }) => (
+  <Act
+    label={t('Remove')}
+    confirm={t('Remove “{name}”', { name: keyName(entry) })}
+    danger
+    command={() => ({ kind: 'member.remove-key', body: { key: fromHex(entry.key) } })}
+    onDone={onDone}
+  >
+    <p>
+      <strong>{tx('“{name}” will never work again.', { name: keyName(entry) })}</strong>{' '}
+      {t('Votes that you have cast stay valid.')}
+    </p>
+  </Act>
+);
+
+function StayingIn({ member, reload }: Own) {
+  const [code, setCode] = useState('');
+  const spares = sparesInForce(member);
+  const hasCode = spares.some(({ purpose }) => purpose === 'code');
+  const makeCode = () => addCode(member).then(setCode).then(reload);
+  return (
+    <Section title={t('Getting back in')}>
+      <p class={spares.length === 0 ? 'note warn' : 'small'}>
+        {spares.length === 0
+          ? t('This browser may forget you in a week. Save a passkey or a recovery code now.')
+          : t('With any of these, you can sign in on a new device.')}
+      </p>
+      <ul class="list">
+        {spares.map((entry) => (
+          <KeyRow key={entry.key} entry={entry}>
+            <Remove entry={entry} onDone={reload} />
+          </KeyRow>
+        ))}
+      </ul>
+      {code ? (
+        <NewCode code={code} name={member.name || member.id} done={() => setCode('')} />
+      ) : (
+        <div class="row top">
+          {hasPasskeys() && (
+            <Action
+              kind={spares.length === 0 ? 'main' : ''}
+              run={() => addPasskey(member).then(reload)}
+            >
+              {t('Save a passkey')}
+            </Action>
+          )}
+          <Action run={makeCode}>
+            {hasCode ? t('Replace my recovery code') : t('Get a recovery code')}
+          </Action>
+        </div>
+      )}
+    </Section>
+  );
+}
+
+function Devices({ member, who, reload }: Own) {
+  const [link, setLink] = useState('');
+  const keys = keysInForce(member);
+  return (
+    <Section title={t('Devices')}>
+      <p class="small">{t('Each of these can vote as you. Remove a lost one at once.')}</p>
+      <ul class="list">
+        {keys.map((entry) => {
+          const isHere = entry.key === toHex(who.publicKey);
+          return (
+            <KeyRow
+              key={entry.key}
+              entry={entry}
+              note={isHere && <Badge tone="good">{t('This browser')}</Badge>}
+            >
+              {keys.length > 1 && (
+                <Remove entry={entry} onDone={isHere ? () => signOut(who) : reload} />
+              )}
+            </KeyRow>
+          );
+        })}
+      </ul>
+      {link ? (
+        <div class="card flat stack" role="status">
+          <p>{t('Scan this with your new device, or open the link there. It works once.')}</p>
+          <Code text={link} label={t('QR code of the link below')} />
+          <PassLink label={t('Link for the new device')} link={link} message="" />
+          <p class="small">{t('Give it to nobody else: whoever opens it can vote as you.')}</p>
+          <div>
+            <button onClick={() => setLink('')}>{t('Done')}</button>
+          </div>
+        </div>
+      ) : (
+        <Action run={() => addSignInLink(member).then(setLink)}>{t('Add a device')}</Action>
+      )}
+    </Section>
+  );
+}
+
+function CommandLine({ member, reload }: Own) {
+  const [request, setRequest] = useState('');
+  const saveFile = async () => {
+    save(`${member.id}.key`, new Blob([await addKeyFile(member)]));
+    await reload();
+  };
+  return (
+    <details>
+      <summary>{t('For the command line')}</summary>
+      <div class="stack">
+        <p>{tx('Your id is {id}.', { id: <code>{member.id}</code> })}</p>
+        <p class="small">
+          {t('A key file counts as a device of its own. Keep it like a password.')}{' '}
+          {tx('Run {command} before you use it.', {
+            command: <code>chmod 600 {member.id}.key</code>,
+          })}
+        </p>
+        <Action run={saveFile}>{t('Save a new key file')}</Action>
+        <Step
+          look=""
+          label={t('Go on')}
+          run={async () => navigate(`/keys/add?request=${encodeURIComponent(request)}`)}
+        >
+          <Input
+            label={t('Link or request of another device')}
+            value={request}
+            change={setRequest}
+            required
+            spellcheck={false}
+          />
+        </Step>
+        {keysInForce(member).map((entry) => (
+          <p class="small">
+            <bdi>{keyName(entry)}</bdi> <span class="id">{keyText(fromHex(entry.key))}</span>
+          </p>
+        ))}
+      </div>
+    </details>
+  );
+}
+
+function SignOut({ who, isLast }: { who: Identity; isLast: boolean }) {
+  const [asked, setAsked] = useState(false);
+  if (!asked)
+    return (
+      <div>
+        <button class="danger" onClick={() => setAsked(true)}>
+          {t('Sign out')}
+        </button>
+      </div>
+    );
+  return (
+    <div class="ask bad stack" role="alert">
+      <p>
+        {isLast
+          ? t('You have no passkey, code or other device. Only the officers could let you back in.')
+          : t('Your membership and your votes stay. To return, sign in again.')}
+      </p>
+      <div class="row">
+        <button class="danger filled" onClick={() => signOut(who)}>
+          {t('Sign out of this browser')}
+        </button>
+        <button onClick={() => setAsked(false)}>{t('Not now')}</button>
+      </div>
+    </div>
+  );
+}
+
+function Settings(own: Own) {
+  const { member, who } = own;
+  return (
+    <div class="columns">
+      <div class="stack wide">
+        <StayingIn {...own} />
+        <Devices {...own} />
+        <OwnDelegations member={member} />
+      </div>
+      <div class="stack">
+        <Section title={t('Language')}>
+          <div>
+            <LanguageChoice />
+          </div>
+          <p class="small">{t('An AI model made the translations, so they may have errors.')}</p>
+        </Section>
+        <a class="link" href={`/${pathOf('members', member.id)}`}>
+          {t('Your votes and proposals')}
+        </a>
+        <a class="link" href="/settings">
+          {t('Correct your name')}
+        </a>
+        <CommandLine {...own} />
+        <SignOut who={who} isLast={keysInForce(member).length + sparesInForce(member).length < 2} />
+      </div>
+    </div>
+  );
+}
+
+/** Says why the key of this browser no longer works, and what to do. */
+const LockedOut = ({ who, isRevoked }: { who: Identity; isRevoked: boolean }) => (
+  <div class="stack entry">
+    <Heading title={t('This browser is no longer signed in')}>
+      {isRevoked
+        ? t('Your membership was ended. To return, ask an officer for a new invitation.')
+        : t('This device was removed from your account, or the group doesn’t know it.')}
+    </Heading>
+    <button class="main big" onClick={() => signOut(who)}>
+      {t('Sign out, and sign in another way')}
+    </button>
+    <p>
+      <a href="/lost/stop">{t('Somebody else is trying to get my account')}</a>
+    </p>
+  </div>
+);
+
+function SignedIn({ who }: { who: Identity }) {
+  const concerns = aboutMember(who.member);
+  const answer = useAnswer('members/{id}', { id: who.member }, concerns);
+  const found = useLoaded(`whose ${keyText(who.publicKey)}`, () => whose(who), concerns).value;
+  if (found === null || (found && found.state !== 'valid'))
+    return <LockedOut who={who} isRevoked={found?.status === 'revoked'} />;
+  const name = answer.value?.name || found?.name || who.member;
+  const status = answer.value?.status ?? found?.status;
+  return (
+    <>
+      <Heading title={t('Your account')}>{tx('Signed in as {name}', { name })}</Heading>
+      {status === 'suspended' && (
+        <p class="note warn">
+          {t('You are suspended. You can vote only in polls that were open before.')}
+        </p>
+      )}
+      <Loaded from={answer}>
+        {(member) => <Settings member={member} who={who} reload={answer.reload} />}
+      </Loaded>
+      {!answer.value && answer.problem && <SignOut who={who} isLast={false} />}
+    </>
+  );
+}
+
+export function Account() {
+  const who = useIdentity();
+  if (who === undefined) return null;
+  return who ? <SignedIn who={who} key={keyText(who.publicKey)} /> : <Ways />;
+}

@@ -1,0 +1,144 @@
+// Sends the stored invitations, and shows the links that the officer must hand over.
+import { useEffect, useState } from 'preact/hooks';
+import { linkOf } from '../lib/enrol.ts';
+import { finishRound, forgetRound, stopRound, storedRound } from '../lib/inviting.ts';
+import type { Invitation, Round } from '../lib/inviting.ts';
+import { fromBase64 } from '../lib/keys.ts';
+import { t, tx } from '../lib/language.tsx';
+import { useProblem } from '../lib/problem.ts';
+import { saveTable } from '../lib/save.ts';
+import { useHello } from '../parts/brand.tsx';
+import { Code } from '../parts/qr_code.tsx';
+import { Action, Failure, Heading, Section } from '../parts/parts.tsx';
+import { PassLink } from '../parts/pass_link.tsx';
+
+const linkFor = ({ secret }: Invitation) => linkOf(fromBase64(secret));
+
+function whyByHand({ notMailed }: Invitation) {
+  if (notMailed === 'bad_address') return t('We cannot send email to this address.');
+  if (notMailed === 'unsubscribed') return t('This address wants no email from us.');
+  return notMailed && notMailed !== 'no_address' && t('We could not send this email.');
+}
+
+function HandOver({ people, done }: { people: Invitation[]; done: () => void }) {
+  const assembly = useHello()?.name ?? '';
+  const rows = people.map((each) => [each.name, each.address ?? '', linkFor(each)]);
+  return (
+    <Section title={t('Links to hand over')}>
+      <div class="stack tight screen-only">
+        <p>{t('Give each link only to its owner: whoever opens it first gets the seat.')}</p>
+        <div class="row">
+          <button onClick={() => print()}>{t('Print as QR codes')}</button>
+          <Action
+            run={() => saveTable('invitations.csv', [t('Name'), t('Email'), t('Link')], rows)}
+          >
+            {t('Save as CSV')}
+          </Action>
+          <button onClick={done}>{t('All handed over: forget these links')}</button>
+        </div>
+      </div>
+      <ul class="slips">
+        {people.map((each) => (
+          <li class="card" key={each.id}>
+            <Code text={linkFor(each)} label={t('QR code for {name}', { name: each.name })} />
+            <div class="stack tight">
+              <b>
+                <bdi>{each.name}</bdi>
+              </b>
+              <p class="small">
+                {tx('Scan this to join {assembly}. It is only for you.', { assembly })}
+              </p>
+              <p class="small print-only id">{linkFor(each)}</p>
+              <div class="stack tight screen-only">
+                {whyByHand(each) && <p class="wrong">{whyByHand(each)}</p>}
+                <PassLink
+                  label={t('Link for {name}', { name: each.name })}
+                  link={linkFor(each)}
+                  message={t('{name}, this is your invitation to {assembly}.', {
+                    name: each.name,
+                    assembly,
+                  })}
+                />
+              </div>
+            </div>
+          </li>
+        ))}
+      </ul>
+    </Section>
+  );
+}
+
+export function Sending({ officer, done }: { officer: string; done: () => void }) {
+  const [round, setRound] = useState<Round>(() => storedRound(officer) ?? { left: [], mailed: 0 });
+  const [problem, setProblem] = useProblem();
+  const go = () => {
+    setProblem(null);
+    finishRound(officer, setRound).catch(setProblem);
+  };
+  useEffect(go, []);
+  const forget = () => {
+    forgetRound(officer);
+    done();
+  };
+  const stop = () => {
+    setRound(stopRound(officer, round));
+    setProblem(null);
+  };
+  const byHand = round.left.filter(({ step }) => step === 'by hand');
+  const count = round.left.length - byHand.length;
+  if (count > 0)
+    return (
+      <div class="stack entry">
+        <Heading title={t('Inviting …')} />
+        <p role="status">
+          {t(
+            {
+              one: '{count} invitation is still to go.',
+              other: '{count} invitations are still to go.',
+            },
+            { count },
+          )}{' '}
+          {t('If this is interrupted, open this page again. Nobody is invited twice.')}
+        </p>
+        {problem && (
+          <>
+            <Failure problem={problem} retry={go} />
+            <div>
+              <button onClick={stop}>{t('Stop here, and show the links that are ready')}</button>
+            </div>
+          </>
+        )}
+      </div>
+    );
+  const all = round.mailed + byHand.length;
+  return (
+    <>
+      <div class="screen-only">
+        <Heading
+          title={t(
+            { one: '{count} person is invited.', other: '{count} people are invited.' },
+            { count: all },
+          )}
+          actions={
+            <a class="button" href="/people?invited=1">
+              {t('See who has not joined')}
+            </a>
+          }
+        >
+          {round.mailed > 0 &&
+            t(
+              { one: 'We’re sending {count} email.', other: 'We’re sending {count} emails.' },
+              { count: round.mailed },
+            )}
+        </Heading>
+      </div>
+      {byHand.length > 0 ? (
+        <HandOver people={byHand} done={forget} />
+      ) : (
+        <div>
+          <button onClick={forget}>{t('Invite more people')}</button>
+        </div>
+      )}
+    </>
+  );
+}

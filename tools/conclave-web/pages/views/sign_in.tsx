@@ -1,0 +1,75 @@
+// The ways back in for a member, after which the reader returns to the page that they came from.
+import type { ComponentChildren } from 'preact';
+import { useEffect } from 'preact/hooks';
+import { signInWith } from '../lib/enrol.ts';
+import { useIdentity } from '../lib/keys.ts';
+import { t } from '../lib/language.tsx';
+import { rememberOrigin, returnToOrigin } from '../lib/return_to.ts';
+import { Capable } from '../parts/capable.tsx';
+import { Glyph, type IconName } from '../parts/icon.tsx';
+import { Heading } from '../parts/parts.tsx';
+import { WithCode, WithPasskey } from '../parts/spare_keys.tsx';
+import { UnlessWaiting } from '../parts/waiting_key.tsx';
+import { OtherDevice } from './sign_in_device.tsx';
+import { ImportKey } from './sign_in_file.tsx';
+
+/** Shows one way to sign in. Its form appears when the reader chooses it. */
+const Way = ({
+  icon,
+  title,
+  children,
+}: {
+  icon: IconName;
+  title: string;
+  children: ComponentChildren;
+}) => (
+  <details class="way" name="way">
+    <summary>
+      <Glyph name={icon} />
+      {title}
+    </summary>
+    <div class="stack">{children}</div>
+  </details>
+);
+
+/** Shows all ways to sign in. */
+export const Ways = () => (
+  <div class="stack entry">
+    <Capable title={t('Sign in')}>
+      <UnlessWaiting>
+        <Heading title={t('Sign in')}>{t('Welcome back. There is no password.')}</Heading>
+        <WithPasskey
+          look="main big"
+          label={t('Sign in with a passkey')}
+          use={(key) => signInWith('passkey', key)}
+        />
+        <div>
+          <Way icon="key" title={t('I have a recovery code')}>
+            <WithCode label={t('Sign in with the code')} use={(key) => signInWith('code', key)} />
+          </Way>
+          <Way icon="device" title={t('I’m signed in on another device')}>
+            <OtherDevice />
+          </Way>
+          <Way icon="download" title={t('I have a key file')}>
+            <ImportKey />
+          </Way>
+        </div>
+        <p>
+          <a href="/lost">{t('I lost access')}</a>
+        </p>
+        <p class="small">
+          {t('New here? Open the link in your invitation, or ask an officer for one.')}
+        </p>
+      </UnlessWaiting>
+    </Capable>
+  </div>
+);
+
+export function SignIn() {
+  const who = useIdentity();
+  useEffect(rememberOrigin, []);
+  useEffect(() => {
+    if (who) returnToOrigin();
+  }, [who]);
+  return who === null && <Ways />;
+}

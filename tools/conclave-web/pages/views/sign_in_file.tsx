@@ -1,0 +1,83 @@
+// Signs in with a key file.
+import type { TargetedEvent } from 'preact';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { Problem } from '../lib/api.ts';
+import { whose } from '../lib/enrol.ts';
+import { identityOf, keyOfSeed, readKeyFile } from '../lib/key_seed.ts';
+import { signWith } from '../lib/keys.ts';
+import { t } from '../lib/language.tsx';
+import { useProblem } from '../lib/problem.ts';
+import { Failure, Field } from '../parts/parts.tsx';
+import { Step } from '../parts/step.tsx';
+
+/**
+ * Key files are shorter than this. Larger files, such as a video chosen by mistake, are not read.
+ */
+const FILE_BYTES = 512;
+
+/** Signs in, if the cluster accepts the key. Nodes of earlier releases cannot be asked. */
+async function signInWithSeed(member: string, seed: Uint8Array) {
+  const pair = await keyOfSeed(seed);
+  const found = await whose(pair).catch((problem: unknown) => {
+    if (problem instanceof Problem && problem.code === 'not_supported') return undefined;
+    throw problem;
+  });
+  if (found === null)
+    throw new Error(t('You’re not a member yet, or this file is old. Ask for an invitation.'));
+  if (found?.state === 'waiting') throw new Error(t('An officer must confirm you first.'));
+  if (found && (found.state !== 'valid' || found.purpose !== 'device'))
+    throw new Error(t('This file no longer works: its key was removed. Sign in another way.'));
+  await signWith(identityOf(found?.member ?? member, pair));
+}
+
+function Unlock({ member, text }: { member: string; text: string }) {
+  const input = useRef<HTMLInputElement>(null);
+  useLayoutEffect(() => input.current?.focus(), []);
+  const unlock = async () => {
+    const { unlockKeyFile } = await import('../lib/locked_key.ts');
+    await signInWithSeed(member, await unlockKeyFile(text, input.current?.value ?? ''));
+  };
+  return (
+    <Step label={t('Unlock and sign in')} run={unlock}>
+      <Field label={t('Passphrase')} help={t('This file is locked.')}>
+        {(attributes) => (
+          <input
+            type="password"
+            autocomplete="current-password"
+            required
+            ref={input}
+            {...attributes}
+          />
+        )}
+      </Field>
+    </Step>
+  );
+}
+
+export function ImportKey() {
+  const [problem, setProblem] = useProblem();
+  const [locked, setLocked] = useState<{ member: string; text: string } | null>(null);
+  const read = async (event: TargetedEvent<HTMLInputElement>) => {
+    const [file] = event.currentTarget.files ?? [];
+    setProblem(null);
+    setLocked(null);
+    if (!file) return;
+    try {
+      const text = file.size > FILE_BYTES ? '' : await file.text();
+      const { member, seed } = readKeyFile(text);
+      if (seed) await signInWithSeed(member, seed);
+      else setLocked({ member, text });
+    } catch (error) {
+      setProblem(error);
+    }
+  };
+  return (
+    <>
+      <Field label={t('Key file')} help={t('It stays in this browser, and is never sent.')}>
+        {(attributes) => <input type="file" onChange={read} {...attributes} />}
+      </Field>
+      {locked && <Unlock key={locked.text} {...locked} />}
+      {problem && <Failure problem={problem} />}
+    </>
+  );
+}
