@@ -58,25 +58,25 @@ const hearOtherTab = () => tabs.forEach((tab) => tab.onmessage());
 
 test('requests at the start of a page share one token', async () => {
   await store('ada');
-  const answers = Promise.all(['polls', 'members', 'tasks'].map((path) => api.get(path)));
+  const answers = Promise.all(['polls', 'members', 'tasks'].map((path) => api.get(path, {})));
   await endReads();
   assert.equal(new Set(await answers).size, 1);
   assert.equal(tokensMade, 1);
 });
 
 test('the token stays if another tab changes something else than the key', async () => {
-  const before = await api.get('polls');
+  const before = await api.get('polls', {});
   hearOtherTab();
   await endReads();
-  assert.equal(await api.get('polls'), before);
+  assert.equal(await api.get('polls', {}), before);
 });
 
 test('another key of the same member gets another token', async () => {
-  const before = await api.get('polls');
+  const before = await api.get('polls', {});
   await store('ada');
   hearOtherTab();
   await endReads();
-  assert.notEqual(await api.get('polls'), before);
+  assert.notEqual(await api.get('polls', {}), before);
 });
 
 test('a slow read does not bring back a key that was removed', async () => {

@@ -51,6 +51,7 @@ test('names and days are those that the reader means', { timeout: 300_000 }, asy
     await press(page, 'Add a task');
     await fillIn(page, 'What is to be done?', 'Buy tea');
     await fillIn(page, 'Who does it?', 'bob');
+    await (await page.waitForSelector('.picks button')).click();
     await press(page, 'Add the task');
     await sees(page, 'Finish or change');
     assert.equal((await get('tasks/1')).owner, 'Bob');

@@ -232,7 +232,9 @@ test('a visitor who leaves the first page while it creates its database can sign
       resolve();
     };
   }));
-  const page = await open(browser, site);
+  const page = await browser.newPage();
+  await page.goto(site);
+  await page.waitForSelector('nav'); // Home has no heading until the key is read
   await page.goto(`${site}/account`);
   await other.evaluate(() => globalThis.giveUp());
   await sees(page, 'I have a key file');

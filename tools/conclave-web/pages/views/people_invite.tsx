@@ -243,7 +243,7 @@ function Form({ begin }: { begin: () => void }) {
       <div class="columns">
         <Step
           look="main big"
-          label={guests.length > 0 ? inviteWords(guests.length, terms) : t('Invite')}
+          label={complete && guests.length > 0 ? inviteWords(guests.length, terms) : t('Invite')}
           run={invite}
         >
           <ListField text={text} change={setText} />
