@@ -99,11 +99,11 @@ function Row({
       {isLost ? (
         <Badge tone="warn">{t('Lost access')}</Badge>
       ) : invitation && isInvited(member) ? (
-        <Badge tone={hasExpired(member) ? 'warn' : ''}>
+        <span class={hasExpired(member) ? 'small wrong' : 'small'}>
           {hasExpired(member)
             ? t('Link expired')
             : t('Link until {date}', { date: dayAndMonth(Number(invitation.until)) })}
-        </Badge>
+        </span>
       ) : (
         <span class="small">{t('Since {date}', { date: dateOf(Number(member.time)) })}</span>
       )}
