@@ -279,7 +279,7 @@ test('the mailer', async (t) => {
     const warnings = () => lettersOf('mira').filter(({ what }) => what === 'recovery');
     await until('the first warning is recorded as sent', () => warnings().length === 2);
     assert.deepEqual(warnings().map(({ at }) => Math.round((at - Date.now()) / HOUR_MS)), [3.5 * 24, 6 * 24]);
-    await team.submit('mira', 'member.stop', { by: team.key('mira').publicKey, key });
+    await team.submit('mira', 'member.stop', { by: team.key('mira').publicKey });
     await until('the other warnings are dropped', () => warnings().length === 0);
   });
 
