@@ -110,4 +110,16 @@ test('verify proves the constitution', { timeout: 600_000 }, async (t) => {
     await conclave(0, 'restore', 'parts', '--out', 'restored', ...place, '--key', ada);
     await wrong(0, 'restore', 'parts', '--out', 'despite', ...place, '--key', ada, '--despite-entry', index);
   });
+
+  await t.test('a later statement spoils neither the parts nor a recovered backup', async () => {
+    await conclave(0, 'decision', 'state', 'lunch/q', 'We stay in.');
+    await save();
+    await conclave(0, 'backup', 'verify', 'parts');
+    await cluster.digests();
+    await cluster.local('down');
+    await program('conclaved')(0, 'recover', '--out', 'recovered.backup', path.join(cluster.data, 'node1'));
+    // The status is 8 if that node lacks the last checkpoint.
+    const result = await run(path.join(binaryDirectory, 'conclave'), ['backup', 'verify', path.join(cluster.directory, 'recovered.backup')]);
+    assert.ok([0, 8].includes(result.status), result.out + result.error);
+  });
 });

@@ -246,7 +246,6 @@ json_t *readable_decision(const struct audit *audit, const char *poll, const cha
     /* The line of a decision lacks these fields of the answer. */
     (void)json_object_del(decision, "applied");
     (void)json_object_del(decision, "roll_groups");
-    (void)json_object_del(decision, "in_force");
     (void)json_object_del(decision, "enacted_index");
     (void)json_object_del(decision, "earlier_statements");
     int failed = json_object_set_new(decision, "schema", json_string("conclave.decision.v1"));

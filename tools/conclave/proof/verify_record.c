@@ -302,7 +302,11 @@ static int compare_decision(struct verify *verify, const json_t *json)
     json_t *shown = without_later_links(verify, &scope, json);
     json_t *derived = readable_decision(verify->audit, convert_text(json, "poll"),
                                         convert_text(json, "question"));
-    if (json_object_get(json, "statement") == NULL) { /* only a recovered backup has it */
+    /* Later entries can change these fields, so only a recovered backup has them. */
+    if (json_object_get(json, "in_force") == NULL) {
+        (void)json_object_del(derived, "in_force");
+    }
+    if (json_object_get(json, "statement") == NULL) {
         (void)json_object_del(derived, "statement");
     }
     if (verify->input.source.parts > 0) {
