@@ -46,7 +46,7 @@ async function withdraw({ chair, member, team, get }) {
   await sees(member, 'Has withdrawn, and cannot win.');
   assert.deepEqual(await inspect(member), []);
   await team.submit('chair', 'poll.close', { id: 'board' });
-  assert.deepEqual((await get('decisions/board/q')).tally.verdict.winners, ['jan']);
+  assert.deepEqual((await get('decisions/board/q')).tally.result.winners, ['jan']);
 }
 
 async function state({ chair, member, site }) {
