@@ -43,7 +43,8 @@ static int find_spellings(struct cli *cli, const char *id, struct spellings *fou
             }
         }
         status = members.code == CONCLAVE_OK ? 0 : cli->status;
-    } else if (code != CONCLAVE_OK && code != CONCLAVE_UNAUTHORISED) {
+    } else if (code != CONCLAVE_OK && code != CONCLAVE_UNAUTHORISED &&
+               code != CONCLAVE_PROOF_NEEDED) {
         status = code == conclave_last_failure(cli->client)->code
                      ? cli_failure(cli, NULL)
                      : cli_error(cli, code, "", "the node's answer to member.get is not valid");
