@@ -158,12 +158,73 @@ static void send_confirm(void)
                    machine_real_key("phone"));
 }
 
+static void confirm_phone(const char *officer, const char *kind, const char *member)
+{
+    machine_submit(&assembly, officer, kind, "{'id':'%s','key':'%s','proof':'%s'}", member,
+                   machine_real_key("phone"), phone_proof(member));
+}
+
+static void send_recover(void)
+{
+    confirm_phone("chair", "member.recover", "bob");
+}
+
+static void send_replace_keys(void)
+{
+    confirm_phone("chair", "member.replace-keys", "bob");
+}
+
+static void send_withdraw(void)
+{
+    send_recover();
+    begin();
+    machine_submit(&assembly, "chair", "recovery.withdraw", "{'id':'bob'}");
+}
+
+/* Under the constitution ada is an officer already, and the role is refused. */
+static void send_stop(void)
+{
+    machine_submit(&assembly, "chair", "member.update", "{'id':'ada','add_roles':['chair']}");
+    confirm_phone("ada", "member.recover", "chair");
+    begin();
+    machine_submit(&assembly, "chair", "member.stop", "{'by':'%s'}", machine_real_key("chair"));
+}
+
+static void send_open_link(void)
+{
+    machine_submit(&assembly, "chair", "link.open", "{'key':'%s','most':1,'until':%llu}",
+                   machine_real_key("link"),
+                   (unsigned long long)(assembly.time_ms + 48 * REPORT_HOUR_MS));
+}
+
+static void send_close_link(void)
+{
+    send_open_link();
+    begin();
+    machine_submit(&assembly, "chair", "link.close", "{'key':'%s'}", machine_real_key("link"));
+}
+
+#define STRANGER "m-0123456789ab"
+
+static void send_answer(void)
+{
+    send_open_link();
+    machine_sign_with(&assembly, "chair", "link");
+    machine_ok(&assembly, "chair", "member.ask",
+               "{'by':'%s','id':'" STRANGER "','name':'N','key':'%s','proof':'%s'}",
+               machine_real_key("link"), machine_real_key("phone"), phone_proof(STRANGER));
+    machine_sign_with(&assembly, "chair", "chair");
+    begin();
+    machine_submit(&assembly, "chair", "member.answer", "{'id':'" STRANGER "','status':'active'}");
+}
+
 /* --- All commands --- */
 
 enum possible {
     ALWAYS,
     UNBOUND, /* only without a constitution */
-    BOUND    /* only under one */
+    BOUND,   /* only under one */
+    NEVER    /* only as an effect */
 };
 
 /* The chair sends each command in the cluster of `prepare`. */
@@ -189,16 +250,22 @@ static const struct row {
     {"decision.state", "states what the", .body = "{'poll':'old','question':'q','text':'T'}"},
     {"group.add", "adds bob to", "{'group':'board','members':['bob']}", .possible = BOUND},
     {"group.remove", "removes ada from", "{'group':'board','members':['ada']}", .possible = BOUND},
+    {"link.close", "closes the open link", .send = send_close_link},
+    {"link.open", "lets anybody ask", .send = send_open_link},
     {"meeting.call", "calls the meeting n", .body = MEETING("n") "}"},
     {"meeting.cancel", "cancels the meeting m", .body = "{'id':'m','reason':'R'}"},
     {"meeting.set-occurrence", "changes the meeting m of",
      .body = "{'id':'m','day':'2027-01-22','status':'cancelled'}"},
     {"meeting.update", "changes the meeting m", .body = "{'id':'m','title':'N'}"},
     {"member.admit", "admits the new member", .body = "{'id':'dora','key':" KEY "}"},
+    {"member.answer", "admits " STRANGER, .send = send_answer},
     {"member.confirm", "confirms that dora has joined", .send = send_confirm},
     {"member.invite", "invites dora", .body = "{'people':[{'id':'dora','link':" KEY "}]}"},
+    {"member.recover", "confirms the new key", .send = send_recover},
     {"member.remove-key", "removes the key", .possible = UNBOUND, .send = send_remove_key},
+    {"member.replace-keys", "", .possible = NEVER, .send = send_replace_keys},
     {"member.revoke", "revokes all keys", "{'id':'bob','reason':'R'}", .possible = UNBOUND},
+    {"member.stop", "stops the recovery", .send = send_stop},
     {"member.update", "sets the voting", .body = "{'id':'bob','weight':2}"},
     {"node.add", "adds node 3", .body = NODE("3") "'token':" KEY "}"},
     {"node.lead", "makes node 1", .body = "{'id':1}"},
@@ -216,6 +283,7 @@ static const struct row {
     {"proposal.revise", "revises A", "{'id':'A','body':'Other'}", .possible = UNBOUND},
     {"proposal.transfer", "makes bob the author", .body = "{'id':'B','to':'bob'}"},
     {"proposal.withdraw", "withdraws A", "{'id':'A','reason':'R'}", .possible = UNBOUND},
+    {"recovery.withdraw", "withdraws the confirmation", .send = send_withdraw},
     {"task.add", "gives bob a task", .body = "{'on':'proposal/A','title':'T','owner':'bob'}"},
     {"task.update", "changes task 1", .body = "{'task':1,'status':'dropped'}"},
     {"text.restore", "shows the texts", .body = "{'withholding':1}"},
@@ -227,7 +295,7 @@ static const struct row {
 static const char ordinary[] =
     " ballot.cast comment.acknowledge comment.add comment.edit delegation.end delegation.set"
     " group.elect member.add-key member.rotate-key notice.acknowledge proposal.review"
-    " member.dispute member.join member.rename member.sign-in proposal.submit ";
+    " member.ask member.dispute member.join member.rename member.sign-in proposal.submit ";
 
 /* These need a younger cluster: see the_report_says_what_version_4_lacks. */
 static const char early[] = " cluster.upgrade genesis ";
@@ -251,7 +319,7 @@ static void put_rules(bool is_bound)
         constitution_file("{'groups':{'root':{'initial':['chair']},'board':{'initial':['ada']}},"
                           "'powers':{'rules':['root'],'membership':['root'],'group:board':['root'],"
                           "'polls':['root'],'meetings':['root'],'moderate':['root'],"
-                          "'nodes':['root']},"
+                          "'nodes':['root'],'recover':['root','board']},"
                           "'policies':{'approval':{'method':'approval','pass':[1,2,'>']}},"
                           "'tracks':{'motion':{'managers':['root'],'steps':" STEPS "}}}"));
 }
@@ -301,7 +369,7 @@ static void check(const struct row *row, bool is_bound)
         machine_submit(&assembly, "chair", row->kind, "%s", row->body);
     }
     const char *code = json_string_value(machine_at(assembly.replies, "0.code"));
-    bool is_possible = row->possible != (is_bound ? UNBOUND : BOUND);
+    bool is_possible = row->possible != (is_bound ? UNBOUND : BOUND) && row->possible != NEVER;
     if ((strcmp(code, "ok") == 0) != is_possible) {
         fail_msg("%s, %s a constitution: %s", row->kind, is_bound ? "under" : "without", code);
     }
