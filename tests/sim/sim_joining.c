@@ -16,8 +16,7 @@ static uint64_t draw(struct sim *sim, uint64_t bound)
     return sim_random_below(&sim->client_random, bound);
 }
 
-/* The i-th link or spare key of a member follows from the id and i, like the device keys. */
-static struct auth_key make_key(const char *id, unsigned number)
+struct auth_key sim_joining_key(const char *id, unsigned number)
 {
     return sim_keys_make(id, SIM_KEYS + number);
 }
@@ -25,7 +24,8 @@ static struct auth_key make_key(const char *id, unsigned number)
 bool sim_joining_names_signer(struct slice kind)
 {
     return slice_is_text(kind, "member.join") || slice_is_text(kind, "member.sign-in") ||
-           slice_is_text(kind, "member.dispute");
+           slice_is_text(kind, "member.dispute") || slice_is_text(kind, "member.stop") ||
+           slice_is_text(kind, "member.ask");
 }
 
 struct sim_access *sim_joining_find(struct sim_member *member, struct slice bytes)
@@ -42,16 +42,19 @@ struct auth_key sim_joining_signer(const struct sim *sim, struct slice body)
 {
     msgpack_unpacked map;
     struct sim_member *member = sim->model->members;
-    const struct sim_access *key;
     msgpack_unpacked_init(&map);
     ASSERT(msgpack_unpack_next(&map, (const char *)body.data, body.size, NULL) ==
            MSGPACK_UNPACK_SUCCESS);
-    while ((key = sim_joining_find(member, unpack_bytes(unpack_get(&map.data, "by")))) == NULL) {
+    const struct slice by = unpack_bytes(unpack_get(&map.data, "by"));
+    while (sim_joining_find(member, by) == NULL && sim_keys_find(member, by) == NULL) {
         member++;
         ASSERT(member < sim->model->members + sim->model->member_count);
     }
+    const struct sim_access *key = sim_joining_find(member, by);
+    const struct sim_key *device = sim_keys_find(member, by);
     msgpack_unpacked_destroy(&map);
-    return make_key(member->id, (unsigned)(key - member->access));
+    return key != NULL ? sim_joining_key(member->id, (unsigned)(key - member->access))
+                       : sim_keys_make(member->id, (unsigned)(device - member->keys));
 }
 
 /* --- The rules --- */
@@ -174,7 +177,8 @@ const char *sim_joining_decide(struct sim *sim, unsigned author, const msgpack_o
     if (unpack_is(kind, "member.add-key") && unpack_get(body, "spare") != NULL) {
         return add_spare(sim, member, body);
     }
-    if (!sim_joining_names_signer(unpack_bytes(kind))) {
+    if (!unpack_is(kind, "member.join") && !unpack_is(kind, "member.sign-in") &&
+        !unpack_is(kind, "member.dispute")) {
         return NULL;
     }
     struct sim_access *key = sim_joining_find(member, unpack_bytes(unpack_get(body, "by")));
@@ -182,7 +186,7 @@ const char *sim_joining_decide(struct sim *sim, unsigned author, const msgpack_o
     if (unpack_is(kind, "member.dispute")) {
         return dispute(sim, member, key);
     }
-    return is_link(key) == unpack_is(kind, "member.join")
+    return key->purpose <= SIM_CODE && is_link(key) == unpack_is(kind, "member.join")
                ? enter(sim, member, key, unpack_bytes(unpack_get(body, "key")))
                : "unauthorised";
 }
@@ -192,7 +196,7 @@ const char *sim_joining_decide(struct sim *sim, unsigned author, const msgpack_o
 static const char *write_invitation(struct sim *sim, struct buffer *body, const char *id,
                                     unsigned number)
 {
-    const struct auth_key link = make_key(id, number);
+    const struct auth_key link = sim_joining_key(id, number);
     bool is_brief = draw(sim, 3) == 0;
     buffer_clear(body);
     codec_write_map(body, 1u + is_brief);
@@ -233,7 +237,7 @@ static const char *write_spare(struct sim *sim, struct buffer *body,
                                const struct sim_member *member)
 {
     static const char *const purposes[] = {"passkey", "code", "code", "link"};
-    const struct auth_key key = make_key(member->id, member->access_count);
+    const struct auth_key key = sim_joining_key(member->id, member->access_count);
     buffer_clear(body);
     codec_write_map(body, 3);
     sim_keys_pair_new(sim, body, member->id, &key, NULL);

@@ -11,6 +11,9 @@
 
 #include "sim/sim_model.h"
 
+/* The i-th `access` key of a member follows from the id and i, like the device keys. */
+struct auth_key sim_joining_key(const char *id, unsigned number);
+
 /* Returns true for the kinds of commands that the key in their field `by` signs. */
 bool sim_joining_names_signer(struct slice kind);
 

@@ -12,6 +12,7 @@
 #include "sim/sim_write.h"
 
 #define KEYS_FROM     4u /* the first state machine version with several keys */
+#define TAKEN_FROM    5u /* from here on, a key that the chair removes still stops recoveries */
 #define KEYS_AT_ONCE  16u
 #define KEYS_OF_A_RUN 4u /* members have at most this many keys in force */
 
@@ -40,7 +41,7 @@ static unsigned count_in_force(const struct sim_member *member)
     return count;
 }
 
-static struct sim_key *find_key(struct sim_member *member, struct slice bytes)
+struct sim_key *sim_keys_find(struct sim_member *member, struct slice bytes)
 {
     for (unsigned i = 0; i < member->key_count; i++) {
         if (slice_equal(bytes, slice_of(member->keys[i].bytes, sizeof member->keys[i].bytes))) {
@@ -75,7 +76,7 @@ const char *sim_keys_check(struct sim *sim, unsigned author, const msgpack_objec
     struct sim_member *member = &sim->model->members[author];
     if (sim_joining_names_signer(unpack_bytes(unpack_item(envelope, 5)))) {
         struct slice by = unpack_bytes(unpack_get(unpack_item(envelope, 6), "by"));
-        bool is_foreign = sim_joining_find(member, by) == NULL;
+        bool is_foreign = sim_joining_find(member, by) == NULL && sim_keys_find(member, by) == NULL;
         SOMETIMES(sim, is_foreign, access_key_foreign);
         return is_foreign ? "bad_signature" : NULL;
     }
@@ -96,7 +97,7 @@ bool sim_keys_is_used(struct sim_model *model, struct slice bytes)
 {
     bool used = false;
     for (unsigned i = 0; i < model->member_count; i++) {
-        used = used || find_key(&model->members[i], bytes) != NULL ||
+        used = used || sim_keys_find(&model->members[i], bytes) != NULL ||
                sim_joining_find(&model->members[i], bytes) != NULL;
     }
     return used;
@@ -110,10 +111,12 @@ static const char *remove_key(struct sim *sim, unsigned author, const msgpack_ob
     for (unsigned i = 0; id != NULL && i < model->member_count; i++) {
         owner = unpack_is(id, model->members[i].id) ? &model->members[i] : owner;
     }
-    struct sim_key *key = find_key(owner, unpack_bytes(unpack_get(body, "key")));
+    struct sim_key *key = sim_keys_find(owner, unpack_bytes(unpack_get(body, "key")));
     struct sim_access *spare = sim_joining_find(owner, unpack_bytes(unpack_get(body, "key")));
+    bool is_taken = owner != &model->members[author] && model->rules >= TAKEN_FROM;
     if (spare != NULL && !spare->ended && spare->purpose != SIM_INVITATION) {
         spare->ended = true;
+        spare->was_taken = is_taken;
         sim_count(sim, SIM_spare_removed);
         return "ok";
     }
@@ -121,6 +124,7 @@ static const char *remove_key(struct sim *sim, unsigned author, const msgpack_ob
         return owner->revoked ? "key_revoked" : "bad_value";
     }
     key->in_force = false;
+    key->was_taken = is_taken;
     sim_count(sim, SIM_key_removed);
     return "ok";
 }

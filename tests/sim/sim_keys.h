@@ -18,6 +18,9 @@ void sim_keys_begin(struct sim_member *member);
 
 void sim_keys_append(struct sim_member *member, struct slice bytes);
 
+/* Returns the member's device key with these bytes, also one that has ended, or NULL. */
+struct sim_key *sim_keys_find(struct sim_member *member, struct slice bytes);
+
 /* Returns true if any member has or had this key, for any purpose. */
 bool sim_keys_is_used(struct sim_model *model, struct slice bytes);
 

@@ -14,6 +14,7 @@
 #include "sim/sim_keys.h"
 #include "sim/sim_membership.h"
 #include "sim/sim_op.h"
+#include "sim/sim_recovery.h"
 #include "sim/sim_options.h"
 #include "sim/sim_policy.h"
 #include "sim/sim_proposals.h"
@@ -391,6 +392,7 @@ static const char *apply(struct sim *sim, unsigned author, const msgpack_object 
     }
     const char *bound = sim_changes_decide(sim, author, kind, body);
     bound = bound != NULL ? bound : sim_joining_decide(sim, author, kind, body);
+    bound = bound != NULL ? bound : sim_recovery_decide(sim, author, kind, body);
     bound = bound != NULL ? bound : sim_constitution_decide(sim, kind, body);
     if (bound != NULL) {
         return bound;

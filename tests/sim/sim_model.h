@@ -198,21 +198,26 @@ struct sim_poll {
 struct sim_key {
     uint8_t bytes[32];
     bool in_force;
+    bool was_taken; /* the chair has removed it, so it still stops recoveries */
 };
 
 enum sim_purpose {
     SIM_INVITATION,
     SIM_SIGN_IN_LINK,
     SIM_PASSKEY,
-    SIM_CODE
+    SIM_CODE,
+    SIM_OPEN_LINK,
+    SIM_CONFIRMED /* the new key of a recovery */
 };
 
-/* A link or a spare key. */
+/* A key that signs no ordinary commands. */
 struct sim_access {
     uint8_t bytes[32];
     enum sim_purpose purpose;
     uint64_t until_ms;
-    bool ended, disputed;
+    bool ended, disputed, was_taken;
+    bool is_closed; /* only open links */
+    uint64_t asks_left;
 };
 
 struct sim_member {
@@ -221,6 +226,11 @@ struct sim_member {
     unsigned key_count;            /* 0: the member has not joined */
     struct sim_access access[SIM_ACCESS_KEYS];
     unsigned access_count;
+    enum {
+        SIM_NO_RECOVERY,
+        SIM_RECOVERY_WAITS,
+        SIM_RECOVERY_STOPPED
+    } recovery;
     uint64_t weight;
     char classes[SIM_LABELS][SIM_NAME];
     unsigned class_count;
@@ -315,6 +325,9 @@ struct sim_model {
     uint64_t time_ms;
     struct sim_member members[SIM_MEMBERS];
     unsigned member_count;
+    unsigned confirmed;         /* new keys that the chair has confirmed */
+    unsigned strangers;         /* who have asked to join */
+    uint32_t strangers_waiting; /* one bit for each */
     struct sim_policy policies[SIM_MEMBERS];
     unsigned policy_count;
     struct sim_proposal proposals[SIM_PROPOSALS];
