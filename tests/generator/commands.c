@@ -30,7 +30,10 @@ static const struct weight weights[] = {
     {"node.lead", 2},          {"member.rotate-key", 2},  {"cluster.signers", 2},
     {"constitution.apply", 1}, {"group.add", 1},          {"group.elect", 1},
     {"group.remove", 1},       {"notice.acknowledge", 1}, {"proposal.reject", 1},
-    {"proposal.repeat", 1},    {"member.join", 8}};
+    {"proposal.repeat", 1},    {"member.join", 8},        {"member.replace-keys", 1},
+    {"member.recover", 12},    {"member.ask", 8},         {"member.answer", 6},
+    {"recovery.withdraw", 6},  {"member.stop", 5},        {"link.open", 5},
+    {"link.close", 3}};
 
 /* The differences under a constitution. */
 static const struct weight bound_weights[] = {

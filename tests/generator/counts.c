@@ -200,8 +200,9 @@ bool counts_have_all_kinds(const struct counts *counts)
         const char *kind = commands[i].rule.name;
         /* Only a cluster that has halted accepts this command, and a halt is a fault here. */
         bool needs_halt = strcmp(kind, "cluster.set-aside") == 0;
-        uint64_t accepted = strcmp(kind, "group.elect") == 0 ? counts->effects[i]
-                                                             : counts->commands[i].accepted;
+        bool is_only_effect = strcmp(kind, "group.elect") == 0 ||
+                              strcmp(kind, "member.replace-keys") == 0;
+        uint64_t accepted = is_only_effect ? counts->effects[i] : counts->commands[i].accepted;
         complete &= reached(accepted > 0 || needs_halt, kind,
                             "was never accepted: tests/generator/fitting.c can guide its values");
     }

@@ -44,6 +44,7 @@ struct draft {
     struct draft_place place;
     const struct name *subject;     /* the first object that the draft refers to, or NULL */
     const struct auth_key *new_key; /* the last key that the draft introduced, or NULL */
+    char named[LIMIT_ID_BYTES + 1]; /* whom a recovery or a request to join is about */
     uint64_t at_ms, local_ms;       /* of the last meeting, or 0; `local_ms` needs a zone */
     uint32_t key_count;             /* new keys so far */
     uint32_t value_count;           /* values so far */

@@ -6,6 +6,7 @@
 #include "governance/meeting/meeting.h"
 #include "governance/member/invitation.h"
 #include "governance/member/member_table.h"
+#include "governance/open_link/open_link.h"
 #include "governance/poll/roll_change.h"
 #include "governance/state/labels.h"
 #include "governance/state/replies.h"
@@ -217,6 +218,24 @@ static enum conclave_code load_daily(const struct record *record)
                   record->value.size == 5 + 8 * (size_t)load_be32(record->value.data + 1));
 }
 
+/* A version and a time. */
+static enum conclave_code load_stopper(const struct record *record)
+{
+    return expect(record->value.size == 9);
+}
+
+static enum conclave_code load_ask(const struct record *record)
+{
+    struct ask ask;
+    return ask_load(record->transaction, record->rest, &ask);
+}
+
+static enum conclave_code load_ask_id(const struct record *record)
+{
+    struct ask ask;
+    return ask_load(record->transaction, record->value, &ask);
+}
+
 static enum conclave_code load_withheld(const struct record *record)
 {
     return expect(envelope_id_valid(record->value));
@@ -270,6 +289,12 @@ enum conclave_code loaders_load(struct kv_transaction *transaction, struct slice
         [KEY_MEMBER_KEY] = load_member_key,
         [KEY_ACCESS_KEY] = load_access_key,
         [KEY_ROLL_JOINS] = load_number,
+        [KEY_RECOVERY_KEY] = load_number,
+        [KEY_RECOVERY_STOP] = load_stopper,
+        [KEY_OPEN_LINK_KEY] = load_number,
+        [KEY_ASK] = load_ask,
+        [KEY_ASK_KEY] = load_ask_id,
+        [KEY_ASK_OF] = load_ask_id,
         [KEY_CLASS_SET_HASH] = load_class_set_hash,
         [KEY_CLASS_SET] = load_class_set,
         [KEY_SET_PACK] = load_set_pack,
