@@ -69,6 +69,7 @@ const VIEWS: [string, () => Promise<View>][] = [
   ['/settings', async () => (await import('./views/settings.tsx')).Settings],
   ['/constitution', async () => moved('/rules')],
   ['/notices', async () => (await import('./views/notices.tsx')).Notices],
+  ['/withheld', async () => (await import('./views/withheld.tsx')).Withheld],
   ['/policies', async () => moved('/rules')],
   ['/chair', async () => moved('/new')],
   ['/chair/admit', async () => (await import('./views/chair_admit.tsx')).AdmitMember],

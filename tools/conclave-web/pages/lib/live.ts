@@ -77,6 +77,8 @@ function publishCollected() {
   if (!isPaced) return;
   setTimeout(publishCollected, PACE_MS);
   publish(events);
+  // A withheld text can be in any answer.
+  if (events.some(({ type }) => type.startsWith('text.'))) publish(null);
 }
 
 function handle(message: Message) {

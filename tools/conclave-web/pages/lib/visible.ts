@@ -1,6 +1,7 @@
 // Shows invisible characters as escapes, such as \u200b. AI agents and the terminal get the same
 // escapes from src/common/codec/text.c, and tests/web/test_hidden_text.mjs compares the two.
 import { options } from 'preact';
+import { t } from './language.tsx';
 
 const INVISIBLE = /[^\P{Cc}\n\t]|[\p{Default_Ignorable_Code_Point}\u2028\u2029\ufff9-\ufffc]/u
   .source;
@@ -54,6 +55,17 @@ export const visible = (text: string) =>
     .replaceAll('\r\n', '\n')
     .replace(FLAG_OR_HIDDEN, (found, flag?: string) => flag ?? escapeOf(found));
 
+/** Answers have this mark in the place of a withheld text. */
+const WITHHELD = /\[withheld #(\d+)\]/g;
+
+export const isWithheld = (text?: string | null) =>
+  text?.startsWith('[withheld #') === true && text.replace(WITHHELD, '') === '';
+
+const withMarksInWords = (text: string) =>
+  text.replace(WITHHELD, (_, number: string) =>
+    t('[taken down, no. {number}]', { number: Number(number) }),
+  );
+
 /**
  * Installs a rendering hook that escapes the invisible characters of every text, so no page can
  * forget it. The values of input fields stay as they are, because the member signs them.
@@ -62,7 +74,8 @@ export function showInvisible() {
   const { vnode: next } = options;
   options.vnode = (node) => {
     const text: { type: unknown; props: unknown } = node; // Preact's types omit its nodes for texts
-    if (text.type === null && typeof text.props === 'string') text.props = visible(text.props);
+    if (text.type === null && typeof text.props === 'string')
+      text.props = withMarksInWords(visible(text.props));
     next?.(node);
   };
 }

@@ -16,6 +16,7 @@ import { Compose } from './compose.tsx';
 import { Markdown } from './markdown.tsx';
 import { Action, Badge, Failure } from './parts.tsx';
 import { Face, Name } from './person.tsx';
+import { Withhold } from './withhold.tsx';
 import { Writing } from './writing.tsx';
 
 const WARNS_FOR_MS = 86_400_000; // only newer comments show warnings, which cost a request
@@ -233,7 +234,14 @@ function Actions({
   const isBoundConcern = reader.bound && kind === 'concern' && comment.open;
   const resolves =
     (isIssue && !hidden && (isMine || reader.chair)) || (isBoundConcern && (isMine || manages));
-  if (reader.id === '') return null;
+  const allVersions = async () =>
+    (await get('comments/{comment}', { comment: number, hidden: true })).versions.map(
+      ({ body }) => body,
+    );
+  const withhold = (
+    <Withhold texts={[comment.body]} of={author} more={allVersions} hasMore={hidden !== null} />
+  );
+  if (reader.id === '') return withhold;
   return (
     <div class="row actions">
       {!hidden && (
@@ -260,6 +268,7 @@ function Actions({
             {t('Hide')}
           </button>
         ))}
+      {withhold}
     </div>
   );
 }

@@ -26,6 +26,7 @@ const morePages = () => [
   ['/tasks', t('Tasks')],
   ['/reports', t('Reports')],
   ['/history', t('History')],
+  ['/withheld', t('Taken down')],
   ['/verify', t('Check a receipt')],
   ['/cluster', t('Servers')],
   ['/licenses.txt', t('Licences')],
@@ -120,9 +121,7 @@ function Connection({ leaderless }: { leaderless: boolean }) {
       {found && !lost && <p class="note good">{t('Connected again. This page is up to date.')}</p>}
       {halted && !lost && (
         <p class="note warn">
-          {t(
-            'Too few of our servers run, so votes are not counted now. You can still read.',
-          )}{' '}
+          {t('Too few of our servers run, so votes are not counted now. You can still read.')}{' '}
           <a href="/cluster">{t('See the servers')}</a>
         </p>
       )}

@@ -12,6 +12,7 @@ import { EffectsOf, useLacksPlan } from './effects.tsx';
 import { Markdown } from './markdown.tsx';
 import { Badge, Failure } from './parts.tsx';
 import { Face, Name } from './person.tsx';
+import { Withhold } from './withhold.tsx';
 import { bytesOf, Writing } from './writing.tsx';
 
 const REASON_MOST = 4096;
@@ -140,6 +141,7 @@ export const Reviews = ({
           </Badge>
         </div>
         {review.reason && <Markdown text={review.reason} level={3} />}
+        <Withhold texts={[review.reason]} of={review.member} />
         {review.revoked && <p class="small quiet">{t('This member has been revoked since.')}</p>}
         {review.outdated && (
           <p class="small quiet">

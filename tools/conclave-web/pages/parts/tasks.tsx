@@ -3,6 +3,7 @@ import type { ComponentChildren, TargetedEvent } from 'preact';
 import { useState } from 'preact/hooks';
 import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
+import { get } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import { useProblem } from '../lib/problem.ts';
 import { may, type Reader } from '../lib/reader.ts';
@@ -13,6 +14,7 @@ import { MemberPicker } from './member_picker.tsx';
 import { Badge, Empty, Failure, Field, Loaded } from './parts.tsx';
 import { Face, Name } from './person.tsx';
 import { Subject } from './subject.tsx';
+import { Withhold } from './withhold.tsx';
 
 const TONES: Record<string, Tone> = { doing: 'accent', done: 'good' };
 
@@ -162,6 +164,8 @@ function Item({
   showSubject: boolean;
 }) {
   const [open, setOpen] = useState('');
+  const notes = async () =>
+    (await get('tasks/{task}/history', { task: task.task })).items.map(({ note }) => note);
   const time = <Time at={task.due} />;
   return (
     <li class="task">
@@ -183,6 +187,7 @@ function Item({
           {showSubject && <Subject on={task.on} />}
         </p>
         {open === 'history' && <History task={task} />}
+        {open === 'history' && <Withhold texts={[task.title]} more={notes} />}
         {open === 'change' ? (
           <Change task={task} close={() => setOpen('')} />
         ) : (

@@ -8,6 +8,7 @@ import { AnswerOf, Answers } from './answer.tsx';
 import { Listed } from './listed.tsx';
 import { Loaded, Section } from './parts.tsx';
 import { Face, Name } from './person.tsx';
+import { Withhold } from './withhold.tsx';
 
 const PAGE = 200; // ballots that are loaded before the reader asks for more
 const SHOWN = 10;
@@ -112,6 +113,9 @@ function Reasons({ poll, ballot }: { poll: Api.Poll; ballot: Api.Ballot }) {
         <a class="screen-only" href={`/verify?${new URLSearchParams({ poll: poll.id, member })}`}>
           {t('Receipt')}
         </a>
+      </div>
+      <div class="screen-only">
+        <Withhold texts={answers.map(({ why }) => why)} of={member} />
       </div>
     </li>
   );

@@ -25,6 +25,7 @@ import { TallyOf } from '../parts/tally.tsx';
 import { Thread } from '../parts/thread.tsx';
 import { Ballots } from '../parts/voters.tsx';
 import { AboutOptions, Withdrawn } from '../parts/withdraw.tsx';
+import { textsOfQuestion, Withhold } from '../parts/withhold.tsx';
 
 type Props = { decision: Api.Decision; poll: Api.Poll };
 
@@ -158,6 +159,9 @@ function Minutes({ decision, poll }: Props) {
                 {t('Print or save as PDF')}
               </button>
               <Share title={tally.title} />
+              <Withhold
+                texts={[...textsOfQuestion(tally), decision.reason, decision.statement?.text]}
+              />
             </div>
             <p class="small screen-only">
               <a href={`/${pathOf('polls', poll.id)}`}>{t('The whole vote, with your ballot')}</a>

@@ -13,6 +13,7 @@ import { Badge, Fact, Facts, Heading, Loaded, Section } from '../parts/parts.tsx
 import { Name } from '../parts/person.tsx';
 import { Subject } from '../parts/subject.tsx';
 import { Thread } from '../parts/thread.tsx';
+import { Withhold } from '../parts/withhold.tsx';
 import { Agenda, Attendance, heldSpan } from './meeting_record.tsx';
 
 const DAY_MS = 86_400_000;
@@ -109,6 +110,7 @@ function About({ meeting }: { meeting: Api.Meeting }) {
         <Circumstances meeting={meeting} />
         <div class="stack wide">
           <Agenda meeting={meeting} />
+          <Withhold texts={[title, meeting.place, ...meeting.agenda, meeting.reason]} />
           {span && <Attendance meeting={meeting} span={span} />}
           <Thread on={`meeting/${id}`} title={t('Notes and discussion')} />
         </div>

@@ -34,6 +34,7 @@ import { TallyOf } from '../parts/tally.tsx';
 import { Thread } from '../parts/thread.tsx';
 import { Ballots } from '../parts/voters.tsx';
 import { AboutOptions, Withdraw, Withdrawn } from '../parts/withdraw.tsx';
+import { textsOfQuestion, Withhold } from '../parts/withhold.tsx';
 import { Voted } from './poll_voted.tsx';
 
 type Props = { poll: Api.Poll };
@@ -206,6 +207,12 @@ function Quorum({ poll }: Props) {
   );
 }
 
+const textsOf = (poll: Api.Poll) => [
+  poll.title,
+  poll.description,
+  ...poll.questions.flatMap(textsOfQuestion),
+];
+
 /** Shows what the reader can do with an open poll, besides voting. */
 function Tools({ poll }: Props) {
   const mayEnd = useMayEnd(useReader(), poll);
@@ -217,6 +224,7 @@ function Tools({ poll }: Props) {
           {t('Close or cancel')}
         </a>
       )}
+      <Withhold texts={textsOf(poll)} />
     </div>
   );
 }
@@ -315,6 +323,7 @@ function Closed({ poll, member }: OwnProps) {
           <Extend poll={poll} />
           {member && !poll.imported && <PastBallot poll={poll} member={member} />}
           <PollRules poll={poll} />
+          <Withhold texts={textsOf(poll)} />
         </div>
         <div class="stack wide">
           <Rest poll={poll} />

@@ -2,7 +2,7 @@
 import { useRef, useState } from 'preact/hooks';
 import { useAnswer, type Loading } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
-import { pathOf } from '../lib/api.ts';
+import { get, pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
 import type { ClusterEvent } from '../lib/live.ts';
 import { changesMember } from '../lib/people.ts';
@@ -28,6 +28,9 @@ import { Share } from '../parts/share.tsx';
 import { Tasks } from '../parts/tasks.tsx';
 import { Thread } from '../parts/thread.tsx';
 import { Steps, useTrack, Way } from '../parts/way.tsx';
+import { Withhold } from '../parts/withhold.tsx';
+
+const VERSIONS_MOST = 50; // that one click takes down: one command names 100 texts
 
 type Props = { proposal: Api.ProposalGetAnswer };
 
@@ -168,6 +171,14 @@ function Actions({ proposal, reader }: Props & { reader: Reader }) {
   const mayMove = reader.chair && step && stage !== 'voting' && phaseOf(proposal) !== 'ended';
   const vote = useTrack(proposal)?.track.steps.find(({ kind }) => kind === 'vote');
   const moving = `/chair/${pathOf('proposals', id)}`;
+  const earlierTexts = async () => {
+    const earlier = await Promise.all(
+      proposal.history
+        .slice(-VERSIONS_MOST, -1)
+        .map(({ revision }) => get('proposals/{id}', { id, revision })),
+    );
+    return earlier.flatMap((each) => [each.title, each.body]);
+  };
   return (
     <div class="stack tight screen-only">
       <div class="row">
@@ -187,6 +198,7 @@ function Actions({ proposal, reader }: Props & { reader: Reader }) {
           </a>
         )}
         <Share title={title} />
+        <Withhold texts={[proposal.body, title]} more={earlierTexts} />
       </div>
       {mayChange && (
         <Act

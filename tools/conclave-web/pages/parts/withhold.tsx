@@ -1,0 +1,67 @@
+// The button that takes texts down, and the link to the ground of one that was taken down.
+// docs/guides/TAKING_DOWN.md has the rules. The form is loaded only for officers who open it.
+import { useState } from 'preact/hooks';
+import type * as Api from '../lib/answers.d.ts';
+import { t } from '../lib/language.tsx';
+import { may, useReader } from '../lib/reader.ts';
+import { isWithheld } from '../lib/visible.ts';
+import { Action } from './parts.tsx';
+import type { WithholdForm } from './withhold_form.tsx';
+
+type Text = string | null | undefined;
+
+/** Returns the texts of a question and of its options. */
+export const textsOfQuestion = ({ title, options = [] }: Api.Tally): Text[] => [
+  title,
+  ...options.flatMap((option) => [option.title, option.description]),
+];
+
+/**
+ * Stands beside `texts`. `of` is the member whose name, comment or reason they are, so that equal
+ * texts of others stay. `more` loads texts that are not on the page, such as earlier versions.
+ * With `hasMore`, the button is there even if the page shows none of them.
+ */
+export function Withhold({
+  texts,
+  of,
+  more = async () => [],
+  hasMore = false,
+}: {
+  texts: Text[];
+  of?: string;
+  more?: () => Promise<Text[]>;
+  hasMore?: boolean;
+}) {
+  const reader = useReader();
+  const [form, setForm] = useState<{ Form: typeof WithholdForm; all: string[] } | null>(null);
+  const shown = (some: Text[]) => [
+    ...new Set(some.filter((text): text is string => Boolean(text) && !isWithheld(text))),
+  ];
+  const open = async () => {
+    const [{ WithholdForm: Form }, others] = await Promise.all([
+      import('./withhold_form.tsx'),
+      more(),
+    ]);
+    setForm({ Form, all: shown([...texts, ...others]) });
+  };
+  if (form)
+    return (
+      <form.Form
+        texts={form.all.map((text) => ({ shown: text, whole: text }))}
+        of={of}
+        close={() => setForm(null)}
+      />
+    );
+  return (
+    <>
+      {texts.some(isWithheld) && (
+        <a class="small screen-only" href="/withheld">
+          {t('Why was this taken down?')}
+        </a>
+      )}
+      {may(reader, 'moderate') && (hasMore || shown(texts).length > 0) && (
+        <Action run={open}>{t('Take down')}</Action>
+      )}
+    </>
+  );
+}
