@@ -181,7 +181,7 @@ const char *sim_subjects_command(struct sim *sim, struct buffer *body, unsigned 
     if (review != NULL) {
         return review;
     }
-    if (choice < 10 && sim_random_below(&sim->client_random, member == 0 ? 4 : 30) == 0) {
+    if (choice < 10 && sim_random_below(&sim->client_random, 30) == 0) {
         return sim_text_command(sim, body);
     }
     return choice < 10   ? sim_discussion_command(sim, body, member)
@@ -192,6 +192,11 @@ const char *sim_subjects_command(struct sim *sim, struct buffer *body, unsigned 
 bool sim_subjects_can_discuss(const struct sim *sim)
 {
     return sim->model->rules >= DISCUSSION_FROM;
+}
+
+bool sim_subjects_can_withhold(const struct sim *sim)
+{
+    return sim->model->rules >= WITHHOLDING_FROM && sim->subjects->comment_count > 0;
 }
 
 bool sim_subjects_decide_kind(const msgpack_object *kind)

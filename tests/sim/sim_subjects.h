@@ -112,6 +112,9 @@ const char *sim_subjects_command(struct sim *sim, struct buffer *body, unsigned 
 /* Returns true if the model's state machine version has comments. */
 bool sim_subjects_can_discuss(const struct sim *sim);
 
+/* Returns whether the cluster knows text.withhold, and has a comment for it. */
+bool sim_subjects_can_withhold(const struct sim *sim);
+
 /* Returns true if these files decide commands of this kind. */
 bool sim_subjects_decide_kind(const msgpack_object *kind);
 
