@@ -4,6 +4,7 @@
 
 #include "proof/readable.h"
 #include "common/json/convert.h"
+#include "common/schema/texts.h"
 #include "proof/verify_lines.h"
 
 /* --- The first line --- */
@@ -52,6 +53,10 @@ static int check_head(struct verify *verify, const struct audit_summary *summary
                  copy_members(derived, verify->head, verify_unsigned_of_backups) |
                  json_object_set_new(derived, "to",
                                      json_sprintf("%llu", (unsigned long long)summary->last_index));
+        /* The withholding may be later than the last entry, so the log cannot confirm the mark. */
+        if (texts_is_withheld(slice_of_text(convert_text(verify->head, "name")))) {
+            failed |= json_object_set(derived, "name", json_object_get(verify->head, "name"));
+        }
     } else if (failed == 0) {
         failed = copy_members(derived, verify->head, verify_unsigned_of_exports);
     }
