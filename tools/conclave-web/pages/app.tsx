@@ -51,6 +51,8 @@ const VIEWS: [string, () => Promise<View>][] = [
   ['/tasks', async () => (await import('./views/tasks.tsx')).AllTasks],
   ['/join', async () => (await import('./views/join.tsx')).Join],
   ['/sign-in', async () => (await import('./views/sign_in.tsx')).SignIn],
+  ['/mail/confirm', async () => (await import('./views/mail.tsx')).ConfirmAddress],
+  ['/mail/unsubscribe', async () => (await import('./views/mail.tsx')).Unsubscribe],
   ['/lost', async () => (await import('./views/lost.tsx')).Lost],
   ['/lost/stop', async () => (await import('./views/lost.tsx')).StopRecovery],
   ['/account', async () => (await import('./views/account.tsx')).Account],

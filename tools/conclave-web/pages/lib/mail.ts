@@ -1,8 +1,8 @@
-// Requests to the mailer, which the gateway forwards (docs/reference/HTTP.md, "Mail"). Addresses are
-// kept by the mailer alone, and never enter the cluster's log.
+// Requests to the mailer, which the gateway forwards (docs/reference/HTTP.md, "Mail"). Addresses
+// are kept by the mailer alone, and never enter the cluster's log.
 import { useLoaded } from './answer.ts';
 import { get, Problem, problemOf, request } from './api.ts';
-import { identity, toBase64 } from './keys.ts';
+import { identity, toBase64, useIdentity } from './keys.ts';
 import { language, t } from './language.tsx';
 import { fromHex } from './sign.ts';
 
@@ -110,7 +110,13 @@ export const ownPlace = () => ({
 
 // --- For the member ---
 
-export const mailSettings = () => postSigned<MailSettings>('settings', {});
+/** Loads the reader's settings. Loads nothing for a visitor, or without a mailer. */
+export function useMailSettings() {
+  const member = useIdentity()?.member;
+  return useLoaded(useMailer() && member ? `mail settings ${member}` : null, () =>
+    postSigned<MailSettings>('settings', {}),
+  );
+}
 
 /** A new address gets a mail with a link, and counts only after `confirmAddress`. */
 export const changeMail = (change: MailChange) => postSigned<MailSettings>('change', change);
@@ -138,10 +144,10 @@ export const correctAddress = (id: string, address?: string) =>
   postSigned<Handed>('correct', { id, address });
 
 /** Returns the addresses of the members `ids` (1,000 at most), or of all who have one. */
-export async function memberAddresses(ids?: string[]) {
+export async function memberAddresses(ids?: string[], wanted: 'all' | 'refused' = 'all') {
   const all: MemberAddress[] = [];
   for (let more = true; more;) {
-    const fields = { ids, after: all.at(-1)?.id };
+    const fields = { ids, refused: wanted === 'refused', after: all.at(-1)?.id };
     const page = await postSigned<{ items: MemberAddress[]; more: boolean }>('addresses', fields);
     all.push(...page.items);
     more = page.more;
@@ -152,8 +158,8 @@ export async function memberAddresses(ids?: string[]) {
 // --- Without a key ---
 
 /**
- * Asks for a mail with the link `/lost?member=ID&ticket=TICKET`. The answer is the same for an address
- * that nobody has.
+ * Asks for a mail with the link `/lost?member=ID&ticket=TICKET`. The answer is the same for an
+ * address that nobody has.
  */
 export const mailLostLink = (address: string) => post<object>('lost', JSON.stringify({ address }));
 

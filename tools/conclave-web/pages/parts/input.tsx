@@ -12,7 +12,14 @@ type InputProps = {
   type?: 'number' | 'datetime-local';
 } & Pick<
   InputHTMLAttributes,
-  'autocapitalize' | 'autocomplete' | 'max' | 'maxlength' | 'min' | 'required' | 'spellcheck'
+  | 'autocapitalize'
+  | 'autocomplete'
+  | 'inputmode'
+  | 'max'
+  | 'maxlength'
+  | 'min'
+  | 'required'
+  | 'spellcheck'
 >;
 
 /** Shows a text field. Other attributes are passed to the element. */

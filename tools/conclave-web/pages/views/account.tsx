@@ -16,6 +16,7 @@ import { addCode, addKeyFile, addPasskey, addSignInLink } from '../lib/spare.ts'
 import { toHex } from '../lib/verify/bytes.ts';
 import { Act } from '../parts/act.tsx';
 import { LanguageChoice } from '../parts/brand.tsx';
+import { MailSettings } from '../parts/mail_settings.tsx';
 import { Code } from '../parts/qr_code.tsx';
 import { OwnDelegations } from '../parts/delegations.tsx';
 import { Input } from '../parts/input.tsx';
@@ -202,6 +203,7 @@ function Settings(own: Own) {
       <div class="stack wide">
         <StayingIn {...own} />
         <Devices {...own} />
+        <MailSettings />
         <OwnDelegations member={member} />
       </div>
       <div class="stack">

@@ -6,7 +6,6 @@ import type * as Api from '../lib/answers.d.ts';
 import { get, orNull, pathOf } from '../lib/api.ts';
 import { useKept } from '../lib/kept.ts';
 import { t, tx } from '../lib/language.tsx';
-import { useMailer } from '../lib/mail.ts';
 import { useMembers } from '../lib/members.ts';
 import { useNames } from '../lib/names.ts';
 import { newId } from '../lib/new_id.ts';
@@ -25,6 +24,7 @@ import { ExpiredLinks } from '../parts/expired_links.tsx';
 import { Choice, IdInput, Input } from '../parts/input.tsx';
 import { Listed } from '../parts/listed.tsx';
 import { Fact, Facts, Heading, Loaded, Section } from '../parts/parts.tsx';
+import { WhoIsTold } from '../parts/remind.tsx';
 import { Writing } from '../parts/writing.tsx';
 import {
   needsOptions,
@@ -264,14 +264,6 @@ function Preview({
   );
 }
 
-const WhoIsTold = () => (
-  <p class="note">
-    {useMailer()
-      ? t('We will email the voters who have an address.')
-      : t('Nobody is notified. Share the link once the vote is open.')}
-  </p>
-);
-
 /** Returns the command, or throws an Error that names the missing input. */
 async function commandOf(draft: Draft, context: Context): Promise<Command<'poll.open'>> {
   const { id } = draft;
@@ -392,7 +384,7 @@ function Form({ policies, proposals, proposal }: Omit<Context, 'nameOf'> & { pro
       <div class="stack">
         <Preview draft={draft} members={members} context={context} />
         <ExpiredLinks />
-        <WhoIsTold />
+        <WhoIsTold isForAll={draft.classes.length === 0} />
         <Act
           key={JSON.stringify(draft)}
           label={t('Open the vote')}

@@ -16,6 +16,7 @@ import { Todo } from './home_todo.tsx';
 import { UnderWay } from './home_under_way.tsx';
 
 const FirstRun = lazy(async () => (await import('../parts/first_run.tsx')).FirstRun);
+const MailOffer = lazy(async () => (await import('../parts/mail_offer.tsx')).MailOffer);
 
 /** Greets by the whole name, because its first word is the family name in many countries. */
 function greeting(name: string) {
@@ -113,6 +114,7 @@ function ForMember({ member }: { member: string }) {
             </Loaded>
           </section>
           <SpareOffer />
+          <MailOffer />
           {(todo.value || todo.problem) && (
             <UnderWay reader={reader} todo={todo.value?.items ?? []} />
           )}

@@ -18,6 +18,7 @@ import { CompareLetters } from '../parts/check_letters.tsx';
 import { Delegations } from '../parts/delegations.tsx';
 import { hasExpired, mayInvite, renewLinks } from '../parts/expired_links.tsx';
 import { keyName, KeyRow } from '../parts/key_list.tsx';
+import { MemberAddress } from '../parts/member_address.tsx';
 import { Action, Badge, Heading, Loaded, Status } from '../parts/parts.tsx';
 import { Face, Name } from '../parts/person.tsx';
 import { RecoveryWords, useRecoveries } from '../parts/recoveries.tsx';
@@ -157,6 +158,7 @@ export function Member({ id }: { id: string }) {
           <>
             <Head member={member} />
             <Invited member={member} reader={reader} />
+            <MemberAddress member={member} />
             <Recovery id={id} />
             <div class="columns">
               <div class="stack wide">

@@ -13,6 +13,7 @@ import { dateOf, dayAndMonth } from '../lib/time.tsx';
 import { hasExpired, mayInvite } from '../parts/expired_links.tsx';
 import { Icon } from '../parts/icon.tsx';
 import { Choice } from '../parts/input.tsx';
+import { RefusedAddresses } from '../parts/member_address.tsx';
 import { Badge, Empty, Failure, Heading, Tabs } from '../parts/parts.tsx';
 import { Face, Name } from '../parts/person.tsx';
 import { isUnderWay, useRecoveries } from '../parts/recoveries.tsx';
@@ -246,6 +247,7 @@ export function People({ search }: { search: URLSearchParams }) {
       {problem && <Failure problem={problem} />}
       <Waiting reader={reader} />
       <GroupCards />
+      <RefusedAddresses />
       <section class="stack tight" aria-label={t('Everyone')}>
         <div class="row spread">
           <Common entries={complete ? entries : null} search={search} />

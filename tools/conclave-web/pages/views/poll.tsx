@@ -27,6 +27,7 @@ import { Name } from '../parts/person.tsx';
 import { PollRules } from '../parts/poll_rules.tsx';
 import { OpenConcerns, proposalsOf, ProposalTalk } from '../parts/proposal_talk.tsx';
 import { AboutQuestion } from '../parts/question.tsx';
+import { Remind } from '../parts/remind.tsx';
 import { Turnout } from '../parts/seats.tsx';
 import { Share } from '../parts/share.tsx';
 import { Statement } from '../parts/statement.tsx';
@@ -288,6 +289,7 @@ function Open({ poll }: Props) {
           <Quorum poll={poll} />
         </div>
         <PollRules poll={poll} />
+        <Remind poll={poll} />
         <Tools poll={poll} />
         <Extend poll={poll} />
         <Withdraw poll={poll} />
