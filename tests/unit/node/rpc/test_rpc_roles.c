@@ -69,7 +69,7 @@ static const struct {
     {"log.read", "pppYYYpppY"},       {"record.checkpoint", "pppYYYpppY"},
     {"record.receipt", "pppYYYpppY"}, {"record.proof", "pppYYYpppY"},
     {"record.signers", "pppYYYpppY"}, {"record.leaves", "pppYYYpppY"},
-    {"event.list", "pppYYYpppY"},
+    {"event.list", "pppYYYpppY"},     {"key.whose", "YYYYYYYYYY"},
 };
 
 #define METHODS (sizeof methods / sizeof methods[0])
