@@ -28,7 +28,7 @@ recovery: {officers: 2, wait: 7d} # for members who have lost access
 policies:
   majority: {title: Majority, method: yesno, pass: [1, 2, ">"], quorum: [1, 4, heads]}
   two-thirds: {title: Two thirds, method: yesno, pass: [2, 3, ">="], quorum: [1, 4, heads]}
-  choice: {title: Choice, method: approval} # for straw polls
+  choice: {title: Choice, method: approval, pass: [0, 1, ">="]} # for straw polls
   ranking: {title: Ranking, method: stv}
 
 tracks:
