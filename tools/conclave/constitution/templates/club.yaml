@@ -29,7 +29,7 @@ policies:
   majority: {title: Majority, method: yesno, pass: [1, 2, ">"], quorum: [1, 4, heads]}
   two-thirds: {title: Two thirds, method: yesno, pass: [2, 3, ">="], quorum: [1, 4, heads]}
   choice: {title: Choice, method: approval, pass: [0, 1, ">="]} # for straw polls
-  ranking: {title: Ranking, method: stv}
+  ranking: {title: Ranking, method: stv, tie: listed}
 
 tracks:
   proposal:

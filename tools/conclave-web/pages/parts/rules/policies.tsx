@@ -40,7 +40,7 @@ function Passing({ path, policy }: { path: Path; policy: Policy }) {
       {policy.method === 'ranked' &&
         t('We rank the options, and each is compared with each other.')}
       {policy.method === 'stv' && t('We rank the candidates, and the seats mirror the voters.')}{' '}
-      {share && tx('A winner needs {share} of the votes.', { share })}
+      {Number(policy.pass?.[0]) > 0 && tx('A winner needs {share} of the votes.', { share })}
     </>
   );
 }
