@@ -9,6 +9,7 @@
 #include "client/words/effect.h"
 #include "client/words/figures.h"
 #include "client/words/formula.h"
+#include "client/words/name.h"
 #include "client/words/notice.h"
 #include "client/words/outcome.h"
 #include "client/words/step.h"
@@ -140,14 +141,18 @@ static void describe_key(struct draft *draft)
 static void describe_resignation(struct draft *draft)
 {
     draft->act.batch = NULL;
-    draft->phrase = with_reason(draft, words_say(draft->scope, "process.resign", "group",
-                                                 answer_text(draft->act.body, "group")));
+    const char *group =
+        words_name(draft->scope, WORDS_GROUP, answer_text(draft->act.body, "group"));
+    draft->phrase = with_reason(draft, words_say(draft->scope, "process.resign", "group", group));
 }
 
 /* --- Polls --- */
 
 static const char *name_poll(const struct draft *draft, bool is_straw, const char *title)
 {
+    if (words_have_names()) {
+        return quoted(draft, title);
+    }
     return words_say(draft->scope, is_straw ? "process.straw_poll" : "process.poll", "id",
                      id_of(draft), "title", quoted(draft, title));
 }
@@ -275,7 +280,7 @@ static void describe_edit(struct draft *draft)
                          is_author(draft, scope_join(draft->scope, "/", "proposal", id_of(draft)));
     draft->phrase =
         with_reason(draft, words_say(draft->scope, revises ? "process.revise" : "process.withdraw",
-                                     "id", id_of(draft)));
+                                     "id", words_name(draft->scope, WORDS_PROPOSAL, id_of(draft))));
 }
 
 /* Strangers can cause any number of refusals, which change no member. */
@@ -434,8 +439,9 @@ bool acts_add_command(struct acts *acts, const struct act_place *place, struct a
         draft.phrase = words_effect(
             compose_object(scope, PARAMS(compose_value(draft.act.command, draft.act.body))));
     }
-    draft.act.text = scope_join(scope, " ", draft.act.by, draft.phrase);
-    draft.act.short_text = scope_join(scope, " ", draft.act.by, short_phrase);
+    const char *by = words_name(scope, WORDS_MEMBER, draft.act.by);
+    draft.act.text = scope_join(scope, " ", by, draft.phrase);
+    draft.act.short_text = scope_join(scope, " ", by, short_phrase);
     lines_add(&acts->lines, &draft.act);
     return true;
 }
@@ -463,8 +469,9 @@ bool acts_add_admissions(struct acts *acts, const struct act_place *place, struc
         struct answer proposal = find_proposal(&draft, id);
         const char *author = answer_text(proposal, "author");
         if (!answer_has(proposal, "constitution") && became_active(&draft, author)) {
-            const char *text =
-                words_say(scope, "process.admitted", "member", author, "proposal", id);
+            const char *text = words_say(scope, "process.admitted", "member",
+                                         words_name(scope, WORDS_MEMBER, author), "proposal",
+                                         words_name(scope, WORDS_PROPOSAL, id));
             lines_add(&acts->lines, &(struct act){.index = place->index,
                                                   .time_ms = place->time_ms,
                                                   .topic = "members",

@@ -7,6 +7,7 @@
 #include "client/answer/phrase.h"
 #include "client/report/compose.h"
 #include "client/words/effect.h"
+#include "client/words/name.h"
 #include "client/words/notice.h"
 #include "common/codec/utf8.h"
 
@@ -95,13 +96,24 @@ void lines_add(struct lines *lines, const struct act *act)
                        param_text("text", act->text)));
 }
 
+/* Names a subject of a line. Comments and tasks have only numbers. */
+static const char *name_subject(struct answer draft, const char *id)
+{
+    if (answer_is(draft, "message", "hide") || answer_is(draft, "message", "tasks")) {
+        return id;
+    }
+    bool is_poll = answer_is(draft, "message", "open") || answer_is(draft, "message", "close") ||
+                   answer_is(draft, "message", "import");
+    return words_name(draft.scope, is_poll ? WORDS_POLL : WORDS_MEMBER, id);
+}
+
 static const char *describe_batch(struct answer draft)
 {
     struct scope *scope = draft.scope;
     struct answer names = words_list(scope);
     struct answer notice = answer_at(draft, "notice");
     answer_foreach_field (name, unused, draft, "subjects") {
-        words_add(names, name);
+        words_add(names, name_subject(draft, name));
     }
     const char *id = words_id(scope, "process.many.", answer_text(draft, "message"));
     if (id == NULL) { /* memory ran out */
@@ -110,10 +122,12 @@ static const char *describe_batch(struct answer draft)
     const char *phrase =
         words_note(scope,
                    words_say(scope, id, "number", phrase_number(scope, answer_count(names, "")),
-                             "names", words_and(names), "group", answer_text(draft, "group")),
+                             "names", words_and(names), "group",
+                             words_name(scope, WORDS_GROUP, answer_text(draft, "group"))),
                    answer_text(draft, "fields"));
+    const char *by = words_name(scope, WORDS_MEMBER, answer_text(draft, "by"));
     return answer_has(notice, "") ? words_notice_act(notice, phrase)
-                                  : scope_join(scope, " ", answer_text(draft, "by"), phrase);
+                                  : scope_join(scope, " ", by, phrase);
 }
 
 static const char *cut(struct scope *scope, const char *text)
