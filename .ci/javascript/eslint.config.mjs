@@ -54,6 +54,10 @@ export default [
         selector: 'CallExpression[callee.name=/^tx?$/] > .arguments:first-child:not(Literal, ObjectExpression), '
           + 'CallExpression[callee.name=/^tx?$/] > ObjectExpression:first-child > Property[value.type!="Literal"]',
         message: 'Write the sentence as a literal, so that sentences.mjs finds it.',
+      }, {
+        selector: 'JSXElement:not([openingElement.name.name=/^(code|pre)$/]) > JSXText[value=/[A-Za-z]{2}/], JSXFragment > JSXText[value=/[A-Za-z]{2}/], '
+          + 'JSXAttribute[name.name=/^(alt|aria-label|caption|help|label|note|placeholder|title)$/] > Literal[value=/[A-Za-z]{2}/]',
+        message: 'Pass the text through t or tx, so that it can be translated.',
       }],
       'no-restricted-properties': ['error', ...['innerHTML', 'outerHTML', 'insertAdjacentHTML', 'dangerouslySetInnerHTML']
         .map((property) => ({ property, message: 'Text would become HTML: use JSX.' }))],

@@ -1,6 +1,6 @@
 // Requests to the gateway's HTTP API.
 import type * as Api from './answers.d.ts';
-import { language } from './language.tsx';
+import { language, t } from './language.tsx';
 import { ROOT, urlOf } from './root.ts';
 
 /** The route of a query, such as "polls/{id}". answers.d.ts has the type of each answer. */
@@ -99,7 +99,7 @@ export async function request(path: string, options: RequestInit = {}) {
     return renewed ? await send(renewed) : response;
   } catch (error) {
     if (options.signal?.aborted) throw error;
-    throw new Problem({ code: 'unreachable', detail: 'The server cannot be reached.' });
+    throw new Problem({ code: 'unreachable', detail: t('The server cannot be reached.') });
   }
 }
 

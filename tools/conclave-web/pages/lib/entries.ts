@@ -8,13 +8,12 @@ import {
   approvedIn,
   checkOptions,
   entryOf,
-  optionsWords,
   reviewsIn,
   vetoedIn,
   vetoesOf,
   wordIn,
 } from './option_entries.ts';
-import { hasOptions, namesOf, titleOf, type OptionTally } from './options.ts';
+import { hasOptions, titleOf } from './options.ts';
 
 /** An answer of a ballot: as it is signed, or as the API returns it. */
 export type Given = Api.AnswerInput | Api.CastAnswer;
@@ -250,43 +249,3 @@ export const isFinal = (questions: Api.Tally[], answers: { q: string }[]) =>
   questions.some(
     ({ question, rule }) => rule.revote === 'final' && answers.some(({ q }) => q === question),
   );
-
-/** Returns an answer about options in words: "A fox, with a veto against “An owl”". */
-function optionAnswerWords(question: OptionTally, { a, veto, review }: Omit<Given, 'q'>) {
-  const [vetoes, reviews] = [vetoedIn(veto), reviewsIn(review)];
-  const reviewed = (verdict: string) =>
-    Object.keys(reviews).filter((id) => reviews[id] === verdict);
-  const [approved, objected] = [reviewed('approve'), reviewed('object')];
-  return [
-    a !== undefined && a !== null && a !== '' && optionsWords(question, a),
-    vetoes.length > 0 && `with a veto against ${namesOf(question, vetoes)}`,
-    approved.length > 0 && `approves ${namesOf(question, approved)} as an expert`,
-    objected.length > 0 && `objects to ${namesOf(question, objected)} as an expert`,
-  ]
-    .filter(Boolean)
-    .join(', ');
-}
-
-/** Returns an answer in words: "yes", "7 of 10", "no, with a veto". */
-export function answerWords(
-  question: Api.Tally | undefined,
-  { a, veto, review }: Omit<Given, 'q'>,
-) {
-  if (question && hasOptions(question)) return optionAnswerWords(question, { a, veto, review });
-  const word = typeof a === 'object' ? '' : String(a ?? '');
-  const isScore = /^\d+$/.test(word);
-  const words: string[] = [];
-  if (word)
-    words.push(
-      isScore
-        ? `${word} of ${question?.rule.max}`
-        : a === 'abstain'
-          ? 'Abstain'
-          : a === 'yes'
-            ? 'Yes'
-            : 'No',
-    );
-  if (veto) words.push('with a veto');
-  if (review) words.push(review === 'approve' ? 'approves as an expert' : 'objects as an expert');
-  return words.join(', ');
-}

@@ -4,6 +4,7 @@ import { decode } from '@msgpack/msgpack';
 import type * as Api from './answers.d.ts';
 import { get, isTemporary, Problem } from './api.ts';
 import { identity } from './keys.ts';
+import { t } from './language.tsx';
 import { post, signEnvelope } from './sign.ts';
 import { toHex } from './verify/bytes.ts';
 
@@ -27,9 +28,9 @@ export async function firstReply(command: Uint8Array, expired: Problem): Promise
     throw new Problem({
       code: 'unknown_outcome',
       status: 422,
-      detail:
-        'This was sent so long ago that the cluster no longer knows its outcome. ' +
-        'Look whether it had an effect.',
+      detail: t(
+        'This was sent so long ago that the cluster no longer knows its outcome. Look whether it had an effect.',
+      ),
     });
   }
   if (reply.code !== 'ok')
@@ -65,9 +66,10 @@ export async function withdraw(
     throw new Problem({
       code: 'unknown_outcome',
       status: 422,
-      detail:
-        `This was refused, but an earlier attempt may still have an effect. ` +
-        `The reason: ${refusal.message}`,
+      detail: t(
+        'This was refused, but an earlier attempt may still have an effect. The reason: {reason}',
+        { reason: refusal.message },
+      ),
     });
   });
 }

@@ -4,7 +4,7 @@ import type * as Api from './answers.d.ts';
 import type { Chosen, Entry } from './draft.ts';
 import type { Given, GivenValue } from './entries.ts';
 import { t } from './language.tsx';
-import { NONE, titleOf, type OptionTally } from './options.ts';
+import { NONE, type OptionTally } from './options.ts';
 
 /** Returns the answer to a question without options, or '' for a value of another kind. */
 export const wordIn = (a: Chosen) => (typeof a === 'string' ? a : '');
@@ -95,28 +95,6 @@ export function checkOptions({ method, rule, options }: OptionTally, a: Chosen):
   if (method === 'ranked' && rule.unranked === 'skip' && count < 2)
     return t('Please rank at least two options. A single one is compared with nothing.');
   return '';
-}
-
-/** Returns a ranking in words: "1. An owl, 2. A fox and A cat equal". */
-export const rankingWords = (question: OptionTally, ranking: (string | string[])[]) =>
-  ranking
-    .map((place, i) => {
-      const titles = [place].flat().map((id) => titleOf(question, id));
-      if (titles.length === 1) return `${i + 1}. ${titles[0]}`;
-      return `${i + 1}. ${titles.slice(0, -1).join(', ')} and ${titles.at(-1)} equal`;
-    })
-    .join(', ');
-
-/** Returns an answer of a ballot in words. */
-export function optionsWords(question: OptionTally, a: GivenValue) {
-  if (a === 'abstain') return 'Abstain';
-  if (question.method === 'score')
-    return question.options.map(({ id, title }) => `${title} ${scoresIn(a)[id]}`).join(', ');
-  if (question.method !== 'approval') return rankingWords(question, rankingIn(a));
-  const approved = approvedIn(a);
-  return approved.length === 0
-    ? question.none
-    : approved.map((id) => titleOf(question, id)).join(', ');
 }
 
 /** Returns an answer as members type it: "fox=owl,cat" or "friday:4,monday:2". */

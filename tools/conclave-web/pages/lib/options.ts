@@ -17,13 +17,3 @@ export const titleOf = ({ options, none }: OptionTally, id: string): string =>
 /** Returns true if the options are likely to be people, whom the pages show with initials. */
 export const isElection = ({ method, none, options }: OptionTally) =>
   method === 'stv' || (method === 'ranked' && !none) || options.some(({ member }) => member);
-
-const NAMES_MOST = 10;
-
-/** Returns the titles of options in quotes: “A fox”, “An owl” and “A cat”. */
-export function namesOf(question: OptionTally, ids: string[]) {
-  const names = ids.map((id) => `“${titleOf(question, id)}”`);
-  if (names.length > NAMES_MOST)
-    return `${names.slice(0, NAMES_MOST).join(', ')} and ${names.length - NAMES_MOST} more`;
-  return names.length > 1 ? `${names.slice(0, -1).join(', ')} and ${names.at(-1)}` : names.join('');
-}

@@ -337,7 +337,7 @@ function tableOf({ align, children }: Table, state: State) {
   );
 }
 
-/** Returns a text with an element for each mention. Each id costs a request, so there is a limit. */
+/** Returns a text with an element for each mention. Ids cost requests, so there is a limit. */
 function textWithMentions(text: string, { Mention, mentioned }: State) {
   if (!Mention) return text;
   return splitMentions(text).map((part, at) => {

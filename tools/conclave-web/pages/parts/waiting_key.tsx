@@ -69,7 +69,7 @@ const ForDevice = ({ waiting }: { waiting: Waiting }) => (
     <details>
       <summary>{t('The other device uses the command line')}</summary>
       <p class="id" dir="ltr" translate={false}>
-        conclave key add {shellWord(waiting.request)}
+        <code>conclave key add {shellWord(waiting.request)}</code>
       </p>
     </details>
   </>

@@ -45,6 +45,9 @@ function Marked({ text, words }: { text: string; words: string[] }) {
   return <bdi>{parts.map((part, at) => (at % 2 === 0 ? part : <mark>{part}</mark>))}</bdi>;
 }
 
+/** Removes the marks of Markdown's headings, bold text and code. */
+const plain = (excerpt: string) => excerpt.replace(/(?<=^|\s)#+ |\*\*|`/g, '');
+
 function Found({ found, words }: { found: Api.Found; words: string[] }) {
   const { kind, id, title, excerpt, on = '' } = found;
   const [icon, name] = kinds()[kind];
@@ -59,7 +62,7 @@ function Found({ found, words }: { found: Api.Found; words: string[] }) {
       {excerpt && !isMember && (
         <>
           {' · '}
-          <Marked text={excerpt} words={words} />
+          <Marked text={plain(excerpt)} words={words} />
         </>
       )}
     </Item>
