@@ -18,7 +18,7 @@ const EXAMPLES = { polls: ['lunch'], proposals: ['H-002'], decisions: ['H-001-vo
   policies: ['simple-majority'], tracks: ['hive'], groups: ['chair'] };
 /** Without a query, these pages say that the link is incomplete. */
 const INCOMPLETE = ['/keys/add', '/chair/admit', '/people/recover'];
-const MORE = ['/no-such-page', '/polls/H-001-vote', '/polls/retreat', '/polls/autumn', '/proposals/H-001', '/verify?poll=lunch&member=cleo',
+const MORE = ['/no-such-page', '/search?q=threads', '/polls/H-001-vote', '/polls/retreat', '/polls/autumn', '/proposals/H-001', '/verify?poll=lunch&member=cleo',
   `/chair/admit?id=kim&name=Kim&key=ed25519:${'A'.repeat(43)}`];
 
 /** Returns an address for every page. Reads them from the table in app.tsx, so that the test covers new pages, too. */
@@ -121,7 +121,7 @@ async function navigateByKeyboard(browser, site) {
   await page.evaluate((y) => scrollTo(0, y), scrolled);
   await link.evaluate((element) => element.focus({ preventScroll: true }));
   await page.keyboard.press('Enter');
-  await page.waitForFunction(() => document.activeElement.matches('h1') && document.title === 'Weekly meeting - Conclave');
+  await page.waitForFunction(() => document.activeElement.matches('h1') && document.title === 'Weekly meeting · local');
   assert.deepEqual([await focused(page), await page.evaluate(() => scrollY)], ['Weekly meeting', 0]);
   await page.goBack();
   await page.waitForFunction((y) => Math.abs(scrollY - y) < 2 && document.title.startsWith('Calendar'), {}, scrolled);

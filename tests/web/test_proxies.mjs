@@ -85,7 +85,7 @@ async function useInBrowser(t, team, origin, browser, name) {
   const page = await open(await launch(t, browser, { acceptInsecureCerts: true }), `${site.replace('//', `//${USER}:${PASSWORD}@`)}/polls`);
   await shows(page, 'About haproxy');
   await signIn(page, site, team.keyFile('ada'));
-  await press(page, 'Polls');
+  await press(page, 'Proposals');
   await shows(page, 'About haproxy');
   await openPoll(team, poll);
   await press(page, `About ${poll}`); // an event has brought it
