@@ -257,9 +257,9 @@ static void a_chair_extends_three_times_and_only_before_the_deadline(void **stat
     machine_audit_finish(&audited);
 }
 
-#define FILE_WITH(step_) \
+#define FILE_WITH(step_)                                                                          \
     "'powers':{'moderate':['board']},'policies':{'approval':{" APPROVAL "}},'tracks':{'motion':{" \
-    "'managers':['board'],'steps':[{'name':'vote','kind':'vote','policy':'majority'," \
+    "'managers':['board'],'steps':[{'name':'vote','kind':'vote','policy':'majority',"             \
     "'open_for':86400000" step_ "}]}}"
 
 static void a_binding_vote_is_extended_once_within_its_track(void **state)

@@ -189,8 +189,8 @@ static bool read_own(const struct cli *cli, uint8_t key[AUTH_PUBLIC_KEY_BYTES])
 static const char *state_cell(struct answer key, void *context)
 {
     (void)context;
-    const char *state =
-        answer_has(key, "purpose") ? "spare: {purpose}" : "{ended|in force}[: {reason}]";
+    const char *state = answer_has(key, "purpose") ? "spare: {purpose}"
+                                                   : "{ended|in force}[: {reason}]";
     return scope_join(key.scope, ", ", answer_format(key, state),
                       answer_has(key, "own") ? "this key file" : "");
 }

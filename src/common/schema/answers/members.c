@@ -7,7 +7,8 @@ const struct shape shapes_of_members[] = {
     RESULT("member.rotate-key", F("keys", NUMBER, "")),
 
     ANSWER("member.get", APPLIED_INDEX, ALL_OF("member"),
-        F("keys", LIST(NAMED("member_key")), "All device keys. Ended ones before the last 256 lack `name` and `reason`"),
+        F("keys", LIST(NAMED("member_key")),
+          "All device keys. Ended ones before the last 256 lack `name` and `reason`"),
         F("spares", LIST(NAMED("spare_key")), "The spare keys in force"),
         MAY("groups", LIST(TEXT), "Under a constitution: the groups that the member holds now"),
         MAY("powers", LIST(TEXT), "Under a constitution: what the member may do by hand")),
