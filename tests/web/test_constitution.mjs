@@ -54,7 +54,7 @@ async function write(page, site, title, kind) {
 }
 
 async function recall({ ada, bob, team, site, get }) {
-  const effect = 'removes cy from the group council';
+  const effect = 'removes cy from the group The council';
   await write(bob, site, 'Recall cy', 'track offices');
   await press(bob, 'Add an effect');
   await sees(bob, 'Effect 1');
@@ -84,7 +84,7 @@ async function recall({ ada, bob, team, site, get }) {
   for (const member of ['ada', 'bob', 'chair']) await team.submit(member, 'ballot.cast', { poll: `${id}-vote`, answers: [{ q: id, a: 'yes' }] });
   await press(ada, 'The record of this decision');
   await sees(ada, 'In force');
-  await sees(ada, '2 members in the group council');
+  await sees(ada, '2 members in the group The council');
   await look(ada, 'decision');
 }
 
@@ -104,8 +104,8 @@ async function floodHome({ ada, team, site }) {
 
 async function readNotices({ bob, site, get }) {
   await bob.goto(site);
-  await press(bob, 'Read them');
-  await sees(bob, 'was enacted: it removes cy from the group council');
+  await (await bob.waitForSelector('main a[href="/notices"]')).click();
+  await sees(bob, 'was enacted: it removes cy from the group The council');
   await look(bob, 'notices');
   await press(bob, 'Mark all as read');
   await waitFor(bob, 'no unread notice', () => !/unread/i.test(document.body.innerText));
@@ -146,7 +146,7 @@ async function manage({ ada, bob, team, site, get }) {
 async function usePowers({ ada, bob, site, get }) {
   await bob.goto(`${site}/chair/meeting`);
   await sees(bob, 'This needs a power that you do not hold.');
-  await press(bob, 'Powers');
+  await press(bob, 'New');
   await press(bob, 'Open a straw poll');
   await fillIn(bob, 'Question', 'Soup?');
   await confirm(bob, 'Open the vote', 'The vote opens at once.');
@@ -154,6 +154,7 @@ async function usePowers({ ada, bob, site, get }) {
 
   await ada.goto(`${site}/groups/helpers`);
   await fillIn(ada, 'Member', 'bob');
+  await press(ada, 'bob');
   await confirm(ada, 'Add to the group', 'All members get a notice');
   await sees(ada, '1 holder');
   await look(ada, 'group');
@@ -191,6 +192,7 @@ async function sponsor(page, site, id) {
 
 async function amend({ ada, team, site, get }) {
   const replaces = Buffer.from((await get('constitution')).sha256, 'hex');
+  const moderates = /each of them can [^.]*take down texts/;
   const effects = [{ 'constitution.apply': { file: { ...file, powers: { ...file.powers, moderate: ['council'] } }, replaces } }];
   await team.submit('bob', 'proposal.submit', { id: 'order', title: 'Keep order', body: 'Somebody must.', effects });
   await sponsor(ada, site, 'order');
@@ -204,12 +206,13 @@ async function amend({ ada, team, site, get }) {
   await ada.waitForSelector('.ballot button.main:enabled');
   await look(ada, 'ballot');
   for (const member of ['ada', 'bob', 'chair']) await team.submit(member, 'ballot.cast', { poll: 'order-vote', answers: [{ q: 'order', a: 'yes' }] });
-  await press(ada, 'Constitution');
-  await sees(ada, 'Hide comments');
+  await press(ada, 'Rules');
+  await sees(ada, 'Version 2, in force');
+  assert.match(await textOf(ada, 'main'), moderates);
   await look(ada, 'constitution');
   await press(ada, 'Version 1');
   await sees(ada, 'This version is no longer in force.');
-  assert.doesNotMatch(await textOf(ada, 'main'), /Hide comments/);
+  assert.doesNotMatch(await textOf(ada, 'main'), moderates);
 }
 
 async function trustSigners({ ada, site }) {
@@ -262,10 +265,10 @@ test('a cluster with a constitution', { timeout: 600_000 }, async (t) => {
     await signIn(page, site, team.keyFile(id));
     return page;
   }));
-  await press(ada, 'Constitution');
-  await sees(ada, 'its chairs can overrule everything');
+  await press(ada, 'Rules');
+  await sees(ada, 'our chairs can overrule everything');
   await team.submit('chair', 'constitution.apply', { file });
-  await sees(ada, 'Statutes of the club, version 1');
+  await sees(ada, 'Statutes of the club: these rules bind');
 
   const get = async (address) => (await fetch(`${site}/api/v1/${address}`)).json();
   const world = { team, site, ada, bob, get };

@@ -31,8 +31,13 @@ Object.assign(globalThis, {
 });
 globalThis.navigator ??= {};
 
+async function useSeed(member, seed) {
+  const { identityOf, keyOfSeed } = await pageModule('lib/key_seed.ts');
+  await (await pageModule('lib/keys.ts')).signWith(identityOf(member, await keyOfSeed(seed)));
+}
+
 test('pressing a button again sends the same command, unless somebody else signs in', async (t) => {
-  const { newSeed, useSeed } = await pageModule('lib/key_seed.ts');
+  const { newSeed } = await pageModule('lib/key_seed.ts');
   const { submitOnce } = await pageModule('lib/submit_once.ts');
   const sent = [];
   let lost = true;
@@ -68,7 +73,6 @@ test('pressing a button again sends the same command, unless somebody else signs
 });
 
 test('a refusal that is not stored does not leave an earlier copy to take effect', async (t) => {
-  const { useSeed } = await pageModule('lib/key_seed.ts');
   const { cast } = await pageModule('lib/cast.ts');
   const { readPending } = await pageModule('lib/draft.ts');
   const { submitOnce } = await pageModule('lib/submit_once.ts');
