@@ -8,7 +8,11 @@ import { sourceDirectory } from './support/cluster.mjs';
 
 // Further forms, such as the Portuguese one for millions, fall back to `other`.
 const COUNTS = Array.from({ length: 1200 }, (_, count) => count);
-const formsOf = (language) => [...new Set(['other', ...COUNTS.map((count) => new Intl.PluralRules(language).select(count))])].sort();
+const formsByCount = Object.fromEntries(languages().map((language) => {
+  const rules = new Intl.PluralRules(language);
+  return [language, COUNTS.map((count) => rules.select(count))];
+}));
+const formsOf = (language) => [...new Set(['other', ...formsByCount[language]])].sort();
 const placeholdersOf = (text) => [...new Set(text.match(/\{[^}]*\}?/g))].sort();
 const readWords = (language) => JSON.parse(fs.readFileSync(path.join(sourceDirectory, `src/client/words/${language}.json`), 'utf8'));
 
@@ -31,7 +35,7 @@ function problemOf(language, original, translated) {
     if (typeof text !== 'string' || text === '') return 'needs a text';
     if (/##|\p{Cc}/u.test(text.replaceAll('\n', ''))) return 'has a note or a control character';
     // A form for one number may say it in a word.
-    const isOneNumber = isPlural && COUNTS.filter((count) => new Intl.PluralRules(language).select(count) === form).length === 1;
+    const isOneNumber = isPlural && formsByCount[language].filter((each) => each === form).length === 1;
     const [wanted, found] = [original.other ?? original, text].map((each) => placeholdersOf(each).filter((name) => !isOneNumber || name !== '{count}'));
     if (`${found}` !== `${wanted}`) return `${form} needs the placeholders ${wanted}`;
   }
@@ -55,7 +59,6 @@ for (const language of languages()) {
   test(`${language}: the patterns choose the same plural forms as Intl`, () => {
     const patterns = Object.entries(readWords(language)).filter(([id]) => id.startsWith('plural.'))
       .map(([id, list]) => [id.split('.')[1], new RegExp(`^(${list.replaceAll('[!', '[^').replaceAll('*', '.*').replaceAll(' ', '|')})$`)]);
-    const rules = new Intl.PluralRules(language);
-    assert.deepEqual(COUNTS.filter((count) => (patterns.find(([, pattern]) => pattern.test(count))?.[0] ?? 'other') !== rules.select(count)), []);
+    assert.deepEqual(COUNTS.filter((count) => (patterns.find(([, pattern]) => pattern.test(count))?.[0] ?? 'other') !== formsByCount[language][count]), []);
   });
 }
