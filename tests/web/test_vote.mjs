@@ -56,7 +56,7 @@ async function vote(t, name, cluster, keyFile) {
   const page = await open(browser, cluster.webUrl());
   await signIn(page, cluster.webUrl(), keyFile);
   await page.goto(cluster.webUrl());
-  await shows(page, 'Your vote is missing');
+  await shows(page, 'Read and vote');
   await press(page, 'Vote: Tea');
   await shows(page, 'Add a reason'); // wait for the whole page, or the Tab key would leave it
   await choose(page, 'Yes');

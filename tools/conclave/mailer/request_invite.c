@@ -161,16 +161,17 @@ void request_addresses(struct request *request)
     const struct mailer *mailer = request->mailer;
     struct answer items = answer_field_array(request->reply, "items");
     const char *after = answer_text(request->body, "after");
-    bool has_ids = answer_has(request->body, "ids");
+    struct answer ids = answer_field(request->body, "ids");
+    bool has_ids = answer_has(ids, "");
     size_t next = has_ids ? mailer->count : 0;
     if (!check_officer(request)) {
         return;
     }
-    if (answer_count(request->body, "ids") > LIMIT_PAGE_ITEMS) {
+    if (answer_count(ids, "") > LIMIT_PAGE_ITEMS) {
         request_refuse(request, CONCLAVE_BAD_VALUE, "ids must be a list of at most 1,000");
         return;
     }
-    answer_foreach (id, request->body, "ids") {
+    answer_foreach (id, ids, "") {
         const struct mailbox *box = mailbox_find(mailer, answer_text(id, ""));
         if (box != NULL) {
             add_address(request, box);
