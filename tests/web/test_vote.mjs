@@ -57,7 +57,7 @@ async function vote(t, name, cluster, keyFile) {
   await signIn(page, cluster.webUrl(), keyFile);
   await page.goto(cluster.webUrl());
   await shows(page, 'Read and vote');
-  await press(page, 'Vote: Tea');
+  await press(page, 'Read and vote');
   await shows(page, 'Add a reason'); // wait for the whole page, or the Tab key would leave it
   await choose(page, 'Yes');
   await press(page, 'Add a reason');
