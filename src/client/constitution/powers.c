@@ -302,7 +302,7 @@ struct answer powers_detours(const struct planning *planning)
     if (answer_count(planning->census.file, "powers.recover") > 0) {
         words_add(sentences, recovery_text(planning, by_officers(planning).power != NULL
                                                          ? "plan.detour.recover"
-                                                         : "plan.detour.recover_few"));
+                                                         : "plan.detour.recover_too_easy"));
     }
     words_add(sentences, calls_text(planning));
     return sentences;
