@@ -1,8 +1,6 @@
-# The rules of a club with an elected board. The board invites people and runs daily affairs, and
-# all members decide proposals. Each use of a power is a notice to all members.
-#
-# A board that invites could invent a majority. If you fear that, give it `register` instead of
-# `membership`, and vote on applicants as the template `association` does.
+# The rules of a club with an elected board. The board invites applicants and runs daily affairs.
+# All members decide proposals, and who joins, because a board that admits members could invent a
+# majority. Each use of a power is a notice to all members.
 #
 # Admit your members first, and change the places that are marked with EDIT. `initial` lists the ids
 # of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains the format.
@@ -16,7 +14,7 @@ groups:
   board: {title: Board, seats: 3, term: 730d, holdover: 90d, initial: []} # EDIT
 
 powers:
-  membership: [board]
+  register: [board]
   recover: [board]
   polls: [board]
   meetings: [board]
@@ -40,6 +38,11 @@ tracks:
       - {name: discussion, kind: discussion, at_least: 3d, at_most: 7d, late: next}
       - {name: vote, kind: vote, by: [members], policy: majority, open_for: 7d}
 
+  admit:
+    title: Admit an applicant
+    admits: true
+    steps: [{name: vote, kind: vote, by: [members], policy: two-thirds, open_for: 7d}]
+
   elect: # possible in the last quarter of a term, or if a seat is vacant
     title: Elect to the board
     effects: [{group.elect: {group: board, members: [$member]}}]
@@ -50,7 +53,7 @@ tracks:
     effects: [{group.remove: {group: board, members: [$member]}}]
     steps: [{name: vote, kind: vote, by: [members], policy: two-thirds, open_for: 7d}]
 
-  membership: # the members undo what the board did, or act in its place
+  membership: # the members suspend or expel somebody, or overrule a recovery
     title: Change a membership
     may: [membership, recover, member.revoke]
     steps: [{name: vote, kind: vote, by: [members], policy: two-thirds, open_for: 7d}]
