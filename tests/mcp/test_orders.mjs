@@ -80,7 +80,7 @@ async function fill(team) {
     await as('chair', 'poll.open', { id: closed, title: write('chair', title), open_for_ms: HOUR_MS, questions: [{ id: 'q', title: write('chair', title), policy: 'simple-majority' }] });
     await as('ada', 'ballot.cast', { poll: closed, answers: [{ q: 'q', a: 'no', why: write('ada', body) }] });
     await (name === 'plain' ? as('chair', 'poll.close', { id: closed }) : as('chair', 'poll.cancel', { id: closed, reason: write('chair', body) }));
-    await as('chair', 'decision.state', { poll: closed, question: 'q', text: write('chair', body) });
+    await as('chair', 'decision.state', { poll: closed, question: 'q', text: write('chair', body.slice(0, 4000)) });
     known.polls.push(poll);
     known.headings.set(poll, heading);
     known.closed.push(closed);

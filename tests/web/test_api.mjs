@@ -104,7 +104,8 @@ test('the HTTP API', { timeout: 600_000 }, async (t) => {
         for (const [name, value] of Object.entries(body)) if (!['index', 'applied'].includes(name)) assert.deepEqual(printed[name], value, `${address}: ${name}`);
       }
     }
-    assert.deepEqual([...unchecked], ['/constitution', '/commands', '/preview', '/events']); // test_constitution.mjs checks the first and the third
+    // Other tests check these: test_withheld, test_constitution (also /preview), the ones below, test_rules (/packed) and test_changes.
+    assert.deepEqual([...unchecked], ['/log/original', '/constitution', '/commands', '/preview', '/events', '/packed', '/logo']);
   });
 
   await t.test('the messages of the stream have the described schemas', async () => {

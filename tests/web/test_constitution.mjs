@@ -123,7 +123,7 @@ async function expel({ bob, site, get }) {
   await press(bob, 'Submit the proposal');
   await sees(bob, 'the membership of cy');
   await press(bob, 'Submit it with these effects');
-  await sees(bob, 'This needs');
+  await sees(bob, 'The vote is open');
   assert.deepEqual((await get('proposals?search=Expel')).items.map(({ member }) => member), ['cy']);
 }
 
@@ -167,7 +167,7 @@ async function usePowers({ ada, bob, site, get }) {
   await press(ada, 'Set the agenda');
   await fillIn(ada, 'Agenda', 'Boats');
   await confirm(ada, 'Save the agenda', 'What you sign');
-  await sees(ada, 'yearly, on March 1');
+  await sees(ada, 'Every year on March 1');
   assert.deepEqual((await get('meetings/annual')).agenda, ['Boats']);
 }
 
