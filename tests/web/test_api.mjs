@@ -281,6 +281,7 @@ test('the HTTP API', { timeout: 600_000 }, async (t) => {
   await t.test('if reads are for members, a token of a present member is needed', async () => {
     const site = await startGateway(t, cluster, cluster.portBase + 252, '--key', team.keyFile('chair'));
     const gateway = `${site}/api/v1`;
+    const keyless = await startGateway(t, cluster, cluster.portBase + 254);
     const read = async (headers, address = 'members') => (await fetch(`${gateway}/${address}`, { headers })).status;
     const token = (member, more = {}) => bearer({ cluster: team.cluster, member, key: team.key(member), ...more });
     assert.equal(await read({}), 200);
@@ -317,8 +318,9 @@ test('the HTTP API', { timeout: 600_000 }, async (t) => {
     }
     await fetch(`${gateway}/commands`, { method: 'POST', body: command('chair', 'member.revoke', { id: 'mia' }) });
     assert.equal(await read(token('mia')), 401);
-    await until('the gateway without a key cannot read', async () => (await get('members', token('ada'))).status === 403);
-    assert.equal((await submit(command('cleo', 'comment.add', { on: 'poll/lunch', body: 'Nodes check this' }))).status, 200);
-    assert.equal((await (await submit(forged('chair'))).json()).code, 'bad_signature');
+    await until('the gateway without a key cannot read', async () => (await fetch(`${keyless}/api/v1/members`, { headers: token('ada') })).status === 403);
+    const forward = (body) => fetch(`${keyless}/api/v1/commands`, { method: 'POST', body });
+    assert.equal((await forward(command('cleo', 'comment.add', { on: 'poll/lunch', body: 'Nodes check this' }))).status, 200);
+    assert.equal((await (await forward(forged('chair'))).json()).code, 'bad_signature');
   });
 });

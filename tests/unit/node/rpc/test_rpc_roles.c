@@ -278,6 +278,14 @@ static void later_queries_as_everybody(void **state)
     for (size_t i = 0; i < count; i++) {
         if (is_tested(schema[i].rule.name)) {
             found++;
+        } else if (strcmp(schema[i].rule.name, "log.original") == 0) {
+            /* It has withheld texts, so it needs a member even where reads are public. */
+            struct rpc_fixture *fixture = open_as((enum actor)0, false);
+            char code[64];
+            fixture_request(fixture, 1, 5, "log.original", FIXTURE_NO_PARAMS);
+            take_code(fixture, 5, code);
+            assert_string_equal(code, "proof_needed");
+            fixture_close(fixture);
         } else {
             ask_as_everybody(schema[i].rule.name, "pppYYYpppY");
         }
