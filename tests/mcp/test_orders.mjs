@@ -205,7 +205,7 @@ test('texts of members cannot give orders', { timeout: 600_000 }, async (t) => {
       checkQuotes(JSON.parse(data), authors, found);
     }
     assert.equal(tasks.size, 3, 'what to do is a fixed text for each prompt');
-    assert.equal(found.size, known.polls.length * 11, 'for each poll, its title, three questions, three options, a text, a heading and two comments are found');
+    assert.equal(found.size, known.polls.length * 13, 'for each poll, its title, two descriptions, three questions, three options, a text, a heading and two comments are found');
   });
 
   await t.test('a prompt has the whole text of a long proposal', async () => {
