@@ -7,6 +7,8 @@ import type { Rules, Share } from '../../lib/rules.ts';
 import { longDate } from '../../lib/time.tsx';
 import { pageOf } from '../../lib/todo.ts';
 import { Fact, Facts, Loaded, Section } from '../parts.tsx';
+import { useMembers } from '../../lib/members.ts';
+import { rollOf } from '../../lib/poll_preview.ts';
 import { Name } from '../person.tsx';
 import { Seats } from '../seats.tsx';
 import { amendingTrack } from './review.tsx';
@@ -19,7 +21,7 @@ const leastOf = ([numerator, denominator, comparison]: Share, whole: number) =>
 
 /** Pictures the vote on an amendment, if it is a vote of yes and no among all members. */
 export function Hurdle({ rules }: { rules: Rules }) {
-  const members = Number(useAnswer('groups/{group}', { group: 'members' }).value?.holders ?? 0);
+  const members = rollOf([...useMembers().members.values()], []).length;
   const vote = amendingTrack(rules)?.[1].steps.find(({ kind }) => kind === 'vote');
   const policy = rules.policies?.[vote?.policy ?? ''];
   const isGeneral = [vote?.by ?? 'members'].flat().includes('members') && !vote?.policies;
