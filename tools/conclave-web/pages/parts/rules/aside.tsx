@@ -1,5 +1,5 @@
 // What stands beside the rules: what it takes to change them, and their history.
-import { useAnswer, useLoaded } from '../../lib/answer.ts';
+import { useLoaded } from '../../lib/answer.ts';
 import type * as Api from '../../lib/answers.d.ts';
 import { locale, t, tx } from '../../lib/language.tsx';
 import { list } from '../../lib/pages.ts';
@@ -21,7 +21,8 @@ const leastOf = ([numerator, denominator, comparison]: Share, whole: number) =>
 
 /** Pictures the vote on an amendment, if it is a vote of yes and no among all members. */
 export function Hurdle({ rules }: { rules: Rules }) {
-  const members = rollOf([...useMembers().members.values()], []).length;
+  const loaded = useMembers();
+  const members = loaded.complete ? rollOf([...loaded.members.values()], []).length : 0;
   const vote = amendingTrack(rules)?.[1].steps.find(({ kind }) => kind === 'vote');
   const policy = rules.policies?.[vote?.policy ?? ''];
   const isGeneral = [vote?.by ?? 'members'].flat().includes('members') && !vote?.policies;
