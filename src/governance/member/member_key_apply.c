@@ -260,7 +260,7 @@ static enum conclave_code add_device(struct machine_context *context, const stru
 static enum conclave_code make_room(struct machine_context *context, uint32_t number)
 {
     struct member member;
-    struct member_keys keys;
+    struct member_keys keys = {.count = 0};
     enum conclave_code code = member_load(context->transaction, number, &member);
     if (code == CONCLAVE_OK) {
         code = member_keys_load(context->transaction, &member, &keys);

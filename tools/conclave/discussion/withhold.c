@@ -135,7 +135,7 @@ static enum conclave_code search_command(struct finding *finding, const msgpack_
 static int search_log(struct finding *finding, uint64_t entry)
 {
     struct cli *cli = finding->cli;
-    struct source_packed entries;
+    struct source_packed entries = {.count = 0};
     struct pager log = pager_open(cli_source(cli), NULL, "log.original", .packed = &entries);
     enum conclave_code code = CONCLAVE_OK;
     finding->index = entry > 0 ? entry : 1;
