@@ -315,9 +315,9 @@ bool mailbox_set_address(struct answer fields, const char *address, uint64_t now
             (void)json_array_remove(former.json, i);
         }
     }
-    if (keeps_old &&
-        json_array_append_new(former.json, json_pack("{s:s, s:I}", "address", old, "until",
-                                                     (json_int_t)(now_ms + FORMER_MS))) != 0) {
+    if (keeps_old && json_array_append_new(
+                         former.json, json_pack("{s:s, s:I}", "address", old, "until",
+                                                (json_int_t)now_ms + (json_int_t)FORMER_MS)) != 0) {
         scope_fail(fields.scope);
     }
     (void)json_object_del(fields.json, "refused");

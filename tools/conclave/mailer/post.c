@@ -264,8 +264,10 @@ static int read_login(struct cli *cli, const char *path, const char **login)
 {
     struct stat info;
     struct buffer *text = scope_buffer(&cli->scope, LOGIN_BYTES);
-    int status = text == NULL ? cli_no_memory(cli)
-                              : session_read_file(cli, path, LOGIN_BYTES, text);
+    if (text == NULL) {
+        return cli_no_memory(cli);
+    }
+    int status = session_read_file(cli, path, LOGIN_BYTES, text);
     if (status != 0) {
         return status;
     }

@@ -39,7 +39,7 @@ void request_ticket(struct request *request)
                                 : mailer_token(scope);
         mailer_set(fields, "ticket",
                    json_pack("{s:s, s:I}", "token", token, "until",
-                             (json_int_t)(request->now_ms + TICKET_MS)));
+                             (json_int_t)request->now_ms + (json_int_t)TICKET_MS));
         (void)letter_add(mailer, scope, box, "lost", "lost", request->now_ms);
     }
 }

@@ -105,7 +105,7 @@ static void ask_to_confirm(struct request *request, const char *address)
     mailer_set(fields, "pending",
                json_pack("{s:s, s:s, s:s, s:I}", "address", address, "token", mailer_token(scope),
                          "stop", mailer_token(scope), "until",
-                         (json_int_t)(request->now_ms + CONFIRM_MS)));
+                         (json_int_t)request->now_ms + (json_int_t)CONFIRM_MS));
     (void)letter_add(mailer, scope, request->box, "confirmation", "confirmation", request->now_ms);
 }
 
