@@ -244,4 +244,17 @@
 #define LIMIT_LINK_ASKS              1000u /* requests to join with one open link */
 #define LIMIT_LINK_MS                (366ull * 24u * 3600u * 1000u)
 
+/* Sealed and secret polls */
+#define LIMIT_TRUSTEES_LEAST       3u
+#define LIMIT_TRUSTEES             7u
+#define LIMIT_TRUSTEES_ADDED       64u    /* trustees that one member ever adds */
+#define LIMIT_HIDDEN_ROLL          10000u /* members on the roll of a sealed or secret poll */
+#define LIMIT_HIDDEN_BALLOTS       16u    /* of one member in one round of such a poll */
+#define LIMIT_OPEN_WITHIN_LEAST_MS 1000u  /* the time that trustees have to open a poll */
+#define LIMIT_OPEN_WITHIN_MOST_MS  (90ull * 24u * 3600u * 1000u)
+#define LIMIT_SECRET_LEAST         3u   /* the fewest ballots that trustees count */
+#define LIMIT_SECRET_CELLS         128u /* encrypted bits of one secret ballot */
+#define LIMIT_SECRET_RANKED        30u  /* options of a secret ranking, with `none` */
+#define LIMIT_SECRET_RANKED_ROLL   400u /* members on the roll of a secret ranking */
+
 #endif
