@@ -3,6 +3,7 @@
 
 #include "client/answer/phrase.h"
 #include "client/words/count.h"
+#include "client/words/hidden.h"
 #include "client/words/result.h"
 
 #define FIGURES_SHOWN 10u
@@ -67,7 +68,7 @@ const char *words_vetoes(struct answer tally)
     const char *class = words_label(answer_text(tally, "rule.veto.class"));
     uint64_t reject = least(tally, "rule.veto.reject", "verdict.veto.1");
     uint64_t revise = least(tally, "rule.veto.revise", "verdict.veto.1");
-    if (!answer_has(tally, "rule.veto")) {
+    if (!answer_has(tally, "rule.veto") || words_uncounted(tally)[0] != '\0') {
         return "";
     }
     if (answer_u64(tally, "verdict.veto.1") == 0) {
@@ -85,7 +86,7 @@ const char *words_experts(struct answer tally)
 {
     struct answer experts = answer_at(tally, "rule.experts");
     uint64_t objections = answer_u64(tally, "verdict.objections");
-    if (!answer_has(experts, "")) {
+    if (!answer_has(experts, "") || words_uncounted(tally)[0] != '\0') {
         return "";
     }
     const char *text = words_count(
@@ -145,6 +146,9 @@ const char *words_figures(struct words_question question)
     struct answer tally = question.tally;
     struct answer order = answer_at(tally, "result.order");
     uint64_t valid = answer_u64(tally, "result.valid");
+    if (words_uncounted(tally)[0] != '\0') {
+        return "";
+    }
     if (result_is(tally, "ranked")) {
         return answer_count(order, "") > 1 ? places(question, order) : "";
     }
@@ -161,6 +165,10 @@ struct answer words_arithmetic(struct words_question question)
 {
     struct answer tally = question.tally;
     struct answer list = words_list(tally.scope);
+    if (words_uncounted(tally)[0] != '\0') {
+        words_add(list, words_uncounted(tally));
+        return list;
+    }
     words_add(list, words_turnout(tally));
     words_add(list, words_vetoes(tally));
     words_add(list, result_has_options(tally) ? "" : words_support(tally));

@@ -15,7 +15,7 @@ const char *words_turnout(struct answer tally);
 /* Returns how much support a question without options has, and how much it needs. */
 const char *words_support(struct answer tally);
 
-/* These return "" if the rule has no veto, or needs no experts. */
+/* These return "" if the rule has no veto, or needs no experts, or the ballots are hidden. */
 const char *words_vetoes(struct answer tally);
 const char *words_experts(struct answer tally);
 

@@ -3,6 +3,7 @@
 
 #include "client/words/count.h"
 #include "client/words/figures.h"
+#include "client/words/hidden.h"
 #include "client/words/name.h"
 #include "client/words/result.h"
 #include "client/words/time.h"
@@ -32,6 +33,9 @@ const char *words_reason(struct words_question question)
     struct answer outcome = answer_at(tally, "verdict.outcome");
     if (answer_is(outcome, "", "cancelled")) {
         return words_say(tally.scope, "outcome.cancelled");
+    }
+    if (words_uncounted(tally)[0] != '\0') {
+        return words_uncounted(tally);
     }
     if (result_has_options(tally)) {
         return words_winners(question);

@@ -4,6 +4,7 @@
 #include <strings.h>
 
 #include "client/words/count.h"
+#include "client/words/hidden.h"
 #include "client/words/result_parts.h"
 
 #define TITLES_SHOWN 3u
@@ -83,6 +84,9 @@ static const char *ending(struct words_question question)
     if (answer_is(outcome, "", "cancelled") || answer_is(outcome, "", "tied")) {
         return "";
     }
+    if (words_uncounted(tally)[0] != '\0') {
+        return words_uncounted(tally);
+    }
     if (result_is(tally, "stv") && !question.is_final) {
         return words_say(scope, "result.stv_open");
     }
@@ -141,6 +145,9 @@ struct answer words_result(struct words_question question)
     ASSERT(result_has_options(question.tally));
     words_add(list, ending(question));
     words_add(list, withdrawals(question));
+    if (words_uncounted(question.tally)[0] != '\0') {
+        return list;
+    }
     if (result_is(question.tally, "ranked")) {
         words_add_ranked(list, question);
     }

@@ -53,7 +53,8 @@ const char *words_todo_advice(struct answer item)
 
 const char *words_todo_due(struct answer item)
 {
-    bool is_poll = answer_is(item, "kind", "vote") || answer_is(item, "kind", "quorum");
+    bool is_poll = answer_is(item, "kind", "vote") || answer_is(item, "kind", "quorum") ||
+                   answer_is(item, "kind", "reconsider");
     bool is_off = answer_is(item, "kind", "moved") || answer_is(item, "kind", "cancelled");
     return words_say(item.scope, is_poll                              ? "todo.closes"
                                  : is_off                             ? "todo.was_planned"

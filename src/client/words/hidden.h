@@ -1,0 +1,30 @@
+/* Describes sealed and secret polls (docs/guides/HIDDEN_VOTES.md).
+ *
+ * `poll` is an answer of poll.get or an item of poll.list. For an ordinary poll, the functions
+ * return "" or an empty list. */
+#ifndef WORDS_HIDDEN_H
+#define WORDS_HIDDEN_H
+
+#include "client/words/question.h"
+
+/* Returns "sealed", "sealed, with one revision" or "secret", for a poll or a decision. */
+const char *words_hidden_kind(struct answer poll);
+
+/* Returns whole sentences that tell a voter who could learn the answer, and when. Every front end
+ * shows them before the member votes. Returns "" once voting is over. Only poll.get has the
+ * questions, which show whether a secret poll publishes rankings. */
+const char *words_hidden_who(struct answer poll);
+
+/* Returns a list that says what the poll is doing, which trustees it waits for, and until when.
+ * Once the poll has ended, the list only has the number of void ballots. */
+struct answer words_hidden_progress(struct answer poll);
+
+/* Returns a list for a decision: void ballots, invalid rankings, the count of the first round, and
+ * how many voters changed their answer. */
+struct answer words_hidden_decision(struct answer decision, enum words_names names);
+
+/* Says why a tally has no figures: its ballots are still hidden, or were never opened. Returns ""
+ * for a tally with figures. */
+const char *words_uncounted(struct answer tally);
+
+#endif
