@@ -24,6 +24,7 @@ include(Layers)       # conclave_layer(): one static library for one folder of s
 
 conclave_layer(common/base DEPENDS PkgConfig::CRYPTO PkgConfig::SODIUM)
 conclave_layer(common/codec DEPENDS conclave_base PkgConfig::MSGPACK)
+conclave_layer(common/ballot DEPENDS conclave_codec conclave_base)
 conclave_layer(common/tls DEPENDS conclave_base PkgConfig::SSL)
 conclave_layer(common/auth DEPENDS conclave_codec conclave_base PkgConfig::SODIUM)
 conclave_layer(client/library DEPENDS conclave_tls conclave_codec conclave_auth conclave_base)
@@ -47,7 +48,7 @@ target_link_libraries(conclave_tally_wide PUBLIC conclave_tally)
 conclave_layer(common/schema DEPENDS conclave_auth conclave_codec conclave_base)
 conclave_layer(governance EXCEPT tally
     DEPENDS conclave_schema conclave_kv conclave_tally conclave_auth conclave_codec conclave_base
-            PkgConfig::SODIUM PkgConfig::UTF8PROC)
+            conclave_ballot PkgConfig::SODIUM PkgConfig::UTF8PROC)
 conclave_layer(proof/record DEPENDS conclave_kv conclave_codec conclave_base PkgConfig::SODIUM)
 conclave_layer(proof/audit
     DEPENDS conclave_governance conclave_record conclave_auth conclave_kv conclave_codec conclave_base

@@ -37,7 +37,7 @@ set(MUTANTS
     "false_not_in_log|node/consensus/propose/forward.c|reports 'not in the log' for a command that may be in it"
     "ack_of_overwritten|node/consensus/raft/writer.c|acknowledges entries that were overwritten meanwhile"
     "suspended_on_roll|governance/poll/roll_draft.c|who is suspended gets on the roll"
-    "veto_unjustified|governance/poll/ballot_check.c|a veto needs no justification"
+    "veto_unjustified|common/ballot/answers.c|a veto needs no justification"
     "log_time_goes_back|governance/machine.c|log time may go back"
     "uncommitted_unbounded|node/consensus/propose/batch.c|M8 off: entries wait for a majority without bound"
     "signature_ignored|node/rpc/author.c|signatures are not looked at"

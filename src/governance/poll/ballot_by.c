@@ -1,14 +1,8 @@
 /* See ballot_by.h. */
 #include "governance/poll/ballot_by.h"
 
+#include "common/ballot/form.h"
 #include "governance/member/member.h"
-
-struct by_body {
-    struct slice model;
-    struct slice version;
-    struct slice prompt;
-    struct slice question;
-};
 
 /* Returns the first answered question whose policy requires `by`, or NULL. */
 static const struct poll_question *first_required(const struct poll *poll,
@@ -40,65 +34,22 @@ static enum conclave_code check_missing(struct machine_context *context, const s
                : refuse(context, REFUSAL_BY_MISSING, .question = question->id, .member = member.id);
 }
 
-static enum conclave_code check_hash(struct machine_context *context, const char *field,
-                                     struct slice hash)
-{
-    return hash.size == POLL_SHA256_BYTES ? CONCLAVE_OK
-                                          : refuse(context, REFUSAL_BY_HASH_SIZE,
-                                                   .field = slice_of_text(field), .got = hash.size);
-}
-
-static enum conclave_code check_model(struct machine_context *context, uint32_t author,
-                                      struct slice model)
-{
-    struct member member;
-    enum conclave_code code = member_load(context->transaction, author, &member);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    if (member.model.size == 0) {
-        return refuse(context, REFUSAL_BY_MODEL_UNKNOWN, .member = member.id);
-    }
-    return slice_equal(member.model, model) ? CONCLAVE_OK
-                                            : refuse(context, REFUSAL_BY_MODEL, .member = member.id,
-                                                     .value = model, .other = member.model);
-}
-
 enum conclave_code ballot_check_by(struct machine_context *context, const struct poll *poll,
                                    uint32_t author, const msgpack_object *by,
                                    const struct ballot *ballot)
 {
-    static const struct codec_field fields[] = {
-        {"model", CODEC_STRING, true, offsetof(struct by_body, model), 0, 0},
-        {"version", CODEC_STRING, false, offsetof(struct by_body, version), 0, 0},
-        {"prompt", CODEC_BYTES, true, offsetof(struct by_body, prompt), 0, 0},
-        {"question", CODEC_BYTES, true, offsetof(struct by_body, question), 0, 0},
-    };
-    struct by_body body = {0};
+    struct member member;
     if (by == NULL) {
         return check_missing(context, poll, author, ballot);
     }
-    enum conclave_code code = codec_decode_map(by, fields, sizeof fields / sizeof fields[0], true,
-                                               &body, &context->error);
-    if (code == CONCLAVE_OK) {
-        code = check_text(context, "by.model", body.model, 1, LIMIT_MODEL_BYTES);
-    }
-    if (code == CONCLAVE_OK && body.version.data != NULL) {
-        code = check_text(context, "by.version", body.version, 1, LIMIT_MODEL_BYTES);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_hash(context, "prompt", body.prompt);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_hash(context, "question", body.question);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_model(context, author, body.model);
-    }
+    enum conclave_code code = member_load(context->transaction, author, &member);
     if (code != CONCLAVE_OK) {
         return code;
     }
-    bool same = poll->has_asked &&
-                slice_equal(body.question, slice_of(poll->asked, sizeof poll->asked));
-    return same ? CONCLAVE_OK : refuse(context, REFUSAL_BY_QUESTION, .poll = poll->id);
+    const struct form_by facts = {
+        .poll = poll->id,
+        .asked = slice_of(poll->asked, poll->has_asked ? sizeof poll->asked : 0),
+        .member = member.id,
+        .model = member.model};
+    return form_check_by(&facts, by, &context->error);
 }

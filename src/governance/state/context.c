@@ -1,6 +1,7 @@
 /* See context.h. */
 #include "governance/state/context.h"
 
+#include "common/ballot/form.h"
 #include "common/base/state_version.h"
 #include "common/codec/utf8.h"
 
@@ -43,17 +44,7 @@ enum conclave_code check_id(struct machine_context *context, const char *field, 
 enum conclave_code check_text(struct machine_context *context, const char *field, struct slice text,
                               size_t size_min, size_t size_max)
 {
-    if (text.size < size_min || text.size > size_max) {
-        return refuse(context, REFUSAL_TEXT_SIZE, .field = slice_of_text(field), .got = text.size,
-                      .least = size_min, .limit = size_max);
-    }
-    for (size_t i = 0; i < text.size; i++) {
-        if (text.data[i] < 0x20 || text.data[i] == 0x7f) {
-            return refuse(context, REFUSAL_TEXT_CONTROL, .field = slice_of_text(field),
-                          .byte = text.data[i], .got = i + 1);
-        }
-    }
-    return CONCLAVE_OK;
+    return form_check_text(&context->error, field, text, size_min, size_max);
 }
 
 struct buffer *record_begin(struct machine_context *context, uint8_t version)

@@ -1,15 +1,14 @@
 /* Checks a ballot's answer, vetoes and reviews for a question with options. */
-#ifndef GOVERNANCE_BALLOT_OPTIONS_H
-#define GOVERNANCE_BALLOT_OPTIONS_H
+#ifndef BALLOT_OPTIONS_H
+#define BALLOT_OPTIONS_H
 
-#include "governance/poll/poll.h"
+#include "common/ballot/form.h"
 
 /* A question with options and the answer to it. */
 struct options_check {
-    struct machine_context *context;
-    const struct poll *poll;
-    const struct poll_question *question;
-    struct contest_answer *answer; /* all zeros at first */
+    struct codec_error *error;
+    const struct form_question *question;
+    struct form_answer *answer; /* its fields for options are zeros at first */
 };
 
 /* Reads the key `a`: a list of options, or a map with the score of each option. Refuses it with
