@@ -5,6 +5,7 @@
 #include "common/schema/schema.h"
 #include "governance/group/group.h"
 #include "governance/group/power.h"
+#include "governance/member/trustee.h"
 #include "governance/state/query.h"
 
 /* Returns whether a group.remove names only its author, and a group with the author's label. */
@@ -50,12 +51,30 @@ static enum conclave_code has_chance(struct machine_context *context,
                : CONCLAVE_OK;
 }
 
+static enum conclave_code check_trustee(struct machine_context *context,
+                                        const struct envelope *envelope,
+                                        const struct schema_command *schema, uint32_t author)
+{
+    if (schema->rule.allowed != ROLES_TRUSTEES) {
+        return refuse(context, REFUSAL_AUTHOR_IS_TRUSTEE, .kind = envelope->kind,
+                      .member = envelope->author);
+    }
+    struct trustee trustee;
+    enum conclave_code code = trustee_load(context->transaction, author, &trustee);
+    return code == CONCLAVE_OK && !trustee_in_service(&trustee)
+               ? refuse(context, REFUSAL_TRUSTEE_IDLE, .member = envelope->author)
+               : code;
+}
+
 enum conclave_code author_status_check(struct machine_context *context,
                                        const struct envelope *envelope,
                                        const struct schema_command *schema,
                                        const struct member *author)
 {
     ASSERT(author->status != MEMBER_ACTIVE);
+    if (author->status == MEMBER_TRUSTEE) {
+        return check_trustee(context, envelope, schema, author->number);
+    }
     bool allowed;
     enum conclave_code code = has_chance(context, envelope, schema, author, &allowed);
     if (code != CONCLAVE_OK || allowed) {

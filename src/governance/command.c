@@ -219,6 +219,10 @@ static enum conclave_code check_author(struct machine_context *context,
     if (ignores_roles(command) || role_allows(rule, command->author_roles, false)) {
         return CONCLAVE_OK;
     }
+    if (rule->allowed == ROLES_TRUSTEES) {
+        return refuse(context, REFUSAL_AUTHOR_NOT_TRUSTEE, .kind = slice_of_text(rule->name),
+                      .member = command->envelope->author);
+    }
     const struct need *need = has_constitution(context) ? find_need(command->envelope->kind) : NULL;
     if (need != NULL) {
         return check_need(context, command, need);
@@ -241,12 +245,12 @@ static enum conclave_code check_author(struct machine_context *context,
 /* Sets the roles of the author, and refuses a command that the status rules out. */
 static enum conclave_code load_author(struct machine_context *context, struct command *command)
 {
-    if (ignores_roles(command)) {
+    if (is_up_to_roll(command)) {
         return CONCLAVE_OK;
     }
     struct member author;
     enum conclave_code code = member_load(context->transaction, command->author, &author);
-    if (code != CONCLAVE_OK) {
+    if (code != CONCLAVE_OK || (ignores_roles(command) && author.status != MEMBER_TRUSTEE)) {
         return code;
     }
     command->author_roles = member_roles(&author, has_constitution(context));

@@ -13,6 +13,7 @@
 #include "governance/internal_command.h"
 #include "governance/group/group.h"
 #include "governance/member/member_key.h"
+#include "governance/member/trustee.h"
 #include "governance/poll/poll_apply.h"
 #include "governance/state/head.h"
 #include "governance/state/parts.h"
@@ -190,6 +191,11 @@ enum conclave_code machine_author(struct kv_transaction *transaction, struct sli
     code = member_is_active_chair(&member) ? groups_in_force(transaction, &bound) : CONCLAVE_OK;
     out->number = number;
     out->roles = member_roles(&member, bound);
+    if (code == CONCLAVE_OK && member.status == MEMBER_TRUSTEE) {
+        struct trustee trustee;
+        code = trustee_load(transaction, number, &trustee);
+        out->roles = trustee_in_service(&trustee) ? ROLES_TRUSTEES : ROLE_SET(ROLE_IDLE);
+    }
     return code == CONCLAVE_OK ? member_keys_author(transaction, &member, out) : code;
 }
 

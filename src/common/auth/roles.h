@@ -25,6 +25,8 @@ enum role {
     ROLE_EXPERT,    /* an expert on the poll's roll, even if suspended or retired since */
     ROLE_AUTHOR,    /* the author of the proposal, if active or an applicant */
     ROLE_CHAIR,     /* an active chair */
+    ROLE_TRUSTEE,   /* a trustee in service */
+    ROLE_IDLE,      /* a trustee that is not in service */
     ROLE_COUNT
 };
 
@@ -33,8 +35,9 @@ typedef uint16_t role_set;
 #define ROLE_SET(role) ((role_set)(1u << (role)))
 
 /* The roles that may authenticate a session. */
-#define ROLES_OF_SESSIONS \
-    (ROLE_SET(ROLE_MEMBER) | ROLE_SET(ROLE_APPLICANT) | ROLE_SET(ROLE_RETIRED))
+#define ROLES_OF_SESSIONS                                                        \
+    (ROLE_SET(ROLE_MEMBER) | ROLE_SET(ROLE_APPLICANT) | ROLE_SET(ROLE_RETIRED) | \
+     ROLE_SET(ROLE_TRUSTEE))
 
 /* The sets that rules use. */
 #define ROLES_NONE    ((role_set)0)
@@ -48,6 +51,8 @@ typedef uint16_t role_set;
 #define ROLES_EDITORS      (ROLE_SET(ROLE_AUTHOR) | ROLE_SET(ROLE_CHAIR)) /* of a proposal */
 #define ROLES_VOTERS       (ROLE_SET(ROLE_VOTER) | ROLE_SET(ROLE_EXPERT)) /* of a poll */
 #define ROLES_CHAIRS       ROLE_SET(ROLE_CHAIR)
+#define ROLES_TRUSTEES     ROLE_SET(ROLE_TRUSTEE)
+#define ROLES_REPLAYERS    (ROLES_MEMBERS | ROLES_TRUSTEES) /* who may read withheld texts */
 /* For commands that the key in their field `by` signs. The author's roles do not count. */
 #define ROLES_NAMED_KEY ROLE_SET(ROLE_NOBODY)
 

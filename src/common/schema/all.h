@@ -25,6 +25,7 @@
 #include "common/schema/task.h"
 #include "common/schema/todo.h"
 #include "common/schema/track.h"
+#include "common/schema/trustee.h"
 #include "common/schema/withholding.h"
 
 #define SCHEMA_COMMANDS(C) \
@@ -45,6 +46,7 @@
     PROPOSAL_COMMANDS(C) \
     RECOVERY_COMMANDS(C) \
     TASK_COMMANDS(C) \
+    TRUSTEE_LIST_COMMANDS(C) \
     WITHHOLDING_COMMANDS(C) \
     TRACK_COMMANDS(C)
 
@@ -70,6 +72,7 @@
     SEARCH_QUERIES(Q) \
     TASK_QUERIES(Q) \
     TODO_QUERIES(Q) \
+    TRUSTEE_LIST_QUERIES(Q) \
     WITHHOLDING_QUERIES(Q) \
     TRACK_QUERIES(Q)
 
@@ -98,6 +101,7 @@
     PROPOSAL_EVENTS(E) \
     RECOVERY_EVENTS(E) \
     TASK_EVENTS(E) \
+    TRUSTEE_LIST_EVENTS(E) \
     WITHHOLDING_EVENTS(E) \
     TRACK_EVENTS(E)
 

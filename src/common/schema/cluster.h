@@ -16,7 +16,8 @@
     F(auto_replace_s, NUMBER, OPTIONAL, 0, LIMIT_AUTO_REPLACE_MOST_S, \
       "Seconds without contact until a voter is replaced; 0: never") \
     F(ballot_checks, WORD, OPTIONAL, 0, 0, "every_node or receiver") \
-    F(confirm_joins, FLAG, OPTIONAL, 0, 0, "A second officer must confirm each join")
+    F(confirm_joins, FLAG, OPTIONAL, 0, 0, "A second officer must confirm each join") \
+    F(trustees, LIST, OPTIONAL, 0, 0, "The trustees of later sealed and secret polls")
 
 #define CLUSTER_SET_ASIDE(F) \
     F(entry, INDEX, REQUIRED, 1, UINT64_MAX, "The entry at which the nodes are halted") \
@@ -55,7 +56,8 @@
           "At least one field is needed. `auto_replace_s` is 0 (the default) or at least " \
           "10. `ballot_checks` says which nodes check a ballot's signature. A cluster " \
           "that is founded under version 5 begins with `every_node`, an upgraded one with " \
-          "`receiver`. Version 2 has only `reads`, and the last two fields need version 5.", \
+          "`receiver`. Version 2 has only `reads`, and the last three fields need version 5. " \
+          "`trustees` has 3 to 7 ids, or none.", \
       .example = "{'reads': 'members'}") \
     C(cluster_set_aside, CLUSTER_SET_ASIDE, "cluster.set-aside", STATE_VERSION_5, CHAIRS, \
       .summary = "Set aside what the nodes cannot apply", \

@@ -117,7 +117,7 @@
       .details = "By id. `spelled` finds at most 8 members, and overrides the other params. " \
                  "So does `ids`, which keeps its order and leaves out unknown ids. `named` " \
                  "[searches](SEMANTICS.md#search), so a page can be empty although it has " \
-                 "`more`. Older nodes ignore all three.", \
+                 "`more`. Older nodes ignore all three. Only `spelled` and `ids` find trustees.", \
       .example = "{'limit': 2, 'after': 'ann'}")
 
 #define MEMBER_CHANGED(F) \

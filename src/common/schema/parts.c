@@ -61,6 +61,7 @@ static const struct schema_part parts[] = {
     MAP_OF("file_group", MAY("title", TEXT, 0, LIMIT_TITLE_BYTES),
            MAY("seats", NUMBER, 1, LIMIT_SEATS), MAY("term", NUMBER, 1, LIMIT_TERM_MS),
            MAY("holdover", NUMBER, 0, LIMIT_TERM_MS), MAY("initial", LIST, 0, 0)),
+    ITEMS_OF("trustees", 0, LIMIT_TRUSTEES, MUST("trustee", ID, 0, 0)),
     ITEMS_OF("initial", 0, LIMIT_NAMED_MEMBERS, MUST("holder", MAP, 0, 0)),
     VALUE_OF("holder", MUST("member", ID, 0, 0)),
     MAP_OF("holder", MUST("id", ID, 0, 0), MAY("until", TIME, 0, 0)),

@@ -47,7 +47,7 @@
       .path = "record/checkpoint", \
       .details = "The [checkpoints](RECORD.md#checkpoints) of this node. Never waits.", \
       .example = "{}") \
-    M(log_original, LOG_ORIGINAL, "log.original", MEMBERS, .path = "log/original", \
+    M(log_original, LOG_ORIGINAL, "log.original", REPLAYERS, .path = "log/original", \
       .details = "As `log.read`, with the bytes of commands that have withheld texts. Only for " \
                  "active members, even if reads are public.", \
       .example = "{'from': 1}") \

@@ -3,6 +3,7 @@
 #include "governance/cluster/cluster.h"
 #include "governance/cluster/replacement.h"
 #include "governance/member/invitation.h"
+#include "governance/member/trustee.h"
 #include "governance/state/events.h"
 #include "governance/state/query.h"
 #include "common/schema/cluster.h"
@@ -14,6 +15,7 @@ struct set_body {
     uint64_t auto_replace_s;
     struct slice ballot_checks;
     bool confirm_joins, sets_joining;
+    const msgpack_object *trustees;
 };
 
 const char *cluster_ballot_checks_name(const struct machine_head *head)
@@ -33,20 +35,22 @@ static enum conclave_code parse(struct machine_context *context, const struct co
          UINT32_MAX},
         {"ballot_checks", CODEC_STRING, false, offsetof(struct set_body, ballot_checks), 0, 0},
         {"confirm_joins", CODEC_BOOL, false, offsetof(struct set_body, confirm_joins), 0, 0},
+        {"trustees", CODEC_ARRAY, false, offsetof(struct set_body, trustees), 0, 0},
     };
     *body = (struct set_body){.auto_replace_s = NOT_GIVEN};
     if (context->head.state_version < STATE_VERSION_3) {
         return codec_decode_map(command->envelope->body, first_fields, 1, true, body,
                                 &context->error);
     }
-    /* The last two fields exist from version 5 on. */
+    /* The last three fields exist from version 5 on. */
     size_t count = sizeof fields / sizeof fields[0] -
-                   (context->head.state_version < STATE_VERSION_5 ? 2 : 0);
+                   (context->head.state_version < STATE_VERSION_5 ? 3 : 0);
     enum conclave_code code =
         codec_decode_map(command->envelope->body, fields, count, true, body, &context->error);
     body->sets_joining = query_map_value(command->envelope->body, "confirm_joins") != NULL;
     if (code == CONCLAVE_OK && !body->sets_joining && body->reads.data == NULL &&
-        body->auto_replace_s == NOT_GIVEN && body->ballot_checks.data == NULL) {
+        body->auto_replace_s == NOT_GIVEN && body->ballot_checks.data == NULL &&
+        body->trustees == NULL) {
         return refuse(context, REFUSAL_SETTING_MISSING);
     }
     if (code == CONCLAVE_OK && body->ballot_checks.data != NULL &&
@@ -82,6 +86,7 @@ static enum conclave_code set_ballot_checks(struct machine_context *context, str
 enum conclave_code cluster_apply_set(struct machine_context *context, const struct command *command)
 {
     struct set_body body;
+    struct trustee_list trustees = {0};
     enum cluster_reads reads = CLUSTER_READS_PUBLIC;
     bool sets_reads = false;
     bool sets_replacement = false;
@@ -90,6 +95,11 @@ enum conclave_code cluster_apply_set(struct machine_context *context, const stru
         has_constitution(context)) {
         return refuse(context, REFUSAL_POWER_ONLY_IN_FILE,
                       .field = slice_of_text(body.sets_joining ? "confirm_joins" : "reads"));
+    }
+    if (code == CONCLAVE_OK && body.trustees != NULL) {
+        code = has_constitution(context)
+                   ? refuse(context, REFUSAL_POWER_ONLY_IN_FILE, .field = slice_of_text("trustees"))
+                   : trustees_parse(context, body.trustees, &trustees);
     }
     if (code == CONCLAVE_OK && body.reads.data != NULL) {
         sets_reads = true;
@@ -110,6 +120,9 @@ enum conclave_code cluster_apply_set(struct machine_context *context, const stru
     }
     if (code == CONCLAVE_OK && body.sets_joining) {
         code = joining_set_confirm(context, body.confirm_joins, command->author);
+    }
+    if (code == CONCLAVE_OK && body.trustees != NULL) {
+        code = trustees_name(context, &trustees);
     }
     return code == CONCLAVE_OK && (sets_reads || sets_replacement)
                ? cluster_report_settings(context)

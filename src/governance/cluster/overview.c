@@ -2,6 +2,7 @@
 #include "governance/cluster/overview.h"
 
 #include "governance/cluster/replacement.h"
+#include "governance/member/trustee.h"
 #include "governance/poll/poll.h"
 #include "governance/state/head.h"
 
@@ -60,11 +61,13 @@ enum conclave_code machine_overview(struct kv_transaction *transaction, uint64_t
     if (code == CONCLAVE_OK) {
         code = replacement_load(transaction, &replacement);
     }
+    uint32_t trustees = 0;
+    code = code == CONCLAVE_OK ? trustees_added(transaction, &trustees) : code;
     if (code != CONCLAVE_OK) {
         return code;
     }
     *overview = (struct machine_overview){.time_ms = head.time_ms,
-                                          .members = head.members,
+                                          .members = head.members - trustees,
                                           .proposals = head.proposals,
                                           .polls = head.polls,
                                           .ballots = head.ballots,

@@ -9,6 +9,7 @@
 #include "governance/member/invitation.h"
 #include "governance/member/query_member.h"
 #include "governance/machine.h"
+#include "governance/member/trustee.h"
 #include "governance/state/head.h"
 #include "governance/state/query.h"
 #include "governance/state/replies.h"
@@ -118,6 +119,8 @@ enum conclave_code query_cluster_get(const struct query *query)
     if (code == CONCLAVE_OK && joining_needs_second_chair(&joining, &head)) {
         code = member_load(query->transaction, joining.off_by, &off_by);
     }
+    uint32_t trustees = 0;
+    code = code == CONCLAVE_OK ? trustees_added(query->transaction, &trustees) : code;
     if (code != CONCLAVE_OK) {
         return code;
     }
@@ -145,7 +148,7 @@ enum conclave_code query_cluster_get(const struct query *query)
     pair_u64(answer, "rules", head.state_version);
     codec_write_text(answer, "counts");
     codec_write_map(answer, 8);
-    pair_u64(answer, "members", head.members);
+    pair_u64(answer, "members", head.members - trustees);
     pair_u64(answer, "invited", joining.invited);
     pair_u64(answer, "proposals", head.proposals);
     pair_u64(answer, "polls", head.polls);

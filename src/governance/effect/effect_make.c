@@ -321,17 +321,12 @@ enum conclave_code effects_check_fixed(struct machine_context *context, const ms
 static enum conclave_code check_member(struct machine_context *context, struct slice track_id,
                                        bool needed, struct slice member)
 {
-    uint32_t number;
-    bool key_ended;
     if (needed != (member.size > 0)) {
         return refuse(context,
                       needed ? REFUSAL_EFFECT_MEMBER_MISSING : REFUSAL_EFFECT_MEMBER_UNUSED,
                       .track = track_id);
     }
-    enum conclave_code code =
-        needed ? member_find(context->transaction, member, &number, &key_ended) : CONCLAVE_OK;
-    return code == CONCLAVE_NOT_FOUND ? refuse(context, REFUSAL_MEMBER_UNKNOWN, .member = member)
-                                      : code;
+    return needed ? member_check_named(context, member) : CONCLAVE_OK;
 }
 
 /* --- The effects of a revision --- */

@@ -4,6 +4,7 @@
 
 #include "governance/group/group.h"
 #include "governance/member/applicant.h"
+#include "governance/member/member_key.h"
 #include "governance/member/member_table.h"
 #include "governance/notice/notice.h"
 #include "governance/poll/roll_change.h"
@@ -23,7 +24,8 @@ static const struct name_of kinds[] = {
     {"model", MEMBER_MODEL}, {"person", MEMBER_PERSON}, {"service", MEMBER_SERVICE}};
 static const struct name_of statuses[] = {
     {"active", MEMBER_ACTIVE},   {"suspended", MEMBER_SUSPENDED}, {"retired", MEMBER_RETIRED},
-    {"revoked", MEMBER_REVOKED}, {"applicant", MEMBER_APPLICANT}, {"historic", MEMBER_HISTORIC}};
+    {"revoked", MEMBER_REVOKED}, {"applicant", MEMBER_APPLICANT}, {"historic", MEMBER_HISTORIC},
+    {"trustee", MEMBER_TRUSTEE}};
 
 /* Returns the value with this name, or 0. */
 static int value_of(const struct name_of *names, size_t count, struct slice name)
@@ -54,7 +56,7 @@ const char *member_kind_name(enum member_kind kind)
 
 const char *member_status_name(enum member_status status)
 {
-    ASSERT(status >= MEMBER_ACTIVE && status <= MEMBER_HISTORIC);
+    ASSERT(status >= MEMBER_ACTIVE && status <= MEMBER_TRUSTEE);
     return statuses[status - 1].name;
 }
 
@@ -91,6 +93,8 @@ role_set member_roles(const struct member *member, bool bound)
         return ROLE_SET(ROLE_APPLICANT);
     case MEMBER_HISTORIC:
         return ROLE_SET(ROLE_HISTORIC);
+    case MEMBER_TRUSTEE:
+        return ROLE_SET(ROLE_TRUSTEE);
     case MEMBER_ACTIVE:
         return (role_set)(ROLE_SET(ROLE_MEMBER) |
                           (!bound && member_is_active_chair(member) ? ROLE_SET(ROLE_CHAIR) : 0u));
@@ -145,7 +149,7 @@ enum conclave_code member_decode(struct slice record, struct member *member)
     member->joined_ms = member->invited ? decode_u64(&decoder) : member->time_ms;
     bool whole = decoder_done(&decoder) && version >= 2 && version <= MEMBER_VERSION &&
                  member->kind >= MEMBER_MODEL && member->kind <= MEMBER_SERVICE &&
-                 member->status >= MEMBER_ACTIVE && member->status <= MEMBER_HISTORIC &&
+                 member->status >= MEMBER_ACTIVE && member->status <= MEMBER_TRUSTEE &&
                  (member->keys >= 1 || member->invited);
     return whole ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
@@ -185,8 +189,37 @@ enum conclave_code member_named(struct machine_context *context, struct slice id
     if (code == CONCLAVE_NOT_FOUND) {
         return refuse(context, REFUSAL_MEMBER_UNKNOWN, .member = id);
     }
-    return code == CONCLAVE_OK ? member_load_copy(context->transaction, number, copy, member)
-                               : code;
+    if (code == CONCLAVE_OK) {
+        code = member_load_copy(context->transaction, number, copy, member);
+    }
+    return code == CONCLAVE_OK && member->status == MEMBER_TRUSTEE
+               ? refuse(context, REFUSAL_MEMBER_IS_TRUSTEE, .member = id)
+               : code;
+}
+
+enum conclave_code member_check_named(struct machine_context *context, struct slice id)
+{
+    struct buffer copy;
+    struct member member;
+    buffer_init(&copy, KV_VALUE_BYTES);
+    enum conclave_code code = member_named(context, id, &copy, &member);
+    buffer_close(&copy);
+    return code;
+}
+
+enum conclave_code member_check_free(struct machine_context *context, const struct member *member)
+{
+    struct key key;
+    key_of_id(&key, KEY_MEMBER_ID, member->id);
+    bool taken;
+    enum conclave_code code = store_has(context->transaction, &key, &taken);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    if (taken) {
+        return refuse(context, REFUSAL_MEMBER_EXISTS, .member = member->id);
+    }
+    return member_check_key_free(context, member->public_key);
 }
 
 enum conclave_code member_save_id(struct machine_context *context, const struct member *member,
@@ -271,6 +304,9 @@ enum conclave_code member_insert(struct machine_context *context, struct member 
         return code;
     }
     code = member_save_id(context, member, false);
+    if (member->status == MEMBER_TRUSTEE) {
+        return code;
+    }
     if (code == CONCLAVE_OK && !member->invited) {
         code = member_save_key(context, member->number, member->public_key);
     }
@@ -295,6 +331,8 @@ static enum roll_change_kind change_of_status(enum member_status status)
         return ROLL_CHANGE_APPLICANT;
     case MEMBER_HISTORIC:
         return ROLL_CHANGE_HISTORIC;
+    case MEMBER_TRUSTEE:
+        break;
     }
     UNREACHABLE("status of a member");
 }

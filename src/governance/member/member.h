@@ -18,7 +18,9 @@ enum member_status {
     MEMBER_REVOKED = 4, /* its keys were revoked, and it cannot get new ones */
     /* From STATE_VERSION_4 on: */
     MEMBER_APPLICANT = 5, /* applies for membership (applicant.h) */
-    MEMBER_HISTORIC = 6   /* author of imported ballots, who can vote only in imported polls */
+    MEMBER_HISTORIC = 6,  /* author of imported ballots, who can vote only in imported polls */
+    /* From STATE_VERSION_5 on: */
+    MEMBER_TRUSTEE = 7 /* see trustee.h; this status never changes */
 };
 
 /* A member, as stored. The slices point into the record. */
@@ -69,7 +71,7 @@ bool member_may_hold(const struct member *member);
 bool member_contributes(const struct member *member);
 
 /* Returns the roles that follow from the member's status and own roles. Under a constitution
- * (`bound`) nobody has ROLE_CHAIR. */
+ * (`bound`) nobody has ROLE_CHAIR. A trustee has ROLE_TRUSTEE even if it is not in service. */
 role_set member_roles(const struct member *member, bool bound);
 
 /* Finds the number of the member with this id, or returns NOT_FOUND. Sets `key_ended` if a key of
@@ -92,9 +94,16 @@ enum conclave_code member_load_copy(struct kv_transaction *transaction, uint32_t
                                     struct buffer *copy, struct member *member) MUST_USE;
 
 /* Loads the member with this id, with the slices in `copy`. Refuses an unknown id with
- * UNKNOWN_MEMBER. */
+ * UNKNOWN_MEMBER, and a trustee with BAD_VALUE. */
 enum conclave_code member_named(struct machine_context *context, struct slice id,
                                 struct buffer *copy, struct member *member) MUST_USE;
+
+/* Refuses an id as member_named does, for callers that need no record. */
+enum conclave_code member_check_named(struct machine_context *context, struct slice id) MUST_USE;
+
+/* Refuses a new member whose id or key is taken. */
+enum conclave_code member_check_free(struct machine_context *context, const struct member *member)
+    MUST_USE;
 
 /* Writes the member's record. The slices must not point into the store. */
 enum conclave_code member_save(struct machine_context *context, const struct member *member)
@@ -121,7 +130,7 @@ enum conclave_code member_decode(struct slice record, struct member *member) MUS
 
 /* Admits a member. Sets its number, class set, index and time, writes its records and sends the
  * event. The caller has checked that its id and key are free. Refuses more than LIMIT_MEMBERS with
- * LIMIT_REACHED. */
+ * LIMIT_REACHED. A trustee gets no event and no entry for its key. */
 enum conclave_code member_insert(struct machine_context *context, struct member *member) MUST_USE;
 
 #endif

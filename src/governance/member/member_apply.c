@@ -45,7 +45,8 @@ static enum conclave_code fill_member(struct machine_context *context,
     if (code == CONCLAVE_OK && body->status.data != NULL) {
         int status = member_status_from_name(body->status);
         bool later = status > MEMBER_REVOKED && context->head.state_version < STATE_VERSION_4;
-        if (status == 0 || later || status == MEMBER_REVOKED) { /* only member.revoke revokes */
+        /* Only member.revoke revokes, and only trustee.add makes a trustee. */
+        if (status == 0 || later || status == MEMBER_REVOKED || status == MEMBER_TRUSTEE) {
             return refuse(context, REFUSAL_MEMBER_STATUS, .value = body->status);
         }
         member->status = (enum member_status)status;
@@ -77,22 +78,6 @@ static enum conclave_code check_applicant(struct machine_context *context,
     return member->status == MEMBER_APPLICANT && labels_have(&member->roles, slice_of_text("chair"))
                ? refuse(context, REFUSAL_APPLICANT_CHAIR, .member = member->id)
                : CONCLAVE_OK;
-}
-
-/* Refuses an id or a key that is taken. */
-static enum conclave_code check_free(struct machine_context *context, const struct member *member)
-{
-    struct key key;
-    key_of_id(&key, KEY_MEMBER_ID, member->id);
-    bool taken;
-    enum conclave_code code = store_has(context->transaction, &key, &taken);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    if (taken) {
-        return refuse(context, REFUSAL_MEMBER_EXISTS, .member = member->id);
-    }
-    return member_check_key_free(context, member->public_key);
 }
 
 /* Makes a change under a constitution. `before` is NULL for a new member. */
@@ -191,7 +176,7 @@ enum conclave_code member_apply_admit(struct machine_context *context,
     if (code != CONCLAVE_OK) {
         return code;
     }
-    code = check_free(context, &member);
+    code = member_check_free(context, &member);
     if (code == CONCLAVE_DUPLICATE_ID && command->enactment != NULL) {
         return admit_known(context, command, &body, &member);
     }

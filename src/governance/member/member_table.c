@@ -71,7 +71,7 @@ static enum conclave_code make_row(struct machine_context *context, const struct
                                    struct member_row *row)
 {
     *row = (struct member_row){.member = member->number,
-                               .weight = member->weight,
+                               .weight = member->status == MEMBER_TRUSTEE ? 0 : member->weight,
                                .class_set = member->class_set,
                                .active = member->status == MEMBER_ACTIVE};
     return class_set_number(context, &member->roles, &row->role_set);

@@ -8,8 +8,8 @@
 #define MEMBER_TABLE_ROWS 256u /* rows in a chunk */
 
 struct member_row {
-    uint32_t member; /* member number */
-    uint32_t weight;
+    uint32_t member;    /* member number */
+    uint32_t weight;    /* 0: a trustee, which is not even on the roll of imported minutes */
     uint32_t class_set; /* the number under which its classes are stored (state/labels.h) */
     uint32_t role_set;  /* the number under which its roles are stored, in the same way */
     bool active;

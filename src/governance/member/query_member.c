@@ -5,6 +5,7 @@
 #include "governance/member/member_key.h"
 #include "governance/member/member_spelling.h"
 #include "governance/member/query_member.h"
+#include "governance/member/trustee.h"
 #include "governance/state/match.h"
 #include "common/schema/member.h"
 
@@ -172,7 +173,13 @@ enum conclave_code query_member_get(const struct query *query)
     }
     bool bound;
     code = groups_in_force(query->transaction, &bound);
-    query_begin_shape(query, MEMBER_PAIRS + (bound ? 4 : 2));
+    bool is_trustee = member.status == MEMBER_TRUSTEE;
+    query_begin_shape(query, MEMBER_PAIRS + (bound ? 4u : 2u) + (is_trustee ? 1u : 0u));
+    if (code == CONCLAVE_OK && is_trustee) {
+        struct trustee trustee;
+        code = trustee_load(query->transaction, number, &trustee);
+        pair_bool(query->answer, "in_service", trustee_in_service(&trustee));
+    }
     code = code == CONCLAVE_OK ? write_pairs(query, query->answer, &member) : code;
     code = code == CONCLAVE_OK ? write_keys(query, &member) : code;
     code = code == CONCLAVE_OK ? write_spares(query, &member) : code;
@@ -191,6 +198,17 @@ static enum conclave_code write_numbered(const struct query *query, uint32_t num
     return code;
 }
 
+/* Writes the member, but omits a trustee. */
+static enum conclave_code write_listed(const struct query *query, const struct member *member,
+                                       struct buffer *item)
+{
+    if (member->status == MEMBER_TRUSTEE) {
+        return CONCLAVE_OK;
+    }
+    codec_write_map(item, MEMBER_PAIRS);
+    return write_pairs(query, item, member);
+}
+
 static enum conclave_code write_member(const struct query *query, void *context, struct slice id,
                                        struct slice value, struct buffer *item)
 {
@@ -198,8 +216,10 @@ static enum conclave_code write_member(const struct query *query, void *context,
     (void)id;
     uint32_t number;
     bool key_ended;
+    struct member member;
     enum conclave_code code = member_find_decode(value, &number, &key_ended);
-    return code == CONCLAVE_OK ? write_numbered(query, number, item) : code;
+    code = code == CONCLAVE_OK ? member_load(query->transaction, number, &member) : code;
+    return code == CONCLAVE_OK ? write_listed(query, &member, item) : code;
 }
 
 static enum conclave_code write_by_number(const struct query *query, void *context,
@@ -309,7 +329,7 @@ static enum conclave_code write_named(const struct query *query, void *context, 
     match_begin(&naming->match);
     match_add_id(&naming->match, id);
     (void)match_add(&naming->match, member.name, id);
-    return match_is_complete(&naming->match) ? write_numbered(query, number, item)
+    return match_is_complete(&naming->match) ? write_listed(query, &member, item)
                                              : match_status(&naming->match);
 }
 

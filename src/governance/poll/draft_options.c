@@ -71,8 +71,6 @@ static enum conclave_code check_note(struct machine_context *context,
                                      const struct poll_question *question,
                                      const msgpack_object *maps, const struct option_body *body)
 {
-    uint32_t number;
-    bool key_ended;
     if (body->description.size > LIMIT_OPTION_DESCRIPTION_BYTES) {
         return refuse(context, REFUSAL_TEXT_LONG,
                       .field = slice_of_text("questions.options.description"),
@@ -92,10 +90,7 @@ static enum conclave_code check_note(struct machine_context *context,
                           .question = question->id);
         }
     }
-    enum conclave_code code = member_find(context->transaction, body->member, &number, &key_ended);
-    return code == CONCLAVE_NOT_FOUND
-               ? refuse(context, REFUSAL_MEMBER_UNKNOWN, .member = body->member)
-               : code;
+    return member_check_named(context, body->member);
 }
 
 /* Reads the next of the question's options, which are `maps`. */

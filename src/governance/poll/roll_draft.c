@@ -90,7 +90,7 @@ static void raise_heads(uint64_t *heads, uint64_t mask)
 static void enrol(struct poll *poll, struct roll_draft *draft, const struct member_row *row,
                   const struct roll_rights *rights)
 {
-    bool active = row->active || (draft->any_status && rights->elector);
+    bool active = row->active || (draft->any_status && rights->elector && row->weight > 0);
     if ((!MUTANT(suspended_on_roll) && !active) || (!rights->elector && rights->expert_mask == 0)) {
         return;
     }

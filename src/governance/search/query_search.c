@@ -116,7 +116,7 @@ static enum conclave_code visit_member(struct search *search, struct slice id)
     if (code == CONCLAVE_OK) {
         code = member_load(search->query->transaction, number, &member);
     }
-    if (code == CONCLAVE_OK) {
+    if (code == CONCLAVE_OK && member.status != MEMBER_TRUSTEE) {
         begin(search, member.name, id);
         finish(search, "member", id, member.name, slice_of("", 0));
     }

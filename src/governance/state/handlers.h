@@ -83,7 +83,8 @@ struct query;
     H("task.update", task_apply_update)                       \
     H("text.restore", text_apply_restore)                     \
     H("text.withhold", text_apply_withhold)                   \
-    H("track.put", track_apply_put)
+    H("track.put", track_apply_put)                           \
+    H("trustee.add", trustee_apply_add)
 
 #define QUERY_HANDLERS(H)                               \
     H("ask.list", query_ask_list)                       \
@@ -135,7 +136,8 @@ struct query;
     H("proposal.reviews", query_proposal_reviews)       \
     H("proposal.steps", query_proposal_steps)           \
     H("track.get", query_track_get)                     \
-    H("track.list", query_track_list)
+    H("track.list", query_track_list)                   \
+    H("trustee.list", query_trustee_list)
 
 #define DECLARE_COMMAND(kind_, function_)                                                        \
     enum conclave_code function_(struct machine_context *context, const struct command *command) \

@@ -34,6 +34,8 @@
  *                                               key in force)
  *   MEMBER_TABLE    chunk u32                   what rolls need of 256 members   member_table.c
  *   APPLICANT       member u32                  start time, latest proposal      applicant.c
+ *   TRUSTEE         member u32                  its operator, its service        trustee.c
+ *   TRUSTEES                                    their number, the named ones     trustee.c
  *   CLASS_SET_HASH  [last label,] their SHA-256 set u32                          labels.c
  *   CLASS_SET       set u32                     labels                           labels.c
  *   SET_PACK        pack u32                    a copy of 1,024 class sets       set_pack.c
@@ -178,6 +180,8 @@ enum key_space {
     KEY_APPLICANT = 0x27,
     KEY_MEMBER_KEYS = 0x28,
     KEY_SET_PACK = 0x29,
+    KEY_TRUSTEE = 0x2a,
+    KEY_TRUSTEES = 0x2b,
     KEY_SHARE = 0x2c,
     KEY_SHARE_ITEM = 0x2d,
     KEY_POLICY_ID = 0x30,

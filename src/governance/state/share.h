@@ -21,7 +21,8 @@ enum share_kind {
     SHARE_MENTIONS,      /* comments that wait for a mentioned member; scope: this member u32 */
     SHARE_OPEN_COMMENTS, /* questions and concerns that wait for an owner; scope: this owner u32 */
     SHARE_TRACK_PROPOSALS, /* undecided proposals under a constitution; scope: their track's id */
-    SHARE_STRAW_POLLS      /* open straw polls; no scope */
+    SHARE_STRAW_POLLS,     /* open straw polls; no scope */
+    SHARE_TRUSTEES         /* trustees that an author added; no scope */
 };
 
 struct share_item {

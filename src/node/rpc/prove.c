@@ -78,8 +78,11 @@ void prove_handle(struct rpc_request *request)
 static void refuse_status(struct rpc_request *request)
 {
     struct answer_error error;
-    answer_error_set(&error, CONCLAVE_NOT_ACTIVE, "member \"%.*s\" is suspended",
-                     (int)request->author.size, (const char *)request->author.data);
+    bool is_trustee = (request->keys.roles & ROLE_SET(ROLE_IDLE)) != 0;
+    answer_error_set(&error, CONCLAVE_NOT_ACTIVE, "%s \"%.*s\" is %s",
+                     is_trustee ? "trustee" : "member", (int)request->author.size,
+                     (const char *)request->author.data,
+                     is_trustee ? "not in service" : "suspended");
     answer_error_add_text(&error, "author", request->author);
     answer_refuse(request, &error);
 }

@@ -214,7 +214,8 @@ static uint32_t disk_cost(const struct rpc_request *request)
         return RATE_LIMIT_NAMED_KEY_BYTES;
     }
     uint32_t bytes = (uint32_t)request->command.size + RATE_LIMIT_STATE_BYTES;
-    bool normal = (request->keys.roles & (ROLES_MEMBERS | ROLE_SET(ROLE_HISTORIC))) != 0;
+    bool normal =
+        (request->keys.roles & (ROLES_MEMBERS | ROLES_TRUSTEES | ROLE_SET(ROLE_HISTORIC))) != 0;
     return normal ? bytes : bytes * RATE_LIMIT_INACTIVE_FACTOR;
 }
 

@@ -205,6 +205,8 @@ static const struct {
     {ROLES_VOTERS, "voters"},
     {ROLES_EDITORS, "editors"},
     {ROLES_CHAIRS, "chairs"},
+    {ROLES_TRUSTEES, "trustees"},
+    {ROLES_REPLAYERS, "members and trustees"},
     {ROLES_NAMED_KEY, "the holder of the key `by`"},
 };
 
@@ -342,6 +344,7 @@ static const struct {
     {"expert", ROLES_MEMBERS | ROLE_SET(ROLE_EXPERT)},
     {"author", ROLES_MEMBERS | ROLE_SET(ROLE_AUTHOR)},
     {"chair", ROLES_MEMBERS | ROLE_SET(ROLE_CHAIR)},
+    {"trustee in service", ROLES_TRUSTEES},
 };
 
 static void print_roles(FILE *file)

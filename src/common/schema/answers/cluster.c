@@ -7,6 +7,7 @@ const struct shape shapes_of_cluster[] = {
         F("nodes", LIST(TUPLE(ITEM("node", NUMBER), ITEM("peer", TEXT), ITEM("client", TEXT),
                               ITEM("key", BYTES(32)))), ""),
         F("chair", OBJECT(F("id", ID, ""), F("key", BYTES(32), ""), MAY("name", TEXT, "")), "")),
+    BODY("cluster.set", MAY("trustees", LIST(ID), "")),
     BODY("cluster.signers",
         F("nodes", LIST(TUPLE(ITEM("node", NUMBER), ITEM("key", BYTES(32)))), "")),
 

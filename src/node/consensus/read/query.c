@@ -18,7 +18,7 @@
 #include "governance/text/withheld.h"
 
 #define LOG_READ_METHOD        "log.read"
-#define LOG_ORIGINAL_METHOD    "log.original" /* the RPC layer allows it only to members */
+#define LOG_ORIGINAL_METHOD    "log.original" /* only for members and trustees */
 #define LOG_READ_LIMIT_DEFAULT 100u
 #define ENTRY_PAIRS            6u
 #define COUNT_OF(array)        (sizeof(array) / sizeof((array)[0]))

@@ -55,6 +55,7 @@ export interface Paths {
   'tasks': TaskListAnswer;
   'decisions/overdue': DecisionOverdueAnswer;
   'todo': TodoAnswer;
+  'trustees': TrusteeListAnswer;
   'withholdings': TextWithholdingsAnswer;
   'proposals/{id}/reviews': ProposalReviewsAnswer;
   'proposals/{id}/steps': ProposalStepsAnswer;
@@ -135,6 +136,7 @@ export interface Bodies {
   'recovery.withdraw': RecoveryWithdrawBody;
   'task.add': TaskAddBody;
   'task.update': TaskUpdateBody;
+  'trustee.add': TrusteeAddBody;
   'text.restore': TextRestoreBody;
   'text.withhold': TextWithholdBody;
   'proposal.move': ProposalMoveBody;
@@ -210,6 +212,7 @@ export interface Results {
   'recovery.withdraw': EmptyResult;
   'task.add': TaskAddResult;
   'task.update': EmptyResult;
+  'trustee.add': EmptyResult;
   'text.restore': EmptyResult;
   'text.withhold': TextWithholdResult;
   'proposal.move': EmptyResult;
@@ -649,7 +652,14 @@ export type MemberGetAnswer = {
   weight: Integer;
   classes: Array<string>;
   roles: Array<string>;
-  status: 'active' | 'applicant' | 'suspended' | 'retired' | 'historic' | 'revoked';
+  status:
+    | 'active'
+    | 'applicant'
+    | 'suspended'
+    | 'retired'
+    | 'historic'
+    | 'revoked'
+    | 'trustee';
   index: Integer;
   /** When the member was admitted */
   time: Time;
@@ -669,6 +679,8 @@ export type MemberGetAnswer = {
   keys: Array<MemberKey>;
   /** The spare keys in force */
   spares: Array<SpareKey>;
+  /** Of a trustee: it is named, or a poll still needs it */
+  in_service?: boolean;
   /** Under a constitution: the groups that the member holds now */
   groups?: Array<string>;
   /** Under a constitution: what the member may do by hand */
@@ -1101,6 +1113,16 @@ export type TodoAnswer = {
   next?: string;
   /** True if the order is `recent` */
   recent?: boolean;
+};
+
+export type TrusteeListAnswer = {
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** How many of the named trustees can open a poll; 0: none are named */
+  need: Integer;
+  trustees: Array<Trustee>;
+  /** Ask again with the last id as `after` */
+  more: boolean;
 };
 
 export type TextWithholdingsAnswer = {
@@ -1926,6 +1948,8 @@ export type ClusterSetBody = {
   ballot_checks?: 'every_node' | 'receiver';
   /** A second officer must confirm each join */
   confirm_joins?: boolean;
+  /** The trustees of later sealed and secret polls */
+  trustees?: Array<string>;
 };
 
 /** Set aside what the nodes cannot apply */
@@ -2873,6 +2897,14 @@ export type TaskAddBody = {
   note?: string;
 };
 
+/** Add a trustee that you run */
+export type TrusteeAddBody = {
+  /** The trustee's id, such as trustee-1 or tr1 */
+  id: string;
+  /** The trustee's public key (Ed25519) */
+  key: Bytes;
+};
+
 /** Move a proposal to a step of its track */
 export type ProposalMoveBody = {
   /** The proposal */
@@ -3304,6 +3336,8 @@ export type ClusterSetQuoted = {
   ballot_checks?: 'every_node' | 'receiver';
   /** A second officer must confirm each join */
   confirm_joins?: boolean;
+  /** The trustees of later sealed and secret polls */
+  trustees?: Array<string>;
 };
 
 export type CommentHideQuoted = {
@@ -4537,6 +4571,34 @@ export type TaskChangedEvent = {
   status: 'open' | 'doing' | 'done' | 'dropped';
 };
 
+/** a member has added a trustee */
+export type TrusteeAddedEvent = {
+  type: 'trustee.added';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The trustee */
+  trustee: string;
+  /** The member who runs it */
+  operator: string;
+};
+
+/** other trustees are named for later polls */
+export type TrusteesChangedEvent = {
+  type: 'trustees.changed';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** How many are named; 0: none */
+  count: Integer;
+};
+
 /** withheld texts are shown again */
 export type TextRestoredEvent = {
   type: 'text.restored';
@@ -4742,6 +4804,8 @@ export type Event =
   | RecoveryChangedEvent
   | TaskAddedEvent
   | TaskChangedEvent
+  | TrusteeAddedEvent
+  | TrusteesChangedEvent
   | TextRestoredEvent
   | TextWithheldEvent
   | ProposalLateEvent
@@ -4869,7 +4933,14 @@ export type Member = {
   weight: Integer;
   classes: Array<string>;
   roles: Array<string>;
-  status: 'active' | 'applicant' | 'suspended' | 'retired' | 'historic' | 'revoked';
+  status:
+    | 'active'
+    | 'applicant'
+    | 'suspended'
+    | 'retired'
+    | 'historic'
+    | 'revoked'
+    | 'trustee';
   index: Integer;
   /** When the member was admitted */
   time: Time;
@@ -6047,6 +6118,17 @@ export type TodoItem = {
   due: Time;
   /** With the parameter `words` */
   words?: TodoWords;
+};
+
+export type Trustee = {
+  id: string;
+  key: Hex;
+  /** The member who added it */
+  operator: string;
+  /** It is a trustee of later polls */
+  named: boolean;
+  /** It is named, or a poll still needs it */
+  in_service: boolean;
 };
 
 export type Withholding = {

@@ -14,11 +14,13 @@ struct dated_key {
     size_t place;   /* position in the order in which the member got the keys */
 };
 
-static role_set role_of(const char *status)
+static role_set role_of(struct answer member)
 {
+    const char *status = answer_text(member, "status");
     return strcmp(status, "active") == 0      ? ROLE_SET(ROLE_MEMBER)
            : strcmp(status, "applicant") == 0 ? ROLE_SET(ROLE_APPLICANT)
            : strcmp(status, "retired") == 0   ? ROLE_SET(ROLE_RETIRED)
+           : answer_has(member, "in_service") ? ROLES_TRUSTEES
                                               : ROLE_SET(ROLE_NOBODY);
 }
 
@@ -37,8 +39,7 @@ void signer_read_keys(struct answer member, struct signer_keys *keys)
         }
         dated[at] = (struct dated_key){.until = until, .place = i};
     }
-    *keys = (struct signer_keys){.exists = member.json != NULL,
-                                 .roles = role_of(answer_text(member, "status"))};
+    *keys = (struct signer_keys){.exists = member.json != NULL, .roles = role_of(member)};
     for (size_t i = 0; i < count; i++) {
         struct answer item = answer_item(items, dated[i].place);
         if (convert_hex_parse(answer_text(item, "key"), keys->items[keys->count],

@@ -1,0 +1,351 @@
+/* The records of trustees, the command trustee.add and the query trustee.list. See trustee.h. */
+#include "governance/member/trustee.h"
+
+#include "common/codec/object.h"
+#include "common/schema/trustee.h"
+#include "governance/member/member_key.h"
+#include "governance/member/query_member.h"
+#include "governance/state/body.h"
+#include "governance/state/events.h"
+#include "governance/state/share.h"
+
+#define TRUSTEE_VERSION 1u
+
+#define TRUSTEE_RECORD(FIELD)   \
+    FIELD(U32, operator_member) \
+    FIELD(U32, polls)           \
+    FIELD(U8, named)
+RECORD_FUNCTIONS(trustee, TRUSTEE_RECORD)
+
+/* The record TRUSTEES. */
+struct roster {
+    uint32_t added;
+    struct trustee_list named;
+};
+
+/* --- Records --- */
+
+enum conclave_code trustee_load(struct kv_transaction *transaction, uint32_t member,
+                                struct trustee *trustee)
+{
+    struct key key;
+    struct slice value;
+    *trustee = (struct trustee){0};
+    key_of_u32(&key, KEY_TRUSTEE, member);
+    enum conclave_code code = store_get_known(transaction, &key, &value);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    struct decoder decoder = decoder_of(value);
+    uint8_t version = decode_u8(&decoder);
+    trustee_decode(&decoder, trustee);
+    return decoder_done(&decoder) && version == TRUSTEE_VERSION ? CONCLAVE_OK : CONCLAVE_CORRUPT;
+}
+
+static enum conclave_code trustee_save(struct machine_context *context, uint32_t member,
+                                       const struct trustee *trustee)
+{
+    struct key key;
+    struct buffer *record = record_begin(context, TRUSTEE_VERSION);
+    trustee_encode(record, trustee);
+    key_of_u32(&key, KEY_TRUSTEE, member);
+    return store_put(context->transaction, &key, record);
+}
+
+static enum conclave_code roster_load(struct kv_transaction *transaction, struct roster *roster)
+{
+    struct key key;
+    struct slice value;
+    *roster = (struct roster){0};
+    key_begin(&key, KEY_TRUSTEES);
+    enum conclave_code code = store_get(transaction, &key, &value);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    struct decoder decoder = decoder_of(value);
+    uint8_t version = decode_u8(&decoder);
+    roster->added = decode_u32(&decoder);
+    uint8_t count = decode_u8(&decoder);
+    while (roster->named.count < count && roster->named.count < LIMIT_TRUSTEES) {
+        roster->named.members[roster->named.count++] = decode_u32(&decoder);
+    }
+    return decoder_done(&decoder) && version == TRUSTEE_VERSION && count <= LIMIT_TRUSTEES
+               ? CONCLAVE_OK
+               : CONCLAVE_CORRUPT;
+}
+
+static enum conclave_code roster_save(struct machine_context *context, const struct roster *roster)
+{
+    struct key key;
+    struct buffer *record = record_begin(context, TRUSTEE_VERSION);
+    encode_u32(record, roster->added);
+    encode_u8(record, (uint8_t)roster->named.count);
+    for (uint32_t i = 0; i < roster->named.count; i++) {
+        encode_u32(record, roster->named.members[i]);
+    }
+    key_begin(&key, KEY_TRUSTEES);
+    return store_put(context->transaction, &key, record);
+}
+
+enum conclave_code trustees_named(struct kv_transaction *transaction, struct trustee_list *list)
+{
+    struct roster roster;
+    enum conclave_code code = roster_load(transaction, &roster);
+    *list = roster.named;
+    return code;
+}
+
+enum conclave_code trustees_added(struct kv_transaction *transaction, uint32_t *count)
+{
+    struct roster roster;
+    enum conclave_code code = roster_load(transaction, &roster);
+    *count = roster.added;
+    return code;
+}
+
+/* --- Service --- */
+
+enum change {
+    CHANGE_NAME,
+    CHANGE_UNNAME,
+    CHANGE_HOLD,
+    CHANGE_RELEASE
+};
+
+static enum conclave_code change_each(struct machine_context *context,
+                                      const struct trustee_list *list, enum change change)
+{
+    enum conclave_code code = CONCLAVE_OK;
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < list->count; i++) {
+        struct trustee trustee;
+        code = trustee_load(context->transaction, list->members[i], &trustee);
+        if (code != CONCLAVE_OK || (change == CHANGE_RELEASE && trustee.polls == 0)) {
+            return code == CONCLAVE_OK ? CONCLAVE_CORRUPT : code;
+        }
+        if (change == CHANGE_NAME || change == CHANGE_UNNAME) {
+            trustee.named = change == CHANGE_NAME ? 1 : 0;
+        } else {
+            trustee.polls = change == CHANGE_HOLD ? trustee.polls + 1 : trustee.polls - 1;
+        }
+        code = trustee_save(context, list->members[i], &trustee);
+    }
+    return code;
+}
+
+enum conclave_code trustees_hold(struct machine_context *context, const struct trustee_list *list)
+{
+    return change_each(context, list, CHANGE_HOLD);
+}
+
+enum conclave_code trustees_release(struct machine_context *context,
+                                    const struct trustee_list *list)
+{
+    return change_each(context, list, CHANGE_RELEASE);
+}
+
+/* --- The list --- */
+
+static enum conclave_code find_trustee(struct machine_context *context, const msgpack_object *item,
+                                       struct member *member)
+{
+    struct slice id;
+    uint32_t number;
+    bool key_ended;
+    if (codec_get_string(item, &id) != CONCLAVE_OK) {
+        return refuse(context, REFUSAL_FIELD_NOT_TEXTS, .field = slice_of_text("trustees"));
+    }
+    enum conclave_code code = member_find(context->transaction, id, &number, &key_ended);
+    code = code == CONCLAVE_OK ? member_load(context->transaction, number, member) : code;
+    return code == CONCLAVE_NOT_FOUND || (code == CONCLAVE_OK && member->status != MEMBER_TRUSTEE)
+               ? refuse(context, REFUSAL_TRUSTEE_UNKNOWN, .member = id)
+               : code;
+}
+
+enum conclave_code trustees_parse(struct machine_context *context, const msgpack_object *ids,
+                                  struct trustee_list *list)
+{
+    ASSERT(ids->type == MSGPACK_OBJECT_ARRAY);
+    uint8_t keys[LIMIT_TRUSTEES][MEMBER_KEY_BYTES];
+    uint32_t count = ids->via.array.size;
+    *list = (struct trustee_list){0};
+    if (count != 0 && (count < LIMIT_TRUSTEES_LEAST || count > LIMIT_TRUSTEES)) {
+        return refuse(context, REFUSAL_TRUSTEES_COUNT, .got = count, .least = LIMIT_TRUSTEES_LEAST,
+                      .limit = LIMIT_TRUSTEES);
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        struct member member = {0};
+        enum conclave_code code = find_trustee(context, &ids->via.array.ptr[i], &member);
+        if (code != CONCLAVE_OK) {
+            return code;
+        }
+        memcpy(keys[i], member.public_key, MEMBER_KEY_BYTES);
+        for (uint32_t j = 0; j < i; j++) {
+            if (memcmp(keys[j], keys[i], MEMBER_KEY_BYTES) == 0) {
+                return refuse(context, REFUSAL_TRUSTEE_TWICE, .member = member.id);
+            }
+        }
+        list->members[list->count++] = member.number;
+    }
+    return CONCLAVE_OK;
+}
+
+enum conclave_code trustees_name(struct machine_context *context, const struct trustee_list *list)
+{
+    const struct trustees_changed_event event = {.count = list->count};
+    struct roster roster;
+    enum conclave_code code = roster_load(context->transaction, &roster);
+    if (code != CONCLAVE_OK ||
+        (roster.named.count == list->count &&
+         memcmp(roster.named.members, list->members, list->count * sizeof list->members[0]) == 0)) {
+        return code;
+    }
+    code = change_each(context, &roster.named, CHANGE_UNNAME);
+    code = code == CONCLAVE_OK ? change_each(context, list, CHANGE_NAME) : code;
+    roster.named = *list;
+    code = code == CONCLAVE_OK ? roster_save(context, &roster) : code;
+    return code == CONCLAVE_OK ? event_emit(context, "trustees.changed", &event) : code;
+}
+
+/* --- trustee.add --- */
+
+/* Returns whether the id begins with "trustee", or is "tr" and a number. */
+static bool has_trustee_form(struct slice id)
+{
+    const struct slice word = slice_of_text("trustee");
+    if (id.size >= word.size && memcmp(id.data, word.data, word.size) == 0) {
+        return true;
+    }
+    bool is_short = id.size > 2 && memcmp(id.data, word.data, 2) == 0;
+    for (size_t i = 2; is_short && i < id.size; i++) {
+        is_short = id.data[i] >= '0' && id.data[i] <= '9';
+    }
+    return is_short;
+}
+
+static enum conclave_code check_new(struct machine_context *context, const struct command *command,
+                                    const struct member *member, const struct key *share)
+{
+    bool full;
+    if (!has_trustee_form(member->id)) {
+        return refuse(context, REFUSAL_TRUSTEE_ID_FORM, .member = member->id);
+    }
+    enum conclave_code code = member_check_free(context, member);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    code = share_is_full(context->transaction, share, LIMIT_TRUSTEES_ADDED, &full);
+    return code == CONCLAVE_OK && full
+               ? refuse(context, REFUSAL_TRUSTEES_ADDED, .member = command->envelope->author,
+                        .limit = LIMIT_TRUSTEES_ADDED)
+               : code;
+}
+
+enum conclave_code trustee_apply_add(struct machine_context *context, const struct command *command)
+{
+    struct trustee_add_body body;
+    enum conclave_code code = body_decode(context, command, &body);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    const struct trustee trustee = {.operator_member = command->author};
+    const struct trustee_added_event event = {body.id, command->envelope->author};
+    struct member member = {.id = body.id,
+                            .name = body.id,
+                            .kind = MEMBER_SERVICE,
+                            .status = MEMBER_TRUSTEE,
+                            .weight = 1};
+    struct roster roster = {0};
+    struct key share;
+    memcpy(member.public_key, body.key.data, MEMBER_KEY_BYTES);
+    share_key(&share, SHARE_TRUSTEES, command->author);
+    code = check_new(context, command, &member, &share);
+    code = code == CONCLAVE_OK ? member_insert(context, &member) : code;
+    code = code == CONCLAVE_OK ? share_add(context, &share) : code;
+    code = code == CONCLAVE_OK ? trustee_save(context, member.number, &trustee) : code;
+    code = code == CONCLAVE_OK ? roster_load(context->transaction, &roster) : code;
+    roster.added++;
+    code = code == CONCLAVE_OK ? roster_save(context, &roster) : code;
+    return code == CONCLAVE_OK ? event_emit(context, "trustee.added", &event) : code;
+}
+
+/* --- trustee.list --- */
+
+/* Adds the trustee to the page, if the list names it or not as `named` says. */
+static enum conclave_code add_item(const struct query *query, uint32_t number, bool named,
+                                   struct page *page)
+{
+    struct trustee trustee;
+    struct member member;
+    struct member runs_it;
+    enum conclave_code code = trustee_load(query->transaction, number, &trustee);
+    if (code != CONCLAVE_OK || (trustee.named != 0) != named || page_full(page)) {
+        return code;
+    }
+    code = member_load(query->transaction, number, &member);
+    if (code == CONCLAVE_OK) {
+        code = member_load(query->transaction, trustee.operator_member, &runs_it);
+    }
+    if (code == CONCLAVE_OK) {
+        codec_write_map(&page->item, 5);
+        pair_string(&page->item, "id", member.id);
+        pair_bytes(&page->item, "key", slice_of(member.public_key, MEMBER_KEY_BYTES));
+        pair_string(&page->item, "operator", runs_it.id);
+        pair_bool(&page->item, "named", named);
+        pair_bool(&page->item, "in_service", trustee_in_service(&trustee));
+        (void)page_claim_item(page); /* sets `more` if the item does not fit */
+    }
+    return code;
+}
+
+static enum conclave_code add_unnamed(const struct query *query, uint32_t after, struct page *page)
+{
+    struct key key;
+    struct scan scan;
+    struct slice rest;
+    enum conclave_code code = CONCLAVE_OK;
+    key_begin(&key, KEY_TRUSTEE);
+    scan_begin(&scan, &key);
+    key_u32(&key, after);
+    scan_after(&scan, &key);
+    while (code == CONCLAVE_OK && !page->more &&
+           (code = scan_next(query->transaction, &scan, &rest, NULL)) == CONCLAVE_OK) {
+        code = rest.size == sizeof(uint32_t) ? add_item(query, load_be32(rest.data), false, page)
+                                             : CONCLAVE_CORRUPT;
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+enum conclave_code query_trustee_list(const struct query *query)
+{
+    struct trustee_list_params params;
+    struct trustee_list named = {0};
+    uint32_t after = 0;
+    enum conclave_code code = query_decode(query, &params);
+    if (code == CONCLAVE_OK && params.after.size > 0) {
+        code = query_member_number(query, params.after, &after);
+    }
+    code = code == CONCLAVE_OK ? trustees_named(query->transaction, &named) : code;
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    struct page page;
+    page_open(&page, params.limit);
+    page.limit += after == 0 ? named.count : 0;
+    for (uint32_t i = 0; code == CONCLAVE_OK && after == 0 && i < named.count; i++) {
+        code = add_item(query, named.members[i], true, &page);
+    }
+    code = code == CONCLAVE_OK ? add_unnamed(query, after, &page) : code;
+    if (code == CONCLAVE_OK && page.items.status != CONCLAVE_OK) {
+        code = store_buffer_failure(&page.items);
+    }
+    if (code == CONCLAVE_OK) {
+        query_begin(query, 3);
+        pair_u64(query->answer, "need", trustees_need(named.count));
+        pair_bool(query->answer, "more", page.more);
+        codec_write_text(query->answer, "trustees");
+        codec_write_array(query->answer, page.count);
+        buffer_append(query->answer, page.items.data, page.items.size);
+    }
+    page_close(&page);
+    return code;
+}
