@@ -96,7 +96,9 @@
     /* New codes follow here, so that the numbers of the released ones stay the same. */        \
     X(HALTED, "halted", 5, "the node cannot apply an entry of the log")                         \
     X(SET_ASIDE, "set_aside", 6, "the nodes could not apply the command: it was set aside")     \
-    X(FORK, "fork", 1, "the cluster contradicts a checkpoint that it signed earlier")
+    X(FORK, "fork", 1, "the cluster contradicts a checkpoint that it signed earlier")           \
+    X(PREPARING, "preparing", 6, "the poll's trustees are still making its key")                \
+    X(TRUSTEES_CHANGED, "trustees_changed", 4, "the poll's trustees are not the known ones")
 
 enum conclave_code {
 #define X(name, wire, status, text) CONCLAVE_##name,

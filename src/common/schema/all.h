@@ -9,6 +9,7 @@
 #include "common/schema/delegation.h"
 #include "common/schema/event.h"
 #include "common/schema/group.h"
+#include "common/schema/hidden.h"
 #include "common/schema/invitation.h"
 #include "common/schema/meeting.h"
 #include "common/schema/member.h"
@@ -43,6 +44,7 @@
     OPEN_LINK_COMMANDS(C) \
     POLICY_COMMANDS(C) \
     POLL_COMMANDS(C) \
+    HIDDEN_COMMANDS(C) \
     PROPOSAL_COMMANDS(C) \
     RECOVERY_COMMANDS(C) \
     TASK_COMMANDS(C) \
@@ -66,6 +68,7 @@
     OPEN_LINK_QUERIES(Q) \
     POLICY_QUERIES(Q) \
     POLL_QUERIES(Q) \
+    HIDDEN_QUERIES(Q) \
     PROPOSAL_QUERIES(Q) \
     RECORD_QUERIES(Q) \
     RECOVERY_QUERIES(Q) \
@@ -98,6 +101,7 @@
     OPEN_LINK_EVENTS(E) \
     POLICY_EVENTS(E) \
     POLL_EVENTS(E) \
+    HIDDEN_EVENTS(E) \
     PROPOSAL_EVENTS(E) \
     RECOVERY_EVENTS(E) \
     TASK_EVENTS(E) \

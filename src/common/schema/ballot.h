@@ -6,16 +6,22 @@
 
 #define BALLOT_CAST(F) \
     F(poll, ID, REQUIRED, 0, 0, "The poll") \
-    F(answers, LIST, REQUIRED, 0, 0, "The answers") \
+    F(answers, LIST, OPTIONAL, 0, 0, "The answers; required unless the poll is hidden") \
     F(claimed_at, TIME, OPTIONAL, 0, UINT64_MAX, "The time of the vote on the voter's clock") \
     F(imported, MAP, OPTIONAL, 0, 0, "The file that it was imported from") \
-    F(by, MAP, OPTIONAL, 0, 0, "The model that cast it")
+    F(by, MAP, OPTIONAL, 0, 0, "The model that cast it") \
+    F(number, NUMBER, OPTIONAL, 1, LIMIT_HIDDEN_BALLOTS, \
+      "With `hidden`: above that of the member's last ballot in this round") \
+    F(key, BYTES, OPTIONAL, 32, 32, "With `hidden`: the key that it is encrypted for") \
+    F(hidden, BYTES, OPTIONAL, 1, LIMIT_BALLOT_BYTES, "The encrypted ballot (version 5)")
 
 #define BALLOT_COMMANDS(C) \
     C(ballot_cast, BALLOT_CAST, "ballot.cast", STATE_VERSION_2, VOTERS, \
       .summary = "Cast a ballot", \
       .details = "`imported.sha256` must be the hash of `bytes`. " \
-                 "[SEMANTICS](SEMANTICS.md#ballots) has the rules.", \
+                 "[SEMANTICS](SEMANTICS.md#ballots) has the rules. A ballot of a [sealed or " \
+                 "secret poll](HIDDEN.md) has `number`, `key` and `hidden`, and no `answers`, " \
+                 "`by` or `imported`.", \
       .example = "{'poll': 'lunch', 'answers': [{'q': 'pizza', 'a': 'yes', 'why': 'Because'}]}")
 
 #define BALLOT_GET(F) \

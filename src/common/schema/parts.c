@@ -195,6 +195,7 @@ static const struct schema_part parts[] = {
            MUST("sha256", BYTES, 32, 32)),
     MAP_OF("delegation", MAY("steps", NUMBER, 1, LIMIT_DELEGATION_STEPS),
            MAY("quorum", FLAG, 0, 0)),
+    MAP_OF("poll.open second", MUST("for_ms", NUMBER, 1, LIMIT_POLL_DURATION_MS)),
 
     /* proposal.submit and proposal.revise */
     ITEMS_OF("replaces", 0, LIMIT_REPLACES, MUST("proposal", ID, 0, 0)),

@@ -36,7 +36,13 @@
     F(imported, MAP, OPTIONAL, 0, 0, "The minutes that it was imported from") \
     F(category, TEXT, OPTIONAL, 1, LIMIT_LABEL_BYTES, "The category, for delegations") \
     F(delegation, MAP, OPTIONAL, 0, 0, "Allows delegations") \
-    F(description, PROSE, OPTIONAL, 0, LIMIT_DESCRIPTION_BYTES, "In Markdown (version 5)")
+    F(description, PROSE, OPTIONAL, 0, LIMIT_DESCRIPTION_BYTES, "In Markdown (version 5)") \
+    F(hidden, WORD, OPTIONAL, 0, 0, "sealed or secret") \
+    F(open_within_ms, NUMBER, OPTIONAL, LIMIT_OPEN_WITHIN_LEAST_MS, LIMIT_OPEN_WITHIN_MOST_MS, \
+      "How long a hidden poll waits for its trustees; default 7 days") \
+    F(least, NUMBER, OPTIONAL, LIMIT_SECRET_LEAST, LIMIT_HIDDEN_ROLL, \
+      "The fewest ballots that a secret poll counts; default 3") \
+    F(second, MAP, OPTIONAL, 0, 0, "Gives a sealed poll a second round")
 
 #define POLL_COMMANDS(C) \
     C(decision_state, DECISION_STATE, "decision.state", STATE_VERSION_5, CHAIRS, \
@@ -64,7 +70,8 @@
       .done = "withdrew {option} from {id}") \
     C(poll_open, POLL_OPEN, "poll.open", STATE_VERSION_2, CHAIRS, .summary = "Open a poll", \
       .details = "Either `closes_at` or `open_for_ms` is needed. Without `classes`, all active " \
-                 "members are on the [roll](SEMANTICS.md#the-roll).", \
+                 "members are on the [roll](SEMANTICS.md#the-roll). From version 5 on, a poll " \
+                 "can be [sealed or secret](HIDDEN.md).", \
       .example = "{'id': 'dinner', 'title': 'Dinner', 'open_for_ms': 1000, 'questions': [{'id': " \
                  "'soup', 'title': 'Soup?', 'policy': 'simple-majority'}]}")
 

@@ -12,7 +12,7 @@
     F(kind, WORD, REQUIRED, 0, 0, \
       "vote, quorum, question, answered, mention, concern, task, reassign, review, discuss, " \
       "revise, plan, report, repeat, stuck, apply, applicant, notices, join, recovery, recover, " \
-      "asks, moved, cancelled or meeting") \
+      "asks, moved, cancelled, meeting or reconsider") \
     F(id, TEXT, REQUIRED, 0, 0, \
       "What to act on: the poll, proposal, meeting or member, or the number of the comment, " \
       "task or latest notice") \
@@ -27,7 +27,8 @@
     Q(todo, TODO_LIST, "todo", .path = "todo", .summary = "Show what waits for a member", \
       .details = \
           "The soonest deadline comes first. `vote` is an open poll without the member's " \
-          "ballot. `quorum` is for chairs, or under a constitution for authors and managers: a " \
+          "ballot, and `reconsider` one whose second round lacks it. " \
+          "`quorum` is for chairs, or under a constitution for authors and managers: a " \
           "poll in the last quarter of its time in which " \
           "too few have answered a question. If there are too many items, the list keeps the " \
           "votes first, and then the soonest items from each member. Without `limit`, or with " \

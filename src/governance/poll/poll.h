@@ -9,6 +9,7 @@
 #define GOVERNANCE_POLL_H
 
 #include "governance/policy/policy.h"
+#include "governance/poll/poll_hidden.h"
 #include "governance/state/labels.h"
 #include "governance/tally/carry.h"
 #include "governance/tally/contest.h"
@@ -164,6 +165,8 @@ struct poll {
     struct poll_sums *sums;      /* one for each question with options */
     struct poll_carried carried; /* zeros while the poll is open */
 
+    struct poll_hidden hidden; /* all zeros unless the poll is sealed or secret */
+
     /* Only in memory, not stored. */
     uint32_t sums_capacity;
     uint64_t sums_dirty; /* bit i: sums[i] must be written */
@@ -181,6 +184,11 @@ struct poll {
 static inline bool poll_is_straw(const struct poll *poll)
 {
     return poll->constitution > 0 && poll->author.size > 0;
+}
+
+static inline bool poll_is_hidden(const struct poll *poll)
+{
+    return poll->hidden.hiding.mode != HIDING_NONE;
 }
 
 /* Returns the latest deadline that poll.extend can give the poll. */

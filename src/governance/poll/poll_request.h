@@ -19,9 +19,10 @@ struct poll_request {
     bool by_chair; /* requested by a chair: may use a poll slot that is reserved for chairs */
     /* Only under a constitution, where `classes` are groups (roll_voting.h): */
     enum poll_pool pool;
-    uint32_t recused;   /* number of a member who may not vote; 0: none */
-    uint64_t extend_ms; /* how much later a manager may set the deadline; 0: not at all */
-    uint32_t call;      /* 2 or more for a further call (call.h) */
+    uint32_t recused;     /* number of a member who may not vote; 0: none */
+    uint64_t extend_ms;   /* how much later a manager may set the deadline; 0: not at all */
+    uint32_t call;        /* 2 or more for a further call (call.h) */
+    struct hiding hiding; /* the policy can make it stricter */
 };
 
 /* Sets `waits` if the poll cannot open now, but can later without anybody's help: it has no free

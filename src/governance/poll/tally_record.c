@@ -79,7 +79,7 @@ void verdict_decode(struct decoder *decoder, struct tally_verdict *verdict)
     verdict->veto_rejects = (bits & VETO_REJECTS) != 0;
     verdict->veto_revises = (bits & VETO_REVISES) != 0;
     verdict->experts_met = (bits & EXPERTS_MET) != 0;
-    if (verdict->outcome < TALLY_PASSED || verdict->outcome > TALLY_TIED) {
+    if (verdict->outcome < TALLY_PASSED || verdict->outcome > TALLY_NOT_OPENED) {
         decoder->failed = true;
     }
 }

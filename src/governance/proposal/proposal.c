@@ -272,6 +272,7 @@ enum proposal_stage proposal_stage_after(enum tally_outcome outcome)
     case TALLY_NO_QUORUM:
     case TALLY_CANCELLED:
     case TALLY_TIED:
+    case TALLY_NOT_OPENED:
         return 0;
     }
     UNREACHABLE("outcome");

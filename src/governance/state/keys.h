@@ -57,6 +57,13 @@
  *   CONTEST         poll u32, question u8,      sums of the options (part 0:     poll_contest.c
  *                   part u8                     ballots, 1: carried votes)
  *   POLL_NOTE       poll u32, kind u8, item u32 a description, statement, etc.   poll_note.c
+ *   HIDDEN          poll id                     mode, trustees, phase, keys      poll_hidden.c
+ *   HIDDEN_BOX      poll u32, member u32        an encrypted ballot              box.c
+ *   HIDDEN_VOID     poll u32, member u32        why a sealed ballot was void     box.c
+ *   HIDDEN_LINES    poll u32                    its delegations at the close     closing_lines.c
+ *   HIDDEN_STEP     poll u32, number u32        a mix, part or result            counting_step.c
+ *   FIRST_BALLOT    poll u32, member u32        a BALLOT that has been revised   ballot.c
+ *   FIRST_COUNT     poll u32, question u8       the count of the first round     first_count.c
  *   DECISION        "poll/question"             the outcome; never changes       decision.c
  *   CARRIED         poll u32                    votes that delegates carried     poll_contest.c
  *   CARRIED_BY      poll u32, first member u32  members with their delegates     carried_by.c
@@ -204,6 +211,13 @@ enum key_space {
     KEY_CONTEST = 0x4f,
     KEY_POLL_NOTE = 0xd0,
     KEY_LOGO = 0xd1,
+    KEY_HIDDEN = 0xe0,
+    KEY_HIDDEN_BOX = 0xe1,
+    KEY_HIDDEN_VOID = 0xe2,
+    KEY_HIDDEN_LINES = 0xe3,
+    KEY_HIDDEN_STEP = 0xe4,
+    KEY_FIRST_BALLOT = 0xe5,
+    KEY_FIRST_COUNT = 0xe6,
     KEY_CARRIED = 0x70,
     KEY_CARRIED_BY = 0x71,
     KEY_DELEGATION = 0x72,

@@ -263,7 +263,7 @@ static void add_all(struct text *text, const struct contest_result *result,
     ASSERT(result != NULL && contest != NULL && sums != NULL && ids != NULL);
     char gate[TALLY_TEXT_BYTES];
     enum tally_outcome outcome = result->verdict.outcome;
-    if (outcome == TALLY_NO_QUORUM || outcome == TALLY_CANCELLED) {
+    if (outcome == TALLY_NO_QUORUM || outcome == TALLY_CANCELLED || outcome == TALLY_NOT_OPENED) {
         tally_explain(&result->verdict, contest->rule, gate);
         add(text, "%s", gate);
         return;

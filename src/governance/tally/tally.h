@@ -160,14 +160,16 @@ enum tally_outcome {
     TALLY_TO_REVISION,
     TALLY_EXPERTS_MISSING,
     TALLY_CANCELLED,
-    TALLY_TIED /* seats depend on a tie that no declared rule resolves */
+    TALLY_TIED,      /* seats depend on a tie that no declared rule resolves */
+    TALLY_NOT_OPENED /* the trustees of a hidden poll did not make its key, or open it, in time */
 };
 
 /* Returns whether the outcome decides the question. Otherwise the next vote on it starts from
  * scratch. */
 static inline bool tally_decides(enum tally_outcome outcome)
 {
-    return outcome != TALLY_NO_QUORUM && outcome != TALLY_CANCELLED && outcome != TALLY_TIED;
+    return outcome != TALLY_NO_QUORUM && outcome != TALLY_CANCELLED && outcome != TALLY_TIED &&
+           outcome != TALLY_NOT_OPENED;
 }
 
 /* The outcome and all figures behind it. All checks are evaluated, even if an earlier one has
@@ -256,7 +258,7 @@ uint64_t tally_quorum_missing(const struct tally_verdict *verdict, const struct 
 bool tally_rule_valid(const struct tally_rule *rule, const char **why);
 
 /* Returns "passed", "failed", "no_quorum", "rejected_by_veto", "to_revision", "experts_missing",
- * "cancelled" or "tied". */
+ * "cancelled", "tied" or "not_opened". */
 const char *tally_outcome_name(enum tally_outcome outcome);
 
 /* The arithmetic that decided, for people. NUL-terminated. By outcome:
@@ -269,6 +271,7 @@ const char *tally_outcome_name(enum tally_outcome outcome);
  *   to_revision       "veto 5/10 >= 50/100 of class: yes"
  *   experts_missing   "experts: 1 of 2 approvals, 0 objections of at most 0: no"
  *   cancelled         "cancelled"
+ *   not_opened        "the trustees did not open the ballots"
  */
 #define TALLY_TEXT_BYTES 160u
 void tally_explain(const struct tally_verdict *verdict, const struct tally_rule *rule,

@@ -23,6 +23,8 @@ const char *tally_outcome_name(enum tally_outcome outcome)
         return "cancelled";
     case TALLY_TIED:
         return "tied";
+    case TALLY_NOT_OPENED:
+        return "not_opened";
     default:
         UNREACHABLE("outcome");
     }
@@ -84,6 +86,9 @@ void tally_explain(const struct tally_verdict *verdict, const struct tally_rule 
                         " objections of at most %" PRIu32 ": no",
                         verdict->approvals, rule->expert_approvals, verdict->objections,
                         rule->expert_objections);
+        break;
+    case TALLY_NOT_OPENED:
+        size = snprintf(text, TALLY_TEXT_BYTES, "the trustees did not open the ballots");
         break;
     case TALLY_TIED: /* only questions with several options, see contest_explain */
     case TALLY_CANCELLED:

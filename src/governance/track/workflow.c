@@ -109,7 +109,7 @@ static enum conclave_code cancelled(struct workflow *workflow)
 static bool earns_call(const struct workflow *workflow, enum tally_outcome outcome)
 {
     return workflow->version.track.amends && workflow->run.state == RUN_ACTIVE &&
-           outcome != TALLY_PASSED && outcome != TALLY_CANCELLED &&
+           outcome != TALLY_PASSED && outcome != TALLY_CANCELLED && outcome != TALLY_NOT_OPENED &&
            poll_absence(workflow->context->poll) != ABSENCE_NONE;
 }
 
@@ -156,6 +156,7 @@ enum conclave_code workflow_decided(struct machine_context *context, uint32_t pr
     case TALLY_PASSED:
         return workflow_with_run(context, proposal, passed);
     case TALLY_NO_QUORUM:
+    case TALLY_NOT_OPENED:
         return workflow_with_run(context, proposal, without_quorum);
     case TALLY_CANCELLED:
         return workflow_with_run(context, proposal, cancelled);

@@ -8,7 +8,7 @@
 
 const struct shape shapes_of_ballots[] = {
     BODY("ballot.cast",
-        F("answers", LIST(NAMED("answer")), ""),
+        MAY("answers", LIST(NAMED("answer")), ""),
         MAY("imported", OBJECT(F("file", TEXT, ""), F("sha256", BYTES(32), ""),
                                F("bytes", ANY_BYTES, ""), MAY("timestamp", TEXT, "")), ""),
         MAY("by", OBJECT(F("model", TEXT, ""), MAY("version", TEXT, ""), F("prompt", BYTES(32), ""),
@@ -29,7 +29,7 @@ const struct shape shapes_of_ballots[] = {
                OR(BY_KEY(NUMBER)))),
     RESULT("ballot.cast",
         F("ballot", NUMBER, "Counts the member's ballots in the poll"),
-        F("answered", NUMBER, "Answered questions")),
+        F("answered", NUMBER, "Answered questions; 0 for a hidden ballot")),
 
     ANSWER("ballot.get", APPLIED_INDEX, ALL_OF("ballot")),
     ANSWER("ballot.list", PAGE(NAMED("ballot"))),
@@ -47,7 +47,14 @@ const struct shape shapes_of_ballots[] = {
           ""),
         F("by", NULLABLE(OBJECT(F("model", TEXT, ""), F("version", NULLABLE(TEXT), ""),
                                 F("prompt", BYTES(32), ""), F("question", BYTES(32), ""))), ""),
-        F("answers", LIST(NAMED("cast_answer")), "")),
+        F("answers", LIST(NAMED("cast_answer")), ""),
+        MAY("hidden", FLAG, "In a sealed or secret poll: `answers` is empty, because it is hidden"),
+        MAY("next_number", NUMBER, "In such a poll: the `number` for the member's next ballot"),
+        MAY("revision", OBJECT(F("index", NUMBER, ""), F("position", NUMBER, "")),
+            "A ballot of the second round that is still sealed"),
+        MAY("void_revision", TEXT, "The refusal that made the ballot of the second round void"),
+        MAY("first", LIST(NAMED("cast_answer")), "After a second round: the first answers"),
+        MAY("changed", FLAG, "After a second round: an answer differs from the first one")),
     SHAPE("cast_answer", "",
         F("q", ID, ""),
         F("a", NULLABLE(NAMED("choice")), ""),

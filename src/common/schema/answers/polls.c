@@ -9,7 +9,8 @@ const struct shape shapes_of_polls[] = {
         F("questions", LIST(NAMED("question")), ""),
         MAY("imported", IMPORTED, ""),
         MAY("delegation", OBJECT(MAY("steps", NUMBER, ""), MAY("quorum", FLAG, "")),
-            "As [delegation_rule](#delegation_rule-shape)")),
+            "As [delegation_rule](#delegation_rule-shape)"),
+        MAY("second", OBJECT(F("for_ms", NUMBER, "How long the second round is open")), "")),
     SHAPE("question",
         "A poll has at most 512 options, and asks about at most 64 proposals. A proposal can be "
         "in one open poll at a time. Its stage must be `submitted` or `revision`, or the "
@@ -33,7 +34,7 @@ const struct shape shapes_of_polls[] = {
     RESULT("poll.open",
         F("roll", NUMBER, "Its number of voters"),
         F("weight", NUMBER, ""), F("closes_at", TIME, "")),
-    RESULT("poll.close", F("decisions", NAMED("decisions"), "")),
+    RESULT("poll.close", F("decisions", NAMED("decisions"), "Empty until a hidden poll is opened")),
     ALIAS("decisions", "", LIST(TUPLE(ITEM("question", ID), ITEM("outcome", NAMED("outcome"))))),
 
     ANSWER("poll.get", ALL_OF("poll")),
@@ -76,6 +77,7 @@ const struct shape shapes_of_polls[] = {
         F("category", NULLABLE(TEXT), ""),
         ALL_OF("binding"),
         F("asked", NULLABLE(BYTES(32)), ""),
+        MAY("hidden", NAMED("hidden"), "Only for a sealed or secret poll"),
         WORDS("poll_words")),
     SHAPE("binding", "Only for polls that opened under a constitution.",
         MAY("constitution", NUMBER, "Its version when the poll opened"),
@@ -105,6 +107,7 @@ const struct shape shapes_of_polls[] = {
         F("classes", LIST(TEXT), ""),
         F("elector", FLAG, ""),
         F("domains", LIST(TEXT), "As an expert"),
+        MAY("vetoes", LIST(TEXT), "In a sealed poll: the voter's classes that have a veto"),
         F("voted", FLAG, ""),
         F("carried_by", NULLABLE(ID), ""),
         F("not_carried", NULLABLE(WORD("no_ballot, not_on_roll, circle, too_far or revoked")), "")),
@@ -143,6 +146,7 @@ const struct shape shapes_of_polls[] = {
             F("index", NUMBER, ""))),
           "While the poll was open; at most 1,000 joins and new links, and 100 others"),
         MAY("statement", NAMED("statement"), "The latest one"),
+        MAY("hidden", NAMED("hidden_decision"), "Only for a sealed or secret poll"),
         WORDS("decision_words")),
     SHAPE("statement", "What a member says that an outcome means. It binds nobody.",
         F("by", ID, ""),

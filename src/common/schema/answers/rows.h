@@ -14,7 +14,7 @@ extern const struct shape shapes_of_ballots[], shapes_of_cluster[], shapes_of_co
     shapes_of_effects[], shapes_of_groups[], shapes_of_gateway[], shapes_of_log[],
     shapes_of_members[], shapes_of_policies[], shapes_of_polls[], shapes_of_proposals[],
     shapes_of_recoveries[], shapes_of_reports[], shapes_of_sessions[], shapes_of_tallies[],
-    shapes_of_teamwork[];
+    shapes_of_teamwork[], shapes_of_hidden[];
 
 /* clang-format off */
 

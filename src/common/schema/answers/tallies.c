@@ -48,8 +48,9 @@ const struct shape shapes_of_tallies[] = {
         F("scored", NAMED("votes"), ""),
         F("score_sum", NUMBER, "")),
     ALIAS("votes", "", TUPLE(ITEM("heads", NUMBER), ITEM("weight", NUMBER))),
-    ALIAS("outcome", "", WORD("passed, failed, no_quorum, rejected_by_veto, to_revision, "
-                              "experts_missing, cancelled or tied")),
+    ALIAS("outcome", "No decision is `hidden`: that is the verdict while the ballots are.",
+        WORD("passed, failed, no_quorum, rejected_by_veto, to_revision, experts_missing, "
+             "cancelled, tied, not_opened or hidden")),
     SHAPE("verdict", "",
         F("outcome", NAMED("outcome"), ""),
         F("text", TEXT, ""),
