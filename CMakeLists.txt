@@ -27,7 +27,8 @@ conclave_layer(common/codec DEPENDS conclave_base PkgConfig::MSGPACK)
 conclave_layer(common/ballot DEPENDS conclave_codec conclave_base)
 conclave_layer(common/tls DEPENDS conclave_base PkgConfig::SSL)
 conclave_layer(common/auth DEPENDS conclave_codec conclave_base PkgConfig::SODIUM)
-conclave_layer(client/library DEPENDS conclave_tls conclave_codec conclave_auth conclave_base)
+conclave_layer(common/hidden DEPENDS conclave_codec conclave_base PkgConfig::SODIUM)
+conclave_layer(client/library DEPENDS conclave_hidden conclave_tls conclave_codec conclave_auth conclave_base)
 include(Library) # libconclave.a, conclave::conclave
 if(NOT CONCLAVE_PROGRAMS)
     if(PROJECT_IS_TOP_LEVEL)
@@ -48,7 +49,7 @@ target_link_libraries(conclave_tally_wide PUBLIC conclave_tally)
 conclave_layer(common/schema DEPENDS conclave_auth conclave_codec conclave_base)
 conclave_layer(governance EXCEPT tally
     DEPENDS conclave_schema conclave_kv conclave_tally conclave_auth conclave_codec conclave_base
-            conclave_ballot PkgConfig::SODIUM PkgConfig::UTF8PROC)
+            conclave_ballot conclave_hidden PkgConfig::SODIUM PkgConfig::UTF8PROC)
 conclave_layer(proof/record DEPENDS conclave_kv conclave_codec conclave_base PkgConfig::SODIUM)
 conclave_layer(proof/audit
     DEPENDS conclave_governance conclave_record conclave_auth conclave_kv conclave_codec conclave_base

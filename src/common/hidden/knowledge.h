@@ -1,0 +1,36 @@
+/* The two zero-knowledge proofs from which Belenios builds signatures, ballots and decryptions.
+ *
+ * Both are non-interactive (Fiat-Shamir): the challenge is the hash of `prefix` and the
+ * commitments. A response is the nonce less the secret times the challenge.
+ */
+#ifndef HIDDEN_KNOWLEDGE_H
+#define HIDDEN_KNOWLEDGE_H
+
+#include "common/hidden/transcript.h"
+
+struct knowledge {
+    struct scalar challenge, response;
+};
+
+/* Schnorr's proof that the prover knows the logarithm of a point. The check accepts any bytes. */
+struct knowledge knowledge_prove(struct transcript prefix, struct scalar secret);
+bool knowledge_check(struct transcript prefix, struct point public_key, struct knowledge proof)
+    MUST_USE;
+
+/* What the prover knows of a ciphertext: beta = randomness Y + contents G. */
+struct knowledge_opening {
+    struct scalar randomness;
+    int32_t contents;
+};
+
+/* Proves that at least one of `count` ciphertexts under `key` contains 0, without showing which
+ * (Chaum and Pedersen; Cramer, Damgård and Schoenmakers). Writes one proof for each ciphertext. For
+ * the check, `key` and the ciphertexts must be in the group, and the proofs may be any bytes. */
+void knowledge_prove_zero(struct transcript prefix, struct point key,
+                          const struct knowledge_opening *openings, uint32_t count,
+                          struct knowledge *proofs);
+bool knowledge_check_zero(struct transcript prefix, struct point key,
+                          const struct ciphertext *ciphertexts, uint32_t count,
+                          const struct knowledge *proofs) MUST_USE;
+
+#endif
