@@ -24,7 +24,8 @@
     MAY("title", TEXT, 0, LIMIT_TITLE_BYTES), MAY("for", TEXT, 0, LIMIT_TITLE_BYTES), \
     MAY("quorum", LIST, 0, 0), MAY("rationale", MAP, 0, 0), \
     MAY_WORD("by", "optional or required"), \
-    MAY_WORD("revote", "final or allowed"), MAY("early_close", MAP, 0, 0)
+    MAY_WORD("revote", "final or allowed"), MAY("early_close", MAP, 0, 0), \
+    MAY_WORD("hidden", "sealed or secret")
 #define GATES MAY("veto", MAP, 0, 0), MAY("experts", MAP, 0, 0)
 #define BASE  MAY_WORD("base", "decisive, cast or eligible")
 #define TIE   MAY_WORD("tie", "said or listed")

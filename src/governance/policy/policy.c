@@ -43,6 +43,7 @@ struct policy_map {
     const msgpack_object *none;
     struct slice tie;
     struct slice by;
+    struct slice hidden; /* from STATE_VERSION_5 on */
 };
 
 /* Refuses a field that the method does not have. */
@@ -295,6 +296,32 @@ static enum conclave_code refuse_rule(struct machine_context *context,
                    : refuse(context, REFUSAL_POLICY_VETO_ORDER);
 }
 
+const char *policy_excluded(const struct policy *policy, enum hiding_mode mode)
+{
+    if (mode != HIDING_NONE && policy->early_close) {
+        return "early_close";
+    }
+    if (mode != HIDING_SECRET) {
+        return NULL;
+    }
+    return policy->rule.has_veto                     ? "veto"
+           : policy->rule.has_experts                ? "experts"
+           : policy->rationale == RATIONALE_REQUIRED ? "rationale"
+           : policy->by_required                     ? "by"
+                                                     : NULL;
+}
+
+enum conclave_code policy_read_hidden(struct machine_context *context, struct slice name,
+                                      enum hiding_mode *mode)
+{
+    *mode = slice_is_text(name, "sealed")   ? HIDING_SEALED
+            : slice_is_text(name, "secret") ? HIDING_SECRET
+                                            : HIDING_NONE;
+    return name.data != NULL && *mode == HIDING_NONE
+               ? refuse(context, REFUSAL_HIDDEN_MODE, .value = name)
+               : CONCLAVE_OK;
+}
+
 /* Checks fields that depend on each other. */
 static enum conclave_code check_whole(struct machine_context *context, const struct policy *policy)
 {
@@ -307,10 +334,15 @@ static enum conclave_code check_whole(struct machine_context *context, const str
     if (!tally_rule_valid(&policy->rule, &why)) {
         return refuse_rule(context, &policy->rule);
     }
-    return CONCLAVE_OK;
+    const char *excluded = policy_excluded(policy, policy->hidden);
+    return excluded != NULL
+               ? refuse(context, REFUSAL_POLICY_HIDDEN, .field = slice_of_text(excluded),
+                        .state = slice_of_text(hiding_name(policy->hidden)))
+               : CONCLAVE_OK;
 }
 
 #define FIELDS_SINCE_4 5u
+#define FIELDS_SINCE_5 1u
 
 enum conclave_code policy_parse(struct machine_context *context, const msgpack_object *map,
                                 struct policy *policy)
@@ -330,14 +362,17 @@ enum conclave_code policy_parse(struct machine_context *context, const msgpack_o
         POLICY_FIELD(policy_map, "rationale", CODEC_MAP, false, rationale),
         POLICY_FIELD(policy_map, "revote", CODEC_STRING, false, revote),
         POLICY_FIELD(policy_map, "early_close", CODEC_MAP, false, early_close),
-        /* The remaining fields exist from STATE_VERSION_4 on. FIELDS_SINCE_4 counts them. */
+        /* FIELDS_SINCE_4: */
         POLICY_FIELD(policy_map, "most", CODEC_U64, false, most),
         POLICY_FIELD(policy_map, "unranked", CODEC_STRING, false, unranked),
         POLICY_FIELD(policy_map, "none", CODEC_ANY, false, none),
         POLICY_FIELD(policy_map, "tie", CODEC_STRING, false, tie),
         POLICY_FIELD(policy_map, "by", CODEC_STRING, false, by),
+        /* FIELDS_SINCE_5: */
+        POLICY_FIELD(policy_map, "hidden", CODEC_STRING, false, hidden),
     };
-    size_t field_count = POLICY_COUNT_OF(fields) - (is_3 ? FIELDS_SINCE_4 : 0);
+    size_t field_count = POLICY_COUNT_OF(fields) - (is_3 ? FIELDS_SINCE_4 : 0) -
+                         (context->head.state_version < STATE_VERSION_5 ? FIELDS_SINCE_5 : 0);
     *policy = (struct policy){.rationale = RATIONALE_OPTIONAL,
                               .rationale_max = LIMIT_RATIONALE_BYTES,
                               .revote_allowed = true};
@@ -360,6 +395,9 @@ enum conclave_code policy_parse(struct machine_context *context, const msgpack_o
     }
     if (code == CONCLAVE_OK) {
         code = parse_conduct(context, &parts, policy);
+    }
+    if (code == CONCLAVE_OK) {
+        code = policy_read_hidden(context, parts.hidden, &policy->hidden);
     }
     if (code != CONCLAVE_OK) {
         return code;

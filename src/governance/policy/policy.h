@@ -7,6 +7,7 @@
 #ifndef GOVERNANCE_POLICY_H
 #define GOVERNANCE_POLICY_H
 
+#include "governance/policy/hiding.h"
 #include "governance/state/context.h"
 #include "governance/tally/tally.h"
 
@@ -31,9 +32,17 @@ struct policy {
     struct slice sections[LIMIT_SECTIONS];
     bool revote_allowed;
     bool early_close;
-    uint64_t min_open_ms; /* the poll stays open at least this long; only if `early_close` */
-    bool by_required;     /* an AI model's ballot must name the model, in the key "by" */
+    uint64_t min_open_ms;    /* the poll stays open at least this long; only if `early_close` */
+    bool by_required;        /* an AI model's ballot must name the model, in the key "by" */
+    enum hiding_mode hidden; /* from STATE_VERSION_5 on: its polls hide at least this much */
 };
+
+/* Returns the key of the policy that a poll in this mode cannot have, or NULL. */
+const char *policy_excluded(const struct policy *policy, enum hiding_mode mode);
+
+/* Reads "sealed" or "secret". `name` without data stands for HIDING_NONE. */
+enum conclave_code policy_read_hidden(struct machine_context *context, struct slice name,
+                                      enum hiding_mode *mode) MUST_USE;
 
 /* Reads and checks a policy map. Refuses it with BAD_REQUEST, BAD_VALUE or LIMIT_REACHED. */
 enum conclave_code policy_parse(struct machine_context *context, const msgpack_object *map,

@@ -123,6 +123,7 @@ void policy_write(struct buffer *buffer, const struct policy *policy)
     pairs += rule->quorum != TALLY_QUORUM_NONE ? 1 : 0;
     pairs += rule->has_veto ? 1 : 0;
     pairs += rule->has_experts ? 1 : 0;
+    pairs += policy->hidden != HIDING_NONE ? 1 : 0;
     pairs += policy->early_close ? 1 : 0;
     codec_write_map(buffer, pairs);
     codec_write_text(buffer, "title");
@@ -155,6 +156,9 @@ void policy_write(struct buffer *buffer, const struct policy *policy)
     if (policy->by_required) {
         write_name(buffer, "by", "required");
     }
+    if (policy->hidden != HIDING_NONE) {
+        write_name(buffer, "hidden", hiding_name(policy->hidden));
+    }
 }
 
 /* --- Records. The fields of an absent gate are stored as zeros. --- */
@@ -180,7 +184,7 @@ static struct tally_fraction decode_fraction(struct decoder *decoder)
 static bool is_extended(const struct policy *policy)
 {
     return policy->rule.method >= TALLY_APPROVAL || policy->rule.tie != TALLY_TIE_SAID ||
-           policy->by_required;
+           policy->by_required || policy->hidden != HIDING_NONE;
 }
 
 static void encode_extension(struct buffer *buffer, const struct policy *policy)
@@ -190,7 +194,7 @@ static void encode_extension(struct buffer *buffer, const struct policy *policy)
     encode_u8(buffer, (uint8_t)rule->unranked);
     encode_u8(buffer, rule->has_none ? 1 : 0);
     encode_u8(buffer, (uint8_t)rule->tie);
-    encode_u8(buffer, policy->by_required ? 1 : 0);
+    encode_u8(buffer, (uint8_t)((policy->by_required ? 1u : 0u) | (unsigned)policy->hidden << 1));
 }
 
 static void decode_extension(struct decoder *decoder, struct policy *policy)
@@ -200,7 +204,10 @@ static void decode_extension(struct decoder *decoder, struct policy *policy)
     rule->unranked = decode_u8(decoder);
     rule->has_none = decode_u8(decoder) != 0;
     rule->tie = decode_u8(decoder);
-    policy->by_required = decode_u8(decoder) != 0;
+    uint8_t flags = decode_u8(decoder); /* `by_required`, and above it `hidden` */
+    policy->by_required = (flags & 1u) != 0;
+    policy->hidden = flags >> 1;
+    decoder->failed |= policy->hidden > HIDING_SECRET;
 }
 
 static void encode_rule(struct buffer *buffer, const struct tally_rule *rule, bool extended)

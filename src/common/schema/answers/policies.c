@@ -57,7 +57,8 @@ const struct shape shapes_of_policies[] = {
         DEFAULTED("revote", WORD("allowed or final"), "Default `allowed`"),
         MAY("by", WORD("optional or required"), "Whether models' ballots need `by`; version 4"),
         MAY("early_close", OBJECT(F("min_open_ms", NUMBER, "")),
-            "Needs `final`. All questions of a poll must have it")),
+            "Needs `final`. All questions of a poll must have it"),
+        MAY("hidden", WORD("sealed or secret"), "Its polls [hide ballots](HIDDEN.md); version 5")),
     ALIAS("method", "", WORD("yesno, score, approval, ranked or stv")),
 
     BODY("track.put", F("track", NAMED("track_map"), "")),
