@@ -118,7 +118,9 @@ struct query;
     H("notice.list", query_notice_list)                 \
     H("policy.get", query_policy_get)                   \
     H("policy.list", query_policy_list)                 \
+    H("poll.ceremony", query_poll_ceremony)             \
     H("poll.get", query_poll_get)                       \
+    H("poll.key", query_poll_key)                       \
     H("poll.list", query_poll_list)                     \
     H("poll.roll", query_poll_roll)                     \
     H("poll.waiting", query_poll_waiting)               \

@@ -58,6 +58,7 @@
  *                   part u8                     ballots, 1: carried votes)
  *   POLL_NOTE       poll u32, kind u8, item u32 a description, statement, etc.   poll_note.c
  *   HIDDEN          poll id                     mode, trustees, phase, keys      poll_hidden.c
+ *   CEREMONY        poll u32, round u8, part u8 its attempt, terms or one seat   ceremony.c
  *   HIDDEN_BOX      poll u32, member u32        an encrypted ballot              box.c
  *   HIDDEN_VOID     poll u32, member u32        why a sealed ballot was void     box.c
  *   HIDDEN_LINES    poll u32                    its delegations at the close     closing_lines.c
@@ -216,6 +217,7 @@ enum key_space {
     KEY_HIDDEN_VOID = 0xe2,
     KEY_HIDDEN_LINES = 0xe3,
     KEY_HIDDEN_STEP = 0xe4,
+    KEY_CEREMONY = 0xe8,
     KEY_FIRST_BALLOT = 0xe5,
     KEY_FIRST_COUNT = 0xe6,
     KEY_CARRIED = 0x70,

@@ -19,7 +19,8 @@ enum timer_kind {
     TIMER_SWEEP,    /* proposals must be brought under a new constitution; `number` is 0 */
     TIMER_VOTES,    /* votes that wait may be able to open; `number` is 0 */
     TIMER_REVIEWS,  /* open reviews must be counted again; `number` is 0 */
-    TIMER_RECOVERY  /* the wait of the recovery of the member with this number */
+    TIMER_RECOVERY, /* the wait of the recovery of the member with this number */
+    TIMER_CEREMONY  /* a stage in the making of the key of the poll with this number */
 };
 
 /* The handlers, which the state machine calls when a timer is due:
@@ -38,7 +39,8 @@ enum timer_kind {
     H(TIMER_SWEEP, track_timer_sweep)     \
     H(TIMER_VOTES, track_timer_votes)     \
     H(TIMER_REVIEWS, track_timer_reviews) \
-    H(TIMER_RECOVERY, recovery_timer)
+    H(TIMER_RECOVERY, recovery_timer)     \
+    H(TIMER_CEREMONY, ceremony_timer)
 
 /* Sets a timer. It is due as soon as log time is past `due_ms`. As with the deadline of a poll, a
  * command at exactly `due_ms` is still in time. Each combination of time, kind and number is one

@@ -28,6 +28,7 @@
 #define UNNAMED_BYTES 160u
 #define NAME_BYTES    4u
 #define HOLDER_US     30u
+#define CEREMONY_US   2000u /* about 20 multiplications on the curve */
 
 enum work_kind work_kind(struct slice kind)
 {
@@ -35,21 +36,23 @@ enum work_kind work_kind(struct slice kind)
         const char *kind;
         enum work_kind work;
     } kinds[] = {
-        {"poll.open", WORK_OPENS},          {"poll.close", WORK_CLOSES},
-        {"poll.cancel", WORK_CLOSES},       {"member.update", WORK_MEMBER},
-        {"member.revoke", WORK_MEMBER},     {"proposal.submit", WORK_PROPOSES},
-        {"proposal.revise", WORK_PROPOSES}, {"proposal.review", WORK_MOVES},
-        {"proposal.move", WORK_MOVES},      {"task.update", WORK_MOVES},
-        {"comment.resolve", WORK_MOVES},    {"comment.hide", WORK_MOVES},
-        {"proposal.transfer", WORK_MOVES},  {"meeting.call", WORK_CALLS},
-        {"delegation.set", WORK_CALLS},     {"group.add", WORK_GROUP},
-        {"group.remove", WORK_GROUP},       {"constitution.apply", WORK_OPENS},
-        {"proposal.repeat", WORK_MOVES},    {"proposal.reject", WORK_CLOSES},
-        {"member.invite", WORK_GROUP},      {"member.join", WORK_ENTERS},
-        {"member.sign-in", WORK_ENTERS},    {"member.confirm", WORK_MEMBER},
-        {"member.dispute", WORK_MEMBER},    {"member.recover", WORK_ENTERS},
-        {"member.ask", WORK_ENTERS},        {"member.stop", WORK_CALLS},
-        {"link.close", WORK_CLOSES},
+        {"poll.open", WORK_OPENS},           {"poll.close", WORK_CLOSES},
+        {"poll.cancel", WORK_CLOSES},        {"member.update", WORK_MEMBER},
+        {"member.revoke", WORK_MEMBER},      {"proposal.submit", WORK_PROPOSES},
+        {"proposal.revise", WORK_PROPOSES},  {"proposal.review", WORK_MOVES},
+        {"proposal.move", WORK_MOVES},       {"task.update", WORK_MOVES},
+        {"comment.resolve", WORK_MOVES},     {"comment.hide", WORK_MOVES},
+        {"proposal.transfer", WORK_MOVES},   {"meeting.call", WORK_CALLS},
+        {"delegation.set", WORK_CALLS},      {"group.add", WORK_GROUP},
+        {"group.remove", WORK_GROUP},        {"constitution.apply", WORK_OPENS},
+        {"proposal.repeat", WORK_MOVES},     {"proposal.reject", WORK_CLOSES},
+        {"member.invite", WORK_GROUP},       {"member.join", WORK_ENTERS},
+        {"member.sign-in", WORK_ENTERS},     {"member.confirm", WORK_MEMBER},
+        {"member.dispute", WORK_MEMBER},     {"member.recover", WORK_ENTERS},
+        {"member.ask", WORK_ENTERS},         {"member.stop", WORK_CALLS},
+        {"link.close", WORK_CLOSES},         {"trustee.join", WORK_CEREMONY},
+        {"trustee.deal", WORK_CEREMONY},     {"trustee.confirm", WORK_CEREMONY},
+        {"trustee.complain", WORK_CEREMONY},
     };
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
         if (slice_is_text(kind, kinds[i].kind)) {
@@ -95,6 +98,8 @@ uint32_t work_us(enum work_kind kind, size_t bytes, const struct machine_times *
         return open_us(bytes, times);
     case WORK_CALLS:
         return CALL_US;
+    case WORK_CEREMONY:
+        return CEREMONY_US;
     case WORK_MOVES:
         return open_us(TRACK_POLL_BYTES, times) + (times->has_constitution ? EFFECTS_US : 0);
     case WORK_PROPOSES:
