@@ -40,6 +40,12 @@ export interface Paths {
   'polls/{id}/roll': PollRollAnswer;
   'polls/waiting': PollWaitingAnswer;
   'polls/{poll}/tally': TallyAnswer;
+  'polls/{id}/box': PollBoxAnswer;
+  'polls/{id}/ceremony': PollCeremonyAnswer;
+  'polls/{id}/key': PollKeyAnswer;
+  'polls/{id}/rankings': PollRankingsAnswer;
+  'polls/{id}/steps': PollStepsAnswer;
+  'trustees/{trustee}/work': TrusteeWorkAnswer;
   'proposals/{id}': ProposalGetAnswer;
   'proposals': ProposalListAnswer;
   'log/entries': LogReadAnswer;
@@ -126,6 +132,14 @@ export interface Bodies {
   'poll.extend': PollExtendBody;
   'poll.withdraw': PollWithdrawBody;
   'poll.open': PollOpenBody;
+  'trustee.complain': TrusteeComplainBody;
+  'trustee.confirm': TrusteeConfirmBody;
+  'trustee.deal': TrusteeDealBody;
+  'trustee.join': TrusteeJoinBody;
+  'trustee.mix': TrusteeMixBody;
+  'trustee.part': TrusteePartBody;
+  'trustee.result': TrusteeResultBody;
+  'trustee.share': TrusteeShareBody;
   'proposal.revise': ProposalReviseBody;
   'proposal.submit': ProposalSubmitBody;
   'proposal.transfer': ProposalTransferBody;
@@ -202,6 +216,14 @@ export interface Results {
   'poll.extend': EmptyResult;
   'poll.withdraw': EmptyResult;
   'poll.open': PollOpenResult;
+  'trustee.complain': EmptyResult;
+  'trustee.confirm': EmptyResult;
+  'trustee.deal': EmptyResult;
+  'trustee.join': EmptyResult;
+  'trustee.mix': EmptyResult;
+  'trustee.part': EmptyResult;
+  'trustee.result': EmptyResult;
+  'trustee.share': EmptyResult;
   'proposal.revise': ProposalReviseResult;
   'proposal.submit': ProposalSubmitResult;
   'proposal.transfer': EmptyResult;
@@ -340,6 +362,21 @@ export type BallotGetAnswer = {
     question: Hex;
   } | null;
   answers: Array<CastAnswer>;
+  /** In a sealed or secret poll: `answers` is empty, because it is hidden */
+  hidden?: boolean;
+  /** In such a poll: the `number` for the member's next ballot */
+  next_number?: Integer;
+  /** A ballot of the second round that is still sealed */
+  revision?: {
+    index: Integer;
+    position: Integer;
+  };
+  /** The refusal that made the ballot of the second round void */
+  void_revision?: string;
+  /** After a second round: the first answers */
+  first?: Array<CastAnswer>;
+  /** After a second round: an answer differs from the first one */
+  changed?: boolean;
 };
 
 export type BallotListAnswer = {
@@ -820,6 +857,8 @@ export type DecisionGetAnswer = {
   }>;
   /** The latest one */
   statement?: Statement;
+  /** Only for a sealed or secret poll */
+  hidden?: HiddenDecision;
   /** With the parameter `words` */
   words?: DecisionWords;
   /** The oldest first */
@@ -893,6 +932,89 @@ export type TallyAnswer = {
   questions: Array<Tally>;
   /** With the parameter `words` */
   words?: PollWords;
+};
+
+export type PollBoxAnswer = {
+  items: Array<HiddenBallot>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+};
+
+export type PollCeremonyAnswer = {
+  /** The log index of the state that is shown */
+  index: Integer;
+  mode: 'sealed' | 'secret';
+  need: Integer;
+  round: Integer;
+  attempt: Integer;
+  stage: 'join' | 'deal' | 'confirm' | 'done' | 'stopped';
+  /** Packed; nil until all have dealt */
+  terms: Hex | null;
+  seats: Array<{
+    trustee: string;
+    salt: Hex | null;
+    join: Hex | null;
+    deal: Hex | null;
+    confirm: Hex | null;
+  }>;
+};
+
+export type PollKeyAnswer = {
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Packed */
+  terms: Hex;
+  /** One for each seat */
+  confirms: Array<{
+    /** The signed `trustee.confirm` */
+    command: Hex | null;
+    index: Integer;
+    position: Integer;
+  }>;
+};
+
+export type PollRankingsAnswer = {
+  items: Array<SecretRanking>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+};
+
+export type PollStepsAnswer = {
+  items: Array<CountingStep>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
+  /** The result that decided the poll */
+  result: Hex | null;
+};
+
+export type TrusteeWorkAnswer = {
+  items: Array<TrusteeWork>;
+  /** The log index of the state that is shown */
+  index: Integer;
+  /** Whether another page follows */
+  more: boolean;
+  /** The `after` of the next page, if that is not the last item */
+  next?: string;
+  /** True if the order is `recent` */
+  recent?: boolean;
 };
 
 export type ProposalGetAnswer = {
@@ -1186,6 +1308,7 @@ export type TrackListAnswer = {
   recent?: boolean;
 };
 
+/** No decision is `hidden`: that is the verdict while the ballots are. */
 export type Outcome =
   | 'passed'
   | 'failed'
@@ -1194,7 +1317,9 @@ export type Outcome =
   | 'to_revision'
   | 'experts_missing'
   | 'cancelled'
-  | 'tied';
+  | 'tied'
+  | 'not_opened'
+  | 'hidden';
 
 export type ReportDecision = {
   /** `poll/question` */
@@ -1906,8 +2031,8 @@ export type Bytes = Uint8Array;
 export type BallotCastBody = {
   /** The poll */
   poll: string;
-  /** The answers */
-  answers: Array<AnswerInput>;
+  /** The answers; required unless the poll is hidden */
+  answers?: Array<AnswerInput>;
   /** The time of the vote on the voter's clock */
   claimed_at?: number;
   /** The file that it was imported from */
@@ -1924,6 +2049,12 @@ export type BallotCastBody = {
     prompt: Bytes;
     question: Bytes;
   };
+  /** With `hidden`: above that of the member's last ballot in this round */
+  number?: number;
+  /** With `hidden`: the key that it is encrypted for */
+  key?: Bytes;
+  /** The encrypted ballot (version 5) */
+  hidden?: Bytes;
 };
 
 /** Allow old log entries to be archived */
@@ -2743,6 +2874,96 @@ export type PollOpenBody = {
   };
   /** In Markdown (version 5) */
   description?: string;
+  hidden?: 'sealed' | 'secret';
+  /** How long a hidden poll waits for its trustees; default 7 days */
+  open_within_ms?: number;
+  /** The fewest ballots that a secret poll counts; default 3 */
+  least?: number;
+  /** Gives a sealed poll a second round */
+  second?: {
+    /** How long the second round is open */
+    for_ms: number;
+  };
+};
+
+/** Prove that another trustee dealt a false share */
+export type TrusteeComplainBody = {
+  /** The poll */
+  poll: string;
+  /** The attempt at the poll's key */
+  attempt: number;
+  /** Its seed of this attempt, which the complaint ends */
+  seed: Bytes;
+};
+
+/** Confirm a share, and sign the terms of a hidden poll */
+export type TrusteeConfirmBody = {
+  /** The poll */
+  poll: string;
+  /** The attempt at the poll's key */
+  attempt: number;
+  /** The public key of its share, a proof and a signature */
+  words: Bytes;
+  /** The poll's terms, packed */
+  terms: Bytes;
+};
+
+/** Deal shares of a hidden poll's key */
+export type TrusteeDealBody = {
+  /** The poll */
+  poll: string;
+  /** The attempt at the poll's key */
+  attempt: number;
+  /** Its coefficients, signatures, and a box for each seat */
+  words: Bytes;
+};
+
+/** Join an attempt at a hidden poll's key */
+export type TrusteeJoinBody = {
+  /** The poll */
+  poll: string;
+  /** The attempt at the poll's key */
+  attempt: number;
+  /** Its certificate, and the hash of its coefficients */
+  words: Bytes;
+  /** For a sealed poll: the salt of its seed */
+  salt?: Bytes;
+};
+
+/** Shuffle the rankings of a secret poll */
+export type TrusteeMixBody = {
+  /** The poll */
+  poll: string;
+  /** The number of shuffles before this one */
+  step: number;
+  /** The shuffled rankings, with the proof */
+  words: Bytes;
+};
+
+/** Take part in the decryption of a secret poll's count */
+export type TrusteePartBody = {
+  /** The poll */
+  poll: string;
+  /** For each ciphertext a decryption factor and two proofs */
+  words: Bytes;
+};
+
+/** Report the count of a secret poll */
+export type TrusteeResultBody = {
+  /** The poll */
+  poll: string;
+  /** The hash of the box, its void ballots, the sums and the rankings, packed */
+  result: Bytes;
+};
+
+/** Publish a share of a sealed poll's key after its close */
+export type TrusteeShareBody = {
+  /** The poll */
+  poll: string;
+  /** The round that has closed */
+  round: number;
+  /** Its share of that round's secret key */
+  share: Bytes;
 };
 
 /** Replace all keys of a member by one new key */
@@ -3041,7 +3262,7 @@ export type TrackPutBody = {
 export type BallotCastResult = {
   /** Counts the member's ballots in the poll */
   ballot: Integer;
-  /** Answered questions */
+  /** Answered questions; 0 for a hidden ballot */
   answered: Integer;
 };
 
@@ -3097,6 +3318,7 @@ export type PolicyPutResult = {
 export type Decisions = Array<[question: string, outcome: Outcome]>;
 
 export type PollCloseResult = {
+  /** Empty until a hidden poll is opened */
   decisions: Decisions;
 };
 
@@ -3201,6 +3423,21 @@ export type Ballot = {
     question: Hex;
   } | null;
   answers: Array<CastAnswer>;
+  /** In a sealed or secret poll: `answers` is empty, because it is hidden */
+  hidden?: boolean;
+  /** In such a poll: the `number` for the member's next ballot */
+  next_number?: Integer;
+  /** A ballot of the second round that is still sealed */
+  revision?: {
+    index: Integer;
+    position: Integer;
+  };
+  /** The refusal that made the ballot of the second round void */
+  void_revision?: string;
+  /** After a second round: the first answers */
+  first?: Array<CastAnswer>;
+  /** After a second round: an answer differs from the first one */
+  changed?: boolean;
 };
 
 export type ClusterWords = {
@@ -4432,6 +4669,76 @@ export type PollOpenedEvent = {
   closes_at: Time;
 };
 
+/** a hidden poll takes no more ballots, and waits for its trustees */
+export type PollOpeningEvent = {
+  type: 'poll.opening';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The poll */
+  poll: string;
+  /** 1, or 2 for the revision */
+  round: Integer;
+};
+
+/** a hidden poll has its key, and takes ballots */
+export type PollReadyEvent = {
+  type: 'poll.ready';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The poll */
+  poll: string;
+  /** 1, or 2 for the revision */
+  round: Integer;
+  /** When the round closes */
+  closes_at: Time;
+};
+
+/** the first ballots of a poll with two rounds are public */
+export type PollRevealedEvent = {
+  type: 'poll.revealed';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The poll */
+  poll: string;
+};
+
+/** the work of a poll's trustees has advanced */
+export type TrusteeStepEvent = {
+  type: 'trustee.step';
+  /** The log entry */
+  index: Integer;
+  /** Its log time */
+  time: Time;
+  /** Among its events, from 0. Not in `leader.changed` */
+  position?: Integer;
+  /** The poll */
+  poll: string;
+  /** The trustee; empty for a new attempt */
+  trustee: string;
+  kind:
+    | 'attempt'
+    | 'join'
+    | 'deal'
+    | 'confirm'
+    | 'complain'
+    | 'share'
+    | 'mix'
+    | 'part'
+    | 'result';
+};
+
 /** a proposal or its stage changed */
 export type ProposalChangedEvent = {
   type: 'proposal.changed';
@@ -4797,6 +5104,10 @@ export type Event =
   | PollExtendedEvent
   | PollClosedEvent
   | PollOpenedEvent
+  | PollOpeningEvent
+  | PollReadyEvent
+  | PollRevealedEvent
+  | TrusteeStepEvent
   | ProposalChangedEvent
   | ProposalEnactedEvent
   | ProposalReplacedEvent
@@ -5057,6 +5368,16 @@ export type PollOpenQuoted = {
   };
   /** In Markdown (version 5) */
   description?: string;
+  hidden?: 'sealed' | 'secret';
+  /** How long a hidden poll waits for its trustees; default 7 days */
+  open_within_ms?: Integer;
+  /** The fewest ballots that a secret poll counts; default 3 */
+  least?: Integer;
+  /** Gives a sealed poll a second round */
+  second?: {
+    /** How long the second round is open */
+    for_ms: Integer;
+  };
 };
 
 export type TextRestoreQuoted = {
@@ -5641,6 +5962,18 @@ export type Statement = {
   text: string;
 };
 
+export type HiddenDecision = {
+  mode: 'sealed' | 'secret';
+  /** Ballots that turned out void, in both rounds */
+  void: Integer;
+  /** Secret rankings that were illegal, and count as abstentions */
+  illegal: Integer;
+  /** The count of the first of two rounds */
+  first: Tally | null;
+  /** Members who changed their answer in the second round */
+  changed: Integer;
+};
+
 export type DecisionWords = {
   /** Only for a straw poll, or a further call */
   kind: string;
@@ -5702,8 +6035,52 @@ export type Decision = {
   }>;
   /** The latest one */
   statement?: Statement;
+  /** Only for a sealed or secret poll */
+  hidden?: HiddenDecision;
   /** With the parameter `words` */
   words?: DecisionWords;
+};
+
+/** A [sealed or secret poll](HIDDEN.md). Its `state` is `open` until it ends. */
+export type Hidden = {
+  mode: 'sealed' | 'secret';
+  /** Ballots can be cast only while it is `open` */
+  phase: 'preparing' | 'open' | 'opening' | 'ended';
+  /** 1, or 2 once the first ballots are public */
+  round: Integer;
+  /** The latest attempt at a key */
+  attempt: Integer;
+  /** So many trustees together can read the ballots */
+  need: Integer;
+  trustees: Array<{
+    id: string;
+    operator: string;
+    /** It takes part in the latest attempt */
+    seated: boolean;
+    /** It has done what the present phase needs */
+    answered: boolean;
+  }>;
+  /** Seated trustees beyond `need` */
+  may_lose: Integer;
+  /** The member who runs `need` of the trustees */
+  one_operator: string | null;
+  /** The fewest ballots that are counted; 0 if sealed */
+  least: Integer;
+  open_within_ms: Integer;
+  /** After a close: when the poll stops waiting for trustees */
+  open_by: Time | null;
+  /** When the latest round stopped taking ballots */
+  closed_at: Time | null;
+  /** The length of the second round, if it has one */
+  second_for_ms: Integer | null;
+  /** Members who have cast a ballot in the second round */
+  revisions: Integer;
+  /** The public key of this round */
+  key: Hex | null;
+  /** One for each sealed round that was opened */
+  secret_keys: Array<Hex>;
+  /** Ballots that turned out void, in both rounds */
+  void: Integer;
 };
 
 export type PollWords = {
@@ -5766,6 +6143,8 @@ export type Poll = {
   /** From 2 for a further call, which discounts the absent; otherwise 0 */
   call?: Integer;
   asked: Hex | null;
+  /** Only for a sealed or secret poll */
+  hidden?: Hidden;
   /** With the parameter `words` */
   words?: PollWords;
   /** Nil if delegations do not count */
@@ -5822,6 +6201,8 @@ export type PollSummary = {
   /** From 2 for a further call, which discounts the absent; otherwise 0 */
   call?: Integer;
   asked: Hex | null;
+  /** Only for a sealed or secret poll */
+  hidden?: Hidden;
   /** With the parameter `words` */
   words?: PollWords;
 };
@@ -5833,6 +6214,8 @@ export type Voter = {
   elector: boolean;
   /** As an expert */
   domains: Array<string>;
+  /** In a sealed poll: the voter's classes that have a veto */
+  vetoes?: Array<string>;
   voted: boolean;
   carried_by: string | null;
   not_carried: 'no_ballot' | 'not_on_roll' | 'circle' | 'too_far' | 'revoked' | null;
@@ -5844,6 +6227,50 @@ export type WaitingPoll = {
   /** Its title */
   title: string;
   /** When it closes */
+  closes_at: Time;
+};
+
+export type HiddenBallot = {
+  member: string;
+  index: Integer;
+  position: Integer;
+  hidden: Hex;
+};
+
+export type SecretRanking = {
+  /** Its number, from 1 */
+  id: string;
+  /** The question */
+  q: string;
+  /** As it was counted */
+  a: Choice;
+  /** It counts as an abstention */
+  illegal: boolean;
+  /** The same for all */
+  weight: Integer;
+};
+
+export type CountingStep = {
+  /** Its number, from 1 */
+  id: string;
+  trustee: string;
+  kind: 'mix' | 'part' | 'result';
+  /** Of a mix; otherwise 0 */
+  step: Integer;
+  data: Hex;
+};
+
+export type TrusteeWork = {
+  poll: string;
+  mode: 'sealed' | 'secret';
+  phase: 'preparing' | 'open' | 'opening' | 'ended';
+  round: Integer;
+  attempt: Integer;
+  seated: boolean;
+  /** What it must send */
+  due: 'join' | 'deal' | 'confirm' | 'share' | 'count' | null;
+  /** Only while the phase is `opening` */
+  closed_by: 'deadline' | 'chair' | null;
   closes_at: Time;
 };
 
@@ -6103,7 +6530,8 @@ export type TodoItem = {
     | 'asks'
     | 'moved'
     | 'cancelled'
-    | 'meeting';
+    | 'meeting'
+    | 'reconsider';
   /** What to act on: the poll, proposal, meeting or member, or the number of the comment, task or latest notice */
   id: string;
   /** Its subject, such as proposal/P-001, or empty. For `apply` under a constitution: track/ID */
