@@ -1,6 +1,6 @@
 # libconclave.a has the client and the layers below it, linked into one object that exports only conclave_* symbols. So its internal names
 # do not clash with those of a program. A program links this archive and the libraries in conclave.pc.
-set(CLIENT_LAYERS conclave_library conclave_hidden conclave_tls conclave_auth conclave_codec conclave_base)
+set(CLIENT_LAYERS conclave_library conclave_hidden conclave_ballot conclave_tls conclave_auth conclave_codec conclave_base)
 set(CLIENT_OBJECTS "")
 foreach(LAYER IN LISTS CLIENT_LAYERS)
     list(APPEND CLIENT_OBJECTS $<TARGET_OBJECTS:${LAYER}>)

@@ -40,20 +40,32 @@ static bool library_checks_order(void)
     return atomic_load(&known) == CORRECT;
 }
 
-/* With L as the order of the group, tests (L - 1) P + P = 0. L itself would not do, because
- * libsodium reports a product that is the identity as an error. */
-bool curve_has_prime_order(struct point point)
+bool curve_is_on_curve(struct point point)
 {
-    struct point product;
-    return crypto_scalarmult_ed25519_noclamp(product.bytes, scalar_of(-1).bytes, point.bytes) ==
-               0 &&
-           curve_equal(curve_add(product, point), CURVE_IDENTITY);
+    struct point twice;
+    return crypto_core_ed25519_add(twice.bytes, point.bytes, point.bytes) == 0;
+}
+
+struct point curve_clear_cofactor(struct point point)
+{
+    for (int doublings = 0; doublings < 3; doublings++) {
+        point = curve_add(point, point);
+    }
+    return point;
+}
+
+/* Multiplying by 8 removes any part of small order, and dividing by 8 does not bring it back. */
+bool curve_is_in_subgroup(struct point point)
+{
+    static const struct scalar eighth = {{0x79, 0x2f, 0xdc, 0xe2, 0x29, 0xe5, 0x06, 0x61, 0xd0,
+                                          0xda, 0x1c, 0x7d, 0xb3, 0x9d, 0xd3, 0x07, [31] = 0x06}};
+    return curve_equal(curve_multiply(eighth, curve_clear_cofactor(point)), point);
 }
 
 bool curve_is_point(struct point point)
 {
     return crypto_core_ed25519_is_valid_point(point.bytes) == 1 &&
-           (library_checks_order() || curve_has_prime_order(point));
+           (library_checks_order() || curve_is_in_subgroup(point));
 }
 
 bool curve_is_scalar(struct scalar scalar)
@@ -102,6 +114,11 @@ struct point curve_subtract(struct point a, struct point b)
     int failed = crypto_core_ed25519_sub(difference.bytes, a.bytes, b.bytes);
     ASSERT(failed == 0);
     return difference;
+}
+
+struct ciphertext curve_add_ciphertexts(struct ciphertext a, struct ciphertext b)
+{
+    return (struct ciphertext){curve_add(a.alpha, b.alpha), curve_add(a.beta, b.beta)};
 }
 
 bool scalar_equal(struct scalar a, struct scalar b)

@@ -31,10 +31,15 @@ struct ciphertext {
 extern const struct point CURVE_IDENTITY;
 
 /* Returns whether the point is canonical, in the subgroup, and not the identity. The answer is the
- * same with every libsodium: if its check has the fault CVE-2025-69277, curve_has_prime_order is
+ * same with every libsodium: if its check has the fault CVE-2025-69277, curve_is_in_subgroup is
  * called as well. */
 bool curve_is_point(struct point point) MUST_USE;
-bool curve_has_prime_order(struct point point) MUST_USE;
+
+/* The whole curve has 8 times as many points as the subgroup. The first function accepts any bytes,
+ * and the other two any point of the curve. They do not rely on libsodium's check. */
+bool curve_is_on_curve(struct point point) MUST_USE;
+bool curve_is_in_subgroup(struct point point) MUST_USE;
+struct point curve_clear_cofactor(struct point point); /* multiplies by 8 */
 
 /* Returns whether the scalar is less than the order of the group. */
 bool curve_is_scalar(struct scalar scalar) MUST_USE;
@@ -44,6 +49,7 @@ struct point curve_base(struct scalar scalar);
 struct point curve_multiply(struct scalar scalar, struct point point);
 struct point curve_add(struct point a, struct point b);
 struct point curve_subtract(struct point a, struct point b);
+struct ciphertext curve_add_ciphertexts(struct ciphertext a, struct ciphertext b);
 
 bool scalar_equal(struct scalar a, struct scalar b);
 struct scalar scalar_of(int32_t number); /* does not branch on the number */

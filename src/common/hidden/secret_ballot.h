@@ -22,6 +22,13 @@ struct secret_ranking {
     struct knowledge knows_randomness;
 };
 
+#define SECRET_BLANK_PROOFS 2u
+
+static inline uint32_t secret_overall_proofs(const struct secret_question *question)
+{
+    return question->max - question->min + 2;
+}
+
 /* Writes election->ballot_bytes bytes, and wipes its randomness. Illegal cells give a ballot that
  * fails the check. */
 void secret_ballot_make(uint8_t *ballot, const struct secret_election *election,
@@ -31,5 +38,9 @@ void secret_ballot_make(uint8_t *ballot, const struct secret_election *election,
  * can run on any thread. */
 bool secret_ballot_valid(struct slice ballot, const struct secret_election *election,
                          struct slice member) MUST_USE;
+
+/* The same for any public credential, as in a ballot that Belenios made. */
+bool secret_ballot_proves(struct slice ballot, const struct secret_election *election,
+                          struct point credential) MUST_USE;
 
 #endif

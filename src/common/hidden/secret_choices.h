@@ -12,7 +12,7 @@ struct secret_choices {
 
 /* Converts the `answers` of an ordinary ballot.cast, [{q, a}], by the rules of an ordinary poll.
  * Every question needs an answer, and `why`, `veto` and `review` are refused. On failure, sets
- * `error` and wipes `choices`. Otherwise the caller wipes them. */
+ * `error->refusal` and wipes `choices`. Otherwise the caller wipes them. */
 enum conclave_code secret_choices_read(struct secret_choices *choices, const struct terms *terms,
                                        const msgpack_object *answers, struct codec_error *error)
     MUST_USE;

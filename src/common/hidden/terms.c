@@ -49,6 +49,15 @@ uint32_t terms_cells(const struct terms_question *question)
     }
 }
 
+uint32_t terms_first_cell(const struct terms *terms, uint32_t question)
+{
+    uint32_t cells = 0;
+    for (uint32_t i = 0; i < question; i++) {
+        cells += terms_cells(&terms->questions[i]);
+    }
+    return cells;
+}
+
 const struct terms_question *terms_ranking(const struct terms *terms)
 {
     for (uint32_t i = 0; i < terms->question_count; i++) {
@@ -103,11 +112,8 @@ enum terms_fit terms_add_question(struct terms *terms, const struct terms_questi
     if (terms_is_ranking(question) && terms_ranking(terms) != NULL) {
         return TERMS_SECOND_RANKING;
     }
-    uint32_t cells = terms_cells(question);
-    for (uint32_t i = 0; i < terms->question_count; i++) {
-        cells += terms_cells(&terms->questions[i]);
-    }
-    if (cells > LIMIT_SECRET_CELLS) {
+    if (terms_first_cell(terms, terms->question_count) + terms_cells(question) >
+        LIMIT_SECRET_CELLS) {
         return TERMS_TOO_MANY_CELLS;
     }
     struct terms_question *added = &terms->questions[terms->question_count++];

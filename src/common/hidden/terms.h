@@ -107,6 +107,9 @@ static inline bool terms_is_ranking(const struct terms_question *question)
 uint32_t terms_places(const struct terms_question *question); /* 0 unless it is a ranking */
 uint32_t terms_cells(const struct terms_question *question);  /* with abstain; 0 for a ranking */
 
+/* Returns the number of cells that the questions before this one have. */
+uint32_t terms_first_cell(const struct terms *terms, uint32_t question);
+
 /* Writes what each digit of a score is worth, and returns their number. They are 1, 2, 4, ... and a
  * last one that completes the range, so that every combination is a legal score. */
 uint32_t terms_digits(const struct terms_question *question, uint32_t worth[TERMS_DIGITS_MAX]);

@@ -1,7 +1,7 @@
 /* Writes and reads the packed form of terms. See terms.h. */
 #include "common/codec/object.h"
 #include "common/codec/writer.h"
-#include "common/hidden/packed.h"
+#include "common/hidden/canonical.h"
 #include "common/hidden/terms.h"
 
 #define FORMAT 1u
@@ -80,10 +80,10 @@ static bool read_trustee(struct terms *terms, const msgpack_object *object)
 {
     struct terms_trustee *trustee = &terms->trustees[terms->trustee_count];
     msgpack_object_array fields;
-    bool valid = packed_array(object, TRUSTEE_FIELDS, TRUSTEE_FIELDS, &fields) &&
-                 packed_id(&fields.ptr[0], &trustee->id) &&
-                 packed_bytes(&fields.ptr[1], trustee->public_key, sizeof trustee->public_key) &&
-                 packed_id(&fields.ptr[2], &trustee->operator_id);
+    bool valid = canonical_array(object, TRUSTEE_FIELDS, TRUSTEE_FIELDS, &fields) &&
+                 canonical_id(&fields.ptr[0], &trustee->id) &&
+                 canonical_bytes(&fields.ptr[1], trustee->public_key, sizeof trustee->public_key) &&
+                 canonical_id(&fields.ptr[2], &trustee->operator_id);
     for (const struct terms_trustee *earlier = terms->trustees; valid && earlier < trustee;
          earlier++) {
         valid = !slice_equal(earlier->id, trustee->id) &&
@@ -96,7 +96,7 @@ static bool read_trustee(struct terms *terms, const msgpack_object *object)
 static bool read_trustees(struct terms *terms, const msgpack_object *fields)
 {
     msgpack_object_array trustees, seats;
-    if (!packed_array(&fields[AT_TRUSTEES], LIMIT_TRUSTEES_LEAST, LIMIT_TRUSTEES, &trustees)) {
+    if (!canonical_array(&fields[AT_TRUSTEES], LIMIT_TRUSTEES_LEAST, LIMIT_TRUSTEES, &trustees)) {
         return false;
     }
     for (uint32_t i = 0; i < trustees.size; i++) {
@@ -104,12 +104,12 @@ static bool read_trustees(struct terms *terms, const msgpack_object *fields)
             return false;
         }
     }
-    if (!packed_array(&fields[AT_SEATS], terms_need(terms), trustees.size, &seats)) {
+    if (!canonical_array(&fields[AT_SEATS], terms_need(terms), trustees.size, &seats)) {
         return false;
     }
     for (uint32_t i = 0; i < seats.size; i++) {
         uint32_t least = i > 0 ? terms->seats[i - 1] + 1 : 0;
-        if (!packed_number(&seats.ptr[i], least, trustees.size - 1, &terms->seats[i])) {
+        if (!canonical_number(&seats.ptr[i], least, trustees.size - 1, &terms->seats[i])) {
             return false;
         }
     }
@@ -132,19 +132,19 @@ static bool read_question(struct terms *terms, const msgpack_object *object)
 {
     struct terms_question question = {0};
     msgpack_object_array fields, listed;
-    if (!packed_array(object, QUESTION_FIELDS, QUESTION_FIELDS, &fields) ||
-        !packed_id(&fields.ptr[0], &question.id) ||
+    if (!canonical_array(object, QUESTION_FIELDS, QUESTION_FIELDS, &fields) ||
+        !canonical_id(&fields.ptr[0], &question.id) ||
         !read_method(&fields.ptr[1], &question.method) ||
-        !packed_array(&fields.ptr[2], 0, LIMIT_OPTIONS, &listed) ||
+        !canonical_array(&fields.ptr[2], 0, LIMIT_OPTIONS, &listed) ||
         codec_get_bool(&fields.ptr[3], &question.has_none) != CONCLAVE_OK ||
-        !packed_number(&fields.ptr[4], 0, UINT32_MAX, &question.most) ||
-        !packed_number(&fields.ptr[5], 0, UINT32_MAX, &question.min) ||
-        !packed_number(&fields.ptr[6], 0, UINT32_MAX, &question.max)) {
+        !canonical_number(&fields.ptr[4], 0, UINT32_MAX, &question.most) ||
+        !canonical_number(&fields.ptr[5], 0, UINT32_MAX, &question.min) ||
+        !canonical_number(&fields.ptr[6], 0, UINT32_MAX, &question.max)) {
         return false;
     }
     struct slice options[LIMIT_OPTIONS] = {{0}};
     for (uint32_t i = 0; i < listed.size; i++) {
-        if (!packed_id(&listed.ptr[i], &options[i])) {
+        if (!canonical_id(&listed.ptr[i], &options[i])) {
             return false;
         }
     }
@@ -157,16 +157,16 @@ static bool read_mode(struct terms *terms, const msgpack_object *fields)
 {
     msgpack_object_array questions;
     if (codec_is_text(&fields[AT_MODE], slice_of_text("sealed"))) {
-        return packed_number(&fields[AT_ROUND], 1, 2, &terms->round) &&
-               packed_number(&fields[AT_LEAST], 0, 0, &terms->least) &&
-               packed_array(&fields[AT_QUESTIONS], 0, 0, &questions);
+        return canonical_number(&fields[AT_ROUND], 1, 2, &terms->round) &&
+               canonical_number(&fields[AT_LEAST], 0, 0, &terms->least) &&
+               canonical_array(&fields[AT_QUESTIONS], 0, 0, &questions);
     }
     terms->secret = true;
     bool valid =
         codec_is_text(&fields[AT_MODE], slice_of_text("secret")) &&
-        packed_number(&fields[AT_ROUND], 1, 1, &terms->round) &&
-        packed_number(&fields[AT_LEAST], LIMIT_SECRET_LEAST, LIMIT_HIDDEN_ROLL, &terms->least) &&
-        packed_array(&fields[AT_QUESTIONS], 1, LIMIT_QUESTIONS, &questions);
+        canonical_number(&fields[AT_ROUND], 1, 1, &terms->round) &&
+        canonical_number(&fields[AT_LEAST], LIMIT_SECRET_LEAST, LIMIT_HIDDEN_ROLL, &terms->least) &&
+        canonical_array(&fields[AT_QUESTIONS], 1, LIMIT_QUESTIONS, &questions);
     for (uint32_t i = 0; valid && i < questions.size; i++) {
         valid = read_question(terms, &questions.ptr[i]);
     }
@@ -176,13 +176,13 @@ static bool read_mode(struct terms *terms, const msgpack_object *fields)
 static bool read_fields(struct terms *terms, const msgpack_object *fields)
 {
     uint32_t format;
-    return packed_number(&fields[AT_FORMAT], FORMAT, FORMAT, &format) &&
-           packed_bytes(&fields[AT_CLUSTER], terms->cluster, sizeof terms->cluster) &&
-           packed_id(&fields[AT_POLL], &terms->poll) &&
+    return canonical_number(&fields[AT_FORMAT], FORMAT, FORMAT, &format) &&
+           canonical_bytes(&fields[AT_CLUSTER], terms->cluster, sizeof terms->cluster) &&
+           canonical_id(&fields[AT_POLL], &terms->poll) &&
            codec_get_u64(&fields[AT_ATTEMPT], &terms->attempt) == CONCLAVE_OK &&
            terms->attempt > 0 &&
-           packed_bytes(&fields[AT_ASKED], terms->asked, sizeof terms->asked) &&
-           packed_bytes(&fields[AT_KEY], &terms->key, sizeof terms->key) &&
+           canonical_bytes(&fields[AT_ASKED], terms->asked, sizeof terms->asked) &&
+           canonical_bytes(&fields[AT_KEY], &terms->key, sizeof terms->key) &&
            read_trustees(terms, fields) && read_mode(terms, fields) && curve_is_point(terms->key);
 }
 
@@ -190,12 +190,12 @@ enum conclave_code terms_read(struct terms *terms, struct slice packed)
 {
     memset(terms, 0, sizeof *terms);
     struct codec_tree tree = {0};
-    enum conclave_code code = packed_parse(&tree, packed, TERMS_BYTES_MAX);
+    enum conclave_code code = canonical_parse(&tree, packed, TERMS_BYTES_MAX);
     if (code != CONCLAVE_OK) {
         return code;
     }
     msgpack_object_array fields;
-    bool valid = packed_array(&tree.root, FIELDS, FIELDS, &fields) &&
+    bool valid = canonical_array(&tree.root, FIELDS, FIELDS, &fields) &&
                  read_fields(terms, fields.ptr);
     codec_tree_close(&tree);
     return valid ? CONCLAVE_OK : CONCLAVE_BAD_VALUE;

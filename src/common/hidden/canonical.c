@@ -1,10 +1,10 @@
-/* See packed.h. */
-#include "common/hidden/packed.h"
+/* See canonical.h. */
+#include "common/hidden/canonical.h"
 
 #include "common/codec/envelope.h"
 #include "common/codec/object.h"
 
-bool packed_number(const msgpack_object *object, uint32_t least, uint32_t most, uint32_t *number)
+bool canonical_number(const msgpack_object *object, uint32_t least, uint32_t most, uint32_t *number)
 {
     uint64_t value;
     if (codec_get_u64(object, &value) != CONCLAVE_OK || value < least || value > most) {
@@ -14,7 +14,7 @@ bool packed_number(const msgpack_object *object, uint32_t least, uint32_t most, 
     return true;
 }
 
-bool packed_bytes(const msgpack_object *object, void *bytes, size_t size)
+bool canonical_bytes(const msgpack_object *object, void *bytes, size_t size)
 {
     struct slice value;
     if (codec_get_bytes(object, &value) != CONCLAVE_OK || value.size != size) {
@@ -24,13 +24,13 @@ bool packed_bytes(const msgpack_object *object, void *bytes, size_t size)
     return true;
 }
 
-bool packed_id(const msgpack_object *object, struct slice *id)
+bool canonical_id(const msgpack_object *object, struct slice *id)
 {
     return codec_get_string(object, id) == CONCLAVE_OK && envelope_id_valid(*id);
 }
 
-bool packed_array(const msgpack_object *object, uint32_t least, uint32_t most,
-                  msgpack_object_array *array)
+bool canonical_array(const msgpack_object *object, uint32_t least, uint32_t most,
+                     msgpack_object_array *array)
 {
     if (object->type != MSGPACK_OBJECT_ARRAY) {
         return false;
@@ -39,7 +39,7 @@ bool packed_array(const msgpack_object *object, uint32_t least, uint32_t most,
     return array->size >= least && array->size <= most;
 }
 
-enum conclave_code packed_parse(struct codec_tree *tree, struct slice packed, size_t limit)
+enum conclave_code canonical_parse(struct codec_tree *tree, struct slice packed, size_t limit)
 {
     if (packed.size == 0 || packed.size > limit) {
         return CONCLAVE_BAD_VALUE;
