@@ -47,6 +47,7 @@ static void make_room(struct mcp_lines *lines)
 {
     memmove(lines->data, lines->data + lines->next, lines->end - lines->next);
     lines->end -= lines->next;
+    explicit_bzero(lines->data + lines->end, lines->next); /* a line may have had a secret ballot */
     lines->ahead -= lines->ahead < lines->next ? lines->ahead : lines->next;
     lines->next = 0;
 }

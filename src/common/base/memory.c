@@ -1,10 +1,14 @@
 /* Allocates memory, with a counter that makes one allocation fail. */
 #include "common/base/memory.h"
 
+#include <malloc.h>
+#include <stdbool.h>
 #include <stdlib.h>
+#include <string.h>
 
 static uint64_t fault_countdown; /* 0: no fault is planned */
 static int fault_hit;
+static bool wipes;
 
 int memory_fault_next(void)
 {
@@ -34,14 +38,37 @@ void *memory_allocate_zeroed(size_t count, size_t size)
     return memory_fault_next() ? NULL : calloc(count, size);
 }
 
+void memory_wipe_when_freed(void)
+{
+    wipes = true;
+}
+
+/* Replaces realloc, which may move the bytes without wiping their old place. */
+static void *move(void *data, size_t size)
+{
+    size_t old_size = malloc_usable_size(data);
+    void *moved = memory_allocate(size);
+    if (moved != NULL) {
+        memcpy(moved, data, old_size < size ? old_size : size);
+        memory_free(data);
+    }
+    return moved;
+}
+
 void *memory_resize(void *data, size_t size)
 {
     ASSERT(size > 0);
+    if (wipes && data != NULL) {
+        return move(data, size);
+    }
     return memory_fault_next() ? NULL : realloc(data, size);
 }
 
 void memory_free(void *data)
 {
+    if (wipes && data != NULL) {
+        explicit_bzero(data, malloc_usable_size(data));
+    }
     free(data);
 }
 

@@ -16,6 +16,11 @@ void *memory_allocate_zeroed(size_t count, size_t size) MUST_USE;
 void *memory_resize(void *data, size_t size) MUST_USE;
 void memory_free(void *data);
 
+/* Makes memory_free and memory_resize overwrite the memory that they release, until the process
+ * ends. For programs that hold the answers of a hidden poll in many texts and JSON values. Call it
+ * before other threads start. */
+void memory_wipe_when_freed(void);
+
 /* Injects faults into libraries that allocate memory themselves. Call it before calling the
  * library. If the result is nonzero, treat the library's allocation as failed. */
 int memory_fault_next(void) MUST_USE;
