@@ -28,7 +28,7 @@ conclave_layer(common/ballot DEPENDS conclave_codec conclave_base)
 conclave_layer(common/tls DEPENDS conclave_base PkgConfig::SSL)
 conclave_layer(common/auth DEPENDS conclave_codec conclave_base PkgConfig::SODIUM)
 conclave_layer(common/hidden DEPENDS conclave_codec conclave_base PkgConfig::SODIUM)
-conclave_layer(client/library DEPENDS conclave_hidden conclave_tls conclave_codec conclave_auth conclave_base)
+conclave_layer(client/library DEPENDS conclave_ballot conclave_hidden conclave_tls conclave_codec conclave_auth conclave_base)
 include(Library) # libconclave.a, conclave::conclave
 if(NOT CONCLAVE_PROGRAMS)
     if(PROJECT_IS_TOP_LEVEL)

@@ -19,9 +19,8 @@ extern "C" {
  *   ranked, stv   "fox,owl=cat": the best first, with "=" between equal ones
  *   score         "fox:7,owl:3"
  *
- * conclave_vote then reads the question from the cluster first, to learn which of these forms
- * applies. An option with the id "yes", "no" or a number cannot be the whole choice, and a veto
- * cannot name options: use conclave_submit for those. */
+ * An option with the id "yes", "no" or a number cannot be the whole choice, and a veto cannot name
+ * options. In an ordinary poll, use conclave_submit for those. */
 struct conclave_answer {
     const char *question; /* the question's id */
     const char *choice;   /* see above; NULL: no choice, only a review */
@@ -38,6 +37,17 @@ struct conclave_answer {
  * conclave_last_failure give the reason: POLL_CLOSED, NOT_ON_ROLL or another refusal by the state
  * machine, or a code of conclave_submit.
  *
+ * The client first reads the poll, and asks a second endpoint to confirm whether it is sealed or
+ * secret (docs/guides/HIDDEN_VOTES.md). For such a poll, it waits up to its timeout for the key,
+ * checks the trustees' signatures and the answers, and encrypts the ballot. A secret ballot answers
+ * every question, and has no `why`. Nothing is sent after these errors:
+ *
+ *   PREPARING          the trustees have not made the key yet: try again
+ *   NOT_PROVEN         the node's answers are false, or another node contradicts them
+ *   TRUSTEES_CHANGED   see conclave_accept_trustees
+ *
+ * Never give the answers of such a poll to conclave_submit, because it does not encrypt them.
+ *
  * After UNKNOWN_OUTCOME the ballot may have been counted, or may be counted later. Vote again with
  * the same client: it resends the earlier ballot until the outcome is known, and casts the new one
  * afterwards. The new ballot then counts, or the earlier one if the policy makes ballots final.
@@ -47,15 +57,25 @@ enum conclave_code conclave_vote(struct conclave_client *client, const struct co
                                  const char *poll, const struct conclave_answer *answers,
                                  size_t answer_count) CONCLAVE_MUST_USE;
 
+#define CONCLAVE_TRUSTEES_BYTES 33u /* a fingerprint of 32 hexadecimal digits, and its NUL */
+
+/* Lets conclave_vote encrypt ballots for the trustees with this fingerprint. `conclave poll key`
+ * prints it, and the message of TRUSTEES_CHANGED ends with it. The client keeps the last eight.
+ *
+ * A client that has accepted none trusts the trustees of its first sealed or secret poll. To trust
+ * no node at all, call this function before the first vote. */
+void conclave_accept_trustees(struct conclave_client *client, const char *fingerprint);
+
 /* The number of voters who gave an answer, and the sum of their weights. */
 struct conclave_votes {
     uint64_t heads, weight;
 };
 
 /* The tally of one question. While the poll is open, `outcome` and `text` are provisional.
- * Afterwards they are the decision. */
+ * Afterwards they are the decision. While the ballots of a sealed or secret poll are hidden, all
+ * votes are zeros, and `outcome` is "hidden". In a second round, the tally is that of the first. */
 struct conclave_tally {
-    bool open;                              /* the poll still accepts ballots */
+    bool open;                              /* the poll is not decided yet */
     struct conclave_votes yes, no, abstain; /* `yes` and `no` are zeros for a score question */
     struct conclave_votes scored;           /* voters with a score; zeros for yes-no questions */
     uint64_t score_sum;                     /* the sum of score times weight */

@@ -1,7 +1,13 @@
 /* See ballot_body.h. */
 #include "client/library/ballot_body.h"
 
+#include <conclave/limits.h>
+#include <sodium.h>
+
 #include "common/codec/writer.h"
+
+/* Enough for the options of any valid answer. */
+#define OPTIONS_BYTES 4096u
 
 /* Stores `code` in the buffer, unless it has an earlier failure. */
 static void keep_failure(struct buffer *out, enum conclave_code code)
@@ -59,12 +65,34 @@ static void write_answer(struct buffer *out, const struct ballot_body_answer *an
     }
 }
 
+void ballot_body_wipe(struct buffer *buffer)
+{
+    if (buffer->data != NULL) {
+        sodium_memzero(buffer->data, buffer->capacity);
+    }
+    buffer_close(buffer);
+}
+
+/* Allocates at once, because a buffer that grows leaves a copy of its bytes behind. */
+static void reserve(struct buffer *out, struct buffer *buffer, size_t size)
+{
+    if (buffer_reserve(buffer, size) == NULL) {
+        keep_failure(out, buffer->status);
+    }
+}
+
 static void write_answers(struct buffer *out, const struct ballot_body *ballot)
 {
     struct ballot_body_answer answer;
     buffer_init(&answer.choice, out->limit);
     buffer_init(&answer.veto, out->limit);
     buffer_init(&answer.review, out->limit);
+    if (ballot->is_hidden) {
+        reserve(out, out, LIMIT_BALLOT_BYTES);
+        reserve(out, &answer.choice, OPTIONS_BYTES);
+        reserve(out, &answer.veto, OPTIONS_BYTES);
+        reserve(out, &answer.review, OPTIONS_BYTES);
+    }
     codec_write_text(out, "answers");
     codec_write_array(out, (uint32_t)ballot->answer_count);
     for (size_t i = 0; out->status == CONCLAVE_OK && i < ballot->answer_count; i++) {
@@ -78,9 +106,9 @@ static void write_answers(struct buffer *out, const struct ballot_body *ballot)
             write_answer(out, &answer, ballot->is_veto_last);
         }
     }
-    buffer_close(&answer.choice);
-    buffer_close(&answer.veto);
-    buffer_close(&answer.review);
+    ballot_body_wipe(&answer.choice);
+    ballot_body_wipe(&answer.veto);
+    ballot_body_wipe(&answer.review);
 }
 
 static void write_imported(struct buffer *out, const struct ballot_body_imported *imported)

@@ -51,10 +51,14 @@ struct ballot_body {
     /* Writes `veto` after `review`, as conclave_vote does in all releases. The cluster ignores the
      * order, but it is part of the signed bytes. */
     bool is_veto_last;
+    bool is_hidden; /* leave no copy of the answers in freed memory */
 };
 
 /* Appends the body as a map. A failure, also one of `fill_answer`, is stored in out->status. */
 void ballot_body_write(const struct ballot_body *ballot, struct buffer *out);
+
+/* Overwrites and closes a buffer that holds a readable ballot. */
+void ballot_body_wipe(struct buffer *buffer);
 
 /* Like ballot_body_write, but without the header of the map, for callers that write the header
  * themselves. Returns the number of fields. */

@@ -92,91 +92,51 @@ static void write_pairs(struct slice text, struct buffer *body)
 
 /* --- The method of a question --- */
 
-struct asked {
-    struct slice method; /* empty: the question has no options */
-};
-
-/* Reads the method from the answer of the query `tally` for one question. */
-static enum conclave_code read_method(const msgpack_object *answer, struct asked *asked)
+/* Returns the method of a question with options, and nothing for any other question. */
+static struct slice find_method(const msgpack_object *poll, const char *question)
 {
-    struct codec_error error;
-    const msgpack_object *questions = NULL;
-    const msgpack_object *options = NULL;
-    const struct codec_field list = {"questions", CODEC_ARRAY, true, 0, 1, 1};
-    const struct codec_field option = {"options", CODEC_ARRAY, false, 0, 0, 0};
-    const struct codec_field method = {"method", CODEC_STRING, true, 0, 0, 0};
-    enum conclave_code code = codec_decode_map(answer, &list, 1, false, &questions, &error);
-    if (code != CONCLAVE_OK) {
-        return code;
+    for (uint32_t i = 0; i < peek_count(poll, "questions"); i++) {
+        const msgpack_object *tally = peek_item(poll, "questions", i);
+        if (peek_is(tally, "question", question) && peek_count(tally, "options") > 0) {
+            return peek_text(tally, "method");
+        }
     }
-    const msgpack_object *question = &questions->via.array.ptr[0];
-    code = codec_decode_map(question, &option, 1, false, &options, &error);
-    if (code != CONCLAVE_OK || options == NULL || options->via.array.size == 0) {
-        return code;
-    }
-    return codec_decode_map(question, &method, 1, false, &asked->method, &error);
+    return slice_of("", 0);
 }
 
 /* Writes a choice other than "yes", "no", "abstain" or a number. */
-static void write_typed(const struct asked *asked, const char *choice, struct buffer *body)
+static void write_typed(struct slice method, const char *choice, struct buffer *body)
 {
-    if (asked->method.size == 0) {
+    if (method.size == 0) {
         codec_write_text(body, choice); /* invalid: let the cluster refuse it with a reason */
-    } else if (slice_is_text(asked->method, "score")) {
+    } else if (slice_is_text(method, "score")) {
         write_pairs(slice_of_text(choice), body);
-    } else if (slice_is_text(asked->method, "approval") && strcmp(choice, "none") == 0) {
+    } else if (slice_is_text(method, "approval") && strcmp(choice, "none") == 0) {
         codec_write_array(body, 0);
     } else {
         write_list(slice_of_text(choice), body);
     }
 }
 
-enum conclave_code choice_write(struct conclave_client *client, const char *poll,
-                                const char *question, const char *choice, struct buffer *body)
+bool choice_is_plain(const char *choice)
 {
-    ASSERT(client != NULL && poll != NULL && question != NULL && choice != NULL && body != NULL);
+    uint64_t score;
+    return parse_number(slice_of_text(choice), &score) || strcmp(choice, "yes") == 0 ||
+           strcmp(choice, "no") == 0 || strcmp(choice, "abstain") == 0;
+}
+
+void choice_write(const msgpack_object *poll, const char *question, const char *choice,
+                  struct buffer *body)
+{
+    ASSERT(question != NULL && choice != NULL && body != NULL);
     uint64_t score;
     if (parse_number(slice_of_text(choice), &score)) {
         codec_write_u64(body, score);
-        return CONCLAVE_OK;
-    }
-    if (strcmp(choice, "yes") == 0 || strcmp(choice, "no") == 0 || strcmp(choice, "abstain") == 0) {
+    } else if (choice_is_plain(choice)) {
         codec_write_text(body, choice);
-        return CONCLAVE_OK;
-    }
-    struct buffer params;
-    struct conclave_bytes answer = {0};
-    buffer_init(&params, LIMIT_QUERY_BYTES);
-    codec_write_map(&params, 2);
-    codec_write_text(&params, "poll");
-    codec_write_text(&params, poll);
-    codec_write_text(&params, "question");
-    codec_write_text(&params, question);
-    enum conclave_code code = params.status;
-    if (code == CONCLAVE_OK) {
-        code = conclave_query(client, "tally", params.data, params.size, &answer);
     } else {
-        client_clear_failure(client);
-        (void)client_fail(client, code, NULL, conclave_code_text(code));
+        write_typed(find_method(poll, question), choice, body);
     }
-    buffer_close(&params);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    struct codec_tree tree;
-    struct asked asked = {.method = slice_of("", 0)};
-    code = codec_parse(&tree, slice_of(answer.data, answer.size));
-    if (code == CONCLAVE_OK) {
-        code = read_method(&tree.root, &asked);
-        if (code == CONCLAVE_OK) {
-            write_typed(&asked, choice, body);
-        }
-        codec_tree_close(&tree);
-    }
-    return code == CONCLAVE_OK ? CONCLAVE_OK
-                               : client_fail(client, CONCLAVE_INTERNAL,
-                                             client->endpoints[client->current].address.text,
-                                             "the node's tally is not valid");
 }
 
 void choice_write_review(const char *review, struct buffer *body)

@@ -2,15 +2,15 @@
 #ifndef CLIENT_CHOICE_H
 #define CLIENT_CHOICE_H
 
-#include "client/library/client.h"
+#include "client/library/peek.h"
 
-/* Appends an answer as users type it ("yes", "7", "fox,owl") as MessagePack. The encoding of an
- * answer that names options depends on the question's voting method, so this function then queries
- * the cluster. Returns OK, or the code of the failed query, which is then the client's last
- * failure. */
-enum conclave_code choice_write(struct conclave_client *client, const char *poll,
-                                const char *question, const char *choice, struct buffer *body)
-    MUST_USE;
+/* Returns whether a choice is "yes", "no", "abstain" or a number. */
+bool choice_is_plain(const char *choice);
+
+/* Appends an answer as users type it ("yes", "7", "fox,owl") as MessagePack. Unless the choice is
+ * plain, its encoding depends on the question's voting method in `poll`, the answer of poll.get. */
+void choice_write(const msgpack_object *poll, const char *question, const char *choice,
+                  struct buffer *body);
 
 /* Appends an expert's review: "approve", or one for each option: "fox:approve,owl:object". */
 void choice_write_review(const char *review, struct buffer *body);

@@ -11,12 +11,15 @@
 
 #include <conclave/client.h>
 #include <conclave/limits.h>
+#include <conclave/voting.h>
 
 #include "client/library/guard.h"
+#include "client/library/poll_view.h"
 #include "client/library/rpc.h"
 #include "client/library/time.h"
 
-#define CLIENT_EPOCH_BYTES 6u
+#define CLIENT_EPOCH_BYTES   6u
+#define CLIENT_TRUSTEE_LISTS 8u
 
 struct client_endpoint {
     struct client_address address;
@@ -60,6 +63,11 @@ struct conclave_client {
     struct buffer command; /* the last signed command */
     /* the command of conclave_vote while its outcome is unknown; otherwise empty */
     struct buffer ballot;
+    struct poll_views views;
+    /* The fingerprints of the trustees that conclave_vote accepts. A new one replaces the oldest.
+     */
+    char trustees[CLIENT_TRUSTEE_LISTS][CONCLAVE_TRUSTEES_BYTES];
+    size_t trustees_added;
     bool (*identify)(void *context, struct conclave_identity *identity);
     void *identify_context;
     bool identify_asked;

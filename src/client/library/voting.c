@@ -6,6 +6,7 @@
 #include "client/library/ballot_body.h"
 #include "client/library/choice.h"
 #include "client/library/client.h"
+#include "client/library/hidden_vote.h"
 #include "common/codec/writer.h"
 
 /* --- ballots --- */
@@ -13,21 +14,22 @@
 /* The arguments of conclave_vote. */
 struct vote {
     struct conclave_client *client;
+    const struct conclave_key *key;
     const char *poll;
     const struct conclave_answer *answers;
-    enum conclave_code code; /* of a failed query (choice.h), or OK */
+    size_t answer_count;
+    const msgpack_object *questions; /* the answer of poll.get; NULL: not read */
 };
 
 static enum conclave_code fill_answer(void *context, size_t index, struct ballot_body_answer *out)
 {
-    struct vote *vote = context;
+    const struct vote *vote = context;
     const struct conclave_answer *answer = &vote->answers[index];
     ASSERT(answer->question != NULL);
     out->question = answer->question;
     out->why = answer->why;
     if (answer->choice != NULL) {
-        vote->code =
-            choice_write(vote->client, vote->poll, answer->question, answer->choice, &out->choice);
+        choice_write(vote->questions, answer->question, answer->choice, &out->choice);
     }
     if (answer->review != NULL) {
         choice_write_review(answer->review, &out->review);
@@ -35,7 +37,7 @@ static enum conclave_code fill_answer(void *context, size_t index, struct ballot
     if (answer->veto) {
         codec_write_bool(&out->veto, true);
     }
-    return vote->code;
+    return CONCLAVE_OK;
 }
 
 /* Returns true if this refusal is permanent, so that sending the command again cannot help. */
@@ -63,19 +65,144 @@ static enum conclave_code settle_earlier(struct conclave_client *client)
     return CONCLAVE_OK;
 }
 
-static enum conclave_code cast(struct conclave_client *client, const struct conclave_key *key,
-                               const struct buffer *body)
+/* Writes the body of ballot.cast for an ordinary poll. */
+static enum conclave_code write_plain(struct vote *vote, bool is_hidden, struct buffer *body)
 {
-    uint8_t nonce[CONCLAVE_NONCE_BYTES];
-    struct conclave_bytes reply;
-    enum conclave_code code = settle_earlier(client);
+    const struct ballot_body ballot = {.poll = vote->poll,
+                                       .answer_count = vote->answer_count,
+                                       .fill_answer = fill_answer,
+                                       .context = vote,
+                                       .is_veto_last = true,
+                                       .is_hidden = is_hidden};
+    ballot_body_write(&ballot, body);
+    return body->status == CONCLAVE_OK
+               ? CONCLAVE_OK
+               : client_fail(vote->client, body->status, NULL, conclave_code_text(body->status));
+}
+
+void conclave_accept_trustees(struct conclave_client *client, const char *fingerprint)
+{
+    ASSERT(client != NULL && fingerprint != NULL);
+    (void)snprintf(client->trustees[client->trustees_added++ % CLIENT_TRUSTEE_LISTS],
+                   CONCLAVE_TRUSTEES_BYTES, "%s", fingerprint);
+}
+
+/* Trusts the trustees of the client's first hidden poll, and later only the accepted ones. */
+static enum conclave_code check_trustees(struct conclave_client *client, const char *fingerprint)
+{
+    char message[sizeof client->failure.message];
+    if (client->trustees_added == 0) {
+        conclave_accept_trustees(client, fingerprint);
+    }
+    for (size_t i = 0; i < CLIENT_TRUSTEE_LISTS; i++) {
+        if (strcmp(client->trustees[i], fingerprint) == 0) {
+            return CONCLAVE_OK;
+        }
+    }
+    (void)snprintf(message, sizeof message,
+                   "no ballot was sent, because the poll has other trustees than the accepted "
+                   "ones; their fingerprint is %s",
+                   fingerprint);
+    return client_fail(client, CONCLAVE_TRUSTEES_CHANGED, NULL, message);
+}
+
+static enum conclave_code write_hidden(struct vote *vote, struct buffer *body)
+{
+    const struct hidden_request request = {
+        .poll = vote->poll, .member = vote->key->member, .wait_ms = vote->client->timeout_ms};
+    struct hidden_vote *hidden;
+    enum conclave_code code = hidden_vote_open(vote->client, &request, &hidden);
     if (code != CONCLAVE_OK) {
         return code;
     }
-    code = conclave_submit(client, key->member, key->secret_key, "ballot.cast", body->data,
-                           body->size, nonce, &reply);
-    if (code == CONCLAVE_UNKNOWN_OUTCOME) {
-        buffer_append(&client->ballot, client->command.data, client->command.size);
+    struct buffer plain;
+    buffer_init(&plain, LIMIT_FRAME_BYTES);
+    vote->questions = &hidden->poll.tree.root;
+    code = check_trustees(vote->client, hidden->trustees);
+    code = code == CONCLAVE_OK ? write_plain(vote, true, &plain) : code;
+    code = code == CONCLAVE_OK ? hidden_vote_encrypt(hidden, buffer_slice(&plain), body) : code;
+    ballot_body_wipe(&plain);
+    hidden_vote_close(hidden);
+    return code;
+}
+
+static bool names_options(const struct vote *vote)
+{
+    for (size_t i = 0; i < vote->answer_count; i++) {
+        if (vote->answers[i].choice != NULL && !choice_is_plain(vote->answers[i].choice)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Reads the poll, without the leader if the node already has it. */
+static enum conclave_code read_poll(const struct vote *vote, struct peek *poll)
+{
+    struct poll_query query = {"poll.get", "id", vote->poll, .is_stale = true};
+    enum conclave_code code = poll_view_ask(vote->client, &query, poll);
+    query.is_stale = false;
+    return code == CONCLAVE_UNKNOWN_POLL ? poll_view_ask(vote->client, &query, poll) : code;
+}
+
+/* Finds out whether a poll that the voter cannot read takes readable ballots, by casting one
+ * without answers. A suspended member, for example, stays on the roll. Returns any other refusal.
+ */
+static enum conclave_code probe(const struct vote *vote)
+{
+    struct vote empty = {.client = vote->client, .poll = vote->poll};
+    uint8_t nonce[CONCLAVE_NONCE_BYTES];
+    struct conclave_bytes reply;
+    struct buffer body;
+    buffer_init(&body, LIMIT_FRAME_BYTES);
+    enum conclave_code code = write_plain(&empty, false, &body);
+    if (code == CONCLAVE_OK) {
+        code = conclave_submit(vote->client, vote->key->member, vote->key->secret_key,
+                               "ballot.cast", body.data, body.size, nonce, &reply);
+    }
+    buffer_close(&body);
+    return code == CONCLAVE_BALLOT_EMPTY ? CONCLAVE_OK : code;
+}
+
+/* Writes the body of ballot.cast, which is encrypted if the poll is hidden. */
+static enum conclave_code write_body(struct vote *vote, struct buffer *body)
+{
+    static const struct poll_view ordinary = {POLL_MODE_ORDINARY, 0};
+    const struct poll_view *known = poll_view_recall(vote->client, vote->poll);
+    if (known != NULL && known->mode != POLL_MODE_ORDINARY) {
+        return write_hidden(vote, body);
+    }
+    if (known != NULL && !names_options(vote)) {
+        return write_plain(vote, false, body);
+    }
+    struct peek poll = {.tree.zone = NULL};
+    enum conclave_code code = read_poll(vote, &poll);
+    if (code == CONCLAVE_NOT_ACTIVE && !names_options(vote)) {
+        code = probe(vote);
+    }
+    vote->questions = &poll.tree.root;
+    if (code == CONCLAVE_OK && poll_view_of(vote->questions).mode != POLL_MODE_ORDINARY) {
+        code = write_hidden(vote, body);
+    } else if (code == CONCLAVE_OK) {
+        code = poll_view_confirm_ordinary(vote->client, vote->poll, ordinary);
+        code = code == CONCLAVE_OK ? write_plain(vote, false, body) : code;
+    }
+    vote->questions = NULL;
+    peek_close(&poll);
+    return code;
+}
+
+/* Like write_body, for a client without an identity in a cluster that only members may read. Reads
+ * as the voter, and then closes the connections, so that later queries are anonymous again. */
+static enum conclave_code write_body_as_voter(struct vote *vote, struct buffer *body)
+{
+    struct conclave_client *client = vote->client;
+    (void)snprintf(client->member, sizeof client->member, "%s", vote->key->member);
+    client->secret_key = vote->key->secret_key;
+    enum conclave_code code = write_body(vote, body);
+    client->secret_key = NULL;
+    for (size_t i = 0; i < client->endpoint_count; i++) {
+        client_connection_close(&client->endpoints[i].connection);
     }
     return code;
 }
@@ -86,22 +213,24 @@ enum conclave_code conclave_vote(struct conclave_client *client, const struct co
 {
     ASSERT(client != NULL && key != NULL && poll != NULL);
     ASSERT(answers != NULL || answer_count == 0);
-    struct vote vote = {client, poll, answers, CONCLAVE_OK};
-    const struct ballot_body ballot = {.poll = poll,
-                                       .answer_count = answer_count,
-                                       .fill_answer = fill_answer,
-                                       .context = &vote,
-                                       .is_veto_last = true};
+    struct vote vote = {client, key, poll, answers, answer_count, NULL};
+    uint8_t nonce[CONCLAVE_NONCE_BYTES];
+    struct conclave_bytes reply;
     struct buffer body;
     buffer_init(&body, LIMIT_FRAME_BYTES);
-    ballot_body_write(&ballot, &body);
-    enum conclave_code code = vote.code;
-    if (code == CONCLAVE_OK && body.status != CONCLAVE_OK) {
-        code = body.status;
-        client_clear_failure(client);
-        (void)client_fail(client, code, NULL, conclave_code_text(code));
-    } else if (code == CONCLAVE_OK) {
-        code = cast(client, key, &body);
+    client_clear_failure(client);
+    /* Settle first, because a hidden ballot needs a higher number than the earlier one. */
+    enum conclave_code code = settle_earlier(client);
+    code = code == CONCLAVE_OK ? write_body(&vote, &body) : code;
+    if (code == CONCLAVE_PROOF_NEEDED && client->secret_key == NULL) {
+        code = write_body_as_voter(&vote, &body);
+    }
+    if (code == CONCLAVE_OK) {
+        code = conclave_submit(client, key->member, key->secret_key, "ballot.cast", body.data,
+                               body.size, nonce, &reply);
+        if (code == CONCLAVE_UNKNOWN_OUTCOME) {
+            buffer_append(&client->ballot, client->command.data, client->command.size);
+        }
     }
     buffer_close(&body);
     return code;

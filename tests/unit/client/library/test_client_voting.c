@@ -117,11 +117,16 @@ static void locked_keys_need_their_passphrase(void **state)
 /* {"code": "ok"} */
 static const uint8_t reply_ok[] = {0x81, 0xa4, 'c', 'o', 'd', 'e', 0xa2, 'o', 'k'};
 
+/* The client first reads the poll, and this answer says that it is ordinary. */
+static const uint8_t ordinary_poll[] = {0x80};
+
 static void ballots_have_the_protocols_form(void **state)
 {
     (void)state;
-    static const struct fake_script script[] = {{.step = FAKE_HELLO},
-                                                {.step = FAKE_ANSWER, .result = PACKED(reply_ok)}};
+    static const struct fake_script script[] = {
+        {.step = FAKE_ANSWER, .result = PACKED(ordinary_poll)},
+        {.step = FAKE_HELLO},
+        {.step = FAKE_ANSWER, .result = PACKED(reply_ok)}};
     /* {poll: "lunch", answers: [{q: "pizza", a: "no", why: "fat", veto: true}, {q: "soup", a: 300},
      * {q: "tea", review: "approve"}]} */
     static const char body[] = "\x82\xa4poll\xa5lunch\xa7"
@@ -162,6 +167,7 @@ static void a_ballot_in_doubt_is_settled_before_the_next(void **state)
 {
     (void)state;
     static const struct fake_script script[] = {
+        {.step = FAKE_ANSWER, .result = PACKED(ordinary_poll)},
         {.step = FAKE_HELLO},
         {.step = FAKE_HANG_UP}, /* received, but not answered */
         {.step = FAKE_ERROR, .text = "not_active"},
@@ -178,9 +184,9 @@ static void a_ballot_in_doubt_is_settled_before_the_next(void **state)
     assert_int_equal(conclave_vote(client, &key, "lunch", &second, 1), CONCLAVE_UNKNOWN_OUTCOME);
     assert_int_equal(conclave_vote(client, &key, "lunch", &second, 1), CONCLAVE_OK);
     assert_int_equal(conclave_vote(client, &key, "lunch", &second, 1), CONCLAVE_OK);
-    assert_int_equal(fake_node_request_count(node), 8);
-    for (size_t n = 1; n < 8; n++) {
-        assert_true(was_sent(node, n, n < 6 ? "yes" : "abstain"));
+    assert_int_equal(fake_node_request_count(node), 9);
+    for (size_t n = 2; n < 9; n++) {
+        assert_true(was_sent(node, n, n < 7 ? "yes" : "abstain"));
     }
     conclave_close(client);
     fake_node_stop(node);
@@ -190,13 +196,15 @@ static void a_ballot_in_doubt_is_settled_before_the_next(void **state)
 static void expect_options(const char *method, const char *choice, const char *expected,
                            size_t expected_size)
 {
-    /* {questions: [{method: ..., options: [{}]}]} */
+    /* {questions: [{question: "logo", method: ..., options: [{}]}]} */
     struct buffer tally;
     buffer_init(&tally, 256);
     codec_write_map(&tally, 1);
     codec_write_text(&tally, "questions");
     codec_write_array(&tally, 1);
-    codec_write_map(&tally, 2);
+    codec_write_map(&tally, 3);
+    codec_write_text(&tally, "question");
+    codec_write_text(&tally, "logo");
     codec_write_text(&tally, "method");
     codec_write_text(&tally, method);
     codec_write_text(&tally, "options");
@@ -211,7 +219,7 @@ static void expect_options(const char *method, const char *choice, const char *e
     struct fake_node *node = fake_node_start(SCRIPT(script));
     struct conclave_client *client = client_of_one(node, ENOUGH_MS);
     assert_int_equal(conclave_vote(client, &key, "lunch", &answer, 1), CONCLAVE_OK);
-    assert_true(slice_is_text(fake_node_method(node, 0), "tally"));
+    assert_true(slice_is_text(fake_node_method(node, 0), "poll.get"));
     struct conclave_bytes command = conclave_last_command(client);
     if (memmem(command.data, command.size, expected, expected_size) == NULL) {
         fail_msg("%s: %s is sent in another form", method, choice);
