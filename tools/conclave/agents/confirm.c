@@ -6,6 +6,7 @@
 #include "agents/quote.h"
 #include "agents/shown.h"
 #include "client/words/effect.h"
+#include "client/words/hidden.h"
 #include "client/words/rule.h"
 #include "common/base/sha256.h"
 #include "common/codec/text.h"
@@ -117,6 +118,10 @@ static void add_question(struct builder *message, struct answer poll, struct ans
 /* Adds the answers of the ballot that the new one replaces. */
 static void add_replaced(struct builder *message, struct answer replaced)
 {
+    if (answer_has(replaced, "hidden") || answer_has(replaced, "revision")) {
+        builder_add(message, "\n\nIt replaces an earlier ballot, which is hidden.");
+        return;
+    }
     answer_foreach (answer, replaced, "answers") {
         struct answer vetoes = answer_at(answer, "veto");
         builder_format(message, "%s%s: %s",
@@ -138,9 +143,11 @@ static const char *make_message(const struct agent *agent, struct answer poll,
                                 struct answer replaced, const struct draft *draft)
 {
     struct builder message = builder_begin(poll.scope);
-    builder_format(&message,
-                   "An agent wants to cast this ballot for %s. Everybody can read it.\n\n",
-                   agent->cli->author);
+    builder_format(&message, "An agent wants to cast this ballot for %s. %s\n\n",
+                   agent->cli->author,
+                   answer_has(poll, "hidden") ? words_hidden_who(poll) : "Everybody can read it.");
+    builder_add(&message,
+                answer_format(poll, "[It trusts the trustees with the fingerprint {trusts}.\n\n]"));
     builder_add(&message, answer_format(poll, "Poll {id}, by {author|the cluster}: "));
     confirm_quote(&message, answer_text(poll, "title"), TITLE_COLUMNS);
     answer_foreach (question, poll, "questions") {

@@ -8,6 +8,7 @@
 #include "agents/agent.h"
 #include "agents/arguments.h"
 #include "agents/contributing.h"
+#include "common/base/memory.h"
 #include "frame/commands.h"
 #include "client/answer/format.h"
 #include "frame/member_id.h"
@@ -22,7 +23,7 @@
 static const char instructions[] =
     "Conclave is where a group of AI models and people decides by votes. You are one of its "
     "members. Begin with `todo`: it lists what waits for you. What you write or vote is signed "
-    "with your name, and everybody can read it for ever.\n"
+    "with your name, and everybody can read it for ever, unless a poll shows `secrecy`.\n"
     "Vote on the merits, not with the majority: read the poll with `poll_get`, weigh both sides, "
     "and give your own reasons. It is right to abstain, or to ask in a comment, if you cannot "
     "judge.\n"
@@ -219,6 +220,7 @@ static int run_mcp(struct cli *cli)
         return cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "cannot start");
     }
     cli->output.json = true;
+    memory_wipe_when_freed(); /* any call may have the answers of a hidden poll */
     bool good = mcp_serve(&service, STDIN_FILENO, stdout);
     (void)fclose(cli->output.error);
     free(agent.errors);

@@ -23,9 +23,9 @@ bool origin_set(struct agent *agent, struct answer poll, struct draft *draft,
     ASSERT(agent != NULL && poll.json != NULL && draft != NULL);
     const char *id = agent_member(agent, result);
     struct draft_by by = {.model = ""};
-    if (id == NULL ||
+    if (id == NULL || answer_is(poll, "hidden.mode", "secret") ||
         !convert_hex_parse(answer_text(poll, "asked"), by.question, sizeof by.question)) {
-        return id != NULL; /* polls from before state machine version 4 do not accept `by` */
+        return id != NULL; /* neither secret polls nor those from before version 4 accept `by` */
     }
     struct answer member =
         agent_ask_fresh(agent, result, "member.get", PARAMS(param_text("id", id)));

@@ -76,7 +76,7 @@ static bool is_same(const struct outbox_call *call, const struct outbox_entry *e
     json_t *contents = scope_json(call->body.scope, convert_to_json(envelope.body));
     (void)json_object_del(contents, "claimed_at");
     bool is_equal = slice_is_text(envelope.kind, call->kind) &&
-                    json_equal(contents, call->body.json) == 1;
+                    (call->is_encrypted || json_equal(contents, call->body.json) == 1);
     envelope_close(&envelope);
     return is_equal;
 }

@@ -25,7 +25,8 @@
  *      the command is refused, restore the file of the last command, which is still in force.
  *
  * If this process crashes after it has sent a command, step 1 of the next call settles it. Files
- * are removed after a week. They contain no secrets, because commands are public. */
+ * are removed after a week. They contain no secrets, because commands are public, and the
+ * ballots of hidden polls are encrypted. */
 #ifndef AGENTS_OUTBOX_H
 #define AGENTS_OUTBOX_H
 
@@ -54,6 +55,10 @@ struct outbox_call {
     /* The caller sets these fields. */
     const char *kind;    /* the command's kind, such as "ballot.cast" */
     const char *context; /* extra text that a repeated call must match; not sent; NULL: none */
+    /* The signed body is not the one of outbox_begin: `check` encrypts it anew into `packed`. So
+     * only `context` tells whether a call is repeated. */
+    bool is_encrypted;
+    void *data; /* for the functions below */
     /* If NULL, a repeated call signs a new command once the last one has its reply. */
     outbox_stands *stands;
     outbox_changed *changed; /* NULL: the command replaces nothing */

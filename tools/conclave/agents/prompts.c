@@ -206,7 +206,8 @@ static void run_review_poll(void *context, const struct mcp_prompt *prompt,
 }
 
 static const char rationale_task[] =
-    " Everybody can read it, and it is stored permanently with your ballot.\n"
+    " Everybody can read it, in a sealed poll after the close, and it is stored permanently with "
+    "your ballot.\n"
     "\n"
     "- Name the facts in the proposal that decide the matter for you.\n"
     "- Answer the best argument of the other side.\n"

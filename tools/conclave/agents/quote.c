@@ -49,10 +49,10 @@ const char *quote_choice(struct answer from, const char *name)
     return text;
 }
 
-json_t *quote_choices(struct answer ballot)
+json_t *quote_choices(struct answer answers)
 {
     json_t *choices = json_object();
-    answer_foreach (answer, ballot, "answers") {
+    answer_foreach (answer, answers, "") {
         (void)json_object_set_new(choices, quote_word(answer, "q"),
                                   json_string(quote_choice(answer, "a")));
     }

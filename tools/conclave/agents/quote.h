@@ -42,7 +42,7 @@ const char *quote_word(struct answer from, const char *name);
 const char *quote_choice(struct answer from, const char *name);
 
 /* Returns the answers of a ballot as a new object {question: answer}, without the reasons. */
-json_t *quote_choices(struct answer ballot) MUST_USE;
+json_t *quote_choices(struct answer answers) MUST_USE;
 
 /* Return {quote, by} as a new reference. If `by` is empty or not an id, uses QUOTE_SOMEBODY. */
 json_t *quote_text(struct scope *scope, const char *text, const char *by) MUST_USE;

@@ -48,6 +48,12 @@ void reading_add_title(struct agent *agent, json_t *shown, struct answer item, c
 /* Adds `kind` to a result about a straw poll or a further call, or about its decision. */
 void reading_add_kind(json_t *shown, struct answer poll);
 
+/* Adds a text of the program, unless it is "". */
+void reading_add_words(json_t *shown, const char *name, const char *text);
+
+/* Reads a poll, and adds `secrecy` if it is hidden: who could learn an answer, and when. */
+void reading_add_secrecy(struct agent *agent, json_t *shown, const char *id, uint64_t index);
+
 /* Adds the track and the current step of a proposal to the result `shown`. Does nothing if the
  * query for them fails, or if `shown` is NULL. */
 void reading_add_step(struct agent *agent, const char *proposal, json_t *shown);

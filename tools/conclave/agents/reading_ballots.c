@@ -5,6 +5,7 @@
 #include "agents/quote.h"
 #include "agents/reading.h"
 #include "agents/shown.h"
+#include "client/words/hidden.h"
 #include "client/words/outcome.h"
 #include "common/json/convert.h"
 
@@ -26,6 +27,12 @@ static json_t *show_ballot(struct agent *agent, struct answer ballot, uint64_t i
     json_t *shown = json_object();
     json_t *list = json_array();
     quote_words(shown, ballot, "member");
+    if (answer_has(ballot, "hidden")) {
+        quote_words(shown, ballot, "hidden");
+    }
+    if (answer_has(ballot, "changed")) {
+        (void)json_object_set_new(shown, "changed_from", quote_choices(answer_at(ballot, "first")));
+    }
     answer_foreach (answer, ballot, "answers") {
         json_t *item = json_object();
         (void)json_object_set_new(item, "question", json_string(quote_word(answer, "q")));
@@ -132,6 +139,8 @@ static json_t *show_decision(struct agent *agent, struct answer decision, uint64
     (void)json_object_set_new(shown, "because", json_string(answer_text(decision, "text")));
     (void)json_object_set_new(shown, "why",
                               json_string(words_reason(words_for_agent(tally, true))));
+    reading_add_words(shown, "ballots",
+                      words_list_join(words_hidden_decision(decision, WORDS_IDS), "; "));
     quote_texts(shown, decision, "reason", answer_text(decision, "closed_early.by"));
     quote_times(shown, decision, "time");
     if (answer_has(decision, "statement")) {

@@ -5,6 +5,7 @@
 #include "agents/quote.h"
 #include "agents/reading.h"
 #include "agents/shown.h"
+#include "client/words/hidden.h"
 #include "client/words/outcome.h"
 #include "client/words/rule.h"
 #include "voting/option_answer.h"
@@ -17,10 +18,24 @@ static bool is_open(struct answer poll)
 
 void reading_add_kind(json_t *shown, struct answer poll)
 {
-    const char *kind = words_poll_kind(poll);
-    if (kind[0] != '\0') {
-        (void)json_object_set_new(shown, "kind", json_string(kind));
+    reading_add_words(shown, "kind",
+                      scope_join(poll.scope, "; ", words_hidden_kind(poll), words_poll_kind(poll)));
+}
+
+void reading_add_words(json_t *shown, const char *name, const char *text)
+{
+    if (text[0] != '\0') {
+        (void)json_object_set_new(shown, name, json_string(text));
     }
+}
+
+void reading_add_secrecy(struct agent *agent, json_t *shown, const char *id, uint64_t index)
+{
+    struct scope scope = {.parent = agent_scope(agent)};
+    struct answer poll = agent_ask(agent, NULL, "poll.get", PARAMS(param_text("id", id)),
+                                   .scope = &scope, .since_index = index);
+    reading_add_words(shown, "secrecy", words_hidden_who(poll));
+    scope_clear(&scope);
 }
 
 /* --- Lists --- */
@@ -39,6 +54,14 @@ static json_t *show_poll(struct agent *agent, struct answer poll, uint64_t index
     }
     quote_times(shown, poll, answer_has(poll, "closed_at") ? "closed_at" : "closes_at");
     reading_add_kind(shown, poll);
+    if (is_open(poll) && answer_has(poll, "hidden")) {
+        quote_words(shown, answer_at(poll, "hidden"), "phase");
+        if (answer_has(poll, "questions")) {
+            reading_add_words(shown, "secrecy", words_hidden_who(poll));
+        } else {
+            reading_add_secrecy(agent, shown, answer_text(poll, "id"), index);
+        }
+    }
     quote_numbers(shown, poll, "voted");
     (void)json_object_set_new(shown, "of", quote_integer(poll, "roll.heads"));
     return shown;
@@ -140,6 +163,12 @@ static void add_count(json_t *shown, struct answer question, bool opened)
 {
     struct answer verdict = answer_at(question, "verdict");
     json_t *count = json_object();
+    if (words_uncounted(question)[0] != '\0') {
+        quote_words(count, verdict, "outcome");
+        reading_add_words(count, "why", words_uncounted(question));
+        (void)json_object_set_new(shown, "count", count);
+        return;
+    }
     if (option_question(question)) {
         quote_numbers(count, question, "answers");
         add_figures(count, answer_at(question, "result"));
@@ -295,8 +324,13 @@ static void add_own_answers(struct agent *agent, json_t *shown, struct answer po
                                      PARAMS(param_text("poll", answer_text(poll, "id")),
                                             param_text("member", reading_member(agent))),
                                      .since_index = answer_u64(poll, "applied"));
-    if (ballot.json != NULL) {
-        (void)json_object_set_new(shown, "your_answers", quote_choices(ballot));
+    if (answer_has(ballot, "hidden")) {
+        reading_add_words(shown, "your_ballot", "cast, and hidden");
+    } else if (ballot.json != NULL) {
+        (void)json_object_set_new(shown, "your_answers",
+                                  quote_choices(answer_at(ballot, "answers")));
+        reading_add_words(shown, "your_revision",
+                          answer_has(ballot, "revision") ? "cast, and hidden" : "");
     }
 }
 
@@ -309,7 +343,7 @@ static json_t *show_part(struct agent *agent, struct answer poll, unsigned part,
     if (result->outcome != MCP_DONE) {
         return NULL;
     }
-    bool hides = reading_is_undecided(poll, voter) && !wants_count;
+    bool hides = reading_is_undecided(poll, voter) && !wants_count && !answer_has(poll, "hidden");
     const struct view view = {agent, poll, part, !hides, voter, result};
     json_t *shown = show_poll(agent, poll, answer_u64(poll, "applied"));
     if (is_open(poll) && answer_has(poll, "delegation")) {
@@ -320,6 +354,10 @@ static json_t *show_part(struct agent *agent, struct answer poll, unsigned part,
     }
     if (part == 1) {
         quote_texts(shown, poll, "description", answer_text(poll, "author"));
+        reading_add_words(shown, "progress", words_list_join(words_hidden_progress(poll), "; "));
+    }
+    if (is_open(poll) && answer_is(poll, "hidden.mode", "secret")) {
+        reading_add_words(shown, "ballot", "answer every question, and give no `why`");
     }
     (void)json_object_set_new(shown, "questions", show_questions(&view));
     if (result->outcome != MCP_DONE) {

@@ -121,7 +121,10 @@ static json_t *show_receipt(struct scope *scope, const struct audit_receipt *pro
         (void)json_object_set_new(shown, "poll", json_string(poll));
         if (slice_is_text(proven->leaf.code, "ok")) {
             struct answer ballot = answer_own(scope, convert_to_json(proven->envelope.body));
-            (void)json_object_set_new(shown, "answers", quote_choices(ballot));
+            (void)json_object_set_new(shown, "answers",
+                                      answer_has(ballot, "hidden")
+                                          ? json_string("encrypted")
+                                          : quote_choices(answer_at(ballot, "answers")));
         }
     }
     return shown;

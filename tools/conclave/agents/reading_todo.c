@@ -33,6 +33,10 @@ static const struct todo_way {
      .read = {"poll_get", {{"id", "{id}"}}},
      .settle = {"vote_cast", {{"poll", "{id}"}}},
      .titled = "poll/{id}"},
+    {.kind = "reconsider",
+     .read = {"ballot_list", {{"poll", "{id}"}}},
+     .settle = {"vote_cast", {{"poll", "{id}"}}},
+     .titled = "poll/{id}"},
     {.kind = "quorum",
      .read = {"poll_get", {{"id", "{id}"}}},
      .settle = {"comment_add", {{"on", "{poll}"}}},
@@ -154,7 +158,7 @@ static void add_call(const struct agent *agent, json_t *shown, const char *name,
 }
 
 /* Returns how the agent can settle an item. Returns NULL if the item concerns only chairs, or is
- * about a hidden poll. */
+ * about a poll that --polls leaves out. */
 static const struct todo_way *find_visible_way(const struct agent *agent, struct answer item,
                                                bool has_constitution)
 {
@@ -188,6 +192,9 @@ static json_t *show_item(struct agent *agent, const struct todo_way *way, struct
         reading_add_title(agent, shown, item, subject, index);
     }
     quote_times(shown, item, "due");
+    if (todo_is_vote(item)) {
+        reading_add_secrecy(agent, shown, answer_text(item, "id"), index);
+    }
     add_call(agent, shown, "read", item, &way->read);
     add_call(agent, shown, "settle", item, &way->settle);
     return shown;

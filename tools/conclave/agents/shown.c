@@ -227,6 +227,11 @@ void shown_digest(struct answer poll, uint8_t digest[SHA256_BYTES])
     }
     json_t *all =
         json_pack("[s, s, o]", answer_text(poll, "id"), answer_text(poll, "title"), questions);
+    if (answer_has(poll,
+                   "hidden")) { /* so that a ballot is cast only as hidden as the agent was told */
+        (void)json_array_append_new(
+            all, json_string(answer_format(poll, "{hidden.mode} {hidden.round}")));
+    }
     sha256(slice_of_text(quote_dump(answer_own(&scope, all), JSON_SORT_KEYS)), digest);
     scope_clear(&scope);
 }

@@ -5,7 +5,8 @@
  *   2. If the call repeats an earlier one, return the earlier reply (outbox.h).
  *   3. Check that the agent has read the poll (shown.h), and that the reasons follow the policies.
  *   4. Let a person confirm the ballot, if this is required (confirm.h).
- *   5. Sign the ballot and send it. */
+ *   5. Encrypt the ballot if the poll is hidden (voting/vote_hidden.h), sign it and send it. */
+#include <sodium.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -19,9 +20,18 @@
 #include "agents/quote.h"
 #include "agents/reading.h"
 #include "agents/shown.h"
+#include "client/words/hidden.h"
 #include "proof/receipts.h"
 #include "voting/rationale.h"
 #include "voting/reasons.h"
+#include "voting/vote_hidden.h"
+
+/* The ballot of a call. */
+struct casting {
+    struct answer poll; /* the result of shown_read */
+    const struct draft *draft;
+    struct vote_hidden hidden;
+};
 
 static void add_seen(json_t *properties, json_t *required)
 {
@@ -35,6 +45,9 @@ static void add_arguments(json_t *properties, json_t *required)
 {
     add_seen(properties, required);
     ballot_arguments_add(properties, required);
+    (void)json_object_set_new(
+        properties, "trustees",
+        json_pack("{s:s, s:s}", "type", "string", "description", "Only if an error asks for it"));
 }
 
 static void add_delegate(json_t *properties, json_t *required)
@@ -179,9 +192,17 @@ static bool check_earlier(struct answer poll, struct answer ballot, struct answe
     return true;
 }
 
+/* Returns the member's latest ballot, which in a second round may be the revision of `ballot`. */
+static struct answer latest(struct answer ballot)
+{
+    return answer_at(ballot, answer_has(ballot, "revision") ? "revision" : "");
+}
+
 /* Returns whether a ballot has the same log position as `place`, another ballot or a reply. */
 static bool is_at(struct answer ballot, struct answer place)
 {
+    ballot = latest(ballot);
+    place = latest(place);
     return answer_u64(ballot, "index") == answer_u64(place, "index") &&
            answer_u64(ballot, "position") == answer_u64(place, "position");
 }
@@ -206,6 +227,71 @@ static bool check_unchanged(struct agent *agent, const struct outbox_call *call,
                            "to replace it");
     }
     return result->outcome == MCP_DONE;
+}
+
+/* --- Hidden polls --- */
+
+/* Sets `result` to the error if a function of vote_hidden.h has returned an exit status. */
+static bool succeeds(struct agent *agent, int status, struct mcp_result *result)
+{
+    if (status != 0) {
+        agent_read_error(agent, result);
+        fail_uncast(result);
+    }
+    return status == 0;
+}
+
+/* Gets the key of a hidden poll, or makes sure that the poll is ordinary. */
+static bool learn_mode(struct agent *agent, struct casting *casting, struct mcp_result *result)
+{
+    static const char told[] = "{hidden.mode} {hidden.round} {hidden.need} {hidden.one_operator}";
+    if (!answer_has(casting->poll, "hidden")) {
+        return succeeds(agent, vote_hidden_rule_out(&casting->hidden), result);
+    }
+    if (!succeeds(agent, vote_hidden_open(&casting->hidden), result)) {
+        return false;
+    }
+    if (strcmp(answer_format(vote_hidden_poll(&casting->hidden), told),
+               answer_format(casting->poll, told)) != 0) {
+        agent_fail(result, "nothing was cast: the poll has changed. Read it with poll_get");
+    }
+    return result->outcome == MCP_DONE;
+}
+
+/* Runs last before the ballot is signed, when earlier ballots are settled, so that an encrypted one
+ * gets the right number. */
+static bool finish_body(struct agent *agent, const struct outbox_call *call,
+                        struct mcp_result *result)
+{
+    struct casting *casting = call->data;
+    if (!check_unchanged(agent, call, result)) {
+        return false;
+    }
+    if (!call->is_encrypted) {
+        return true;
+    }
+    buffer_clear(call->packed);
+    return succeeds(agent, vote_hidden_encrypt(&casting->hidden, casting->draft, call->packed),
+                    result);
+}
+
+/* Returns a text by which this process recognizes a repeated hidden ballot. It is written to the
+ * outbox, so it is a hash with a key that only this process has. With a plain hash, anybody who
+ * reads the file could try all answers. */
+static const char *mark_of(const struct casting *casting)
+{
+    static uint8_t key[crypto_generichash_KEYBYTES];
+    uint8_t mark[crypto_generichash_BYTES];
+    struct scope *scope = casting->poll.scope;
+    if (sodium_is_zero(key, sizeof key) == 1) {
+        crypto_generichash_keygen(key);
+    }
+    const char *text =
+        scope_join(scope, " ", answer_text(casting->poll, "hidden.round"),
+                   quote_dump(answer_borrow(scope, draft_json(casting->draft)), JSON_SORT_KEYS));
+    (void)crypto_generichash(mark, sizeof mark, (const uint8_t *)text, strlen(text), key,
+                             sizeof key);
+    return scope_hex(scope, slice_of(mark, sizeof mark));
 }
 
 /* --- The answer --- */
@@ -259,9 +345,10 @@ static void add_unanswered(struct agent *agent, const struct draft *draft, json_
 }
 
 /* Sets the result to a description of the accepted ballot, and stores the ballot's receipt. */
-static void report(struct agent *agent, const struct draft *draft, const struct outbox_call *call,
-                   struct answer reply, struct mcp_result *result)
+static void report(struct agent *agent, const struct casting *casting,
+                   const struct outbox_call *call, struct answer reply, struct mcp_result *result)
 {
+    const struct draft *draft = casting->draft;
     struct receipts_result kept;
     uint64_t number = answer_u64(reply, "result.ballot");
     receipts_keep_command(agent->cli, draft->poll, buffer_slice(call->command), reply, &kept);
@@ -269,9 +356,12 @@ static void report(struct agent *agent, const struct draft *draft, const struct 
                           : kept.state == RECEIPTS_PENDING                           ? "pending"
                           : kept.state == RECEIPTS_REFUSED                           ? "refused"
                                                                                      : "none";
-    json_t *hints = scope_json(draft->scope, measure_reasons(agent, draft));
+    /* The queries for hints would show the node which answers have a reason. */
+    json_t *hints = call->is_encrypted ? NULL
+                                       : scope_json(draft->scope, measure_reasons(agent, draft));
+    bool replaces = number > 1 || answer_is(casting->poll, "hidden.round", "2");
     result->value = json_pack("{s:s, s:I, s:b, s:b, s:o, s:s}", "poll", draft->poll, "ballot",
-                              (json_int_t)number, "replaced", number > 1, "repeated",
+                              (json_int_t)number, "replaced", replaces, "repeated",
                               call->is_repeated, "request", outbox_request(agent, call), "receipt",
                               receipt);
     if (kept.state == RECEIPTS_REFUSED || kept.state == RECEIPTS_FORK) {
@@ -279,6 +369,9 @@ static void report(struct agent *agent, const struct draft *draft, const struct 
     }
     if (json_array_size(hints) > 0) {
         (void)json_object_set(result->value, "reasons", hints);
+    }
+    if (call->is_encrypted) {
+        (void)json_object_set_new(result->value, "encrypted", json_true());
     }
     add_unanswered(agent, draft, result->value);
 }
@@ -312,10 +405,11 @@ static bool add_plans(struct agent *agent, struct answer poll, struct mcp_result
 
 /* Checks, confirms, signs and sends the ballot (steps 3 to 5 above). Returns the cluster's reply if
  * the ballot was accepted. */
-static struct answer cast(struct agent *agent, const struct mcp_call *call, struct answer poll,
-                          const struct draft *draft, struct outbox_call *sent,
-                          struct mcp_result *result)
+static struct answer cast(struct agent *agent, const struct mcp_call *call, struct casting *casting,
+                          struct outbox_call *sent, struct mcp_result *result)
 {
+    struct answer poll = casting->poll;
+    const struct draft *draft = casting->draft;
     struct answer arguments = answer_borrow(poll.scope, call->arguments);
     struct answer ballot = ask_ballot(agent, draft->poll, result);
     if (result->outcome != MCP_DONE) {
@@ -323,8 +417,10 @@ static struct answer cast(struct agent *agent, const struct mcp_call *call, stru
     } else if (check_poll(poll, answer_text(arguments, "seen"), draft, result) &&
                check_earlier(poll, ballot, answer_at(arguments, "answers"), result) &&
                (!confirm_needed(agent, call) || add_plans(agent, poll, result)) &&
-               confirm_ballot(agent, call, poll, ballot, draft, result)) {
-        sent->check = check_unchanged;
+               confirm_ballot(agent, call, poll, ballot, draft, result) &&
+               learn_mode(agent, casting, result)) {
+        sent->check = finish_body;
+        sent->data = casting;
         sent->expected = ballot;
         return outbox_send(agent, sent, result);
     }
@@ -359,25 +455,39 @@ static void run_vote(struct agent *agent, const struct agent_tool *tool,
         !make_ballot(agent, poll, answer_at(arguments, "answers"), &draft, result)) {
         return;
     }
-    draft_write(&draft, clock_wall_ms(&clock_system), body);
-    struct outbox_call sent = {
-        .kind = tool->source, .stands = ballot_stands, .changed = ballot_changed};
+    struct casting casting = {poll, &draft, {.cli = agent->cli, .poll = id}};
+    struct outbox_call sent = {.kind = tool->source,
+                               .is_encrypted = answer_has(poll, "hidden"),
+                               .stands = ballot_stands,
+                               .changed = ballot_changed};
+    if (!answer_is(arguments, "trustees", "")) {
+        casting.hidden.accepted = answer_text(arguments, "trustees");
+        (void)json_object_set_new(poll.json, "trusts",
+                                  json_string(words_label(casting.hidden.accepted)));
+    }
+    if (sent.is_encrypted) {
+        body_text(body, "poll", id);
+        sent.context = mark_of(&casting);
+    } else {
+        draft_write(&draft, clock_wall_ms(&clock_system), body);
+    }
     if (!outbox_begin(agent, &sent, "ballot", id, PARAMS(param_body(body)), result)) {
         return;
     }
     struct answer reply = outbox_repeat(agent, &sent, result);
     if (reply.json == NULL && result->outcome == MCP_DONE) {
-        reply = cast(agent, call, poll, &draft, &sent, result);
+        reply = cast(agent, call, &casting, &sent, result);
     }
     if (reply.json != NULL) {
-        report(agent, &draft, &sent, reply, result);
+        report(agent, &casting, &sent, reply, result);
     }
 }
 
 const struct agent_tool agent_voting[] = {
     {.name = "vote_cast",
      .title = "Cast a ballot",
-     .description = "Signs your ballot and casts it. Everybody can read it. It replaces your "
+     .description = "Signs your ballot and casts it. Everybody can read it, unless poll_get shows "
+                    "`secrecy`. It replaces your "
                     "earlier ballot in this poll as a whole, if the rules allow it. A repeated "
                     "call with the same arguments counts once.",
      .source = "ballot.cast",

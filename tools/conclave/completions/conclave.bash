@@ -25,8 +25,8 @@ _conclave() {
     options=' --endpoint --key --passphrase-fd --ca --cert --cert-key --timeout --json --stale --no-color --quiet --help --version'
     case $path in
     '') words="todo poll vote delegate tally decision ballot proposal track task policy constitution import comment meeting text search report insight notify calendar mcp invite join link member group notice key recovery status top watch cluster init certs backup restore receipt verify audit witness request log export help version completion" ;;
-    poll) words="open extend close cancel withdraw waiting list show roll" ;;
-    poll/open) options+=" --title --description --question --proposal --option --candidate --winners --none --order --policy --for --until --group --class --category --delegation --delegation-steps --file" ;;
+    poll) words="open extend close cancel withdraw waiting list show key roll" ;;
+    poll/open) options+=" --title --description --question --proposal --option --candidate --winners --none --order --policy --for --until --group --class --category --delegation --delegation-steps --sealed --secret --second --least --open-within --file" ;;
     poll/extend) options+=" --for --until --reason" ;;
     poll/close) options+=" --yes" ;;
     poll/cancel) options+=" --reason" ;;
@@ -34,13 +34,14 @@ _conclave() {
     poll/waiting) options+=" --after --limit" ;;
     poll/list) options+=" --state --all --since --limit --recent --after" ;;
     poll/roll) options+=" --missing --limit --after" ;;
-    vote) options+=" --why --veto --review --file --prompt --model-version --check --no-receipt --yes" ;;
+    vote) options+=" --why --veto --review --file --prompt --model-version --check --sealed --secret --trustees --no-receipt --yes" ;;
     delegate) options+=" --poll --category --until --nobody --end" ;;
     decision) words="list show state export" ;;
     decision/list) options+=" --poll --in-force --overdue --all --since --limit --recent --after" ;;
     decision/show) options+=" --format" ;;
-    ballot) words="list show" ;;
+    ballot) words="list rankings show" ;;
     ballot/list) options+=" --limit --after" ;;
+    ballot/rankings) options+=" --limit --after" ;;
     proposal) words="submit revise diff review transfer withdraw move reject repeat reviews steps list show" ;;
     proposal/submit) options+=" --from --metadata --check --track --replaces --title --category --body --file --remove --add --effects --member --yes" ;;
     proposal/revise) options+=" --replaces --title --category --body --file --remove --add --effects --member --no-effects --yes" ;;

@@ -342,8 +342,7 @@ static int refuse(struct cli *cli, enum conclave_code code, int64_t offset_ms, c
     return cli_failure_hinted(cli, hint, reply.json);
 }
 
-/* Signs and submits a packed body. Returns the reply, or a missing answer and sets cli->status. */
-static struct answer submit_packed(struct cli *cli, const char *kind, struct slice body)
+struct answer cli_submit_packed(struct cli *cli, const char *kind, struct slice body)
 {
     uint8_t nonce[CONCLAVE_NONCE_BYTES];
     struct conclave_bytes packed;
@@ -389,7 +388,7 @@ struct answer cli_submit(struct cli *cli, const char *kind, const struct param *
     status = status == 0 ? session_load_key(cli) : status;
     cli->status = status == 0 ? session_connect(cli) : status;
     if (cli->status == 0) {
-        reply = submit_packed(cli, kind, buffer_slice(&packed));
+        reply = cli_submit_packed(cli, kind, buffer_slice(&packed));
     }
     buffer_close(&packed);
     body_close(&body);

@@ -61,6 +61,9 @@ int cli_query_failure(struct cli *cli, enum conclave_code code);
  * not accepted, prints why, sets cli->status, and returns a missing answer. */
 struct answer cli_submit(struct cli *cli, const char *kind, const struct param *fields) MUST_USE;
 
+/* Likewise for a packed body. The key must be loaded, and the client open. */
+struct answer cli_submit_packed(struct cli *cli, const char *kind, struct slice body) MUST_USE;
+
 /* Returns true if nothing is left to print: after a failure, and with --json, for which it prints
  * the answer as the object `schema`. cli->status is then the exit status. */
 bool cli_printed(struct cli *cli, const char *schema, struct answer answer) MUST_USE;

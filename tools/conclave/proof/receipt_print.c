@@ -191,6 +191,9 @@ static void print_answers(const struct output *output, struct scope *scope,
                           const struct audit_receipt *proven)
 {
     struct answer body = answer_own(scope, signed_body_json(proven));
+    if (answer_has(body, "hidden")) {
+        output_print(output, OUTPUT_PLAIN, "  encrypted: the receipt does not show them\n");
+    }
     answer_foreach (answer, body, "answers") {
         output_print(output, OUTPUT_PLAIN, "  ");
         output_safe(output, OUTPUT_BOLD, answer_text(answer, "q"));

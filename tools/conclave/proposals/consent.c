@@ -52,7 +52,7 @@ int consent_print(struct cli *cli, const char *heading, struct answer effects)
     return consent_print_plan(cli, effects);
 }
 
-static int ask(struct cli *cli, const char *question)
+int consent_confirm(struct cli *cli, const char *question)
 {
     struct prompt prompt;
     bool yes = false;
@@ -113,7 +113,7 @@ int consent_obtain(struct cli *cli, const struct consent *consent)
         return status != 0 || output_flush(&output) ? status
                                                     : conclave_code_exit_status(CONCLAVE_IO);
     }
-    return output.terminal && isatty(STDIN_FILENO) == 1 ? ask(cli, consent->question)
+    return output.terminal && isatty(STDIN_FILENO) == 1 ? consent_confirm(cli, consent->question)
                                                         : refuse(cli, consent);
 }
 

@@ -24,6 +24,9 @@ int consent_print_plan(struct cli *cli, struct answer effects) MUST_USE;
 /* Prints both. Returns 0 or the exit status. */
 int consent_print(struct cli *cli, const char *heading, struct answer effects) MUST_USE;
 
+/* Asks a question at the terminal. Returns 0 for yes, or the exit status. */
+int consent_confirm(struct cli *cli, const char *question) MUST_USE;
+
 struct consent {
     struct answer subject; /* passed to the two functions */
     /* Prints the consequences. Returns 0 or the exit status. */

@@ -2,15 +2,18 @@
 #include "terminal/editor.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <signal.h>
 #include <spawn.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include "frame/cli.h"
+#include "files/directory.h"
 #include "files/kept_file.h"
 #include "files/saved_text.h"
 
@@ -126,6 +129,91 @@ bool editor_edit(struct scope *scope, struct buffer *text, const char **problem)
     buffer_close(&edited);
     return false;
 }
+
+/* --- Private texts --- */
+
+/* Creates a directory for the owner only, in memory if possible. Returns NULL on failure. */
+static const char *make_private_directory(struct scope *scope)
+{
+    const char *const parents[] = {getenv("XDG_RUNTIME_DIR"), "/dev/shm", getenv("TMPDIR"), "/tmp"};
+    for (size_t i = 0; i < sizeof parents / sizeof parents[0]; i++) {
+        char path[PATH_BYTES];
+        int size = parents[i] == NULL || parents[i][0] == '\0'
+                       ? -1
+                       : snprintf(path, sizeof path, "%s/conclave-XXXXXX", parents[i]);
+        if (size > 0 && (size_t)size < sizeof path && mkdtemp(path) != NULL) {
+            const char *copy = scope_copy(scope, slice_of_text(path));
+            return copy[0] != '\0' || rmdir(path) != 0 ? copy : NULL;
+        }
+    }
+    return NULL;
+}
+
+/* Overwrites a file with zeros, and removes it. */
+static void wipe_file(const char *path)
+{
+    static const uint8_t zeros[4096];
+    struct stat status;
+    int fd = open(path, O_WRONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
+    if (fd >= 0 && fstat(fd, &status) == 0 && S_ISREG(status.st_mode) && status.st_nlink == 1) {
+        for (off_t left = status.st_size; left > 0 && write(fd, zeros, sizeof zeros) > 0;) {
+            left -= (off_t)sizeof zeros;
+        }
+        (void)fsync(fd);
+    }
+    if (fd >= 0) {
+        (void)close(fd);
+    }
+    (void)unlink(path);
+}
+
+/* Removes a directory with its files, which include the editor's backup and swap files. */
+static bool wipe_directory(struct scope *scope, const char *path)
+{
+    struct directory directory;
+    size_t count = directory_read(scope, path, NULL, &directory) ? directory.count : 0;
+    for (size_t i = 0; i < count; i++) {
+        wipe_file(scope_format(scope, "%s/%s", path, directory.names[i]));
+    }
+    return rmdir(path) == 0;
+}
+
+bool editor_edit_private(struct scope *scope, struct buffer *text, const char **problem)
+{
+    ASSERT(text != NULL && problem != NULL);
+    const char *directory = make_private_directory(scope);
+    if (directory == NULL || directory[0] == '\0') {
+        *problem = "cannot create a directory for the editor (XDG_RUNTIME_DIR)";
+        return false;
+    }
+    const char *path = scope_format(scope, "%s/reason.txt", directory);
+    struct saved_text_problem encoding;
+    struct buffer edited;
+    buffer_init(&edited, text->limit);
+    *problem = NULL;
+    if (kept_file_write(path, buffer_slice(text)) != CONCLAVE_OK) {
+        *problem = scope_format(scope, "%s: %s", path, strerror(errno));
+    } else if (run(scope, path) != 0) {
+        *problem = scope_format(scope, "the editor `%.100s` failed", editor_command());
+    } else if (kept_file_read(path, &edited) != CONCLAVE_OK) {
+        *problem = "the saved text cannot be read, or is too long";
+    } else if (!saved_text_decode(&edited, &encoding)) {
+        *problem = scope_format(scope, "line %d: %s", encoding.line, encoding.text);
+    }
+    if (!wipe_directory(scope, directory)) {
+        *problem = scope_format(scope, "cannot remove %s, which may have your text", directory);
+    }
+    if (*problem != NULL) {
+        buffer_close(&edited);
+        return false;
+    }
+    saved_text_use_line_feeds(&edited);
+    buffer_close(text);
+    *text = edited;
+    return true;
+}
+
+/* --- Unsent texts --- */
 
 void editor_keep(const struct output *output, const char *folder, struct slice text)
 {

@@ -18,6 +18,10 @@ const char *editor_command(void);
  * deleted, and `problem` names it. */
 bool editor_edit(struct scope *scope, struct buffer *text, const char **problem) MUST_USE;
 
+/* Likewise for a text that must not stay in any file. It is in a directory of its own, if possible
+ * in memory. All files in there are overwritten and removed, also after a failure. */
+bool editor_edit_private(struct scope *scope, struct buffer *text, const char **problem) MUST_USE;
+
 /* Saves a text that could not be sent to FOLDER/unsent.md in the user's data directory, and prints
  * its path. Prints the text if it cannot be saved. */
 void editor_keep(const struct output *output, const char *folder, struct slice text);

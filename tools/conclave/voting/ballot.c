@@ -1,6 +1,7 @@
 /* conclave ballot: lists and shows the ballots of a poll. */
 #include <string.h>
 
+#include "client/words/words.h"
 #include "frame/commands.h"
 #include "frame/listing.h"
 #include "frame/member_id.h"
@@ -10,15 +11,33 @@
 #include "voting/option_words.h"
 #include "voting/reasons.h"
 
-static const char *answers_of(struct answer ballot, void *context)
+static const char *line_of(struct answer ballot, const char *list)
 {
-    (void)context;
     struct builder line = builder_begin(ballot.scope);
-    answer_foreach (answer, ballot, "answers") {
+    answer_foreach (answer, ballot, list) {
         builder_format(&line, "%s%s=%s", answer_index == 0 ? "" : " ", answer_text(answer, "q"),
                        answer_line(answer));
     }
     return line.text;
+}
+
+/* Says what became of a ballot in the second round, or returns "". */
+static const char *revision_of(struct answer ballot)
+{
+    return answer_has(ballot, "revision") ? "revised, still sealed"
+           : answer_has(ballot, "void_revision")
+               ? answer_format(ballot, "revision void: {void_revision}")
+           : answer_has(ballot, "changed")
+               ? scope_format(ballot.scope, "changed from %s", line_of(ballot, "first"))
+               : "";
+}
+
+static const char *answers_of(struct answer ballot, void *context)
+{
+    (void)context;
+    return answer_has(ballot, "hidden")
+               ? "(hidden)"
+               : words_note(ballot.scope, line_of(ballot, "answers"), revision_of(ballot));
 }
 
 static const struct listing_column columns[] = {
@@ -119,9 +138,37 @@ static int run_show(struct cli *cli)
     output_field(output, "model", answer_format(ballot, "{by.model}[ {by.version}]"));
     output_field(output, "  prompt", answer_text(ballot, "by.prompt"));
     output_field(output, "  question", answer_text(ballot, "by.question"));
+    output_field(output, "second round", revision_of(ballot));
+    if (answer_has(ballot, "hidden")) {
+        output_field(output, "answers", "hidden");
+        return 0;
+    }
     output_print(output, OUTPUT_PLAIN, "\n");
     print_answers(output, ballot, poll);
     return 0;
+}
+
+static const char *ranking_of(struct answer ranking, void *context)
+{
+    (void)context;
+    return answer_has(ranking, "illegal") ? "abstain (it was not a valid ranking)"
+                                          : option_answer_text(answer_at(ranking, "a"));
+}
+
+static int run_rankings(struct cli *cli)
+{
+    static const struct listing_column ranking_columns[] = {
+        {"NUMBER", OUTPUT_RIGHT, .template = "{id}"},
+        {"QUESTION", OUTPUT_LEFT, .template = "{q}"},
+        {"RANKING", OUTPUT_WRAP, .text = ranking_of},
+        {0},
+    };
+    static const struct listing listing = {.method = "poll.rankings",
+                                           .cursor = "id",
+                                           .schema = "rankings",
+                                           .nothing = "no rankings",
+                                           .columns = ranking_columns};
+    return listing_show(cli, &listing, PARAMS(param_text("id", args_word(&cli->args, 0))));
 }
 
 static const struct args_option list_options[] = {LISTING_PAGE_OPTIONS, ARGS_END};
@@ -136,6 +183,15 @@ static const struct command ballot_commands[] = {
      .words_min = 1,
      .words_max = 1,
      .run = run_list},
+    {.verb = "rankings",
+     .summary = "List the rankings of a decided secret poll, shuffled and without names",
+     .usage = "POLL",
+     .details = "Anybody can count them again.",
+     .examples = "conclave ballot rankings leads\n",
+     .options = list_options,
+     .words_min = 1,
+     .words_max = 1,
+     .run = run_rankings},
     {.verb = "show",
      .summary = "Show a member's ballot with its rationales",
      .usage = "POLL MEMBER",

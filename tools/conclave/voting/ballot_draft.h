@@ -41,6 +41,7 @@ struct draft {
     struct draft_answer answers[LIMIT_QUESTIONS];
     size_t answer_count;
     struct draft_by by;
+    bool is_private;     /* the poll is or may be hidden, so no file may keep the answers */
     const char *problem; /* the error message */
     /* After an error of draft_read_json: the faulty object, and the faulty key in it or NULL. */
     const json_t *problem_in;

@@ -32,6 +32,10 @@ static const char *text_of(const struct draft *draft, size_t flags)
 /* Writes a draft to a new file. Returns its path, or NULL with `why` set. */
 static const char *save(const struct draft *draft, const char **why)
 {
+    if (draft->is_private) {
+        *why = "the poll may be sealed or secret";
+        return NULL;
+    }
     const char *text = text_of(draft, 0);
     if (text == NULL) {
         *why = "out of memory";
@@ -80,7 +84,7 @@ static void say_kept(const struct cli *cli, const struct draft *draft, const cha
 void ballot_keep(struct cli *cli, const struct draft *draft)
 {
     ASSERT(cli != NULL && draft != NULL);
-    if (!has_text(draft)) {
+    if (!has_text(draft) || (draft->is_private && !cli->output.error_terminal)) {
         return;
     }
     const char *why;
@@ -92,9 +96,9 @@ void ballot_keep(struct cli *cli, const struct draft *draft)
         const char *shown = text_of(draft, JSON_ENSURE_ASCII);
         (void)fflush(cli->output.file);
         fprintf(cli->output.error,
-                "conclave: your ballot could not be saved to a file (%s):\n"
+                "conclave: your ballot %s saved to a file (%s):\n"
                 "%s\n",
-                why, shown == NULL ? "" : shown);
+                draft->is_private ? "was not" : "could not be", why, shown == NULL ? "" : shown);
     }
 }
 

@@ -6,7 +6,8 @@
 
 /* Saves a draft if it has a rationale, and prints the path on standard error. The file is for `vote
  * --file`, and is in $XDG_DATA_HOME/conclave/ballots or ~/.local/share/conclave/ballots. Prints the
- * ballot itself if it cannot be saved. */
+ * ballot itself if it cannot be saved. A private draft is never saved, and is printed only on a
+ * terminal. */
 void ballot_keep(struct cli *cli, const struct draft *draft);
 
 /* Saves a draft before it is sent, if it has a rationale. From then until ballot_keep_end, a signal

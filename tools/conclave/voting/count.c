@@ -7,7 +7,9 @@
 #include "client/words/count.h"
 #include "client/words/delegation.h"
 #include "client/words/effect.h"
+#include "client/words/figures.h"
 #include "client/words/formula.h"
+#include "client/words/hidden.h"
 #include "client/words/outcome.h"
 #include "client/words/result.h"
 #include "terminal/text.h"
@@ -23,6 +25,7 @@ enum output_style count_outcome_style(const char *outcome)
            : strcmp(outcome, "to_revision") == 0 ? OUTPUT_NOTICE
            : strcmp(outcome, "tied") == 0        ? OUTPUT_NOTICE
            : strcmp(outcome, "cancelled") == 0   ? OUTPUT_DIM
+           : strcmp(outcome, "hidden") == 0      ? OUTPUT_DIM
                                                  : OUTPUT_BAD;
 }
 
@@ -142,7 +145,8 @@ static void print_row(const struct output *output, const char *name, const char 
 static void print_outcome(const struct output *output, struct answer tally, bool final)
 {
     const char *outcome = answer_text(tally, "verdict.outcome");
-    bool is_counted = final || !result_has_options(tally) || !result_is(tally, "stv");
+    bool is_counted = final || words_uncounted(tally)[0] != '\0' || !result_has_options(tally) ||
+                      !result_is(tally, "stv");
     count_name(output, final ? "outcome" : "as of now");
     output_safe(output, is_counted ? count_outcome_style(outcome) : OUTPUT_DIM,
                 is_counted ? words_outcome(tally.scope, outcome)
@@ -154,6 +158,24 @@ static void print_outcome(const struct output *output, struct answer tally, bool
         count_name(output, "why");
         output_words(output, COUNT_TEXT, words_reason(words_question(tally, final)));
     }
+}
+
+/* Prints what is known of a question whose ballots were not counted: its options and turnout. */
+static void print_turnout(const struct output *output, struct answer tally)
+{
+    answer_foreach (option, tally, "options") {
+        const char *id = answer_text(option, "id");
+        count_name(output, option_index == 0 ? "options" : "");
+        output_words(output, COUNT_TEXT,
+                     words_note(tally.scope,
+                                scope_join(tally.scope, "  ", id, count_title(tally, id)),
+                                answer_has(option, "withdrawn")
+                                    ? words_say(tally.scope, "result.mark_withdrawn")
+                                    : ""));
+    }
+    print_row(
+        output, "turnout",
+        words_voted(tally.scope, answer_u64(tally, "ballots"), answer_u64(tally, "roll.heads")));
 }
 
 void count_print(const struct output *output, struct answer tally, bool final)
@@ -178,12 +200,15 @@ void count_print(const struct output *output, struct answer tally, bool final)
     output_words(output, COUNT_TEXT,
                  scope_join(&texts, ": ",
                             answer_format(tally, "[{policy} version {policy_version|0}]"), rule));
-    if (result_has_options(tally)) {
+    if (words_uncounted(tally)[0] != '\0') {
+        print_turnout(output, tally);
+    } else if (result_has_options(tally)) {
         count_options(output, tally, final);
+        print_conditions(output, tally);
     } else {
         print_answers(output, tally);
+        print_conditions(output, tally);
     }
-    print_conditions(output, tally);
     print_outcome(output, tally, final);
     print_row(output, "supersedes", answer_text(tally, "supersedes"));
     scope_clear(&texts);

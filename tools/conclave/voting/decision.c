@@ -2,6 +2,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "client/words/hidden.h"
 #include "client/words/outcome.h"
 #include "frame/commands.h"
 #include "frame/listing.h"
@@ -9,6 +10,7 @@
 #include "discussion/discussion.h"
 #include "proposals/standing.h"
 #include "proposals/task_print.h"
+#include "voting/answer_line.h"
 #include "voting/count.h"
 #include "voting/record.h"
 
@@ -78,6 +80,48 @@ static void print_voters(const struct output *output, struct answer decision)
     }
 }
 
+#define CHANGED_SHOWN 50u
+
+/* Returns the answer to a question in a list of a ballot's answers, or "-". */
+static const char *find_answer(struct answer ballot, const char *list, const char *question)
+{
+    answer_foreach (answer, ballot, list) {
+        if (answer_is(answer, "q", question)) {
+            return answer_line(answer);
+        }
+    }
+    return "-";
+}
+
+/* Prints the members who changed their answer in the second round. Returns the exit status. */
+static int print_changes(struct cli *cli, struct answer decision)
+{
+    const char *question = answer_text(decision, "question");
+    uint64_t changed = answer_u64(decision, "hidden.changed");
+    uint64_t shown = 0;
+    if (changed == 0) {
+        return 0;
+    }
+    struct pager ballots = pager_open(
+        cli_source(cli), "member", "ballot.list",
+        PARAMS(param_text("poll", answer_text(decision, "poll")), param_flag("brief", true)));
+    pager_foreach (ballot, &ballots) {
+        const char *first = find_answer(ballot, "first", question);
+        const char *last = find_answer(ballot, "answers", question);
+        if (answer_has(ballot, "changed") && strcmp(first, last) != 0) {
+            output_field(&cli->output, shown++ == 0 ? "changed" : "",
+                         scope_format(ballot.scope, "%s: from %s to %s",
+                                      answer_text(ballot, "member"), first, last));
+        }
+        if (shown == CHANGED_SHOWN && shown < changed) {
+            output_field(&cli->output, "",
+                         answer_format(decision, "and more: conclave ballot list {poll}"));
+            break;
+        }
+    }
+    return ballots.code == CONCLAVE_OK ? 0 : cli->status;
+}
+
 static void print_statement(const struct output *output, const char *name, struct answer statement)
 {
     if (answer_has(statement, "")) {
@@ -87,7 +131,7 @@ static void print_statement(const struct output *output, const char *name, struc
     }
 }
 
-static void print_decision(struct cli *cli, struct answer decision)
+static int print_decision(struct cli *cli, struct answer decision)
 {
     const struct output *output = &cli->output;
     const char *outcome = answer_text(decision, "outcome");
@@ -96,12 +140,18 @@ static void print_decision(struct cli *cli, struct answer decision)
     output_print(output, OUTPUT_DIM, "%-14s", "outcome");
     output_safe(output, count_outcome_style(outcome), words_outcome(decision.scope, outcome));
     output_print(output, OUTPUT_PLAIN, "\n");
-    output_field(output, "kind", words_poll_kind(decision));
+    output_field(
+        output, "kind",
+        scope_join(decision.scope, "; ", words_hidden_kind(decision), words_poll_kind(decision)));
     output_field(output, "arithmetic", answer_text(decision, "text"));
     output_field(output, "decided", answer_format(decision, "{time:time} (log {index})"));
     output_field(output, "constitution", answer_format(decision, "[version {constitution}]"));
     output_field(output, "in force", words_force(decision));
     print_voters(output, decision);
+    answer_foreach (line, words_hidden_decision(decision, WORDS_IDS_AND_TITLES), "") {
+        output_field(output, line_index == 0 ? "ballots" : "", answer_text(line, ""));
+    }
+    int status = print_changes(cli, decision);
     output_field(output, "poll", early);
     output_field(output, "reason", answer_text(decision, "reason"));
     /* `replaced_by` is set only if the later decision is about another proposal. */
@@ -122,6 +172,7 @@ static void print_decision(struct cli *cli, struct answer decision)
     }
     print_roll_changes(output, decision);
     task_print_of(output, decision);
+    return status;
 }
 
 static int run_show(struct cli *cli)
@@ -148,10 +199,7 @@ static int run_show(struct cli *cli)
         return record_show(cli, decision);
     }
     (void)task_add_to_decision(cli, decision);
-    if (!cli_printed(cli, "decision", decision)) {
-        print_decision(cli, decision);
-    }
-    return 0;
+    return cli_printed(cli, "decision", decision) ? 0 : print_decision(cli, decision);
 }
 
 static int run_state(struct cli *cli)

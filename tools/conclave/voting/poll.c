@@ -1,5 +1,6 @@
 /* conclave poll: opens, closes, cancels and shows polls. */
 
+#include "client/words/hidden.h"
 #include "client/words/outcome.h"
 #include "client/words/time.h"
 #include "frame/commands.h"
@@ -12,7 +13,9 @@
 #include "proposals/standing.h"
 #include "voting/closing.h"
 #include "voting/count.h"
+#include "voting/poll_hidden.h"
 #include "voting/poll_open.h"
+#include "voting/vote_hidden.h"
 
 static enum output_style style_of_state(struct answer poll)
 {
@@ -46,6 +49,33 @@ static void print_closed(struct cli *cli, const char *poll, struct answer reply)
     }
 }
 
+/* Waits for the trustees to open a hidden poll, and adds what they achieved to the reply of
+ * poll.close: `hidden`, and the decisions if there are any. Returns the poll. */
+static struct answer await_opening(struct cli *cli, const char *id, struct answer reply)
+{
+    struct answer poll = poll_hidden_await(cli, id);
+    answer_foreach (question, poll, "questions") {
+        if (!answer_is(poll, "state", "open")) {
+            (void)json_array_append_new(answer_at(reply, "result.decisions").json,
+                                        json_pack("[s, s]", answer_text(question, "question"),
+                                                  answer_text(question, "verdict.outcome")));
+        }
+    }
+    (void)json_object_set(reply.json, "hidden", answer_at(poll, "hidden").json);
+    return poll;
+}
+
+/* Prints the count of a first round, and what the poll waits for. */
+static void print_undecided(const struct output *output, struct answer poll)
+{
+    answer_foreach (question, poll, "questions") {
+        if (answer_is(poll, "state", "open") && words_uncounted(question)[0] == '\0') {
+            count_print(output, question, false);
+        }
+    }
+    poll_hidden_print_progress(output, poll);
+}
+
 static int run_close(struct cli *cli)
 {
     const char *id = args_word(&cli->args, 0);
@@ -54,10 +84,18 @@ static int run_close(struct cli *cli)
         return status;
     }
     struct answer reply = cli_submit(cli, "poll.close", PARAMS(param_text("id", id)));
+    struct answer poll = answer_borrow(&cli->scope, NULL);
+    if (reply.json != NULL && answer_count(reply, "result.decisions") == 0) {
+        poll = await_opening(cli, id, reply);
+    }
     if (reply.json != NULL && !cli->output.json && !cli->output.quiet) {
         print_closed(cli, id, reply);
+        print_undecided(&cli->output, poll);
     }
-    return cli_done(cli, reply, scope_format(&cli->scope, "closed %s", id));
+    const char *what = !answer_is(poll, "state", "open")            ? ""
+                       : answer_is(poll, "hidden.phase", "opening") ? ", but it is not decided yet"
+                                                                    : " for its first round";
+    return cli_done(cli, reply, scope_format(&cli->scope, "closed %s%s", id, what));
 }
 
 static const char *end_of(struct answer poll, void *context)
@@ -67,10 +105,16 @@ static const char *end_of(struct answer poll, void *context)
                          answer_has(poll, "closed_at") ? "{closed_at:time}" : "{closes_at:time|-}");
 }
 
+static const char *state_of(struct answer poll, void *context)
+{
+    (void)context;
+    return words_note(poll.scope, poll_hidden_state(poll), answer_text(poll, "hidden.mode"));
+}
+
 static const struct listing_column list_columns[] = {
     {"ID", OUTPUT_LEFT, .template = "{id}"},
     {"TITLE", OUTPUT_SHRINK, .template = "{title}"},
-    {"STATE", OUTPUT_LEFT, .template = "{state}", .style = style_of_state},
+    {"STATE", OUTPUT_LEFT, .text = state_of, .style = style_of_state},
     {"BALLOTS", OUTPUT_RIGHT, .template = "{ballots}"},
     {"ROLL", OUTPUT_RIGHT, .template = "{roll.heads}"},
     {"CLOSES", OUTPUT_LEFT, .text = end_of},
@@ -104,9 +148,10 @@ static void print_poll(struct cli *cli, struct answer poll)
     const struct output *output = &cli->output;
     output_field(output, "poll", answer_text(poll, "id"));
     output_field(output, "title", answer_text(poll, "title"));
-    output_field(output, "kind", words_poll_kind(poll));
+    output_field(output, "kind",
+                 scope_join(poll.scope, "; ", words_hidden_kind(poll), words_poll_kind(poll)));
     output_print(output, OUTPUT_DIM, "%-14s", "state");
-    output_safe(output, style_of_state(poll), answer_text(poll, "state"));
+    output_safe(output, style_of_state(poll), poll_hidden_state(poll));
     output_print(output, OUTPUT_PLAIN, "\n");
     output_field(output, "opened",
                  answer_format(poll, "{opened_at:time} by {author|the track} (log {index})"));
@@ -118,7 +163,10 @@ static void print_poll(struct cli *cli, struct answer poll)
                                   early[0] == '\0'
                                       ? words_lookup(poll.scope, "outcome.closed_by.", cause, cause)
                                       : early));
-    } else {
+    } else if (answer_is(poll, "hidden.phase", "opening")) {
+        output_field(output, "closed", answer_format(poll, "{hidden.closed_at:time}"));
+    } else if (!answer_is(poll, "hidden.phase", "preparing") ||
+               answer_is(poll, "hidden.round", "1")) {
         const char *left =
             words_time_left(poll.scope, answer_u64(poll, "closes_at"), own_clock_cluster_ms(cli));
         output_field(output, "closes", words_note(poll.scope, end_of(poll, NULL), left));
@@ -130,6 +178,7 @@ static void print_poll(struct cli *cli, struct answer poll)
     output_field(
         output, "ballots",
         answer_format(poll, "{ballots} of {roll.heads} on the roll (weight {roll.weight})"));
+    poll_hidden_print(output, poll);
     output_field(output, "recused", answer_text(poll, "recused"));
     output_field(output, "constitution", answer_format(poll, "[version {constitution}]"));
     output_field(output, "imported", answer_text(poll, "imported.source"));
@@ -275,10 +324,23 @@ static const struct args_option open_options[] = {
     {.name = "delegation-steps",
      .argument = "N",
      .help = "Also let delegates pass votes on, up to N steps (default 1)"},
+    {.name = "sealed", .help = "Hide answers and reasons until the close, and then publish them"},
+    {.name = "secret", .help = "Publish only the count, and never who answered what"},
+    {.name = "second",
+     .argument = "DURATION",
+     .help = "Seal the poll. Once its ballots are public, let each voter revise within this time"},
+    {.name = "least",
+     .argument = "N",
+     .help = "Count a secret poll only if it has at least N ballots (default 3)"},
+    {.name = "open-within",
+     .argument = "DURATION",
+     .help =
+         "How long a sealed or secret poll waits for its trustees after the close (default 7d)"},
     {.name = "file",
      .argument = "FILE",
      .help = "Read the poll from a YAML or JSON file, in the format of poll.open in "
-             "docs/reference/PROTOCOL.md; `for` and `until` are possible too"},
+             "docs/reference/PROTOCOL.md; `for`, `until`, `sealed`, `secret`, `open_within` and a "
+             "duration for `second` are possible too"},
     ARGS_END};
 
 static const struct args_option extend_options[] = {
@@ -311,6 +373,8 @@ static const struct command poll_commands[] = {
          "question.\n\n"
          "Under a constitution this is a straw poll: it names no proposal and is never in "
          "force.\n\n"
+         "--sealed and --secret need the cluster's trustees (docs/guides/HIDDEN_VOTES.md). Members "
+         "vote as always, and their programs encrypt the ballots.\n\n"
          "The voters, their weights and the policies are fixed when the poll opens. Days "
          "and times of day in --until are in your time zone (TZ), except in the form '2026-12-31 "
          "17:00', which is UTC unless it has an offset. The output shows the closing time in both.",
@@ -321,6 +385,8 @@ static const struct command poll_commands[] = {
                  "  --option cyd --winners 2 --policy seats --until friday\n"
                  "conclave poll open minutes-0004 --title 'Minutes 0004' --proposal P-001 \\\n"
                  "  --proposal P-002 --policy super-majority-80 --until 2026-08-01T12:00:00Z\n"
+                 "conclave poll open budget --title 'Raise the budget?' --question raise \\\n"
+                 "  --sealed --for 2d --second 1d\n"
                  "conclave poll open minutes-0005 --file poll.json\n",
      .options = open_options,
      .words_min = 1,
@@ -338,8 +404,12 @@ static const struct command poll_commands[] = {
      .run = poll_extend_run},
     {.verb = "close",
      .summary = "Close a poll now and decide it (chair, or power polls)",
-     .details = "If the poll's time is not over, the command asks for confirmation on a terminal. "
-                "The decisions record who closed the poll early.",
+     .details =
+         "If the poll's time is not over, the command asks for confirmation on a terminal. "
+         "The decisions record who closed the poll early.\n\n"
+         "For a sealed or secret poll, the command waits up to --timeout for the trustees to "
+         "open it. If too few answer, it names those that are missing, and the poll is "
+         "decided when they return. A secret poll closes early only if all have voted.",
      .examples = "conclave poll close lunch\nconclave poll close lunch --yes\n",
      .options = close_options,
      ONE_ID,
@@ -356,6 +426,13 @@ static const struct command poll_commands[] = {
      .examples = "conclave poll show minutes-0004\n",
      ONE_ID,
      .run = run_show},
+    {.verb = "key",
+     .summary = "Check the key of a sealed or secret poll, and show its trustees",
+     .details = "Makes the checks that `conclave vote` makes before it encrypts a ballot. Members "
+                "who see the same fingerprint have the same trustees.",
+     .examples = "conclave poll key budget\n",
+     ONE_ID,
+     .run = vote_hidden_run_key},
     {.verb = "roll",
      .summary = "List the members who may vote in a poll, and who has voted",
      .examples = "conclave poll roll minutes-0004\nconclave poll roll minutes-0004 --missing\n",

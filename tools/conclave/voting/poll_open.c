@@ -11,6 +11,7 @@
 #include "frame/warnings.h"
 #include "common/json/convert.h"
 #include "voting/option_titles.h"
+#include "voting/poll_hidden.h"
 #include "voting/poll_questions.h"
 
 static void add_groups(struct cli *cli, const char *option, json_t *groups)
@@ -94,8 +95,9 @@ static int read_closing(struct cli *cli, json_t *poll, struct until *end)
 
 /* Fields that stay text, even if the value looks like a number. */
 static const char *const text_keys[] = {
-    "id",      "title",    "policy",   "proposal", "options", "none",        "order", "supersedes",
-    "classes", "imported", "category", "for",      "until",   "description", NULL};
+    "id",    "title",       "policy",  "proposal",    "options",  "none",
+    "order", "supersedes",  "classes", "imported",    "category", "for",
+    "until", "description", "hidden",  "open_within", NULL};
 
 /* Removes the voter's classes from `classes`. */
 static void remove_classes(json_t *classes, struct answer voter)
@@ -187,6 +189,7 @@ static int read_options(struct cli *cli, json_t *poll, struct until *end)
         (void)json_object_set_new(poll, "classes", classes);
     }
     status = read_delegation(cli, poll);
+    status = status == 0 ? poll_hidden_read(cli, poll) : status;
     if (status == 0) {
         status = read_closing(cli, poll, end);
     }

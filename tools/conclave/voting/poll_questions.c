@@ -6,6 +6,7 @@
 #include "common/base/decimal.h"
 #include "common/codec/envelope.h"
 #include "files/map_file.h"
+#include "client/words/hidden.h"
 #include "frame/member_id.h"
 #include "frame/session.h"
 #include "common/json/convert.h"
@@ -308,6 +309,10 @@ void poll_questions_explain(struct cli *cli, const char *id)
     }
     struct answer poll =
         cli_ask(cli, "poll.get", PARAMS(param_text("id", id)), .is_quiet = true, .is_fresh = true);
+    if (answer_has(poll, "hidden")) {
+        output_field(output, "ballots", words_hidden_kind(poll));
+        output_field(output, "voters read", words_hidden_who(poll));
+    }
     const char *meaning = "asks for each answer";
     const char *example = answer_count(poll, "questions") == 1
                               ? example_of(answer_at(poll, "questions.0"), &meaning)

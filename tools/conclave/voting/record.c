@@ -7,6 +7,7 @@
 #include "client/words/count.h"
 #include "client/words/effect.h"
 #include "client/words/formula.h"
+#include "client/words/hidden.h"
 #include "client/words/outcome.h"
 #include "common/codec/utf8.h"
 #include "client/report/layout/escape.h"
@@ -42,7 +43,8 @@ static const char *status_of(struct answer decision)
                                               {"rejected_by_veto", "rejected"},
                                               {"to_revision", "returned for revision"},
                                               {"experts_missing", "returned for revision"},
-                                              {"no_quorum", "no quorum"}};
+                                              {"no_quorum", "no quorum"},
+                                              {"not_opened", "not opened"}};
     if (!answer_is(decision, "superseded_by", "")) {
         return answer_format(decision, "superseded by {superseded_by}");
     }
@@ -184,6 +186,13 @@ static void add_outcome(cmark_node *document, struct answer decision)
     }
     if (result_has_options(tally)) {
         record_add_count(document, tally);
+    }
+    if (answer_has(decision, "hidden")) {
+        line = block_add(document, CMARK_NODE_PARAGRAPH);
+        block_line(line, "The poll was %s.", words_hidden_kind(decision));
+        answer_foreach (text, words_hidden_decision(decision, WORDS_IDS_AND_TITLES), "") {
+            block_line(line, " %s", words_sentence(text.scope, answer_text(text, "")));
+        }
     }
     const char *early = words_closed_early(decision);
     if (early[0] != '\0') {

@@ -3,6 +3,7 @@
 
 #include "client/words/count.h"
 #include "client/words/figures.h"
+#include "client/words/hidden.h"
 #include "client/words/result.h"
 #include "voting/record.h"
 #include "voting/record_blocks.h"
@@ -35,7 +36,9 @@ void record_add_options(cmark_node *document, struct answer tally)
 {
     block_heading(document, 2, "Considered Options");
     cmark_node *list = block_list(document);
-    if (result_has_options(tally)) {
+    if (words_uncounted(tally)[0] != '\0') {
+        block_text(block_item(list), words_sentence(tally.scope, words_uncounted(tally)));
+    } else if (result_has_options(tally)) {
         add_results(list, tally);
     } else if (answer_is(tally, "method", "score")) {
         add_option(list, "Scored", answer_at(tally, "scored"));

@@ -2,24 +2,12 @@
 
 #include <inttypes.h>
 
+#include "client/words/hidden.h"
 #include "client/words/outcome.h"
 #include "frame/commands.h"
 #include "frame/session.h"
 #include "voting/count.h"
-
-/* Prints how many votes delegates carried. For an open poll, prints that delegated votes will count
- * when it closes. Queries the poll, because its tally does not say this. Returns the exit
- * status. */
-static int print_delegation(struct cli *cli, struct answer tally, bool final)
-{
-    if (final && !answer_has(tally, "questions.0.carried")) {
-        return 0; /* no delegations */
-    }
-    struct answer poll =
-        cli_ask(cli, "poll.get", PARAMS(param_text("id", answer_text(tally, "poll"))));
-    count_delegation(&cli->output, poll, final);
-    return poll.json == NULL ? cli->status : 0;
-}
+#include "voting/poll_hidden.h"
 
 static int run_tally(struct cli *cli)
 {
@@ -31,21 +19,35 @@ static int run_tally(struct cli *cli)
     }
     const struct output *output = &cli->output;
     bool final = !answer_is(tally, "state", "open");
+    /* Only the poll says whether it is hidden, and how votes were delegated. */
+    struct answer poll = cli_ask(cli, "poll.get",
+                                 PARAMS(param_text("id", answer_text(tally, "poll"))),
+                                 .since_index = answer_u64(tally, "index"));
+    if (poll.json == NULL) {
+        return cli->status;
+    }
+    const char *state = final || !answer_is(poll, "state", "open") ? answer_text(tally, "state")
+                                                                   : poll_hidden_state(poll);
     output_print(output, OUTPUT_PLAIN, "poll ");
     output_safe(output, OUTPUT_BOLD, answer_text(tally, "poll"));
     output_print(output, OUTPUT_PLAIN, ", ");
-    output_safe(output, final ? OUTPUT_PLAIN : OUTPUT_ACCENT, answer_text(tally, "state"));
+    output_safe(output, final ? OUTPUT_PLAIN : OUTPUT_ACCENT,
+                words_note(poll.scope, state, words_hidden_kind(poll)));
     output_print(output, OUTPUT_DIM, " (log %" PRIu64 ")\n", answer_u64(tally, "index"));
     const char *early = words_closed_early(tally);
     if (early[0] != '\0') {
         output_safe(output, OUTPUT_PLAIN, early);
         output_print(output, OUTPUT_PLAIN, "\n");
     }
+    poll_hidden_print_progress(output, poll);
     answer_foreach (question, tally, "questions") {
         output_print(output, OUTPUT_PLAIN, "\n");
         count_print(output, question, final);
     }
-    return print_delegation(cli, tally, final);
+    if (!final || answer_has(tally, "questions.0.carried")) {
+        count_delegation(output, poll, final);
+    }
+    return 0;
 }
 
 static const struct command tally_commands[] = {

@@ -16,6 +16,7 @@ static const struct {
     const char *command;
 } kinds[] = {
     {"vote", "vote {id}"},
+    {"reconsider", "vote {id}"},
     {"quorum", "poll roll {id} --missing"},
     {"question", "comment reply {id}"},
     {"answered", "comment resolve {id}"},
@@ -172,7 +173,7 @@ bool todo_is_reminded(struct answer item)
 
 bool todo_is_vote(struct answer item)
 {
-    return answer_is(item, "kind", "vote");
+    return answer_is(item, "kind", "vote") || answer_is(item, "kind", "reconsider");
 }
 
 size_t todo_count_votes(struct answer items)

@@ -3,8 +3,9 @@
 #include <unistd.h>
 
 #include "client/answer/phrase.h"
-#include "client/words/words.h"
+#include "client/words/hidden.h"
 #include "common/base/clock.h"
+#include "common/base/memory.h"
 #include "frame/commands.h"
 #include "files/map_file.h"
 #include "terminal/prompt.h"
@@ -68,9 +69,19 @@ static int check_revote(struct cli *cli, struct answer poll, struct answer voter
     if (!answer_has(voter, "voted") || !vote_ask_has_final(poll, NULL)) {
         return 0;
     }
+    if (answer_is(poll, "hidden.round", "1")) {
+        return cli_error(cli, CONCLAVE_BALLOT_FINAL, "",
+                         "you have already voted, and this poll accepts only one ballot");
+    }
     struct answer ballot = cli_ask(
         cli, "ballot.get",
         PARAMS(param_text("poll", answer_text(poll, "id")), param_text("member", cli->author)));
+    if (answer_has(poll, "hidden") && ballot.json != NULL) { /* in its second round */
+        return answer_has(ballot, "revision")
+                   ? cli_error(cli, CONCLAVE_BALLOT_FINAL, "",
+                               "you have already voted in the second round")
+                   : 0;
+    }
     answer_foreach (answer, ballot, "answers") {
         const char *question = answer_text(answer, "q");
         if (vote_ask_has_final(poll, question)) {
@@ -115,15 +126,53 @@ static struct answer effects_of(struct answer poll)
     return effects;
 }
 
+/* Finds out whether a poll that the voter cannot read takes readable ballots, by casting one
+ * without answers. So the answers for a mistyped id do not reach the log. Returns 0, or the exit
+ * status after any other refusal. */
+static int probe(struct cli *cli, const char *poll)
+{
+    cli->expected = CONCLAVE_BALLOT_EMPTY;
+    struct answer reply = cli_submit(
+        cli, "ballot.cast",
+        PARAMS(param_text("poll", poll), param_json("answers", words_list(&cli->scope).json)));
+    cli->expected = CONCLAVE_OK;
+    bool is_empty = cli->client != NULL &&
+                    conclave_last_failure(cli->client)->code == CONCLAVE_BALLOT_EMPTY;
+    return is_empty || reply.json != NULL ? 0 : cli->status;
+}
+
+/* Gets the key of a hidden poll, or makes sure that the poll is ordinary. Returns 0, or the exit
+ * status. */
+static int learn_mode(struct vote_words *words)
+{
+    int status = vote_words_need_poll(words);
+    if (status != 0) {
+        return status;
+    }
+    if (answer_has(words->poll, "hidden")) {
+        status = vote_hidden_open(&words->hidden);
+        if (status == 0) { /* what the voter is told must come from the answer that was checked */
+            words->poll = vote_hidden_poll(&words->hidden);
+        }
+        return status;
+    }
+    status = words->poll.json == NULL ? probe(words->cli, words->draft->poll) : 0;
+    status = status == 0 ? vote_hidden_rule_out(&words->hidden) : status;
+    words->draft->is_private = status != 0;
+    return status;
+}
+
 /* Shows the effects of a ballot that was given on the command line or in a file. Returns 0 if it
  * may be signed. */
 static int confirm(struct cli *cli, struct vote_words *words)
 {
-    int status = args_given(&cli->args, "yes") ? 0 : vote_words_need_poll(words);
+    const char *who = words_hidden_who(words->poll);
+    if (who[0] != '\0' && !cli->output.json && !cli->output.quiet) {
+        output_styled_words(&cli->output, OUTPUT_NOTICE, 0, who);
+        (void)fflush(cli->output.file);
+    }
     bool is_open = answer_is(words->poll, "state", "open"); /* otherwise the cluster refuses it */
-    return status != 0 || !is_open
-               ? status
-               : consent_ask(cli, effects_of(words->poll), "Send this ballot?", "--yes");
+    return is_open ? consent_ask(cli, effects_of(words->poll), "Send this ballot?", "--yes") : 0;
 }
 
 /* Asks for the ballot at the terminal. Returns 0 if the draft is to be sent, -1 if not, or the exit
@@ -140,6 +189,7 @@ static int ask(struct cli *cli, struct vote_words *words, int *signal_number)
     }
     int status = session_load_key(cli);
     status = status == 0 ? vote_words_load_poll(words) : status;
+    status = status == 0 ? learn_mode(words) : status;
     if (status != 0) {
         return status;
     }
@@ -162,9 +212,10 @@ static int ask(struct cli *cli, struct vote_words *words, int *signal_number)
     }
     struct reasons reasons;
     bool confirmed = args_given(&cli->args, "yes");
+    bool gives_hints = !confirmed && !draft->is_private; /* their queries would show a reason */
     reasons_open(&reasons, cli, words->poll, LIMIT_QUESTIONS, true);
     enum vote_ask_result result = vote_ask(&cli->output, stdin, poll, voter, confirmed,
-                                           confirmed ? NULL : &reasons, draft, signal_number);
+                                           gives_hints ? &reasons : NULL, draft, signal_number);
     if (result == VOTE_ASK_FAILED) {
         return cli_error(cli, CONCLAVE_NO_MEMORY, "", "%s", draft->problem);
     }
@@ -229,8 +280,16 @@ static void say_receipt(struct cli *cli, const struct receipts_result *kept)
 }
 
 /* Reports the accepted ballot, and then fetches its receipt, which may take a moment. */
-static int finish(struct cli *cli, struct answer reply, const struct draft *draft)
+static int finish(struct cli *cli, struct answer reply, const struct vote_words *words)
 {
+    const struct draft *draft = words->draft;
+    const char *mode = answer_format(words->poll, "[{hidden.mode} ]");
+    bool replaces = answer_u64(reply, "result.ballot") > 1 ||
+                    answer_is(words->poll, "hidden.round", "2");
+    if (mode[0] != '\0') {
+        (void)json_object_set_new(reply.json, "secrecy",
+                                  json_string(words_hidden_who(words->poll)));
+    }
     struct receipts_result kept = RECEIPTS_NO_RESULT;
     bool wanted = !args_given(&cli->args, "no-receipt");
     if (cli->output.json && wanted) {
@@ -238,10 +297,8 @@ static int finish(struct cli *cli, struct answer reply, const struct draft *draf
         add_receipt(reply.json, &kept);
     }
     int status = cli_done(cli, reply,
-                          scope_format(&cli->scope, "ballot in: %s%s", count_answers(draft),
-                                       answer_u64(reply, "result.ballot") > 1
-                                           ? ", which replaces your earlier ballot"
-                                           : ""));
+                          scope_format(&cli->scope, "%sballot in: %s%s", mode, count_answers(draft),
+                                       replaces ? ", which replaces your earlier ballot" : ""));
     if (!cli->output.json && wanted) {
         (void)fflush(cli->output.file);
         receipts_keep(cli, draft->poll, reply, &kept);
@@ -285,6 +342,26 @@ static int submit(struct cli *cli, const struct vote_words *words, bool has_hint
     return reply->json == NULL ? cli->status : 0;
 }
 
+/* Encrypts and sends the ballot. The answers may have taken long to type (`is_late`), and a key is
+ * public once its round is over, so the key is then checked again. */
+static int submit_hidden(struct cli *cli, struct vote_words *words, bool is_late,
+                         struct answer *reply)
+{
+    uint32_t round = words->hidden.vote->view.round;
+    struct buffer *body = scope_buffer(&cli->scope, LIMIT_FRAME_BYTES);
+    int status = body == NULL ? cli_no_memory(cli) : is_late ? vote_hidden_open(&words->hidden) : 0;
+    if (status == 0 && words->hidden.vote->view.round != round) {
+        return cli_error(cli, CONCLAVE_POLL_CLOSED, "", "the first round of the poll %s has closed",
+                         words->draft->poll);
+    }
+    status = status == 0 ? vote_hidden_encrypt(&words->hidden, words->draft, body) : status;
+    if (status != 0) {
+        return status;
+    }
+    *reply = cli_submit_packed(cli, "ballot.cast", buffer_slice(body));
+    return reply->json == NULL ? cli->status : 0;
+}
+
 /* Runs vote --check. Takes ownership of `warnings`. */
 static int check(struct cli *cli, const struct draft *draft, json_t *warnings)
 {
@@ -324,22 +401,28 @@ static int cast(struct cli *cli, struct vote_words *words, bool asked)
     const struct draft *draft = words->draft;
     struct answer reply = answer_borrow(&cli->scope, NULL);
     bool keep = asked || is_worth_keeping(cli);
-    int status = asked ? 0 : confirm(cli, words);
+    int status = asked ? 0 : learn_mode(words);
+    status = status == 0 && !asked ? confirm(cli, words) : status;
+    bool is_signed = status == 0;
     if (keep) {
         ballot_keep_begin(draft);
     }
-    status = status == 0 ? submit(cli, words, asked && !args_given(&cli->args, "yes"), &reply)
-                         : status;
+    if (status == 0 && words->hidden.vote != NULL) {
+        status = submit_hidden(cli, words, asked || answer_count(effects_of(words->poll), "") > 0,
+                               &reply);
+    } else if (status == 0) {
+        status = submit(cli, words, asked && !args_given(&cli->args, "yes"), &reply);
+    }
     warnings_give(cli, words->warnings, reply.json);
     words->warnings = NULL;
     if (keep) {
         ballot_keep_end(cli, draft, status == 0);
     }
-    if (status != 0 && outcome_unknown(cli) && !args_given(&cli->args, "no-receipt")) {
+    if (status != 0 && is_signed && outcome_unknown(cli) && !args_given(&cli->args, "no-receipt")) {
         struct receipts_result kept;
         receipts_keep(cli, draft->poll, answer_borrow(&cli->scope, NULL), &kept);
     }
-    return status != 0 ? status : finish(cli, reply, draft);
+    return status != 0 ? status : finish(cli, reply, words);
 }
 
 static int run_vote(struct cli *cli)
@@ -349,7 +432,17 @@ static int run_vote(struct cli *cli)
     struct map_file file = {.path = NULL};
     int signal_number = 0;
     bool asked;
+    memory_wipe_when_freed();
+    json_set_alloc_funcs(memory_allocate, memory_free);
     draft_init(&draft, &cli->scope, args_word(&cli->args, 0));
+    draft.is_private = true; /* until the poll is known to be ordinary */
+    words.hidden = (struct vote_hidden){.cli = cli,
+                                        .poll = draft.poll,
+                                        .least = args_given(&cli->args, "secret") ? POLL_MODE_SECRET
+                                                 : args_given(&cli->args, "sealed")
+                                                     ? POLL_MODE_SEALED
+                                                     : POLL_MODE_ORDINARY,
+                                        .accepted = args_text(&cli->args, "trustees")};
     int status = prepare(cli, &file, &words, &asked, &signal_number);
     if (status != 0) {
         warnings_give(cli, words.warnings, NULL);
@@ -399,6 +492,12 @@ static const struct args_option vote_options[] = {
     {.name = "check",
      .help = "Show how your reasons read to others, and what the policy requires, without sending "
              "the ballot"},
+    {.name = "sealed", .help = "Send nothing unless the poll is sealed or secret"},
+    {.name = "secret", .help = "Send nothing unless the poll is secret"},
+    {.name = "trustees",
+     .argument = "FINGERPRINT",
+     .help = "Encrypt the ballot only for these trustees, even if they are new to this machine "
+             "(`conclave poll key` shows the fingerprint)"},
     {.name = "no-receipt",
      .help = "Do not keep a receipt of this ballot (CONCLAVE_RECEIPTS=off: never keep any)"},
     {.name = "yes", .letter = 'y', .help = "Do not ask for confirmation, and agree to the effects"},
@@ -419,6 +518,11 @@ static const struct command vote_commands[] = {
          "left out. Voting again replaces your whole ballot, if the policies allow it.\n\n"
          "If the poll is about a proposal with effects, the command shows them and asks before it "
          "signs. Without a terminal it only shows them, unless you give --yes.\n\n"
+         "In a sealed or secret poll, the command says who could learn your answer, waits for the "
+         "poll's key, checks the ballot, and encrypts it. It saves no answer to a file, but your "
+         "shell's history may: vote without answers on the command line to avoid that. A secret "
+         "ballot answers every question, and has no rationale. The command remembers the "
+         "trustees, and asks you when they change.\n\n"
          "--why QUESTION=@FILE reads the rationale from a file. If there is no such file, a text "
          "such as '@bob is right' is used as it is, with a warning. It is refused if it looks like "
          "a file name (why.txt, notes/why) or resembles the name of an existing file. To use such "

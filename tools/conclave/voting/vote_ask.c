@@ -4,6 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "client/words/hidden.h"
 #include "client/words/rule.h"
 #include "common/base/decimal.h"
 #include "terminal/editor.h"
@@ -110,7 +111,7 @@ static void say_rationale(const struct output *output, const struct rationale *r
 /* Opens the voter's editor with the existing rationale. Returns the problem, or "" if `text` has
  * the new rationale. */
 static const char *edit_why(const struct rationale *rationale, struct answer question,
-                            const struct draft_answer *answer, struct buffer *text)
+                            const struct draft_answer *answer, bool is_private, struct buffer *text)
 {
     const char *problem;
     const char *about = scope_format(question.scope, "Question %s, %.300s: your answer is %s%s.",
@@ -123,7 +124,7 @@ static const char *edit_why(const struct rationale *rationale, struct answer que
     if (text->status != CONCLAVE_OK) {
         return conclave_code_text(text->status);
     }
-    if (!editor_edit(question.scope, text, &problem)) {
+    if (!(is_private ? editor_edit_private : editor_edit)(question.scope, text, &problem)) {
         return problem;
     }
     /* Replace zero bytes by spaces, because they would cut the text short. */
@@ -196,7 +197,7 @@ static enum vote_ask_result ask_why(struct prompt *prompt, struct answer questio
         struct buffer edited;
         buffer_init(&edited, PROMPT_TEXT_BYTES);
         if (result == PROMPT_ANSWERED && strcmp(why, "e") == 0) {
-            problem = edit_why(&rationale, question, answer, &edited);
+            problem = edit_why(&rationale, question, answer, draft->is_private, &edited);
             why = (const char *)edited.data;
         }
         if (problem[0] == '\0' && !draft->scope->failed) {
@@ -270,11 +271,16 @@ static void introduce(const struct output *output, struct answer question, size_
 }
 
 static enum vote_ask_result ask_question(struct prompt *prompt, struct answer question,
-                                         struct answer voter, struct reasons *reasons,
-                                         struct draft *draft)
+                                         struct answer voter, bool is_secret,
+                                         struct reasons *reasons, struct draft *draft)
 {
     struct draft_answer given = {.choice = "", .review = ""};
     bool asked = !answer_has(voter, "elector") || ask_choice(prompt, question, &given);
+    while (asked && is_secret && given.choice[0] == '\0') {
+        output_print(prompt->output, OUTPUT_NOTICE,
+                     "    a secret ballot answers every question, but you can abstain\n");
+        asked = ask_choice(prompt, question, &given);
+    }
     asked = asked &&
             (!may_veto(question, voter, given.choice) || ask_veto(prompt, question, &given));
     asked = asked && (!may_review(question, voter) || ask_review(prompt, question, &given));
@@ -288,6 +294,9 @@ static enum vote_ask_result ask_question(struct prompt *prompt, struct answer qu
     }
     given.question = answer->question;
     *answer = given;
+    if (is_secret) {
+        return VOTE_ASK_SEND; /* a reason could betray the voter */
+    }
     bool justifies = say_score_veto(prompt->output, question, voter, answer->choice);
     return ask_why(prompt, question, reasons, draft, answer, justifies);
 }
@@ -327,12 +336,13 @@ static enum vote_ask_result ask_all(struct prompt *prompt, struct answer poll, s
             continue;
         }
         introduce(output, question, question_index, answer_count(poll, "questions"));
-        if (answer_has(voter, "voted") && is_final(question)) {
+        if (answer_has(voter, "voted") && is_final(question) && !answer_has(poll, "hidden")) {
             output_print(output, OUTPUT_NOTICE,
                          "  only a member's first ballot can answer this question: left out\n");
             continue;
         }
-        enum vote_ask_result result = ask_question(prompt, question, voter, reasons, draft);
+        enum vote_ask_result result = ask_question(
+            prompt, question, voter, answer_is(poll, "hidden.mode", "secret"), reasons, draft);
         if (result != VOTE_ASK_SEND) {
             return result;
         }
@@ -357,6 +367,9 @@ enum vote_ask_result vote_ask(const struct output *output, FILE *input, struct a
     ASSERT(output != NULL && input != NULL && draft != NULL && signal_number != NULL);
     output_safe(output, OUTPUT_BOLD, answer_text(poll, "title"));
     output_print(output, OUTPUT_DIM, "\nNothing is sent before you confirm; Ctrl-C stops.\n");
+    if (answer_has(poll, "hidden")) {
+        output_styled_words(output, OUTPUT_NOTICE, 0, words_hidden_who(poll));
+    }
     if (!answer_has(voter, "elector")) {
         output_print(
             output, OUTPUT_DIM,

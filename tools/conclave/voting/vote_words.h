@@ -2,17 +2,18 @@
  *
  * The meaning of an answer depends on its question: "3" is a score, or an option. So the poll is
  * read first. If an answer can only be yes, no, abstain or a number, a poll that cannot be read at
- * once is no error yet, because the cluster checks the ballot anyway. */
+ * once is no error yet. */
 #ifndef VOTING_VOTE_WORDS_H
 #define VOTING_VOTE_WORDS_H
 
-#include "voting/ballot_draft.h"
+#include "voting/vote_hidden.h"
 
 struct vote_words {
     struct cli *cli;
     struct draft *draft;
     struct answer poll; /* answer of poll.get; missing until it is read */
     json_t *warnings;   /* owned; see warnings.h */
+    struct vote_hidden hidden;
 };
 
 /* Adds the words and options of the command line to the draft. Returns 0, or the exit status. */

@@ -973,7 +973,7 @@ export type PollKeyAnswer = {
   /** One for each seat */
   confirms: Array<{
     /** The signed `trustee.confirm` */
-    command: Hex | null;
+    command: Hex;
     index: Integer;
     position: Integer;
   }>;
@@ -2259,6 +2259,8 @@ export type PolicyMapInput = {
   early_close?: {
     min_open_ms: number;
   };
+  /** Its polls [hide ballots](HIDDEN.md); version 5 */
+  hidden?: 'sealed' | 'secret';
 };
 
 /** Add members to a group */
@@ -3559,6 +3561,8 @@ export type PolicyMapQuoted = {
   early_close?: {
     min_open_ms: Integer;
   };
+  /** Its polls [hide ballots](HIDDEN.md); version 5 */
+  hidden?: 'sealed' | 'secret';
 };
 
 export type ClusterArchiveQuoted = {
@@ -5718,6 +5722,8 @@ export type PolicyMap = {
   early_close?: {
     min_open_ms: Integer;
   };
+  /** Its polls [hide ballots](HIDDEN.md); version 5 */
+  hidden?: 'sealed' | 'secret';
 };
 
 export type Policy = {
