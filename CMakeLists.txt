@@ -52,7 +52,7 @@ conclave_layer(governance EXCEPT tally
             conclave_ballot conclave_hidden PkgConfig::SODIUM PkgConfig::UTF8PROC)
 conclave_layer(proof/record DEPENDS conclave_kv conclave_codec conclave_base PkgConfig::SODIUM)
 conclave_layer(proof/audit
-    DEPENDS conclave_governance conclave_record conclave_auth conclave_kv conclave_codec conclave_base
+    DEPENDS conclave_governance conclave_hidden conclave_record conclave_auth conclave_kv conclave_codec conclave_base
             PkgConfig::SODIUM)
 conclave_layer(common/json DEPENDS conclave_schema conclave_codec conclave_base PkgConfig::JANSSON PkgConfig::YAJL PkgConfig::SODIUM)
 conclave_layer(client/answer DEPENDS conclave_json conclave_schema conclave_codec conclave_base PkgConfig::JANSSON)

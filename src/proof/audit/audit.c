@@ -283,6 +283,7 @@ static enum conclave_code process_restore(struct audit_case *command, struct sli
     }
     memcpy(audit->cluster_id, genesis.cluster_id, sizeof audit->cluster_id);
     audit->founded_index = command->index;
+    audit_hidden_restored(audit);
     code = audit_constitution_restored(audit, audit_people_find(&audit->people, genesis.chair));
     return code == CONCLAVE_OK ? audit_record_restored(audit, command->index, bytes) : code;
 }

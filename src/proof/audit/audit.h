@@ -11,6 +11,7 @@
  *   - It checks that the author of each accepted command was allowed to send it, and that the
  *     command was possible at that place in the log (rights.h).
  *   - It checks that proposals took the steps of their tracks in order (workflow.h).
+ *   - It opens sealed polls itself, and checks all proofs of secret ones (hidden/).
  *   - Under a constitution, it checks that everybody kept to it (invariant.h, constitution/).
  *
  * If a log fails the audit, but passes one with `proof_only`, then it is what the members signed
@@ -85,6 +86,16 @@ struct audit_summary {
     uint64_t polls, questions, decisions;
     bool has_constitution;
     uint64_t enacted, effects, notices; /* under a constitution; 0 with `proof_only` */
+    /* Sealed and secret polls; all 0 with `proof_only`: */
+    uint64_t sealed_polls, secret_polls;
+    uint64_t keys;           /* that trustees have made */
+    uint64_t opened_ballots; /* sealed ones */
+    uint64_t proven_ballots; /* secret ones whose proofs were checked */
+    uint64_t void_ballots;   /* among both */
+    uint64_t proven_steps;   /* mixes and parts whose proofs were checked */
+    /* Secret polls that a false result of their trustees has decided. The nodes cannot notice that,
+     * so it is no fault: the caller must report it (`forgers` in hidden/hidden.h). */
+    uint64_t false_results;
     uint64_t last_index;
     uint64_t leaves; /* size of the Merkle tree computed from the log */
     /* Leaves covered by the checkpoint that came with the log; 0: no checkpoint. */

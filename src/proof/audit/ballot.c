@@ -122,7 +122,7 @@ static enum conclave_code check_revote(const struct audit_polls *polls,
                                        const struct audit_poll *poll, uint32_t member,
                                        const struct audit_answer *now, struct codec_error *error)
 {
-    struct audit_answer before[LIMIT_QUESTIONS];
+    struct audit_ballot before;
     unsigned q = 0;
     while (q < poll->question_count && !poll->questions[q].rule.final) {
         q++;
@@ -130,9 +130,10 @@ static enum conclave_code check_revote(const struct audit_polls *polls,
     if (q == poll->question_count) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = audit_roll_answers(polls, poll, member, before);
+    enum conclave_code code = audit_roll_ballot(polls, poll, member, &before);
     for (; code == CONCLAVE_OK && q < poll->question_count; q++) {
-        if (poll->questions[q].rule.final && (is_answered(&before[q]) || is_answered(&now[q]))) {
+        if (poll->questions[q].rule.final &&
+            (is_answered(&before.answers[q]) || is_answered(&now[q]))) {
             codec_error_set(error, "a second ballot was accepted where the first is final");
             return CONCLAVE_BAD_REQUEST;
         }
@@ -158,23 +159,6 @@ static enum conclave_code find_voter(const struct audit_polls *polls, const stru
     return code;
 }
 
-static enum conclave_code replace_ballot(const struct audit_polls *polls, struct audit_poll *poll,
-                                         const struct audit_voter *voter,
-                                         const msgpack_object *list, struct codec_error *error)
-{
-    struct audit_ballot ballot; /* only the part that the poll uses is cleared */
-    memset(ballot.answers, 0, poll->question_count * sizeof ballot.answers[0]);
-    memset(ballot.marks, 0, poll->contest_count * sizeof ballot.marks[0]);
-    enum conclave_code code = CONCLAVE_OK;
-    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(list); i++) {
-        code = parse_answer(poll, voter, value_item(list, i), &ballot, error);
-    }
-    if (code == CONCLAVE_OK) {
-        code = check_revote(polls, poll, voter->member, ballot.answers, error);
-    }
-    return code == CONCLAVE_OK ? audit_roll_put_ballot(polls, poll, voter->member, &ballot) : code;
-}
-
 /* Returns true if the ballot answers or reviews a question whose policy requires the field `by`
  * from models. */
 static bool wants_provenance(const struct audit_poll *poll, const msgpack_object *answers)
@@ -193,21 +177,20 @@ static bool wants_provenance(const struct audit_poll *poll, const msgpack_object
 
 /* Checks the field `by`: the model must be the one in the member's record. */
 static enum conclave_code check_provenance(const struct audit_poll *poll,
-                                           const struct audit_person *author,
-                                           const msgpack_object *body, struct codec_error *error)
+                                           const struct audit_offer *offer,
+                                           struct codec_error *error)
 {
-    const msgpack_object *by = value_get(body, "by");
+    const msgpack_object *by = offer->by;
     /* A model without a name cannot say `by`, and may need an amendment to get one. */
-    bool is_excused = poll->amends && author->model == NULL;
-    if (by == NULL && author->is_model && !is_excused &&
-        wants_provenance(poll, value_get(body, "answers"))) {
+    bool is_excused = poll->amends && offer->model == NULL;
+    if (by == NULL && offer->is_model && !is_excused && wants_provenance(poll, offer->answers)) {
         codec_error_set(error, "a ballot of a model was accepted that does not say `by`");
         return CONCLAVE_BAD_REQUEST;
     }
     if (by == NULL) {
         return CONCLAVE_OK;
     }
-    if (author->model == NULL || !value_is(value_get(by, "model"), author->model) ||
+    if (offer->model == NULL || !value_is(value_get(by, "model"), offer->model) ||
         value_bytes(value_get(by, "prompt")).size != sizeof poll->asked) {
         codec_error_set(error, "a ballot was accepted whose `by` is not its author's model");
         return CONCLAVE_BAD_REQUEST;
@@ -218,6 +201,20 @@ static enum conclave_code check_provenance(const struct audit_poll *poll,
         return CONCLAVE_BAD_REQUEST;
     }
     return CONCLAVE_OK;
+}
+
+enum conclave_code audit_ballot_read(const struct audit_poll *poll, const struct audit_voter *voter,
+                                     const struct audit_offer *offer, struct audit_ballot *ballot,
+                                     struct codec_error *error)
+{
+    /* Only the part that the poll uses is cleared. */
+    memset(ballot->answers, 0, poll->question_count * sizeof ballot->answers[0]);
+    memset(ballot->marks, 0, poll->contest_count * sizeof ballot->marks[0]);
+    enum conclave_code code = check_provenance(poll, offer, error);
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(offer->answers); i++) {
+        code = parse_answer(poll, voter, value_item(offer->answers, i), ballot, error);
+    }
+    return code;
 }
 
 enum conclave_code audit_polls_cast(struct audit_polls *polls, const struct audit_person *author,
@@ -231,14 +228,27 @@ enum conclave_code audit_polls_cast(struct audit_polls *polls, const struct audi
                         SHOWN(id));
         return CONCLAVE_BAD_REQUEST;
     }
+    if (value_get(body, "hidden") != NULL) {
+        codec_error_set(error, "an encrypted ballot was accepted for the public poll \"%s\"",
+                        poll->id);
+        return CONCLAVE_BAD_REQUEST;
+    }
+    const struct audit_offer offer = {.answers = value_get(body, "answers"),
+                                      .by = value_get(body, "by"),
+                                      .is_model = author->is_model,
+                                      .model = author->model};
     struct audit_voter voter;
+    struct audit_ballot ballot;
     enum conclave_code code = find_voter(polls, poll, author->number, moment, &voter, error);
     if (code == CONCLAVE_OK) {
-        code = check_provenance(poll, author, body, error);
+        code = audit_ballot_read(poll, &voter, &offer, &ballot, error);
+    }
+    if (code == CONCLAVE_OK) {
+        code = check_revote(polls, poll, voter.member, ballot.answers, error);
     }
     if (code != CONCLAVE_OK) {
         return code;
     }
     poll->cast_ms = moment.time_ms;
-    return replace_ballot(polls, poll, &voter, value_get(body, "answers"), error);
+    return audit_roll_put_ballot(polls, poll, voter.member, &ballot);
 }

@@ -170,6 +170,24 @@ static const struct audit_person *delegate_of(const struct audit_delegations *de
     return NULL;
 }
 
+enum conclave_code audit_delegations_copy(struct audit_delegations *copy,
+                                          const struct audit_delegations *delegations,
+                                          const struct audit_closing *closing)
+{
+    *copy = (struct audit_delegations){.heap = delegations->heap};
+    for (const struct audit_delegation *head = delegations->first; head != NULL;
+         head = head->next) {
+        struct audit_delegation chosen = {.member = head->member, .scope = AUDIT_SCOPE_ALL};
+        if (head->scope == AUDIT_SCOPE_NONE) {
+            chosen.to = delegate_of(delegations, closing, head->member);
+        }
+        if (chosen.to != NULL && insert(copy, &chosen) == NULL) {
+            return CONCLAVE_NO_MEMORY;
+        }
+    }
+    return CONCLAVE_OK;
+}
+
 /* Follows the chain of delegates of a voter who has no ballot. */
 static void follow(const struct audit_delegations *delegations, const struct audit_closing *closing,
                    const struct audit_roll *roll, struct audit_voter *voter)
@@ -194,8 +212,9 @@ static void follow(const struct audit_delegations *delegations, const struct aud
             }
         }
         if (next->answers != NULL) {
-            voter->lost = to->revoked ? AUDIT_LOST_REVOKED : AUDIT_LOST_NOTHING;
-            voter->delegate = to->revoked ? NULL : next;
+            bool revoked = to->revoked && to->revocation < closing->revocations;
+            voter->lost = revoked ? AUDIT_LOST_REVOKED : AUDIT_LOST_NOTHING;
+            voter->delegate = revoked ? NULL : next;
             return;
         }
         line[step] = next;

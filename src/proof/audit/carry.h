@@ -51,7 +51,14 @@ struct audit_closing {
     const char *poll, *category; /* the poll's id, and its category or "" */
     uint64_t steps;              /* longest chain of delegates that counts */
     uint64_t time_ms;            /* when the poll closed, or its deadline if that is earlier */
+    uint32_t revocations;        /* audit_people.revocations at the close */
 };
+
+/* Copies the delegations that apply to a poll into the empty `copy`, for a count after the close.
+ * Errors: NO_MEMORY. */
+enum conclave_code audit_delegations_copy(struct audit_delegations *copy,
+                                          const struct audit_delegations *delegations,
+                                          const struct audit_closing *closing) MUST_USE;
 
 /* Follows the delegations of each voter without a ballot. Sets the voter's `delegate`, or `lost` to
  * the reason why no delegate's ballot counts. */

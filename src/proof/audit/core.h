@@ -4,6 +4,7 @@
 
 #include "proof/audit/audit.h"
 #include "proof/audit/constitution/constitution.h"
+#include "proof/audit/hidden/hidden.h"
 #include "proof/audit/kinds.h"
 #include "proof/audit/open_link.h"
 #include "proof/audit/rights.h"

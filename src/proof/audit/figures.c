@@ -81,11 +81,11 @@ static bool same(const msgpack_object *said, const msgpack_object *is,
     return false;
 }
 
-enum conclave_code audit_figures_compare(struct slice written, const msgpack_object *decision,
-                                         struct audit_mismatch *mismatch)
+/* Without a decision, leaves out what only a decision has. */
+static enum conclave_code compare(struct slice written, const msgpack_object *decision,
+                                  const msgpack_object *tally, struct audit_mismatch *mismatch)
 {
     struct codec_tree tree;
-    const msgpack_object *tally = value_get(decision, "tally");
     *mismatch = (struct audit_mismatch){.path = ""};
     enum conclave_code code = codec_parse(&tree, written);
     for (uint32_t i = 0; code == CONCLAVE_OK && i < tree.root.via.map.size; i++) {
@@ -94,7 +94,8 @@ enum conclave_code audit_figures_compare(struct slice written, const msgpack_obj
         char name[LIMIT_ID_BYTES + 1];
         ASSERT(value_copy_id(name, value_bytes(&pair->key)));
         (void)snprintf(mismatch->path, sizeof mismatch->path, "%s", name);
-        if (!same(value_get(of_poll ? decision : tally, name), &pair->val, mismatch)) {
+        if ((!of_poll || decision != NULL) &&
+            !same(value_get(of_poll ? decision : tally, name), &pair->val, mismatch)) {
             break;
         }
         mismatch->path[0] = '\0';
@@ -103,4 +104,52 @@ enum conclave_code audit_figures_compare(struct slice written, const msgpack_obj
         codec_tree_close(&tree);
     }
     return code;
+}
+
+enum conclave_code audit_figures_compare(struct slice written, const msgpack_object *decision,
+                                         struct audit_mismatch *mismatch)
+{
+    return compare(written, decision, value_get(decision, "tally"), mismatch);
+}
+
+static void read_pair(const msgpack_object *map, const char *key, uint64_t pair[2])
+{
+    pair[0] = value_u64(value_item(value_get(map, key), 0), 0);
+    pair[1] = value_u64(value_item(value_get(map, key), 1), 0);
+}
+
+enum conclave_code audit_figures_compare_tally(struct slice note, const msgpack_object *tally,
+                                               struct audit_mismatch *mismatch)
+{
+    const msgpack_object *verdict = value_get(tally, "verdict");
+    struct audit_figures counted;
+    struct audit_difference difference;
+    ASSERT(note.size > sizeof counted);
+    memcpy(&counted, note.data, sizeof counted);
+    struct audit_figures said = counted; /* the roll is that of the final count */
+    said.ballots = value_u64(value_get(tally, "ballots"), 0);
+    said.score_sum = value_u64(value_get(tally, "score_sum"), 0);
+    read_pair(tally, "yes", said.yes);
+    read_pair(tally, "no", said.no);
+    read_pair(tally, "abstain", said.abstain);
+    read_pair(tally, "scored", said.scored);
+    read_pair(verdict, "support", said.support);
+    read_pair(verdict, "quorum", said.quorum);
+    read_pair(verdict, "veto", said.veto);
+    if (audit_figures_differ(&said, &counted, &difference)) {
+        (void)snprintf(mismatch->path, sizeof mismatch->path, "%s", difference.name);
+        (void)snprintf(mismatch->said, sizeof mismatch->said, "%llu",
+                       (unsigned long long)difference.said);
+        (void)snprintf(mismatch->is, sizeof mismatch->is, "%llu",
+                       (unsigned long long)difference.is);
+        return CONCLAVE_OK;
+    }
+    if (!value_is(value_get(verdict, "outcome"), counted.outcome)) {
+        (void)snprintf(mismatch->path, sizeof mismatch->path, "outcome");
+        describe(value_get(verdict, "outcome"), mismatch->said);
+        (void)snprintf(mismatch->is, sizeof mismatch->is, "\"%s\"", counted.outcome);
+        return CONCLAVE_OK;
+    }
+    return compare(slice_of(note.data + sizeof counted, note.size - sizeof counted), NULL, tally,
+                   mismatch);
 }

@@ -25,4 +25,8 @@ struct audit_mismatch {
 enum conclave_code audit_figures_compare(struct slice written, const msgpack_object *decision,
                                          struct audit_mismatch *mismatch) MUST_USE;
 
+/* Compares a tally with a note of poll.c: figures, followed by the written count. */
+enum conclave_code audit_figures_compare_tally(struct slice note, const msgpack_object *tally,
+                                               struct audit_mismatch *mismatch) MUST_USE;
+
 #endif

@@ -75,6 +75,15 @@ static const struct {
     {"text.restore", AUDIT_SENDERS_CHAIRS},
     {"text.withhold", AUDIT_SENDERS_CHAIRS},
     {"track.put", AUDIT_SENDERS_CHAIRS},
+    {"trustee.add", AUDIT_SENDERS_MEMBERS},
+    {"trustee.complain", AUDIT_SENDERS_TRUSTEES},
+    {"trustee.confirm", AUDIT_SENDERS_TRUSTEES},
+    {"trustee.deal", AUDIT_SENDERS_TRUSTEES},
+    {"trustee.join", AUDIT_SENDERS_TRUSTEES},
+    {"trustee.mix", AUDIT_SENDERS_TRUSTEES},
+    {"trustee.part", AUDIT_SENDERS_TRUSTEES},
+    {"trustee.result", AUDIT_SENDERS_TRUSTEES},
+    {"trustee.share", AUDIT_SENDERS_TRUSTEES},
 };
 
 enum audit_senders audit_senders_of(struct slice kind)

@@ -13,7 +13,8 @@ enum audit_senders {
     AUDIT_SENDERS_KEY_HOLDERS,  /* all members but historic ones, for their own keys */
     AUDIT_SENDERS_CONTRIBUTORS, /* active members and applicants */
     AUDIT_SENDERS_MEMBERS,      /* active members */
-    AUDIT_SENDERS_CHAIRS        /* active chairs */
+    AUDIT_SENDERS_CHAIRS,       /* active chairs */
+    AUDIT_SENDERS_TRUSTEES      /* the trustees of the poll */
 };
 
 enum audit_senders audit_senders_of(struct slice kind);

@@ -169,7 +169,7 @@ enum conclave_code audit_links_begin(struct audit_links *links, const msgpack_ob
 bool audit_links_decides(const char *outcome)
 {
     return strcmp(outcome, "no_quorum") != 0 && strcmp(outcome, "cancelled") != 0 &&
-           strcmp(outcome, "tied") != 0;
+           strcmp(outcome, "tied") != 0 && strcmp(outcome, "not_opened") != 0;
 }
 
 const char *audit_links_outcome(const struct audit_question *question, uint32_t option)

@@ -12,6 +12,8 @@
  *   COMPARED    roll, the state's roll  empty; they have the same voters    rolls.c
  *   BALLOT      poll, member            answers and marks                   ballot.c
  *   COUNT       poll, question          figures, and the written count      poll.c
+ *   HIDDEN      poll and round, member  the last encrypted ballot           phases.c
+ *   FIRST       poll, question          as COUNT, of the first round        poll.c
  *   REVIEW      round, member           verdict                             reviews.c
  *   REVIEWER    proposal, member        empty; has reviewed in any round    reviews.c
  *   WITHHELD    withholding             its digests                         rights_text.c
@@ -38,7 +40,9 @@ enum audit_space {
     AUDIT_SPACE_PUBLISHED,
     AUDIT_SPACE_COMPARED,
     AUDIT_SPACE_WITHHELD,
-    AUDIT_SPACE_RESTORED
+    AUDIT_SPACE_RESTORED,
+    AUDIT_SPACE_HIDDEN,
+    AUDIT_SPACE_FIRST
 };
 
 struct audit_note_key {

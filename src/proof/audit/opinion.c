@@ -5,6 +5,7 @@
 #include "proof/audit/poll_change.h"
 #include "proof/audit/recovery.h"
 #include "proof/audit/replaced.h"
+#include "proof/audit/trustees.h"
 
 #define RULES_EARLY_END 4u /* first state machine version that records early closing */
 
@@ -40,8 +41,12 @@ enum conclave_code audit_record_poll(struct audit *audit, const msgpack_object *
     struct audit_poll *poll = audit_polls_find(&audit->polls, value_bytes(value_get(body, "id")));
     code = audit_rights_hash_asked(
         &audit->rights, slice_of(audit->cluster_id, sizeof audit->cluster_id), body, poll->asked);
+    code = code == CONCLAVE_OK ? audit_hidden_begin(audit, poll, body, error) : code;
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
     codec_error_set(error, "a question supersedes a decision that is not there");
-    return code == CONCLAVE_OK ? audit_links_begin(&audit->links, body) : code;
+    return audit_links_begin(&audit->links, body);
 }
 
 static enum conclave_code close_poll(struct audit_case *command, struct audit_moment moment,
@@ -50,13 +55,47 @@ static enum conclave_code close_poll(struct audit_case *command, struct audit_mo
     struct audit *audit = command->audit;
     const msgpack_object *body = command->envelope->body;
     bool shown = audit->links.rules >= RULES_EARLY_END;
-    enum conclave_code code = audit_polls_end(&audit->polls, moment, body, cancel,
-                                              shown ? command->envelope->author : slice_of("", 0),
-                                              &command->error);
-    return code == CONCLAVE_OK
-               ? audit_settle(audit,
-                              audit_polls_find(&audit->polls, value_bytes(value_get(body, "id"))))
-               : code;
+    struct audit_poll *poll = audit_polls_find(&audit->polls, value_bytes(value_get(body, "id")));
+    bool is_hidden = poll != NULL && poll->hidden != NULL && poll->state == AUDIT_POLL_OPEN;
+    enum conclave_code code =
+        is_hidden && cancel ? audit_hidden_cancel(audit, poll, &command->error) : CONCLAVE_OK;
+    if (code == CONCLAVE_OK) {
+        code = audit_polls_end(&audit->polls, moment, body, cancel,
+                               shown ? command->envelope->author : slice_of("", 0),
+                               &command->error);
+    }
+    if (code != CONCLAVE_OK || poll == NULL) {
+        return code;
+    }
+    if (is_hidden && !cancel) {
+        code = audit_hidden_close(audit, poll, true, &command->error);
+        poll->waits = poll->waits && poll->state != AUDIT_POLL_OPEN;
+    }
+    return code != CONCLAVE_OK || poll->state == AUDIT_POLL_OPEN ? code : audit_settle(audit, poll);
+}
+
+static enum conclave_code cast(struct audit_case *command, struct audit_moment moment)
+{
+    struct audit *audit = command->audit;
+    const msgpack_object *body = command->envelope->body;
+    struct audit_poll *poll = audit_polls_find(&audit->polls, value_bytes(value_get(body, "poll")));
+    audit->summary.ballots++;
+    return poll != NULL && poll->hidden != NULL
+               ? audit_hidden_cast(command, poll)
+               : audit_polls_cast(&audit->polls, command->author, moment, body, &command->error);
+}
+
+/* Handles trustee.* and cluster.set. */
+static enum conclave_code record_trustees(struct audit_case *command)
+{
+    struct audit_people *people = &command->audit->people;
+    const struct audit_action action = audit_case_action(command);
+    if (audit_action_is(&action, "cluster.set")) {
+        audit_joining_set(people, command->author, action.body);
+        return audit_trustees_name(&action, people, action.body);
+    }
+    return audit_action_is(&action, "trustee.add") ? audit_trustees_add(&action, people)
+                                                   : audit_hidden_trustee(command);
 }
 
 enum conclave_code audit_record_member(struct audit_case *command)
@@ -109,9 +148,7 @@ enum conclave_code audit_record_command(struct audit_case *command)
     const struct envelope *envelope = command->envelope;
     struct audit_moment moment = {command->index, audit->times.now_ms, audit->links.rules};
     if (slice_is_text(envelope->kind, "ballot.cast")) {
-        audit->summary.ballots++;
-        return audit_polls_cast(&audit->polls, command->author, moment, envelope->body,
-                                &command->error);
+        return cast(command, moment);
     }
     if (slice_is_text(envelope->kind, "poll.open")) {
         return audit_record_poll(audit, envelope->body, NULL, &command->error);
@@ -156,8 +193,9 @@ enum conclave_code audit_record_command(struct audit_case *command)
         return audit_delegations_end(&audit->polls.delegations, command->author->number,
                                      envelope->body);
     }
-    if (slice_is_text(envelope->kind, "cluster.set")) {
-        audit_joining_set(&audit->people, command->author, envelope->body);
+    if (slice_is_text(envelope->kind, "cluster.set") ||
+        audit_kind_begins(envelope->kind, "trustee.")) {
+        return record_trustees(command);
     }
     audit_times_apply(&audit->times, envelope, audit->links.rules);
     audit_links_apply(&audit->links, envelope);
@@ -249,7 +287,10 @@ static enum conclave_code close_due(struct audit *audit, struct audit_moment mom
     if (poll->waits) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = audit_polls_close_due(&audit->polls, moment, id);
+    struct codec_error error = {.text = ""};
+    enum conclave_code code = poll->hidden != NULL
+                                  ? audit_hidden_close(audit, poll, false, &error)
+                                  : audit_polls_close_due(&audit->polls, moment, id);
     return code != CONCLAVE_OK || poll->state == AUDIT_POLL_OPEN ? code : audit_settle(audit, poll);
 }
 
@@ -303,6 +344,7 @@ enum conclave_code audit_opinion_end(struct audit *audit, const struct audit_ent
     }
     if (code == CONCLAVE_OK && audit->replay.follows_timers) {
         code = audit_workflow_run_check_timers(audit);
+        code = code == CONCLAVE_OK ? audit_hidden_check_timers(audit) : code;
     }
     if (code == CONCLAVE_OK && audit->times.next_ms != audit->replay.time_ms) {
         return audit_fault_at(audit, entry->index,

@@ -37,12 +37,13 @@ struct audit_person *audit_people_find(const struct audit_people *people, struct
 
 const char *audit_people_status(const struct audit_person *person)
 {
-    return person->revoked     ? "revoked"
-           : person->active    ? "active"
-           : person->applies   ? "applicant"
-           : person->suspended ? "suspended"
-           : person->historic  ? "historic"
-                               : "retired";
+    return person->revoked          ? "revoked"
+           : person->active         ? "active"
+           : person->applies        ? "applicant"
+           : person->suspended      ? "suspended"
+           : person->historic       ? "historic"
+           : person->run_by != NULL ? "trustee"
+                                    : "retired";
 }
 
 static enum conclave_code set_labels(struct paged *heap, struct audit_labels *labels,
@@ -414,7 +415,7 @@ enum conclave_code audit_people_revoke(struct audit_people *people, const msgpac
     for (uint32_t i = 0; i < person->access_count; i++) {
         person->access[i].ended = true;
     }
-    people->revocations += !person->revoked;
+    person->revocation = person->revoked ? person->revocation : people->revocations++;
     person->revoked = true;
     person->suspended = false;
     person->active = false;

@@ -86,12 +86,20 @@ struct audit_person {
     bool is_model;
     char *model; /* owned; the name of the model, or NULL */
     struct audit_labels classes, roles;
+    uint32_t revocation;               /* audit_people.revocations before the member was revoked */
+    const struct audit_person *run_by; /* the operator of a trustee; NULL for all others */
+    uint32_t trustees_added;
 
     /* Only under a constitution, where classes and roles no longer count: */
     struct audit_labels groups;
     const struct audit_authorship *application; /* the latest proposal as an applicant, or NULL */
     bool touched;                               /* in the list audit_constitution.first_touched */
     struct audit_person *next_touched;
+};
+
+struct audit_trustees {
+    const struct audit_person *all[LIMIT_TRUSTEES];
+    uint32_t count;
 };
 
 struct audit_people {
@@ -104,6 +112,7 @@ struct audit_people {
     /* The members that existed when the chair with this number, alone, turned it off. */
     size_t still_confirmed;
     uint32_t turned_off_by;
+    struct audit_trustees trustees; /* those that are named for later polls */
 };
 
 void audit_people_close(struct audit_people *people);

@@ -2,6 +2,7 @@
 #include "proof/audit/poll.h"
 
 #include "proof/audit/figures.h"
+#include "proof/audit/hidden/hidden.h"
 #include "proof/audit/notes.h"
 #include "proof/audit/roll.h"
 
@@ -12,6 +13,7 @@ static void poll_free(struct paged *heap, struct audit_poll *poll)
     for (unsigned q = 0; poll->questions != NULL && q < poll->question_count; q++) {
         paged_free(heap, poll->questions[q].options);
     }
+    audit_hidden_free(heap, poll->hidden);
     paged_free(heap, poll->questions);
     paged_free(heap, poll->groups.items);
     paged_free(heap, poll);
@@ -168,6 +170,9 @@ static enum conclave_code take_electorate(struct paged *heap, struct audit_poll 
     poll->call = electorate->call;
     poll->amends = electorate->amends;
     poll->questions[0].rule.early &= poll->call < 2; /* a further call never closes early */
+    if (electorate->open_ballots) {
+        poll->questions[0].rule.mode = AUDIT_PUBLIC;
+    }
     poll->groups.items = paged_allocate(heap, voting->count + 1u, sizeof voting->items[0]);
     if (poll->groups.items == NULL) {
         return CONCLAVE_NO_MEMORY;
@@ -253,6 +258,11 @@ static enum audit_absence find_absence(const struct audit_poll *poll,
     if (poll->state == AUDIT_POLL_CANCELLED || strcmp(poll->questions[0].outcome, "passed") == 0) {
         return AUDIT_ABSENCE_NONE;
     }
+    if (poll->uncounted != NULL) { /* nobody knows whether it would have passed */
+        return poll->cast_count == 0 && strcmp(poll->uncounted, "no_quorum") == 0
+                   ? AUDIT_ABSENCE_TOTAL
+                   : AUDIT_ABSENCE_DECISIVE;
+    }
     present.halvings = AUDIT_HALVINGS_ALL;
     audit_count(&present, &poll->questions[0].rule, 0, &figures);
     return figures.answers == 0                     ? AUDIT_ABSENCE_TOTAL
@@ -260,15 +270,23 @@ static enum audit_absence find_absence(const struct audit_poll *poll,
                                                     : AUDIT_ABSENCE_NONE;
 }
 
-/* Counts a question, and stores the count until its published decision is compared. */
+/* Counts a question, and stores the count in `space` until its published decision is compared. */
 static enum conclave_code decide(const struct audit_polls *polls, const struct audit_poll *poll,
-                                 const struct audit_sheet *sheet, unsigned q)
+                                 const struct audit_sheet *sheet, unsigned q,
+                                 enum audit_space space)
 {
     struct audit_question *question = &poll->questions[q];
     struct audit_result result = {.leader_count = 0};
     struct buffer note;
     audit_sheet_count(sheet, poll, q, &result);
+    if (poll->uncounted != NULL) {
+        result.figures.outcome = poll->uncounted;
+        if (strcmp(poll->uncounted, "no_quorum") == 0) {
+            (void)audit_secret_quorate(poll, q, poll->cast_count, result.figures.quorum);
+        }
+    }
     question->outcome = result.figures.outcome;
+    question->winners = 0;
     for (uint32_t i = 0; i < result.leader_count; i++) {
         question->winners |= 1u << result.leaders[i];
     }
@@ -277,7 +295,7 @@ static enum conclave_code decide(const struct audit_polls *polls, const struct a
     enum conclave_code code =
         audit_figures_write(&note, polls->people, poll, &sheet->roll, q, &result);
     if (code == CONCLAVE_OK) {
-        code = audit_note_write(polls->store, audit_note_key(AUDIT_SPACE_COUNT, poll->number, q),
+        code = audit_note_write(polls->store, audit_note_key(space, poll->number, q),
                                 buffer_slice(&note));
     }
     buffer_close(&note);
@@ -300,8 +318,32 @@ enum conclave_code audit_polls_counted(const struct audit_polls *polls,
     return code;
 }
 
-static enum conclave_code end(struct audit_polls *polls, struct audit_poll *poll,
-                              struct audit_moment moment, enum audit_poll_state state)
+struct audit_closing audit_polls_closing(const struct audit_polls *polls,
+                                         const struct audit_poll *poll, uint64_t time_ms)
+{
+    return (struct audit_closing){.poll = poll->id,
+                                  .category = poll->category,
+                                  .steps = poll->delegation_steps,
+                                  .time_ms = time_ms > poll->closes_ms ? poll->closes_ms : time_ms,
+                                  .revocations = polls->people->revocations};
+}
+
+enum conclave_code audit_polls_count_first(const struct audit_polls *polls, struct audit_poll *poll)
+{
+    struct audit_sheet sheet = {0};
+    enum conclave_code code = CONCLAVE_OK;
+    poll->state = AUDIT_POLL_CLOSED; /* so that delegations count */
+    for (unsigned q = 0; code == CONCLAVE_OK && q < poll->question_count; q++) {
+        code = audit_sheet_load(&sheet, polls, poll, q);
+        code = code == CONCLAVE_OK ? decide(polls, poll, &sheet, q, AUDIT_SPACE_FIRST) : code;
+    }
+    poll->state = AUDIT_POLL_OPEN;
+    audit_sheet_close(&sheet);
+    return code;
+}
+
+enum conclave_code audit_polls_decide(struct audit_polls *polls, struct audit_poll *poll,
+                                      struct audit_moment moment, enum audit_poll_state state)
 {
     struct audit_sheet sheet = {0};
     enum conclave_code code = CONCLAVE_OK;
@@ -310,10 +352,13 @@ static enum conclave_code end(struct audit_polls *polls, struct audit_poll *poll
     poll->closed_ms = moment.time_ms;
     for (unsigned q = 0; code == CONCLAVE_OK && q < poll->question_count; q++) {
         code = audit_sheet_load(&sheet, polls, poll, q);
-        code = code == CONCLAVE_OK ? decide(polls, poll, &sheet, q) : code;
+        code = code == CONCLAVE_OK ? decide(polls, poll, &sheet, q, AUDIT_SPACE_COUNT) : code;
     }
     if (code == CONCLAVE_OK && poll->constitution > 0 && !poll->straw) {
         poll->absence = find_absence(poll, &sheet);
+    }
+    if (poll->hidden != NULL) {
+        audit_hidden_end(polls, poll);
     }
     audit_sheet_close(&sheet);
     return code;
@@ -335,7 +380,11 @@ enum conclave_code audit_polls_end(struct audit_polls *polls, struct audit_momen
         codec_error_set(error, "the author of the end of poll \"%.*s\" has no id", SHOWN(id));
         return CONCLAVE_BAD_REQUEST;
     }
-    return end(polls, poll, moment, cancel ? AUDIT_POLL_CANCELLED : AUDIT_POLL_CLOSED);
+    if (poll->hidden != NULL && !cancel) {
+        return CONCLAVE_OK;
+    }
+    return audit_polls_decide(polls, poll, moment,
+                              cancel ? AUDIT_POLL_CANCELLED : AUDIT_POLL_CLOSED);
 }
 
 enum conclave_code audit_polls_cancel(struct audit_polls *polls, struct audit_poll *poll,
@@ -343,7 +392,7 @@ enum conclave_code audit_polls_cancel(struct audit_polls *polls, struct audit_po
 {
     ASSERT(poll->state == AUDIT_POLL_OPEN);
     memcpy(poll->ended_by, by->id, sizeof poll->ended_by);
-    return end(polls, poll, moment, AUDIT_POLL_CANCELLED);
+    return audit_polls_decide(polls, poll, moment, AUDIT_POLL_CANCELLED);
 }
 
 /* Finds out whether the outcome is settled. If log time was set back, the poll is not due until log
@@ -376,5 +425,5 @@ enum conclave_code audit_polls_close_due(struct audit_polls *polls, struct audit
     }
     bool due = moment.time_ms > poll->closes_ms;
     enum conclave_code code = due ? CONCLAVE_OK : find_settled(polls, poll, moment.time_ms, &due);
-    return due ? end(polls, poll, moment, AUDIT_POLL_CLOSED) : code;
+    return due ? audit_polls_decide(polls, poll, moment, AUDIT_POLL_CLOSED) : code;
 }

@@ -19,6 +19,7 @@
 #define SHOWN(text) (int)((text).size < 80 ? (text).size : 80), (const char *)(text).data
 
 struct audit_authorship;
+struct audit_hidden;
 
 struct audit_option {
     char id[LIMIT_ID_BYTES + 1];
@@ -76,6 +77,10 @@ struct audit_poll {
     uint8_t asked[32];         /* hash of the questions; set by audit_record_asked */
     struct audit_poll *next;   /* in the order of opening */
 
+    /* Only for a sealed or secret poll, which is open until it is decided: */
+    struct audit_hidden *hidden; /* owned (hidden/hidden.h); NULL: the ballots are public */
+    const char *uncounted;       /* its outcome, if it has ended without a count */
+
     /* Only for a poll that opened under a constitution: */
     uint32_t constitution; /* the version in force then; 0: there was none */
     bool straw;
@@ -89,6 +94,12 @@ struct audit_poll {
     enum audit_absence absence;              /* set when a vote closes */
 };
 
+/* Returns how often the absent members are halved (count.h). */
+static inline uint32_t audit_poll_halvings(const struct audit_poll *poll)
+{
+    return poll->call > 1 ? poll->call - 1 : 0;
+}
+
 /* Who votes in a poll that opens under a constitution. */
 struct audit_electorate {
     uint32_t constitution;
@@ -100,6 +111,7 @@ struct audit_electorate {
     const struct audit_person *recused; /* or NULL */
     uint32_t call;
     bool amends;
+    bool open_ballots; /* the ballots are public, whatever the policy says */
 };
 
 struct audit_polls {
@@ -111,6 +123,7 @@ struct audit_polls {
     struct audit_poll *first, **last;
     size_t count;
     struct audit_delegations delegations;
+    struct audit_poll *first_undecided; /* the hidden polls that have not ended */
 };
 
 void audit_polls_open(struct audit_polls *polls, struct kv *store,
@@ -144,10 +157,24 @@ enum conclave_code audit_polls_cast(struct audit_polls *polls, const struct audi
                                     struct codec_error *error) MUST_USE;
 
 /* Ends a poll by poll.close or poll.cancel. `author` is the chair, or empty if the state machine
- * version does not record early closing. */
+ * version does not record early closing. The close of a hidden poll is left to
+ * audit_hidden_close. */
 enum conclave_code audit_polls_end(struct audit_polls *polls, struct audit_moment moment,
                                    const msgpack_object *body, bool cancel, struct slice author,
                                    struct codec_error *error) MUST_USE;
+
+/* Counts the ballots of a poll, and ends it. */
+enum conclave_code audit_polls_decide(struct audit_polls *polls, struct audit_poll *poll,
+                                      struct audit_moment moment, enum audit_poll_state state)
+    MUST_USE;
+
+/* Counts the first of two rounds, and keeps the count in the store. */
+enum conclave_code audit_polls_count_first(const struct audit_polls *polls, struct audit_poll *poll)
+    MUST_USE;
+
+/* Returns what decides about delegations if the poll closes now, at `time_ms`. */
+struct audit_closing audit_polls_closing(const struct audit_polls *polls,
+                                         const struct audit_poll *poll, uint64_t time_ms);
 
 /* Cancels the open poll of a proposal that a manager rejects. */
 enum conclave_code audit_polls_cancel(struct audit_polls *polls, struct audit_poll *poll,

@@ -1,6 +1,7 @@
 /* See poll_change.h. */
 #include "proof/audit/poll_change.h"
 
+#include "proof/audit/hidden/hidden.h"
 #include "proof/audit/value.h"
 
 bool audit_changes_poll(struct slice kind)
@@ -67,7 +68,8 @@ static enum conclave_code withdraw(const struct audit_action *action, struct aud
     if ((question->contest.withdrawn & bit) != 0) {
         return audit_action_wrong(action, "the option was withdrawn before");
     }
-    if (option->candidate != action->author && poll->cast_count > 0) {
+    bool has_ballots = poll->cast_count > 0 || (poll->hidden != NULL && poll->hidden->voters > 0);
+    if (option->candidate != action->author && has_ballots) {
         return audit_action_wrong(action, "after the first ballot, only a candidate withdraws");
     }
     question->contest.withdrawn |= bit;
@@ -108,7 +110,7 @@ enum conclave_code audit_poll_change_apply(const struct audit_action *action)
                    : audit_action_wrong(action, "it is about no decision");
     }
     if (poll == NULL || poll->state != AUDIT_POLL_OPEN || poll->waits ||
-        action->time_ms > poll->closes_ms) {
+        audit_poll_is_paused(poll) || action->time_ms > poll->closes_ms) {
         return audit_action_wrong(action, "the poll was not open");
     }
     return audit_action_is(action, "poll.extend") ? extend(action, poll) : withdraw(action, poll);

@@ -60,13 +60,16 @@ static enum conclave_code compare_state(struct audit *audit,
     struct buffer answer;
     struct codec_tree tree = {0};
     if (poll->questions[question].contest.options == 0 && poll->delegation_steps == 0 &&
-        poll->constitution == 0) {
+        poll->constitution == 0 && poll->hidden == NULL) {
         return CONCLAVE_OK;
     }
     buffer_init(&answer, LIMIT_ANSWER_BYTES);
     enum conclave_code code = ask_decision(audit, published, &answer, &tree);
     if (code == CONCLAVE_OK) {
         code = audit_figures_compare(counted, &tree.root, &mismatch);
+    }
+    if (code == CONCLAVE_OK && poll->hidden != NULL) {
+        code = audit_hidden_compare(audit, poll, question, value_get(&tree.root, "hidden"));
     }
     if (code == CONCLAVE_OK && poll->constitution > 0) {
         code = audit_compare_decision(audit, poll, question, &tree.root);

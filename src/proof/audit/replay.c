@@ -76,6 +76,8 @@ static void on_begin(void *context, uint64_t time_ms, const struct batch *batch)
     replaying->batch = batch;
     struct audit_replay *replay = replaying->replay;
     replay->entry_ms = time_ms;
+    memset(replay->closing_ended, 0, sizeof replay->closing_ended);
+    memset(replay->command_ended, 0, sizeof replay->command_ended);
     tree_append_begin(&replay->append, &replay->kept, replaying->index, time_ms);
     if (batch->close_count > 0) {
         struct buffer *leaf = &replay->leaf;
@@ -198,6 +200,22 @@ static struct part part_of(const struct replaying *replaying, struct slice event
     return kind == PART_ENTRY ? (struct part){PART_COMMAND, replaying->decided} : parts->current;
 }
 
+static void note_end(struct audit_replay *replay, struct part part)
+{
+    if (part.kind == PART_CLOSING && part.number < LIMIT_OPEN_POLLS) {
+        replay->closing_ended[part.number] = true;
+    } else if (part.kind == PART_COMMAND && part.number < LIMIT_BATCH_COMMANDS) {
+        replay->command_ended[part.number] = true;
+    }
+}
+
+bool audit_replay_has_ended(const struct audit_replay *replay, struct part part)
+{
+    return part.kind == PART_CLOSING
+               ? part.number < LIMIT_OPEN_POLLS && replay->closing_ended[part.number]
+               : part.kind == PART_COMMAND && replay->command_ended[part.number];
+}
+
 /* Records which polls were opened, and which steps of proposals ended or began; or under a
  * constitution, the events of events.h. Does not decode other events. */
 static void on_event(void *context, struct slice event)
@@ -209,6 +227,9 @@ static void on_event(void *context, struct slice event)
         return;
     }
     enum conclave_code code = audit_events_add(events, part_of(replaying, event), event);
+    if (audit_event_is(event, "poll.closed") || audit_event_is(event, "poll.revealed")) {
+        note_end(replaying->replay, part_of(replaying, event));
+    }
     bool opened = audit_event_is(event, "poll.opened");
     replaying->failure = code == CONCLAVE_OK ? replaying->failure : code;
     bool late = replaying->replay->follows_timers && audit_event_is(event, "proposal.late");

@@ -79,6 +79,8 @@ struct audit_replay {
     struct audit_opened opened;       /* only without a constitution */
     struct audit_workflows workflows; /* likewise */
     struct audit_events events;       /* only under a constitution */
+    /* The closings and commands that ended a poll, or the first of its two rounds. */
+    bool closing_ended[LIMIT_OPEN_POLLS], command_ended[LIMIT_BATCH_COMMANDS];
     /* The first log time at which a timer or a poll is due; or UINT64_MAX. */
     uint64_t next_due_ms;
 
@@ -115,6 +117,9 @@ void audit_replay_close(struct audit_replay *replay);
  * machine version; NO_MEMORY, DISK_FULL, IO. */
 enum conclave_code audit_replay_batch(struct audit_replay *replay, uint64_t index,
                                       struct slice batch) MUST_USE;
+
+/* Returns true if this part of the last entry has ended a poll, or the first of its two rounds. */
+bool audit_replay_has_ended(const struct audit_replay *replay, struct part part);
 
 /* Queries the state after the last entry, `index`. */
 enum conclave_code audit_replay_query(const struct audit_replay *replay, uint64_t index,

@@ -70,6 +70,8 @@ static enum conclave_code check_asked(struct audit *audit, uint64_t index,
     buffer_init(&answer, LIMIT_ANSWER_BYTES);
     enum conclave_code code = audit_ask(audit, "proposal.get", id, &answer, &tree);
     if (code == CONCLAVE_OK) {
+        const struct audit_policy *policy =
+            audit_policies_find(&audit->policies, value_bytes(value_get(question, "policy")));
         const struct audit_asked wanted = {
             .track = value_bytes(value_get(&tree.root, "track")),
             .version = value_u64(value_get(value_get(&tree.root, "step"), "version"), 0),
@@ -78,6 +80,8 @@ static enum conclave_code check_asked(struct audit *audit, uint64_t index,
             .open_for_ms = open_for_ms(poll),
             .classes = value_get(poll, "electorate"),
             .delegation = value_get(poll, "delegation"),
+            .hiding = audit_hiding_shown(value_get(poll, "hidden")),
+            .of_policy = policy == NULL ? AUDIT_PUBLIC : policy->rule.mode,
         };
         code = audit_tracks_ask(&audit->tracks, &wanted, &asked);
     }
@@ -103,6 +107,21 @@ static void write_delegation(struct buffer *body, const msgpack_object *delegati
     codec_write_bool(body, value_true(value_get(delegation, "quorum")));
 }
 
+/* Writes how the poll is hidden, as four fields of a poll.open. */
+static void write_hiding(struct buffer *body, const struct audit_hiding *hiding)
+{
+    codec_write_text(body, "hidden");
+    codec_write_text(body, audit_mode_name(hiding->mode));
+    codec_write_text(body, "open_within_ms");
+    codec_write_u64(body, hiding->open_within_ms);
+    codec_write_text(body, "least");
+    codec_write_u64(body, hiding->least);
+    codec_write_text(body, "second");
+    codec_write_map(body, 1);
+    codec_write_text(body, "for_ms");
+    codec_write_u64(body, hiding->second_ms);
+}
+
 /* Converts the poll from the replayed state into the body of a poll.open that would open it. */
 static void write_body(struct buffer *body, const msgpack_object *poll)
 {
@@ -111,7 +130,9 @@ static void write_body(struct buffer *body, const msgpack_object *poll)
     bool delegates = value_get(delegation, "steps") != NULL;
     const msgpack_object *question = value_item(value_get(poll, "questions"), 0);
     const msgpack_object *classes = value_get(poll, "electorate");
-    codec_write_map(body, 4u + (category.size > 0 ? 1u : 0u) + (delegates ? 1u : 0u));
+    const struct audit_hiding hiding = audit_hiding_shown(value_get(poll, "hidden"));
+    codec_write_map(body, 8u + (category.size > 0 ? 1u : 0u) + (delegates ? 1u : 0u));
+    write_hiding(body, &hiding);
     codec_write_text(body, "id");
     codec_write_string(body, value_bytes(value_get(poll, "id")));
     if (category.size > 0) {

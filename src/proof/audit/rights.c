@@ -8,6 +8,7 @@
 #include "proof/audit/kinds.h"
 #include "proof/audit/notes.h"
 #include "proof/audit/poll_change.h"
+#include "proof/audit/trustees.h"
 #include "common/base/mutant.h"
 
 void audit_rights_open(struct audit_rights *rights, const struct audit_people *people,
@@ -147,6 +148,10 @@ enum conclave_code audit_rights_apply(struct audit_rights *rights,
     }
     if (senders == AUDIT_SENDERS_ROLL) {
         return CONCLAVE_OK; /* audit_polls_cast checks the roll */
+    }
+    enum conclave_code code = audit_trustees_guard(&action);
+    if (code != CONCLAVE_OK || senders == AUDIT_SENDERS_TRUSTEES) {
+        return code; /* audit_hidden_trustee checks the poll's trustees */
     }
     if (senders == AUDIT_SENDERS_NAMED_KEY) {
         return CONCLAVE_OK; /* joining.c checks the key */

@@ -80,6 +80,8 @@ struct audit_workflow_run {
     uint32_t repeats; /* by its author, after votes without a quorum */
     uint32_t call;    /* from 1 */
     bool everybody;   /* all members vote, because nobody voted in a further call */
+    /* The amendment's ballots may be public, because a hidden vote could not decide it. */
+    bool open_ballots;
 };
 
 /* A proposal, with its author, its reviews and its workflow run. */

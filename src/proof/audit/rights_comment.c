@@ -1,5 +1,6 @@
 /* Checks commands about comments. */
 #include "proof/audit/rights.h"
+#include "proof/audit/hidden/hidden.h"
 #include "proof/audit/roll.h"
 
 static struct audit_comment *find(const struct audit_rights *rights, const msgpack_object *number)
@@ -38,12 +39,16 @@ static void count_concern(const struct audit_comment *comment, int by)
 static enum conclave_code check_voted(const struct audit_action *action,
                                       const struct audit_poll *poll, struct slice id)
 {
-    struct audit_answer answers[LIMIT_QUESTIONS];
+    struct audit_ballot ballot;
     const struct audit_person *member = audit_people_find(action->rights->people, id);
     enum conclave_code code =
         poll == NULL || member == NULL
             ? CONCLAVE_NOT_FOUND
-            : audit_roll_answers(action->rights->polls, poll, member->number, answers);
+            : audit_roll_ballot(action->rights->polls, poll, member->number, &ballot);
+    if (code == CONCLAVE_NOT_FOUND && poll != NULL && member != NULL && poll->hidden != NULL) {
+        code = audit_note_read(action->rights->polls->store, audit_hidden_key(poll, member->number),
+                               NULL);
+    }
     return code == CONCLAVE_NOT_FOUND
                ? audit_action_wrong(action, "it answers a voter who had no ballot in this poll")
                : code;

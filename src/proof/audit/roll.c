@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 
+#include "proof/audit/hidden/hidden.h"
 #include "proof/audit/notes.h"
 #include "common/base/sha256.h"
 
@@ -203,6 +204,15 @@ static bool holds(const struct audit_electorate *electorate, const char *group,
                                                     person, electorate->now_ms);
 }
 
+bool audit_roll_elects(const struct audit_electorate *electorate, const struct audit_person *person)
+{
+    bool elects = electorate->voting.count == 0;
+    for (uint32_t i = 0; !elects && i < electorate->voting.count; i++) {
+        elects = holds(electorate, electorate->voting.items[i], person);
+    }
+    return elects;
+}
+
 static struct run place_in_groups(const struct audit_poll *poll,
                                   const struct audit_electorate *electorate,
                                   const struct gates *gates, const struct audit_person *person)
@@ -210,10 +220,7 @@ static struct run place_in_groups(const struct audit_poll *poll,
     struct run place = {.member = person->number,
                         .count = 1,
                         .weight = person->weight,
-                        .elector = electorate->voting.count == 0};
-    for (uint32_t i = 0; !place.elector && i < electorate->voting.count; i++) {
-        place.elector = holds(electorate, electorate->voting.items[i], person);
-    }
+                        .elector = audit_roll_elects(electorate, person)};
     for (unsigned q = 0; q < poll->question_count; q++) {
         place.vetoer |= (uint64_t)(place.elector && holds(electorate, gates->veto[q], person)) << q;
         place.expert |= (uint64_t)holds(electorate, gates->experts[q], person) << q;
@@ -299,9 +306,8 @@ enum conclave_code audit_roll_put_ballot(const struct audit_polls *polls, struct
                             slice_of(value, answers_bytes(poll) + marks_bytes));
 }
 
-enum conclave_code audit_roll_answers(const struct audit_polls *polls,
-                                      const struct audit_poll *poll, uint32_t member,
-                                      struct audit_answer answers[LIMIT_QUESTIONS])
+enum conclave_code audit_roll_ballot(const struct audit_polls *polls, const struct audit_poll *poll,
+                                     uint32_t member, struct audit_ballot *ballot)
 {
     struct buffer value;
     buffer_init(&value, sizeof(struct audit_ballot));
@@ -309,7 +315,8 @@ enum conclave_code audit_roll_answers(const struct audit_polls *polls,
         polls->store, audit_note_key(AUDIT_SPACE_BALLOT, poll->number, member), &value);
     if (code == CONCLAVE_OK) {
         ASSERT(value.size >= answers_bytes(poll));
-        memcpy(answers, value.data, answers_bytes(poll));
+        memcpy(ballot->answers, value.data, answers_bytes(poll));
+        memcpy(ballot->marks, value.data + answers_bytes(poll), value.size - answers_bytes(poll));
     }
     buffer_close(&value);
     return code;
@@ -392,12 +399,13 @@ static void load_ballot(void *context, uint32_t member, struct slice ballot)
 static void follow_delegations(struct audit_sheet *sheet, const struct audit_polls *polls,
                                const struct audit_poll *poll)
 {
-    bool is_late = poll->closed_ms > poll->closes_ms;
-    const struct audit_closing closing = {.poll = poll->id,
-                                          .category = poll->category,
-                                          .steps = poll->delegation_steps,
-                                          .time_ms = is_late ? poll->closes_ms : poll->closed_ms};
-    audit_delegations_resolve(&polls->delegations, &closing, &sheet->roll);
+    struct audit_closing closing = audit_polls_closing(polls, poll, poll->closed_ms);
+    if (poll->hidden != NULL) {
+        closing.revocations = poll->hidden->revocations;
+    }
+    audit_delegations_resolve(poll->hidden != NULL ? &poll->hidden->work->delegations
+                                                   : &polls->delegations,
+                              &closing, &sheet->roll);
 }
 
 /* Allocates the arrays of the sheet. They are in polls->heap, which a temporary file backs, if a
@@ -436,7 +444,7 @@ enum conclave_code audit_sheet_load(struct audit_sheet *sheet, const struct audi
     audit_sheet_close(sheet);
     choose_questions(&loading, question, polls->sheet_bytes);
     sheet->roll.carried_in_quorum = poll->carried_in_quorum;
-    sheet->roll.halvings = poll->call > 1 ? poll->call - 1 : 0;
+    sheet->roll.halvings = audit_poll_halvings(poll);
     enum conclave_code code = allocate_sheet(&loading, polls);
     if (code == CONCLAVE_OK) {
         code = audit_notes_each(polls->store, AUDIT_SPACE_ROLL, poll->roll, load_chunk, &loading);

@@ -16,6 +16,10 @@ enum conclave_code audit_roll_freeze_groups(const struct audit_polls *polls,
                                             struct audit_poll *poll,
                                             const struct audit_electorate *electorate) MUST_USE;
 
+/* Returns true if the person is in one of the groups that vote. */
+bool audit_roll_elects(const struct audit_electorate *electorate,
+                       const struct audit_person *person);
+
 /* Reads a member's entry on the roll, without the ballot. Returns NOT_FOUND if the member is not on
  * the roll. */
 enum conclave_code audit_roll_voter(const struct audit_polls *polls, const struct audit_poll *poll,
@@ -33,10 +37,21 @@ enum conclave_code audit_roll_put_ballot(const struct audit_polls *polls, struct
                                          uint32_t member, const struct audit_ballot *ballot)
     MUST_USE;
 
-/* Reads the answers in a member's ballot. Returns NOT_FOUND if the member has cast none. */
-enum conclave_code audit_roll_answers(const struct audit_polls *polls,
-                                      const struct audit_poll *poll, uint32_t member,
-                                      struct audit_answer answers[LIMIT_QUESTIONS]) MUST_USE;
+/* Reads a member's ballot. Returns NOT_FOUND if the member has cast none. */
+enum conclave_code audit_roll_ballot(const struct audit_polls *polls, const struct audit_poll *poll,
+                                     uint32_t member, struct audit_ballot *ballot) MUST_USE;
+
+/* The fields of a ballot, and what is known of its author. */
+struct audit_offer {
+    const msgpack_object *answers, *by;
+    bool is_model;
+    const char *model; /* the name of the author's model, or NULL */
+};
+
+/* Reads a ballot by the rules of the poll (ballot.c). Returns BAD_REQUEST if they refuse it. */
+enum conclave_code audit_ballot_read(const struct audit_poll *poll, const struct audit_voter *voter,
+                                     const struct audit_offer *offer, struct audit_ballot *ballot,
+                                     struct codec_error *error) MUST_USE;
 
 /* --- Counting --- */
 

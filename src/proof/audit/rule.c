@@ -3,6 +3,8 @@
 
 #define POLICIES_FIRST_CAPACITY 32u
 
+#define OPEN_WITHIN_MS (7 * UINT64_C(86400000))
+
 #define HALF_OF_HEADS .quorum = AUDIT_QUORUM_HEADS, .quorum_share = {1, 2}
 #define RULES_OPTIONS 4u /* first state machine version with questions with several options */
 
@@ -140,6 +142,59 @@ static void read_options_rule(struct audit_rule *rule, const msgpack_object *map
     }
 }
 
+const char *audit_mode_name(enum audit_mode mode)
+{
+    return mode == AUDIT_SECRET ? "secret" : mode == AUDIT_SEALED ? "sealed" : "";
+}
+
+static enum audit_mode read_mode(const msgpack_object *name)
+{
+    return value_is(name, "secret")   ? AUDIT_SECRET
+           : value_is(name, "sealed") ? AUDIT_SEALED
+                                      : AUDIT_PUBLIC;
+}
+
+struct audit_hiding audit_hiding_read(const msgpack_object *map, enum audit_mode of_policies)
+{
+    const msgpack_object *second = value_get(map, "second");
+    enum audit_mode own = read_mode(value_get(map, "hidden"));
+    struct audit_hiding hiding = {.mode = own > of_policies ? own : of_policies};
+    if (hiding.mode != AUDIT_PUBLIC) {
+        hiding.open_within_ms = value_u64(value_get(map, "open_within_ms"),
+                                          value_u64(value_get(map, "open_within"), OPEN_WITHIN_MS));
+        hiding.second_ms = value_u64(value_get(second, "for_ms"), value_u64(second, 0));
+    }
+    if (hiding.mode == AUDIT_SECRET) {
+        hiding.least = value_u64(value_get(map, "least"), LIMIT_SECRET_LEAST);
+    }
+    return hiding;
+}
+
+struct audit_hiding audit_hiding_shown(const msgpack_object *hidden)
+{
+    return (struct audit_hiding){
+        .mode = read_mode(value_get(hidden, "mode")),
+        .open_within_ms = value_u64(value_get(hidden, "open_within_ms"), 0),
+        .least = value_u64(value_get(hidden, "least"), 0),
+        .second_ms = value_u64(value_get(hidden, "second_for_ms"), 0)};
+}
+
+bool audit_hiding_equal(struct audit_hiding one, struct audit_hiding other)
+{
+    return one.mode == other.mode && one.open_within_ms == other.open_within_ms &&
+           one.least == other.least && one.second_ms == other.second_ms;
+}
+
+static struct audit_rationale read_rationale(const msgpack_object *map)
+{
+    return (struct audit_rationale){.required = value_is(value_get(map, "mode"), "required"),
+                                    .refused = value_is(value_get(map, "mode"), "none") ||
+                                               value_u64(value_get(map, "max"), 1) == 0,
+                                    .has_sections = value_count(value_get(map, "sections")) > 0,
+                                    .min_bytes = value_u64(value_get(map, "min"), 0),
+                                    .max_bytes = value_u64(value_get(map, "max"), 0)};
+}
+
 static bool read_rule(struct audit_rule *rule, const msgpack_object *map)
 {
     *rule = (struct audit_rule){.method = read_method(value_get(map, "method")),
@@ -150,6 +205,8 @@ static bool read_rule(struct audit_rule *rule, const msgpack_object *map)
                                 .wants_provenance = value_is(value_get(map, "by"), "required"),
                                 .final = value_is(value_get(map, "revote"), "final")};
     read_options_rule(rule, map);
+    rule->mode = read_mode(value_get(map, "hidden"));
+    rule->rationale = read_rationale(value_get(map, "rationale"));
     const msgpack_object *base = value_get(map, "base");
     if (value_is(base, "cast")) {
         rule->base = AUDIT_BASE_CAST;
@@ -241,7 +298,7 @@ bool audit_rule_equal(const struct audit_rule *one, const struct audit_rule *oth
            SAME(veto_of_roll) && SAME(veto_score) && same_share(one->reject, other->reject) &&
            same_share(one->revise, other->revise) && SAME(experts) &&
            strcmp(one->domain, other->domain) == 0 && SAME(approvals) && SAME(objections) &&
-           SAME(final) && SAME(early) && SAME(min_open_ms);
+           SAME(final) && SAME(early) && SAME(min_open_ms) && SAME(mode);
 #undef SAME
 }
 

@@ -34,6 +34,26 @@ enum audit_method {
     AUDIT_METHOD_STV
 };
 
+/* How a poll hides its ballots, from the least to the most strict. */
+enum audit_mode {
+    AUDIT_PUBLIC,
+    AUDIT_SEALED,
+    AUDIT_SECRET
+};
+
+struct audit_hiding {
+    enum audit_mode mode; /* if it is AUDIT_PUBLIC, the other fields are 0 */
+    uint64_t open_within_ms;
+    uint64_t least;     /* 0 unless the poll is secret */
+    uint64_t second_ms; /* 0: there is no second round */
+};
+
+/* What a policy demands of reasons. Only sealed ballots are checked against it. */
+struct audit_rationale {
+    bool required, refused, has_sections;
+    uint64_t min_bytes, max_bytes; /* a `max_bytes` of 0: LIMIT_RATIONALE_BYTES */
+};
+
 struct audit_rule {
     enum audit_method method;
     uint64_t min, max; /* range of scores */
@@ -57,6 +77,8 @@ struct audit_rule {
     bool final; /* revotes are not allowed */
     bool early; /* the poll closes when it is settled */
     uint64_t min_open_ms;
+    enum audit_mode mode;
+    struct audit_rationale rationale;
 };
 
 struct audit_policy {
@@ -81,6 +103,18 @@ void audit_policies_close(struct audit_policies *policies);
  * policies, also after an error. Errors: BAD_REQUEST, NO_MEMORY. */
 enum conclave_code audit_policies_read(struct audit_policies *policies, struct paged *heap,
                                        const msgpack_object *map) MUST_USE;
+
+/* Returns "sealed" or "secret", or "" for a public poll. */
+const char *audit_mode_name(enum audit_mode mode);
+
+/* Reads how a poll is hidden, with its defaults. `map` is the body of a poll.open, or the vote of a
+ * track. The mode is at least `of_policies`. */
+struct audit_hiding audit_hiding_read(const msgpack_object *map, enum audit_mode of_policies);
+
+/* Reads the field `hidden` of an answer to poll.get, which may be NULL. */
+struct audit_hiding audit_hiding_shown(const msgpack_object *hidden);
+
+bool audit_hiding_equal(struct audit_hiding one, struct audit_hiding other);
 
 /* Returns true if two rules decide every vote alike. */
 bool audit_rule_equal(const struct audit_rule *one, const struct audit_rule *other);

@@ -7,7 +7,7 @@
 #include <conclave/limits.h>
 
 #include "proof/audit/index.h"
-#include "proof/audit/value.h"
+#include "proof/audit/rule.h"
 #include "common/codec/envelope.h"
 
 /* The known tracks. A struct of zeros has only the presets. */
@@ -93,11 +93,13 @@ struct audit_asked {
     uint64_t open_for_ms;
     const msgpack_object *classes;    /* array of the classes in its electorate */
     const msgpack_object *delegation; /* {steps, quorum}; NULL or nil: delegations do not count */
+    struct audit_hiding hiding;
+    enum audit_mode of_policy; /* how its policy hides ballots */
 };
 
 /* Sets `asked` to whether the track, in the poll's version, has a vote step that matches the poll:
- * the same duration, electorate and delegation, and the same policy for the category. Errors:
- * NO_MEMORY. */
+ * the same duration, electorate, delegation and hiding, and the same policy for the category.
+ * Errors: NO_MEMORY. */
 enum conclave_code audit_tracks_ask(const struct audit_tracks *tracks,
                                     const struct audit_asked *poll, bool *asked) MUST_USE;
 

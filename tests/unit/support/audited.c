@@ -102,3 +102,32 @@ void audited_expect_broken(void (*tamper)(struct audit_events *events), const ch
     assert_string_equal(audit_invariant_name(fault->invariant), rule);
     assert_int_equal(fault->index, audited.index);
 }
+
+void audited_start_again(void)
+{
+    assert_int_equal(audited_tear_down(NULL) + audited_set_up(NULL), 0);
+}
+
+void audited_expect_fault(void (*tamper)(struct audit_events *events), const char *text)
+{
+    assert_int_equal(machine_audit_tampered(&audited, auditor, tamper), CONCLAVE_NOT_PROVEN);
+    if (strstr(audit_fault(auditor)->text, text) == NULL) {
+        fail_msg("expected \"%s\" in: %s", text, audit_fault(auditor)->text);
+    }
+    assert_int_equal(audit_fault(auditor)->index, audited.index);
+    audited_start_again();
+}
+
+static void accept_in_replay(struct audit_events *events)
+{
+    (void)events;
+    auditor->replay.codes[0] = CONCLAVE_OK;
+}
+
+void audited_expect_objection(const char *text)
+{
+    json_t *reply = json_array_get(audited.replies, 0);
+    assert_string_not_equal(json_string_value(json_object_get(reply, "code")), "ok");
+    assert_int_equal(json_object_set_new(reply, "code", json_string("ok")), 0);
+    audited_expect_fault(accept_in_replay, text);
+}

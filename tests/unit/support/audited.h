@@ -39,4 +39,15 @@ void audited_hold_back(void);
 void audited_expect_broken(void (*tamper)(struct audit_events *events), const char *rule,
                            const char *text);
 
+/* Starts a further history in the same test. */
+void audited_start_again(void);
+
+/* Give the batch that was held back to the auditor, expect a fault with a part of this text, and
+ * start again. The second function presents the batch's refused command as accepted. */
+void audited_expect_fault(void (*tamper)(struct audit_events *events), const char *text);
+void audited_expect_objection(const char *text);
+
+/* Presents the refused command of `call_` as accepted, expects this objection, and starts again. */
+#define FORGE(text_, call_) (audited_hold_back(), (void)(call_), audited_expect_objection(text_))
+
 #endif

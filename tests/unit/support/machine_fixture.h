@@ -45,7 +45,7 @@ struct machine_fixture {
     struct {
         const char *author;
         uint8_t secret_key[64];
-    } signers[8];
+    } signers[16];
     unsigned signer_count;
     struct audit *auditor; /* checks each batch (machine_audit.h); NULL: there is none */
 };

@@ -3,6 +3,7 @@
 #include "proof/audit/core.h"
 #include "proof/audit/replaced.h"
 #include "proof/audit/roll.h"
+#include "proof/audit/trustees.h"
 
 static bool is(const struct audit_case *command, const char *kind)
 {
@@ -96,7 +97,8 @@ static bool has_reached_aim(const struct audit_case *command)
     if (command->enacted != NULL && (is(command, "poll.close") || is(command, "poll.cancel"))) {
         const struct audit_poll *poll = audit_polls_find(&audit->polls, field(command, "id"));
         return poll != NULL &&
-               (poll->state != AUDIT_POLL_OPEN || audit->times.now_ms > poll->closes_ms);
+               (poll->state != AUDIT_POLL_OPEN || audit->times.now_ms > poll->closes_ms ||
+                audit_poll_is_paused(poll));
     }
     if (command->enacted != NULL && is(command, "member.remove-key")) {
         const struct audit_person *owner =
@@ -156,6 +158,9 @@ enum conclave_code audit_bound_command(struct audit_case *command)
     audit->rights.relieved = NULL;
     audit->rights.managed = NULL;
     enum conclave_code code = audit_powers_check(command);
+    if (code == CONCLAVE_OK && command->enacted != NULL) {
+        code = audit_trustees_guard(&action);
+    }
     /* A straw poll names no proposal, which audit_votes_open_straw checks. */
     if (code == CONCLAVE_OK && !is(command, "poll.open")) {
         code = command->enacted != NULL

@@ -6,6 +6,7 @@
 #include "proof/audit/joining.h"
 #include "proof/audit/recovery.h"
 #include "proof/audit/replaced.h"
+#include "proof/audit/trustees.h"
 
 void audit_constitution_close(struct audit_constitution *constitution)
 {
@@ -281,6 +282,9 @@ enum conclave_code audit_constitution_apply(struct audit_case *command)
     put_in_force(command, file);
     audit_joining_set(&audit->people, NULL, file->map);
     code = check_file(audit, file, value_bytes(value_get(body, "replaces")));
+    if (code == CONCLAVE_OK) {
+        code = audit_trustees_name(&action, &audit->people, file->map);
+    }
     if (code == CONCLAVE_OK) {
         code = audit_holders_adopt(audit, file->earlier);
     }

@@ -216,6 +216,10 @@ enum conclave_code audit_votes_open_straw(struct audit_case *command) MUST_USE;
 enum conclave_code audit_votes_opened(struct audit *audit, const struct audit_event *event)
     MUST_USE;
 
+/* Returns true if the proposal is an amendment at its vote, which cannot be as hidden as it should:
+ * there are no trustees, or its roll does not allow it. */
+bool audit_votes_cannot_hide(const struct audit *audit, const struct audit_authorship *proposal);
+
 /* Handles the end of a poll that opened under a constitution. */
 void audit_votes_settle(struct audit *audit, const struct audit_poll *poll);
 

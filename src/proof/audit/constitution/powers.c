@@ -320,6 +320,7 @@ static void check(struct use *use)
         forbid(use, value_get(use->body, "reads") != NULL, "only the file says who reads");
         forbid(use, value_get(use->body, "confirm_joins") != NULL,
                "only the file says how to join");
+        forbid(use, value_get(use->body, "trustees") != NULL, "only the file names trustees");
         need(use, "nodes", NO_GROUP);
     } else if (!is_effect(use) && (is(use, "member.invite") || is(use, "member.confirm"))) {
         need_membership(use, audit_joining_registers(&use->audit->people, use->body));

@@ -68,6 +68,7 @@ static void forget_votes(struct audit_workflow_run *run)
     run->repeats = 0;
     run->call = 1;
     run->everybody = false;
+    run->open_ballots = false;
 }
 
 enum conclave_code audit_steps_revised(struct audit *audit, struct audit_authorship *proposal,
@@ -345,6 +346,9 @@ enum conclave_code audit_steps_follow(struct audit *audit, const struct audit_ev
         .audit = audit, .proposal = proposal, .run = run, .event = event, .turn = run->turn};
     audit_touch_proposal(audit, proposal);
     run->stuck = run->stuck || event->type == AUDIT_EVENT_STUCK;
+    if (event->type == AUDIT_EVENT_STUCK && strcmp(event->word, "no_poll") == 0) {
+        run->open_ballots = run->open_ballots || audit_votes_cannot_hide(audit, proposal);
+    }
     /* No constitution has the track `direct`, whose proposals have no steps. */
     if (event->type == AUDIT_EVENT_STAGE && run->state == AUDIT_RUN_NONE &&
         ends_as(&change, "withdrawn") && is_exposed(&change)) {

@@ -115,7 +115,8 @@ static bool fits_member(const struct audit_case *effect, const struct audit_pers
                                     owner_of(people, value_bytes(field(effect, "key"))) == NULL;
     }
     /* A whole list also concerns labels that are no groups, which the trial does not follow. */
-    return person != NULL && field(effect, "classes") == NULL && field(effect, "roles") == NULL &&
+    return person != NULL && person->run_by == NULL && field(effect, "classes") == NULL &&
+           field(effect, "roles") == NULL &&
            !(person->revoked && (value_is(field(effect, "status"), "active") ||
                                  value_is(field(effect, "status"), "applicant")));
 }

@@ -1,6 +1,7 @@
 /* Polls under a constitution: their rolls, and what their results do. See constitution.h. */
 #include "proof/audit/core.h"
 #include "proof/audit/poll_change.h"
+#include "proof/audit/roll.h"
 
 /* --- Rolls --- */
 
@@ -85,6 +86,47 @@ enum conclave_code audit_votes_open_straw(struct audit_case *command)
 
 /* --- The votes of tracks --- */
 
+/* Returns how the vote of the proposal's step is hidden, by the step and by its policy. */
+static struct audit_hiding hiding_of(const struct audit *audit,
+                                     const struct audit_authorship *proposal)
+{
+    const msgpack_object *step = proposal->run.step.map;
+    const struct audit_policy *policy = audit_policies_find(
+        &audit->constitution.file->policies,
+        audit_policy_of(step, slice_of(proposal->category, proposal->category_size)));
+    return audit_hiding_read(step, policy == NULL ? AUDIT_PUBLIC : policy->rule.mode);
+}
+
+bool audit_votes_cannot_hide(const struct audit *audit, const struct audit_authorship *proposal)
+{
+    const struct audit_workflow_run *run = &proposal->run;
+    if (run->file == NULL || run->step.kind != AUDIT_STEP_VOTE ||
+        !audit_file_amends(audit_steps_track(proposal))) {
+        return false;
+    }
+    const struct audit_hiding hiding = hiding_of(audit, proposal);
+    const struct audit_person *recused = audit_steps_recused(audit, proposal);
+    char names[LIMIT_CLASSES][LIMIT_LABEL_BYTES + 1];
+    struct audit_electorate electorate = electorate_of(audit, names);
+    uint64_t heads = 0;
+    uint64_t weight = 0; /* of the last voter */
+    bool is_unequal = false;
+    if (!run->everybody) {
+        (void)choose_voters(&electorate, audit_file_by(&run->step)); /* or else all members vote */
+    }
+    for (size_t i = 0; i < audit->people.count; i++) {
+        const struct audit_person *person = audit->people.all[i];
+        paged_enforce_limit(audit->people.heap);
+        if (person->active && person != recused && audit_roll_elects(&electorate, person)) {
+            is_unequal = is_unequal || (heads > 0 && person->weight != weight);
+            weight = person->weight;
+            heads++;
+        }
+    }
+    return audit->people.trustees.count == 0 || heads > LIMIT_HIDDEN_ROLL ||
+           (hiding.mode == AUDIT_SECRET && (heads < hiding.least || is_unequal));
+}
+
 /* Returns what is wrong with the poll that the cluster opened for this vote, or NULL. */
 static const char *object_to_poll(const struct audit *audit,
                                   const struct audit_authorship *proposal,
@@ -119,7 +161,11 @@ static const char *object_to_poll(const struct audit *audit,
           (too_large && audit_same_delegation(NULL, delegation)))) {
         return "it counts other delegations than the track says";
     }
-    return NULL;
+    const struct audit_hiding hiding = audit_hiding_shown(value_get(shown, "hidden"));
+    return audit_hiding_equal(hiding, hiding_of(audit, proposal)) ||
+                   (run->open_ballots && hiding.mode == AUDIT_PUBLIC)
+               ? NULL
+               : "it is not sealed or secret in the way that the track says";
 }
 
 static enum conclave_code open_vote(struct audit *audit, struct audit_authorship *proposal,
@@ -130,6 +176,7 @@ static enum conclave_code open_vote(struct audit *audit, struct audit_authorship
     struct audit_electorate electorate = electorate_of(audit, names);
     electorate.call = run->call;
     electorate.amends = audit_file_amends(audit_steps_track(proposal));
+    electorate.open_ballots = value_get(shown, "hidden") == NULL;
     electorate.recused = audit_steps_recused(audit, proposal);
     if (!run->everybody && !choose_voters(&electorate, audit_file_by(&run->step)) &&
         !electorate.amends) {
@@ -208,9 +255,14 @@ static void settle_failed(struct audit *audit, struct audit_authorship *proposal
     if (audit_file_amends(audit_steps_track(proposal)) && poll->absence != AUDIT_ABSENCE_NONE) {
         run->lack = AUDIT_LACK_VOTERS;
         run->everybody = run->everybody || (run->call > 1 && poll->absence == AUDIT_ABSENCE_TOTAL);
+        /* Trustees or a few voters must not be able to prevent every amendment. */
+        run->open_ballots = run->open_ballots || strcmp(outcome, "not_opened") == 0 ||
+                            (poll->hidden != NULL && poll->cast_count > 0 &&
+                             poll->cast_count < poll->hidden->settings.least);
         matter->in_force = false;
     } else if (!audit_links_decides(outcome)) {
-        run->lack = strcmp(outcome, "no_quorum") == 0 ? AUDIT_LACK_QUORUM : AUDIT_LACK_RESULT;
+        bool is_absent = strcmp(outcome, "no_quorum") == 0 || strcmp(outcome, "not_opened") == 0;
+        run->lack = is_absent ? AUDIT_LACK_QUORUM : AUDIT_LACK_RESULT;
     } else {
         run->lack = AUDIT_LACK_RESULT;
         audit_steps_turn(audit, proposal, matter->in_force ? AUDIT_TURN_REJECT : AUDIT_TURN_RETURN);

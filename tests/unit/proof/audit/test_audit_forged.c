@@ -17,40 +17,8 @@
 #include "unit/support/key_steps.h"
 #include "unit/support/tracks.h"
 
-/* Starts a further history in the same test. */
-static void start_again(void)
-{
-    assert_int_equal(audited_tear_down(NULL) + audited_set_up(NULL), 0);
-}
-
-static void expect_fault(void (*tamper)(struct audit_events *events), const char *text)
-{
-    assert_int_equal(machine_audit_tampered(&audited, auditor, tamper), CONCLAVE_NOT_PROVEN);
-    if (strstr(audit_fault(auditor)->text, text) == NULL) {
-        fail_msg("expected \"%s\" in: %s", text, audit_fault(auditor)->text);
-    }
-    assert_int_equal(audit_fault(auditor)->index, audited.index);
-    start_again();
-}
-
-static void accept_in_replay(struct audit_events *events)
-{
-    (void)events;
-    auditor->replay.codes[0] = CONCLAVE_OK;
-}
-
-static void expect_objection(const char *text)
-{
-    json_t *reply = json_array_get(audited.replies, 0);
-    assert_string_not_equal(keys_outcome(reply), "ok");
-    assert_int_equal(json_object_set_new(reply, "code", json_string("ok")), 0);
-    expect_fault(accept_in_replay, text);
-}
-
-/* Presents the refused command of `call_` as accepted, expects this objection, and starts again. */
-#define FORGE(text_, call_) (audited_hold_back(), (void)(call_), expect_objection(text_))
-#define SEND(...)           machine_submit(&audited, __VA_ARGS__)
-#define OK(call_)           assert_string_equal(keys_outcome(call_), "ok")
+#define SEND(...) machine_submit(&audited, __VA_ARGS__)
+#define OK(call_) assert_string_equal(keys_outcome(call_), "ok")
 
 #define POWERS                                                                           \
     "'powers':{'register':['board'],'membership':['clerk'],'recover':['clerk','board']," \
@@ -192,7 +160,7 @@ static void a_strict_join_needs_a_second_officer(void **state)
     auditor->proof_only = false;
     audited_hold_back();
     OK(SEND("mira", "delegation.set", "{'to':'ann'}"));
-    expect_fault(NULL, "not by the key of its author");
+    audited_expect_fault(NULL, "not by the key of its author");
 }
 
 /* --- Spare keys --- */
@@ -328,7 +296,7 @@ static void forge_timer(uint64_t after_ms, const char *change, const char *text)
     audited.time_ms += after_ms;
     machine_add_internal_command(&audited, "[%u,1]", TIMER_INTERNAL_TYPE);
     machine_apply_batch(&audited, NULL);
-    expect_fault(claim_change, text);
+    audited_expect_fault(claim_change, text);
 }
 
 static void a_key_needs_enough_officers_and_the_whole_wait(void **state)

@@ -24,6 +24,8 @@ static enum audit_senders senders_of(role_set allowed)
         return AUDIT_SENDERS_MEMBERS;
     case ROLES_CHAIRS:
         return AUDIT_SENDERS_CHAIRS;
+    case ROLES_TRUSTEES:
+        return AUDIT_SENDERS_TRUSTEES;
     default:
         return AUDIT_SENDERS_UNKNOWN;
     }

@@ -1,0 +1,94 @@
+/* See trustees.h. */
+#include "proof/audit/trustees.h"
+
+#include "proof/audit/kinds.h"
+
+static bool is_trustee(const struct audit_action *action, const msgpack_object *id)
+{
+    const struct audit_person *person = audit_people_find(action->rights->people, value_bytes(id));
+    return person != NULL && person->run_by != NULL;
+}
+
+enum conclave_code audit_trustees_guard(const struct audit_action *action)
+{
+    if (action->origin == AUDIT_BY_HAND &&
+        (action->author->run_by != NULL) !=
+            (audit_senders_of(action->kind) == AUDIT_SENDERS_TRUSTEES)) {
+        return audit_action_wrong(action, action->author->run_by != NULL
+                                              ? "the author was a trustee"
+                                              : "the author was no trustee");
+    }
+    if (!audit_kind_begins(action->kind, "member.") &&
+        !audit_kind_begins(action->kind, "recovery.")) {
+        return CONCLAVE_OK;
+    }
+    const msgpack_object *invited = value_get(action->body, "people");
+    /* A stranger whose request is refused may have asked for any id. */
+    bool concerns = is_trustee(action, value_get(action->body, "id")) &&
+                    !value_is(value_get(action->body, "status"), "refused");
+    for (uint32_t i = 0; i < value_count(invited); i++) {
+        concerns = concerns || is_trustee(action, value_get(value_item(invited, i), "id"));
+    }
+    return concerns ? audit_action_wrong(action, "it is about a trustee") : CONCLAVE_OK;
+}
+
+/* Returns true if the id begins with "trustee", or is "tr" and a number. */
+static bool is_trustee_id(struct slice id)
+{
+    static const char word[] = "trustee";
+    size_t end = 2;
+    if (id.size <= end || memcmp(id.data, word, end) != 0) {
+        return false;
+    }
+    while (end < id.size && id.data[end] >= '0' && id.data[end] <= '9') {
+        end++;
+    }
+    return end == id.size || (id.size >= strlen(word) && memcmp(id.data, word, strlen(word)) == 0);
+}
+
+enum conclave_code audit_trustees_add(const struct audit_action *action,
+                                      struct audit_people *people)
+{
+    struct audit_person *author = people->all[action->author->number];
+    struct audit_person *trustee;
+    if (!is_trustee_id(value_bytes(value_get(action->body, "id")))) {
+        return audit_action_wrong(action, "its id does not show that it is a trustee");
+    }
+    if (author->trustees_added++ >= LIMIT_TRUSTEES_ADDED) {
+        return audit_action_wrong(action, "the author had added too many trustees");
+    }
+    enum conclave_code code = audit_people_admit(people, action->body, &trustee);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_BAD_REQUEST ? audit_action_wrong(action, "its id was in use")
+                                            : code;
+    }
+    trustee->active = false;
+    trustee->run_by = author;
+    return CONCLAVE_OK;
+}
+
+enum conclave_code audit_trustees_name(const struct audit_action *action,
+                                       struct audit_people *people, const msgpack_object *map)
+{
+    const msgpack_object *ids = value_get(map, "trustees");
+    struct audit_trustees named = {.count = value_names(ids)};
+    if (ids == NULL) {
+        return CONCLAVE_OK;
+    }
+    if (named.count > LIMIT_TRUSTEES || (named.count > 0 && named.count < LIMIT_TRUSTEES_LEAST)) {
+        return audit_action_wrong(action, "it names %u trustees", named.count);
+    }
+    for (uint32_t i = 0; i < named.count; i++) {
+        named.all[i] = audit_people_find(people, value_name(ids, i));
+        if (named.all[i] == NULL || named.all[i]->run_by == NULL) {
+            return audit_action_wrong(action, "\"%.*s\" is no trustee", SHOWN(value_name(ids, i)));
+        }
+        for (uint32_t j = 0; j < i; j++) {
+            if (audit_people_has_key(named.all[j], named.all[i]->keys[0].bytes)) {
+                return audit_action_wrong(action, "it names a trustee's key twice");
+            }
+        }
+    }
+    people->trustees = named;
+    return CONCLAVE_OK;
+}

@@ -1,0 +1,22 @@
+/* The auditor's own record of trustees (docs/reference/HIDDEN.md). A trustee is a person with one
+ * key and an operator, which no other command changes. */
+#ifndef AUDIT_TRUSTEES_H
+#define AUDIT_TRUSTEES_H
+
+#include "proof/audit/rights.h"
+
+/* Checks that an accepted command or effect does not treat a trustee as a member. Fails as
+ * audit_rights_apply does, as do the other functions. */
+enum conclave_code audit_trustees_guard(const struct audit_action *action) MUST_USE;
+
+/* Checks and records an accepted trustee.add. */
+enum conclave_code audit_trustees_add(const struct audit_action *action,
+                                      struct audit_people *people) MUST_USE;
+
+/* Names the trustees of later polls, if `map` has the key `trustees`. It is the body of a
+ * cluster.set, or the file of a constitution. */
+enum conclave_code audit_trustees_name(const struct audit_action *action,
+                                       struct audit_people *people, const msgpack_object *map)
+    MUST_USE;
+
+#endif
