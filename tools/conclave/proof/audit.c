@@ -18,6 +18,7 @@
 #include "frame/commands.h"
 #include "files/kept_file.h"
 #include "common/json/convert.h"
+#include "proof/audit/value.h"
 #include "proof/receipt_print.h"
 #include "proof/receipts.h"
 
@@ -235,6 +236,35 @@ static void explain_fork(struct auditing *auditing, const struct audit_receipt *
         auditing->now.verdict.checkpoint.size, record_root(scope, &proof->from_root));
 }
 
+/* Returns true if the ballot of an answer is that of the leaf, or a later one. */
+static bool is_not_before(struct answer ballot, const struct leaf *leaf)
+{
+    uint64_t index = answer_u64(ballot, "index");
+    return index > leaf->index ||
+           (index == leaf->index && answer_u64(ballot, "position") >= leaf->position);
+}
+
+/* Explains an encrypted ballot that the cluster does not show. Returns true if it is a revision
+ * that the trustees have not opened in time. `first` is the member's ballot, which may be missing.
+ */
+static bool check_hidden(struct auditing *auditing, const char *poll_id, const char *member,
+                         struct answer first)
+{
+    struct answer poll = ask(auditing, "poll.get", PARAMS(param_text("id", poll_id)));
+    if (poll.json == NULL && auditing->cli->cluster.code != CONCLAVE_NOT_FOUND) {
+        return give_up(auditing, auditing->cli->cluster.code);
+    }
+    if (first.json != NULL && answer_u64(poll, "hidden.round") > 1 &&
+        answer_is(poll, "state", "closed") && answer_count(poll, "hidden.secret_keys") == 1) {
+        return true;
+    }
+    return fault(auditing, "the log has the ballot of %s in the poll %s, but the cluster %s",
+                 member, poll_id,
+                 answer_u64(poll, "hidden.void") > 0
+                     ? "has found it void: `conclave verify --export` checks whether that is right"
+                     : "does not count it: its state contradicts its log");
+}
+
 /* Checks that the ballot in the receipt still counts, or that a later one has replaced it. */
 static bool check_ballot(struct auditing *auditing, const struct audit_receipt *proven)
 {
@@ -246,15 +276,15 @@ static bool check_ballot(struct auditing *auditing, const struct audit_receipt *
     struct answer ballot = ask(auditing, "ballot.get",
                                PARAMS(param_text("poll", poll_id), param_text("member", member)));
     enum conclave_code code = auditing->cli->cluster.code;
-    uint64_t index = answer_u64(ballot, "index");
-    uint64_t position = answer_u64(ballot, "position");
     if (code != CONCLAVE_OK &&
         conclave_code_exit_status(code) != conclave_code_exit_status(CONCLAVE_NOT_FOUND)) {
         return give_up(auditing, code);
     }
-    bool there = code == CONCLAVE_OK &&
-                 (index > proven->leaf.index ||
-                  (index == proven->leaf.index && position >= proven->leaf.position));
+    bool there = is_not_before(ballot, &proven->leaf) ||
+                 is_not_before(answer_at(ballot, "revision"), &proven->leaf);
+    if (!there && value_get(proven->envelope.body, "hidden") != NULL) {
+        return check_hidden(auditing, poll_id, member, ballot);
+    }
     return there || fault(auditing,
                           "the log has the ballot of %s in the poll %s, but the cluster does not "
                           "count it: its state contradicts its log",

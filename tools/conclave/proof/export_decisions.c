@@ -41,7 +41,8 @@ static void collect_from_command(struct export *export, const msgpack_object *co
         return;
     }
     struct slice kind = envelope_kind(bytes);
-    if (!slice_is_text(kind, "poll.close") && !slice_is_text(kind, "poll.cancel")) {
+    bool is_result = slice_is_text(kind, "trustee.result");
+    if (!slice_is_text(kind, "poll.close") && !slice_is_text(kind, "poll.cancel") && !is_result) {
         return;
     }
     struct envelope envelope;
@@ -50,7 +51,7 @@ static void collect_from_command(struct export *export, const msgpack_object *co
         export->all_polls = true;
         return;
     }
-    add_poll(export, backup_member(envelope.body, "id"));
+    add_poll(export, backup_member(envelope.body, is_result ? "poll" : "id"));
     envelope_close(&envelope);
 }
 

@@ -1,8 +1,8 @@
 /* Writes the decisions of an export.
  *
- * A poll ends only in an entry that lists it in `closes`, or by a command poll.close or
- * poll.cancel. This holds in all state machine versions. So an export of a part of the log collects
- * these polls, and asks only for their decisions. */
+ * A poll ends only in an entry that lists it in `closes`, or by a command poll.close,
+ * poll.cancel or trustee.result. This holds in all state machine versions. So an export of a part
+ * of the log collects these polls, and asks only for their decisions. */
 #ifndef CONCLAVE_EXPORT_DECISIONS_H
 #define CONCLAVE_EXPORT_DECISIONS_H
 

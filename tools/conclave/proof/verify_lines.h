@@ -95,6 +95,10 @@ int verify_print(const struct verify *verify) MUST_USE;
 void verify_print_constitution(const struct verify *verify, const struct audit_summary *summary);
 json_t *verify_constitution_json(const struct verify *verify, const struct audit_summary *summary);
 
+/* The part of the result that is about sealed and secret polls. The JSON is a new value. */
+void verify_print_hidden(const struct verify *verify, const struct audit_summary *summary);
+json_t *verify_hidden_json(const struct verify *verify, const struct audit_summary *summary);
+
 /* Records a value that is shown but cannot be proven, although nothing contradicts it. */
 void verify_doubt(struct verify *verify, const char *format, ...)
     __attribute__((format(printf, 2, 3)));

@@ -18,7 +18,7 @@ const char *const verify_unsigned_of_exports[] = {"name", NULL};
 static bool is_whole(const struct verify *verify, const struct audit_summary *summary)
 {
     return summary->final_size == summary->leaves && verify->doubt_count == 0 &&
-           verify->dispute == NULL;
+           verify->dispute == NULL && summary->false_results == 0;
 }
 
 /* Describes which entries a majority of the nodes has signed. */
@@ -81,6 +81,7 @@ static void print_counts(const struct verify *verify, const struct audit_summary
         "  " PLURAL_FORMAT " in " PLURAL_FORMAT " recounted, " PLURAL_FORMAT "\n",
         PLURAL(summary->ballots, "ballot", "ballots"), PLURAL(summary->polls, "poll", "polls"),
         PLURAL(summary->decisions, "published decision agrees", "published decisions agree"));
+    verify_print_hidden(verify, summary);
 }
 
 static void print_tree(const struct verify *verify, const struct audit_summary *summary)
@@ -183,6 +184,9 @@ static void print_json(const struct verify *verify, const struct audit_summary *
     (void)json_object_set_new(object, "whole", json_boolean(is_whole(verify, summary)));
     (void)json_object_set_new(object, "reach", json_string(reach));
     (void)json_object_set_new(object, "constitution", verify_constitution_json(verify, summary));
+    if (summary->sealed_polls + summary->secret_polls > 0) {
+        (void)json_object_set_new(object, "hidden", verify_hidden_json(verify, summary));
+    }
     if (verify->dispute != NULL) {
         const char *rule = audit_invariant_name(verify->dispute->invariant);
         const char *safe = scope_safe(&verify->cli->scope, verify->dispute->text);
@@ -214,9 +218,10 @@ int verify_print(const struct verify *verify)
         print_json(verify, &summary, cluster, reach);
     } else if (!output->quiet) {
         output_print(output, whole ? OUTPUT_GOOD : OUTPUT_NOTICE, "%s",
-                     whole                     ? "verified"
-                     : verify->dispute != NULL ? "disputed"
-                                               : "verified in part");
+                     whole                       ? "verified"
+                     : summary.false_results > 0 ? "false result"
+                     : verify->dispute != NULL   ? "disputed"
+                                                 : "verified in part");
         output_print(output, OUTPUT_PLAIN, "  %s, cluster %s\n", verify->path, cluster);
         output_print(output, whole ? OUTPUT_PLAIN : OUTPUT_NOTICE, "  %s\n", reach);
         print_counts(verify, &summary);
@@ -224,5 +229,7 @@ int verify_print(const struct verify *verify)
         verify_print_constitution(verify, &summary);
         print_not_proven(verify);
     }
-    return whole ? 0 : verify->dispute != NULL ? VERIFY_DISPUTED : VERIFY_IN_PART;
+    return whole                                                  ? 0
+           : verify->dispute != NULL || summary.false_results > 0 ? VERIFY_DISPUTED
+                                                                  : VERIFY_IN_PART;
 }
