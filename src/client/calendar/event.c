@@ -125,7 +125,11 @@ bool event_of_poll(const struct event_view *view, struct answer poll, struct eve
     const char *state = answer_text(poll, "state");
     begin(event, view, poll, "poll-{id}", answer_u64(poll, "closes_at"));
     event->cancelled = strcmp(state, "cancelled") == 0;
-    event->sequence = answer_u64(poll, "extended") + (event->cancelled ? 1 : 0);
+    /* A second round gets its own deadline when its key is made. */
+    bool has_moved = answer_u64(poll, "hidden.round") > 1 &&
+                     !answer_is(poll, "hidden.phase", "preparing");
+    event->sequence = answer_u64(poll, "extended") + (has_moved ? 1 : 0) +
+                      (event->cancelled ? 1 : 0);
     event->changed_ms = answer_u64(poll, event->cancelled ? "closed_at" : "opened_at");
     summarize(event, "calendar.vote", poll);
     describe(event, view, poll, "", "poll/{id}", event->cancelled ? "poll show {id}" : "vote {id}");

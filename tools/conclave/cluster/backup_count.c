@@ -16,7 +16,8 @@ enum set {
     SET_REQUESTS, /* ids of accepted commands */
     SET_VOTERS,   /* poll and member of each ballot */
     SET_POLLS,
-    SET_CLOSED
+    SET_CLOSED,
+    SET_DECIDED
 };
 
 /* The value stored with each item of these sets. It records how the item was counted, so that
@@ -24,7 +25,7 @@ enum set {
 struct mark {
     uint8_t set;
     uint8_t kind; /* the command's kind, as an index in backup_counts.kinds */
-    bool imported;
+    bool imported, hidden;
     uint32_t vetoes;
 };
 _Static_assert(sizeof(struct mark) == sizeof(uint64_t), "a mark is a value of repeats.h");
@@ -58,6 +59,7 @@ static void on_repeat(void *context, uint64_t value)
         counts->kinds[mark.kind].accepted--;
         counts->vetoes -= mark.vetoes;
         counts->imported -= mark.imported;
+        counts->hidden -= mark.hidden;
         counts->revotes -= strcmp(counts->kinds[mark.kind].name, "ballot.cast") == 0;
         break;
     case SET_VOTERS:
@@ -66,8 +68,11 @@ static void on_repeat(void *context, uint64_t value)
     case SET_POLLS:
         counts->polls--;
         break;
-    default:
+    case SET_CLOSED:
         counts->closed--;
+        break;
+    default:
+        counts->decided--;
     }
 }
 
@@ -120,6 +125,8 @@ static void count_ballot(struct counting *counting, const json_t *command, struc
     for (size_t i = 0; i < json_array_size(answers); i++) {
         mark->vetoes += convert_bool(json_array_get(answers, i), "veto");
     }
+    mark->hidden = json_object_get(body, "hidden") != NULL;
+    counting->counts->hidden += mark->hidden;
     counting->counts->imported += mark->imported;
     counting->counts->vetoes += mark->vetoes;
     add(counting, (struct mark){.set = SET_VOTERS}, convert_text(body, "poll"),
@@ -214,6 +221,9 @@ static void count_line(struct counting *counting, json_t *line)
         counts->signed_leaves = convert_u64(line, "from");
     } else if (strcmp(schema, "conclave.decision.v1") == 0) {
         counts->decisions++;
+        counts->decided++;
+        count_poll(counting, convert_text(line, "poll"), false);
+        add(counting, (struct mark){.set = SET_DECIDED}, convert_text(line, "poll"), "");
     } else if (strcmp(schema, "conclave.end.v1") == 0) {
         counting->ended = true;
     }
@@ -282,6 +292,9 @@ int backup_count(FILE *file, struct backup_counts *counts)
     int read_error = read_lines(&counting, file);
     int error = repeats_finish(counting.repeats);
     repeats_close(counting.repeats);
+    /* A hidden poll stays open after its close, so only its decisions show that it has ended. A
+     * damaged file may lack them. */
+    counts->closed = counting.ended ? counts->decided : counts->closed;
     counts->ballots = accepted_of(counts, "ballot.cast");
     counts->members = accepted_of(counts, "member.admit") + accepted_of(counts, "genesis");
     counts->revoked = accepted_of(counts, "member.revoke");

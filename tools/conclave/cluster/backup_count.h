@@ -24,7 +24,9 @@ struct backup_counts {
     json_t *head; /* the first line, or NULL; the caller must release it */
     uint64_t entries, commands, copies, refused;
     uint64_t ballots, revotes, vetoes, imported;
+    uint64_t hidden; /* sealed and secret ballots, whose vetoes are not counted */
     uint64_t members, revoked, polls, closed, decisions;
+    uint64_t decided;       /* polls with decisions */
     uint64_t signed_leaves; /* number of leaves that a checkpoint covers */
     uint64_t leaves;
     struct backup_kind kinds[BACKUP_KINDS_MAX]; /* in the order of their names */

@@ -48,6 +48,9 @@ static void print_json(const struct inspect *inspect)
                   number(counts->closed)),
         "commands", kinds);
     (void)json_object_set_new(object, "decisions", number(counts->decisions));
+    if (counts->hidden > 0) {
+        (void)json_object_set_new(object, "hidden", number(counts->hidden));
+    }
     if (inspect->source.parts > 0) {
         (void)json_object_set_new(object, "parts", number(inspect->source.parts));
     }
@@ -108,10 +111,14 @@ static void print_text(const struct inspect *inspect)
                 "%" PRIu64 " in " PLURAL_FORMAT ", %" PRIu64 " refused, %" PRIu64 " sent again",
                 counts->commands, PLURAL(counts->entries, "entry", "entries"), counts->refused,
                 counts->copies);
-    print_field(inspect, "ballots",
-                "%" PRIu64 ", of them " PLURAL_FORMAT ", %" PRIu64 " imported; " PLURAL_FORMAT,
-                counts->ballots, PLURAL(counts->revotes, "revote", "revotes"), counts->imported,
-                PLURAL(counts->vetoes, "explicit veto", "explicit vetoes"));
+    print_field(
+        inspect, "ballots",
+        "%" PRIu64 ", of them " PLURAL_FORMAT ", %" PRIu64 " imported%s; " PLURAL_FORMAT,
+        counts->ballots, PLURAL(counts->revotes, "revote", "revotes"), counts->imported,
+        counts->hidden == 0
+            ? ""
+            : scope_format(&inspect->cli->scope, ", %" PRIu64 " sealed or secret", counts->hidden),
+        PLURAL(counts->vetoes, "explicit veto", "explicit vetoes"));
     print_field(inspect, "members", "%" PRIu64 " admitted, %" PRIu64 " revoked", counts->members,
                 counts->revoked);
     print_field(inspect, "polls", "%" PRIu64 " open, %" PRIu64 " closed, " PLURAL_FORMAT,

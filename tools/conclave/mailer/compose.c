@@ -6,6 +6,7 @@
 
 #include "client/words/catalogue.h"
 #include "client/words/count.h"
+#include "client/words/hidden.h"
 #include "client/words/name.h"
 #include "client/words/outcome.h"
 #include "client/words/result.h"
@@ -142,7 +143,9 @@ static const char *say_result(struct draft *draft, struct answer item)
     builder_add(&lines, words_say(scope, "mail.result.text", "title", safe(poll, "title")));
     answer_foreach (tally, poll, "questions") {
         const char *outcome = words_outcome(scope, answer_text(tally, "verdict.outcome"));
-        if (result_has_options(tally) && !answer_is(poll, "state", "cancelled")) {
+        if (answer_is(tally, "verdict.outcome", "not_opened")) {
+            outcome = words_note(scope, outcome, words_uncounted(tally));
+        } else if (result_has_options(tally) && !answer_is(poll, "state", "cancelled")) {
             const struct words_question question = {tally, true, WORDS_TITLES};
             outcome = scope_safe(scope, words_winners(question));
         }
@@ -163,7 +166,8 @@ static const char *say_change(struct draft *draft, struct answer item)
     bool is_extended = answer_is(item, "kind", "extended");
     struct answer voter = ask_voter(draft, item);
     struct answer poll = ask(draft, "poll.get", PARAMS(param_text("id", answer_text(item, "id"))));
-    if (!answer_has(voter, is_extended ? "member" : "voted") || !answer_is(poll, "state", "open")) {
+    if (!answer_has(voter, is_extended ? "member" : "voted") || !answer_is(poll, "state", "open") ||
+        answer_is(poll, "hidden.phase", "opening")) {
         return NULL;
     }
     const char *title = safe(poll, "title");

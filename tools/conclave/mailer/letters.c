@@ -262,6 +262,11 @@ static struct answer make_poll_item(struct scope *scope, const char *topic, cons
     return item;
 }
 
+static bool is_about_ballot(struct answer item)
+{
+    return answer_is(item, "kind", "vote") || answer_is(item, "kind", "reconsider");
+}
+
 static const char *topic_of(struct answer item)
 {
     static const char *const personal[] = {"question", "answered",  "mention", "review", "revise",
@@ -274,7 +279,7 @@ static const char *topic_of(struct answer item)
             return "questions";
         }
     }
-    return answer_is(item, "kind", "vote") ? "votes" : "digest";
+    return is_about_ballot(item) ? "votes" : "digest";
 }
 
 void letters_of_todo(struct mailer *mailer, struct mailbox *box, struct answer item,
@@ -291,7 +296,7 @@ void letters_of_todo(struct mailer *mailer, struct mailbox *box, struct answer i
                                    answer_text(item, "on"), answer_text(item, "id"));
     if (answer_is(item, "kind", "notices")) {
         mailer_set_number(news, "told", notice);
-    } else if (answer_is(item, "kind", "vote")) {
+    } else if (is_about_ballot(item)) {
         mailer_set(news, "is_straw",
                    json_boolean(mailer_is_straw(mailer, answer_text(item, "id"))));
     }

@@ -31,12 +31,15 @@ static const struct {
     {"node.", NOBODY},
     {"policy.", NOBODY},
     {"poll.closed", NOBODY}, /* its proposals have events of their own */
+    {"poll.opening", NOBODY},
+    {"poll.revealed", NOBODY}, /* members can revise their ballots only after poll.ready */
     {"proposal.replaced", NOBODY},
     {"proposal.reviewed", NOBODY}, /* the end of a step has an event of its own */
     {"proposal.transferred", NAMED},
     {"seat.", NOBODY},
     {"task.", NAMED},
     {"track.", NOBODY},
+    {"trustee", NOBODY},
 };
 
 static enum concerned classify(struct answer event)

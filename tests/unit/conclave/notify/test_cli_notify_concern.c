@@ -42,6 +42,7 @@ static void events_concern_few_members(void **state)
     (void)state;
     expect(json_pack("{s:s, s:s}", "type", "ballot.in", "member", "ada"), "");
     expect(json_pack("{s:s}", "type", "node.changed"), "");
+    expect(json_pack("{s:s, s:s}", "type", "trustee.step", "poll", "lunch"), "");
     expect(json_pack("{s:s, s:s}", "type", "poll.closed", "poll", "lunch"), "");
     expect(json_pack("{s:s, s:s}", "type", "delegation.changed", "member", "ada"), "");
     expect(
@@ -58,6 +59,7 @@ static void other_events_concern_everybody(void **state)
 {
     (void)state;
     expect(json_pack("{s:s, s:s}", "type", "poll.opened", "poll", "lunch"), NULL);
+    expect(json_pack("{s:s, s:s}", "type", "poll.ready", "poll", "lunch"), NULL);
     expect(json_pack("{s:s, s:s}", "type", "proposal.step", "proposal", "P-1"), NULL);
     expect(json_pack("{s:s, s:s, s:s}", "type", "member.changed", "member", "ada", "status",
                      "suspended"),
