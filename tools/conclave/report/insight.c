@@ -142,6 +142,10 @@ static int run_insight(struct cli *cli)
     if (found.json == NULL && cli->status == 0) {
         return cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "cannot examine the poll");
     }
+    if (has_answers && answer_has(found, "hidden")) {
+        return cli_error(cli, CONCLAVE_NOT_FOUND, "`conclave ballot list POLL` shows who voted",
+                         "the answers in %s are hidden", poll);
+    }
     if (found.json != NULL && count > 0 && answer_count(found, "questions") == 0) {
         return cli_error(cli, CONCLAVE_NOT_FOUND, "`conclave ballot list POLL` shows who voted",
                          "%s%s%s answered no question%s in %s and the polls before it", members[0],
@@ -174,6 +178,8 @@ static const struct command insight_commands[] = {
      .details = "Shows facts that anybody can count again: who answers like whom, similar reasons, "
                 "ballots that came before the text could be read, and changes to the leading "
                 "answer. Each has the command that shows its data.\n\n"
+                "After a blind first round, also shows both counts, who changed an answer, and "
+                "whether to the leading one. Of a secret poll it shows only the turnout.\n\n"
                 "With two members, shows their answers side by side. With one, shows them beside "
                 "those of all voters.",
      .examples = "conclave insight lunch\nconclave insight lunch bob cleo\n",

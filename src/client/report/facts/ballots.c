@@ -47,7 +47,7 @@ static void count_ballots(struct counts *counts, const json_t *ballots)
         bool reason = has_reason(ballot);
         person->ballots++;
         person->reasons += reason;
-        counts->ballots++;
+        counts->ballots += !convert_bool(ballot, "hidden");
         counts->reasons += reason;
     }
 }
@@ -167,7 +167,13 @@ bool ballots_measure(struct facts *facts, struct counts *counts, struct answer *
 {
     struct answer polls = closed_polls(facts, counts);
     struct measured measured = {.rationales = {.copies = compose_array(facts->scope)}};
-    period_votes_open(&measured.votes, polls);
+    struct answer readable = compose_array(facts->scope);
+    answer_foreach (poll, polls, "") {
+        if (poll_ballots_are_public(poll)) {
+            compose_add_value(readable, poll);
+        }
+    }
+    period_votes_open(&measured.votes, readable);
     bool good = read_polls(facts, counts, polls, &measured) &&
                 read_rolls(facts, &counts->people, polls);
     if (good) {

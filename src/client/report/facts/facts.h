@@ -27,7 +27,7 @@ struct counts {
     uint64_t cancelled; /* polls that were cancelled */
     uint64_t voted;     /* members with a ballot, in all polls that closed */
     uint64_t of;        /* members who could vote, in all polls that closed */
-    uint64_t ballots;   /* ballots in the polls that closed, except archived ones */
+    uint64_t ballots;   /* ballots in the polls that closed, except archived and hidden ones */
     uint64_t archived;  /* ballots whose reasons are in an archive file that cannot be read */
     uint64_t reasons;   /* how many of `ballots` have a reason */
     uint64_t proposals;

@@ -7,6 +7,7 @@
 #include "client/words/delegation.h"
 #include "client/words/effect.h"
 #include "client/words/figures.h"
+#include "client/words/hidden.h"
 #include "client/words/name.h"
 #include "client/words/outcome.h"
 #include "client/words/result.h"
@@ -28,11 +29,15 @@ static struct words_question question_of(struct answer tally)
     return question;
 }
 
-/* Returns the arithmetic of a decision, with the votes that delegates carried. */
+/* Returns the arithmetic of a decision, with the votes that delegates carried, and how its ballots
+ * were hidden. */
 static struct answer make_arithmetic(struct answer decision)
 {
     struct answer texts = words_arithmetic(question_of(answer_at(decision, "tally")));
     words_add_all(texts, words_delegation(answer_at(decision, "delegation"), true));
+    words_add(texts, words_hidden_kind(decision));
+    words_add_all(texts,
+                  words_hidden_decision(decision, question_of(answer_at(decision, "tally")).names));
     return texts;
 }
 

@@ -2,7 +2,18 @@
 
 #include "client/report/facts/lists.h"
 #include "client/report/compose.h"
+#include "client/words/hidden.h"
 #include "client/words/step.h"
+
+static struct answer describe_hidden(struct answer poll)
+{
+    struct answer progress = words_hidden_progress(poll);
+    return compose_object(poll.scope, PARAMS(compose_text_at("mode", poll, "hidden.mode"),
+                                             compose_text_at("phase", poll, "hidden.phase"),
+                                             compose_number_at("round", poll, "hidden.round"),
+                                             param_text("kind", words_hidden_kind(poll)),
+                                             compose_text_at("progress", progress, "0")));
+}
 
 struct answer lists_polls(const struct facts *facts)
 {
@@ -19,6 +30,8 @@ struct answer lists_polls(const struct facts *facts)
                                compose_number_at("voted", poll, "voted"),
                                compose_number_at("of", poll, "roll.heads"),
                                compose_number_at("quorum_missing", poll, "quorum_missing"),
+                               param_if(answer_has(poll, "hidden"),
+                                        compose_value("hidden", describe_hidden(poll))),
                                param_if(answer_has(poll, "straw"), param_flag("straw", true))));
         }
     }
@@ -73,6 +86,9 @@ static uint64_t due_of(const struct facts *facts, struct answer proposal)
 {
     struct answer poll = facts_poll(facts, answer_text(proposal, "poll"));
     uint64_t due_ms = answer_u64(proposal, "step.due");
+    if (due_ms == 0 && answer_has(poll, "hidden.open_by") && answer_is(poll, "state", "open")) {
+        return answer_u64(poll, "hidden.open_by"); /* nobody is late while trustees open it */
+    }
     return due_ms == 0 && answer_is(poll, "state", "open") ? answer_u64(poll, "closes_at") : due_ms;
 }
 

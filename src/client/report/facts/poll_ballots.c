@@ -56,19 +56,49 @@ static json_t *keep_answer(json_t *known, const json_t *answer)
     return kept;
 }
 
+/* Returns a new array with the answers, or NULL if memory runs out. */
+static json_t *keep_answers(json_t *known, const json_t *given)
+{
+    json_t *answers = json_array();
+    for (size_t i = 0; answers != NULL && i < json_array_size(given); i++) {
+        if (json_array_append_new(answers, keep_answer(known, json_array_get(given, i))) != 0) {
+            json_decref(answers);
+            return NULL;
+        }
+    }
+    return answers;
+}
+
 static bool add_ballot(json_t *ballots, json_t *known, const json_t *ballot)
 {
+    const json_t *first = json_object_get(ballot, "first");
     const json_t *given = json_object_get(ballot, "answers");
-    json_t *answers = json_array();
-    bool good = answers != NULL;
-    for (size_t i = 0; good && i < json_array_size(given); i++) {
-        good = json_array_append_new(answers, keep_answer(known, json_array_get(given, i))) == 0;
-    }
-    uint64_t position = convert_u64(ballot, "position");
-    good = good &&
-           json_array_append_new(ballots, poll_ballots_pack(ballot, position, answers)) == 0;
+    json_t *answers = keep_answers(known, given);
+    json_t *kept = poll_ballots_pack(ballot, convert_u64(ballot, "position"), answers);
     json_decref(answers);
-    return good;
+    if (json_array_append_new(ballots, kept) != 0) {
+        return false;
+    }
+    if (json_array_size(first) == 0) {
+        return !convert_bool(ballot, "hidden") ||
+               json_object_set_new(kept, "hidden", json_true()) == 0;
+    }
+    return json_equal(first, given) ||
+           json_object_set_new(kept, "first",
+                               json_pack("{s:o}", "answers", keep_answers(known, first))) == 0;
+}
+
+bool poll_ballots_are_public(struct answer poll)
+{
+    return !answer_has(poll, "hidden") ||
+           (answer_count(poll, "hidden.secret_keys") > 0 &&
+            (answer_is(poll, "state", "closed") || answer_u64(poll, "hidden.round") > 1));
+}
+
+bool poll_ballots_can_grow(struct answer poll)
+{
+    return answer_is(poll, "state", "open") && answer_u64(poll, "hidden.round") < 2 &&
+           !answer_is(poll, "hidden.phase", "opening");
 }
 
 struct answer poll_ballots_read(struct source *source, struct scope *scope, const char *poll)

@@ -189,6 +189,24 @@ uint32_t answer_codes_end(const struct answer_codes *codes)
     return ANSWER_OPTIONS + (uint32_t)json_array_size(codes->texts);
 }
 
+uint32_t answer_codes_leader(const struct answer_codes *codes, const uint64_t *voters,
+                             uint64_t *total)
+{
+    uint32_t leader = ANSWER_NONE;
+    uint64_t most = 0;
+    *total = 0;
+    for (uint32_t i = ANSWER_NONE + 1; i < answer_codes_end(codes); i++) {
+        *total += voters[i];
+        if (voters[i] > most) {
+            most = voters[i];
+            leader = i;
+        } else if (voters[i] == most) {
+            leader = ANSWER_NONE;
+        }
+    }
+    return leader;
+}
+
 const char *answer_codes_text(const struct answer_codes *codes, uint32_t code, struct scope *scope)
 {
     static const char *const words[] = {[ANSWER_NONE] = "-",

@@ -45,6 +45,11 @@ uint32_t answer_codes_find(struct answer_codes *codes, const json_t *ballot);
 /* Returns a number that is greater than all codes so far. */
 uint32_t answer_codes_end(const struct answer_codes *codes);
 
+/* Returns the most frequent answer, or ANSWER_NONE if two are equally frequent. `voters` has the
+ * number of voters for each code. Sets `total` to the number of answers. */
+uint32_t answer_codes_leader(const struct answer_codes *codes, const uint64_t *voters,
+                             uint64_t *total);
+
 /* Returns the text of an answer, such as "yes", "7" or "fox,owl". It is valid as long as
  * both `codes` and the scope are. */
 const char *answer_codes_text(const struct answer_codes *codes, uint32_t code, struct scope *scope);

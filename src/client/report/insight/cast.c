@@ -103,6 +103,20 @@ static bool read_entries(struct cast *cast, struct source *source, struct answer
     return true;
 }
 
+/* Adds the first ballots of those who revised theirs. Their place in the log is not known, so they
+ * come before all others. */
+static void add_first_ballots(const struct cast *cast, const struct past_poll *poll)
+{
+    answer_foreach (ballot, poll->ballots, "") {
+        if (answer_has(ballot, "first")) {
+            compose_add(cast->ballots,
+                        PARAMS(compose_text_at("member", ballot, "member"),
+                               compose_value("answers", answer_at(ballot, "first.answers")),
+                               param_number("place", 1)));
+        }
+    }
+}
+
 bool cast_read(struct cast *cast, struct source *source, const struct past_poll *poll)
 {
     ASSERT(cast != NULL && source != NULL && poll != NULL);
@@ -112,9 +126,10 @@ bool cast_read(struct cast *cast, struct source *source, const struct past_poll 
     bool good = true;
     *cast = (struct cast){.ballots = compose_array(poll->poll.scope)};
     compose_extend(cast->ballots, poll->ballots);
+    add_first_ballots(cast, poll);
     answer_foreach (ballot, poll->ballots, "") {
         uint64_t number = answer_u64(ballot, "ballot");
-        if (number > 1) {
+        if (number > 1 && !answer_has(poll->poll, "hidden")) {
             cast->replaced += number - 1;
             compose_set(last, PARAMS(param_number(answer_text(ballot, "member"), number)));
         }

@@ -1,5 +1,8 @@
 /* Reads all ballots that were cast in a poll, including those that a later ballot of the same
- * member replaced. The valid ballots come from ballot.list, and the replaced ones from the log. */
+ * member replaced. The valid ballots come from ballot.list, and the replaced ones from the log.
+ *
+ * In a sealed poll nobody could read a ballot before it was replaced, so those are left out. Only
+ * the first ballots of members who revised theirs in a second round are added. */
 #ifndef REPORT_INSIGHT_CAST_H
 #define REPORT_INSIGHT_CAST_H
 

@@ -13,25 +13,6 @@ struct count {
     struct answer items; /* changes to the leading answer */
 };
 
-/* Returns the most frequent answer, or ANSWER_NONE if two are equally frequent. Sets `others` to
- * the number of answers. */
-static uint32_t find_leader(const struct count *count, uint64_t *others)
-{
-    uint32_t leader = ANSWER_NONE;
-    uint64_t most = 0;
-    *others = 0;
-    for (uint32_t i = ANSWER_NONE + 1; i < answer_codes_end(&count->codes); i++) {
-        *others += count->voters[i];
-        if (count->voters[i] > most) {
-            most = count->voters[i];
-            leader = i;
-        } else if (count->voters[i] == most) {
-            leader = ANSWER_NONE;
-        }
-    }
-    return leader;
-}
-
 /* Adds the change from the ballot number `before` to the ballot number `at`. */
 static void add_item(const struct count *count, size_t before, size_t at, uint64_t others)
 {
@@ -60,7 +41,7 @@ static void count_ballot(struct count *count, size_t before, size_t at)
     count->voters[from] -= from != ANSWER_NONE;
     if (from != ANSWER_NONE && to != ANSWER_NONE && from != to) {
         uint64_t others;
-        uint32_t leader = find_leader(count, &others);
+        uint32_t leader = answer_codes_leader(&count->codes, count->voters, &others);
         count->changed++;
         if (to == leader && others >= COURSE_OTHERS_MIN) {
             add_item(count, before, at, others);

@@ -25,4 +25,8 @@ struct answer course_reading(struct source *source, const struct past_poll *poll
 #define COURSE_OTHERS_MIN 3u
 struct answer course_changes(const struct past_poll *poll, const struct cast *cast) MUST_USE;
 
+/* Compares the blind answers to each question with the final ones, if the poll has ended after a
+ * second round. Otherwise returns JSON null. */
+struct answer course_rounds(const struct past_poll *poll) MUST_USE;
+
 #endif

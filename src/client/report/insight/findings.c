@@ -172,11 +172,11 @@ static bool has_same_original(struct answer a, struct answer b)
            answer_is(a, "of", answer_text(b, "of"));
 }
 
-/* Returns "(92 % alike, 4 min later)". Leaves out the time for imported reasons, because it is not
- * known. */
+/* Returns "(92 % alike, 4 min later)". Leaves out the time for imported and sealed reasons. */
 static const char *describe_likeness(struct answer item)
 {
-    const char *time = !answer_has(item, "after") ? ""
+    const char *time = answer_has(item, "blind")    ? ", neither could read the other"
+                       : !answer_has(item, "after") ? ""
                        : answer_u64(item, "after") == 0
                            ? ", at the same time"
                            : scope_format(item.scope, ", %s later", duration_at(item, "after"));
@@ -257,6 +257,100 @@ static void add_change(const struct writer *writer, struct answer item)
         answer_format(item, "conclave log --from {index} --limit 1 --json"));
 }
 
+/* --- Two rounds --- */
+
+/* Returns "yes 7; no 5", or "fox,owl: 3; owl: 2; 4 others". */
+static const char *describe_count(struct answer counts)
+{
+    struct builder text = builder_begin(counts.scope);
+    uint64_t others = 0;
+    answer_foreach (item, counts, "") {
+        bool is_word = answer_is(item, "answer", "yes") || answer_is(item, "answer", "no") ||
+                       answer_is(item, "answer", "abstain");
+        if (item_index < FINDINGS_OF_KIND) {
+            builder_add_item(&text, "; ",
+                             answer_format(item, is_word ? "{answer} {voters:number}"
+                                                         : "{answer}: {voters:number}"));
+        } else {
+            others += answer_u64(item, "voters");
+        }
+    }
+    if (others > 0) {
+        builder_add_item(&text, "; ", phrase_count(text.scope, others, "other", "others"));
+    }
+    return text.size == 0 ? "no answers" : text.text;
+}
+
+/* Adds a sentence that names those who changed their answer in this direction, if any did. */
+static void add_movers(struct builder *text, struct answer question, const char *direction,
+                       const char *where)
+{
+    struct builder names = builder_begin(text->scope);
+    size_t count = 0;
+    size_t named = 0;
+    answer_foreach (change, question, "changes") {
+        count += answer_is(change, "direction", direction);
+    }
+    answer_foreach (change, question, "changes") {
+        if (answer_is(change, "direction", direction) && named <= FINDINGS_OF_KIND) {
+            add_named(&names, named++, count, member_at(change, "member"));
+        }
+    }
+    if (count > 0) {
+        builder_format(text, " %s changed %s.", names.text, where);
+    }
+}
+
+static bool has_options(const struct writer *writer, struct answer item)
+{
+    bool found = false;
+    answer_foreach (question, writer->questions, "") {
+        found = found || (answer_is(question, "question", answer_text(item, "question")) &&
+                          answer_count(question, "options") > 0);
+    }
+    return found;
+}
+
+static void add_rounds_of(const struct writer *writer, struct answer item)
+{
+    struct builder text = builder_begin(writer->scope);
+    bool has_changes = answer_count(item, "changes") > 0;
+    builder_format(&text, "For %s, ", question_of(writer, item));
+    /* Readers of the pages do not know the ids of options, and see both counts in the result. */
+    if (words_have_names() && has_options(writer, item)) {
+        builder_add(&text, "the first round was blind.");
+    } else if (has_changes) {
+        builder_format(&text, "the blind round had %s. The final count has %s.",
+                       describe_count(answer_at(item, "blind")),
+                       describe_count(answer_at(item, "final")));
+    } else {
+        builder_format(&text, "the blind round had %s.", describe_count(answer_at(item, "blind")));
+    }
+    add_movers(&text, item, "towards", "to the answer that led in the blind round");
+    add_movers(&text, item, "away", "away from the answer that led in the blind round");
+    add_movers(&text, item, "other",
+               answer_has(item, "leader") ? "between answers that did not lead"
+                                          : "the answer, and none had led");
+    builder_add(&text, has_changes ? "" : " Nobody changed the answer.");
+    add(writer, "rounds", text.text,
+        scope_format(writer->scope, "conclave ballot list %s", writer->poll), NULL);
+}
+
+/* Adds both counts of the first questions, beginning with those whose answers were changed. */
+static void add_rounds(struct writer *writer)
+{
+    size_t count = 0;
+    for (int has_changes = 1; has_changes >= 0; has_changes--) {
+        answer_foreach (item, writer->insight, "rounds") {
+            if ((answer_count(item, "changes") > 0) == has_changes && is_shown(writer, count++)) {
+                add_rounds_of(writer, item);
+            }
+        }
+    }
+}
+
+/* --- All findings --- */
+
 /* Calls `add_item` for the first items of the list at a path of the insight. */
 static void add_each(struct writer *writer, const char *path,
                      void (*add_item)(const struct writer *writer, struct answer item))
@@ -300,6 +394,7 @@ void findings_add(struct answer insight, struct answer questions)
                             .questions = questions,
                             .list = compose_array(insight.scope)};
     struct answer independence = answer_at(insight, "independence");
+    add_rounds(&writer);
     add_pairs(&writer);
     add_each(&writer, "majority.items", add_majority);
     add_each(&writer, "changes.items", add_change);

@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 
+#include "client/report/facts/poll_ballots.h"
 #include "client/report/insight/pickup.h"
 #include "client/report/compose.h"
 
@@ -26,19 +27,19 @@ static uint64_t length_of(struct answer poll)
 }
 
 /* Returns whether an earlier poll can be used for the forecast. The times of imported ballots are
- * unknown, and archived ballots may be missing. */
+ * unknown, archived ballots may be missing, and a second round has moved the deadline. */
 static bool is_comparable(struct answer open, const struct past_poll *earlier)
 {
     struct answer poll = earlier->poll;
     uint64_t length_ms = length_of(poll);
-    return !answer_has(poll, "imported") &&
+    return !answer_has(poll, "imported") && answer_u64(poll, "hidden.round") < 2 &&
            answer_count(earlier->ballots, "") == answer_u64(poll, "ballots") &&
            json_equal(answer_at(poll, "electorate").json, answer_at(open, "electorate").json) &&
            length_ms >= length_of(open) / 2 && length_ms / 2 <= length_of(open);
 }
 
 /* Returns whether the ballot answers a question. The ballots of experts outside the electorate have
- * only reviews. */
+ * only reviews. A sealed ballot is assumed to answer. */
 static bool has_answer(struct answer ballot)
 {
     answer_foreach (item, ballot, "answers") {
@@ -46,7 +47,7 @@ static bool has_answer(struct answer ballot)
             return true;
         }
     }
-    return false;
+    return answer_has(ballot, "hidden");
 }
 
 /* Converts a log time to a moment of the poll (pickup.h). */
@@ -176,7 +177,8 @@ struct answer forecast_make(const struct past *past, struct source *source)
     struct answer poll = past->polls[0].poll;
     struct polls polls = {.scope = poll.scope};
     const struct pickup_poll *open = &polls.items[0];
-    if (!answer_is(poll, "state", "open") || answer_has(poll, "imported")) {
+    if (!poll_ballots_can_grow(poll) || answer_has(poll, "imported") ||
+        answer_is(poll, "hidden.mode", "secret")) {
         return answer_borrow(poll.scope, json_null());
     }
     struct answer cluster = source_ask(source, "cluster.get", .scope = poll.scope);

@@ -12,8 +12,9 @@
 
 #include "client/report/insight/past.h"
 
-/* Returns the forecast of the first poll in `past`, or JSON null if the poll is not open or all
- * members have voted. Returns a missing answer if a query failed or memory ran out. */
+/* Returns the forecast of the first poll in `past`, or JSON null if the poll is secret, takes no
+ * further voters, or all members have voted. Returns a missing answer if a query failed or memory
+ * ran out. */
 struct answer forecast_make(const struct past *past, struct source *source) MUST_USE;
 
 /* Adds the field `expected` to the first FORECAST_OPEN_MAX polls of a list of open polls. It is the

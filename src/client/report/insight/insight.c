@@ -2,6 +2,7 @@
 #include "client/report/insight/insight.h"
 
 #include "common/base/memory.h"
+#include "client/report/facts/poll_ballots.h"
 #include "client/report/insight/agreement.h"
 #include "client/report/insight/course.h"
 #include "client/report/insight/findings.h"
@@ -9,13 +10,20 @@
 #include "client/report/insight/past.h"
 #include "client/report/compose.h"
 
+/* Returns how many polls are compared. None is if the ballots of the first one are not public,
+ * because how its voters answered elsewhere would only invite guesses. */
+static size_t count_compared(const struct past *past)
+{
+    return poll_ballots_are_public(past->polls[0].poll) ? past->count : 0;
+}
+
 /* Opens `votes` with the answers to all questions of the polls. Returns the number of members who
  * voted in the first poll. These are the first members of `votes`. */
 static size_t open_votes(struct votes *votes, const struct past *past)
 {
     size_t members = 0;
     bool good = votes_open(votes);
-    for (size_t i = 0; i < past->count; i++) {
+    for (size_t i = 0; i < count_compared(past); i++) {
         const struct past_poll *poll = &past->polls[i];
         answer_foreach (tally, poll->poll, "questions") {
             good = good && (poll->is_archived || votes_add(votes, answer_text(poll->poll, "id"),
@@ -45,8 +53,8 @@ void insight_add_votes(struct answer insight, const struct votes *votes, size_t 
             compose_value("independence", answer_own(scope, agreement_independence(votes, poll)))));
 }
 
-/* Adds the facts about the poll itself: similar reasons, early ballots, changed answers and the
- * forecast. Returns false if a query failed. */
+/* Adds the facts about the poll itself: similar reasons, early ballots, changed answers, the
+ * two rounds and the forecast. Returns false if a query failed. */
 static bool add_course(struct answer insight, struct source *source, const struct past *past)
 {
     const struct past_poll *poll = &past->polls[0];
@@ -63,8 +71,20 @@ static bool add_course(struct answer insight, struct source *source, const struc
     compose_set(insight,
                 PARAMS(compose_value("reasons", reasons), compose_value("reading", reading),
                        compose_value("changes", course_changes(poll, &cast)),
+                       param_if(answer_has(poll->poll, "hidden"),
+                                compose_value("rounds", course_rounds(poll))),
                        compose_value("forecast", forecast)));
     return forecast.json != NULL;
+}
+
+/* Says which answers of a sealed or secret poll the insight has. */
+static struct answer describe_hidden(struct answer poll)
+{
+    const char *shown = !poll_ballots_are_public(poll)       ? "none"
+                        : answer_is(poll, "state", "closed") ? "all"
+                                                             : "first";
+    return compose_object(poll.scope, PARAMS(compose_text_at("mode", poll, "hidden.mode"),
+                                             param_text("answers", shown)));
 }
 
 /* Returns a new insight with the fields about the poll, and the ids of the polls that it is
@@ -74,7 +94,7 @@ static struct answer describe(const struct past *past, uint64_t since_ms)
     struct answer poll = past->polls[0].poll;
     struct answer earlier = compose_array(poll.scope);
     struct answer archived = compose_array(poll.scope);
-    for (size_t i = 0; i < past->count; i++) {
+    for (size_t i = 0; i < count_compared(past); i++) {
         const char *id = answer_text(past->polls[i].poll, "id");
         if (i > 0) {
             compose_add_text(earlier, id);
@@ -89,6 +109,7 @@ static struct answer describe(const struct past *past, uint64_t since_ms)
                compose_text_at("state", poll, "state"),
                param_flag("imported", answer_has(poll, "imported")),
                compose_number_at("ballots", poll, "ballots"), param_number("since", since_ms),
+               param_if(answer_has(poll, "hidden"), compose_value("hidden", describe_hidden(poll))),
                compose_value("earlier", earlier), compose_value("archived", archived)));
 }
 
@@ -198,7 +219,9 @@ struct answer insight_answers(struct source *source, const char *poll, uint64_t 
         of += json_is_boolean(answer_at(question, "same").json);
     }
     return finish(
-        &work,
-        compose_object(&work, PARAMS(param_text("poll", poll), param_number("same", same),
-                                     param_number("of", of), compose_value("questions", list))));
+        &work, compose_object(
+                   &work, PARAMS(param_text("poll", poll),
+                                 param_if(count_compared(&past) == 0, param_flag("hidden", true)),
+                                 param_number("same", same), param_number("of", of),
+                                 compose_value("questions", list))));
 }

@@ -1,6 +1,6 @@
 /* Finds facts about how the votes of a poll came about, for `conclave insight POLL`, the report and
  * the web pages: members who answer alike, similar reasons, ballots that came before the text could
- * be read, and answers that were changed to the leading one.
+ * be read, answers that were changed to the leading one, and what a second round has changed.
  *
  * The facts are counts, and say nothing about intentions. Each comes with the number of questions
  * or words that it is based on, and with a command that shows its data. docs/guides/INSIGHT.md

@@ -73,6 +73,25 @@ static void add_unknown(struct builder *text, struct answer insight)
     }
 }
 
+/* Returns what a reader must know about the answers of a sealed or secret poll, or "". */
+static const char *describe_hidden(struct answer insight)
+{
+    if (answer_is(insight, "hidden.mode", "secret")) {
+        return "\nThe poll is secret, so nothing is known about anybody's answers.\n";
+    }
+    if (answer_is(insight, "hidden.answers", "none")) {
+        return answer_is(insight, "state", "open")
+                   ? "\nThe ballots are still sealed, so there is nothing to compare yet.\n"
+                   : "\nThe ballots were never opened, so there is nothing to compare.\n";
+    }
+    if (answer_is(insight, "hidden.answers", "first")) {
+        return "\nThis is about the blind first round. The revised ballots are sealed.\n";
+    }
+    return answer_has(insight, "hidden") && !answer_has(insight, "rounds")
+               ? "\nThe ballots were sealed, so nobody could follow the count.\n"
+               : "";
+}
+
 const char *insight_text(struct answer insight, const char *zone)
 {
     struct builder text = builder_begin(insight.scope);
@@ -81,7 +100,10 @@ const char *insight_text(struct answer insight, const char *zone)
         builder_add(&text, answer_is(insight, "state", "open")
                                ? "\nNobody has voted yet, so there is nothing to compare.\n"
                                : "\nNobody voted, so there is nothing to compare.\n");
+    } else if (answer_is(insight, "hidden.answers", "none")) {
+        builder_add(&text, describe_hidden(insight));
     } else {
+        builder_add(&text, describe_hidden(insight));
         add_findings(&text, insight);
         add_unknown(&text, insight);
         builder_format(&text, "\n%s\n", findings_independence(answer_at(insight, "independence")));

@@ -26,12 +26,12 @@ bool past_read_poll(struct past_poll *poll, struct source *source, struct scope 
 
 /* Returns whether a closed poll can be compared with the first poll of `past`. It must have closed
  * at `since_ms` or later, and no later than the first poll. Either both polls are imported, or none
- * of them is. */
+ * of them is. Its ballots must be public. */
 static bool is_earlier(const struct past *past, struct answer poll, uint64_t since_ms)
 {
     struct answer first = past->polls[0].poll;
     uint64_t closed_ms = answer_u64(poll, "closed_at");
-    return !answer_is(poll, "id", answer_text(first, "id")) &&
+    return !answer_is(poll, "id", answer_text(first, "id")) && poll_ballots_are_public(poll) &&
            answer_has(poll, "imported") == answer_has(first, "imported") && closed_ms >= since_ms &&
            (answer_is(first, "state", "open") || closed_ms <= answer_u64(first, "closed_at"));
 }

@@ -25,8 +25,9 @@ bool past_read_poll(struct past_poll *poll, struct source *source, struct scope 
                     const char *id) MUST_USE;
 
 /* Reads the poll `id` and the polls that closed before it, at `since_ms` or later. Leaves out
- * cancelled polls. Compares imported polls only with imported ones, and other polls only with polls
- * that were not imported. Returns false if a query failed. */
+ * cancelled polls, and those whose ballots are not public. Compares imported polls only with
+ * imported ones, and other polls only with polls that were not imported. Returns false if a query
+ * failed. */
 bool past_read(struct past *past, struct source *source, struct scope *scope, const char *id,
                uint64_t since_ms) MUST_USE;
 

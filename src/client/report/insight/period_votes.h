@@ -14,8 +14,8 @@ struct period_votes {
 };
 
 /* Chooses the polls to compare: the same ones that `conclave insight` compares for the last poll of
- * the period. `polls` has the closed polls of the period, in the order in which they closed.
- * The caller must call period_votes_close. */
+ * the period. `polls` has the closed polls of the period whose ballots are public, in the order in
+ * which they closed. The caller must call period_votes_close. */
 void period_votes_open(struct period_votes *period, struct answer polls);
 void period_votes_close(struct period_votes *period);
 

@@ -12,6 +12,7 @@ struct texts {
     struct answer ballots; /* one ballot for each member with a reason */
     struct answer items;   /* the similar reasons that were found */
     bool is_imported; /* the poll holds imported minutes, so the times of its reasons are unknown */
+    bool is_sealed;   /* its reasons were published all at once, so their times mean nothing */
 };
 
 /* Adds a reason that is similar to an earlier one. */
@@ -21,11 +22,15 @@ static bool add_item(void *context, size_t ballot, size_t earlier, unsigned perc
     struct answer copy = answer_item(texts->ballots, ballot);
     struct answer first = answer_item(texts->ballots, earlier);
     uint64_t after_ms = answer_u64(copy, "time") - answer_u64(first, "time");
+    bool has_times = !texts->is_imported && !texts->is_sealed;
+    /* Only a revised ballot can have read a reason, and only one of the first round. */
+    bool is_blind = texts->is_sealed && (!answer_has(copy, "first") || answer_has(first, "first"));
     compose_add(texts->items,
                 PARAMS(param_text("question", texts->question),
                        compose_text_at("member", copy, "member"),
                        compose_text_at("of", first, "member"), param_number("percent", percent),
-                       compose_number_or_null("after", !texts->is_imported, after_ms)));
+                       compose_number_or_null("after", has_times, after_ms),
+                       param_if(is_blind, param_flag("blind", true))));
     return true;
 }
 
@@ -56,7 +61,8 @@ struct answer course_reasons(const struct past_poll *poll, const struct cast *ca
     struct scope *scope = poll->poll.scope;
     struct scope work = {.parent = scope};
     struct texts texts = {.items = compose_array(scope),
-                          .is_imported = answer_has(poll->poll, "imported")};
+                          .is_imported = answer_has(poll->poll, "imported"),
+                          .is_sealed = answer_has(poll->poll, "hidden")};
     struct answer last = compose_object(&work, NULL);
     uint64_t reasons = 0;
     answer_foreach (ballot, poll->ballots, "") {

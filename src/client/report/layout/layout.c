@@ -181,23 +181,29 @@ static const char *describe_day(const struct layout *layout, const char *label, 
 
 static void write_poll(struct layout *layout, struct answer poll)
 {
-    bool lacks_quorum = answer_u64(poll, "quorum_missing") > 0;
+    bool has_closed =
+        answer_is(poll, "hidden.phase", "opening") ||
+        (answer_is(poll, "hidden.phase", "preparing") && answer_u64(poll, "hidden.round") > 1);
+    bool lacks_quorum = answer_u64(poll, "quorum_missing") > 0 && !has_closed;
     struct scope *scope = layout->scope;
     const char *facts = words_commas(
-        scope, words_say(scope, "time.closes", "time", layout_time(layout, poll, "closes")),
+        scope,
+        has_closed ? ""
+                   : words_say(scope, "time.closes", "time", layout_time(layout, poll, "closes")),
         words_voted_share(scope, answer_u64(poll, "voted"), answer_u64(poll, "of")),
         describe_expected(answer_at(poll, "expected")),
         lacks_quorum
             ? words_say(scope, "count.quorum_needs", "needed", words_number(poll, "quorum_missing"))
             : "",
-        words_poll_kind(poll));
+        words_poll_kind(poll), answer_text(poll, "hidden.kind"));
     const struct layout_item item = {.title = answer_text(poll, "title"),
                                      .id = answer_text(poll, "id"),
                                      .status = lacks_quorum
                                                    ? words_outcome_so_far(scope, "no_quorum")
-                                                   : words_say(scope, "todo.short.vote"),
+                                               : has_closed ? words_outcome(scope, "hidden")
+                                                            : words_say(scope, "todo.short.vote"),
                                      .tone = lacks_quorum ? LAYOUT_WARN : LAYOUT_PLAIN,
-                                     .details = {facts}};
+                                     .details = {facts, answer_text(poll, "hidden.progress")}};
     layout->form->item(layout, &item);
 }
 

@@ -174,7 +174,8 @@ static const char *describe_standing(struct answer decision)
     struct answer tally = answer_at(decision, "tally");
     const char *outcome = words_outcome(decision.scope, answer_text(decision, "outcome"));
     bool is_cancelled = answer_is(decision, "outcome", "cancelled");
-    return !answer_is(tally, "method", "yesno")
+    /* A hidden poll may have been decided without a count, and nobody knew the count anyway. */
+    return !answer_is(tally, "method", "yesno") || answer_has(decision, "hidden")
                ? outcome
                : words_say(decision.scope, is_cancelled ? "process.votes" : "process.standing",
                            "outcome", outcome, "yes", words_number(tally, "yes.0"), "no",
@@ -195,7 +196,11 @@ static void describe_ending(struct draft *draft)
     answer_foreach (decision, answer_field(facts->decided, id_of(draft)), "") {
         words_add(standings, describe_standing(answer_borrow(scope, decision.json)));
     }
-    const char *early = end_ms <= draft->place->time_ms
+    if (answer_count(standings, "") == 0) { /* its trustees have not opened it yet */
+        words_add(standings, words_outcome(scope, "hidden"));
+    }
+    /* A second round has replaced the deadline of the first. */
+    const char *early = end_ms <= draft->place->time_ms || answer_u64(poll, "hidden.round") > 1
                             ? ""
                             : words_say(scope, "process.early", "duration",
                                         words_duration(scope, end_ms - draft->place->time_ms));

@@ -3,6 +3,7 @@
 
 #include "client/answer/phrase.h"
 #include "client/report/compose.h"
+#include "client/report/facts/poll_ballots.h"
 #include "client/report/label.h"
 #include "client/words/step.h"
 
@@ -50,8 +51,8 @@ bool alerts_misses_quorum(const struct facts *facts, struct answer poll)
 {
     uint64_t opened_ms = answer_u64(poll, "opened_at");
     uint64_t closes_ms = answer_u64(poll, "closes_at");
-    return answer_u64(poll, "quorum_missing") > 0 && facts->now_ms <= closes_ms &&
-           facts->now_ms >= closes_ms - (closes_ms - opened_ms) / 4;
+    return answer_u64(poll, "quorum_missing") > 0 && poll_ballots_can_grow(poll) &&
+           facts->now_ms <= closes_ms && facts->now_ms >= closes_ms - (closes_ms - opened_ms) / 4;
 }
 
 static void add_polls(const struct alerts *alerts, struct answer report)
@@ -70,6 +71,78 @@ static void add_polls(const struct alerts *alerts, struct answer report)
     }
     add_rest(alerts, count, "more open poll has no quorum yet.",
              "more open polls have no quorum yet.");
+}
+
+/* Returns the trustees of a poll that lack a flag, such as "tr1, tr2", and counts them. */
+static const char *list_trustees(struct answer poll, const char *lacking, uint64_t *count)
+{
+    struct builder names = builder_begin(poll.scope);
+    *count = 0;
+    answer_foreach (trustee, poll, "hidden.trustees") {
+        if (!answer_has(trustee, lacking)) {
+            builder_add_item(&names, ", ", answer_text(trustee, "id"));
+            ++*count;
+        }
+    }
+    return names.text;
+}
+
+/* Returns what is wrong with the trustees of an open poll, or NULL. Sets `waits` if the poll cannot
+ * go on without those that are missing. */
+static const char *describe_trustees(const struct alerts *alerts, struct answer poll, bool *waits)
+{
+    uint64_t missing;
+    bool is_open = answer_is(poll, "hidden.phase", "open");
+    const char *names = list_trustees(poll, is_open ? "seated" : "answered", &missing);
+    uint64_t present = answer_count(poll, "hidden.trustees") - missing;
+    *waits = !is_open && present < answer_u64(poll, "hidden.need");
+    if (is_open && missing > 0) {
+        return scope_format(alerts->scope,
+                            "The key of the poll %s was made without %s. It can be opened only "
+                            "if %s of the other trustees answer.",
+                            title_of(poll), names,
+                            answer_u64(poll, "hidden.may_lose") == 0
+                                ? "all"
+                                : answer_format(poll, "{hidden.need}"));
+    }
+    if (!*waits) {
+        return NULL;
+    }
+    bool is_first = answer_u64(poll, "hidden.round") < 2;
+    uint64_t until_ms =
+        answer_u64(poll, answer_has(poll, "hidden.open_by") ? "hidden.open_by" : "closes_at");
+    return scope_format(alerts->scope,
+                        "The poll %s waits for trustees to %s. No answer has come from %s. After "
+                        "%s, %s.",
+                        title_of(poll),
+                        answer_is(poll, "hidden.phase", "opening") ? "open it" : "make its key",
+                        names, label_long_time(alerts->scope, alerts->zone, until_ms),
+                        is_first ? "it ends without a result" : "its first ballots decide");
+}
+
+/* Adds alerts for sealed and secret polls that lack trustees, or have ended for that reason. */
+static void add_trustees(const struct alerts *alerts, struct answer report)
+{
+    const struct facts *facts = alerts->facts;
+    size_t count = 0;
+    answer_foreach (item, report, "open.polls") {
+        struct answer poll = facts_poll(facts, answer_text(item, "id"));
+        bool waits = false;
+        const char *text = answer_has(poll, "hidden") ? describe_trustees(alerts, poll, &waits)
+                                                      : NULL;
+        if (text != NULL && count++ < EACH_MAX) {
+            add(alerts, waits, answer_u64(item, "closes"), text);
+        }
+    }
+    answer_foreach (item, report, "decided") {
+        if (answer_is(item, "outcome", "not_opened") && count++ < EACH_MAX) {
+            add(alerts, false, answer_u64(item, "closed"),
+                scope_format(alerts->scope,
+                             "The vote on %s has no result, because too few trustees answered.",
+                             title_of(item)));
+        }
+    }
+    add_rest(alerts, count, "more vote lacks trustees.", "more votes lack trustees.");
 }
 
 /* Adds an alert for a proposal that is late or stuck. */
@@ -151,6 +224,7 @@ struct answer alerts_make(const struct facts *facts, struct answer report)
                                   .critical = compose_array(facts->scope),
                                   .warnings = compose_array(facts->scope)};
     add_polls(&alerts, report);
+    add_trustees(&alerts, report);
     add_proposals(&alerts, report);
     add_tasks(&alerts, report);
     add_turnout(&alerts);

@@ -126,6 +126,12 @@ const struct shape shapes_of_reports[] = {
         N("voted", ""),
         N("of", ""),
         N("quorum_missing", ""),
+        MAY("hidden", OBJECT(
+            F("mode", WORD("sealed or secret"), ""),
+            F("phase", WORD("preparing, open or opening"), ""),
+            N("round", ""),
+            F("kind", TEXT, "The mode in words"),
+            F("progress", TEXT, "The phase in words")), "Only for such a poll"),
         MAY("straw", FLAG, "Only for a straw poll"),
         F("expected", NULLABLE(OBJECT(N("from", ""), N("likely", ""), N("to", ""))),
           "The turnout; only of the first five polls")),
@@ -161,13 +167,18 @@ const struct shape shapes_of_reports[] = {
         F("imported", FLAG, ""),
         N("ballots", ""),
         N("since", ""),
+        MAY("hidden", OBJECT(
+            F("mode", WORD("sealed or secret"), ""),
+            F("answers", WORD("none, first or all"), "Those that are public, and are compared")),
+            "Only for such a poll"),
         F("earlier", LIST(ID), "The polls that it is compared with, the latest first"),
         F("archived", LIST(ID), "Those whose ballots the node cannot read"),
         ALL_OF("comparison"),
         F("reasons", OBJECT(
             N("reasons", ""),
             F("items", LIST(OBJECT(F("question", ID, ""), F("member", ID, ""), F("of", ID, ""),
-                                   N("percent", ""), N_OR_NULL("after", ""))), "")),
+                                   N("percent", ""), N_OR_NULL("after", ""),
+                                   MAY("blind", FLAG, "Neither could read the other"))), "")),
           "Similar reasons"),
         F("reading", OBJECT(
             N("words", "Words in all texts"),
@@ -184,6 +195,15 @@ const struct shape shapes_of_reports[] = {
                                    F("to", TEXT, ""), N("same", ""), N("others", ""),
                                    N("after", ""), N("before_index", ""), N("index", ""))), "")),
           "Changes to the leading answer"),
+        MAY("rounds", NULLABLE(LIST(OBJECT(
+            F("question", ID, ""),
+            F("blind", LIST(OBJECT(F("answer", TEXT, ""), N("voters", ""))), "The first round"),
+            F("final", LIST(OBJECT(F("answer", TEXT, ""), N("voters", ""))), "After the revision"),
+            F("leader", NULLABLE(TEXT), "The most frequent blind answer; null in a tie"),
+            F("changes", LIST(OBJECT(
+                F("member", ID, ""), F("from", TEXT, ""), F("to", TEXT, ""),
+                F("direction", WORD("towards, away or other"), "Seen from the leader"))), "")))),
+            "With `hidden`; null unless the poll has ended after a second round"),
         F("forecast", NULLABLE(OBJECT(
             N("time", "Time of the last log entry"),
             N("voted", ""),
@@ -216,7 +236,7 @@ const struct shape shapes_of_reports[] = {
             F("why", NULLABLE(WORD("few_questions or all_equal")), "Why these two are null"),
             F("text", TEXT, "The same as a sentence")), ""),
         F("findings", LIST(OBJECT(
-            F("about", WORD("group, pair, majority, changes, reading or reasons"), ""),
+            F("about", WORD("rounds, group, pair, majority, changes, reading or reasons"), ""),
             F("text", TEXT, ""),
             F("show", LIST(TEXT), "Commands that show the evidence"))), ""),
         N("more", "Findings without a sentence")),

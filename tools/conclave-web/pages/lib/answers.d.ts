@@ -1371,6 +1371,16 @@ export type ReportPoll = {
   voted: number;
   of: number;
   quorum_missing: number;
+  /** Only for such a poll */
+  hidden?: {
+    mode: 'sealed' | 'secret';
+    phase: 'preparing' | 'open' | 'opening';
+    round: number;
+    /** The mode in words */
+    kind: string;
+    /** The phase in words */
+    progress: string;
+  };
   /** Only for a straw poll */
   straw?: boolean;
   /** The turnout; only of the first five polls */
@@ -1612,7 +1622,14 @@ export type Report = {
       text: string;
     };
     findings: Array<{
-      about: 'group' | 'pair' | 'majority' | 'changes' | 'reading' | 'reasons';
+      about:
+        | 'rounds'
+        | 'group'
+        | 'pair'
+        | 'majority'
+        | 'changes'
+        | 'reading'
+        | 'reasons';
       text: string;
       /** Commands that show the evidence */
       show: Array<string>;
@@ -1669,6 +1686,12 @@ export type Insight = {
   imported: boolean;
   ballots: number;
   since: number;
+  /** Only for such a poll */
+  hidden?: {
+    mode: 'sealed' | 'secret';
+    /** Those that are public, and are compared */
+    answers: 'none' | 'first' | 'all';
+  };
   /** The polls that it is compared with, the latest first */
   earlier: Array<string>;
   /** Those whose ballots the node cannot read */
@@ -1725,7 +1748,14 @@ export type Insight = {
     text: string;
   };
   findings: Array<{
-    about: 'group' | 'pair' | 'majority' | 'changes' | 'reading' | 'reasons';
+    about:
+      | 'rounds'
+      | 'group'
+      | 'pair'
+      | 'majority'
+      | 'changes'
+      | 'reading'
+      | 'reasons';
     text: string;
     /** Commands that show the evidence */
     show: Array<string>;
@@ -1741,6 +1771,8 @@ export type Insight = {
       of: string;
       percent: number;
       after: number | null;
+      /** Neither could read the other */
+      blind?: boolean;
     }>;
   };
   /** Votes before the text could be read */
@@ -1780,6 +1812,29 @@ export type Insight = {
       index: number;
     }>;
   };
+  /** With `hidden`; null unless the poll has ended after a second round */
+  rounds?: Array<{
+    question: string;
+    /** The first round */
+    blind: Array<{
+      answer: string;
+      voters: number;
+    }>;
+    /** After the revision */
+    final: Array<{
+      answer: string;
+      voters: number;
+    }>;
+    /** The most frequent blind answer; null in a tie */
+    leader: string | null;
+    changes: Array<{
+      member: string;
+      from: string;
+      to: string;
+      /** Seen from the leader */
+      direction: 'towards' | 'away' | 'other';
+    }>;
+  }> | null;
   /** If the poll is open */
   forecast: {
     /** Time of the last log entry */
@@ -6894,7 +6949,14 @@ export type Comparison = {
     text: string;
   };
   findings: Array<{
-    about: 'group' | 'pair' | 'majority' | 'changes' | 'reading' | 'reasons';
+    about:
+      | 'rounds'
+      | 'group'
+      | 'pair'
+      | 'majority'
+      | 'changes'
+      | 'reading'
+      | 'reasons';
     text: string;
     /** Commands that show the evidence */
     show: Array<string>;
