@@ -20,14 +20,17 @@ static void count_poll(const struct poll *poll, uint64_t now_ms, struct machine_
     overview->open++;
     overview->voted += poll->cast_heads;
     overview->rolled += poll->roll_heads;
-    if (now_ms > poll->closes_at_ms) {
-        uint64_t overdue_ms = now_ms - poll->closes_at_ms;
+    /* A hidden poll that waits for its trustees has been closed in time. */
+    bool awaits = poll_awaits_trustees(poll);
+    uint64_t deadline_ms = awaits ? poll->hidden.open_by_ms : poll->closes_at_ms;
+    if (now_ms > deadline_ms) {
+        uint64_t overdue_ms = now_ms - deadline_ms;
         overview->overdue++;
         if (overdue_ms > overview->overdue_ms_max) {
             overview->overdue_ms_max = overdue_ms;
         }
     }
-    overview->slow += is_slow(poll, now_ms);
+    overview->slow += !awaits && poll->hidden.round < 2 && is_slow(poll, now_ms);
 }
 
 static enum conclave_code count_open_polls(struct kv_transaction *transaction, uint64_t now_ms,

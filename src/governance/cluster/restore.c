@@ -6,6 +6,7 @@
 #include "governance/cluster/signers.h"
 #include "governance/group/group.h"
 #include "governance/group/power.h"
+#include "governance/hidden/hidden.h"
 #include "governance/member/member_key.h"
 #include "governance/notice/notice.h"
 #include "governance/state/events.h"
@@ -227,5 +228,8 @@ enum conclave_code restore_apply(struct machine_context *context, struct command
     if (code == CONCLAVE_OK) {
         code = notice_add(context, &(struct notice){.kind = NOTICE_RESTORE, .by = genesis.chair});
     }
-    return code == CONCLAVE_OK && has_constitution(context) ? workflow_restored(context) : code;
+    if (code == CONCLAVE_OK && has_constitution(context)) {
+        code = workflow_restored(context);
+    }
+    return code == CONCLAVE_OK ? hidden_restored(context) : code;
 }

@@ -82,8 +82,10 @@ static enum conclave_code check_due(struct machine_context *context, const struc
         if (code != CONCLAVE_OK) {
             return code;
         }
-        /* A poll that is due before its deadline is settled, and does not prevent the change. */
-        if (now_ms > poll->closes_at_ms && !MUTANT(delegation_after_deadline)) {
+        /* A poll that is due before its deadline is settled, and does not prevent the change.
+         * Nor does a hidden poll that has frozen its delegations. */
+        if (now_ms > poll->closes_at_ms && !poll_awaits_trustees(poll) &&
+            !MUTANT(delegation_after_deadline)) {
             return refuse(context, REFUSAL_DELEGATION_LATE, .poll = poll->id);
         }
     }

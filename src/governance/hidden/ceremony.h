@@ -129,13 +129,4 @@ enum conclave_code ceremony_answer(struct machine_context *context, struct cerem
 enum conclave_code ceremony_expel(struct machine_context *context, struct ceremony *ceremony,
                                   uint32_t place) MUST_USE;
 
-enum conclave_code ceremony_apply_join(struct machine_context *context,
-                                       const struct command *command) MUST_USE;
-enum conclave_code ceremony_apply_deal(struct machine_context *context,
-                                       const struct command *command) MUST_USE;
-enum conclave_code ceremony_apply_confirm(struct machine_context *context,
-                                          const struct command *command) MUST_USE;
-enum conclave_code ceremony_apply_complain(struct machine_context *context,
-                                           const struct command *command) MUST_USE;
-
 #endif

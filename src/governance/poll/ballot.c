@@ -148,6 +148,25 @@ static bool load_answer(struct slice record, size_t *offset, struct tally_answer
     return true;
 }
 
+bool ballot_same_answer(const struct ballot *one, const struct ballot *other, uint32_t question)
+{
+    uint8_t bytes[2][BALLOT_ANSWER_BYTES + BALLOT_OPTIONS_BYTES];
+    size_t size = store_answer(bytes[0], &one->answers[question], &one->options[question]);
+    size_t other_size =
+        store_answer(bytes[1], &other->answers[question], &other->options[question]);
+    return slice_equal(slice_of(bytes[0], size), slice_of(bytes[1], other_size));
+}
+
+bool ballot_is_hidden(const struct ballot *ballot)
+{
+    for (uint32_t i = 0; i < ballot->answer_count; i++) {
+        if (ballot_answers(&ballot->answers[i])) {
+            return false;
+        }
+    }
+    return true;
+}
+
 /* --- The record --- */
 
 enum conclave_code ballot_decode(struct slice record, struct ballot *ballot)
@@ -173,18 +192,18 @@ enum conclave_code ballot_decode(struct slice record, struct ballot *ballot)
     return count > 0 ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
-enum conclave_code ballot_load(struct kv_transaction *transaction, uint32_t poll, uint32_t member,
-                               struct ballot *ballot)
+static enum conclave_code load(struct kv_transaction *transaction, enum key_space space,
+                               uint32_t poll, uint32_t member, struct ballot *ballot)
 {
     struct key key;
-    key_of_u32_u32(&key, KEY_BALLOT, poll, member);
+    key_of_u32_u32(&key, space, poll, member);
     struct slice value;
     enum conclave_code code = store_get(transaction, &key, &value);
     return code == CONCLAVE_OK ? ballot_decode(value, ballot) : code;
 }
 
-enum conclave_code ballot_save(struct machine_context *context, uint32_t poll, uint32_t member,
-                               const struct ballot *ballot)
+static enum conclave_code save(struct machine_context *context, enum key_space space, uint32_t poll,
+                               uint32_t member, const struct ballot *ballot)
 {
     ASSERT(ballot->answer_count >= 1 && ballot->answer_count <= LIMIT_QUESTIONS);
     uint8_t
@@ -202,6 +221,30 @@ enum conclave_code ballot_save(struct machine_context *context, uint32_t poll, u
     bool has_options = size > BALLOT_HEADER_BYTES + ballot->answer_count * BALLOT_ANSWER_BYTES;
     bytes[0] = has_options ? BALLOT_VERSION : 1;
     struct key key;
-    key_of_u32_u32(&key, KEY_BALLOT, poll, member);
+    key_of_u32_u32(&key, space, poll, member);
     return kv_put(context->transaction, key_slice(&key), slice_of(bytes, size));
+}
+
+enum conclave_code ballot_load(struct kv_transaction *transaction, uint32_t poll, uint32_t member,
+                               struct ballot *ballot)
+{
+    return load(transaction, KEY_BALLOT, poll, member, ballot);
+}
+
+enum conclave_code ballot_save(struct machine_context *context, uint32_t poll, uint32_t member,
+                               const struct ballot *ballot)
+{
+    return save(context, KEY_BALLOT, poll, member, ballot);
+}
+
+enum conclave_code ballot_load_first(struct kv_transaction *transaction, uint32_t poll,
+                                     uint32_t member, struct ballot *ballot)
+{
+    return load(transaction, KEY_FIRST_BALLOT, poll, member, ballot);
+}
+
+enum conclave_code ballot_save_first(struct machine_context *context, uint32_t poll,
+                                     uint32_t member, const struct ballot *ballot)
+{
+    return save(context, KEY_FIRST_BALLOT, poll, member, ballot);
 }

@@ -25,6 +25,12 @@ static inline bool ballot_answers(const struct tally_answer *answer)
     return answer->choice != TALLY_NONE || answer->review != TALLY_REVIEW_NONE;
 }
 
+/* Returns whether the ballot has no answers, because it stands for an encrypted one. */
+bool ballot_is_hidden(const struct ballot *ballot);
+
+/* Returns whether two ballots count alike in a question. */
+bool ballot_same_answer(const struct ballot *one, const struct ballot *other, uint32_t question);
+
 /* Loads the member's valid ballot in a poll, both given by number. Returns NOT_FOUND if there is
  * none. */
 enum conclave_code ballot_load(struct kv_transaction *transaction, uint32_t poll, uint32_t member,
@@ -32,5 +38,11 @@ enum conclave_code ballot_load(struct kv_transaction *transaction, uint32_t poll
 enum conclave_code ballot_decode(struct slice record, struct ballot *ballot) MUST_USE;
 enum conclave_code ballot_save(struct machine_context *context, uint32_t poll, uint32_t member,
                                const struct ballot *ballot) MUST_USE;
+
+/* Likewise, for a ballot of a sealed poll's first round that a revision has replaced. */
+enum conclave_code ballot_load_first(struct kv_transaction *transaction, uint32_t poll,
+                                     uint32_t member, struct ballot *ballot) MUST_USE;
+enum conclave_code ballot_save_first(struct machine_context *context, uint32_t poll,
+                                     uint32_t member, const struct ballot *ballot) MUST_USE;
 
 #endif

@@ -3,9 +3,12 @@
 
 #include "common/base/mutant.h"
 #include "common/base/state_version.h"
+#include "governance/hidden/hidden.h"
 #include "governance/poll/ballot_by.h"
 #include "governance/poll/ballot_check.h"
+#include "governance/poll/ballot_count.h"
 #include "governance/state/events.h"
+#include "governance/state/query.h"
 
 #define TIMESTAMP_BYTES 64u
 
@@ -99,54 +102,22 @@ static enum conclave_code check_revote(struct machine_context *context, const st
     return CONCLAVE_OK;
 }
 
-static struct tally_voter voter_at(const struct poll_question *question,
-                                   const struct roll_voter *voter)
+/* Writes the result and sends the event. `number` counts the member's ballots in the poll. */
+static enum conclave_code announce(struct machine_context *context, const struct command *command,
+                                   const struct poll *poll, uint32_t number, uint32_t answered)
 {
-    return (struct tally_voter){.weight = voter->weight,
-                                .in_electorate = voter->elector,
-                                .in_veto_class = question->veto_label != POLL_NO_LABEL &&
-                                                 (voter->veto_mask >> question->veto_label & 1u) !=
-                                                     0};
-}
-
-/* Adds the answers of a ballot, or removes those of an earlier one. */
-static void count_answers(struct poll *poll, const struct roll_voter *voter,
-                          const struct ballot *ballot, bool adds)
-{
-    for (uint32_t i = 0; i < poll->question_count; i++) {
-        const struct poll_question *question = &poll->questions[i];
-        if (!ballot_answers(&ballot->answers[i])) {
-            continue;
-        }
-        struct tally_voter as = voter_at(question, voter);
-        (adds ? tally_add : tally_remove)(&poll->counts[i].tally, &question->policy.rule, &as,
-                                          &ballot->answers[i]);
-        if (question->option_count > 0) {
-            struct contest contest = poll_contest(poll, i);
-            (adds ? contest_add : contest_remove)(&poll->sums[question->contest].cast, &contest,
-                                                  &ballot->options[i], voter->weight);
-            poll->sums_dirty |= UINT64_C(1) << question->contest;
-        }
-    }
-}
-
-/* Adds a voter to the sums of members who have voted. Only for the voter's first ballot. */
-static void count_voter(struct poll *poll, const struct roll_voter *voter)
-{
-    poll->voters++;
-    if (voter->elector) {
-        poll->cast_heads++;
-        poll->cast_weight += voter->weight;
-    }
-    for (uint32_t i = 0; i < poll->question_count; i++) {
-        const struct poll_question *question = &poll->questions[i];
-        if (question->veto_label != POLL_NO_LABEL) {
-            poll->counts[i].veto_heads += voter->veto_mask >> question->veto_label & 1u;
-        }
-        if (question->expert_label != POLL_NO_LABEL) {
-            poll->counts[i].expert_heads += voter->expert_mask >> question->expert_label & 1u;
-        }
-    }
+    context->head.ballots++;
+    codec_write_map(&context->result, 2);
+    codec_write_text(&context->result, "ballot");
+    codec_write_u64(&context->result, number);
+    codec_write_text(&context->result, "answered");
+    codec_write_u64(&context->result, answered);
+    const struct event_ballot event = {.poll = poll->id,
+                                       .member = command->envelope->author,
+                                       .member_number = command->author,
+                                       .ballot = number,
+                                       .ballots = poll->voters};
+    return event_ballot_in(context, &event);
 }
 
 static enum conclave_code accept_ballot(struct machine_context *context,
@@ -155,32 +126,18 @@ static enum conclave_code accept_ballot(struct machine_context *context,
                                         const struct ballot *earlier, const struct ballot *ballot)
 {
     if (earlier != NULL) {
-        count_answers(poll, voter, earlier, MUTANT(revote_counted_twice));
+        ballot_count_answers(poll, voter, earlier, MUTANT(revote_counted_twice));
     } else {
-        count_voter(poll, voter);
+        ballot_count_voter(poll, voter, true);
     }
-    count_answers(poll, voter, ballot, true);
+    ballot_count_answers(poll, voter, ballot, true);
     poll->dirty = true;
-    context->head.ballots++;
     enum conclave_code code = ballot_save(context, poll->number, voter->member, ballot);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
     uint32_t answered = 0;
     for (uint32_t i = 0; i < poll->question_count; i++) {
         answered += ballot_answers(&ballot->answers[i]) ? 1 : 0;
     }
-    codec_write_map(&context->result, 2);
-    codec_write_text(&context->result, "ballot");
-    codec_write_u64(&context->result, ballot->number);
-    codec_write_text(&context->result, "answered");
-    codec_write_u64(&context->result, answered);
-    const struct event_ballot event = {.poll = poll->id,
-                                       .member = command->envelope->author,
-                                       .member_number = voter->member,
-                                       .ballot = ballot->number,
-                                       .ballots = poll->voters};
-    return event_ballot_in(context, &event);
+    return code == CONCLAVE_OK ? announce(context, command, poll, ballot->number, answered) : code;
 }
 
 static enum conclave_code parse_cast(struct machine_context *context, const struct command *command,
@@ -195,10 +152,6 @@ static enum conclave_code parse_cast(struct machine_context *context, const stru
     };
     size_t field_count = sizeof fields / sizeof fields[0] -
                          (context->head.state_version < STATE_VERSION_4 ? 1 : 0);
-    if (command->envelope->bytes.size > LIMIT_BALLOT_BYTES) {
-        return refuse(context, REFUSAL_BALLOT_TOO_LARGE, .got = command->envelope->bytes.size,
-                      .limit = LIMIT_BALLOT_BYTES);
-    }
     *body = (struct cast_body){.claimed_at_ms = UINT64_MAX};
     return codec_decode_map(command->envelope->body, fields, field_count, true, body,
                             &context->error);
@@ -210,29 +163,67 @@ static role_set roles_on_roll(const struct roll_voter *voter)
                       (voter->expert_mask != 0 ? ROLE_SET(ROLE_EXPERT) : 0u));
 }
 
-enum conclave_code ballot_apply_cast(struct machine_context *context, const struct command *command)
+/* The frozen roll decides who may vote, even if the member has changed since. */
+static enum conclave_code find_voter(struct machine_context *context, const struct command *command,
+                                     const struct poll *poll, struct roll_voter *voter)
 {
-    struct cast_body body;
-    struct poll *poll;
-    struct roll_voter voter;
-    enum conclave_code code = parse_cast(context, command, &body);
-    if (code == CONCLAVE_OK) {
-        code = poll_hold(context, body.poll, &poll);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    code = check_poll(context, poll, &body);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    /* The frozen roll decides who may vote, even if the member has changed since. */
-    code = roll_find(context->transaction, poll->roll, command->author, &voter);
+    enum conclave_code code = roll_find(context->transaction, poll->roll, command->author, voter);
     bool allowed = code == CONCLAVE_OK &&
-                   role_allows(command->rule, roles_on_roll(&voter) | command->author_roles, false);
+                   role_allows(command->rule, roles_on_roll(voter) | command->author_roles, false);
     if (code == CONCLAVE_NOT_FOUND || (code == CONCLAVE_OK && !allowed)) {
         return refuse(context, REFUSAL_MEMBER_NOT_ON_ROLL, .member = command->envelope->author,
                       .poll = poll->id);
+    }
+    return code;
+}
+
+/* Decides a ballot with the field `hidden`. */
+static enum conclave_code cast_hidden(struct machine_context *context,
+                                      const struct command *command)
+{
+    struct ballot_cast_body body = {0};
+    struct poll *poll = NULL;
+    struct roll_voter voter;
+    uint32_t number = 0;
+    context->error.refusal.reason = REFUSAL_NONE;
+    enum conclave_code code = schema_decode(command->schema->fields(), command->envelope->body,
+                                            true, &body, &context->error);
+    if (code == CONCLAVE_OK) {
+        code = poll_hold(context, body.poll, &poll);
+    }
+    if (code == CONCLAVE_OK) {
+        code = hidden_check_cast(context, poll, &body);
+    }
+    if (code == CONCLAVE_OK) {
+        const struct cast_body plain = {.poll = body.poll, .claimed_at_ms = body.claimed_at};
+        code = check_poll(context, poll, &plain);
+    }
+    if (code == CONCLAVE_OK) {
+        code = find_voter(context, command, poll, &voter);
+    }
+    if (code == CONCLAVE_OK) {
+        code = hidden_cast(context, command, poll, &voter, &body, &number);
+    }
+    return code == CONCLAVE_OK ? announce(context, command, poll, number, 0) : code;
+}
+
+static enum conclave_code cast_open(struct machine_context *context, const struct command *command,
+                                    const struct cast_body *body)
+{
+    struct poll *poll;
+    struct roll_voter voter;
+    enum conclave_code code = poll_hold(context, body->poll, &poll);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    if (poll_is_hidden(poll)) {
+        return refuse(context, REFUSAL_BALLOT_NOT_HIDDEN, .poll = poll->id,
+                      .field = slice_of_text("answers"),
+                      .state = slice_of_text(hiding_name(poll->hidden.hiding.mode)));
+    }
+    code = check_poll(context, poll, body);
+    if (code == CONCLAVE_OK) {
+        code = find_voter(context, command, poll, &voter);
     }
     if (code != CONCLAVE_OK) {
         return code;
@@ -242,11 +233,11 @@ enum conclave_code ballot_apply_cast(struct machine_context *context, const stru
     ballot.position = context->position;
     ballot.time_ms = context->head.time_ms;
     ballot.number = 1;
-    ballot.has_claimed = body.claimed_at_ms != UINT64_MAX;
-    ballot.claimed_at_ms = ballot.has_claimed ? body.claimed_at_ms : 0;
-    code = ballot_check_answers(context, poll, &voter, body.answers, &ballot);
+    ballot.has_claimed = body->claimed_at_ms != UINT64_MAX;
+    ballot.claimed_at_ms = ballot.has_claimed ? body->claimed_at_ms : 0;
+    code = ballot_check_answers(context, poll, &voter, body->answers, &ballot);
     if (code == CONCLAVE_OK) {
-        code = ballot_check_by(context, poll, command->author, body.by, &ballot);
+        code = ballot_check_by(context, poll, command->author, body->by, &ballot);
     }
     if (code != CONCLAVE_OK) {
         return code;
@@ -264,4 +255,21 @@ enum conclave_code ballot_apply_cast(struct machine_context *context, const stru
     }
     ballot.number = earlier.number + 1;
     return accept_ballot(context, command, poll, &voter, &earlier, &ballot);
+}
+
+enum conclave_code ballot_apply_cast(struct machine_context *context, const struct command *command)
+{
+    struct cast_body body;
+    if (command->envelope->bytes.size > LIMIT_BALLOT_BYTES) {
+        return refuse(context, REFUSAL_BALLOT_TOO_LARGE, .got = command->envelope->bytes.size,
+                      .limit = LIMIT_BALLOT_BYTES);
+    }
+    enum conclave_code code = parse_cast(context, command, &body);
+    if (code == CONCLAVE_OK) {
+        return cast_open(context, command, &body);
+    }
+    /* parse_cast does not know `hidden`, so other ballots pay nothing for it. */
+    bool is_hidden = context->head.state_version >= STATE_VERSION_5 &&
+                     query_map_value(command->envelope->body, "hidden") != NULL;
+    return is_hidden ? cast_hidden(context, command) : code;
 }

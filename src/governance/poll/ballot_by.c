@@ -17,21 +17,32 @@ static const struct poll_question *first_required(const struct poll *poll,
 }
 
 static enum conclave_code check_missing(struct machine_context *context, const struct poll *poll,
-                                        uint32_t author, const struct ballot *ballot)
+                                        const struct member *author, const struct ballot *ballot)
 {
     const struct poll_question *question = first_required(poll, ballot);
-    struct member member;
-    if (question == NULL || poll->imported) {
+    if (question == NULL || poll->imported || author->kind != MEMBER_MODEL) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = member_load(context->transaction, author, &member);
-    if (code != CONCLAVE_OK || member.kind != MEMBER_MODEL) {
-        return code;
-    }
     /* A member without a model's name cannot send `by`, and it may take an amendment to get one. */
-    return member.model.size == 0 && poll->pool == POLL_POOL_AMENDMENT
+    return author->model.size == 0 && poll->pool == POLL_POOL_AMENDMENT
                ? CONCLAVE_OK
-               : refuse(context, REFUSAL_BY_MISSING, .question = question->id, .member = member.id);
+               : refuse(context, REFUSAL_BY_MISSING, .question = question->id,
+                        .member = author->id);
+}
+
+enum conclave_code ballot_check_by_member(struct machine_context *context, const struct poll *poll,
+                                          const struct member *author, const msgpack_object *by,
+                                          const struct ballot *ballot)
+{
+    if (by == NULL) {
+        return check_missing(context, poll, author, ballot);
+    }
+    const struct form_by facts = {
+        .poll = poll->id,
+        .asked = slice_of(poll->asked, poll->has_asked ? sizeof poll->asked : 0),
+        .member = author->id,
+        .model = author->model};
+    return form_check_by(&facts, by, &context->error);
 }
 
 enum conclave_code ballot_check_by(struct machine_context *context, const struct poll *poll,
@@ -39,17 +50,9 @@ enum conclave_code ballot_check_by(struct machine_context *context, const struct
                                    const struct ballot *ballot)
 {
     struct member member;
-    if (by == NULL) {
-        return check_missing(context, poll, author, ballot);
+    if (by == NULL && first_required(poll, ballot) == NULL) {
+        return CONCLAVE_OK; /* most ballots need no look at their author */
     }
     enum conclave_code code = member_load(context->transaction, author, &member);
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    const struct form_by facts = {
-        .poll = poll->id,
-        .asked = slice_of(poll->asked, poll->has_asked ? sizeof poll->asked : 0),
-        .member = member.id,
-        .model = member.model};
-    return form_check_by(&facts, by, &context->error);
+    return code == CONCLAVE_OK ? ballot_check_by_member(context, poll, &member, by, ballot) : code;
 }

@@ -12,4 +12,9 @@ enum conclave_code ballot_check_by(struct machine_context *context, const struct
                                    uint32_t author, const msgpack_object *by,
                                    const struct ballot *ballot) MUST_USE;
 
+/* Likewise, with the author's record as the caller gives it. */
+enum conclave_code ballot_check_by_member(struct machine_context *context, const struct poll *poll,
+                                          const struct member *author, const msgpack_object *by,
+                                          const struct ballot *ballot) MUST_USE;
+
 #endif

@@ -98,27 +98,49 @@ static enum conclave_code prepare_contests(const struct poll *poll, struct closi
     return CONCLAVE_OK;
 }
 
-enum conclave_code closing_open(struct machine_context *context, struct poll *poll, bool cancelled,
+enum conclave_code closing_open(struct machine_context *context, struct poll *poll, bool reads,
                                 struct closing *closing)
 {
     *closing = (struct closing){0};
+    if (poll->delegation_steps > 0) {
+        poll->carried = (struct poll_carried){0};
+    }
     enum conclave_code code = prepare_contests(poll, closing);
-    if (code != CONCLAVE_OK || cancelled || (poll->delegation_steps == 0 && !has_stv(poll))) {
+    if (code != CONCLAVE_OK || !reads || (poll->delegation_steps == 0 && !has_stv(poll))) {
         return code;
     }
+    closing->has_papers = true;
     code = closing_load_voters(context, poll, closing);
     if (code == CONCLAVE_OK && poll->delegation_steps > 0) {
-        poll->carried = (struct poll_carried){0};
         code = closing_follow_lines(context, poll, closing);
     }
-    if (code == CONCLAVE_OK) {
-        code = count_ballots(context, poll, closing);
-    }
-    if (code == CONCLAVE_OK && poll->delegation_steps > 0) {
-        code = poll_save_carried(context, poll);
-        code = code == CONCLAVE_OK ? carried_by_save(context, poll, closing) : code;
+    return code == CONCLAVE_OK ? count_ballots(context, poll, closing) : code;
+}
+
+enum conclave_code closing_add_rankings(struct closing *closing, const struct poll *poll,
+                                        const struct contest_answer *rankings, uint32_t count)
+{
+    enum conclave_code code = CONCLAVE_OK;
+    closing->has_papers = true;
+    for (uint32_t i = 0; i < poll->question_count; i++) {
+        const struct poll_question *question = &poll->questions[i];
+        bool is_stv = question->policy.rule.method == TALLY_STV;
+        for (uint32_t j = 0; code == CONCLAVE_OK && is_stv && j < count; j++) {
+            code = stv_papers_add(&closing->papers[question->contest], &rankings[j],
+                                  poll_equal_weight(poll));
+        }
     }
     return code;
+}
+
+enum conclave_code closing_save(struct machine_context *context, const struct poll *poll,
+                                const struct closing *closing)
+{
+    if (poll->delegation_steps == 0) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = poll_save_carried(context, poll);
+    return code == CONCLAVE_OK ? carried_by_save(context, poll, closing) : code;
 }
 
 void closing_close(struct closing *closing, const struct poll *poll)
@@ -141,7 +163,7 @@ enum conclave_code closing_decide(struct closing *closing, const struct poll *po
     if (asked->option_count > 0) {
         *closing->result = (struct contest_result){0};
     }
-    if (asked->policy.rule.method == TALLY_STV && closing->voters != NULL) {
+    if (asked->policy.rule.method == TALLY_STV && closing->has_papers) {
         struct contest contest = poll_contest(poll, question);
         code = stv_count(&contest, &closing->papers[asked->contest], closing->result);
     }

@@ -21,6 +21,7 @@ struct closing_line {
     uint64_t carries;  /* total weight of those absent voters */
     uint32_t delegate; /* index of the voter whose ballot counts for this one, or CARRY_TO_NOBODY */
     uint8_t result;    /* enum carry_result */
+    bool revoked;      /* in a hidden poll: this member was a revoked delegate at the close */
 };
 
 struct closing {
@@ -28,14 +29,24 @@ struct closing {
     struct closing_line *lines;   /* one for each voter; NULL if the poll has no delegations */
     uint32_t voter_count;
     struct stv_papers *papers;     /* one for each question with options; used by stv only */
+    bool has_papers;               /* false: the ballots are not counted */
     struct contest_result *result; /* result of the question with options that was decided last */
 };
 
-/* Reads the ballots and delegations that the decisions on an open poll need. Sets poll->carried and
- * the carried sums of its options. If the poll is cancelled, nothing is counted. */
-enum conclave_code closing_open(struct machine_context *context, struct poll *poll, bool cancelled,
+/* Prepares the decisions on an open poll. If `reads`, reads the ballots and delegations that they
+ * need, and sets poll->carried and the carried sums of its options. Writes nothing. */
+enum conclave_code closing_open(struct machine_context *context, struct poll *poll, bool reads,
                                 struct closing *closing) MUST_USE;
 void closing_close(struct closing *closing, const struct poll *poll);
+
+/* Takes the rankings of a secret poll in the place of ballots. */
+enum conclave_code closing_add_rankings(struct closing *closing, const struct poll *poll,
+                                        const struct contest_answer *rankings, uint32_t count)
+    MUST_USE;
+
+/* Stores what delegates have carried, if the poll has delegations. */
+enum conclave_code closing_save(struct machine_context *context, const struct poll *poll,
+                                const struct closing *closing) MUST_USE;
 
 /* Computes the verdict of a question. For a question with options, also sets closing->result. */
 enum conclave_code closing_decide(struct closing *closing, const struct poll *poll,

@@ -3,6 +3,7 @@
 
 #include "common/base/mutant.h"
 #include "common/base/state_version.h"
+#include "governance/hidden/hidden.h"
 #include "governance/poll/closing.h"
 #include "governance/poll/contest_record.h"
 #include "governance/poll/in_force.h"
@@ -185,8 +186,8 @@ static enum conclave_code settle_proposal(struct machine_context *context, const
 }
 
 static enum conclave_code decide(struct machine_context *context, const struct poll *poll,
-                                 uint32_t i, enum poll_closed_by by, struct closing *closing,
-                                 struct buffer *decisions)
+                                 uint32_t i, const struct decision_end *end,
+                                 struct closing *closing, struct buffer *decisions)
 {
     const struct poll_question *question = &poll->questions[i];
     struct poll_question subject;
@@ -195,11 +196,16 @@ static enum conclave_code decide(struct machine_context *context, const struct p
     if (code != CONCLAVE_OK) {
         return code;
     }
-    if (by == POLL_BY_CANCEL) {
+    if (end->by == POLL_BY_CANCEL) {
         verdict.outcome = TALLY_CANCELLED;
+    } else if (end->uncounted != 0) {
+        verdict.outcome = end->uncounted;
+    }
+    if (end->uncounted == TALLY_NO_QUORUM) {
+        poll_judge_quorum(poll, i, &verdict);
     }
     if (question->option_count > 0) {
-        closing->result->verdict.outcome = verdict.outcome;
+        closing->result->verdict = verdict;
     }
     code = write_decision(context, poll, i, closing, &verdict);
     if (code == CONCLAVE_OK && question->supersedes.size > 0) {
@@ -221,13 +227,21 @@ static enum conclave_code decide(struct machine_context *context, const struct p
 
 /* Decides all questions. Writes a packed array of [question id, outcome] to `decisions`. */
 static enum conclave_code decide_all(struct machine_context *context, struct poll *poll,
-                                     enum poll_closed_by by, struct buffer *decisions)
+                                     const struct decision_end *end, struct buffer *decisions)
 {
     struct closing closing;
-    enum conclave_code code = closing_open(context, poll, by == POLL_BY_CANCEL, &closing);
+    bool cancelled = end->by == POLL_BY_CANCEL;
+    bool reads = !cancelled && end->uncounted == 0 && poll->hidden.hiding.mode != HIDING_SECRET;
+    enum conclave_code code = closing_open(context, poll, reads, &closing);
+    if (code == CONCLAVE_OK && end->rankings != NULL) {
+        code = closing_add_rankings(&closing, poll, end->rankings, end->ranking_count);
+    }
+    if (code == CONCLAVE_OK && !cancelled) {
+        code = closing_save(context, poll, &closing);
+    }
     codec_write_array(decisions, poll->question_count);
     for (uint32_t i = 0; code == CONCLAVE_OK && i < poll->question_count; i++) {
-        code = decide(context, poll, i, by, &closing, decisions);
+        code = decide(context, poll, i, end, &closing, decisions);
     }
     closing_close(&closing, poll);
     return code == CONCLAVE_OK ? decisions->status : code;
@@ -240,6 +254,9 @@ enum conclave_code decision_close(struct machine_context *context, struct poll *
     ASSERT(poll->held && poll->state == POLL_STATE_OPEN && by != POLL_BY_NOBODY);
     ASSERT(context->head.open_polls > 0);
     enum conclave_code code = poll_remove_due(context->transaction, poll);
+    if (code == CONCLAVE_OK && poll_is_hidden(poll)) {
+        code = hidden_end(context, poll);
+    }
     if (code != CONCLAVE_OK) {
         return code;
     }
@@ -251,7 +268,7 @@ enum conclave_code decision_close(struct machine_context *context, struct poll *
     /* Record who ended the poll only if it ended early. An imported poll never does, because all
      * its ballots are in. Nor does a poll that a chair cancels after its deadline, which is
      * possible if its closing was set aside. */
-    bool early = !poll->imported && poll->closed_at_ms <= poll->closes_at_ms;
+    bool early = !poll->imported && poll_close_time(poll) <= poll->closes_at_ms;
     if (context->head.state_version >= STATE_VERSION_4 && early) {
         poll->ended_by = end->author;
     }
@@ -271,7 +288,7 @@ enum conclave_code decision_close(struct machine_context *context, struct poll *
         code = straw_ended(context, poll);
     }
     if (code == CONCLAVE_OK) {
-        code = decide_all(context, poll, by, decisions);
+        code = decide_all(context, poll, end, decisions);
     }
     if (code == CONCLAVE_OK) {
         /* Save the poll now, because `reason` and `ended_by` point into the command. */

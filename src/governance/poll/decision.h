@@ -26,6 +26,12 @@ struct decision_end {
     enum poll_closed_by by;
     struct slice reason; /* for a cancelled poll; otherwise empty */
     struct slice author; /* the chair who closes or cancels the poll early; otherwise empty */
+    /* For a hidden poll whose ballots are not counted: the outcome of all questions. Otherwise 0.
+     */
+    enum tally_outcome uncounted;
+    /* For a secret poll with a ranking: those that do not abstain. Otherwise NULL. */
+    const struct contest_answer *rankings;
+    uint32_t ranking_count;
 };
 
 /* Splits "poll/question" at the slash. Returns false if it is not two valid ids. */

@@ -30,7 +30,7 @@ enum conclave_code open_polls_next(struct open_polls *polls)
             return CONCLAVE_CORRUPT;
         }
         code = poll_load_head(polls->transaction, load_be32(value.data), polls->poll);
-    } while (code == CONCLAVE_OK && polls->poll->imported);
+    } while (code == CONCLAVE_OK && (polls->poll->imported || poll_awaits_trustees(polls->poll)));
     return code;
 }
 
@@ -51,6 +51,7 @@ enum conclave_code open_polls_waits(struct open_polls *polls, bool *waits)
 {
     struct key key;
     bool has_voted = false;
+    bool has_revised = false;
     *waits = false;
     enum conclave_code code = polls->may_vote ? find_on_roll(polls) : CONCLAVE_OK;
     if (code != CONCLAVE_OK || !polls->may_vote || !polls->on_roll) {
@@ -58,6 +59,12 @@ enum conclave_code open_polls_waits(struct open_polls *polls, bool *waits)
     }
     key_of_u32_u32(&key, KEY_BALLOT, polls->poll->number, polls->member);
     code = store_has(polls->transaction, &key, &has_voted);
-    *waits = !has_voted;
+    if (code != CONCLAVE_OK || polls->poll->hidden.round < 2) {
+        *waits = !has_voted;
+        return code;
+    }
+    key_of_u32_u32(&key, KEY_HIDDEN_BOX, polls->poll->number, polls->member);
+    code = store_has(polls->transaction, &key, &has_revised);
+    *waits = has_voted && !has_revised;
     return code;
 }

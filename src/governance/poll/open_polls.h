@@ -24,12 +24,13 @@ struct open_polls {
 enum conclave_code open_polls_begin(struct open_polls *polls, struct kv_transaction *transaction,
                                     const struct member *member) MUST_USE;
 
-/* Loads the next open poll. Skips imported minutes, in which nobody can vote. Returns NOT_FOUND at
- * the end. */
+/* Loads the next open poll. Skips those in which nobody can vote: imported minutes, and hidden
+ * polls after a close. Returns NOT_FOUND at the end. */
 enum conclave_code open_polls_next(struct open_polls *polls) MUST_USE;
 
 /* Sets `waits` to whether the current poll waits for the member's ballot: the member is on its
- * roll, has no ballot in it, and can sign one. */
+ * roll, has no ballot in it, and can sign one. In the second round of a sealed poll, the member has
+ * a first ballot and no second one. */
 enum conclave_code open_polls_waits(struct open_polls *polls, bool *waits) MUST_USE;
 
 #endif

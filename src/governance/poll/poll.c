@@ -8,11 +8,12 @@
 
 /* Versions of the stored records. POLL: 2 adds the roll, which polls may share, 3 the options,
  * delegations and the hash of the questions, 4 the fields for a constitution, 5 extensions and
- * withdrawals. PROGRESS: 2 adds the
+ * withdrawals. 6 is like 5, and tells that the poll has a record HIDDEN. PROGRESS: 2 adds the
  * number of roll changes, 3 the chair who ended the poll early. Each record is written in the
  * earliest version that can hold it. */
-#define POLL_VERSION     5u
-#define PROGRESS_VERSION 3u
+#define POLL_HIDDEN_VERSION 6u
+#define POLL_VERSION        6u
+#define PROGRESS_VERSION    3u
 
 const char *poll_state_name(enum poll_state state)
 {
@@ -168,7 +169,8 @@ static void decode_changes(struct decoder *decoder, bool stored, struct poll *po
 
 void poll_encode(struct buffer *buffer, const struct poll *poll)
 {
-    uint8_t version = has_changes(poll)            ? 5
+    uint8_t version = poll_is_hidden(poll)         ? POLL_HIDDEN_VERSION
+                      : has_changes(poll)          ? 5
                       : poll->constitution > 0     ? 4
                       : poll->has_asked            ? 3
                       : poll->roll != poll->number ? 2
@@ -338,6 +340,20 @@ static enum conclave_code decode_progress(struct poll *poll, struct slice record
     return whole ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
+/* Sets poll->hidden, given the poll's record POLL. */
+static enum conclave_code load_hidden(struct kv_transaction *transaction, struct slice record,
+                                      struct poll *poll)
+{
+    if (record.data[0] == POLL_HIDDEN_VERSION) {
+        enum conclave_code code = poll_hidden_load(transaction, poll->id, &poll->hidden);
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+    }
+    if (poll_is_hidden(poll)) {
+        poll->hidden = (struct poll_hidden){0};
+    }
+    return CONCLAVE_OK;
+}
+
 enum conclave_code poll_load(struct kv_transaction *transaction, uint32_t number, struct poll *poll)
 {
     ASSERT(!poll->dirty);
@@ -348,6 +364,9 @@ enum conclave_code poll_load(struct kv_transaction *transaction, uint32_t number
     enum conclave_code code = store_get_known(transaction, &key, &value);
     if (code == CONCLAVE_OK) {
         code = poll_decode(poll, value);
+    }
+    if (code == CONCLAVE_OK) {
+        code = load_hidden(transaction, value, poll);
     }
     if (code != CONCLAVE_OK) {
         return code;
@@ -378,7 +397,7 @@ enum conclave_code poll_load_head(struct kv_transaction *transaction, uint32_t n
         uint8_t version;
         code = decode_head(&decoder, poll, &version);
     }
-    return code;
+    return code == CONCLAVE_OK ? load_hidden(transaction, value, poll) : code;
 }
 
 /* --- Sums --- */
@@ -407,16 +426,28 @@ struct tally_parts poll_question_parts(const struct poll *poll, uint32_t questio
         .carried_in_quorum = poll->delegation_quorum};
 }
 
+void poll_judge_quorum(const struct poll *poll, uint32_t question, struct tally_verdict *verdict)
+{
+    const struct tally_roll roll = poll_question_roll(poll, question);
+    const struct tally turnout = {.abstain_heads = poll->cast_heads,
+                                  .abstain_weight = poll->cast_weight};
+    const struct tally_parts parts = {
+        .cast = poll_hides_answers(poll) ? &turnout : &poll->counts[question].tally};
+    struct tally_verdict gates;
+    tally_decide_gates(&parts, &poll->questions[question].policy.rule, &roll, &gates);
+    verdict->quorum_have = gates.quorum_have;
+    verdict->quorum_of = gates.quorum_of;
+    verdict->quorum_met = gates.quorum_met;
+}
+
 uint64_t poll_quorum_missing(const struct poll *poll, uint32_t question)
 {
-    struct tally_roll roll = poll_question_roll(poll, question);
     const struct tally_rule *rule = &poll->questions[question].policy.rule;
-    struct tally_verdict verdict;
+    struct tally_verdict verdict = {0};
     if (rule->quorum == TALLY_QUORUM_NONE) {
         return 0;
     }
-    const struct tally_parts parts = {.cast = &poll->counts[question].tally};
-    tally_decide_gates(&parts, rule, &roll, &verdict);
+    poll_judge_quorum(poll, question, &verdict);
     return tally_quorum_missing(&verdict, rule);
 }
 

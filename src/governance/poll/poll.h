@@ -1,5 +1,5 @@
 /* Polls. A poll has a part that is frozen when it opens (questions, policies, sums of the roll),
- * and its progress (state, counts, tallies). Only poll_change.c changes the first part.
+ * and its progress (state, counts, tallies). Only poll_save_changed changes the first part.
  *
  * The frozen part is the record POLL, and the progress is the record PROGRESS. While a batch is
  * applied, the context keeps the current poll decoded. So a batch of ballots for one poll reads and
@@ -191,6 +191,31 @@ static inline bool poll_is_hidden(const struct poll *poll)
     return poll->hidden.hiding.mode != HIDING_NONE;
 }
 
+/* Returns whether a hidden poll is past a close, and waits for its opening or for the key of its
+ * second round. `closes_at_ms` means nothing then. */
+static inline bool poll_awaits_trustees(const struct poll *poll)
+{
+    return poll->hidden.open_by_ms != 0 && poll->hidden.phase != PHASE_ENDED;
+}
+
+/* Returns whether the tallies lack the answers, because those are hidden. */
+static inline bool poll_hides_answers(const struct poll *poll)
+{
+    return poll_is_hidden(poll) && !poll->hidden.counted;
+}
+
+/* Returns when a poll that has ended stopped taking ballots. */
+static inline uint64_t poll_close_time(const struct poll *poll)
+{
+    return poll_is_hidden(poll) ? poll->hidden.closed_at_ms : poll->closed_at_ms;
+}
+
+/* Returns the weight that each voter of a secret poll has. */
+static inline uint64_t poll_equal_weight(const struct poll *poll)
+{
+    return poll->roll_weight / poll->roll_heads;
+}
+
 /* Returns the latest deadline that poll.extend can give the poll. */
 static inline uint64_t poll_latest_deadline(const struct poll *poll)
 {
@@ -216,8 +241,8 @@ enum conclave_code poll_find(struct kv_transaction *transaction, struct slice id
 enum conclave_code poll_load(struct kv_transaction *transaction, uint32_t number, struct poll *poll)
     MUST_USE;
 
-/* Reads only the frozen fields up to `imported`, which is much faster. The slices point into the
- * store. */
+/* Reads only the frozen fields up to `imported`, and `hidden`, which is much faster. The slices
+ * point into the store. */
 enum conclave_code poll_load_head(struct kv_transaction *transaction, uint32_t number,
                                   struct poll *poll) MUST_USE;
 
@@ -229,6 +254,13 @@ enum conclave_code poll_decode(struct poll *poll, struct slice record) MUST_USE;
  * Refuses an unknown id with UNKNOWN_POLL. */
 enum conclave_code poll_hold(struct machine_context *context, struct slice id, struct poll **poll)
     MUST_USE;
+
+/* Likewise, for a poll that must exist. */
+enum conclave_code poll_hold_number(struct machine_context *context, uint32_t number,
+                                    struct poll **poll) MUST_USE;
+
+/* Stores a change of the current poll's frozen part. The poll is then due at its deadline. */
+enum conclave_code poll_save_changed(struct machine_context *context, struct poll *poll) MUST_USE;
 
 /* Writes the progress of the current poll if it has changed. Also checks whether the poll is
  * settled, and when it is due. */
@@ -246,6 +278,10 @@ struct tally_outstanding poll_question_outstanding(const struct poll *poll, uint
 
 /* Returns the votes on a question: those cast, and those that delegates carried. */
 struct tally_parts poll_question_parts(const struct poll *poll, uint32_t question);
+
+/* Sets the figures for the quorum in a verdict, from the direct votes. While the answers are
+ * hidden, it assumes that every ballot answers the question. */
+void poll_judge_quorum(const struct poll *poll, uint32_t question, struct tally_verdict *verdict);
 
 /* Returns how many answers are missing for the quorum of a question, or how much weight if its
  * policy counts weight. Returns 0 if the quorum is met or there is none. */
@@ -293,6 +329,10 @@ enum conclave_code poll_put_due(struct kv_transaction *transaction, const struct
     MUST_USE;
 enum conclave_code poll_remove_due(struct kv_transaction *transaction, const struct poll *poll)
     MUST_USE;
+
+/* Makes the current poll due at another time. */
+enum conclave_code poll_move_due(struct kv_transaction *transaction, struct poll *poll,
+                                 uint64_t due_ms) MUST_USE;
 
 /* The due time of an open poll whose closing a chair has set aside (cluster/set_aside.h). Such a
  * poll stays open until a chair ends it. Its stored record can still have the old due time, so

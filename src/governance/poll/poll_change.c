@@ -18,28 +18,15 @@ static enum conclave_code check_running(struct machine_context *context, const s
         return refuse(context, REFUSAL_POLL_IS_OVER, .poll = poll->id,
                       .state = slice_of_text(poll_state_name(poll->state)));
     }
+    if (poll_awaits_trustees(poll)) {
+        return refuse(context, REFUSAL_CHANGE_TOO_LATE, .poll = poll->id,
+                      .time = poll->hidden.closed_at_ms);
+    }
     /* The entry that closes a poll can come long after its deadline. */
     bool is_over = context->head.time_ms > poll->closes_at_ms || poll_waits(poll);
     return is_over ? refuse(context, REFUSAL_CHANGE_TOO_LATE, .poll = poll->id,
                             .time = poll->closes_at_ms)
                    : CONCLAVE_OK;
-}
-
-/* Stores the changed poll, which is then due at its deadline. */
-static enum conclave_code save_changed(struct machine_context *context, struct poll *poll)
-{
-    struct key key;
-    key_of_u32(&key, KEY_POLL, poll->number);
-    buffer_clear(&context->record);
-    poll_encode(&context->record, poll);
-    enum conclave_code code = store_put(context->transaction, &key, &context->record);
-    if (code == CONCLAVE_OK) {
-        code = poll_remove_due(context->transaction, poll);
-    }
-    poll->due_ms = poll->closes_at_ms + 1;
-    poll->settled = false; /* poll_flush finds out again */
-    poll->dirty = true;
-    return code == CONCLAVE_OK ? poll_put_due(context->transaction, poll) : code;
 }
 
 /* --- poll.extend --- */
@@ -103,7 +90,7 @@ static enum conclave_code extend(struct machine_context *context, const struct c
         poll_note_save(context, poll->number, NOTE_EXTENSION, poll->extensions++, &note);
     poll->closes_at_ms = body->closes_at;
     if (code == CONCLAVE_OK) {
-        code = save_changed(context, poll);
+        code = poll_save_changed(context, poll);
     }
     for (uint32_t i = 0; code == CONCLAVE_OK && i < poll->question_count; i++) {
         code = workflow_vote_extended(context, poll->questions[i].proposal, poll->id,
@@ -195,7 +182,7 @@ static enum conclave_code withdraw(struct machine_context *context, const struct
     poll->early_close = false;
     code = poll_note_save(context, poll->number, NOTE_WITHDRAWAL, item, &note);
     if (code == CONCLAVE_OK) {
-        code = save_changed(context, poll);
+        code = poll_save_changed(context, poll);
     }
     return code == CONCLAVE_OK ? event_emit(context, "option.withdrawn", &event) : code;
 }

@@ -1,4 +1,5 @@
 /* Closes and cancels polls. */
+#include "governance/hidden/hidden.h"
 #include "governance/poll/decision.h"
 #include "governance/poll/poll_apply.h"
 #include "governance/poll/poll_request.h"
@@ -10,6 +11,12 @@
 static enum poll_closed_by due_by(const struct machine_context *context, const struct poll *poll)
 {
     return context->head.time_ms > poll->closes_at_ms ? POLL_BY_DEADLINE : POLL_BY_SETTLED;
+}
+
+static enum conclave_code close_poll(struct machine_context *context, struct poll *poll,
+                                     const struct decision_end *end, struct buffer *decisions)
+{
+    return (poll_is_hidden(poll) ? hidden_close : decision_close)(context, poll, end, decisions);
 }
 
 enum conclave_code poll_close_due(struct machine_context *context, struct slice id)
@@ -25,7 +32,7 @@ enum conclave_code poll_close_due(struct machine_context *context, struct slice 
     struct buffer decisions;
     buffer_init(&decisions, KV_VALUE_BYTES);
     const struct decision_end end = {.by = due_by(context, poll)};
-    code = decision_close(context, poll, &end, &decisions);
+    code = close_poll(context, poll, &end, &decisions);
     buffer_close(&decisions);
     return code;
 }
@@ -51,7 +58,8 @@ static enum conclave_code hold_open(struct machine_context *context, const struc
         return code;
     }
     *reached = command->enactment != NULL &&
-               ((*poll)->state != POLL_STATE_OPEN || context->head.time_ms > (*poll)->closes_at_ms);
+               ((*poll)->state != POLL_STATE_OPEN ||
+                context->head.time_ms > (*poll)->closes_at_ms || poll_awaits_trustees(*poll));
     return *reached ? CONCLAVE_OK : check_open(context, *poll);
 }
 
@@ -75,6 +83,9 @@ enum conclave_code poll_apply_close(struct machine_context *context, const struc
     if (code == CONCLAVE_OK) {
         code = hold_open(context, command, body.id, &poll, &reached);
     }
+    if (code == CONCLAVE_OK && !reached && poll_is_hidden(poll)) {
+        code = hidden_check_close(context, poll);
+    }
     if (code != CONCLAVE_OK || reached) {
         return code;
     }
@@ -85,7 +96,7 @@ enum conclave_code poll_apply_close(struct machine_context *context, const struc
     buffer_init(&decisions, KV_VALUE_BYTES);
     const struct decision_end end = {.by = past ? POLL_BY_DEADLINE : POLL_BY_CHAIR,
                                      .author = past ? slice_of("", 0) : command->envelope->author};
-    code = decision_close(context, poll, &end, &decisions);
+    code = close_poll(context, poll, &end, &decisions);
     if (code == CONCLAVE_OK) {
         codec_write_map(&context->result, 1);
         codec_write_text(&context->result, "decisions");
@@ -106,6 +117,11 @@ enum conclave_code poll_apply_cancel(struct machine_context *context, const stru
     }
     if (code != CONCLAVE_OK || reached) {
         return code;
+    }
+    if ((poll_awaits_trustees(poll) || poll->hidden.round > 1) && !poll_waits(poll)) {
+        return refuse(context,
+                      poll->hidden.round > 1 ? REFUSAL_POLL_REVEALED : REFUSAL_POLL_OPENING,
+                      .poll = body.id);
     }
     if (context->head.time_ms > poll->closes_at_ms && !poll_waits(poll)) {
         return refuse(context, REFUSAL_POLL_PAST_CANCEL, .poll = body.id,

@@ -222,6 +222,18 @@ static void copy_figures(const struct contest *contest, struct contest_sums *sum
     }
 }
 
+void poll_encode_sums(struct buffer *buffer, const struct contest *contest,
+                      struct contest_sums *sums)
+{
+    copy_figures(contest, sums, &(struct figure_record){.written = buffer});
+}
+
+void poll_decode_sums(struct decoder *decoder, const struct contest *contest,
+                      struct contest_sums *sums)
+{
+    copy_figures(contest, sums, &(struct figure_record){.read = decoder});
+}
+
 static void sums_key(struct key *key, const struct poll *poll, uint32_t question,
                      enum sums_part part)
 {
@@ -236,8 +248,7 @@ static enum conclave_code save_sums(struct machine_context *context, const struc
     struct contest contest = poll_contest(poll, question);
     struct poll_sums *sums = &poll->sums[poll->questions[question].contest];
     struct buffer *record = record_begin(context, CONTEST_VERSION);
-    copy_figures(&contest, part == PART_CAST ? &sums->cast : &sums->carried,
-                 &(struct figure_record){.written = record});
+    poll_encode_sums(record, &contest, part == PART_CAST ? &sums->cast : &sums->carried);
     struct key key;
     sums_key(&key, poll, question, part);
     return store_put(context->transaction, &key, record);
@@ -258,8 +269,7 @@ static enum conclave_code load_sums(struct kv_transaction *transaction, struct p
     struct poll_sums *sums = &poll->sums[poll->questions[question].contest];
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
-    copy_figures(&contest, part == PART_CAST ? &sums->cast : &sums->carried,
-                 &(struct figure_record){.read = &decoder});
+    poll_decode_sums(&decoder, &contest, part == PART_CAST ? &sums->cast : &sums->carried);
     return decoder_done(&decoder) && version == CONTEST_VERSION ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 

@@ -21,6 +21,12 @@ enum conclave_code poll_clear_sums(struct poll *poll) MUST_USE;
 enum conclave_code poll_load_sums(struct kv_transaction *transaction, struct poll *poll) MUST_USE;
 enum conclave_code poll_save_sums(struct machine_context *context, struct poll *poll) MUST_USE;
 
+/* Encode and decode the figures that the contest's rule needs. */
+void poll_encode_sums(struct buffer *buffer, const struct contest *contest,
+                      struct contest_sums *sums);
+void poll_decode_sums(struct decoder *decoder, const struct contest *contest,
+                      struct contest_sums *sums);
+
 /* Writes the votes that were carried when the poll closed. */
 enum conclave_code poll_save_carried(struct machine_context *context, const struct poll *poll)
     MUST_USE;

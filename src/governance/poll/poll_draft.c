@@ -1,5 +1,6 @@
 /* See poll_draft.h. */
 #include "governance/effect/effect_store.h"
+#include "governance/hidden/hidden.h"
 #include "governance/poll/poll_draft.h"
 
 #include "common/base/state_version.h"
@@ -315,7 +316,8 @@ enum conclave_code poll_draft_write(struct machine_context *context, struct poll
     if (code == CONCLAVE_OK) {
         code = write_links(context, poll);
     }
-    return code == CONCLAVE_OK
-               ? event_poll_opened(context, poll->id, poll->title, poll->closes_at_ms)
-               : code;
+    if (code == CONCLAVE_OK) {
+        code = event_poll_opened(context, poll->id, poll->title, poll->closes_at_ms);
+    }
+    return code == CONCLAVE_OK && poll_is_hidden(poll) ? hidden_begin(context, poll) : code;
 }

@@ -47,6 +47,27 @@ enum conclave_code poll_remove_due(struct kv_transaction *transaction, const str
     return store_remove(transaction, &key);
 }
 
+enum conclave_code poll_move_due(struct kv_transaction *transaction, struct poll *poll,
+                                 uint64_t due_ms)
+{
+    enum conclave_code code = poll_remove_due(transaction, poll);
+    poll->due_ms = due_ms;
+    poll->dirty = true;
+    return code == CONCLAVE_OK ? poll_put_due(transaction, poll) : code;
+}
+
+enum conclave_code poll_save_changed(struct machine_context *context, struct poll *poll)
+{
+    struct key key;
+    key_of_u32(&key, KEY_POLL, poll->number);
+    buffer_clear(&context->record);
+    poll_encode(&context->record, poll);
+    enum conclave_code code = store_put(context->transaction, &key, &context->record);
+    poll->settled = false; /* poll_flush finds out again */
+    return code == CONCLAVE_OK ? poll_move_due(context->transaction, poll, poll->closes_at_ms + 1)
+                               : code;
+}
+
 /* Finds the poll's key in the index DUE by a scan, without loading the poll. Returns NOT_FOUND if
  * the poll is not open. */
 static enum conclave_code find_due(struct kv_transaction *transaction, struct slice id,
@@ -105,11 +126,27 @@ static enum conclave_code note_waiting(struct kv_transaction *transaction, struc
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
-enum conclave_code poll_hold(struct machine_context *context, struct slice id, struct poll **poll)
+enum conclave_code poll_hold_number(struct machine_context *context, uint32_t number,
+                                    struct poll **poll)
 {
     struct poll *held = context->poll;
     *poll = held;
-    if (held->held && slice_equal(held->id, id)) {
+    if (held->held && held->number == number) {
+        context->parts->uses_poll = true;
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = poll_flush(context);
+    if (code == CONCLAVE_OK) {
+        context->parts->uses_poll = true;
+        code = poll_load(context->transaction, number, held);
+    }
+    return code == CONCLAVE_OK ? note_waiting(context->transaction, held) : code;
+}
+
+enum conclave_code poll_hold(struct machine_context *context, struct slice id, struct poll **poll)
+{
+    *poll = context->poll;
+    if (context->poll->held && slice_equal(context->poll->id, id)) {
         context->parts->uses_poll = true;
         return CONCLAVE_OK;
     }
@@ -118,14 +155,7 @@ enum conclave_code poll_hold(struct machine_context *context, struct slice id, s
     if (code == CONCLAVE_NOT_FOUND) {
         return refuse(context, REFUSAL_POLL_UNKNOWN, .poll = id);
     }
-    if (code == CONCLAVE_OK) {
-        code = poll_flush(context);
-    }
-    if (code == CONCLAVE_OK) {
-        context->parts->uses_poll = true;
-        code = poll_load(context->transaction, number, held);
-    }
-    return code == CONCLAVE_OK ? note_waiting(context->transaction, held) : code;
+    return code == CONCLAVE_OK ? poll_hold_number(context, number, poll) : code;
 }
 
 static bool is_settled(const struct poll *poll, uint32_t question)
@@ -165,12 +195,7 @@ static enum conclave_code note_settled(struct machine_context *context, struct p
     poll->settled = true;
     uint64_t due_ms = poll->opened_at_ms + poll->min_open_ms;
     due_ms = due_ms > context->head.time_ms ? due_ms : context->head.time_ms;
-    if (due_ms >= poll->due_ms) {
-        return CONCLAVE_OK;
-    }
-    enum conclave_code code = poll_remove_due(context->transaction, poll);
-    poll->due_ms = due_ms;
-    return code == CONCLAVE_OK ? poll_put_due(context->transaction, poll) : code;
+    return due_ms < poll->due_ms ? poll_move_due(context->transaction, poll, due_ms) : CONCLAVE_OK;
 }
 
 static enum conclave_code write_progress(struct machine_context *context, struct poll *poll)
@@ -180,6 +205,9 @@ static enum conclave_code write_progress(struct machine_context *context, struct
     struct key key;
     key_of_u32(&key, KEY_PROGRESS, poll->number);
     enum conclave_code code = store_put(context->transaction, &key, &context->record);
+    if (code == CONCLAVE_OK && poll_is_hidden(poll)) {
+        code = poll_hidden_save(context, poll);
+    }
     return code == CONCLAVE_OK ? poll_save_sums(context, poll) : code;
 }
 

@@ -2,6 +2,7 @@
 #include "common/base/mutant.h"
 #include "common/base/state_version.h"
 #include "governance/group/group.h"
+#include "governance/hidden/hidden.h"
 #include "governance/poll/poll_draft.h"
 #include "governance/poll/poll_note.h"
 #include "governance/poll/poll_possible.h"
@@ -19,7 +20,12 @@ struct open_body {
     const msgpack_object *imported;
     struct slice category;            /* from STATE_VERSION_4 on */
     const msgpack_object *delegation; /* from STATE_VERSION_4 on */
-    struct slice description;         /* from STATE_VERSION_5 on */
+    /* From STATE_VERSION_5 on: */
+    struct slice description;
+    struct slice hidden;
+    uint64_t open_within_ms;
+    uint64_t least;
+    const msgpack_object *second;
 };
 
 struct imported_body {
@@ -174,6 +180,44 @@ static enum conclave_code parse_electorate(struct machine_context *context,
     return code;
 }
 
+/* Reads an optional number. `number` is 0 if it is missing. */
+static enum conclave_code parse_number(struct machine_context *context, const char *field,
+                                       uint64_t given, uint64_t least, uint64_t most,
+                                       uint64_t *number)
+{
+    *number = given == UINT64_MAX ? 0 : given;
+    return given == UINT64_MAX || (given >= least && given <= most)
+               ? CONCLAVE_OK
+               : refuse(context, REFUSAL_NUMBER_RANGE, .field = slice_of_text(field), .got = given,
+                        .least = least, .limit = most);
+}
+
+/* Reads how the ballots are to be hidden. */
+static enum conclave_code parse_hiding(struct machine_context *context,
+                                       const struct open_body *body, struct hiding *hiding)
+{
+    static const struct codec_field for_ms = {"for_ms", CODEC_U64, true, 0, 0, 0};
+    uint64_t second_ms = UINT64_MAX;
+    uint64_t least = 0;
+    enum conclave_code code = policy_read_hidden(context, body->hidden, &hiding->mode);
+    if (code == CONCLAVE_OK) {
+        code = parse_number(context, "open_within_ms", body->open_within_ms,
+                            LIMIT_OPEN_WITHIN_LEAST_MS, LIMIT_OPEN_WITHIN_MOST_MS,
+                            &hiding->open_within_ms);
+    }
+    if (code == CONCLAVE_OK) {
+        code = parse_number(context, "least", body->least, LIMIT_SECRET_LEAST, LIMIT_HIDDEN_ROLL,
+                            &least);
+    }
+    if (code == CONCLAVE_OK && body->second != NULL) {
+        code = codec_decode_map(body->second, &for_ms, 1, true, &second_ms, &context->error);
+    }
+    hiding->least = (uint32_t)least;
+    return code == CONCLAVE_OK ? parse_number(context, "second.for_ms", second_ms, 1,
+                                              LIMIT_POLL_DURATION_MS, &hiding->second_for_ms)
+                               : code;
+}
+
 /* Checks the right to open a straw poll. This comes first, so that a member without the power
  * causes little work. */
 static enum conclave_code check_straw(struct machine_context *context,
@@ -188,8 +232,8 @@ static enum conclave_code check_straw(struct machine_context *context,
     return code == CONCLAVE_OK ? straw_check_open(context, command, poll) : code;
 }
 
-static enum conclave_code parse_poll(struct machine_context *context, const struct command *command,
-                                     struct poll *poll, struct roll_draft *roll)
+static enum conclave_code parse_body(struct machine_context *context, const struct command *command,
+                                     struct open_body *body)
 {
     static const struct codec_field fields[] = {
         {"id", CODEC_STRING, true, offsetof(struct open_body, id), 0, 0},
@@ -199,17 +243,31 @@ static enum conclave_code parse_poll(struct machine_context *context, const stru
         {"open_for_ms", CODEC_U64, false, offsetof(struct open_body, open_for_ms), 0, 0},
         {"classes", CODEC_ARRAY, false, offsetof(struct open_body, classes), 0, 0},
         {"imported", CODEC_MAP, false, offsetof(struct open_body, imported), 0, 0},
-        /* The next two fields are new in version 4, and the last one in version 5. */
+        /* The next two fields are new in version 4, and the last five in version 5. */
         {"category", CODEC_STRING, false, offsetof(struct open_body, category), 0, 0},
         {"delegation", CODEC_MAP, false, offsetof(struct open_body, delegation), 0, 0},
         {"description", CODEC_STRING, false, offsetof(struct open_body, description), 0, 0},
+        {"hidden", CODEC_STRING, false, offsetof(struct open_body, hidden), 0, 0},
+        {"open_within_ms", CODEC_U64, false, offsetof(struct open_body, open_within_ms), 0, 0},
+        {"least", CODEC_U64, false, offsetof(struct open_body, least), 0, 0},
+        {"second", CODEC_MAP, false, offsetof(struct open_body, second), 0, 0},
     };
-    struct open_body body = {.closes_at_ms = UINT64_MAX, .open_for_ms = UINT64_MAX};
+    *body = (struct open_body){.closes_at_ms = UINT64_MAX,
+                               .open_for_ms = UINT64_MAX,
+                               .open_within_ms = UINT64_MAX,
+                               .least = UINT64_MAX};
     size_t known = sizeof fields / sizeof fields[0] -
-                   (context->head.state_version < STATE_VERSION_5);
-    size_t field_count = count_fields(context, known, 2);
-    enum conclave_code code = codec_decode_map(command->envelope->body, fields, field_count, true,
-                                               &body, &context->error);
+                   (context->head.state_version < STATE_VERSION_5 ? 5 : 0);
+    return codec_decode_map(command->envelope->body, fields, count_fields(context, known, 2), true,
+                            body, &context->error);
+}
+
+static enum conclave_code parse_poll(struct machine_context *context, const struct command *command,
+                                     struct poll *poll, struct roll_draft *roll)
+{
+    struct open_body body;
+    struct hiding hiding = {0};
+    enum conclave_code code = parse_body(context, command, &body);
     if (code == CONCLAVE_OK && has_constitution(context)) {
         code = check_straw(context, command, &body, poll);
     }
@@ -236,6 +294,9 @@ static enum conclave_code parse_poll(struct machine_context *context, const stru
         code = parse_delegation(context, &body, poll);
     }
     if (code == CONCLAVE_OK) {
+        code = parse_hiding(context, &body, &hiding);
+    }
+    if (code == CONCLAVE_OK) {
         code = parse_questions(context, body.questions, poll);
     }
     if (code == CONCLAVE_OK) {
@@ -249,6 +310,9 @@ static enum conclave_code parse_poll(struct machine_context *context, const stru
     }
     if (code == CONCLAVE_OK) {
         code = poll_draft_roll(context, poll, roll);
+    }
+    if (code == CONCLAVE_OK) {
+        code = hidden_draft(context, poll, roll, &hiding);
     }
     poll->id = body.id;
     poll->title = body.title;

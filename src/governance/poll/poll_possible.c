@@ -2,6 +2,7 @@
 #include "governance/poll/poll_possible.h"
 
 #include "common/base/state_version.h"
+#include "common/hidden/sealed_ballot.h"
 #include "governance/policy/possible.h"
 #include "governance/state/labels.h"
 
@@ -36,6 +37,11 @@ static enum conclave_code check_experts(struct machine_context *context, const s
 }
 
 /* --- Ballots --- */
+
+/* The most that sealing adds to a ballot: padding, the box, two ids, the key and some small fields.
+ */
+#define SEALING_BYTES \
+    (SEALED_BALLOT_BLOCK_BYTES + SEALED_BOX_EXTRA_BYTES + 2u * LIMIT_ID_BYTES + 80u)
 
 /* Returns how many bytes a voter must at least write to answer the question, with a veto if the
  * policy has one. */
@@ -144,9 +150,10 @@ static enum conclave_code check_ballot(struct machine_context *context, const st
     buffer_init(&ballot, LIMIT_QUESTIONS * 2 * LIMIT_RATIONALE_BYTES);
     write_ballot(&ballot, poll);
     enum conclave_code code = ballot.status;
-    if (code == CONCLAVE_OK && ballot.size > LIMIT_BALLOT_BYTES) {
+    size_t size = ballot.size + (poll->hidden.hiding.mode == HIDING_SEALED ? SEALING_BYTES : 0);
+    if (code == CONCLAVE_OK && size > LIMIT_BALLOT_BYTES) {
         code = refuse(context, REFUSAL_BALLOT_WOULD_BE_LARGE, .count = poll->question_count,
-                      .got = ballot.size, .limit = LIMIT_BALLOT_BYTES);
+                      .got = size, .limit = LIMIT_BALLOT_BYTES);
     }
     buffer_close(&ballot);
     return code;

@@ -5,6 +5,7 @@
 
 #include "common/base/mutant.h"
 #include "common/base/state_version.h"
+#include "governance/hidden/hidden.h"
 #include "governance/policy/policy_store.h"
 #include "governance/poll/poll_draft.h"
 #include "governance/poll/poll_pool.h"
@@ -72,6 +73,9 @@ static enum conclave_code draft(struct machine_context *context, const struct po
     poll->id = id;
     poll->title = poll->questions[0].title;
     code = poll_draft_roll(context, poll, roll);
+    if (code == CONCLAVE_OK) {
+        code = hidden_draft(context, poll, roll, &request->hiding);
+    }
     return code == CONCLAVE_OK ? possible_poll(context, poll) : code;
 }
 

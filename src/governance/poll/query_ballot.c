@@ -1,5 +1,7 @@
 /* ballot.get and ballot.list. The counted answers come from the state. Rationales and the origin of
  * imported ballots come from the log. */
+#include "governance/hidden/box.h"
+#include "governance/hidden/sealed_texts.h"
 #include "governance/member/member.h"
 #include "governance/member/query_member.h"
 #include "governance/poll/ballot.h"
@@ -10,10 +12,37 @@
 
 #define BALLOT_PAIRS 11u
 
+/* The most ballots on a page that needs their sealed texts, because each takes a decryption. */
+#define SEALED_PAGE_ITEMS 100u
+
+/* The poll whose ballots are written. */
+struct reading {
+    const struct poll *poll;
+    struct sealed_texts sealed;
+};
+
+/* What only the log has of a ballot. Each part may be NULL. */
+struct texts {
+    const msgpack_object *answers, *by, *imported;
+    struct buffer bytes;
+    bool has_envelope;
+    struct envelope envelope;
+    struct sealed_ballot sealed;
+};
+
+/* What a ballot of a hidden poll has beside the usual pairs. */
+struct rounds {
+    bool pending; /* `boxed` is the member's ballot of the present round, and not open yet */
+    struct box_ballot boxed;
+    bool revised; /* a revision has replaced `first` */
+    struct ballot first;
+    struct slice why_void; /* of the revision */
+};
+
 /* Writes the options in the order of their ranks. Options with the same rank are written as an
  * inner array. */
-static void write_ranking(struct buffer *buffer, const struct poll *poll,
-                          const struct poll_question *question, const uint16_t *ranks)
+void query_write_ranking(struct buffer *buffer, const struct poll *poll,
+                         const struct poll_question *question, const uint16_t *ranks)
 {
     uint32_t places = question->option_count + (question->policy.rule.has_none ? 1 : 0);
     uint32_t counts[CONTEST_PLACES + 1] = {0}; /* number of options with each rank */
@@ -61,7 +90,7 @@ static void write_options(struct buffer *buffer, const struct poll *poll,
                           const struct poll_question *question, const uint16_t *values)
 {
     bool ranks = question->policy.rule.method >= TALLY_RANKED;
-    (ranks ? write_ranking : write_values)(buffer, poll, question, values);
+    (ranks ? query_write_ranking : write_values)(buffer, poll, question, values);
 }
 
 static void write_choice(struct buffer *buffer, const struct poll *poll, uint32_t question,
@@ -141,16 +170,15 @@ static struct slice find_why(const msgpack_object *answers, struct slice questio
     return why;
 }
 
-static void write_answers(struct buffer *buffer, const struct poll *poll,
-                          const struct ballot *ballot, const msgpack_object *body)
+static void write_answers(struct buffer *buffer, const char *key, const struct poll *poll,
+                          const struct ballot *ballot, const msgpack_object *answers)
 {
     static const char *const reviews[] = {"", "approve", "object"};
-    const msgpack_object *answers = body == NULL ? NULL : query_map_value(body, "answers");
     uint32_t count = 0;
     for (uint32_t i = 0; i < poll->question_count; i++) {
         count += ballot_answers(&ballot->answers[i]) ? 1 : 0;
     }
-    codec_write_text(buffer, "answers");
+    codec_write_text(buffer, key);
     codec_write_array(buffer, count);
     for (uint32_t i = 0; i < poll->question_count; i++) {
         const struct tally_answer *answer = &ballot->answers[i];
@@ -170,9 +198,8 @@ static void write_answers(struct buffer *buffer, const struct poll *poll,
     }
 }
 
-static void write_imported(struct buffer *buffer, const msgpack_object *body)
+static void write_imported(struct buffer *buffer, const msgpack_object *imported)
 {
-    const msgpack_object *imported = body == NULL ? NULL : query_map_value(body, "imported");
     struct slice file = slice_of("", 0);
     struct slice sha256 = slice_of("", 0);
     struct slice timestamp = slice_of("", 0);
@@ -195,10 +222,9 @@ static void write_imported(struct buffer *buffer, const msgpack_object *body)
 }
 
 /* Writes the pair `by`: which model voted, according to the ballot, or nil. */
-static void write_by(struct buffer *buffer, const msgpack_object *body)
+static void write_by(struct buffer *buffer, const msgpack_object *by)
 {
     static const char *const hashes[] = {"prompt", "question"};
-    const msgpack_object *by = body == NULL ? NULL : query_map_value(body, "by");
     struct slice value = slice_of("", 0);
     codec_write_text(buffer, "by");
     if (by == NULL) {
@@ -222,7 +248,7 @@ static void write_by(struct buffer *buffer, const msgpack_object *body)
 }
 
 static void write_pairs(struct buffer *buffer, const struct poll *poll, struct slice member,
-                        uint64_t weight, const struct ballot *ballot, const msgpack_object *body)
+                        uint64_t weight, const struct ballot *ballot, const struct texts *texts)
 {
     pair_string(buffer, "poll", poll->id);
     pair_string(buffer, "member", member);
@@ -237,38 +263,170 @@ static void write_pairs(struct buffer *buffer, const struct poll *poll, struct s
         codec_write_nil(buffer);
     }
     pair_u64(buffer, "weight", weight);
-    write_imported(buffer, body);
-    write_by(buffer, body);
-    write_answers(buffer, poll, ballot, body);
+    write_imported(buffer, texts->imported);
+    write_by(buffer, texts->by);
+    write_answers(buffer, "answers", poll, ballot, texts->answers);
 }
 
-/* Writes the pairs of one ballot, including those that come from the log. */
+/* Reads the texts of a ballot that was cast in this round. The caller closes them in any case. */
+static enum conclave_code texts_open(const struct query *query, struct reading *reading,
+                                     const struct ballot *ballot, uint32_t round,
+                                     struct texts *texts)
+{
+    *texts = (struct texts){0};
+    buffer_init(&texts->bytes, LIMIT_FRAME_BYTES);
+    if (query->log == NULL || ballot_is_hidden(ballot)) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code =
+        query_command(query, ballot->index, ballot->position, &texts->bytes, &texts->envelope);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    texts->has_envelope = true;
+    if (!poll_is_hidden(reading->poll)) {
+        texts->answers = query_map_value(texts->envelope.body, "answers");
+        texts->by = query_map_value(texts->envelope.body, "by");
+        texts->imported = query_map_value(texts->envelope.body, "imported");
+        return CONCLAVE_OK;
+    }
+    code = sealed_texts_open(&reading->sealed, &texts->envelope, round, &texts->sealed);
+    texts->answers = texts->sealed.answers;
+    texts->by = texts->sealed.by;
+    return code == CONCLAVE_BAD_VALUE ? CONCLAVE_CORRUPT : code;
+}
+
+static void texts_close(struct texts *texts)
+{
+    if (texts->sealed.plain != NULL) {
+        sealed_ballot_close(&texts->sealed);
+    }
+    if (texts->has_envelope) {
+        envelope_close(&texts->envelope);
+    }
+    buffer_close(&texts->bytes);
+}
+
+/* --- Hidden polls --- */
+
+static enum conclave_code load_rounds(const struct query *query, const struct poll *poll,
+                                      uint32_t member, struct rounds *rounds)
+{
+    enum conclave_code code = box_load(query->transaction, poll->number, member, &rounds->boxed);
+    rounds->pending = code == CONCLAVE_OK;
+    rounds->revised = false;
+    rounds->why_void = slice_of("", 0);
+    if (code != CONCLAVE_NOT_FOUND || poll->hidden.round == 1) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    code = ballot_load_first(query->transaction, poll->number, member, &rounds->first);
+    if (code == CONCLAVE_NOT_FOUND) {
+        return box_load_void(query->transaction, poll->number, member, &rounds->why_void);
+    }
+    rounds->revised = code == CONCLAVE_OK;
+    return rounds->revised && rounds->first.answer_count != poll->question_count ? CONCLAVE_CORRUPT
+                                                                                 : code;
+}
+
+static bool shows_revision(const struct poll *poll, const struct rounds *rounds)
+{
+    return poll->hidden.round > 1 && rounds->pending;
+}
+
+static bool shows_first(const struct poll *poll, const struct rounds *rounds)
+{
+    return rounds->revised || (poll->hidden.round > 1 && poll->state != POLL_STATE_OPEN);
+}
+
+static uint32_t count_rounds(const struct poll *poll, const struct rounds *rounds)
+{
+    return 2u + shows_revision(poll, rounds) + (rounds->why_void.size > 0) +
+           (shows_first(poll, rounds) ? 2u : 0u);
+}
+
+/* Writes `first` and `changed` for a ballot that has been revised. */
+static enum conclave_code write_first(const struct query *query, struct buffer *buffer,
+                                      struct reading *reading, const struct ballot *first,
+                                      const struct ballot *ballot)
+{
+    struct texts texts;
+    bool changed = false;
+    for (uint32_t i = 0; i < ballot->answer_count; i++) {
+        changed = changed || !ballot_same_answer(first, ballot, i);
+    }
+    enum conclave_code code = texts_open(query, reading, first, 1, &texts);
+    if (code == CONCLAVE_OK) {
+        write_answers(buffer, "first", reading->poll, first, texts.answers);
+        pair_bool(buffer, "changed", changed);
+    }
+    texts_close(&texts);
+    return code;
+}
+
+static enum conclave_code write_rounds(const struct query *query, struct buffer *buffer,
+                                       struct reading *reading, const struct rounds *rounds,
+                                       const struct ballot *ballot, const struct texts *texts)
+{
+    const struct poll *poll = reading->poll;
+    pair_bool(buffer, "hidden", ballot_is_hidden(ballot));
+    pair_u64(buffer, "next_number", rounds->pending ? rounds->boxed.number + 1u : 1u);
+    if (shows_revision(poll, rounds)) {
+        codec_write_text(buffer, "revision");
+        codec_write_map(buffer, 3);
+        pair_u64(buffer, "index", rounds->boxed.index);
+        pair_u64(buffer, "position", rounds->boxed.position);
+        pair_u64(buffer, "time", rounds->boxed.time_ms);
+    }
+    if (rounds->why_void.size > 0) {
+        pair_string(buffer, "void_revision", rounds->why_void);
+    }
+    if (rounds->revised) {
+        return write_first(query, buffer, reading, &rounds->first, ballot);
+    }
+    if (shows_first(poll, rounds)) {
+        write_answers(buffer, "first", poll, ballot, texts->answers);
+        pair_bool(buffer, "changed", false);
+    }
+    return CONCLAVE_OK;
+}
+
+/* --- The queries --- */
+
+/* Writes one ballot: as the whole answer if `buffer` is that, and otherwise as an item. */
 static enum conclave_code write_ballot(const struct query *query, struct buffer *buffer,
-                                       const struct poll *poll, uint32_t member_number,
+                                       struct reading *reading, uint32_t member_number,
                                        const struct ballot *ballot)
 {
+    const struct poll *poll = reading->poll;
+    const bool hidden = poll_is_hidden(poll);
     struct member member;
     struct roll_voter voter;
+    struct rounds rounds; /* 6 KB, and only set for a hidden poll */
+    struct texts texts;
     enum conclave_code code = member_load(query->transaction, member_number, &member);
     if (code == CONCLAVE_OK) {
         code = roll_find(query->transaction, poll->roll, member_number, &voter);
     }
+    if (code == CONCLAVE_OK && hidden) {
+        code = load_rounds(query, poll, member_number, &rounds);
+    }
     if (code != CONCLAVE_OK || ballot->answer_count != poll->question_count) {
         return code == CONCLAVE_NOT_FOUND || code == CONCLAVE_OK ? CONCLAVE_CORRUPT : code;
     }
-    if (query->log == NULL) {
-        write_pairs(buffer, poll, member.id, voter.weight, ballot, NULL);
-        return CONCLAVE_OK;
+    uint32_t pairs = BALLOT_PAIRS + (hidden ? count_rounds(poll, &rounds) : 0);
+    if (buffer == query->answer) {
+        query_begin_shape(query, pairs);
+    } else {
+        codec_write_map(buffer, pairs);
     }
-    struct buffer bytes;
-    struct envelope envelope;
-    buffer_init(&bytes, LIMIT_FRAME_BYTES);
-    code = query_command(query, ballot->index, ballot->position, &bytes, &envelope);
+    code = texts_open(query, reading, ballot, hidden && rounds.revised ? 2 : 1, &texts);
     if (code == CONCLAVE_OK) {
-        write_pairs(buffer, poll, member.id, voter.weight, ballot, envelope.body);
-        envelope_close(&envelope);
+        write_pairs(buffer, poll, member.id, voter.weight, ballot, &texts);
     }
-    buffer_close(&bytes);
+    if (code == CONCLAVE_OK && hidden) {
+        code = write_rounds(query, buffer, reading, &rounds, ballot, &texts);
+    }
+    texts_close(&texts);
     return code;
 }
 
@@ -286,6 +444,17 @@ static enum conclave_code refuse_missing(const struct query *query,
     }
     if (code != CONCLAVE_OK && code != CONCLAVE_NOT_FOUND) {
         return code;
+    }
+    struct slice why_void;
+    code = box_load_void(query->transaction, poll->number, number, &why_void);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    if (carried.delegate == 0 && why_void.size > 0) {
+        return query_refuse(query, CONCLAVE_NOT_FOUND,
+                            "member \"%.*s\" has no ballot in poll \"%.*s\": it was void (%.*s)",
+                            TEXT_ARGUMENTS(params->member), TEXT_ARGUMENTS(params->poll),
+                            TEXT_ARGUMENTS(why_void));
     }
     if (carried.delegate == 0) {
         return query_refuse(query, CONCLAVE_NOT_FOUND,
@@ -321,8 +490,8 @@ static enum conclave_code get_ballot(const struct query *query,
     if (code != CONCLAVE_OK) {
         return code;
     }
-    query_begin_shape(query, BALLOT_PAIRS);
-    return write_ballot(query, query->answer, poll, member, &ballot);
+    struct reading reading = {.poll = poll, .sealed = {.hidden = &poll->hidden}};
+    return write_ballot(query, query->answer, &reading, member, &ballot);
 }
 
 enum conclave_code query_ballot_get(const struct query *query)
@@ -344,14 +513,10 @@ enum conclave_code query_ballot_get(const struct query *query)
 static enum conclave_code write_item(const struct query *query, void *context, struct slice member,
                                      struct slice value, struct buffer *item)
 {
-    const struct poll *poll = context;
     struct ballot ballot;
     enum conclave_code code = member.size == 4 ? ballot_decode(value, &ballot) : CONCLAVE_CORRUPT;
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    codec_write_map(item, BALLOT_PAIRS);
-    return write_ballot(query, item, poll, load_be32(member.data), &ballot);
+    return code == CONCLAVE_OK ? write_ballot(query, item, context, load_be32(member.data), &ballot)
+                               : code;
 }
 
 enum conclave_code query_ballot_list(const struct query *query)
@@ -380,8 +545,12 @@ enum conclave_code query_ballot_list(const struct query *query)
         scan_after(&scan, &from);
         struct query without_log = *query;
         without_log.log = NULL;
-        code =
-            query_list(params.brief ? &without_log : query, params.limit, &scan, write_item, poll);
+        struct reading reading = {.poll = poll, .sealed = {.hidden = &poll->hidden}};
+        bool decrypts = !params.brief && poll->hidden.secret_count > 0;
+        uint64_t limit = decrypts && (params.limit == 0 || params.limit > SEALED_PAGE_ITEMS)
+                             ? SEALED_PAGE_ITEMS
+                             : params.limit;
+        code = query_list(params.brief ? &without_log : query, limit, &scan, write_item, &reading);
     }
     poll_free(poll);
     return code;

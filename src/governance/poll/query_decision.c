@@ -1,5 +1,6 @@
 /* decision.get and decision.list. */
 #include "common/base/state_version.h"
+#include "governance/hidden/query_hidden.h"
 #include "governance/member/member.h"
 #include "governance/poll/decision.h"
 #include "governance/poll/in_force.h"
@@ -101,7 +102,7 @@ static enum conclave_code write_links(const struct query *query, struct buffer *
 static uint32_t count_pairs(const struct poll *poll)
 {
     return DECISION_PAIRS + query_count_binding(poll) + (poll->constitution > 0) +
-           (poll->recused != 0);
+           (poll->recused != 0) + poll_is_hidden(poll);
 }
 
 /* Writes the pairs for a poll under a constitution, whose decision can pass and not be in force. */
@@ -154,6 +155,9 @@ static enum conclave_code write_pairs(const struct query *query, struct buffer *
     }
     if (code == CONCLAVE_OK && poll->constitution > 0) {
         code = write_binding(query, buffer, poll, slice_of(id, size));
+    }
+    if (code == CONCLAVE_OK && poll_is_hidden(poll)) {
+        code = query_write_hidden_decision(query, buffer, poll, decision->question);
     }
     return code == CONCLAVE_OK ? write_changes(query, buffer, poll) : code;
 }

@@ -1,4 +1,6 @@
 /* poll.get, poll.list and poll.roll. */
+#include "governance/hidden/box.h"
+#include "governance/hidden/query_hidden.h"
 #include "governance/poll/query_contest.h"
 #include "governance/poll/query_poll.h"
 #include "governance/state/recent.h"
@@ -22,10 +24,10 @@ void query_write_early(struct buffer *buffer, const struct poll *poll)
         codec_write_nil(buffer);
         return;
     }
-    ASSERT(poll->closed_at_ms <= poll->closes_at_ms);
+    ASSERT(poll_close_time(poll) <= poll->closes_at_ms);
     codec_write_map(buffer, 2);
     pair_string(buffer, "by", poll->ended_by);
-    pair_u64(buffer, "before_end", poll->closes_at_ms - poll->closed_at_ms);
+    pair_u64(buffer, "before_end", poll->closes_at_ms - poll_close_time(poll));
 }
 
 /* Returns how many answers, or how much weight, an open poll still needs for its quorums. This is
@@ -56,10 +58,11 @@ void query_write_binding(struct buffer *buffer, const struct poll *poll)
 
 static uint32_t count_pairs(const struct poll *poll)
 {
-    return POLL_PAIRS + query_count_binding(poll) + (poll->extensions > 0);
+    return POLL_PAIRS + query_count_binding(poll) + (poll->extensions > 0) + poll_is_hidden(poll);
 }
 
-static void write_pairs(struct buffer *buffer, const struct poll *poll)
+static enum conclave_code write_pairs(const struct query *query, struct buffer *buffer,
+                                      const struct poll *poll)
 {
     const char *by = poll_closed_by_name(poll->closed_by);
     pair_string(buffer, "id", poll->id);
@@ -107,6 +110,7 @@ static void write_pairs(struct buffer *buffer, const struct poll *poll)
     } else {
         codec_write_nil(buffer);
     }
+    return poll_is_hidden(poll) ? query_write_hidden(query, buffer, poll) : CONCLAVE_OK;
 }
 
 enum conclave_code query_write_recused(const struct query *query, struct buffer *buffer,
@@ -130,7 +134,9 @@ static enum conclave_code write_poll(const struct query *query, const struct pol
     buffer_init(&notes, LIMIT_PAGE_BYTES);
     enum conclave_code code = poll_notes_write(query, poll, &notes, &note_count);
     query_begin_shape(query, count_pairs(poll) + 2 + (poll->recused != 0) + note_count);
-    write_pairs(query->answer, poll);
+    if (code == CONCLAVE_OK) {
+        code = write_pairs(query, query->answer, poll);
+    }
     if (code == CONCLAVE_OK && note_count > 0) {
         codec_write_raw(query->answer, buffer_slice(&notes));
     }
@@ -211,7 +217,7 @@ static enum conclave_code write_matching(const struct query *query, struct poll_
     }
     if (code == CONCLAVE_OK && wanted) {
         codec_write_map(item, count_pairs(poll));
-        write_pairs(item, items->poll);
+        code = write_pairs(query, item, items->poll);
     }
     return code;
 }
@@ -374,6 +380,17 @@ static enum conclave_code write_carried_by(const struct query *query, struct buf
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
+/* Writes the labels whose bits are set in `mask`. */
+static void write_labels(struct buffer *buffer, const char *key, const struct slice *labels,
+                         uint64_t mask)
+{
+    codec_write_text(buffer, key);
+    codec_write_array(buffer, (uint32_t)__builtin_popcountll(mask));
+    for (; mask != 0; mask &= mask - 1) {
+        codec_write_string(buffer, labels[__builtin_ctzll(mask)]);
+    }
+}
+
 static enum conclave_code write_voter(const struct query *query, struct buffer *buffer,
                                       const struct poll *poll, const struct roll_voter *voter)
 {
@@ -391,20 +408,29 @@ static enum conclave_code write_voter(const struct query *query, struct buffer *
     if (code != CONCLAVE_OK && code != CONCLAVE_NOT_FOUND) {
         return code;
     }
-    codec_write_map(buffer, ROLL_PAIRS);
+    bool voted = code == CONCLAVE_OK;
+    bool sealed = poll->hidden.hiding.mode == HIDING_SEALED;
+    struct slice why_void = slice_of("", 0);
+    code = poll->hidden.void_count > 0
+               ? box_load_void(query->transaction, poll->number, voter->member, &why_void)
+               : CONCLAVE_OK;
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    codec_write_map(buffer, ROLL_PAIRS + sealed + (why_void.size > 0));
     pair_string(buffer, "member", member.id);
     pair_u64(buffer, "weight", voter->weight);
     codec_write_text(buffer, "classes");
     labels_write(buffer, &classes);
     pair_bool(buffer, "elector", voter->elector);
-    codec_write_text(buffer, "domains");
-    codec_write_array(buffer, (uint32_t)__builtin_popcountll(voter->expert_mask));
-    for (uint32_t i = 0; i < poll->domain_count; i++) {
-        if ((voter->expert_mask >> i & 1u) != 0) {
-            codec_write_string(buffer, poll->domains[i]);
-        }
+    write_labels(buffer, "domains", poll->domains, voter->expert_mask);
+    if (sealed) {
+        write_labels(buffer, "vetoes", poll->veto_classes, voter->veto_mask);
     }
-    pair_bool(buffer, "voted", code == CONCLAVE_OK);
+    pair_bool(buffer, "voted", voted);
+    if (why_void.size > 0) {
+        pair_string(buffer, "void", why_void);
+    }
     return write_carried_by(query, buffer, poll, voter->member);
 }
 

@@ -10,6 +10,14 @@
 enum conclave_code query_write_tally(const struct query *query, struct buffer *buffer,
                                      const struct poll *poll, uint32_t question) MUST_USE;
 
+/* Writes the map "tally" for the first round of a sealed poll that has reached its second. */
+enum conclave_code query_write_first_tally(const struct query *query, struct buffer *buffer,
+                                           const struct poll *poll, uint32_t question) MUST_USE;
+
+/* Writes a ranking as a ballot has it. `ranks` are those of struct contest_answer. */
+void query_write_ranking(struct buffer *buffer, const struct poll *poll,
+                         const struct poll_question *question, const uint16_t *ranks);
+
 /* Writes the pair "closed_early": the chair who ended the poll and the remaining time, or nil. */
 void query_write_early(struct buffer *buffer, const struct poll *poll);
 

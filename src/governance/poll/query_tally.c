@@ -1,6 +1,8 @@
 /* Writes the map "tally", and answers the query `tally`. */
+#include "common/base/memory.h"
 #include "governance/effect/effect_store.h"
 #include "governance/poll/decision.h"
+#include "governance/poll/first_count.h"
 #include "governance/poll/poll_note.h"
 #include "governance/poll/query_contest.h"
 #include "governance/poll/query_poll.h"
@@ -22,7 +24,8 @@ static void write_verdict(struct buffer *buffer, const struct tally_verdict *ver
 {
     codec_write_text(buffer, "verdict");
     codec_write_map(buffer, VERDICT_PAIRS);
-    pair_text(buffer, "outcome", tally_outcome_name(verdict->outcome));
+    pair_text(buffer, "outcome",
+              verdict->outcome == 0 ? "hidden" : tally_outcome_name(verdict->outcome));
     pair_string(buffer, "text", text);
     pair_two(buffer, "support", verdict->support, verdict->support_of);
     pair_bool(buffer, "passes", verdict->support_passes);
@@ -46,40 +49,51 @@ static enum conclave_code load_decision(const struct query *query, const struct 
     return code == CONCLAVE_NOT_FOUND || is_wrong ? CONCLAVE_CORRUPT : code;
 }
 
-/* Writes the verdict, and the result of a question with options. They are provisional while the
- * poll is open. */
+/* Writes the verdict, and the result of a question with options. `stored` is the text of a
+ * decision, or empty. */
+static enum conclave_code write_result(const struct query *query, struct buffer *buffer,
+                                       const struct poll *poll, uint32_t question,
+                                       const struct contest_result *result, struct slice stored)
+{
+    const struct poll_question *asked = &poll->questions[question];
+    char text[CONTEST_TEXT_BYTES];
+    struct slice shown = stored;
+    if (result->verdict.outcome == 0) {
+        shown = slice_of_text("hidden until the trustees open the poll");
+    } else if (asked->option_count > 0) {
+        poll_explain(poll, question, result, POLL_TEXT_SHOWN, text);
+        shown = slice_of_text(text);
+    } else if (stored.size == 0) {
+        tally_explain(&result->verdict, &asked->policy.rule, text);
+        shown = slice_of_text(text);
+    }
+    write_verdict(buffer, &result->verdict, shown);
+    if (asked->option_count == 0) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = poll_options_write(query, poll, asked, buffer);
+    query_write_contest(buffer, poll, question, result);
+    return code;
+}
+
+/* Writes the result of the decision, or the provisional one of an open poll. */
 static enum conclave_code write_verdict_of(const struct query *query, struct buffer *buffer,
                                            const struct poll *poll, uint32_t question)
 {
-    bool has_options = poll->questions[question].option_count > 0;
     struct contest_result result = {0};
-    struct decision decision;
-    char text[CONTEST_TEXT_BYTES];
-    bool is_open = poll->state == POLL_STATE_OPEN;
-    if (is_open) {
+    struct decision decision = {0};
+    enum conclave_code code = CONCLAVE_OK;
+    if (poll->state == POLL_STATE_OPEN) {
         poll_verdict_now(poll, question, &decision.verdict, &result);
     } else {
-        enum conclave_code code = load_decision(query, poll, question, &decision);
-        if (code == CONCLAVE_OK && has_options) {
+        code = load_decision(query, poll, question, &decision);
+        if (code == CONCLAVE_OK && poll->questions[question].option_count > 0) {
             code = decision_result(&decision, poll, &result);
         }
-        if (code != CONCLAVE_OK) {
-            return code;
-        }
     }
-    if (has_options) {
-        poll_explain(poll, question, &result, POLL_TEXT_SHOWN, text);
-    } else if (is_open) {
-        tally_explain(&decision.verdict, &poll->questions[question].policy.rule, text);
-    }
-    write_verdict(buffer, &decision.verdict,
-                  has_options || is_open ? slice_of_text(text) : decision.text);
-    if (!has_options) {
-        return CONCLAVE_OK;
-    }
-    enum conclave_code code = poll_options_write(query, poll, &poll->questions[question], buffer);
-    query_write_contest(buffer, poll, question, &result);
-    return code;
+    result.verdict = decision.verdict;
+    return code == CONCLAVE_OK ? write_result(query, buffer, poll, question, &result, decision.text)
+                               : code;
 }
 
 static void write_figures(struct buffer *buffer, const struct poll *poll, uint32_t question)
@@ -95,7 +109,7 @@ static void write_figures(struct buffer *buffer, const struct poll *poll, uint32
     pair_two(buffer, "abstain", tally->abstain_heads, tally->abstain_weight);
     pair_two(buffer, "scored", tally->scored_heads, tally->scored_weight);
     pair_u64(buffer, "score_sum", tally->score_sum);
-    pair_u64(buffer, "left_out", poll->cast_heads - answers);
+    pair_u64(buffer, "left_out", poll_hides_answers(poll) ? 0 : poll->cast_heads - answers);
 }
 
 /* Writes what the question is under a constitution, and the effects that a yes is for. */
@@ -113,8 +127,9 @@ static enum conclave_code write_effects(const struct query *query, struct buffer
     return code;
 }
 
-enum conclave_code query_write_tally(const struct query *query, struct buffer *buffer,
-                                     const struct poll *poll, uint32_t question)
+/* Begins the map "tally", and writes all pairs but those of write_result. */
+static enum conclave_code begin_tally(const struct query *query, struct buffer *buffer,
+                                      const struct poll *poll, uint32_t question)
 {
     const struct poll_question *asked = &poll->questions[question];
     struct tally_roll roll = poll_question_roll(poll, question);
@@ -143,8 +158,81 @@ enum conclave_code query_write_tally(const struct query *query, struct buffer *b
     if (code == CONCLAVE_OK && poll->constitution > 0) {
         code = write_effects(query, buffer, poll, asked);
     }
+    return code;
+}
+
+/* --- Hidden polls --- */
+
+/* A poll with other figures in one question. It shares all bytes with the poll that it copies. */
+struct view {
+    struct poll poll;
+    struct first_count count;
+};
+
+static void fill_view(struct view *view, const struct poll *poll, uint32_t question)
+{
+    struct poll *copy = &view->poll;
+    memcpy(copy, poll,
+           offsetof(struct poll, options) + poll->option_count * sizeof poll->options[0]);
+    copy->counts[question].tally = view->count.cast;
+    copy->carried.tallies[question] = view->count.carried;
+    copy->sums = &view->count.sums;
+    copy->questions[question].contest = 0;
+}
+
+/* Shows only the turnout, also while the timers have opened some of the ballots. */
+static enum conclave_code write_masked(const struct query *query, struct buffer *buffer,
+                                       const struct poll *poll, uint32_t question)
+{
+    struct view *view = memory_allocate_zeroed(1, sizeof *view);
+    if (view == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    fill_view(view, poll, question);
+    poll_judge_quorum(poll, question, &view->count.result.verdict);
+    enum conclave_code code = begin_tally(query, buffer, &view->poll, question);
+    if (code == CONCLAVE_OK) {
+        code = write_result(query, buffer, &view->poll, question, &view->count.result,
+                            slice_of("", 0));
+    }
+    memory_free(view);
+    return code;
+}
+
+enum conclave_code query_write_first_tally(const struct query *query, struct buffer *buffer,
+                                           const struct poll *poll, uint32_t question)
+{
+    struct view *view = memory_allocate_zeroed(1, sizeof *view);
+    if (view == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    enum conclave_code code = first_count_load(query->transaction, poll, question, &view->count);
+    if (code == CONCLAVE_OK) {
+        fill_view(view, poll, question);
+        view->poll.state = POLL_STATE_CLOSED; /* so that the carried votes are shown */
+        view->poll.questions[question].withdrawn = view->count.withdrawn;
+        code = begin_tally(query, buffer, &view->poll, question);
+    }
+    if (code == CONCLAVE_OK) {
+        code = write_result(query, buffer, &view->poll, question, &view->count.result,
+                            slice_of("", 0));
+    }
+    memory_free(view);
+    return code;
+}
+
+enum conclave_code query_write_tally(const struct query *query, struct buffer *buffer,
+                                     const struct poll *poll, uint32_t question)
+{
+    if (poll_is_hidden(poll) && poll->state == POLL_STATE_OPEN) {
+        return (poll->hidden.round > 1 ? query_write_first_tally : write_masked)(query, buffer,
+                                                                                 poll, question);
+    }
+    enum conclave_code code = begin_tally(query, buffer, poll, question);
     return code == CONCLAVE_OK ? write_verdict_of(query, buffer, poll, question) : code;
 }
+
+/* --- The query --- */
 
 static enum conclave_code write_tallies(const struct query *query,
                                         const struct tally_params *params, const struct poll *poll)

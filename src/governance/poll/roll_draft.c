@@ -79,6 +79,25 @@ static void add_voter(struct roll_draft *draft, const struct roll_voter *voter)
     encode_mask(&draft->voters, voter->expert_mask, draft->expert_bytes);
 }
 
+enum conclave_code roll_draft_visit(struct kv_transaction *transaction, const struct poll *poll,
+                                    const struct roll_draft *draft, roll_visit *visit,
+                                    void *context)
+{
+    if (poll->roll != 0) {
+        return roll_visit_all(transaction, poll->roll, visit, context);
+    }
+    const size_t size = ROLL_VOTER_BYTES + draft->veto_bytes + draft->expert_bytes;
+    for (size_t at = 0; at + size <= draft->voters.size; at += size) {
+        const uint8_t *bytes = draft->voters.data + at;
+        const struct roll_voter voter = {.member = load_be32(bytes),
+                                         .weight = load_be32(bytes + 4),
+                                         .class_set = load_be32(bytes + 8),
+                                         .elector = bytes[12] != 0};
+        visit(context, &voter);
+    }
+    return CONCLAVE_OK;
+}
+
 static void raise_heads(uint64_t *heads, uint64_t mask)
 {
     for (; mask != 0; mask &= mask - 1) {

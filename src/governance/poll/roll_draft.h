@@ -4,6 +4,7 @@
 #ifndef GOVERNANCE_ROLL_DRAFT_H
 #define GOVERNANCE_ROLL_DRAFT_H
 
+#include "governance/poll/roll.h"
 #include "governance/poll/roll_voting.h"
 
 struct roll_draft {
@@ -24,6 +25,11 @@ void roll_draft_close(struct roll_draft *draft);
  * nothing. */
 enum conclave_code roll_draft_make(struct machine_context *context, struct poll *poll,
                                    struct roll_draft *draft) MUST_USE;
+
+/* Passes all voters of a drafted roll to `visit`, without their masks. */
+enum conclave_code roll_draft_visit(struct kv_transaction *transaction, const struct poll *poll,
+                                    const struct roll_draft *draft, roll_visit *visit,
+                                    void *context) MUST_USE;
 
 /* Stores the draft as the poll's roll, and records that the roll has one more open poll. The poll
  * has its number now, and its slices must not point into the store. */

@@ -111,6 +111,7 @@ static enum conclave_code add_poll(const struct todo *todo, struct open_polls *p
                                    struct poll *whole)
 {
     const struct poll *poll = polls->poll;
+    bool revises = poll->hidden.round > 1;
     bool waits;
     if (todo->now_ms > poll->closes_at_ms) {
         /* the poll accepts no ballots, but stays open if its closing was set aside */
@@ -118,15 +119,17 @@ static enum conclave_code add_poll(const struct todo *todo, struct open_polls *p
     }
     enum conclave_code code = open_polls_waits(polls, &waits);
     if (code == CONCLAVE_OK && waits) {
-        code = todo_add(todo, &(struct todo_waiting){.kind = "vote",
+        code = todo_add(todo, &(struct todo_waiting){.kind = revises ? "reconsider" : "vote",
                                                      .id = poll->id,
                                                      .title = poll->title,
-                                                     .since_ms = poll->opened_at_ms,
+                                                     .since_ms = revises ? poll->hidden.ready_at_ms
+                                                                         : poll->opened_at_ms,
                                                      .due_ms = poll->closes_at_ms});
     }
     bool may_be_warned = todo->has_constitution ? todo->member->status == MEMBER_ACTIVE
                                                 : todo->is_chair;
-    return code == CONCLAVE_OK && may_be_warned ? add_quorum(todo, poll, whole) : code;
+    /* No further member can vote in a second round. */
+    return code == CONCLAVE_OK && may_be_warned && !revises ? add_quorum(todo, poll, whole) : code;
 }
 
 enum conclave_code todo_polls(const struct todo *todo)

@@ -88,7 +88,7 @@ uint64_t decode_u64(struct decoder *decoder)
 
 void decode_bytes(struct decoder *decoder, void *bytes, size_t size)
 {
-    ASSERT(bytes != NULL && size > 0);
+    ASSERT(bytes != NULL);
     const uint8_t *from = consume(decoder, size);
     if (from == NULL) {
         memset(bytes, 0, size);

@@ -84,6 +84,14 @@ struct query;
     H("text.restore", text_apply_restore)                     \
     H("text.withhold", text_apply_withhold)                   \
     H("track.put", track_apply_put)                           \
+    H("trustee.complain", ceremony_apply_complain)            \
+    H("trustee.confirm", ceremony_apply_confirm)              \
+    H("trustee.deal", ceremony_apply_deal)                    \
+    H("trustee.join", ceremony_apply_join)                    \
+    H("trustee.mix", counting_apply_mix)                      \
+    H("trustee.part", counting_apply_part)                    \
+    H("trustee.result", counting_apply_result)                \
+    H("trustee.share", unseal_apply_share)                    \
     H("trustee.add", trustee_apply_add)
 
 #define QUERY_HANDLERS(H)                               \
@@ -118,11 +126,14 @@ struct query;
     H("notice.list", query_notice_list)                 \
     H("policy.get", query_policy_get)                   \
     H("policy.list", query_policy_list)                 \
+    H("poll.box", query_poll_box)                       \
     H("poll.ceremony", query_poll_ceremony)             \
     H("poll.get", query_poll_get)                       \
     H("poll.key", query_poll_key)                       \
     H("poll.list", query_poll_list)                     \
+    H("poll.rankings", query_poll_rankings)             \
     H("poll.roll", query_poll_roll)                     \
+    H("poll.steps", query_poll_steps)                   \
     H("poll.waiting", query_poll_waiting)               \
     H("proposal.get", query_proposal_get)               \
     H("proposal.list", query_proposal_list)             \
@@ -139,6 +150,7 @@ struct query;
     H("proposal.steps", query_proposal_steps)           \
     H("track.get", query_track_get)                     \
     H("track.list", query_track_list)                   \
+    H("trustee.work", query_trustee_work)               \
     H("trustee.list", query_trustee_list)
 
 #define DECLARE_COMMAND(kind_, function_)                                                        \

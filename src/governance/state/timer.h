@@ -20,7 +20,8 @@ enum timer_kind {
     TIMER_VOTES,    /* votes that wait may be able to open; `number` is 0 */
     TIMER_REVIEWS,  /* open reviews must be counted again; `number` is 0 */
     TIMER_RECOVERY, /* the wait of the recovery of the member with this number */
-    TIMER_CEREMONY  /* a stage in the making of the key of the poll with this number */
+    TIMER_CEREMONY, /* a stage in the making of the key of the poll with this number */
+    TIMER_UNSEAL    /* the next sealed ballots of the poll with this number can be opened */
 };
 
 /* The handlers, which the state machine calls when a timer is due:
@@ -40,7 +41,8 @@ enum timer_kind {
     H(TIMER_VOTES, track_timer_votes)     \
     H(TIMER_REVIEWS, track_timer_reviews) \
     H(TIMER_RECOVERY, recovery_timer)     \
-    H(TIMER_CEREMONY, ceremony_timer)
+    H(TIMER_CEREMONY, ceremony_timer)     \
+    H(TIMER_UNSEAL, unseal_timer)
 
 /* Sets a timer. It is due as soon as log time is past `due_ms`. As with the deadline of a poll, a
  * command at exactly `due_ms` is still in time. Each combination of time, kind and number is one
@@ -59,16 +61,16 @@ enum conclave_code timer_next(struct kv_transaction *transaction, uint64_t *due_
 enum conclave_code timer_count_due(struct kv_transaction *transaction, uint64_t now_ms,
                                    uint32_t max, uint32_t *count) MUST_USE;
 
-/* The work that the timers of one entry may do under a constitution, in changes of a member. The
- * leader cannot foresee it, because it depends on the effects of proposals. */
+/* The work that the timers of one entry may do, in changes of a member. The leader cannot foresee
+ * it, because it depends on the effects of proposals and on the sizes of sealed ballots. */
 #define TIMER_LOAD_MOST 1000u
 
 /* Counts work towards TIMER_LOAD_MOST. Does nothing outside a timer. */
 void timer_add_load(struct machine_context *context, uint32_t load);
 
 /* Runs the timers that are due at the log time of the batch, earliest first, at most `max` of them.
- * Under a constitution it stops once the entry's timers have built a roll or reached
- * TIMER_LOAD_MOST. Sets `ran` to their number. Returns only failures. */
+ * Stops once the entry's timers have reached TIMER_LOAD_MOST, or under a constitution have built a
+ * roll. Sets `ran` to their number. Returns only failures. */
 enum conclave_code timer_run_due(struct machine_context *context, uint32_t max, uint32_t *ran)
     MUST_USE;
 

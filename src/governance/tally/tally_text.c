@@ -68,6 +68,10 @@ void tally_explain(const struct tally_verdict *verdict, const struct tally_rule 
         size = explain_support(verdict, rule, text);
         break;
     case TALLY_NO_QUORUM:
+        if (verdict->quorum_met) {
+            size = snprintf(text, TALLY_TEXT_BYTES, "too few ballots for a secret count");
+            break;
+        }
         size = snprintf(text, TALLY_TEXT_BYTES,
                         "quorum %" PRIu64 "/%" PRIu64 " >= %" PRIu32 "/%" PRIu32 " of %s: no",
                         verdict->quorum_have, verdict->quorum_of, rule->quorum_share.numerator,

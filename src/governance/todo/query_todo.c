@@ -187,7 +187,7 @@ enum conclave_code todo_add(const struct todo *todo, const struct todo_waiting *
     enum conclave_code code = list->count == 2 * list->limit + list->extra ? make_room(list)
                                                                            : CONCLAVE_OK;
     struct entry entry = entry_of(list, item->from, item->due_ms, item->since_ms);
-    if (strcmp(item->kind, "vote") == 0) {
+    if (strcmp(item->kind, "vote") == 0 || strcmp(item->kind, "reconsider") == 0) {
         entry.group = GROUP_VOTES;
         list->extra += list->all_votes ? 1 : 0;
         ASSERT(list->extra <= LIMIT_OPEN_POLLS);

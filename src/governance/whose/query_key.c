@@ -188,7 +188,8 @@ static enum conclave_code find_poll(struct kv_transaction *transaction, uint32_t
         }
         code = roll_find(transaction, poll->roll, member, &voter);
         if (store_failed(code) ||
-            (code == CONCLAVE_OK && voter.elector && poll->closes_at_ms >= now_ms)) {
+            (code == CONCLAVE_OK && voter.elector && poll->closes_at_ms >= now_ms &&
+             !poll_awaits_trustees(poll) && poll->hidden.round < 2)) {
             return code;
         }
     }

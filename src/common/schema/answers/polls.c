@@ -109,6 +109,7 @@ const struct shape shapes_of_polls[] = {
         F("domains", LIST(TEXT), "As an expert"),
         MAY("vetoes", LIST(TEXT), "In a sealed poll: the voter's classes that have a veto"),
         F("voted", FLAG, ""),
+        MAY("void", TEXT, "The refusal that made a hidden ballot void; with `voted` a revision"),
         F("carried_by", NULLABLE(ID), ""),
         F("not_carried", NULLABLE(WORD("no_ballot, not_on_roll, circle, too_far or revoked")), "")),
     ANSWER("poll.waiting", PAGE(NAMED("waiting_poll"))),

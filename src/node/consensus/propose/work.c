@@ -50,7 +50,8 @@ enum work_kind work_kind(struct slice kind)
         {"member.sign-in", WORK_ENTERS},     {"member.confirm", WORK_MEMBER},
         {"member.dispute", WORK_MEMBER},     {"member.recover", WORK_ENTERS},
         {"member.ask", WORK_ENTERS},         {"member.stop", WORK_CALLS},
-        {"link.close", WORK_CLOSES},         {"trustee.join", WORK_CEREMONY},
+        {"link.close", WORK_CLOSES},         {"trustee.result", WORK_CEREMONY},
+        {"trustee.share", WORK_CEREMONY},    {"trustee.join", WORK_CEREMONY},
         {"trustee.deal", WORK_CEREMONY},     {"trustee.confirm", WORK_CEREMONY},
         {"trustee.complain", WORK_CEREMONY},
     };

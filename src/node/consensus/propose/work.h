@@ -27,7 +27,7 @@ enum work_kind {
     WORK_MEMBER,   /* changes a member */
     WORK_GROUP,    /* changes the members that it names */
     WORK_EMPTIES,  /* removes all holders of a group */
-    WORK_CEREMONY, /* verifies a trustee's step towards the key of a poll */
+    WORK_CEREMONY, /* verifies a trustee's step towards a poll's key, its share or its result */
     WORK_CALLS     /* meeting.call and delegation.set */
 };
 

@@ -1,0 +1,213 @@
+/* See unseal.h. */
+#include "governance/hidden/unseal.h"
+
+#include "common/hidden/sealed_ballot.h"
+#include "common/schema/hidden.h"
+#include "governance/hidden/box.h"
+#include "governance/hidden/opening.h"
+#include "governance/poll/ballot_by.h"
+#include "governance/poll/ballot_check.h"
+#include "governance/state/body.h"
+#include "governance/state/timer.h"
+
+#define AGAIN_AFTER_MS (UINT64_C(24) * 3600 * 1000)
+
+/* The work of opening a ballot, in the units of TIMER_LOAD_MOST. One entry then opens 125 small
+ * ballots, or 8 of the largest. */
+#define BALLOT_LOAD 6u
+#define BLOCK_LOAD  2u /* for each KiB */
+
+bool unseal_key(const struct poll_hidden *hidden, uint32_t round, struct sealed_box_key *key)
+{
+    struct scalar secret;
+    ASSERT(round >= 1 && round <= hidden->secret_count);
+    memcpy(secret.bytes, hidden->secrets[round - 1], sizeof secret.bytes);
+    return sealed_box_key_of(key, &secret);
+}
+
+enum conclave_code unseal_resume(struct machine_context *context, struct poll *poll)
+{
+    uint64_t now_ms = context->head.time_ms;
+    enum conclave_code code = poll_move_due(context->transaction, poll, now_ms + AGAIN_AFTER_MS);
+    /* A timer is due when log time is past its deadline, so this one is due in the next entry. */
+    return code == CONCLAVE_OK ? timer_set(context, now_ms - 1, TIMER_UNSEAL, poll->number) : code;
+}
+
+/* --- trustee.share --- */
+
+static void combine_shares(const struct opening *opening, struct poll_hidden *hidden)
+{
+    struct scalar shares[LIMIT_TRUSTEES] = {0};
+    uint32_t seats = 0;
+    for (uint32_t place = 0; place < hidden->trustees.count; place++) {
+        if ((hidden->answered >> place & 1) != 0) {
+            uint32_t seat = ceremony_seat_of(&opening->ceremony, place);
+            memcpy(shares[seat].bytes, hidden->shares[place], HIDDEN_WORD_BYTES);
+            seats |= 1u << seat;
+        }
+    }
+    struct scalar secret = pedersen_combine(seats, shares);
+    memcpy(hidden->secrets[hidden->secret_count++], secret.bytes, HIDDEN_WORD_BYTES);
+}
+
+static enum conclave_code check_share(struct machine_context *context,
+                                      const struct opening *opening, struct slice bytes)
+{
+    struct pedersen words;
+    struct scalar share;
+    memcpy(share.bytes, bytes.data, sizeof share.bytes);
+    enum conclave_code code = opening_check_once(context, opening, opening->poll->hidden.answered);
+    if (code == CONCLAVE_OK) {
+        code = ceremony_load_words(context->transaction, &opening->ceremony, &words);
+    }
+    uint32_t seat = ceremony_seat_of(&opening->ceremony, opening->place);
+    return code == CONCLAVE_OK && !pedersen_share_valid(&words, seat, &share)
+               ? opening_refuse(context, opening, REFUSAL_OPENING_SHARE, 0)
+               : code;
+}
+
+enum conclave_code unseal_apply_share(struct machine_context *context,
+                                      const struct command *command)
+{
+    struct trustee_share_body body = {0};
+    struct opening opening = {0};
+    enum conclave_code code = body_decode(context, command, &body);
+    if (code == CONCLAVE_OK) {
+        code = opening_begin(context, command, body.poll, HIDING_SEALED, body.round, &opening);
+    }
+    if (code == CONCLAVE_OK) {
+        code = check_share(context, &opening, body.share);
+    }
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    struct poll_hidden *hidden = &opening.poll->hidden;
+    memcpy(hidden->shares[opening.place], body.share.data, HIDDEN_WORD_BYTES);
+    code = opening_accept(context, &opening, &hidden->answered, "share");
+    if (code != CONCLAVE_OK || ceremony_count(hidden->answered) < opening.need) {
+        return code;
+    }
+    combine_shares(&opening, hidden);
+    return unseal_resume(context, opening.poll);
+}
+
+/* --- The ballots --- */
+
+/* Reads a ballot from the box, with the checks of an ordinary ballot.cast. A refusal makes it void.
+ * `key` may be NULL. */
+static enum conclave_code read_ballot(struct machine_context *context, const struct poll *poll,
+                                      const struct sealed_box_key *key,
+                                      const struct roll_voter *voter,
+                                      const struct box_ballot *boxed, struct ballot *ballot)
+{
+    struct member member;
+    struct sealed_ballot plain = {0};
+    enum conclave_code code = member_load(context->transaction, voter->member, &member);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    member.kind = (enum member_kind)boxed->kind;
+    member.model = boxed->model;
+    const struct sealed_ballot_owner owner = {
+        .poll = poll->id, .member = member.id, .round = poll->hidden.round};
+    code = key == NULL ? CONCLAVE_BAD_VALUE
+                       : sealed_ballot_open(&plain, boxed->hidden, key, &owner);
+    if (code == CONCLAVE_BAD_VALUE ||
+        (code == CONCLAVE_OK && plain.answers->type != MSGPACK_OBJECT_ARRAY)) {
+        code = refuse(context, REFUSAL_BALLOT_UNREADABLE);
+    }
+    box_begin_ballot(boxed, poll, ballot);
+    if (code == CONCLAVE_OK) {
+        code = ballot_check_answers(context, poll, voter, plain.answers, ballot);
+    }
+    if (code == CONCLAVE_OK) {
+        code = ballot_check_by_member(context, poll, &member, plain.by, ballot);
+    }
+    sealed_ballot_close(&plain);
+    return code;
+}
+
+/* Takes the voter's first ballot out of the count, and keeps it for queries. */
+static enum conclave_code retire_first(struct machine_context *context, struct poll *poll,
+                                       const struct roll_voter *voter, const struct ballot *revised)
+{
+    struct ballot first;
+    enum conclave_code code =
+        ballot_load(context->transaction, poll->number, voter->member, &first);
+    if (code != CONCLAVE_OK || first.answer_count != poll->question_count) {
+        return store_failed(code) ? code : CONCLAVE_CORRUPT;
+    }
+    for (uint32_t i = 0; i < poll->question_count; i++) {
+        poll->hidden.changed[i] += ballot_same_answer(&first, revised, i) ? 0 : 1;
+    }
+    ballot_count_answers(poll, voter, &first, false);
+    return ballot_save_first(context, poll->number, voter->member, &first);
+}
+
+static enum conclave_code open_ballot(struct machine_context *context, struct poll *poll,
+                                      const struct sealed_box_key *key, uint32_t member,
+                                      const struct box_ballot *boxed)
+{
+    struct roll_voter voter;
+    struct ballot ballot;
+    enum conclave_code code = roll_find(context->transaction, poll->roll, member, &voter);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+    }
+    code = read_ballot(context, poll, key, &voter, boxed, &ballot);
+    if (code != CONCLAVE_OK) {
+        return store_failed(code)
+                   ? code
+                   : box_make_void(context, poll, &voter, context->error.refusal.reason);
+    }
+    code = poll->hidden.round > 1 ? retire_first(context, poll, &voter, &ballot) : CONCLAVE_OK;
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    ballot_count_answers(poll, &voter, &ballot, true);
+    return ballot_save(context, poll->number, member, &ballot);
+}
+
+/* Opens ballots until the timers of this entry have done their share of work. Returns NOT_FOUND if
+ * that has emptied the box. */
+static enum conclave_code open_some(struct machine_context *context, struct poll *poll)
+{
+    struct sealed_box_key key;
+    struct scan scan;
+    struct box_ballot boxed;
+    uint32_t member;
+    bool has_key = unseal_key(&poll->hidden, poll->hidden.round, &key);
+    ASSERT(context->in_timer);
+    box_scan(&scan, poll->number, 0);
+    enum conclave_code code;
+    while ((code = box_next(context->transaction, &scan, &member, &boxed)) == CONCLAVE_OK &&
+           context->timer_load < TIMER_LOAD_MOST) {
+        uint32_t blocks = (uint32_t)(boxed.hidden.size / SEALED_BALLOT_BLOCK_BYTES);
+        timer_add_load(context, BALLOT_LOAD + blocks * BLOCK_LOAD);
+        code = open_ballot(context, poll, has_key ? &key : NULL, member, &boxed);
+        if (code == CONCLAVE_OK) {
+            code = box_remove(context->transaction, poll->number, member);
+        }
+        if (code != CONCLAVE_OK) {
+            break;
+        }
+    }
+    return code;
+}
+
+enum conclave_code unseal_timer(struct machine_context *context, uint32_t number)
+{
+    struct poll *poll = NULL;
+    enum conclave_code code = poll_hold_number(context, number, &poll);
+    if (code != CONCLAVE_OK || poll->hidden.phase != PHASE_OPENING ||
+        !poll_hidden_has_secret(&poll->hidden)) {
+        return code;
+    }
+    code = open_some(context, poll);
+    if (code == CONCLAVE_NOT_FOUND) {
+        code = poll_move_due(context->transaction, poll, context->head.time_ms);
+    } else if (code == CONCLAVE_OK) {
+        code = unseal_resume(context, poll);
+    }
+    return code == CONCLAVE_OK ? poll_flush(context) : code;
+}

@@ -1,0 +1,16 @@
+/* Adds ballots to the running sums of a poll, and removes them again. */
+#ifndef GOVERNANCE_BALLOT_COUNT_H
+#define GOVERNANCE_BALLOT_COUNT_H
+
+#include "governance/poll/ballot.h"
+#include "governance/poll/roll.h"
+
+/* Adds the answers of a ballot, or removes those of an earlier one. */
+void ballot_count_answers(struct poll *poll, const struct roll_voter *voter,
+                          const struct ballot *ballot, bool adds);
+
+/* Adds a voter to the sums of members who have voted, at the voter's first ballot. Or removes a
+ * voter whose hidden ballot has turned out void. */
+void ballot_count_voter(struct poll *poll, const struct roll_voter *voter, bool adds);
+
+#endif
