@@ -104,7 +104,7 @@ static enum conclave_code take_words(struct machine_context *context, struct tur
 enum conclave_code ceremony_apply_join(struct machine_context *context,
                                        const struct command *command)
 {
-    struct trustee_join_body body;
+    struct trustee_join_body body = {0};
     struct turn turn = {0};
     enum conclave_code code = body_decode(context, command, &body);
     if (code == CONCLAVE_OK) {
@@ -120,7 +120,7 @@ enum conclave_code ceremony_apply_join(struct machine_context *context,
 enum conclave_code ceremony_apply_deal(struct machine_context *context,
                                        const struct command *command)
 {
-    struct trustee_deal_body body;
+    struct trustee_deal_body body = {0};
     struct turn turn = {0};
     enum conclave_code code = body_decode(context, command, &body);
     if (code == CONCLAVE_OK) {
@@ -132,7 +132,7 @@ enum conclave_code ceremony_apply_deal(struct machine_context *context,
 enum conclave_code ceremony_apply_confirm(struct machine_context *context,
                                           const struct command *command)
 {
-    struct trustee_confirm_body body;
+    struct trustee_confirm_body body = {0};
     struct turn turn = {0};
     struct slice terms = {0};
     enum conclave_code code = body_decode(context, command, &body);
@@ -153,7 +153,7 @@ enum conclave_code ceremony_apply_confirm(struct machine_context *context,
 enum conclave_code ceremony_apply_complain(struct machine_context *context,
                                            const struct command *command)
 {
-    struct trustee_complain_body body;
+    struct trustee_complain_body body = {0};
     struct turn turn = {0};
     enum conclave_code code = body_decode(context, command, &body);
     if (code == CONCLAVE_OK) {
