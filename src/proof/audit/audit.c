@@ -283,8 +283,8 @@ static enum conclave_code process_restore(struct audit_case *command, struct sli
     }
     memcpy(audit->cluster_id, genesis.cluster_id, sizeof audit->cluster_id);
     audit->founded_index = command->index;
-    audit_hidden_restored(audit);
     code = audit_constitution_restored(audit, audit_people_find(&audit->people, genesis.chair));
+    code = code == CONCLAVE_OK ? audit_hidden_restored(audit) : code;
     return code == CONCLAVE_OK ? audit_record_restored(audit, command->index, bytes) : code;
 }
 

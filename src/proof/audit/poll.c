@@ -281,6 +281,7 @@ static enum conclave_code decide(const struct audit_polls *polls, const struct a
     audit_sheet_count(sheet, poll, q, &result);
     if (poll->uncounted != NULL) {
         result.figures.outcome = poll->uncounted;
+        result.figures.left_out = 0;
         if (strcmp(poll->uncounted, "no_quorum") == 0) {
             (void)audit_secret_quorate(poll, q, poll->cast_count, result.figures.quorum);
         }

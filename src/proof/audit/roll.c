@@ -485,7 +485,8 @@ void audit_sheet_count(const struct audit_sheet *sheet, const struct audit_poll 
     unsigned place = question - sheet->first;
     bool cancelled = poll->state == AUDIT_POLL_CANCELLED;
     if (contest.options > 0) {
-        audit_contest_count(&sheet->roll, rule, &contest, place, cancelled, result);
+        audit_contest_count(&sheet->roll, rule, &contest, place,
+                            cancelled || poll->uncounted != NULL, result);
         return;
     }
     audit_count(&sheet->roll, rule, place, &result->figures);

@@ -63,7 +63,6 @@ struct audit_hidden {
     uint32_t illegal;     /* secret rankings that count as abstentions */
     uint32_t liars;       /* the trustees that have sent a false share, proof or result */
     uint32_t forgers;     /* those whose equal and false results have decided the poll */
-    bool is_interrupted;  /* a restore has ended the secret poll without a count */
     uint32_t changed[LIMIT_QUESTIONS];   /* members who changed their answer in the second round */
     struct audit_work_of_trustees *work; /* owned; NULL once the poll has ended */
     struct audit_poll *next_undecided;
@@ -134,8 +133,9 @@ enum conclave_code audit_hidden_close(struct audit *audit, struct audit_poll *po
 enum conclave_code audit_hidden_cancel(struct audit *audit, struct audit_poll *poll,
                                        struct codec_error *error) MUST_USE;
 
-/* Records that the cluster was restored from a backup. */
-void audit_hidden_restored(struct audit *audit);
+/* Handles a restore from a backup. It ends secret polls as not opened, and gives the trustees of
+ * sealed ones their time again. */
+enum conclave_code audit_hidden_restored(struct audit *audit) MUST_USE;
 
 /* Checks after an entry that each poll which waits for its trustees has a time limit. */
 enum conclave_code audit_hidden_check_timers(struct audit *audit) MUST_USE;

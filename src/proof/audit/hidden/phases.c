@@ -350,9 +350,6 @@ enum conclave_code audit_hidden_close(struct audit *audit, struct audit_poll *po
 {
     struct audit_hidden *hidden = poll->hidden;
     bool is_late = audit->times.now_ms > limit_of(poll);
-    if (hidden->is_interrupted) {
-        return give_up(audit, poll);
-    }
     if (audit_set_count(hidden->work->shared) >= audit_hidden_need(hidden)) {
         /* The nodes open the ballots by timers that leave no trace, and only then are ready. */
         return audit_replay_has_ended(&audit->replay, audit->constitution.part)
@@ -375,13 +372,26 @@ enum conclave_code audit_hidden_close(struct audit *audit, struct audit_poll *po
     return close_round(audit, poll);
 }
 
-void audit_hidden_restored(struct audit *audit)
+enum conclave_code audit_hidden_restored(struct audit *audit)
 {
-    for (const struct audit_poll *poll = audit->polls.first_undecided; poll != NULL;
-         poll = poll->hidden->next_undecided) {
-        poll->hidden->is_interrupted = poll->hidden->settings.mode == AUDIT_SECRET;
-        poll->hidden->work->restored = true;
+    enum conclave_code code = CONCLAVE_OK;
+    bool has_ended_vote = false;
+    for (struct audit_poll *poll = audit->polls.first_undecided, *next;
+         code == CONCLAVE_OK && poll != NULL; poll = next) {
+        next = poll->hidden->next_undecided;
+        if (poll->hidden->settings.mode == AUDIT_SECRET) {
+            has_ended_vote = has_ended_vote || poll->proposal != NULL;
+            code = give_up(audit, poll);
+            code = code == CONCLAVE_OK ? audit_settle(audit, poll) : code;
+        } else {
+            poll->hidden->since_ms = audit->times.now_ms;
+            poll->hidden->work->restored = true;
+        }
     }
+    if (has_ended_vote) { /* its proposal now waits for somebody to repeat the vote */
+        audit->constitution.powerless = false;
+    }
+    return code;
 }
 
 enum conclave_code audit_hidden_check_timers(struct audit *audit)
@@ -442,7 +452,7 @@ enum conclave_code audit_hidden_trustee(struct audit_case *command)
                    ? make_key(command, poll, trustee)
                    : audit_action_wrong(&action, "the poll had its key");
     }
-    if (hidden->phase != AUDIT_PHASE_OPENING || hidden->is_interrupted) {
+    if (hidden->phase != AUDIT_PHASE_OPENING) {
         return audit_action_wrong(&action, "the poll was not being opened");
     }
     if (!audit_set_has(hidden->work->seated, trustee)) {
