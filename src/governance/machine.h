@@ -166,6 +166,41 @@ enum conclave_code machine_reply(struct kv_transaction *transaction, struct slic
 enum conclave_code machine_screen(struct kv_transaction *transaction, uint64_t now_ms,
                                   struct slice command, struct buffer *reply) MUST_USE;
 
+/* Finds out whether a ballot, or a command for which machine_helps_to_open is true, may enter the
+ * log (screen_hidden.c). The log keeps refused commands, so these must stay out:
+ *
+ * - a ballot for a sealed or secret poll that has open answers or any other field in plain text
+ * - a ballot for an unknown poll, if the cluster has trustees
+ * - an encrypted ballot that would be refused, because a sealed one opens with all others
+ * - a share, mix, part or result, unless its round has closed and waits for the trustees
+ *
+ * The caller has verified the signature, and initialised `bytes`. Returns OK, or an error of the
+ * store. `now_ms` is as in struct machine_log. */
+struct machine_screening {
+    enum machine_verdict {
+        MACHINE_PASSES,
+        MACHINE_ORDINARY_POLL, /* it passes, and so will every ballot for its poll */
+        MACHINE_NEEDS_PROOFS,  /* it passes if `ballot` is valid for the packed terms in `bytes` */
+        MACHINE_ANSWERED,      /* `bytes` has its reply, as from machine_screen */
+        MACHINE_REFUSED        /* with `code` and `error`, which repeat nothing of its body */
+    } verdict;
+    bool may_change; /* the verdict holds only if this state is up to date */
+    struct buffer bytes;
+    struct slice ballot; /* points into the command */
+    enum conclave_code code;
+    struct codec_error error;
+};
+enum conclave_code machine_screen_hidden(struct kv_transaction *transaction, uint64_t now_ms,
+                                         struct slice command, struct machine_screening *screening)
+    MUST_USE;
+
+/* Returns whether commands of this kind help to open a hidden poll. */
+bool machine_helps_to_open(struct slice kind);
+
+/* Returns the text in the field `poll` of a command, however faulty the rest is, or an empty one.
+ */
+struct slice machine_named_poll(const struct envelope *envelope);
+
 /* Sets `reads_public` if everybody may read, not only members. NOT_FOUND, and false, before
  * genesis. */
 enum conclave_code machine_reads_public(struct kv_transaction *transaction, bool *reads_public)

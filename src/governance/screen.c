@@ -6,6 +6,8 @@
  * status rules out. A command that names its signer is tried in full, because anybody who has ever
  * seen a link can sign one. Nothing is written. A command that passes is still decided at its place
  * in the log. */
+#include "governance/screen.h"
+
 #include "common/base/sha256.h"
 #include "common/base/state_version.h"
 #include "governance/author_status.h"
@@ -94,7 +96,7 @@ static enum conclave_code find_author(struct machine_context *context, struct co
 
 /* Returns a refusal, or OK. If the command is a duplicate, sets `first` to its stored reply. */
 static enum conclave_code check(struct machine_context *context, const struct envelope *envelope,
-                                uint64_t now_ms, struct stored_reply *first)
+                                uint64_t now_ms, bool in_full, struct stored_reply *first)
 {
     struct command command = {.envelope = envelope, .named_key = schema_named_key(envelope)};
     enum conclave_code code = find_author(context, &command);
@@ -118,7 +120,7 @@ static enum conclave_code check(struct machine_context *context, const struct en
     if (cluster_time_is_old(&context->head, envelope)) {
         return refuse(context, REFUSAL_COMMAND_BEFORE_TIME_SET);
     }
-    if (command.named_key != NULL) {
+    if (command.named_key != NULL || in_full) {
         const struct machine_log log = {.now_ms = now_ms};
         const struct query query = {.transaction = context->transaction, .log = &log};
         return trial_of_query(&query, decide, &command, &context->error);
@@ -131,8 +133,8 @@ static enum conclave_code check(struct machine_context *context, const struct en
                : check_status(context, &command);
 }
 
-enum conclave_code machine_screen(struct kv_transaction *transaction, uint64_t now_ms,
-                                  struct slice command, struct buffer *reply)
+static enum conclave_code screen(struct kv_transaction *transaction, uint64_t now_ms,
+                                 struct slice command, bool in_full, struct buffer *reply)
 {
     ASSERT(reply != NULL);
     struct parts parts = {0};
@@ -147,7 +149,7 @@ enum conclave_code machine_screen(struct kv_transaction *transaction, uint64_t n
         return code;
     }
     buffer_init(&context.reply, LIMIT_FRAME_BYTES);
-    code = check(&context, &envelope, now_ms, &first);
+    code = check(&context, &envelope, now_ms, in_full, &first);
     struct slice answer = first.packed;
     if (code != CONCLAVE_OK && !store_failed(code)) {
         code = reply_pack(&context, code);
@@ -161,4 +163,16 @@ enum conclave_code machine_screen(struct kv_transaction *transaction, uint64_t n
     poll_free(context.poll);
     envelope_close(&envelope);
     return code;
+}
+
+enum conclave_code machine_screen(struct kv_transaction *transaction, uint64_t now_ms,
+                                  struct slice command, struct buffer *reply)
+{
+    return screen(transaction, now_ms, command, false, reply);
+}
+
+enum conclave_code screen_in_full(struct kv_transaction *transaction, uint64_t now_ms,
+                                  struct slice command, struct buffer *reply)
+{
+    return screen(transaction, now_ms, command, true, reply);
 }

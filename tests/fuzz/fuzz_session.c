@@ -177,6 +177,17 @@ static enum conclave_code fake_reply(struct replica *replica, struct slice autho
     return CONCLAVE_NOT_FOUND;
 }
 
+static enum conclave_code fake_screen_hidden(struct replica *replica, struct slice command,
+                                             struct machine_screening *screening)
+{
+    struct kv_transaction *transaction;
+    (void)replica;
+    ASSERT(kv_begin(state->stores[0], false, &transaction) == CONCLAVE_OK);
+    enum conclave_code code = machine_screen_hidden(transaction, 0, command, screening);
+    kv_abort(transaction);
+    return code;
+}
+
 static enum conclave_code fake_reads_public(struct replica *replica, bool *reads_public)
 {
     (void)replica;
@@ -199,6 +210,7 @@ static const struct rpc_replica_operations operations = {.status = fake_status,
                                                          .query = fake_query,
                                                          .author = fake_author,
                                                          .reply = fake_reply,
+                                                         .screen_hidden = fake_screen_hidden,
                                                          .reads_public = fake_reads_public,
                                                          .await_receipt = fake_await_receipt};
 

@@ -245,6 +245,7 @@ static const struct rpc_replica_operations operations = {
     .author = replica_author,
     .reply = replica_reply,
     .screen = replica_screen,
+    .screen_hidden = replica_screen_hidden,
     .reads_public = replica_reads_public,
 };
 
@@ -281,6 +282,13 @@ static void host_verify(void *context, struct auth_verification *verification)
     rpc_verified(door->rpc, verification);
 }
 
+static void host_check_proofs(void *context, struct proof_check *check)
+{
+    const struct sim_door *door = context;
+    proof_check_run(check);
+    rpc_proofs_checked(door->rpc, check);
+}
+
 static void host_random_bytes(void *context, uint8_t *bytes, size_t size)
 {
     const struct sim_door *door = context;
@@ -303,6 +311,7 @@ static void open_api(struct sim_door *door)
                                    .send = host_send,
                                    .close = host_close,
                                    .verify = host_verify,
+                                   .check_proofs = host_check_proofs,
                                    .random_bytes = host_random_bytes,
                                    .peers = host_peers};
     const struct rpc_config config = {.replica = node->replica,

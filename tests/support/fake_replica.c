@@ -128,6 +128,21 @@ static enum conclave_code fake_screen(struct replica *replica, struct slice comm
     return reply->status;
 }
 
+static enum conclave_code fake_screen_hidden(struct replica *replica, struct slice command,
+                                             struct machine_screening *screening)
+{
+    struct fake_replica *fake = fake_of(replica);
+    const struct buffer bytes = screening->bytes;
+    ASSERT(command.size > 0);
+    fake->screening_count++;
+    *screening = fake->screening;
+    screening->bytes = bytes;
+    if (fake->screening_bytes.size > 0) {
+        buffer_append(&screening->bytes, fake->screening_bytes.data, fake->screening_bytes.size);
+    }
+    return screening->bytes.status;
+}
+
 static enum conclave_code fake_reads_public(struct replica *replica, bool *reads_public)
 {
     *reads_public = !fake_of(replica)->reads_members;
@@ -152,5 +167,6 @@ const struct rpc_replica_operations fake_replica_operations = {
     .author = fake_author,
     .reply = fake_reply,
     .screen = fake_screen,
+    .screen_hidden = fake_screen_hidden,
     .reads_public = fake_reads_public,
 };

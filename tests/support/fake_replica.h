@@ -30,7 +30,11 @@ struct fake_replica {
     unsigned author_calls;
     struct slice reply;    /* stored reply to every command; empty: no stored replies */
     struct slice screened; /* the answer of `screen`; empty: commands pass */
-    bool reads_members;    /* reads are for members only */
+    /* The answer of `screen_hidden`. Its `bytes` are `screening_bytes`. */
+    struct machine_screening screening;
+    struct slice screening_bytes;
+    unsigned screening_count;
+    bool reads_members; /* reads are for members only */
 
     /* Results of the functions; OK by default. */
     enum conclave_code author_code, submit_code, read_code, query_code;

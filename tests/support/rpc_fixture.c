@@ -61,6 +61,13 @@ static void host_verify(void *context, struct auth_verification *verification)
     fixture->verify_count++;
 }
 
+static void host_check_proofs(void *context, struct proof_check *check)
+{
+    struct rpc_fixture *fixture = context;
+    ASSERT(fixture->proofs == NULL);
+    fixture->proofs = check;
+}
+
 /* Fills the n-th request with bytes of value n, so that challenges differ. */
 static void host_random_bytes(void *context, uint8_t *bytes, size_t size)
 {
@@ -108,6 +115,7 @@ struct rpc_fixture *fixture_prepare(void)
                                       .pause = host_pause,
                                       .unsent = host_unsent,
                                       .verify = host_verify,
+                                      .check_proofs = host_check_proofs,
                                       .random_bytes = host_random_bytes,
                                       .peers = host_peers,
                                       .health = host_health};

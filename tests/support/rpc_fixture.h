@@ -44,6 +44,7 @@ struct rpc_fixture {
     struct fixture_connection *connections;
     struct auth_verification *verify_first, *verify_last; /* signatures that wait to be checked */
     unsigned verify_count;
+    struct proof_check *proofs; /* that wait to be checked, or NULL */
     unsigned random_calls;
     struct rpc_peer peers[LIMIT_NODES];
     unsigned peer_count;

@@ -9,7 +9,7 @@
 #include "governance/state/context.h"
 #include "governance/state/query.h"
 
-/* May refuse after it has written. Must not cast a ballot. */
+/* May refuse after it has written. Must not cast a ballot, except in trial_of_query. */
 typedef enum conclave_code trial_function(struct machine_context *context, void *argument);
 
 /* Runs the function and returns its code. Changes only context->error and context->timer_load, so

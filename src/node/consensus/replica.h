@@ -369,11 +369,14 @@ struct machine_author;
 enum conclave_code replica_author(struct replica *replica, struct slice author,
                                   struct machine_author *out) MUST_USE;
 
-/* Call machine_reply, machine_screen and machine_reads_public on the present state. */
+/* Call the functions of governance/machine.h with these names on the present state. */
+struct machine_screening;
 enum conclave_code replica_reply(struct replica *replica, struct slice author, struct slice nonce,
                                  struct slice envelope, struct buffer *reply) MUST_USE;
 enum conclave_code replica_screen(struct replica *replica, struct slice command,
                                   struct buffer *reply) MUST_USE;
+enum conclave_code replica_screen_hidden(struct replica *replica, struct slice command,
+                                         struct machine_screening *screening) MUST_USE;
 enum conclave_code replica_reads_public(struct replica *replica, bool *reads_public) MUST_USE;
 
 /* Ends all waiting requests now, as if their deadlines had passed, because no more messages will

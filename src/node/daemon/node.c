@@ -386,6 +386,7 @@ static enum conclave_code open_replica(struct node *node)
         .pause = host_client_pause,
         .unsent = host_client_unsent,
         .verify = node_verify_for_rpc,
+        .check_proofs = node_check_proofs,
         .random_bytes = host_random_bytes,
         .channel_binding = host_channel_binding,
         .peers = host_peers,

@@ -25,6 +25,7 @@
 #include "node/daemon/signals.h"
 #include "node/daemon/signing_store.h"
 #include "node/daemon/storage.h"
+#include "node/daemon/proof_thread.h"
 #include "node/daemon/verifier.h"
 #include "common/net/peers.h"
 
@@ -63,6 +64,7 @@ struct node {
     bool signing_store_open;
     struct verifier *verifier;         /* for the RPC server */
     struct verifier *replica_verifier; /* for commands from other nodes */
+    struct proof_thread proof_thread;
     struct checked_file checked_file;
     uint64_t checked_saved_ms; /* when `checked_file` was last saved, in event-loop time */
     struct descriptors descriptors;
@@ -115,12 +117,16 @@ void node_set_peers(struct node *node, const struct peers_node *nodes, unsigned 
 void node_logged(void *context, uint64_t node_id, uint64_t term, uint64_t index);
 void node_save_log_positions(struct node *node);
 
-/* In node_signatures.c. Opens the verifiers, and reads the file `checked`. Errors: NO_MEMORY. */
+/* In node_signatures.c. Opens the verifiers, and reads the file `checked`. Errors: NO_MEMORY, IO.
+ */
 enum conclave_code node_open_signatures(struct node *node) MUST_USE;
 
 /* The functions `verify` of rpc_host and replica_host. */
 void node_verify_for_rpc(void *context, struct auth_verification *verification);
 void node_verify_for_replica(void *context, struct auth_verification *verification);
+
+/* The function `check_proofs` of rpc_host. */
+void node_check_proofs(void *context, struct proof_check *check);
 
 /* Runs the RPC server and ends the replica's iteration, and starts the verifications that they ask
  * for. Called in each iteration of the event loop. */

@@ -1,5 +1,5 @@
-/* Connects the RPC server and the replica with the threads that verify signatures (verifier.h), and
- * saves how far the log has been checked (checked_file.h). */
+/* Connects the RPC server and the replica with the threads that verify signatures (verifier.h) and
+ * proofs (proof_thread.h), and saves how far the log has been checked (checked_file.h). */
 #include "node/daemon/node_internal.h"
 
 #define CHECKED_SAVE_MS 10000u
@@ -16,6 +16,11 @@ static void on_verified_for_replica(void *context, struct auth_verification *ver
     replica_verified(((struct node *)context)->replica, verification);
 }
 
+static void on_proofs_checked(void *context, struct proof_check *check)
+{
+    rpc_proofs_checked(((struct node *)context)->rpc, check);
+}
+
 enum conclave_code node_open_signatures(struct node *node)
 {
     unsigned workers = node->config->workers;
@@ -23,6 +28,9 @@ enum conclave_code node_open_signatures(struct node *node)
                       &node->storage.identity);
     enum conclave_code code =
         verifier_open(&node->loop, workers, on_verified_for_rpc, node, &node->verifier);
+    if (code == CONCLAVE_OK) {
+        code = proof_thread_open(&node->proof_thread, &node->loop, on_proofs_checked, node);
+    }
     return code == CONCLAVE_OK ? verifier_open(&node->loop, workers, on_verified_for_replica, node,
                                                &node->replica_verifier)
                                : code;
@@ -36,6 +44,11 @@ void node_verify_for_rpc(void *context, struct auth_verification *verification)
 void node_verify_for_replica(void *context, struct auth_verification *verification)
 {
     verifier_add(((struct node *)context)->replica_verifier, verification);
+}
+
+void node_check_proofs(void *context, struct proof_check *check)
+{
+    proof_thread_start(&((struct node *)context)->proof_thread, check);
 }
 
 static void run_replica_verifier(struct node *node)

@@ -94,6 +94,7 @@ void node_close(struct node *node)
         log_writer_close(node->writer);
         node->writer = NULL;
     }
+    proof_thread_close(&node->proof_thread);
     if (node->scrub != NULL) {
         scrub_close(node->scrub);
         node->scrub = NULL;

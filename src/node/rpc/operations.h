@@ -22,6 +22,8 @@ struct rpc_replica_operations {
                                 struct slice envelope, struct buffer *reply);
     enum conclave_code (*screen)(struct replica *replica, struct slice command,
                                  struct buffer *reply);
+    enum conclave_code (*screen_hidden)(struct replica *replica, struct slice command,
+                                        struct machine_screening *screening);
     enum conclave_code (*reads_public)(struct replica *replica, bool *reads_public);
 };
 

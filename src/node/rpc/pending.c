@@ -12,7 +12,11 @@ static const bool stage_follows[REQUEST_STAGES][REQUEST_STAGES] = {
                      [REQUEST_FINAL] = true},
     [REQUEST_READ] = {[REQUEST_FINAL] = true},
     [REQUEST_AUTHOR] = {[REQUEST_VERIFY] = true},
-    [REQUEST_VERIFY] = {[REQUEST_AUTHOR] = true, [REQUEST_VERIFY] = true, [REQUEST_DECIDE] = true},
+    [REQUEST_VERIFY] = {[REQUEST_AUTHOR] = true,
+                        [REQUEST_VERIFY] = true,
+                        [REQUEST_PROOFS] = true,
+                        [REQUEST_DECIDE] = true},
+    [REQUEST_PROOFS] = {[REQUEST_DECIDE] = true},
 };
 
 static struct rpc_request **bucket_of(struct rpc *rpc, uint64_t token)
@@ -152,6 +156,9 @@ void request_close(struct rpc_request *request)
     }
     if (request->token != 0) {
         leave_table(request);
+    }
+    if (request->proofs_us > 0) {
+        buffer_close(&request->terms);
     }
     memory_free(request->statement);
     memory_free(request->reply);

@@ -27,6 +27,7 @@ struct member_rate {
     uint64_t member; /* see payer_of; 0: unused */
     struct rate_bucket commands;
     struct rate_bucket bytes;
+    struct rate_bucket proofs;
 };
 
 struct rate_limit_members {
@@ -47,6 +48,7 @@ struct rpc_limits rpc_limits_of(uint32_t connection_rate, uint32_t member_rate, 
         .connection = {connection_rate, connection_rate * BURST_CONNECTION_S},
         .member = {member_rate, member_rate * BURST_MEMBER_S},
         .disk = rpc_disk_share(LIMIT_MEMBER_MIB_A_DAY),
+        .proofs = {member_rate == 0 ? 0 : RATE_LIMIT_PROOFS_US, RATE_SECOND_US},
         .idle_ms = idle_ms,
         .silent_ms = LIMIT_SILENT_MS,
         .message_ms = LIMIT_MESSAGE_MS,
@@ -160,8 +162,9 @@ void rate_limit_charge_answer(struct rpc_request *request, size_t answer_bytes, 
 
 static uint64_t full_at(const struct member_rate *rate)
 {
-    return rate->commands.full_at > rate->bytes.full_at ? rate->commands.full_at
-                                                        : rate->bytes.full_at;
+    uint64_t latest = rate->commands.full_at > rate->bytes.full_at ? rate->commands.full_at
+                                                                   : rate->bytes.full_at;
+    return rate->proofs.full_at > latest ? rate->proofs.full_at : latest;
 }
 
 /* Returns the number under which a command is charged. A key that the command names pays itself, or
@@ -177,12 +180,13 @@ static uint64_t payer_of(const struct rpc_request *request)
     return number;
 }
 
-/* Returns the buckets of the command's author, or NULL if no limit applies. */
+/* Returns the buckets of the command's author, or NULL if no limit applies. A chair is exempt,
+ * except with a secret ballot. */
 static struct member_rate *member_rate_of(const struct rpc_request *request)
 {
     struct rate_limit_members *members = request->rpc->members;
     uint64_t member = payer_of(request);
-    if (members == NULL || (request->keys.roles & ROLES_CHAIRS) != 0) {
+    if (members == NULL || ((request->keys.roles & ROLES_CHAIRS) != 0 && request->proofs_us == 0)) {
         return NULL;
     }
     struct member_rate *rates = members->rates[member % MEMBER_SETS], *spare = &rates[0];
@@ -230,6 +234,15 @@ static bool charge_member(struct rpc_request *request, struct member_rate *rate)
         refuse(request, bytes_us > commands_us ? bytes_us : commands_us,
                bytes_us > commands_us ? "the author's share of the disk" : "the author's commands");
         return false;
+    }
+    if (request->proofs_us > 0) {
+        uint64_t proofs_us = rate_wait_us(&rate->proofs, &limits->proofs, now_us);
+        if (proofs_us > 0) {
+            rate_limit_charge(request, RATE_LIMIT_COST_MEMBER_OVER_RATE);
+            refuse(request, proofs_us, "the author's secret ballots");
+            return false;
+        }
+        rate_charge(&rate->proofs, &limits->proofs, now_us, request->proofs_us);
     }
     rate_charge(&rate->commands, &limits->member, now_us,
                 1 + request->checks_more / RATE_LIMIT_CHECKS_OF_MEMBER);

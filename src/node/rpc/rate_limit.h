@@ -16,6 +16,10 @@
  * RATE_LIMIT_STATE_BYTES, whether it is accepted or refused. Applicants and suspended and retired
  * members pay RATE_LIMIT_INACTIVE_FACTOR times as much. The buckets are in the memory of each node.
  *
+ * Proofs. Each author, also a chair, has a third bucket, of the time that secret ballots take to
+ * check (hidden.h). It holds a second, and refills at RATE_LIMIT_PROOFS_US a second. So one member
+ * can keep the thread busy for 2 % of the time. It is off if commands have no limit.
+ *
  * Turns. In an iteration of the event loop, at most RATE_LIMIT_SHARE messages of each connection
  * are processed, and all connections together get `turn_us` of time. The others wait in a queue. So
  * the node can serve its peers and all clients, whatever a single client sends. No further requests
@@ -39,6 +43,7 @@
 #define RATE_LIMIT_COST_MEMBER_OVER_RATE 10u
 #define RATE_LIMIT_COST_FILE_CHECK       200u /* constitution.check */
 #define RATE_LIMIT_CHECKS_OF_MEMBER      4u /* signature checks that cost their author one token */
+#define RATE_LIMIT_PROOFS_US             20000u
 /* estimated disk space for a command's reply, leaf and records */
 #define RATE_LIMIT_STATE_BYTES     512u
 #define RATE_LIMIT_INACTIVE_FACTOR 8u

@@ -5,6 +5,7 @@
 #include "node/rpc/answer.h"
 #include "node/rpc/author.h"
 #include "node/rpc/hello.h"
+#include "node/rpc/hidden.h"
 #include "node/rpc/pending.h"
 #include "node/rpc/prove.h"
 #include "node/rpc/query.h"
@@ -169,8 +170,8 @@ static void count_stage(struct rpc_request *request)
                                                           [REQUEST_DECIDE] = RPC_STAGE_DECIDE,
                                                           [REQUEST_READ] = RPC_STAGE_READ};
     struct rpc *rpc = request->rpc;
-    if (request->stage == REQUEST_FINAL) {
-        return; /* the wait for a final checkpoint has no histogram */
+    if (request->stage == REQUEST_FINAL || request->stage == REQUEST_PROOFS) {
+        return; /* these waits have no histogram */
     }
     metric_observe(&rpc->metrics.stage_us[stages[request->stage]],
                    rpc_now_us(rpc) - request->stage_us);
@@ -190,6 +191,9 @@ void request_resume(struct rpc_request *request)
         return;
     case REQUEST_VERIFY:
         author_verified(request);
+        return;
+    case REQUEST_PROOFS:
+        hidden_proofs_checked(request);
         return;
     case REQUEST_DECIDE:
         submit_decided(request);

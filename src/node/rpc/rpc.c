@@ -19,6 +19,7 @@ static const struct rpc_replica_operations replica_operations = {
     .author = replica_author,
     .reply = replica_reply,
     .screen = replica_screen,
+    .screen_hidden = replica_screen_hidden,
     .reads_public = replica_reads_public,
 };
 

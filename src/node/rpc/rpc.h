@@ -8,6 +8,7 @@
  *
  * The happy path of `submit` is: bytes -> codec_scan -> request -> envelope_decode -> author's key
  * (replica_author) -> host->verify -> rpc_verified -> replica_submit -> rpc_decided -> response.
+ * Ballots of hidden polls take further steps before replica_submit (hidden.h).
  * The failure modes are: the refusals of PROTOCOL.md; an author who is unknown on this node but may
  * be known on others (a linearizable read and a second lookup precede `unknown_author`); and a
  * connection that closes early (its requests are dropped, but submitted commands continue).
@@ -20,6 +21,7 @@
 #include <conclave/codes.h>
 
 #include "node/rpc/operations.h"
+#include "node/rpc/proof_check.h"
 #include "common/auth/verification.h"
 #include "common/base/buffer.h"
 #include "common/base/clock.h"
@@ -67,8 +69,8 @@ struct rpc_host {
      * bytes, the host closes it and calls rpc_connection_closed later. */
     void (*send)(void *context, uint64_t connection_id, struct slice bytes);
     /* Closes a connection after its pending data is sent. rpc_connection_closed follows later. Of
-     * all host functions, only `verify` may call the RPC server before it returns, by rpc_verified.
-     */
+     * all host functions, only `verify` and `check_proofs` may call the RPC server before they
+     * return, to hand back their results. */
     void (*close)(void *context, uint64_t connection_id);
     /* Stops or resumes reading from a connection. Data already received may still arrive. NULL:
      * reading cannot be paused. */
@@ -76,6 +78,9 @@ struct rpc_host {
     /* Returns the number of bytes queued on a connection but not sent yet. NULL: always 0. */
     size_t (*unsent)(void *context, uint64_t connection_id);
     void (*verify)(void *context, struct auth_verification *verification);
+    /* Calls proof_check_run, on a thread that verifies no signatures, and then rpc_proofs_checked.
+     * Only one check is in progress at a time. */
+    void (*check_proofs)(void *context, struct proof_check *check);
     /* Fills in random bytes for a challenge. They must be unpredictable. */
     void (*random_bytes)(void *context, uint8_t *bytes, size_t size);
     /* Gets the TLS exporter value of a connection (RFC 9266, `tls-exporter`). Returns false without
@@ -94,6 +99,7 @@ struct rpc_limits {
     struct rate_limit connection;
     struct rate_limit member; /* commands of one member; chairs are exempt */
     struct rate_limit disk;   /* bytes that the commands of one member need; chairs are exempt */
+    struct rate_limit proofs; /* microseconds that the secret ballots of one member take */
     uint64_t idle_ms;         /* after this time without a request, a connection may be closed */
     uint64_t silent_ms;       /* like `idle_ms`, for a connection that never sent a request */
     uint64_t message_ms;      /* longest time from a message's first byte to its last */
@@ -142,6 +148,9 @@ void rpc_connection_closed(struct rpc *rpc, uint64_t connection_id);
 
 /* Hands a finished verification back to the RPC server, which only queues it. */
 void rpc_verified(struct rpc *rpc, struct auth_verification *verification);
+
+/* Hands a finished check of proofs back. May pass the next one to the host. */
+void rpc_proofs_checked(struct rpc *rpc, const struct proof_check *check);
 
 /* The host calls these from the replica's host functions `decided`, `readable` and `event`. They
  * only queue the results for rpc_run. */

@@ -22,7 +22,8 @@
 #define STATE_CONNECTION_BUCKETS 4096u
 #define STATE_REQUEST_BUCKETS    16384u
 
-#define STATE_LAST_SIGNERS 4096u
+#define STATE_LAST_SIGNERS   4096u
+#define STATE_ORDINARY_POLLS 256u
 
 /* Default timeout of a request. */
 #define STATE_TIMEOUT_DEFAULT_MS 5000u
@@ -31,6 +32,7 @@ enum request_stage {
     REQUEST_NEW,    /* being processed by the RPC server */
     REQUEST_AUTHOR, /* waits for a linearizable read, before the author is looked up again */
     REQUEST_VERIFY, /* waits for the signature check */
+    REQUEST_PROOFS, /* a secret ballot waits for the check of its proofs */
     REQUEST_DECIDE, /* waits for the replica to decide the command */
     REQUEST_READ,   /* waits for a linearizable read, before the query is answered */
     REQUEST_FINAL,  /* a receipt waits for a final checkpoint */
@@ -96,6 +98,11 @@ struct rpc_connection {
     struct rpc_connection *watch_next, *watch_previous;
 };
 
+struct known_poll {
+    size_t size; /* 0: unused */
+    uint8_t id[LIMIT_ID_BYTES];
+};
+
 struct rpc_request {
     struct rpc *rpc;
     struct rpc_connection *connection; /* NULL once it has closed */
@@ -132,6 +139,14 @@ struct rpc_request {
      * the author's rate limit */
     unsigned checks_more;
     bool author_read; /* the last lookup followed a linearizable read */
+
+    /* For sealed and secret polls (hidden.h). */
+    bool needs_screen;
+    uint32_t proofs_us; /* estimated time of the check of its proofs; 0: it has none */
+    struct slice poll;  /* of a ballot */
+    struct buffer terms;
+    struct proof_check proofs;
+    struct rpc_request *proofs_next;
 
     /* Results of the last wait. */
     enum conclave_code outcome;
@@ -192,6 +207,11 @@ struct rpc {
      * first. The table is indexed by a hash of the author's oldest key. A collision only costs
      * time. */
     uint8_t last_signers[STATE_LAST_SIGNERS];
+
+    /* A cache of polls with open ballots, and the queue of secret ballots (hidden.h). */
+    struct known_poll ordinary_polls[STATE_ORDINARY_POLLS];
+    struct rpc_request *proofs_first, *proofs_last; /* the last is valid only if there is a first */
+    uint64_t proofs_us;
 
     struct rpc_connection *watchers;
     uint32_t watcher_count;

@@ -8,19 +8,23 @@
  * active members, and authors who have used much of their share of the disk. So inactive members
  * cannot fill the log with commands that their status forbids. And nobody can use up the share of
  * another member by sending copies of that member's commands, which everybody can read in the
- * log. Commands that name their signer are always screened, because that key has no role. */
+ * log. Commands that name their signer are always screened, because that key has no role.
+ * hidden.h has the checks for sealed and secret polls. */
 #include "node/rpc/submit.h"
 
 #include <inttypes.h>
 
 #include "node/rpc/answer.h"
 #include "node/rpc/author.h"
+#include "node/rpc/hidden.h"
 #include "node/rpc/pending.h"
 #include "node/rpc/rate_limit.h"
 #include "node/rpc/request.h"
 #include "node/rpc/view.h"
 #include "common/codec/reply.h"
 #include "common/schema/schema.h"
+
+#define PROVEN_LEAST_MS 500u
 
 struct submit_params {
     struct slice command;
@@ -61,6 +65,7 @@ static bool admit_form(struct rpc_request *request, struct slice command)
     request->named_key = schema_named_key(&envelope);
     struct slice cluster = envelope.cluster;
     request->is_ballot = slice_is_text(envelope.kind, "ballot.cast");
+    hidden_note(request, &envelope);
     envelope_close(&envelope);
 
     if (request->is_ballot && request->envelope.size > LIMIT_BALLOT_BYTES) {
@@ -142,8 +147,7 @@ static void refuse_unknown_outcome(struct rpc_request *request, const char *why)
     answer_refuse(request, &error);
 }
 
-/* Answers with a packed reply. */
-static void answer_reply(struct rpc_request *request, struct slice reply)
+void submit_answer(struct rpc_request *request, struct slice reply)
 {
     struct buffer *answer = answer_start(request);
     enum conclave_code code = reply_write_answer(answer, reply);
@@ -165,7 +169,7 @@ static void answer_old_key(struct rpc_request *request)
     enum conclave_code rv = rpc->operations->reply(rpc->replica, request->author, request->nonce,
                                                    request->envelope, &reply);
     if (rv == CONCLAVE_OK) {
-        answer_reply(request, buffer_slice(&reply));
+        submit_answer(request, buffer_slice(&reply));
     } else if (rv == CONCLAVE_NOT_FOUND) {
         author_refuse_old_key(request);
     } else {
@@ -194,17 +198,27 @@ static bool passes_screen(struct rpc_request *request)
         if (request->named_key != NULL) {
             rate_limit_charge(request, RATE_LIMIT_COST_BAD_SIGNATURE); /* anybody can make a key */
         }
-        answer_reply(request, buffer_slice(&reply));
+        submit_answer(request, buffer_slice(&reply));
     }
     buffer_close(&reply);
     return passes;
+}
+
+static void pass_on(struct rpc_request *request, uint64_t left_ms)
+{
+    struct rpc *rpc = request->rpc;
+    enum conclave_code rv = request_wait(request, REQUEST_DECIDE);
+    ASSERT(rv == CONCLAVE_OK); /* the request already has a place in the table */
+    rv = rpc->operations->submit(rpc->replica, request->command, request->token, left_ms);
+    if (rv != CONCLAVE_OK) {
+        submit_failed(request, rv);
+    }
 }
 
 void submit_checked(struct rpc_request *request, enum author_key key)
 {
     ASSERT(request != NULL);
     ASSERT(request->stage == REQUEST_VERIFY || key == AUTHOR_KEY_NONE);
-    struct rpc *rpc = request->rpc;
     if (key == AUTHOR_KEY_NONE) {
         author_refuse_signature(request);
         return;
@@ -213,20 +227,26 @@ void submit_checked(struct rpc_request *request, enum author_key key)
         answer_old_key(request);
         return;
     }
-    if (!passes_screen(request) || !rate_limit_admit_member(request)) {
+    if (!passes_screen(request) || !hidden_passes(request) || !rate_limit_admit_member(request)) {
         return;
     }
     uint64_t left_ms = rpc_time_left_ms(request);
     if (left_ms == 0) {
         refuse_late(request);
-        return;
+    } else if (request->proofs_us > 0) {
+        hidden_check_proofs(request);
+    } else {
+        pass_on(request, left_ms);
     }
-    enum conclave_code rv = request_wait(request, REQUEST_DECIDE);
-    ASSERT(rv == CONCLAVE_OK); /* the request already has a place in the table */
-    rv = rpc->operations->submit(rpc->replica, request->command, request->token, left_ms);
-    if (rv != CONCLAVE_OK) {
-        submit_failed(request, rv);
-    }
+}
+
+void submit_proven(struct rpc_request *request)
+{
+    ASSERT(request != NULL && request->stage == REQUEST_PROOFS);
+    /* A ballot is submitted even if its time is over. Otherwise an overloaded node could check the
+     * same ballots again and again, and accept none. */
+    uint64_t left_ms = rpc_time_left_ms(request);
+    pass_on(request, left_ms > PROVEN_LEAST_MS ? left_ms : PROVEN_LEAST_MS);
 }
 
 void submit_decided(struct rpc_request *request)
@@ -251,5 +271,5 @@ void submit_decided(struct rpc_request *request)
         refuse_unknown_outcome(request, "the node had no memory for the reply");
         return;
     }
-    answer_reply(request, slice_of(request->reply, request->reply_size));
+    submit_answer(request, slice_of(request->reply, request->reply_size));
 }

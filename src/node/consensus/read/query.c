@@ -311,8 +311,9 @@ struct answering {
     struct store_watch watch;
     struct command_reader reader;
     struct slice method;
-    const msgpack_object *params; /* the parameters, if this answers a query */
-    struct slice command;         /* the command, if this screens one (machine_screen) */
+    const msgpack_object *params;        /* the parameters, if this answers a query */
+    struct slice command;                /* the command, if this screens one (machine_screen) */
+    struct machine_screening *screening; /* for machine_screen_hidden */
     struct buffer *answer;
     struct codec_error *error;
 };
@@ -483,6 +484,28 @@ enum conclave_code replica_screen(struct replica *replica, struct slice command,
                                   .answer = reply,
                                   .error = &error};
     return answer_guarded(&answering, screen_command);
+}
+
+static enum conclave_code screen_hidden(void *context)
+{
+    struct answering *answering = context;
+    struct replica *replica = answering->replica;
+    return machine_screen_hidden(&answering->watch.base,
+                                 batch_stamp_ms(replica) - replica->times.offset_ms,
+                                 answering->command, answering->screening);
+}
+
+enum conclave_code replica_screen_hidden(struct replica *replica, struct slice command,
+                                         struct machine_screening *screening)
+{
+    ASSERT(replica != NULL && screening != NULL);
+    struct answering answering = {.replica = replica,
+                                  .method = slice_of_text("submit"),
+                                  .command = command,
+                                  .screening = screening,
+                                  .answer = &screening->bytes,
+                                  .error = &screening->error};
+    return answer_guarded(&answering, screen_hidden);
 }
 
 enum conclave_code replica_reads_public(struct replica *replica, bool *reads_public)
