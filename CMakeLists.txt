@@ -27,7 +27,7 @@ conclave_layer(common/codec DEPENDS conclave_base PkgConfig::MSGPACK)
 conclave_layer(common/ballot DEPENDS conclave_codec conclave_base)
 conclave_layer(common/tls DEPENDS conclave_base PkgConfig::SSL)
 conclave_layer(common/auth DEPENDS conclave_codec conclave_base PkgConfig::SODIUM)
-conclave_layer(common/hidden DEPENDS conclave_codec conclave_base PkgConfig::SODIUM)
+conclave_layer(common/hidden DEPENDS conclave_ballot conclave_codec conclave_base PkgConfig::SODIUM)
 conclave_layer(client/library DEPENDS conclave_ballot conclave_hidden conclave_tls conclave_codec conclave_auth conclave_base)
 include(Library) # libconclave.a, conclave::conclave
 if(NOT CONCLAVE_PROGRAMS)
@@ -54,6 +54,7 @@ conclave_layer(proof/record DEPENDS conclave_kv conclave_codec conclave_base Pkg
 conclave_layer(proof/audit
     DEPENDS conclave_governance conclave_hidden conclave_record conclave_auth conclave_kv conclave_codec conclave_base
             PkgConfig::SODIUM)
+conclave_layer(proof/trustee DEPENDS conclave_hidden conclave_codec conclave_base PkgConfig::SODIUM)
 conclave_layer(common/json DEPENDS conclave_schema conclave_codec conclave_base PkgConfig::JANSSON PkgConfig::YAJL PkgConfig::SODIUM)
 conclave_layer(client/answer DEPENDS conclave_json conclave_schema conclave_codec conclave_base PkgConfig::JANSSON)
 conclave_layer(client/words DEPENDS conclave_answer conclave_json conclave_base PkgConfig::JANSSON PkgConfig::UTF8PROC)

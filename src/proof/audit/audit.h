@@ -221,6 +221,9 @@ enum conclave_code audit_follow(struct audit *audit, struct audit_signers *signe
 enum conclave_code audit_signed(struct audit *audit, const struct audit_signers *signers,
                                 struct slice note, uint64_t *size) MUST_USE;
 
+/* Returns the signers of checkpoints at the end of the log so far. */
+const struct audit_signers *audit_present_signers(const struct audit *audit);
+
 const struct audit_fault *audit_fault(const struct audit *audit);
 void audit_summary(const struct audit *audit, struct audit_summary *summary);
 

@@ -276,6 +276,12 @@ void audit_founders(const struct audit *audit, struct audit_signers *signers)
     *signers = audit->founders;
 }
 
+const struct audit_signers *audit_present_signers(const struct audit *audit)
+{
+    ASSERT(audit != NULL);
+    return &audit->signers;
+}
+
 enum conclave_code audit_follow(struct audit *audit, struct audit_signers *signers,
                                 struct slice bytes)
 {

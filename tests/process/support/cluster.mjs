@@ -100,10 +100,12 @@ export class Cluster {
   // Starts a cluster of `nodes` nodes. Returns after the first committed write. `t` is the context of node:test, which stops the cluster at the end.
   // `programs` is the directory of the programs. A test may set `cluster.programs` later, to start other programs.
   // Nodes use ports from `portBase` on. If it is 0, a free range is chosen. With `web`, the web gateway runs too (webUrl).
-  static async start(t, nodes, { tls = false, programs = binaryDirectory, portBase = 0, web = false, environment = {} } = {}) {
+  // With `trustees`, each node has a running trustee, which the cluster has named: trustee1 and so on, in directories of these names in `data`.
+  static async start(t, nodes, { tls = false, programs = binaryDirectory, portBase = 0, web = false, trustees = false, environment = {} } = {}) {
     const cluster = new Cluster();
     cluster.environment = environment;
     cluster.web = web;
+    cluster.trustees = trustees;
     cluster.programs = programs;
     cluster.nodes = nodes;
     cluster.tls = tls;
@@ -131,7 +133,8 @@ export class Cluster {
     const result = await run(path.join(sourceDirectory, 'cluster/local'),
       ['--dir', this.data, '--port', String(this.portBase), ...args],
       { environment: { CONCLAVE_BIN_DIR: this.programs ?? binaryDirectory, CONCLAVE_LOCAL_WAIT: String(this.waitSeconds ?? 60),
-        CONCLAVE_LOCAL_WEB: this.web ? 'on' : 'off', ...this.environment }, timeoutMs: 400_000 });
+        CONCLAVE_LOCAL_WEB: this.web ? 'on' : 'off', CONCLAVE_LOCAL_TRUSTEES: this.trustees ? 'on' : 'off', ...this.environment },
+      timeoutMs: 400_000 });
     if (result.status !== 0) {
       throw new Error(`cluster/local ${args.join(' ')}: exit ${result.status}\n${result.out}${result.error}${this.logTails()}`);
     }
@@ -140,7 +143,7 @@ export class Cluster {
 
   logTails() {
     if (!fs.existsSync(this.data)) return '';
-    return fs.readdirSync(this.data).filter((name) => /^node\d\.(log|err)$/.test(name))
+    return fs.readdirSync(this.data).filter((name) => /^(node|trustee)\d\.(log|err)$/.test(name))
       .map((name) => `--- ${name}\n${fs.readFileSync(path.join(this.data, name), 'utf8').split('\n').slice(-15).join('\n')}`)
       .join('\n');
   }

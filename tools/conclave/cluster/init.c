@@ -24,6 +24,7 @@
 #include "arguments/node_address.h"
 #include "common/json/convert.h"
 #include "people/key.h"
+#include "trustee/enrolment.h"
 
 #define NOT_AFTER_AHEAD_MS LIMIT_NOT_AFTER_AHEAD_MS
 /* the longest line that conclaved reads (inih's INI_MAX_LINE is 200) */
@@ -440,6 +441,24 @@ static int make_certificates(struct cli *cli, const struct init *init)
     return status;
 }
 
+/* A restored cluster keeps the trustees of its backup. */
+static size_t count_trustees(const struct init *init)
+{
+    return init->former == NULL && STATE_VERSION_MAX >= STATE_VERSION_5 ? enrolment_count(init) : 0;
+}
+
+static void print_trustees(struct cli *cli, const struct init *init)
+{
+    if (count_trustees(init) > 0) {
+        output_print(&cli->output, OUTPUT_BOLD,
+                     "\nFor sealed and secret polls, start the trustees within a day:\n");
+    }
+    for (size_t i = 0; i < count_trustees(init); i++) {
+        output_print(&cli->output, OUTPUT_PLAIN, "  conclave trustee run %s/%s\n", init->directory,
+                     enrolment_id(&cli->scope, init, i));
+    }
+}
+
 static void print_next(struct cli *cli, const struct init *init, bool made)
 {
     const struct output *output = &cli->output;
@@ -463,6 +482,7 @@ static void print_next(struct cli *cli, const struct init *init, bool made)
                      init->former == NULL ? "" : " --restore ",
                      init->former == NULL ? "" : init->backup);
     }
+    print_trustees(cli, init);
     output_print(output, OUTPUT_DIM,
                  "With the Debian package, do not run these commands, because a cluster is started "
                  "only once.\nFollow %s instead.\n",
@@ -525,6 +545,9 @@ int init_write(struct cli *cli, const struct init *init)
     for (size_t i = 0; status == 0 && i < init->node_count; i++) {
         status = write_configuration(cli, init, i);
     }
+    if (status == 0 && count_trustees(init) > 0) {
+        status = enrolment_write(cli, init);
+    }
     return status == 0 ? write_genesis(cli, init) : status;
 }
 
@@ -585,7 +608,9 @@ static const struct command init_commands[] = {
          "Writes DIR/genesis, the command that founds the cluster, signed with the chair's key. "
          "Makes that key if the file does not exist. For each node N, writes the configuration "
          "DIR/nodeN.ini and the key DIR/nodeN.key, with which the node signs checkpoints. With "
-         "--tls, also makes a CA and the nodes' certificates in DIR/certs. Then prints how to "
+         "--tls, also makes a CA and the nodes' certificates in DIR/certs. For each node, and at "
+         "least three, makes a trustee for sealed and secret polls in DIR/trusteeN, which joins "
+         "the cluster at its first start. Then prints how to "
          "start the nodes. Needs no running cluster, and overwrites no files.",
      .examples = "conclave init --name hive --chair alice --key alice.key --out ./hive \\\n"
                  "  --node 1=127.0.0.1:7101,127.0.0.1:7201 \\\n"

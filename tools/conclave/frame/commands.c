@@ -25,7 +25,7 @@ static const struct {
       &cli_group_notice, &cli_group_key, &cli_group_recovery}},
     {"cluster",
      {&cli_group_status, &cli_group_top, &cli_group_watch, &cli_group_cluster, &cli_group_init,
-      &cli_group_certs, &cli_group_backup, &cli_group_restore}},
+      &cli_group_certs, &cli_group_backup, &cli_group_restore, &cli_group_trustee}},
     {"proof",
      {&cli_group_receipt, &cli_group_verify, &cli_group_audit, &cli_group_witness,
       &cli_group_request, &cli_group_log, &cli_group_export}},

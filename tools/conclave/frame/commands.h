@@ -50,6 +50,7 @@ extern const struct command_group cli_group_receipt;
 extern const struct command_group cli_group_verify;
 extern const struct command_group cli_group_audit;
 extern const struct command_group cli_group_witness;
+extern const struct command_group cli_group_trustee;
 extern const struct command_group cli_group_completion;
 extern const struct command_group cli_group_help;
 extern const struct command_group cli_group_version;
