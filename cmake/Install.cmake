@@ -61,13 +61,23 @@ install(CODE "
     set(DESCRIPTION \"Conclave node\")
     set(CONFIG /etc/conclave/conclaved.ini)
     set(DIRECTORY conclave)
+    set(TRUSTEE conclave-trustee)
     configure_file(\"${PROJECT_SOURCE_DIR}/cluster/conclaved.service\"
         \"${PROJECT_BINARY_DIR}/conclaved.service\" @ONLY)
     set(DESCRIPTION \"Conclave node of %i\")
     set(CONFIG /etc/conclave/%i.ini)
     set(DIRECTORY conclave/%i)
+    set(TRUSTEE conclave-trustee@%i)
     configure_file(\"${PROJECT_SOURCE_DIR}/cluster/conclaved.service\"
         \"${PROJECT_BINARY_DIR}/conclaved@.service\" @ONLY)
+    set(DESCRIPTION \"Conclave trustee\")
+    set(DIRECTORY conclave-trustee)
+    configure_file(\"${PROJECT_SOURCE_DIR}/cluster/conclave-trustee.service\"
+        \"${PROJECT_BINARY_DIR}/conclave-trustee.service\" @ONLY)
+    set(DESCRIPTION \"Conclave trustee of %i\")
+    set(DIRECTORY conclave-trustee-%i)
+    configure_file(\"${PROJECT_SOURCE_DIR}/cluster/conclave-trustee.service\"
+        \"${PROJECT_BINARY_DIR}/conclave-trustee@.service\" @ONLY)
     configure_file(\"${PROJECT_SOURCE_DIR}/cluster/conclave-backup.service\"
         \"${PROJECT_BINARY_DIR}/conclave-backup.service\" @ONLY)
     configure_file(\"${PROJECT_SOURCE_DIR}/cluster/conclave-mail.service\"
@@ -76,6 +86,7 @@ install(CODE "
         \"${PROJECT_BINARY_DIR}/conclave-web.service\" @ONLY)" COMPONENT runtime)
 install(FILES "${PROJECT_BINARY_DIR}/conclaved.service" "${PROJECT_BINARY_DIR}/conclaved@.service"
     "${PROJECT_BINARY_DIR}/conclave-web.service" "${PROJECT_BINARY_DIR}/conclave-backup.service" cluster/conclave-backup.timer
+    "${PROJECT_BINARY_DIR}/conclave-trustee.service" "${PROJECT_BINARY_DIR}/conclave-trustee@.service"
     "${PROJECT_BINARY_DIR}/conclave-mail.service" DESTINATION lib/systemd/system COMPONENT runtime)
 install(FILES cluster/conclave.sysusers DESTINATION lib/sysusers.d RENAME conclave.conf
     COMPONENT runtime)

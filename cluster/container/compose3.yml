@@ -6,6 +6,7 @@
 #       --node 2=172.30.0.12:7101,172.30.0.12:7201 \
 #       --node 3=172.30.0.13:7101,172.30.0.13:7201
 #   sudo chown 999:999 made3/node?.key made3/certs/node?.key    # 999 is the user in the container
+#   sudo chown -R 999:999 made3/trustee?
 #   sudo install -d -o 999 -g 999 made3/started
 #
 # `conclave init` also makes certificates, because only loopback connections may be unencrypted. Then:
@@ -29,6 +30,17 @@ x-node: &node
     interval: 10s
     timeout: 5s
     start_period: 60s
+
+# The trustees of sealed and secret polls join the cluster at their first start. Whoever runs this machine can read all ballots
+# (docs/operating/TRUSTEES.md). Back up made3/trusteeN/secret, and nothing else in these directories.
+x-trustee: &trustee
+  image: conclave:0.1.0
+  entrypoint: [conclave, trustee, run, /made/trustee]
+  restart: unless-stopped
+  read_only: true
+  cap_drop: [ALL]
+  security_opt: ['no-new-privileges:true']
+  networks: [cluster]
 
 services:
   node1:
@@ -58,6 +70,15 @@ services:
               './made3/node3.key:/made/node3.key:ro', './made3/started:/made/started']
     networks:
       cluster: { ipv4_address: 172.30.0.13 }
+  trustee1:
+    <<: *trustee
+    volumes: ['./made3/trustee1:/made/trustee']
+  trustee2:
+    <<: *trustee
+    volumes: ['./made3/trustee2:/made/trustee']
+  trustee3:
+    <<: *trustee
+    volumes: ['./made3/trustee3:/made/trustee']
 
 volumes:
   node1: {}

@@ -8,6 +8,7 @@
 #       --node 4=172.30.0.14:7101,172.30.0.14:7201 \
 #       --node 5=172.30.0.15:7101,172.30.0.15:7201
 #   sudo chown 999:999 made5/node?.key made5/certs/node?.key    # 999 is the user in the container
+#   sudo chown -R 999:999 made5/trustee?
 #   sudo install -d -o 999 -g 999 made5/started
 #
 # `conclave init` also makes certificates, because only loopback connections may be unencrypted. Then:
@@ -31,6 +32,17 @@ x-node: &node
     interval: 10s
     timeout: 5s
     start_period: 60s
+
+# The trustees of sealed and secret polls join the cluster at their first start. Whoever runs this machine can read all ballots
+# (docs/operating/TRUSTEES.md). Back up made5/trusteeN/secret, and nothing else in these directories.
+x-trustee: &trustee
+  image: conclave:0.1.0
+  entrypoint: [conclave, trustee, run, /made/trustee]
+  restart: unless-stopped
+  read_only: true
+  cap_drop: [ALL]
+  security_opt: ['no-new-privileges:true']
+  networks: [cluster]
 
 services:
   node1:
@@ -78,6 +90,21 @@ services:
               './made5/node5.key:/made/node5.key:ro', './made5/started:/made/started']
     networks:
       cluster: { ipv4_address: 172.30.0.15 }
+  trustee1:
+    <<: *trustee
+    volumes: ['./made5/trustee1:/made/trustee']
+  trustee2:
+    <<: *trustee
+    volumes: ['./made5/trustee2:/made/trustee']
+  trustee3:
+    <<: *trustee
+    volumes: ['./made5/trustee3:/made/trustee']
+  trustee4:
+    <<: *trustee
+    volumes: ['./made5/trustee4:/made/trustee']
+  trustee5:
+    <<: *trustee
+    volumes: ['./made5/trustee5:/made/trustee']
 
 volumes:
   node1: {}

@@ -1,4 +1,4 @@
-# Three nodes as a StatefulSet. Before `kubectl apply -f conclave.yaml`, choose three free addresses of the cluster's service range (here
+# Three nodes and three trustees. Before `kubectl apply -f conclave.yaml`, choose three free addresses of the cluster's service range (here
 # 10.96.71.1 to .3; write yours into the services below), make the cluster with them, and give Kubernetes its files:
 #
 #   conclave init --name example --chair alice --key alice.key --out made \
@@ -7,6 +7,8 @@
 #   kubectl create secret generic conclave-tls --from-file=made/certs/ca.pem \
 #       $(for n in 1 2 3; do echo --from-file=made/certs/node$n.pem --from-file=made/certs/node$n.key; done)
 #   kubectl create secret generic conclave-keys $(for n in 1 2 3; do echo --from-file=made/node$n.key; done)
+#   kubectl create secret generic conclave-trustees $(for n in 1 2 3; do for file in secret cluster endpoints enrolment ca.pem; do
+#       echo --from-file=$n.$file=made/trustee$n/$file; done; done)
 #
 # When all pods are ready, remove the genesis. Otherwise pods with new volumes would found a second, empty cluster under the same id:
 #
@@ -168,3 +170,56 @@ spec:
       spec:
         accessModes: [ReadWriteOnce]
         resources: { requests: { storage: 20Gi } }
+---
+# The trustees of sealed and secret polls join the cluster at their first start. Whoever administers this Kubernetes can read all ballots
+# (docs/operating/TRUSTEES.md). Leave their volumes out of snapshots and backups: they have the seeds of secret polls.
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: { name: conclave-trustee, labels: { app.kubernetes.io/name: conclave-trustee } }
+spec:
+  serviceName: conclave-trustee # no such service is needed, because a trustee listens on no port
+  replicas: 3
+  podManagementPolicy: Parallel
+  selector: { matchLabels: { app.kubernetes.io/name: conclave-trustee } }
+  template:
+    metadata:
+      labels: { app.kubernetes.io/name: conclave-trustee }
+    spec:
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext: { runAsNonRoot: true, runAsUser: 999, runAsGroup: 999, fsGroup: 999, seccompProfile: { type: RuntimeDefault } }
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - labelSelector: { matchLabels: { app.kubernetes.io/name: conclave-trustee } }
+              topologyKey: kubernetes.io/hostname
+      containers:
+        - name: trustee
+          image: conclave:0.1.0
+          command:
+            - bash
+            - -ec
+            - |
+              n=$((${HOSTNAME##*-} + 1))
+              # `cluster` is copied last, so that it shows that the directory is complete.
+              [[ -f /data/trustee/cluster ]] || for file in secret endpoints enrolment ca.pem cluster; do
+                install -D -m 0600 "/made/$n.$file" "/data/trustee/$file"
+              done
+              # Kubernetes opens a volume's files to the group at each mount, and such a secret is refused.
+              chmod -R go= /data/trustee
+              exec conclave trustee run /data/trustee
+          resources:
+            requests: { cpu: 50m, memory: 128Mi }
+            limits: { memory: 1Gi }
+          securityContext: { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: [ALL] } }
+          volumeMounts:
+            - { name: data, mountPath: /data }
+            - { name: made, mountPath: /made, readOnly: true }
+      volumes:
+        - name: made
+          secret: { secretName: conclave-trustees, defaultMode: 0440, optional: true }
+  volumeClaimTemplates:
+    - metadata: { name: data }
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources: { requests: { storage: 20Gi } } # for its own replay of the log

@@ -22,7 +22,8 @@ const shell = (command, options) => execFileSync('setpriv', ['--reuid', USER, '-
   { cwd: directory, encoding: 'utf8', env: { PATH: process.env.PATH, HOME: directory }, ...options });
 
 fs.chownSync(directory, USER, USER);
-for (const service of Object.values(services)) execFileSync('ip', ['address', 'add', `${service.networks.cluster.ipv4_address}/32`, 'dev', 'lo']);
+const isNode = (service) => service.entrypoint[0] === 'conclaved';
+for (const service of Object.values(services).filter(isNode)) execFileSync('ip', ['address', 'add', `${service.networks.cluster.ipv4_address}/32`, 'dev', 'lo']);
 for (const command of commands) {
   if (command.startsWith('sudo ')) execFileSync('bash', ['-c', command.slice(5)], { cwd: directory });
   else shell(command);
@@ -36,9 +37,9 @@ function start(service) {
   fs.chmodSync(directory, 0o755);
   const script = `set -e; mount -t tmpfs tmpfs /mnt; cd ${directory}
     ${mounts.map(([from, to]) => `mkdir -p "/mnt$(dirname ${to})"; if [ -d ${from} ]; then mkdir /mnt${to}; else touch /mnt${to}; fi; mount --bind ${from} /mnt${to}`).join('\n')}
-    exec setpriv --reuid 999 --regid 999 --clear-groups --no-new-privs --bounding-set=-all "$@" --data-dir ${data}`;
+    exec setpriv --reuid 999 --regid 999 --clear-groups --no-new-privs --bounding-set=-all "$@" ${isNode(service) ? `--data-dir ${data}` : ''}`;
   const command = service.entrypoint.map((word) => (word.startsWith('/made/') ? `/mnt${word}` : word));
-  command[command.indexOf('--http-address') + 1] = `${service.networks.cluster.ipv4_address}:7301`;
+  if (isNode(service)) command[command.indexOf('--http-address') + 1] = `${service.networks.cluster.ipv4_address}:7301`;
   return spawn('unshare', ['--mount', 'bash', '-c', script, 'node', ...command], { stdio: ['ignore', 'ignore', 'inherit'] });
 }
 
@@ -48,14 +49,14 @@ try {
   for (let tries = 0; ; tries++) {
     try {
       const said = shell(last, { stdio: ['ignore', 'pipe', 'pipe'] });
-      if (said.includes(': healthy')) {
+      if (said.includes(': healthy') && shell(last.replace(/status$/, 'trustee list')).includes('Any 2 of')) {
         process.stdout.write(said);
         break;
       }
     } catch (error) {
       if (tries === 50) throw error;
     }
-    if (tries === 50) throw new Error(`not healthy: ${last}`);
+    if (tries === 50) throw new Error(`not healthy, or without trustees: ${last}`);
     await sleep(200);
   }
 } finally {
