@@ -295,7 +295,9 @@ static const struct row {
 static const char ordinary[] =
     " ballot.cast comment.acknowledge comment.add comment.edit delegation.end delegation.set"
     " group.elect member.add-key member.rotate-key notice.acknowledge proposal.review"
-    " member.ask member.dispute member.join member.rename member.sign-in proposal.submit ";
+    " member.ask member.dispute member.join member.rename member.sign-in proposal.submit"
+    " trustee.add trustee.complain trustee.confirm trustee.deal trustee.join trustee.mix"
+    " trustee.part trustee.result trustee.share ";
 
 /* These need a younger cluster: see the_report_says_what_version_4_lacks. */
 static const char early[] = " cluster.upgrade genesis ";

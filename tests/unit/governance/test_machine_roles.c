@@ -484,6 +484,8 @@ static const char *expected_of_unfit(const char *kind)
         {"ukaapppppaakaa", " poll.withdraw "},
         {"ukaaccccmaakaa", " member.answer "},
         {"ukaavvvvvaakaa", " member.ask member.dispute member.join member.sign-in member.stop "},
+        {"ukaaaaaaaaakaa", " trustee.complain trustee.confirm trustee.deal trustee.join "
+                           "trustee.mix trustee.part trustee.result trustee.share "},
     };
     char word[64];
     (void)snprintf(word, sizeof word, " %s ", kind);

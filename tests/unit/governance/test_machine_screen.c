@@ -102,6 +102,10 @@ static void exactly_what_the_status_rules_out_is_screened(void **state)
             if (commands[j].rule.allowed == ROLES_NONE || strcmp(kind, "ballot.cast") == 0) {
                 continue; /* founding commands have other checks, and ballots their own test */
             }
+            if (commands[j].rule.allowed == ROLES_TRUSTEES && strcmp(statuses[i], "active") == 0) {
+                expect("active", kind, "{'x': 1}", false, "not_active"); /* for want of a role */
+                continue;
+            }
             bool screened = is_screened(statuses[i], kind, "{'x': 1}", &code);
             assert_int_equal(screened, strcmp(code, "not_active") == 0);
             count += screened ? 1 : 0;

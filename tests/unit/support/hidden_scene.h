@@ -14,9 +14,10 @@
 #include "unit/support/tracks.h"
 
 #define SCENE_YESNO "{'id':'q','title':'Q','policy':'simple-majority'}"
-#define SCENE_ABC   "'options':[{'id':'a','title':'A'},{'id':'b','title':'B'},{'id':'c','title':'C'}]"
 #define SCENE_YES   "[{'q':'q','a':'yes'}]"
 #define SCENE_NO    "[{'q':'q','a':'no'}]"
+
+#define SCENE_ABC "'options':[{'id':'a','title':'A'},{'id':'b','title':'B'},{'id':'c','title':'C'}]"
 
 /* One question of each method. The last argument is the policy of the ranking. */
 #define SCENE_METHODS(ranking_, winners_)                                               \
