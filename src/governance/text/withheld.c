@@ -7,6 +7,7 @@
 #include "common/base/mutant.h"
 #include "common/codec/object.h"
 #include "common/schema/schema.h"
+#include "governance/hidden/sealed_texts.h"
 #include "governance/state/query.h"
 #include "governance/text/protected.h"
 #include "governance/text/withholding.h"
@@ -205,6 +206,52 @@ static enum conclave_code filter_refused(struct filter *filter, const struct env
     return code == CONCLAVE_OK ? search_refused(filter, envelope->body, NULL) : code;
 }
 
+/* Searches the texts in a sealed ballot, and empties the ciphertext if one is withheld. Anybody can
+ * open it with the poll's secret key, also if it was replaced, refused or void. */
+static enum conclave_code filter_sealed(struct filter *filter, const struct envelope *envelope,
+                                        msgpack_object *box)
+{
+    struct poll_hidden hidden;
+    struct sealed_texts texts = {.hidden = &hidden};
+    struct sealed_ballot ballot = {0};
+    enum conclave_code code = poll_hidden_load(
+        filter->transaction, texts_bytes(texts_field(envelope->body, "poll")), &hidden);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    code = CONCLAVE_BAD_VALUE;
+    for (uint32_t round = 1; code == CONCLAVE_BAD_VALUE && round <= hidden.secret_count; round++) {
+        code = sealed_texts_open(&texts, envelope, round, &ballot);
+    }
+    if (code == CONCLAVE_OK) {
+        msgpack_object_kv pairs[] = {{codec_text_object(slice_of_text("answers")), *ballot.answers},
+                                     {codec_text_object(slice_of_text("by")), {0}}};
+        if (ballot.by != NULL) {
+            pairs[1].val = *ballot.by;
+        }
+        const msgpack_object body = {.type = MSGPACK_OBJECT_MAP, .via.map = {2, pairs}};
+        code = texts_of_command(envelope->kind, &body, filter_text, filter);
+    }
+    sealed_ballot_close(&ballot);
+    if (filter->number != 0) {
+        box->via.bin.size = 0;
+    }
+    return code == CONCLAVE_BAD_VALUE ? CONCLAVE_OK : code;
+}
+
+/* Returns the ciphertext of a hidden ballot, or NULL for any other command. */
+static msgpack_object *find_box(const struct envelope *envelope)
+{
+    const msgpack_object_map *body = &envelope->body->via.map;
+    for (uint32_t i = 0; slice_is_text(envelope->kind, "ballot.cast") && i < body->size; i++) {
+        if (body->ptr[i].val.type == MSGPACK_OBJECT_BIN &&
+            codec_is_text(&body->ptr[i].key, slice_of_text("hidden"))) {
+            return &body->ptr[i].val;
+        }
+    }
+    return NULL;
+}
+
 /* Empties a file in a masked command, such as an imported ballot: it repeats the other fields. */
 static enum conclave_code empty_file(void *context, msgpack_object *text,
                                      const struct texts_place *place)
@@ -252,6 +299,10 @@ enum conclave_code withheld_from_command(struct kv_transaction *transaction, str
         code = filter_refused(&filter, &envelope);
     } else if (!genesis_founds(&envelope)) { /* every proof begins with the founding command */
         code = texts_of_command(envelope.kind, envelope.body, filter_text, &filter);
+    }
+    msgpack_object *box = find_box(&envelope);
+    if (code == CONCLAVE_OK && box != NULL) {
+        code = filter_sealed(&filter, &envelope, box);
     }
     *number = filter.number;
     if (code == CONCLAVE_OK && accepted && filter.number != 0 && masked != NULL) {

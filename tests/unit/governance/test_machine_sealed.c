@@ -1,7 +1,8 @@
 /* Sealed polls with one round: their phases, ballots and opening. All counts are by hand. */
+#include <sodium.h>
 #include <stdio.h>
-#include <stdlib.h>
 
+#include "governance/text/withheld.h"
 #include "unit/support/hidden_scene.h"
 #include "unit/support/machine_audit.h"
 
@@ -479,6 +480,87 @@ static void a_chair_takes_a_step_that_was_set_aside(void **state)
     scene_expect_decision("q", "{'outcome':'passed'}");
 }
 
+static void withhold(struct slice text)
+{
+    uint8_t digest[crypto_hash_sha256_BYTES];
+    char hex[2 * sizeof digest + 1];
+    (void)crypto_hash_sha256(digest, text.data, text.size);
+    machine_ok(&scene, "chair", "text.withhold", "{'ground':'other','digests':'hex:%s'}",
+               sodium_bin2hex(hex, sizeof hex, digest, sizeof digest));
+}
+
+/* Returns how many bytes of the accepted ballot in this entry the public can read. */
+static size_t public_bytes(uint64_t index)
+{
+    struct kv_transaction *transaction;
+    struct batch batch;
+    struct slice command;
+    struct buffer masked;
+    uint32_t withholding;
+    buffer_init(&masked, LIMIT_FRAME_BYTES);
+    assert_int_equal(batch_decode(&batch, buffer_slice(&scene.log[index])), CONCLAVE_OK);
+    assert_int_equal(codec_get_bytes(&batch.commands[0], &command), CONCLAVE_OK);
+    assert_int_equal(kv_begin(scene.stores[0], false, &transaction), CONCLAVE_OK);
+    assert_int_equal(withheld_from_command(transaction, command, true, &withholding, &masked),
+                     CONCLAVE_OK);
+    size_t size = withholding == 0 ? command.size : masked.size;
+    kv_abort(transaction);
+    batch_close(&batch);
+    buffer_close(&masked);
+    return size;
+}
+
+static void a_withheld_reason_takes_its_ciphertext_out_of_the_public_log(void **state)
+{
+    (void)state;
+    scene_start(SEALED, SCENE_YESNO);
+    const uint64_t first = scene.index + 1;
+    scene_vote("ada", "[{'q':'q','a':'yes','why':'Rude'}]");
+    scene_vote("bob", "[{'q':'q','a':'yes','why':'Rude'}]");
+    assert_string_equal(scene_cast("bob", 2, HIDDEN_FLAWLESS, SCENE_YES), "");
+    withhold(slice_of_text("Rude"));
+    withhold(slice_of_text("yes"));
+    assert_true(public_bytes(first) >
+                1072); /* otherwise a guess could be tested before the close */
+    scene_pass(HOUR + 1, ALL);
+    scene_expect_ballot("ada", "{'answers.0.why':'[withheld #1]','answers.0.a':'yes'}");
+    assert_true(public_bytes(first) < 300);
+    assert_true(public_bytes(first + 1) < 300);
+    assert_true(public_bytes(first + 2) > 1072);
+}
+
+static void expect_not_withheld(const char *method, const char *path)
+{
+    uint8_t bytes[2048];
+    size_t size;
+    json_t *before = machine_play_ask(&scene, method, "{'id':'p'}");
+    const char *hex = json_string_value(machine_at(before, path)) + strlen("hex:");
+    assert_int_equal(sodium_hex2bin(bytes, sizeof bytes, hex, strlen(hex), NULL, &size, NULL), 0);
+    withhold(slice_of(bytes, size));
+    json_t *after = machine_play_ask(&scene, method, "{'id':'p'}");
+    assert_true(json_equal(machine_at(before, path), machine_at(after, path)));
+    json_decref(before);
+    json_decref(after);
+}
+
+static void an_officer_cannot_withhold_what_voters_and_trustees_need(void **state)
+{
+    (void)state;
+    scene_start("'hidden':'secret'", SCENE_YESNO);
+    expect_not_withheld("poll.key", "terms");
+    expect_not_withheld("poll.key", "confirms.0.command");
+    expect_not_withheld("poll.ceremony", "seats.0.join");
+    expect_not_withheld("poll.ceremony", "seats.0.deal");
+    expect_not_withheld("poll.ceremony", "seats.0.confirm");
+    scene_vote("ada", SCENE_YES);
+    scene_vote("bob", SCENE_YES);
+    scene_vote("cy", SCENE_YES);
+    scene_pass(HOUR + 1, ALL);
+    expect_not_withheld("poll.box", "items.0.hidden");
+    expect_not_withheld("poll.steps", "items.0.data");
+    expect_not_withheld("poll.steps", "result");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -506,6 +588,8 @@ int main(void)
         SCENE_TEST(a_restored_poll_goes_on),
         SCENE_TEST(a_restore_gives_the_trustees_their_time_again),
         SCENE_TEST(a_chair_takes_a_step_that_was_set_aside),
+        SCENE_TEST(a_withheld_reason_takes_its_ciphertext_out_of_the_public_log),
+        SCENE_TEST(an_officer_cannot_withhold_what_voters_and_trustees_need),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
