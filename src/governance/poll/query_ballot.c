@@ -314,8 +314,6 @@ static enum conclave_code load_rounds(const struct query *query, const struct po
 {
     enum conclave_code code = box_load(query->transaction, poll->number, member, &rounds->boxed);
     rounds->pending = code == CONCLAVE_OK;
-    rounds->revised = false;
-    rounds->why_void = slice_of("", 0);
     if (code != CONCLAVE_NOT_FOUND || poll->hidden.round == 1) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
@@ -401,8 +399,11 @@ static enum conclave_code write_ballot(const struct query *query, struct buffer 
     const bool hidden = poll_is_hidden(poll);
     struct member member;
     struct roll_voter voter;
-    struct rounds rounds; /* 6 KB, and only set for a hidden poll */
     struct texts texts;
+    struct rounds rounds; /* 6 KB, so `boxed` and `first` are set only if they are used */
+    rounds.pending = false;
+    rounds.revised = false;
+    rounds.why_void = slice_of("", 0);
     enum conclave_code code = member_load(query->transaction, member_number, &member);
     if (code == CONCLAVE_OK) {
         code = roll_find(query->transaction, poll->roll, member_number, &voter);
@@ -419,7 +420,7 @@ static enum conclave_code write_ballot(const struct query *query, struct buffer 
     } else {
         codec_write_map(buffer, pairs);
     }
-    code = texts_open(query, reading, ballot, hidden && rounds.revised ? 2 : 1, &texts);
+    code = texts_open(query, reading, ballot, rounds.revised ? 2 : 1, &texts);
     if (code == CONCLAVE_OK) {
         write_pairs(buffer, poll, member.id, voter.weight, ballot, &texts);
     }
