@@ -301,5 +301,6 @@ struct answer cautions_sentences(const struct planning *planning)
     }
     warn_of_groups(planning, list);
     warn_of_tracks(planning, list);
+    trustees_warn(planning, list);
     return list;
 }

@@ -47,7 +47,8 @@ static const char *summary_text(const struct census *census, size_t change_count
 static json_t *make(struct planning *planning, struct source *source)
 {
     const struct census *census = &planning->census;
-    if (!read_members(&planning->census, source) || !planning_find_routes(planning)) {
+    if (!read_members(&planning->census, source) || !planning_find_routes(planning) ||
+        !planning_read_trustees(planning, source)) {
         return NULL;
     }
     struct answer consequences = transition_sentences(planning, source);

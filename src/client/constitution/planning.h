@@ -6,6 +6,7 @@
  * routes.c       the figures of each track (coalition.h)
  * powers.c       who can use each power, and the detours
  * alone.c        what members can do alone
+ * trustees.c     who could read hidden ballots, and votes that could not be hidden
  * cautions.c     the warnings */
 #ifndef CONSTITUTION_PLANNING_H
 #define CONSTITUTION_PLANNING_H
@@ -34,6 +35,7 @@ struct planning {
     const char *proposal; /* as in planner_make */
     struct route *routes;
     size_t route_count;
+    struct answer trustees; /* under the new file, as in trustee.list; empty if it needs none */
 };
 
 /* What effects can do to the holders of a group, as bits. */
@@ -64,6 +66,15 @@ unsigned routes_changes(struct answer track, const char *group);
 
 /* Adds `pass`, `block` and `exact` to a row of the plan, and these figures as texts to `words`. */
 void routes_write_figures(struct answer row, const struct coalition *figures);
+
+/* --- trustees.c --- */
+
+/* Fills `trustees`, after `routes`. Returns false after a failed query. */
+bool planning_read_trustees(struct planning *planning, struct source *source) MUST_USE;
+
+/* Add a sentence to the consequences, and sentences to the warnings. */
+void trustees_say_readers(const struct planning *planning, struct answer list);
+void trustees_warn(const struct planning *planning, struct answer list);
 
 /* --- The parts of the plan, as planner.h describes them --- */
 

@@ -28,7 +28,7 @@ static uint64_t least_time(struct answer track, struct answer policy)
             uint64_t open_ms = answer_u64(step, "open_for");
             uint64_t early_ms = answer_u64(policy, "early_close.min_open_ms");
             time_ms += answer_has(policy, "early_close") && early_ms < open_ms ? early_ms : open_ms;
-            time_ms += answer_u64(step, "after");
+            time_ms += answer_u64(step, "after") + answer_u64(step, "second");
             time_ms += step_index < coalition_step_count(track) ? answer_u64(step, "at_least") : 0;
         }
     }

@@ -194,5 +194,6 @@ struct answer transition_sentences(const struct planning *planning, struct sourc
     }
     say_lost_labels(planning, list);
     say_new_groups(planning, list);
+    trustees_say_readers(planning, list);
     return is_read ? list : answer_borrow(list.scope, NULL);
 }

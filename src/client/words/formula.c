@@ -104,6 +104,8 @@ const char *words_formula(struct answer policy)
     words_add(parts, setting(policy, "rationale.mode", "required", "formula.reason_required"));
     words_add(parts, setting(policy, "revote", "final", "formula.final"));
     words_add(parts, setting(policy, "by", "required", "formula.models"));
+    words_add(parts, setting(policy, "hidden", "sealed", "hidden.kind.sealed"));
+    words_add(parts, setting(policy, "hidden", "secret", "hidden.kind.secret"));
     return words_list_join(parts, words_comma());
 }
 

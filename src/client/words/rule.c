@@ -220,7 +220,8 @@ static const char *reasons(const struct rule *rule)
 {
     struct scope *scope = rule->scope;
     struct answer rationale = answer_at(rule->policy, "rationale");
-    if (!answer_has(rationale, "") || answer_is(rationale, "mode", "none")) {
+    if (!answer_has(rationale, "") || answer_is(rationale, "mode", "none") ||
+        answer_is(rule->policy, "hidden", "secret")) {
         return sentence(rule,
                         rule->is_complete && answer_has(rationale, "") ? "rule.reason_none" : NULL);
     }
@@ -259,6 +260,13 @@ static const char *early_close(const struct rule *rule)
                           words_say(rule->scope, "rule.early_close", "length", length));
 }
 
+static const char *hidden(const struct rule *rule)
+{
+    return sentence(rule, answer_is(rule->policy, "hidden", "sealed")   ? "rule.sealed"
+                          : answer_is(rule->policy, "hidden", "secret") ? "rule.secret"
+                                                                        : NULL);
+}
+
 /* --- The whole rule --- */
 
 static const struct {
@@ -278,6 +286,7 @@ static const struct {
     {"revote", revotes},
     {"models", models},
     {"early close", early_close},
+    {"hidden", hidden},
 };
 
 static struct rule rule_of(struct answer policy, struct words_question question)

@@ -75,6 +75,12 @@ const char *words_helper(struct answer step)
 const char *words_stuck(struct answer step)
 {
     const char *stuck = answer_text(step, "stuck");
+    if (stuck[0] != '\0' && answer_has(step, "open_ballots") && answer_has(step, "why")) {
+        return words_say(step.scope, "step.stuck.hidden");
+    }
+    if (answer_is(step, "stuck", "no_quorum") && answer_has(step, "why")) {
+        return words_say(step.scope, "hidden.reason.not_opened");
+    }
     return words_lookup(step.scope, "step.stuck.", stuck, words_label(stuck));
 }
 
@@ -223,6 +229,28 @@ static const char *vote_step(struct answer step)
                       words_list_join(others, words_comma()));
 }
 
+/* Returns phrases about what a vote hides, apart from what its policy says. */
+static struct answer hiding(struct answer step)
+{
+    struct scope *scope = step.scope;
+    struct answer phrases = words_list(scope);
+    if (answer_has(step, "hidden")) {
+        words_add(phrases, words_say(scope, answer_is(step, "hidden", "secret") ? "rule.secret"
+                                                                                : "rule.sealed"));
+    }
+    if (answer_has(step, "second")) {
+        words_add(phrases, words_say(scope, "track.second", "length", length_at(step, "second")));
+    }
+    if (answer_has(step, "least")) {
+        words_add(phrases, words_say(scope, "hidden.least", "least", words_number(step, "least")));
+    }
+    if (answer_has(step, "open_within")) {
+        words_add(phrases,
+                  words_say(scope, "track.open_within", "length", length_at(step, "open_within")));
+    }
+    return phrases;
+}
+
 static const char *voters(struct answer step)
 {
     struct answer groups = groups_of(step, "classes");
@@ -259,10 +287,15 @@ const char *words_track_step(struct answer step, bool is_bound)
                            ? words_say(scope, "track.late_manager")
                            : words_lookup(scope, "track.late.", answer_text(step, "late"), "");
     if (answer_is(step, "kind", "vote")) {
-        return words_sentences(scope, vote_step(step), is_bound ? voters(step) : "",
-                               is_bound && answer_has(step, "delegation")
-                                   ? words_say(scope, "track.cell_delegation")
-                                   : "");
+        struct answer sentences = words_list(scope);
+        words_add(sentences, words_sentences(scope, vote_step(step), is_bound ? voters(step) : "",
+                                             is_bound && answer_has(step, "delegation")
+                                                 ? words_say(scope, "track.cell_delegation")
+                                                 : ""));
+        answer_foreach (phrase, hiding(step), "") {
+            words_add(sentences, words_sentence(scope, answer_text(phrase, "")));
+        }
+        return words_list_join(sentences, " ");
     }
     if (answer_is(step, "kind", "enact")) {
         return words_sentence(scope, enact_step(step));
@@ -303,7 +336,8 @@ static const char *vote_cell(struct answer step)
     return scope_join(
         scope, "; ", words_say(scope, "track.cell_vote", "policies", policies.text),
         classes[0] == '\0' ? "" : words_say(scope, "track.cell_voters", "classes", classes),
-        answer_has(step, "delegation") ? words_say(scope, "track.cell_delegation") : "");
+        answer_has(step, "delegation") ? words_say(scope, "track.cell_delegation") : "",
+        words_list_join(hiding(step), "; "));
 }
 
 const char *words_track_step_short(struct answer step)

@@ -29,10 +29,9 @@ static const struct form policy = MAP("",
         KEY("share_of", TEXT), KEY("reject", ANY), KEY("revise", ANY)),
     MAP("experts", KEY("domain", TEXT), KEY("approvals", NUMBER), KEY("objections", NUMBER)),
     MAP("rationale", KEY("mode", TEXT), KEY("min", NUMBER), KEY("max", NUMBER), TEXTS("sections")),
-    KEY("revote", TEXT), KEY("by", TEXT),
+    KEY("revote", TEXT), KEY("by", TEXT), KEY("hidden", TEXT),
     MAP("early_close", RENAMED("min_open", DURATION, "min_open_ms")),
-    KEY("conditions", LATER), KEY("close_when", LATER), KEY("min_open", LATER),
-    KEY("hidden", LATER));
+    KEY("conditions", LATER), KEY("close_when", LATER), KEY("min_open", LATER));
 
 static const struct form step = MAP("",
     KEY("name", TEXT), KEY("kind", TEXT), TEXTS("by"), KEY("approvals", NUMBER),
@@ -41,9 +40,11 @@ static const struct form step = MAP("",
     NESTED("policies", NAMED, &text), KEY("open_for", DURATION), TEXTS("classes"),
     MAP("delegation", KEY("steps", NUMBER), KEY("quorum", FLAG)),
     KEY("report_every", DURATION), KEY("after", DURATION), KEY("extend", DURATION),
+    KEY("hidden", TEXT), KEY("open_within", DURATION), KEY("least", NUMBER),
+    KEY("second", DURATION),
     KEY("routes", LATER), KEY("attempts", LATER), KEY("conditions", LATER),
     KEY("self_review", LATER), KEY("concerns", LATER), KEY("quiet", LATER), KEY("takes", LATER),
-    KEY("meeting", LATER), KEY("hidden", LATER));
+    KEY("meeting", LATER));
 
 static const struct form track = MAP("",
     KEY("title", TEXT), KEY("for", TEXT), TEXTS("categories"), TEXTS("from"), TEXTS("managers"),
@@ -61,7 +62,7 @@ const struct form form_of_file = MAP("",
     NESTED("policies", NAMED, &policy), NESTED("tracks", NAMED, &track),
     KEY("default_category", TEXT), KEY("second_call", DURATION),
     MAP("recovery", KEY("officers", NUMBER), KEY("wait", DURATION)),
-    NESTED("meetings", NAMED, &meeting), KEY("trustees", LATER));
+    NESTED("meetings", NAMED, &meeting), TEXTS("trustees"));
 
 const struct form form_of_effects = NESTED("", LIST, &effect);
 /* clang-format on */

@@ -18,8 +18,8 @@ static const char *const text_keys[] = {"title",  "for",      "categories", "nam
                                         "policy", "policies", "classes",    "late", NULL};
 
 /* Fields of a step that are durations, in milliseconds on the wire. */
-static const char *const duration_keys[] = {"within",   "at_least", "at_most",
-                                            "open_for", "extend",   "report_every"};
+static const char *const duration_keys[] = {"within", "at_least",     "at_most",     "open_for",
+                                            "extend", "report_every", "open_within", "second"};
 
 /* Changes the durations in a step from text, such as "5 days", to milliseconds. Returns 0 or the
  * exit status. */

@@ -20,6 +20,11 @@
     "{'name':'vote','kind':'vote','by':['" by_ "'],'policy':'majority','open_for':" ms_ "}"
 #define AMEND "'amend':{'may':['rules'],'steps':[" VOTE("members", DAY "0") "]}"
 
+#define TRUSTEES                                                                           \
+    "{'trustees':[{'id':'tr1','operator':'m0','named':true},"                              \
+    "{'id':'tr2','operator':'m0','named':true},{'id':'tr3','operator':'m1','named':true}," \
+    "{'id':'tr4','operator':'m2','named':false}]}"
+
 /* Its members are m0, m1 and so on. Member n has the classes g(n % 256) and g(n / 256 % 256). */
 struct node {
     struct source source;
@@ -96,6 +101,8 @@ static enum conclave_code send_query(void *context, const char *method, struct s
     buffer_clear(&node.packed);
     if (strcmp(method, "member.list") == 0) {
         write_members(params);
+    } else if (strcmp(method, "trustee.list") == 0) {
+        assert_true(convert_to_msgpack(&node.packed, parse(TRUSTEES), &what));
     } else {
         assert_true(convert_to_msgpack(&node.packed,
                                        parse(strcmp(method, "proposal.list") == 0 ? node.proposals
@@ -353,6 +360,51 @@ static void the_plan_of_a_large_assembly_is_exact_and_short(void **state)
     assert_int_equal(answer_count(plan, "powers"), 9);
 }
 
+/* Returns the plan of a first file, whose amendments are secret and have these further keys. */
+static struct answer plan_secret(const char *file_keys, const char *step_keys)
+{
+    const char *text = scope_format(
+        &node.scope,
+        "{'title':'T',%s'policies':{" MAJORITY "},'tracks':{'amend':{'may':['rules'],'steps':["
+        "{%s'name':'vote','kind':'vote','policy':'majority','open_for':9,'hidden':'secret'}]}}}",
+        file_keys, step_keys);
+    return planner_make(&node.source, answer_borrow(&node.scope, NULL), file_of(text), "");
+}
+
+static bool has_line(struct answer plan, const char *part, const char *text)
+{
+    return strstr(words_list_join(answer_at(plan, part), "\n"), text) != NULL;
+}
+
+static void the_plan_says_who_could_read_hidden_ballots(void **state)
+{
+    (void)state;
+    node.member_count = 4;
+    struct answer plan = plan_secret("", "");
+    assert_true(has_line(plan, "consequences", "Any 2 of these trustees together"));
+    assert_true(has_line(plan, "consequences", "tr2 (run by m0) and tr3 (run by m1)."));
+    assert_true(has_line(plan, "warnings", "m0 runs enough trustees"));
+    assert_true(has_line(plan, "warnings", "the next one has open ballots"));
+    assert_false(has_line(plan, "warnings", "cannot begin"));
+    plan = plan_secret("'trustees':['tr2','tr3','tr4'],", "");
+    assert_true(has_line(plan, "consequences", "tr4 (run by m2)"));
+    assert_false(has_line(plan, "warnings", "runs enough trustees"));
+    node.fails = "trustee.list";
+    assert_null(plan_secret("", "").json);
+}
+
+static void a_secret_vote_that_cannot_begin_is_a_warning(void **state)
+{
+    (void)state;
+    node.member_count = 4;
+    assert_false(has_line(plan_secret("", "'least':4,"), "warnings", "cannot begin"));
+    assert_true(has_line(plan_secret("", "'least':5,"), "warnings", "fewer than 5 voters"));
+    node.has_weights = true;
+    assert_true(has_line(plan_secret("", ""), "warnings", "unequal weights"));
+    node.member_count = 10001;
+    assert_true(has_line(plan_secret("", ""), "warnings", "it has more than 10"));
+}
+
 #define TEST(name_) cmocka_unit_test_setup_teardown(name_, open_node, close_node)
 
 int main(void)
@@ -366,6 +418,8 @@ int main(void)
         TEST(a_manager_cannot_block_a_fixed_effect_on_the_own_person),
         TEST(the_heaviest_member_can_pass_alone),
         TEST(an_amendment_says_what_happens_to_proposals_and_labels),
+        TEST(the_plan_says_who_could_read_hidden_ballots),
+        TEST(a_secret_vote_that_cannot_begin_is_a_warning),
         TEST(no_difference_is_hidden),
         TEST(voters_get_the_changes_and_the_figures),
         TEST(a_failed_query_gives_no_plan),

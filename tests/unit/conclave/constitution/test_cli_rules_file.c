@@ -95,16 +95,16 @@ static void all_mistakes_are_reported_with_their_lines(void **state)
     assert_string_equal(
         read_text("title: [a]\n"
                   "policies:\n"
-                  "  p: {min: 0.5, hidden: sealed}\n"
-                  "  q: {hidden: sealed, title: One, two}\n"
+                  "  p: {min: 0.5, close_when: never}\n"
+                  "  q: {close_when: never, title: One, two}\n"
                   "tracks:\n"
                   "  t: {recuse: yes, max_open: , steps: [vote]}\n"
                   "meetings: {m: {zone: Mars/Olympus}}\n")
             .problems,
         "1: title: a list does not fit: write a text, in quotes if it has a colon or brackets\n"
         "3: min: \"0.5\" does not fit: write a whole number, such as 2\n"
-        "3: this release does not support `hidden` yet: remove it everywhere, and write the rule "
-        "into `text` instead\n"
+        "3: this release does not support `close_when` yet: remove it everywhere, and write the "
+        "rule into `text` instead\n"
         "4: \"two\" is not a key here: if it is part of a text with a comma, put quotes around the "
         "text\n"
         "6: recuse: \"yes\" does not fit: write true or false\n"
