@@ -103,7 +103,7 @@ add_test(NAME reference COMMAND conclave-reference "${PROJECT_SOURCE_DIR}")
 set_tests_properties(reference PROPERTIES TIMEOUT 60 LABELS unit)
 
 # `clauses` runs a scenario for each clause of docs/reference/CLAUSES.md, and `attacks` one for each attack on a constitution.
-set(SCENARIO_SOURCES "${TEST_DIR}/clauses/scenario.c" "${TEST_DIR}/clauses/stage.c")
+set(SCENARIO_SOURCES "${TEST_DIR}/clauses/scenario.c" "${TEST_DIR}/clauses/stage.c" "${TEST_DIR}/clauses/trustees.c")
 foreach(name clauses attacks)
     file(GLOB sources CONFIGURE_DEPENDS "${TEST_DIR}/${name}/*.c")
     add_executable(${name} ${sources} ${SCENARIO_SOURCES})

@@ -144,3 +144,19 @@ CLAUSE(B12)
     expect_answer("meeting.get", "{'id':'special'}", "origin", "'effect'");
     REFUSED("meeting_of_effect", act("ada", "meeting.cancel", "{'id':'special'}"));
 }
+
+/* Officers are elected by secret ballot. */
+CLAUSE(B7)
+{
+    hide("tracks.elect-president.steps.0", "secret");
+    found();
+    wait_for(330 * DAY);
+    propose("m1", "election", TRACK("elect-president") ABOUT("m1"));
+    vote_hidden("m1..m5", "yes", "election");
+    vote_hidden("ada bob", "no", "election");
+    REFUSED("ballot_not_hidden", vote("m6", "yes", "election"));
+    wait_for_opening("election");
+    expect_result("election", "passed 5/7");
+    wait_for(35 * DAY);
+    expect_holders("president", "m1");
+}

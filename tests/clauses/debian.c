@@ -105,3 +105,19 @@ CLAUSE(D13)
     decide("short", "m1..m5", "m7..m8");
     expect_result("short", "failed 5/7");
 }
+
+/* Votes are secret, and there is no tally while the vote is open. */
+CLAUSE(D7)
+{
+    hide("policies.majority", "secret");
+    found();
+    propose("m1", "idea", CATEGORY("resolution"));
+    bring_to_vote("idea");
+    vote_hidden("m1..m3", "yes", "idea");
+    vote_hidden("m4", "no", "idea");
+    expect_answer("tally", "{'poll':'idea-vote'}", "questions.0.verdict.outcome", "'hidden'");
+    wait_for_opening("idea");
+    expect_result("idea", "passed 3/4");
+    expect_status("idea", "accepted");
+    expect_answer("ballot.get", "{'poll':'idea-vote','member':'m4'}", "answers", "[]");
+}

@@ -92,3 +92,17 @@ CLAUSE(K10)
     wait_for(1);
     expect_holders("steering", "");
 }
+
+/* Votes stay private. */
+CLAUSE(K8)
+{
+    hide("policies.condorcet", "secret");
+    found();
+    act("officer", "group.add", "{'group':'voters','members':['m1','m2','m3']}");
+    open_election("officer", "election", "voters", "condorcet", "cy ada bob", 2);
+    vote_hidden("m1 m2", "['ada','bob','cy']", "election");
+    vote_hidden("m3", "['cy','bob','ada']", "election");
+    wait_for_opening("election"); /* ada beats both 2:1, and bob beats cy 2:1 */
+    expect_result("election", "passed: ada bob");
+    expect_answer("ballot.get", "{'poll':'election','member':'m3'}", "answers", "[]");
+}

@@ -62,3 +62,19 @@ CLAUSE(N7)
     decide("three", "ada bob cy", ""); /* unopposed, but only half of all */
     expect_result("three", "failed 3/6");
 }
+
+/* Choices are hidden while the vote is open, and public afterwards. */
+CLAUSE(N9)
+{
+    const char *const ballot = "{'poll':'idea-vote','member':'eve'}";
+    hide("policies.majority", "sealed");
+    found();
+    propose("bob", "idea", CATEGORY("motion"));
+    wait_for(2 * DAY + 1);
+    vote_hidden("ada bob cy dee", "yes", "idea");
+    vote_hidden("eve", "no", "idea");
+    expect_answer("ballot.get", ballot, "answers", "[]");
+    wait_for_opening("idea");
+    expect_result("idea", "passed 4/6");
+    expect_answer("ballot.get", ballot, "answers.0.a", "'no'");
+}

@@ -136,3 +136,18 @@ CLAUSE(P12)
     decide("enough", "m1..m20", "m21..m25 " COUNCIL);
     expect_answer("group.get", "{'group':'council'}", "seats", "7");
 }
+
+/* The vote is anonymous. */
+CLAUSE(P4)
+{
+    hide("policies.election", "secret");
+    found();
+    open_election("officer", "election", "core", "election", "ada bob m1", 2);
+    vote_hidden("m1 m2", "['m1','bob']", "election");
+    vote_hidden("m3 m4", "['m1']", "election");
+    vote_hidden("m5", "['ada']", "election");
+    REFUSED("ballot_not_hidden", vote("m6", "['ada']", "election"));
+    wait_for_opening("election"); /* m1 4, bob 2, ada 1 */
+    expect_result("election", "passed: m1 bob");
+    expect_answer("ballot.get", "{'poll':'election','member':'m5'}", "answers", "[]");
+}

@@ -50,6 +50,11 @@ void seat_for(const char *group, const char *who, uint64_t ms)
     }
 }
 
+void write_in(const char *path, const char *key, const char *value)
+{
+    json_array_append_new(stage.additions, machine_json("['%s','%s',%s]", path, key, value));
+}
+
 void adopt(const char *template_name)
 {
     json_t *file = stage_read_template(template_name);
@@ -59,6 +64,11 @@ void adopt(const char *template_name)
     {
         json_t *group = json_object_get(json_object_get(file, "groups"), name);
         assert_int_equal(json_object_set(group, "initial", holders), 0);
+    }
+    answer_foreach (addition, answer_borrow(&stage.scope, stage.additions), "") {
+        json_t *map = answer_at(answer_borrow(&stage.scope, file), answer_text(addition, "0")).json;
+        assert_int_equal(
+            json_object_set(map, answer_text(addition, "1"), answer_at(addition, "2").json), 0);
     }
     stage_send("ada", "constitution.apply", constitution_body(&stage.machine, json_incref(file)));
     wait_for(1); /* for the timers that follow an adoption */
@@ -129,20 +139,10 @@ void open_election(const char *officer, const char *id, const char *group, const
         id, group, (unsigned long long)(14 * DAY), id, policy, winners, list.text);
 }
 
-/* Returns the straw poll itself, or the latest poll of a proposal, or the id that its first poll
- * will have. The poll's question has the id `id`. */
-static const char *poll_of(const char *id)
-{
-    if (json_object_get(stage.straw_polls, id) != NULL) {
-        return id;
-    }
-    struct answer proposal = stage_ask("proposal.get", "{'id':'%s'}", id);
-    return answer_has(proposal, "poll") ? answer_text(proposal, "poll") : TEXT("%s-vote", id);
-}
-
 void vote_with(const char *who, const char *fields, const char *id)
 {
-    act(who, "ballot.cast", "{'poll':'%s','answers':[{'q':'%s',%s}]}", poll_of(id), id, fields);
+    act(who, "ballot.cast", "{'poll':'%s','answers':[{'q':'%s',%s}]}", stage_poll_of(id), id,
+        fields);
 }
 
 void vote(const char *who, const char *choice, const char *id)
@@ -168,7 +168,7 @@ void wait_for(uint64_t ms)
 void wait_for_count(const char *id)
 {
     stage_note("wait for the count of %s", id);
-    struct answer poll = stage_ask("poll.get", "{'id':'%s'}", poll_of(id));
+    struct answer poll = stage_ask("poll.get", "{'id':'%s'}", stage_poll_of(id));
     stage_run_until(answer_u64(poll, "closes_at") + 1);
 }
 
@@ -209,7 +209,7 @@ void expect_result(const char *id, const char *expected)
 {
     stage_note("expect for %s the result %s", id, expected);
     struct answer decision =
-        stage_ask("decision.get", "{'poll':'%s','question':'%s'}", poll_of(id), id);
+        stage_ask("decision.get", "{'poll':'%s','question':'%s'}", stage_poll_of(id), id);
     struct answer winners = answer_at(decision, "tally.result.winners");
     const char *detail = "";
     if (winners.json == NULL) {

@@ -43,6 +43,9 @@ void weigh(const char *who, unsigned weight);
 void seat(const char *group, const char *who);
 void seat_for(const char *group, const char *who, uint64_t ms);
 
+/* Adds a key with a JSON value to the map at `path` of the template. */
+void write_in(const char *path, const char *key, const char *value);
+
 /* Adopts a template, with the members who were seated. */
 void adopt(const char *template_name);
 
@@ -87,6 +90,22 @@ void vote(const char *who, const char *choice, const char *id);
 
 /* Casts ballots whose answer has exactly these fields. */
 void vote_with(const char *who, const char *fields, const char *id);
+
+/* --- Sealed and secret votes (trustees.c) --- */
+
+#define TRUSTEES "tr1 tr2 tr3"
+
+/* Lets ada add TRUSTEES, and writes them and `hidden: MODE` into the template. */
+void hide(const char *path, const char *mode);
+
+/* Lets these trustees do all that the poll needs of them now. */
+void trustees_work(const char *who, const char *id);
+
+/* Casts encrypted ballots, as `vote` does. All trustees first make the key, if it is missing. */
+void vote_hidden(const char *who, const char *choice, const char *id);
+
+/* Waits until the poll has closed, and lets two of the three trustees open it. */
+void wait_for_opening(const char *id);
 
 /* --- Time. A deadline is over one millisecond after its time. --- */
 

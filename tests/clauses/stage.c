@@ -17,7 +17,8 @@ struct stage stage;
 int stage_open(void **state)
 {
     (void)state;
-    stage = (struct stage){.initial = json_object(), .straw_polls = json_object()};
+    stage = (struct stage){
+        .initial = json_object(), .additions = json_array(), .straw_polls = json_object()};
     stage.transcript = builder_begin(&stage.scope);
     machine_audit_open(&stage.machine, NULL, 5);
     machine_ok(&stage.machine, "chair", "member.admit", "{'id':'ada','key':'%s','roles':['chair']}",
@@ -35,6 +36,7 @@ int stage_close(void **state)
     }
     machine_close(&stage.machine);
     json_decref(stage.initial);
+    json_decref(stage.additions);
     json_decref(stage.straw_polls);
     scope_clear(&stage.scope);
     return 0;
@@ -95,6 +97,16 @@ json_t *stage_read_template(const char *name)
     problems_close(&problems);
     rules_file_close(&draft);
     return map;
+}
+
+const char *stage_poll_of(const char *id)
+{
+    if (json_object_get(stage.straw_polls, id) != NULL) {
+        return id;
+    }
+    struct answer proposal = stage_ask("proposal.get", "{'id':'%s'}", id);
+    return answer_has(proposal, "poll") ? answer_text(proposal, "poll")
+                                        : scope_format(&stage.scope, "%s-vote", id);
 }
 
 /* The fixture has room for only a few signers, so each member replaces the one before. */

@@ -18,6 +18,7 @@ struct stage {
     struct scope scope;
     struct builder transcript;
     json_t *initial;     /* by group: the holders to write into the template */
+    json_t *additions;   /* [path, key, value]: further keys to write into the template */
     json_t *straw_polls; /* a set of ids */
     const char *refusal; /* the reason for which the next command must be refused, or NULL */
     bool is_finished;
@@ -40,6 +41,10 @@ struct answer stage_names(const char *who);
 
 /* Returns the map of a template, as `conclave constitution` reads it. The stage owns it. */
 json_t *stage_read_template(const char *name);
+
+/* Returns the straw poll itself, or the latest poll of a proposal, or the id that its first poll
+ * will have. The poll's question has the id `id`. */
+const char *stage_poll_of(const char *id);
 
 /* Lets the fixture sign with the key of this member. */
 void stage_sign_as(const char *member);

@@ -35,6 +35,11 @@
     MUST("id", NEW_ID, 0, 0), MUST("title", TEXT, 0, LIMIT_TITLE_BYTES), MUST("policy", ID, 0, 0), \
     MAY("supersedes", TEXT, 0, 2 * LIMIT_ID_BYTES + 1)
 
+#define HIDING \
+    MAY_WORD("hidden", "sealed or secret"), MAY("second", NUMBER, 1, LIMIT_STEP_MS), \
+    MAY("open_within", NUMBER, LIMIT_OPEN_WITHIN_LEAST_MS, LIMIT_OPEN_WITHIN_MOST_MS), \
+    MAY("least", NUMBER, LIMIT_SECRET_LEAST, LIMIT_HIDDEN_ROLL)
+
 #define GROUP MUST("group", TEXT, 1, LIMIT_LABEL_BYTES)
 #define FILE_LATE MAY_WORD("late", "remind, escalate, return, next or reject")
 #define FILE_NAMES 16 /* in a list of groups, powers or tracks */
@@ -49,7 +54,8 @@ static const struct schema_part parts[] = {
            MAY("confirm_joins", FLAG, 0, 0), MAY("default_category", TEXT, 0, LIMIT_NAME_BYTES),
            MAY("second_call", NUMBER, LIMIT_SECOND_CALL_LEAST_MS, LIMIT_SECOND_CALL_MOST_MS),
            MAY("groups", MAP, 0, 0), MAY("powers", MAP, 0, 0), MUST("policies", MAP, 0, 0),
-           MUST("tracks", MAP, 0, 0), MAY("meetings", MAP, 0, 0), MAY("recovery", MAP, 0, 0)),
+           MUST("tracks", MAP, 0, 0), MAY("meetings", MAP, 0, 0), MAY("recovery", MAP, 0, 0),
+           MAY("trustees", LIST, 0, 0)),
     MAP_OF("file recovery", MAY("officers", NUMBER, 1, LIMIT_RECOVERY_OFFICERS),
            MAY("wait", NUMBER, LIMIT_RECOVERY_WAIT_LEAST_MS, LIMIT_RECOVERY_WAIT_MOST_MS)),
     FILE_SECTION("file groups", MUST("key", TEXT, 1, LIMIT_LABEL_BYTES),
@@ -87,7 +93,7 @@ static const struct schema_part parts[] = {
     MAP_OF("file_step", MUST("name", NEW_ID, 0, 0), MUST_WORD("kind", "vote"),
            MAY("by", LIST, 0, 0), MUST("policy", ID, 0, 0), MAY("policies", MAP, 0, 0),
            MUST("open_for", NUMBER, 1, LIMIT_STEP_MS), MAY("classes", LABELS, 0, LIMIT_CLASSES),
-           MAY("delegation", MAP, 0, 0), MAY("extend", NUMBER, 0, LIMIT_STEP_MS)),
+           MAY("delegation", MAP, 0, 0), MAY("extend", NUMBER, 0, LIMIT_STEP_MS), HIDING),
     MAP_OF("file_step", MUST("name", NEW_ID, 0, 0), MUST_WORD("kind", "review"),
            MUST("by", LIST, 0, 0), MUST("approvals", NUMBER, 1, LIMIT_APPROVALS),
            MAY("objections", MAP, 0, 0), MUST("within", NUMBER, 1, LIMIT_STEP_MS),
@@ -218,7 +224,7 @@ static const struct schema_part parts[] = {
            MUST("at_most", NUMBER, 1, LIMIT_STEP_MS), LATE),
     MAP_OF("step", MUST("name", NEW_ID, 0, 0), MUST_WORD("kind", "vote"), MUST("policy", ID, 0, 0),
            MAY("policies", MAP, 0, 0), MUST("open_for", NUMBER, 1, LIMIT_STEP_MS),
-           MAY("classes", LABELS, 0, LIMIT_CLASSES), MAY("delegation", MAP, 0, 0)),
+           MAY("classes", LABELS, 0, LIMIT_CLASSES), MAY("delegation", MAP, 0, 0), HIDING),
     MAP_OF("step", MUST("name", NEW_ID, 0, 0), MUST_WORD("kind", "work"),
            MUST("within", NUMBER, 1, LIMIT_STEP_MS),
            MAY("report_every", NUMBER, LIMIT_REPORT_LEAST_MS, LIMIT_STEP_MS), LATE),

@@ -14,6 +14,7 @@
 #include "governance/group/power.h"
 #include "governance/meeting/meeting_adopt.h"
 #include "governance/member/invitation.h"
+#include "governance/member/trustee.h"
 #include "governance/notice/notice.h"
 #include "governance/policy/policy_store.h"
 #include "governance/policy/possible.h"
@@ -71,6 +72,10 @@ static enum conclave_code adopt_policy(struct machine_context *context, struct a
     }
     if (code == CONCLAVE_OK && policy.rule.has_experts) {
         code = check_experts(context, file, &policy);
+    }
+    if (code == CONCLAVE_OK && policy.hidden != HIDING_NONE) {
+        place_text(&file->place, 2, "hidden");
+        code = trustees_require(context, hiding_name(policy.hidden));
     }
     return code == CONCLAVE_OK ? policy_adopt(context, id, adoption->author, &policy) : code;
 }
@@ -193,6 +198,17 @@ static enum conclave_code adopt_reads(struct machine_context *context, struct fi
     return code == CONCLAVE_OK ? cluster_report_settings(context) : code;
 }
 
+static enum conclave_code adopt_trustees(struct machine_context *context, struct file *file)
+{
+    struct trustee_list list;
+    if (file->trustees == NULL) {
+        return CONCLAVE_OK;
+    }
+    place_text(&file->place, 0, "trustees");
+    enum conclave_code code = trustees_parse(context, file->trustees, &list);
+    return code == CONCLAVE_OK ? trustees_name(context, &list) : code;
+}
+
 static enum conclave_code adopt_sections(struct machine_context *context, struct adoption *adoption)
 {
     struct file *file = &adoption->file;
@@ -281,6 +297,9 @@ static enum conclave_code adopt_packed(struct machine_context *context, struct a
     }
     if (code == CONCLAVE_OK) {
         adoption->constitution.version = ++context->head.constitution;
+        code = adopt_trustees(context, &adoption->file);
+    }
+    if (code == CONCLAVE_OK) {
         code = adopt_sections(context, adoption);
     }
     code = file_explain(context, &adoption->file, code);

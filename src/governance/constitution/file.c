@@ -173,6 +173,7 @@ enum conclave_code file_read(struct machine_context *context, const msgpack_obje
         FIELD("text", STRING, false, text),
         FIELD("reads", STRING, false, reads),
         FIELD("confirm_joins", BOOL, false, confirm_joins),
+        FIELD("trustees", ARRAY, false, trustees),
         FIELD("default_category", STRING, false, default_category),
         FIELD("second_call", U64, false, second_call_ms),
         FIELD("recovery", MAP, false, recovery),
@@ -301,10 +302,9 @@ static void refine_place(struct file *file, enum refusal_reason reason,
 static bool is_reserved(struct slice key)
 {
     static const char *const keys[] = {
-        "attempts",   "cap",         "close_when", "concerns",
-        "conditions", "elects",      "hidden",     "inactive_after",
-        "meeting",    "min_weight",  "pause",      "quiet",
-        "routes",     "self_review", "takes",      "trustees",
+        "attempts",       "cap",     "close_when", "concerns", "conditions", "elects",
+        "inactive_after", "meeting", "min_weight", "pause",    "quiet",      "routes",
+        "self_review",    "takes",
     };
     for (size_t i = 0; i < COUNT_OF(keys); i++) {
         if (slice_is_text(key, keys[i])) {

@@ -29,8 +29,9 @@ struct file {
     const msgpack_object *map;
     struct slice title;
     struct slice text;
-    struct slice reads; /* no data: the setting stays */
-    bool confirm_joins; /* counts only if the map has this key */
+    struct slice reads;             /* no data: the setting stays */
+    bool confirm_joins;             /* counts only if the map has this key */
+    const msgpack_object *trustees; /* NULL: the list stays */
     struct slice default_category;
     uint64_t second_call_ms;
     const msgpack_object *recovery; /* a map with the next two fields, or NULL */

@@ -278,7 +278,11 @@ static enum conclave_code read_deciders(struct reading *reading, struct track_st
         file_place_step(reading->file, step, "extend");
         return refuse(reading->context, REFUSAL_FILE_EXTEND_UNMANAGED, .step = step->name);
     }
-    return check_policies(reading, step);
+    if (step->kind == STEP_VOTE) {
+        file_place_step(reading->file, step, NULL);
+        code = track_check_hiding(reading->context, step, seats - (reading->map.recuse ? 1 : 0));
+    }
+    return code == CONCLAVE_OK ? check_policies(reading, step) : code;
 }
 
 /* Refuses a track that could enact without a vote, and adds the step `enact` if it is missing. */

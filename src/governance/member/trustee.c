@@ -206,6 +206,15 @@ enum conclave_code trustees_name(struct machine_context *context, const struct t
     return code == CONCLAVE_OK ? event_emit(context, "trustees.changed", &event) : code;
 }
 
+enum conclave_code trustees_require(struct machine_context *context, const char *kind)
+{
+    struct trustee_list named;
+    enum conclave_code code = trustees_named(context->transaction, &named);
+    return code == CONCLAVE_OK && named.count == 0
+               ? refuse(context, REFUSAL_TRUSTEES_MISSING, .state = slice_of_text(kind))
+               : code;
+}
+
 /* --- trustee.add --- */
 
 /* Returns whether the id begins with "trustee", or is "tr" and a number. */

@@ -55,6 +55,9 @@ enum conclave_code trustees_parse(struct machine_context *context, const msgpack
 enum conclave_code trustees_name(struct machine_context *context, const struct trustee_list *list)
     MUST_USE;
 
+/* Refuses rules with votes of this kind, "sealed" or "secret", unless trustees are named. */
+enum conclave_code trustees_require(struct machine_context *context, const char *kind) MUST_USE;
+
 /* Keep the trustees of a poll in service, from its opening to its end. */
 enum conclave_code trustees_hold(struct machine_context *context, const struct trustee_list *list)
     MUST_USE;

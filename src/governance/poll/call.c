@@ -13,6 +13,9 @@ enum poll_absence poll_absence(const struct poll *poll)
     if (poll->state == POLL_STATE_CANCELLED) {
         return ABSENCE_NONE;
     }
+    if (poll_hides_answers(poll) && poll->cast_heads > 0) {
+        return ABSENCE_DECIDED; /* nobody knows how the vote went */
+    }
     if (cast->yes_heads + cast->no_heads + cast->abstain_heads + cast->scored_heads == 0) {
         return ABSENCE_TOTAL;
     }

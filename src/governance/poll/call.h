@@ -8,7 +8,7 @@
 /* What the absent voters did to a vote. */
 enum poll_absence {
     ABSENCE_NONE,    /* nothing: the vote passed, or would have failed without them too */
-    ABSENCE_DECIDED, /* it would have passed if quorum and base had not counted them */
+    ABSENCE_DECIDED, /* it would, or might, have passed if quorum and base had not counted them */
     ABSENCE_TOTAL    /* nobody voted */
 };
 

@@ -70,6 +70,9 @@ static enum conclave_code draft(struct machine_context *context, const struct po
     poll->extend_ms = request->extend_ms;
     poll->call = request->call > 1 ? request->call : 0;
     poll->early_close = poll->early_close && poll->call == 0;
+    if (request->open_ballots) {
+        poll->questions[0].policy.hidden = HIDING_NONE;
+    }
     poll->id = id;
     poll->title = poll->questions[0].title;
     code = poll_draft_roll(context, poll, roll);

@@ -22,6 +22,7 @@ struct poll_request {
     uint32_t recused;     /* number of a member who may not vote; 0: none */
     uint64_t extend_ms;   /* how much later a manager may set the deadline; 0: not at all */
     uint32_t call;        /* 2 or more for a further call (call.h) */
+    bool open_ballots;    /* the poll is not hidden, whatever its policy says */
     struct hiding hiding; /* the policy can make it stricter */
 };
 

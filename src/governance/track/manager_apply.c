@@ -138,6 +138,17 @@ enum conclave_code proposal_apply_move(struct machine_context *context,
 
 /* --- proposal.reject --- */
 
+/* Sets `closed` if the proposal's vote is hidden, and past its first close. Log time cannot tell,
+ * because it may have been set back. */
+static enum conclave_code has_closed_hidden(const struct workflow *workflow, bool *closed)
+{
+    struct poll_hidden hidden;
+    enum conclave_code code =
+        poll_hidden_load(workflow->context->transaction, workflow->run.poll, &hidden);
+    *closed = code == CONCLAVE_OK && (hidden.round > 1 || hidden.phase == PHASE_OPENING);
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
 static enum conclave_code check_rejection(const struct workflow *workflow,
                                           const struct proposal *proposal)
 {
@@ -156,7 +167,11 @@ static enum conclave_code check_rejection(const struct workflow *workflow,
     /* A late timer gives a manager no more time. */
     uint64_t now_ms = context->head.time_ms;
     enum conclave_code code = workflow_wait_is_void(workflow, &is_void);
-    bool is_over = under_vote && (run->kind == STEP_VOTE ? now_ms > run->due_ms
+    bool has_closed = false;
+    if (code == CONCLAVE_OK && under_vote && run->kind == STEP_VOTE) {
+        code = has_closed_hidden(workflow, &has_closed);
+    }
+    bool is_over = under_vote && (run->kind == STEP_VOTE ? now_ms > run->due_ms || has_closed
                                                          : run->kind == STEP_ENACT &&
                                                                now_ms >= run->due_ms && !is_void);
     return code == CONCLAVE_OK && is_over ? refuse(context, REFUSAL_STEP_OVER, .proposal = run->id,

@@ -50,6 +50,9 @@ static enum conclave_code write_bound(struct kv_transaction *transaction, struct
     pair_bool(buffer, "sponsors", step->sponsors);
     pair_bool(buffer, "waits", run->waits != 0);
     pair_u64(buffer, "call", run->call);
+    if (run->open_ballots != 0) {
+        pair_bool(buffer, "open_ballots", true);
+    }
     pair_u64(buffer, "repeats", LIMIT_VOTE_REPEATS - run->repeats);
     return CONCLAVE_OK;
 }
@@ -77,7 +80,8 @@ static void write_step(struct buffer *buffer, const struct workflow_run *run,
                        const struct step_counts *counts, uint32_t more_pairs)
 {
     const char *stuck = workflow_run_stuck_name(run->stuck);
-    codec_write_map(buffer, STEP_PAIRS + more_pairs + (has_why(run) ? 1 : 0));
+    codec_write_map(buffer, STEP_PAIRS + more_pairs + (has_why(run) ? 1u : 0u) +
+                                (run->open_ballots != 0 ? 1u : 0u));
     pair_u64(buffer, "version", run->version);
     pair_string(buffer, "name", run->name);
     pair_text(buffer, "kind", step_kind_name(run->kind));

@@ -168,6 +168,9 @@ enum conclave_code todo_discussions(const struct todo *todo)
 
 static const char *reason_of(const struct workflow_run *run)
 {
+    if (run->why.reason == REFUSAL_VOTE_NOT_OPENED || run->why.reason == REFUSAL_VOTE_TOO_FEW) {
+        return "its hidden ballots were never counted";
+    }
     switch ((enum workflow_run_stuck)run->stuck) {
     case STUCK_NO_REVIEWERS:
         return "too few members may review it";

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "common/base/state_version.h"
 #include "governance/policy/policy_store.h"
 #include "governance/poll/poll_request.h"
 
@@ -94,6 +95,8 @@ struct step_map {
     const msgpack_object *policies;
     const msgpack_object *classes;
     const msgpack_object *delegation;
+    struct slice hidden;
+    uint64_t open_within_ms, least, second_ms; /* UINT64_MAX: missing */
     /* In a constitution, `by` and `objections` have several forms. */
     const msgpack_object *groups;
     const msgpack_object *objections_or_ignore;
@@ -104,6 +107,12 @@ struct step_map {
         (name_), CODEC_##type_, (required_), offsetof(struct step_map, member_), 0, 0 \
     }
 #define NAME_AND_KIND FIELD("name", STRING, true, name), FIELD("kind", STRING, true, kind)
+
+/* The last fields of a vote, which exist from STATE_VERSION_5 on. */
+#define HIDING_FIELD_COUNT 4u
+#define HIDING_FIELDS                                                                         \
+    FIELD("hidden", STRING, false, hidden), FIELD("open_within", U64, false, open_within_ms), \
+        FIELD("least", U64, false, least), FIELD("second", U64, false, second_ms)
 
 static const struct codec_field head_fields[] = {NAME_AND_KIND};
 static const struct codec_field review_fields[] = {
@@ -128,6 +137,7 @@ static const struct codec_field vote_fields[] = {
     FIELD("open_for", U64, true, within_ms),
     FIELD("classes", ARRAY, false, classes),
     FIELD("delegation", MAP, false, delegation),
+    HIDING_FIELDS,
 };
 static const struct codec_field work_fields[] = {
     NAME_AND_KIND,
@@ -154,6 +164,7 @@ static const struct codec_field file_vote_fields[] = {
     FIELD("classes", ARRAY, false, classes),
     FIELD("delegation", MAP, false, delegation),
     FIELD("extend", U64, false, extend_ms),
+    HIDING_FIELDS,
 };
 static const struct codec_field enact_fields[] = {
     NAME_AND_KIND,
@@ -313,6 +324,40 @@ static enum conclave_code parse_policies(struct machine_context *context, const 
     return CONCLAVE_OK;
 }
 
+/* Reads a number that is 0 if it is missing. */
+static enum conclave_code read_optional(struct machine_context *context,
+                                        const struct track_step *step, const char *field,
+                                        uint64_t least, uint64_t most, uint64_t *number)
+{
+    if (*number != UINT64_MAX && (*number < least || *number > most)) {
+        return refuse(context, REFUSAL_STEP_NUMBER, .step = step->name,
+                      .field = slice_of_text(field), .got = *number, .least = least, .limit = most);
+    }
+    *number = *number == UINT64_MAX ? 0 : *number;
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code parse_hiding(struct machine_context *context, const struct step_map *map,
+                                       struct track_step *step)
+{
+    struct hiding *hiding = &step->hiding;
+    uint64_t least = map->least;
+    hiding->open_within_ms = map->open_within_ms;
+    hiding->second_for_ms = map->second_ms;
+    enum conclave_code code = policy_read_hidden(context, map->hidden, &hiding->mode);
+    if (code == CONCLAVE_OK) {
+        code = read_optional(context, step, "open_within", LIMIT_OPEN_WITHIN_LEAST_MS,
+                             LIMIT_OPEN_WITHIN_MOST_MS, &hiding->open_within_ms);
+    }
+    if (code == CONCLAVE_OK) {
+        code = read_optional(context, step, "least", LIMIT_SECRET_LEAST, LIMIT_HIDDEN_ROLL, &least);
+    }
+    hiding->least = (uint32_t)least;
+    return code == CONCLAVE_OK
+               ? read_optional(context, step, "second", 1, LIMIT_STEP_MS, &hiding->second_for_ms)
+               : code;
+}
+
 static enum conclave_code parse_vote(struct machine_context *context, const struct step_map *map,
                                      struct track_step *step)
 {
@@ -325,6 +370,9 @@ static enum conclave_code parse_vote(struct machine_context *context, const stru
     step->extend_ms = map->extend_ms;
     if (code == CONCLAVE_OK && map->extend_ms > 0) {
         code = check_time(context, step, "extend", map->extend_ms);
+    }
+    if (code == CONCLAVE_OK) {
+        code = parse_hiding(context, map, step);
     }
     if (code == CONCLAVE_OK && map->policies != NULL) {
         code = parse_policies(context, map->policies, step);
@@ -420,13 +468,18 @@ static enum conclave_code decode_step(struct machine_context *context, const msg
         return refuse(context, REFUSAL_STEP_KIND, .step = map->name, .value = map->kind);
     }
     const struct step_form *form = form_of(track, *kind);
-    return decode_fields(context, object, form->fields, form->count, true, number, map);
+    bool lacks_hiding = *kind == STEP_VOTE && context->head.state_version < STATE_VERSION_5;
+    size_t count = form->count - (lacks_hiding ? HIDING_FIELD_COUNT : 0);
+    return decode_fields(context, object, form->fields, count, true, number, map);
 }
 
 static enum conclave_code parse_step(struct machine_context *context, const msgpack_object *object,
                                      struct track *track)
 {
-    struct step_map map = {.late = slice_of_text(late_names[LATE_REMIND - 1])};
+    struct step_map map = {.late = slice_of_text(late_names[LATE_REMIND - 1]),
+                           .open_within_ms = UINT64_MAX,
+                           .least = UINT64_MAX,
+                           .second_ms = UINT64_MAX};
     struct track_step *step = &track->steps[track->step_count];
     int kind = 0;
     enum conclave_code code = decode_step(context, object, track, &map, &kind);
@@ -553,8 +606,12 @@ enum conclave_code track_parse(struct machine_context *context, const msgpack_ob
     for (uint32_t i = 0; code == CONCLAVE_OK && i < steps->via.array.size; i++) {
         code = track_parse_step(context, &steps->via.array.ptr[i], track);
     }
-    if (code == CONCLAVE_OK && track->admits && track_find_vote(track) == track->step_count) {
-        return refuse(context, REFUSAL_TRACK_ADMITS);
+    if (code != CONCLAVE_OK) {
+        return code;
     }
-    return code;
+    uint32_t vote = track_find_vote(track);
+    if (vote < track->step_count) {
+        return track_check_hiding(context, &track->steps[vote], UINT64_MAX);
+    }
+    return track->admits ? refuse(context, REFUSAL_TRACK_ADMITS) : CONCLAVE_OK;
 }

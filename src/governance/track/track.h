@@ -4,6 +4,7 @@
  * docs/guides/TRACKS.md explains the rules. common/schema/answers/policies.c describes the map.
  *
  * track.c           reads and checks maps
+ * track_hiding.c    checks sealed and secret votes
  * track_write.c     writes maps and records
  * track_preset.c    the tracks that every cluster has
  * track_store.c     versions and categories of tracks, and track.put
@@ -23,6 +24,7 @@
 #ifndef GOVERNANCE_TRACK_H
 #define GOVERNANCE_TRACK_H
 
+#include "governance/policy/hiding.h"
 #include "governance/state/context.h"
 #include "governance/state/labels.h"
 
@@ -83,7 +85,8 @@ struct track_step {
     /* Longest chain of delegates that counts; 0: delegations do not count. */
     uint32_t delegation_steps;
     bool delegation_quorum;
-    uint64_t extend_ms; /* under a constitution: what a manager may add to the vote, once */
+    uint64_t extend_ms;   /* under a constitution: what a manager may add to the vote, once */
+    struct hiding hiding; /* from STATE_VERSION_5 on, as written: the policy may hide more */
 };
 
 /* The slices point into the map or record from which the track was read. */
@@ -126,6 +129,11 @@ enum conclave_code track_parse_head(struct machine_context *context, const msgpa
                                     struct track *track, const msgpack_object **steps) MUST_USE;
 enum conclave_code track_parse_step(struct machine_context *context, const msgpack_object *object,
                                     struct track *track) MUST_USE;
+
+/* Refuses a vote step whose sealed or secret poll could never open under one of its policies.
+ * `voters_most` is the number of members who can ever vote in it, or more. */
+enum conclave_code track_check_hiding(struct machine_context *context,
+                                      const struct track_step *step, uint64_t voters_most) MUST_USE;
 
 /* Writes the track as a map, including defaults. track_parse reads the same track from it, unless
  * it is the track of a constitution. */

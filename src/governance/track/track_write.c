@@ -34,6 +34,28 @@ static void write_review(struct buffer *buffer, const struct track *track,
     pair_bool(buffer, "keep_reviews", step->keep_reviews);
 }
 
+static uint32_t count_hiding_pairs(const struct hiding *hiding)
+{
+    return (hiding->mode != HIDING_NONE ? 1u : 0u) + (hiding->open_within_ms > 0 ? 1u : 0u) +
+           (hiding->least > 0 ? 1u : 0u) + (hiding->second_for_ms > 0 ? 1u : 0u);
+}
+
+static void write_hiding(struct buffer *buffer, const struct hiding *hiding)
+{
+    if (hiding->mode != HIDING_NONE) {
+        pair_text(buffer, "hidden", hiding_name(hiding->mode));
+    }
+    if (hiding->open_within_ms > 0) {
+        pair_u64(buffer, "open_within", hiding->open_within_ms);
+    }
+    if (hiding->least > 0) {
+        pair_u64(buffer, "least", hiding->least);
+    }
+    if (hiding->second_for_ms > 0) {
+        pair_u64(buffer, "second", hiding->second_for_ms);
+    }
+}
+
 static void write_vote(struct buffer *buffer, const struct track_step *step)
 {
     pair_string(buffer, "policy", step->policy);
@@ -56,6 +78,7 @@ static void write_vote(struct buffer *buffer, const struct track_step *step)
         pair_u64(buffer, "steps", step->delegation_steps);
         pair_bool(buffer, "quorum", step->delegation_quorum);
     }
+    write_hiding(buffer, &step->hiding);
 }
 
 static void write_step(struct buffer *buffer, const struct track *track,
@@ -67,7 +90,8 @@ static void write_step(struct buffer *buffer, const struct track *track,
                                      [STEP_WORK] = 4,
                                      [STEP_ENACT] = 3};
     uint32_t optional = (step->classes.count > 0 ? 1u : 0u) + (step->report_ms > 0 ? 1u : 0u) +
-                        (step->delegation_steps > 0 ? 1u : 0u) + (step->extend_ms > 0 ? 1u : 0u);
+                        (step->delegation_steps > 0 ? 1u : 0u) + (step->extend_ms > 0 ? 1u : 0u) +
+                        count_hiding_pairs(&step->hiding);
     if (step->kind == STEP_REVIEW) {
         optional = track->of_constitution ? 2 : 0;
     }
@@ -155,6 +179,13 @@ static void encode_joined(struct buffer *buffer, const struct labels *names)
     }
 }
 
+/* The flags in the last byte that every step has. */
+#define STEP_QUORUM_CARRIED 1
+#define STEP_HIDES          2 /* `hiding` follows */
+
+#define HIDING_RECORD(FIELD) FIELD(U32, least) FIELD(U64, open_within_ms) FIELD(U64, second_for_ms)
+RECORD_FUNCTIONS(hiding, HIDING_RECORD)
+
 static void encode_step(struct buffer *buffer, const struct track *track,
                         const struct track_step *step)
 {
@@ -181,7 +212,13 @@ static void encode_step(struct buffer *buffer, const struct track *track,
     }
     labels_encode(buffer, &step->classes);
     encode_u8(buffer, (uint8_t)step->delegation_steps);
-    encode_u8(buffer, step->delegation_quorum ? 1 : 0);
+    bool hides = count_hiding_pairs(&step->hiding) > 0;
+    encode_u8(buffer,
+              (step->delegation_quorum ? STEP_QUORUM_CARRIED : 0) | (hides ? STEP_HIDES : 0));
+    if (hides) {
+        encode_u8(buffer, (uint8_t)step->hiding.mode);
+        hiding_encode(buffer, &step->hiding);
+    }
 }
 
 static void decode_step(struct decoder *decoder, struct track_step *step)
@@ -209,7 +246,13 @@ static void decode_step(struct decoder *decoder, struct track_step *step)
     }
     labels_decode(decoder, &step->classes);
     step->delegation_steps = decode_u8(decoder);
-    step->delegation_quorum = decode_u8(decoder) != 0;
+    uint8_t flags = decode_u8(decoder);
+    step->delegation_quorum = (flags & STEP_QUORUM_CARRIED) != 0;
+    if ((flags & STEP_HIDES) != 0) {
+        step->hiding.mode = decode_u8(decoder);
+        hiding_decode(decoder, &step->hiding);
+        decoder->failed |= step->hiding.mode > HIDING_SECRET;
+    }
 }
 
 #define STEP_SPONSORS 1

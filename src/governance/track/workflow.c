@@ -93,6 +93,21 @@ static enum conclave_code without_quorum(struct workflow *workflow)
     return undecided(workflow, STUCK_NO_QUORUM);
 }
 
+/* Records why a hidden vote was never counted. */
+static void note_not_opened(struct workflow *workflow)
+{
+    refusal_pack(&workflow->run.why, REFUSAL_VOTE_NOT_OPENED,
+                 &(struct refusal_details){.poll = workflow->context->poll->id});
+}
+
+static enum conclave_code not_opened(struct workflow *workflow)
+{
+    if (workflow->run.state == RUN_ACTIVE && workflow->run.kind == STEP_VOTE) {
+        note_not_opened(workflow);
+    }
+    return without_quorum(workflow);
+}
+
 /* Handles a vote on several options that chose another proposal, or none because of a tie. */
 static enum conclave_code not_chosen(struct workflow *workflow)
 {
@@ -105,20 +120,36 @@ static enum conclave_code cancelled(struct workflow *workflow)
 }
 
 /* Returns whether the poll that is closing is about an amendment, and has failed only because
- * members did not vote. */
+ * members did not vote, or because its trustees did not open it. */
 static bool earns_call(const struct workflow *workflow, enum tally_outcome outcome)
 {
     return workflow->version.track.amends && workflow->run.state == RUN_ACTIVE &&
-           outcome != TALLY_PASSED && outcome != TALLY_CANCELLED && outcome != TALLY_NOT_OPENED &&
-           poll_absence(workflow->context->poll) != ABSENCE_NONE;
+           outcome != TALLY_PASSED && outcome != TALLY_CANCELLED &&
+           (outcome == TALLY_NOT_OPENED || poll_absence(workflow->context->poll) != ABSENCE_NONE);
 }
 
 static enum conclave_code awaits_call(struct workflow *workflow)
 {
-    if (workflow->run.call != 0 && poll_absence(workflow->context->poll) == ABSENCE_TOTAL) {
-        workflow->run.everybody = 1;
+    const struct poll *poll = workflow->context->poll;
+    struct workflow_run *run = &workflow->run;
+    uint32_t least = poll->hidden.hiding.least;
+    if (run->call != 0 && poll_absence(poll) == ABSENCE_TOTAL) {
+        run->everybody = 1;
+    }
+    if (poll->cast_heads > 0 && poll->cast_heads < least) {
+        run->open_ballots = 1;
+        refusal_pack(&run->why, REFUSAL_VOTE_TOO_FEW,
+                     &(struct refusal_details){.poll = poll->id, .least = least});
     }
     return undecided(workflow, MUTANT(absent_vote_forgotten) ? STUCK_NOT : STUCK_ABSENT);
+}
+
+/* The voters may have had no chance to vote, so they keep their place. */
+static enum conclave_code awaits_open_call(struct workflow *workflow)
+{
+    workflow->run.open_ballots = 1;
+    note_not_opened(workflow);
+    return undecided(workflow, STUCK_ABSENT);
 }
 
 enum conclave_code workflow_poll_ends(struct machine_context *context, uint32_t proposal,
@@ -150,14 +181,16 @@ enum conclave_code workflow_decided(struct machine_context *context, uint32_t pr
                                     enum tally_outcome outcome, enum workflow_verdict verdict)
 {
     if (verdict == VERDICT_TO_CALL) {
-        return workflow_with_run(context, proposal, awaits_call);
+        return workflow_with_run(context, proposal,
+                                 outcome == TALLY_NOT_OPENED ? awaits_open_call : awaits_call);
     }
     switch (outcome) {
     case TALLY_PASSED:
         return workflow_with_run(context, proposal, passed);
     case TALLY_NO_QUORUM:
-    case TALLY_NOT_OPENED:
         return workflow_with_run(context, proposal, without_quorum);
+    case TALLY_NOT_OPENED:
+        return workflow_with_run(context, proposal, not_opened);
     case TALLY_CANCELLED:
         return workflow_with_run(context, proposal, cancelled);
     case TALLY_TIED:

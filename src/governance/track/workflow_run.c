@@ -57,6 +57,9 @@ static void encode_5(struct buffer *buffer, const struct workflow_run *record)
     RUN_FIELDS_5(RECORD_ENCODE)
     encode_slice(buffer, slice_of_text(has_why ? refusal_name(record->why.reason) : ""));
     encode_slice(buffer, slice_of(record->why.details, has_why ? record->why.size : 0));
+    if (record->open_ballots != 0) {
+        encode_u8(buffer, record->open_ballots);
+    }
 }
 
 static void decode_5(struct decoder *decoder, struct workflow_run *record)
@@ -64,6 +67,7 @@ static void decode_5(struct decoder *decoder, struct workflow_run *record)
     RUN_FIELDS_5(RECORD_DECODE)
     struct slice reason = decode_slice(decoder);
     struct slice details = decode_slice(decoder);
+    record->open_ballots = decoder->offset < decoder->bytes.size ? decode_u8(decoder) : 0;
     decoder->failed = decoder->failed || details.size > sizeof record->why.details;
     if (reason.size > 0 && !decoder->failed) {
         record->why.reason = refusal_from_name(reason);

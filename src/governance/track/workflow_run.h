@@ -96,6 +96,7 @@ struct workflow_run {
     uint8_t repeats;         /* how often the author has repeated a vote that had no quorum */
     uint8_t call;            /* 0, or from 2 on the number of a further call of an amendment */
     uint8_t everybody;       /* 1: nobody voted in a further call, so all active members vote */
+    uint8_t open_ballots;    /* 1: a hidden vote on this amendment failed, so the next is open */
     uint32_t restores;       /* the count of restores when the wait of `enact` began */
     /* The check that returned or withdrew the proposal, or refused its poll. Must be the last
      * field, because workflow_run_load does not clear its details. */

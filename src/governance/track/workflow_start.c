@@ -43,7 +43,7 @@ static void take_placement(struct workflow *workflow, const struct placement *pl
     run->policy_version = placement->policy_version;
     run->recused = placement->recused;
     run->admits = placement->of_applicant ? 1 : 0;
-    run->repeats = run->call = run->everybody = 0;
+    run->repeats = run->call = run->everybody = run->open_ballots = 0;
 }
 
 enum conclave_code workflow_start(struct workflow *workflow, const struct placement *placement)

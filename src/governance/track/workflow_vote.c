@@ -42,7 +42,11 @@ static enum conclave_code make_request(const struct workflow *workflow,
         .pool = pool_of(workflow),
         .recused = run->recused,
         .extend_ms = step->extend_ms,
-        .call = run->call};
+        .call = run->call,
+        .open_ballots = run->open_ballots != 0};
+    if (!request->open_ballots) {
+        request->hiding = step->hiding;
+    }
     if (run->call == 0) {
         return CONCLAVE_OK;
     }
@@ -212,6 +216,13 @@ enum conclave_code workflow_vote_open(struct workflow *workflow, const struct tr
     return code == CONCLAVE_NOT_FOUND ? open_bound(workflow, step) : code;
 }
 
+/* Returns whether a poll was refused only because its ballots would be sealed or secret. */
+static bool is_about_hiding(const struct refusal *why)
+{
+    return why->reason == REFUSAL_HIDDEN_NO_TRUSTEES || why->reason == REFUSAL_HIDDEN_ROLL_LARGE ||
+           why->reason == REFUSAL_SECRET_ROLL_SMALL || why->reason == REFUSAL_SECRET_WEIGHTS;
+}
+
 enum conclave_code workflow_vote_begin(struct workflow *workflow)
 {
     const struct workflow_vote *vote = &workflow->vote;
@@ -220,6 +231,10 @@ enum conclave_code workflow_vote_begin(struct workflow *workflow)
     run->due_ms = vote->closes_ms;
     run->stuck = vote->id_size > 0 || vote->waits || vote->returns ? STUCK_NOT : STUCK_NO_POLL;
     run->why = vote->why;
+    if (run->stuck == STUCK_NO_POLL && workflow->version.track.amends &&
+        is_about_hiding(&run->why)) {
+        run->open_ballots = 1;
+    }
     return vote->waits ? queue_enter(workflow) : CONCLAVE_OK;
 }
 

@@ -124,17 +124,82 @@ static void the_outline(void **state)
     EXPECT_CASES(cases);
 }
 
+#define HIDDEN_STEP(keys_) STEPS(VOTE_WITH(keys_))
+#define WITH_POLICY(policy_, keys_) \
+    "{" GROUPS ",'policies':{'majority':{" policy_ "}}," \
+    "'tracks':{'motion':{'steps':[" VOTE_WITH(keys_) "]}}}"
+
+static void hidden_votes_need_trustees(void **state)
+{
+    static const struct file_case cases[] = {
+        {NULL, NULL, "{'trustees':[]}"},
+        {"trustees_count", "trustees", "{'trustees':['chair']}"},
+        {"trustee_unknown", "trustees", "{'trustees':['chair','tr1','tr2']}"},
+        {"trustees_missing", "policies.majority.hidden", POLICY("'hidden':'secret'")},
+        {"trustees_missing", "tracks.motion.steps.0", HIDDEN_STEP("'hidden':'sealed'")},
+    };
+    (void)state;
+    EXPECT_CASES(cases);
+}
+
+static void every_hidden_vote_can_open(void **state)
+{
+    static const struct file_case cases[] = {
+        {NULL, NULL, POLICY("'hidden':'secret'")},
+        {NULL, NULL, POLICY("'hidden':'sealed','by':'required'," VETO("board"))},
+        {NULL, NULL,
+         HIDDEN_STEP("'hidden':'sealed','second':9,'open_within':1000,'delegation':{}")},
+        {NULL, NULL, HIDDEN_STEP("'hidden':'secret','by':['jury']")},
+        {NULL, NULL, WITH_POLICY("'hidden':'secret'", "'hidden':'sealed','least':5")},
+        {"trustees_missing", "policies.majority.hidden",
+         "{'trustees':[],'policies':{'majority':{'hidden':'sealed'}}}"},
+        {"hidden_mode", "policies.majority.hidden", POLICY("'hidden':'yes'")},
+        {"policy_hidden", "policies.majority.veto", POLICY("'hidden':'secret'," VETO("board"))},
+        {"policy_hidden", "policies.majority.by", POLICY("'hidden':'secret','by':'required'")},
+        {"policy_hidden", "policies.majority.rationale",
+         POLICY("'hidden':'secret','rationale':{'mode':'required'}")},
+        {"policy_hidden", "policies.majority.early_close",
+         POLICY("'hidden':'sealed','revote':'final','early_close':{'min_open_ms':1}")},
+        {"hidden_mode", "tracks.motion.steps.0.hidden", HIDDEN_STEP("'hidden':'no'")},
+        {"step_hidden_policy", "tracks.motion.steps.0.policy",
+         WITH_POLICY(VETO("board"), "'hidden':'secret'")},
+        {"step_hidden_field", "tracks.motion.steps.0.open_within",
+         HIDDEN_STEP("'open_within':1000")},
+        {"step_hidden_field", "tracks.motion.steps.0.least",
+         HIDDEN_STEP("'hidden':'sealed','least':3")},
+        {"step_hidden_field", "tracks.motion.steps.0.second",
+         WITH_POLICY("'hidden':'secret'", "'hidden':'sealed','second':9")},
+        {"step_number", "tracks.motion.steps.0.least", HIDDEN_STEP("'hidden':'secret','least':2")},
+        {"step_number", "tracks.motion.steps.0.second",
+         HIDDEN_STEP("'hidden':'sealed','second':0")},
+        {"step_number", "tracks.motion.steps.0.open_within",
+         HIDDEN_STEP("'hidden':'sealed','open_within':999")},
+        {"step_secret_delegation", "tracks.motion.steps.0.delegation",
+         WITH_POLICY("'hidden':'secret'", "'delegation':{}")},
+        {"step_secret_seats", "tracks.motion.steps.0",
+         HIDDEN_STEP("'hidden':'secret','by':['jury'],'least':4")},
+        {"step_secret_seats", "tracks.motion.steps.0",
+         MOTION(REMOVAL ",'recuse':true,"
+                "'steps':[" VOTE_WITH("'hidden':'secret','by':['jury']") "]")},
+    };
+    (void)state;
+    for (const char *const *id = (const char *const[]){"tr1", "tr2", "tr3", NULL}; *id; id++) {
+        machine_ok(&fixture, "chair", "trustee.add", "{'id':'%s','key':'%s'}", *id,
+                   machine_key(*id));
+    }
+    machine_ok(&fixture, "chair", "cluster.set", "{'trustees':['tr1','tr2','tr3']}");
+    EXPECT_CASES(cases);
+}
+
 static void keys_of_later_releases(void **state)
 {
     static const struct file_case cases[] = {
-        {"file_key_unsupported", "trustees", "{'trustees':['a']}"},
         {"file_key_unsupported", "groups.g.cap", "{'groups':{'g':{'cap':2}}}"},
-        {"file_key_unsupported", "policies.majority.hidden", POLICY("'hidden':'secret'")},
         {"file_key_unsupported", "policies.majority.conditions",
          POLICY("'pass':null,'conditions':['yes > no']")},
         {"file_key_unsupported", "tracks.motion.elects", MOTION("'elects':{}")},
-        {"file_key_unsupported", "tracks.motion.steps.0.hidden",
-         STEPS(VOTE_WITH("'hidden':'sealed'"))},
+        {"file_key_unsupported", "tracks.motion.steps.0.attempts",
+         STEPS(VOTE_WITH("'attempts':2"))},
         {"file_key_unsupported", "tracks.motion.steps.0.routes", STEPS(VOTE_WITH("'routes':{}"))},
     };
     (void)state;
@@ -444,6 +509,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(the_outline),
+        TEST(hidden_votes_need_trustees),
+        TEST(every_hidden_vote_can_open),
         TEST(keys_of_later_releases),
         TEST(every_name_exists),
         TEST(every_policy_and_review_can_pass),

@@ -224,6 +224,65 @@ static void test_no_officer_names_trustees_under_a_constitution(void **state)
     expect_listed("{}", "named", "[true, true, true, false, false]");
 }
 
+static void test_a_constitution_names_the_trustees_or_keeps_them(void **state)
+{
+    (void)state;
+    add_and_name();
+    const char *const rules =
+        "'groups': {'ops': {'initial': ['chair']}}, 'powers': {'rules': ['ops']}";
+    constitution_put(&fixture, "chair",
+                     constitution_file("{%s, 'trustees': ['tr2', 'tr1', 'tr3']}", rules));
+    expect_listed("{}", "id", "['tr2', 'tr1', 'tr3', 'tr4']");
+    constitution_put(&fixture, "chair", constitution_file("{%s}", rules));
+    expect_listed("{}", "named", "[true, true, true, false]");
+    machine_refused(&fixture, "bad_value", "chair", "constitution.apply", "%s",
+                    constitution_body(
+                        &fixture, constitution_file("{'groups': {'new': {'initial': ['tr1']}}}")));
+    constitution_put(&fixture, "chair", constitution_file("{'trustees': []}"));
+    expect_listed("{}", "named", "[false, false, false, false]");
+}
+
+#define HIDDEN_POLICY "{'id': 'p', 'policy': {'method': 'yesno', 'pass': [1, 2, '>'], %s}}"
+#define HIDDEN_TRACK                                                              \
+    "{'id': 't', 'track': {'steps': [{'name': 'vote', 'kind': 'vote', 'policy': " \
+    "'simple-majority', 'open_for': 9, %s}]}}"
+
+static void test_policies_and_tracks_keep_what_they_hide(void **state)
+{
+    (void)state;
+    const char *const keys = "'hidden': 'sealed', 'open_within': 5000, 'second': 7";
+    machine_ok(&fixture, "chair", "policy.put", HIDDEN_POLICY, "'hidden': 'secret'");
+    json_t *policy = machine_ask(&fixture, "policy.get", "{'id': 'p'}");
+    machine_expect_at(policy, "policy.hidden", "'secret'");
+    assert_null(json_object_get(json_object_get(policy, "policy"), "by"));
+    json_decref(policy);
+
+    machine_refused(&fixture, "bad_value", "chair", "track.put", HIDDEN_TRACK, keys);
+    add_and_name();
+    machine_ok(&fixture, "chair", "track.put", HIDDEN_TRACK, keys);
+    json_t *track = machine_ask(&fixture, "track.get", "{'id': 't'}");
+    machine_expect_at(track, "track.steps.0",
+                      "{'name': 'vote', 'kind': 'vote', 'policy': 'simple-majority', 'policies': "
+                      "{}, 'open_for': 9, %s}",
+                      keys);
+    json_decref(track);
+}
+
+static void test_version_4_hides_nothing(void **state)
+{
+    (void)state;
+    static const char *const keys[] = {"'hidden': 'sealed'", "'open_within': 5000", "'least': 3",
+                                       "'second': 7"};
+    assert_string_equal(
+        machine_refused(&fixture, "bad_request", "chair", "policy.put", HIDDEN_POLICY, keys[0]),
+        "unknown field \"hidden\"");
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
+        assert_non_null(strstr(
+            machine_refused(&fixture, "bad_request", "chair", "track.put", HIDDEN_TRACK, keys[i]),
+            "unknown field \"step 1: "));
+    }
+}
+
 static void test_version_4_has_no_trustees(void **state)
 {
     (void)state;
@@ -248,6 +307,9 @@ int main(void)
         MACHINE_TEST(test_no_command_treats_a_trustee_as_a_member, &fixture, 5),
         MACHINE_TEST(test_lists_counts_and_rolls_leave_trustees_out, &fixture, 5),
         MACHINE_TEST(test_no_officer_names_trustees_under_a_constitution, &fixture, 5),
+        MACHINE_TEST(test_a_constitution_names_the_trustees_or_keeps_them, &fixture, 5),
+        MACHINE_TEST(test_policies_and_tracks_keep_what_they_hide, &fixture, 5),
+        MACHINE_TEST(test_version_4_hides_nothing, &fixture, 4),
         MACHINE_TEST(test_version_4_has_no_trustees, &fixture, 4),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

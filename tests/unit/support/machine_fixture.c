@@ -615,7 +615,12 @@ uint64_t machine_now(const struct machine_fixture *fixture)
 
 void machine_set_back(struct machine_fixture *fixture, uint64_t ms)
 {
-    const json_t *result = machine_ok(fixture, "chair", "cluster.time", "{'time': %llu}",
+    machine_set_back_as(fixture, "chair", ms);
+}
+
+void machine_set_back_as(struct machine_fixture *fixture, const char *author, uint64_t ms)
+{
+    const json_t *result = machine_ok(fixture, author, "cluster.time", "{'time': %llu}",
                                       (unsigned long long)(machine_now(fixture) - ms));
     const char *epoch = text_at(result, "epoch");
     assert_int_equal(sodium_hex2bin(fixture->epoch, sizeof fixture->epoch, epoch + 4,

@@ -79,6 +79,7 @@ int machine_tear_down(void **state);
 /* machine_set_back sets log time back by `ms` with a cluster.time command by "chair". machine_now
  * returns the log time of the next batch. */
 void machine_set_back(struct machine_fixture *fixture, uint64_t ms);
+void machine_set_back_as(struct machine_fixture *fixture, const char *author, uint64_t ms);
 uint64_t machine_now(const struct machine_fixture *fixture);
 
 /* Returns the key of a test member as "hex:...": the id, padded with zeros. The last four results

@@ -36,6 +36,7 @@ const struct shape shapes_of_constitutions[] = {
         MAY("text", TEXT, ""),
         MAY("reads", WORD("public or members"), "Default: the setting stays"),
         MAY("confirm_joins", FLAG, "Default: the setting stays"),
+        MAY("trustees", LIST(ID), "3 to 7, or none. Default: the list stays"),
         MAY("default_category", TEXT, ""),
         MAY("second_call", NUMBER, "30 to 365 days; default 90"),
         MAY("recovery", OBJECT(MAY("officers", NUMBER, "1 to 8; default 2"),
@@ -92,6 +93,10 @@ const struct shape shapes_of_constitutions[] = {
         MAY("extend", NUMBER, "How much later a manager may set the deadline of a vote, once"),
         MAY("classes", LIST(TEXT), "Another name for `by` of a vote"),
         MAY("delegation", OBJECT(MAY("steps", NUMBER, ""), MAY("quorum", FLAG, "")), ""),
+        MAY("hidden", WORD("sealed or secret"), ""),
+        MAY("open_within", NUMBER, ""),
+        MAY("least", NUMBER, ""),
+        MAY("second", NUMBER, ""),
         MAY("after", NUMBER, ""),
         MAY("report_every", NUMBER, "")),
 

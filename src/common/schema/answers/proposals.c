@@ -92,6 +92,7 @@ const struct shape shapes_of_proposals[] = {
         MAY("sponsors", FLAG, "The review only collects approvals"),
         MAY("waits", FLAG, "The vote waits for a free poll"),
         MAY("call", NUMBER, "From 2 on in a further call of an amendment, otherwise 0"),
+        MAY("open_ballots", FLAG, "A hidden vote on this amendment failed, so the next is open"),
         MAY("repeats", NUMBER, "How often the author can still repeat a vote without a quorum"),
         MAY("why", NULLABLE(TEXT), "The check that returned or withdrew it, or refused its poll")),
 

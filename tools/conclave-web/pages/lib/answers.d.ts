@@ -370,6 +370,7 @@ export type BallotGetAnswer = {
   revision?: {
     index: Integer;
     position: Integer;
+    time: Time;
   };
   /** The refusal that made the ballot of the second round void */
   void_revision?: string;
@@ -2595,6 +2596,10 @@ export type FileStepInput = {
     steps?: number;
     quorum?: boolean;
   };
+  hidden?: 'sealed' | 'secret';
+  open_within?: number;
+  least?: number;
+  second?: number;
   after?: number;
   report_every?: number;
 };
@@ -2640,6 +2645,8 @@ export type ConstitutionFileInput = {
   reads?: 'public' | 'members';
   /** Default: the setting stays */
   confirm_joins?: boolean;
+  /** 3 to 7, or none. Default: the list stays */
+  trustees?: Array<string>;
   default_category?: string;
   /** 30 to 365 days; default 90 */
   second_call?: number;
@@ -3267,6 +3274,14 @@ export type VoteStepInput = {
   extend?: number;
   classes?: Array<string>;
   delegation?: DelegationRuleInput;
+  /** This and the following: version 5 */
+  hidden?: 'sealed' | 'secret';
+  /** How long a hidden poll waits for trustees; default 7 days */
+  open_within?: number;
+  /** The fewest ballots that a secret poll counts; default 3 */
+  least?: number;
+  /** The length of the second round of a sealed poll */
+  second?: number;
 };
 
 export type WorkStepInput = {
@@ -3488,6 +3503,7 @@ export type Ballot = {
   revision?: {
     index: Integer;
     position: Integer;
+    time: Time;
   };
   /** The refusal that made the ballot of the second round void */
   void_revision?: string;
@@ -3909,6 +3925,10 @@ export type FileStep = {
     steps?: Integer;
     quorum?: boolean;
   };
+  hidden?: 'sealed' | 'secret';
+  open_within?: Integer;
+  least?: Integer;
+  second?: Integer;
   after?: Integer;
   report_every?: Integer;
 };
@@ -3954,6 +3974,8 @@ export type ConstitutionFile = {
   reads?: 'public' | 'members';
   /** Default: the setting stays */
   confirm_joins?: boolean;
+  /** 3 to 7, or none. Default: the list stays */
+  trustees?: Array<string>;
   default_category?: string;
   /** 30 to 365 days; default 90 */
   second_call?: Integer;
@@ -6278,6 +6300,8 @@ export type Voter = {
   /** In a sealed poll: the voter's classes that have a veto */
   vetoes?: Array<string>;
   voted: boolean;
+  /** The refusal that made a hidden ballot void; with `voted` a revision */
+  void?: string;
   carried_by: string | null;
   not_carried: 'no_ballot' | 'not_on_roll' | 'circle' | 'too_far' | 'revoked' | null;
 };
@@ -6392,6 +6416,8 @@ export type Step = {
   waits?: boolean;
   /** From 2 on in a further call of an amendment, otherwise 0 */
   call?: Integer;
+  /** A hidden vote on this amendment failed, so the next is open */
+  open_ballots?: boolean;
   /** How often the author can still repeat a vote without a quorum */
   repeats?: Integer;
   /** The check that returned or withdrew it, or refused its poll */
@@ -6725,6 +6751,14 @@ export type VoteStep = {
   extend?: Integer;
   classes?: Array<string>;
   delegation?: DelegationRule;
+  /** This and the following: version 5 */
+  hidden?: 'sealed' | 'secret';
+  /** How long a hidden poll waits for trustees; default 7 days */
+  open_within?: Integer;
+  /** The fewest ballots that a secret poll counts; default 3 */
+  least?: Integer;
+  /** The length of the second round of a sealed poll */
+  second?: Integer;
 };
 
 export type WorkStep = {

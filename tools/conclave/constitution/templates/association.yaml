@@ -1,6 +1,8 @@
 # The bylaws of an association that follows Robert's Rules of Order, and votes online.
-# Left out: motions to amend, postpone or refer, and secret or contested elections. The quorum is a
-# fifth of the members, and counts ballots instead of those present.
+# Left out: motions to amend, postpone or refer, and contested elections. The quorum is a fifth of
+# the members, and counts ballots instead of those present.
+# For secret elections, add `hidden: secret` to the votes of the two `elect-` tracks. The cluster
+# then needs trustees.
 #
 # Admit your members first, and change the places that are marked with EDIT. `initial` lists the ids
 # of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains the format.

@@ -1,8 +1,9 @@
 # Developers with a leader, a secretary and a technical committee, after version 1.9 of the Debian
 # constitution. Every active member is a developer.
-# Left out: secret ballots, the casting vote, and putting decisions on hold. A tenth stands for the
-# quorum, which is based on a square root. A vote among rival options is a straw poll of the
-# secretary, and a resolution then adopts its winner.
+# Left out: the casting vote, and putting decisions on hold. A tenth stands for the quorum, which is
+# based on a square root. A vote among rival options is a straw poll of the secretary, and a
+# resolution then adopts its winner.
+# For secret ballots, add `hidden: secret` to the policies. The cluster then needs trustees.
 #
 # Admit your members first, and change the places that are marked with EDIT. `initial` lists the ids
 # of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains the format.

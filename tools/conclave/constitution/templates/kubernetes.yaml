@@ -1,6 +1,8 @@
 # A committee of seven with staggered terms, after the charter of the Kubernetes Steering Committee.
-# Left out: endorsements, private ballots, and limits on employers and on terms. Majorities are of
-# the filled seats. An election is a straw poll of the election officers, who then seat its winners.
+# Left out: endorsements, and limits on employers and on terms. Majorities are of the filled seats.
+# An election is a straw poll of the election officers, who then seat its winners.
+# For private ballots, add `hidden: secret` to the policy `condorcet`. The cluster then needs
+# trustees.
 #
 # Admit your members first, and change the places that are marked with EDIT. `initial` lists the ids
 # of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains the format.

@@ -1,7 +1,9 @@
 # A committee of regular and voting members, after the charter of the Node.js Technical Steering
 # Committee (TSC). Every active member belongs to the TSC.
-# Left out: lazy consensus, hidden ballots, the limit on one employer, losing the vote by absence,
-# and the second body that approves changes of the charter.
+# Left out: lazy consensus, the limit on one employer, losing the vote by absence, and the second
+# body that approves changes of the charter.
+# To hide choices until the close, add `hidden: sealed` to the policy. The cluster then needs
+# trustees.
 #
 # Admit your members first, and change the places that are marked with EDIT. `initial` lists the ids
 # of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains the format.

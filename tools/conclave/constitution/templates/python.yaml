@@ -1,6 +1,8 @@
 # A core team with an elected council, after PEP 13 of the Python project.
-# Left out: nominations, secret ballots, the limit on one employer, and inactive members. An
-# election is a straw poll of the returning officer, whose result the core team then confirms.
+# Left out: nominations, the limit on one employer, and inactive members. An election is a straw
+# poll of the returning officer, whose result the core team then confirms.
+# For secret elections, add `hidden: secret` to the policy `election`. The cluster then needs
+# trustees.
 #
 # Admit your members first, and change the places that are marked with EDIT. `initial` lists the ids
 # of a group's first holders, as in `initial: [ada, bob]`. The template `team` explains the format.
