@@ -453,7 +453,8 @@ enum conclave_code audit_sheet_load(struct audit_sheet *sheet, const struct audi
         code =
             audit_notes_each(polls->store, AUDIT_SPACE_BALLOT, poll->number, load_ballot, &loading);
     }
-    if (code == CONCLAVE_OK && poll->delegation_steps > 0 && poll->state == AUDIT_POLL_CLOSED) {
+    if (code == CONCLAVE_OK && poll->delegation_steps > 0 && poll->state == AUDIT_POLL_CLOSED &&
+        poll->uncounted == NULL) {
         follow_delegations(sheet, polls, poll);
     }
     return code;
