@@ -24,7 +24,7 @@ _conclave() {
     esac
     options=' --endpoint --key --passphrase-fd --ca --cert --cert-key --timeout --json --stale --no-color --quiet --help --version'
     case $path in
-    '') words="todo poll vote delegate tally decision ballot proposal track task policy constitution import comment meeting text search report insight notify calendar mcp invite join link member group notice key recovery status top watch cluster init certs backup restore receipt verify audit witness request log export help version completion" ;;
+    '') words="todo poll vote delegate tally decision ballot proposal track task policy constitution import comment meeting text search report insight notify calendar mcp invite join link member group notice key recovery status top watch cluster init certs backup restore trustee receipt verify audit witness request log export help version completion" ;;
     poll) words="open extend close cancel withdraw waiting list show key roll" ;;
     poll/open) options+=" --title --description --question --proposal --option --candidate --winners --none --order --policy --for --until --group --class --category --delegation --delegation-steps --sealed --secret --second --least --open-within --file" ;;
     poll/extend) options+=" --for --until --reason" ;;
@@ -170,12 +170,17 @@ _conclave() {
     backup/save) options+=" --incremental --fast --force" ;;
     backup/verify) options+=" --cluster --metrics" ;;
     restore) options+=" --node --out --name --tls --cluster --despite-entry" ;;
+    trustee) words="new add name run point list" ;;
+    trustee/new) options+=" --no-add --cluster" ;;
+    trustee/add) options+=" --public-key" ;;
+    trustee/name) options+=" --none" ;;
+    trustee/point) options+=" --cluster" ;;
     receipt) options+=" --index --position --request --pending --out --cluster" ;;
     verify) options+=" --export --cluster --public-key --chair-key" ;;
     audit) options+=" --receipts --cluster" ;;
     witness) options+=" --once --interval --for --count --name --witness-key --cluster" ;;
     log) options+=" --from --since --until --author --kind --limit" ;;
-    export) options+=" --format --out --from --to" ;;
+    export) options+=" --format --out --from --to --belenios" ;;
     esac
     if [[ $current == -* ]]; then
         words=$options

@@ -16,6 +16,7 @@
 
 #include "common/base/plural.h"
 #include "frame/commands.h"
+#include "proof/belenios/export_poll.h"
 #include "proof/export_decisions.h"
 
 /* Writes the first line, and flushes it. */
@@ -105,8 +106,28 @@ static int export_range(struct cli *cli, const char *path, uint64_t from, uint64
     return status;
 }
 
+static int run_export_poll(struct cli *cli)
+{
+    static const char *const excluded[] = {"format", "out", "from", "to"};
+    for (size_t i = 0; i < sizeof excluded / sizeof excluded[0]; i++) {
+        if (args_given(&cli->args, excluded[i])) {
+            return cli_usage(cli, "--belenios and --%s exclude each other", excluded[i]);
+        }
+    }
+    const char *directory = args_word(&cli->args, 0);
+    return directory == NULL
+               ? cli_usage(cli, "--belenios needs a directory after the poll")
+               : belenios_export_poll(cli, args_text(&cli->args, "belenios"), directory);
+}
+
 static int run_export(struct cli *cli)
 {
+    if (args_given(&cli->args, "belenios")) {
+        return run_export_poll(cli);
+    }
+    if (args_word(&cli->args, 0) != NULL) {
+        return cli_usage(cli, "a file is named with --out, and only --belenios takes a directory");
+    }
     uint64_t from;
     uint64_t to;
     const char *format = args_text(&cli->args, "format");
@@ -141,24 +162,36 @@ static const struct args_option export_options[] = {
      .argument = "INDEX",
      .help = "The last entry, whether or not the nodes have signed it (default: the last signed "
              "entry)"},
+    {.name = "belenios",
+     .argument = "POLL",
+     .help = "Instead, write this secret poll into DIR, as an archive for belenios-tool"},
     ARGS_END};
 
 static const struct command export_commands[] = {
     {.summary = "Write the whole log as JSON lines or MessagePack",
-     .usage = "[--format json|msgpack] [--out FILE] [--from INDEX] [--to INDEX]",
-     .details = "JSON has one object a line: conclave.export.v1 with the cluster's id, the newest "
-                "checkpoint signed by a majority of the nodes, conclave.entry.v1 for each log "
-                "entry, the decisions, and conclave.end.v1 with the number of entries. An entry "
-                "has each command as signed bytes (base64url) and as readable JSON. The export "
-                "ends with the last entry that a majority has signed. The command waits up to 5 "
-                "seconds for a checkpoint that covers all current entries. If none comes in time, "
-                "or with --to, the export may have entries without signatures, and `conclave "
-                "verify` reports them. MessagePack has only the entries, as in the answers of "
-                "log.read. A file gets its name only when it is complete. An interrupted export "
-                "leaves no file, and an existing one stays.",
+     .usage =
+         "[--format json|msgpack] [--out FILE] [--from INDEX] [--to INDEX] | --belenios POLL DIR",
+     .details =
+         "JSON has one object a line: conclave.export.v1 with the cluster's id, the newest "
+         "checkpoint signed by a majority of the nodes, conclave.entry.v1 for each log "
+         "entry, the decisions, and conclave.end.v1 with the number of entries. An entry "
+         "has each command as signed bytes (base64url) and as readable JSON. The export "
+         "ends with the last entry that a majority has signed. The command waits up to 5 "
+         "seconds for a checkpoint that covers all current entries. If none comes in time, "
+         "or with --to, the export may have entries without signatures, and `conclave "
+         "verify` reports them. MessagePack has only the entries, as in the answers of "
+         "log.read. A file gets its name only when it is complete. An interrupted export "
+         "leaves no file, and an existing one stays.\n\n"
+         "With --belenios, an independent program can check the key, the ballots, the "
+         "shuffles and the count of a decided secret poll. Use tools/check-belenios DIR from "
+         "Conclave's sources, because `belenios-tool election verify` alone can miss an "
+         "invalid ballot. The archive leaves out replaced and void ballots. It does not "
+         "prove who voted: `conclave verify` does.",
      .examples = "conclave export --out hive.jsonl\n"
                  "conclave export | jq -r 'select(.commands) | .commands[].kind' | sort | uniq -c\n"
-                 "conclave export --format msgpack --out hive.msgpack\n",
+                 "conclave export --format msgpack --out hive.msgpack\n"
+                 "conclave export --belenios board-2026 board-archive\n",
+     .words_max = 1,
      .options = export_options,
      .run = run_export},
 };
