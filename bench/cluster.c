@@ -14,7 +14,7 @@
 #define TARGET_TRIES   20u
 #define POLL_OPEN_MS   (24u * 3600u * 1000u)
 
-static bool failed(const struct cluster *cluster, const char *what)
+bool cluster_failed(const struct cluster *cluster, const char *what)
 {
     const struct conclave_failure *failure = conclave_last_failure(cluster->client);
     (void)fprintf(stderr, "conclave-bench: %s: %s (%s)\n", what, failure->message,
@@ -44,7 +44,7 @@ bool cluster_open(struct cluster *cluster, const struct options *options)
         return false;
     }
     if (conclave_cluster_id(cluster->client, cluster->id) != CONCLAVE_OK) {
-        return failed(cluster, "the cluster could not be asked for its id");
+        return cluster_failed(cluster, "the cluster could not be asked for its id");
     }
     voters_open(&cluster->voters, options->voters);
     return true;
@@ -94,7 +94,7 @@ unsigned cluster_targets(struct cluster *cluster, const char *endpoints[OPTIONS_
         unsigned count = 0;
         /* Send a linearizable read first, because it waits for a leader. */
         if (conclave_query(cluster->client, "cluster.get", NULL, 0, &answer) != CONCLAVE_OK) {
-            (void)failed(cluster, "there is no leader");
+            (void)cluster_failed(cluster, "there is no leader");
             return 0;
         }
         for (unsigned i = 0; i < options->endpoint_count; i++) {
@@ -133,7 +133,7 @@ static bool is_member(struct cluster *cluster, uint32_t number, bool *is)
     buffer_close(&params);
     *is = code == CONCLAVE_OK;
     return code == CONCLAVE_OK || code == CONCLAVE_UNKNOWN_MEMBER ||
-           failed(cluster, "the members could not be read");
+           cluster_failed(cluster, "the members could not be read");
 }
 
 bool cluster_admit(struct cluster *cluster)
@@ -202,10 +202,15 @@ static void write_options(struct buffer *body, unsigned options, unsigned seats)
     }
 }
 
-static void write_poll(struct buffer *body, const char *poll, const struct options *options)
+static void write_poll(struct buffer *body, const char *poll, const struct options *options,
+                       const char *hidden)
 {
     const char *usual = options->options > 0 ? "ranked" : "simple-majority";
-    codec_write_map(body, 4);
+    codec_write_map(body, hidden != NULL ? 5 : 4);
+    if (hidden != NULL) {
+        codec_write_text(body, "hidden");
+        codec_write_text(body, hidden);
+    }
     codec_write_text(body, "id");
     codec_write_text(body, poll);
     codec_write_text(body, "title");
@@ -230,23 +235,27 @@ static void write_poll(struct buffer *body, const char *poll, const struct optio
     }
 }
 
-static bool open_poll(struct cluster *cluster, const char *poll)
+bool cluster_submit(struct cluster *cluster, const char *kind, struct buffer *body)
 {
     uint8_t nonce[CONCLAVE_NONCE_BYTES];
     struct conclave_bytes reply;
+    enum conclave_code code = body->status;
+    if (code == CONCLAVE_OK) {
+        code = conclave_submit(cluster->client, cluster->chair, cluster->chair_key.secret_key, kind,
+                               body->data, body->size, nonce, &reply);
+    }
+    buffer_close(body);
+    return code == CONCLAVE_OK || cluster_failed(cluster, kind);
+}
+
+bool cluster_open_poll(struct cluster *cluster, const char *hidden, char poll[CLUSTER_POLL_BYTES])
+{
+    (void)snprintf(poll, CLUSTER_POLL_BYTES, "bench-%" PRIx64 "-%u", clock_wall_ms(&clock_system),
+                   cluster->poll_count++);
     struct buffer body;
     buffer_init(&body, 65536);
-    write_poll(&body, poll, cluster->options);
-    enum conclave_code code = body.status;
-    uint64_t start_us = load_now_us();
-    if (code == CONCLAVE_OK) {
-        code = conclave_submit(cluster->client, cluster->chair, cluster->chair_key.secret_key,
-                               "poll.open", body.data, body.size, nonce, &reply);
-    }
-    buffer_close(&body);
-    (void)fprintf(stderr, "opened a poll of %u questions in %.0f ms\n", cluster->options->questions,
-                  (double)(load_now_us() - start_us) / 1e3);
-    return code == CONCLAVE_OK || failed(cluster, "the poll could not be opened");
+    write_poll(&body, poll, cluster->options, hidden);
+    return cluster_submit(cluster, "poll.open", &body);
 }
 
 bool cluster_open_polls(struct cluster *cluster)
@@ -254,11 +263,12 @@ bool cluster_open_polls(struct cluster *cluster)
     unsigned polls = cluster->options->polls;
     ASSERT(polls >= 1 && polls <= CLUSTER_POLLS_MAX);
     for (unsigned i = 0; i < polls; i++) {
-        (void)snprintf(cluster->polls[i], CLUSTER_POLL_BYTES, "bench-%" PRIx64 "-%u",
-                       clock_wall_ms(&clock_system), cluster->poll_count++);
-        if (!open_poll(cluster, cluster->polls[i])) {
+        uint64_t start_us = load_now_us();
+        if (!cluster_open_poll(cluster, NULL, cluster->polls[i])) {
             return false;
         }
+        (void)fprintf(stderr, "opened a poll of %u questions in %.0f ms\n",
+                      cluster->options->questions, (double)(load_now_us() - start_us) / 1e3);
     }
     return true;
 }

@@ -25,6 +25,15 @@ void cluster_close(struct cluster *cluster);
 /* Admits the voters that are not members yet. */
 bool cluster_admit(struct cluster *cluster);
 
+/* Prints the client's last error. */
+bool cluster_failed(const struct cluster *cluster, const char *what);
+
+/* Sends a command of the chair, and closes its body. */
+bool cluster_submit(struct cluster *cluster, const char *kind, struct buffer *body);
+
+/* Opens one poll as the options describe it, and writes its id. `hidden` is its mode, or NULL. */
+bool cluster_open_poll(struct cluster *cluster, const char *hidden, char poll[CLUSTER_POLL_BYTES]);
+
 /* Opens the polls that the options describe, for all members. Stores their ids in cluster->polls.
  */
 bool cluster_open_polls(struct cluster *cluster);

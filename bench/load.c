@@ -574,6 +574,9 @@ void load_run(const struct load_config *config, struct load_result *result,
     if (started != NULL) {
         started(context);
     }
+    if (config->ends_early) {
+        stop(&shared);
+    }
     sleep_until_us(&shared, shared.measure_to_us);
     uint64_t end_us = load_now_us();
     if (ended != NULL) {

@@ -38,6 +38,7 @@ struct load_config {
     bool repeat;         /* repeat the requests when all were sent (reads) */
     uint64_t warm_ms;    /* warm-up time, whose answers are not counted */
     uint64_t measure_ms; /* 0: until all requests are answered */
+    bool ends_early;     /* the load ends when the callback `started` returns */
 };
 
 struct load_result {

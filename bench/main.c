@@ -6,6 +6,7 @@
 
 #include "common/base/memory.h"
 #include "cluster.h"
+#include "hidden.h"
 #include "load.h"
 #include "report.h"
 #include "common/tls/tls.h"
@@ -139,6 +140,12 @@ int main(int argc, char **argv)
         return 0;
     }
     (void)raise_file_limit(); /* if this fails, connecting reports the reason */
+    if (options.hidden != NULL) {
+        bool measured = cluster_open(&cluster, &options) && cluster_admit(&cluster) &&
+                        hidden_measure(&cluster);
+        cluster_close(&cluster);
+        return measured ? 0 : 1;
+    }
     unsigned count = options.repeat * options.connection_count;
     struct report_run *runs = memory_allocate_zeroed(count, sizeof *runs);
     bool good = runs != NULL && cluster_open(&cluster, &options) && cluster_admit(&cluster);

@@ -38,6 +38,7 @@ static const char help_text[] =
     "  --policy ID          the questions' policy (default simple-majority, or ranked with "
     "--options)\n"
     "  --seats N            winners of each question with options (default 1)\n"
+    "  --hidden MODE        instead, measure one sealed or secret poll (see bench/hidden.mjs)\n"
     "  --polls N            polls open at once, one ballot after the other (default 1)\n"
     "  --voters N           members that vote, one after the other (default 10000)\n"
     "  --requests N         requests to make ready (default: enough for the time)\n"
@@ -132,6 +133,7 @@ static bool parse_word(const char *option, const char *text, const char *const *
 static bool parse_option(struct options *options, int option, const char *text)
 {
     static const char *const modes[] = {"ballots", "reads", "mixed"};
+    static const char *const hidden_modes[] = {"sealed", "secret"};
     static const char *const targets[] = {"leader", "followers", "all"};
     unsigned value = 0;
     unsigned pids[OPTIONS_COUNTS];
@@ -176,6 +178,9 @@ static bool parse_option(struct options *options, int option, const char *text)
     case 'P':
         options->policy = text;
         return true;
+    case 'H':
+        options->hidden = text;
+        return parse_word("--hidden", text, hidden_modes, 2, &value);
     case 'o':
         return parse_number("--polls", text, 1, CLUSTER_POLLS_MAX, &options->polls);
     case 'R':
@@ -206,18 +211,31 @@ static bool parse_option(struct options *options, int option, const char *text)
 bool options_parse(struct options *options, int argc, char **argv, bool *help)
 {
     static const struct option names[] = {
-        {"endpoint", required_argument, NULL, 'e'}, {"key", required_argument, NULL, 'k'},
-        {"ca", required_argument, NULL, 'C'},       {"mode", required_argument, NULL, 'm'},
-        {"target", required_argument, NULL, 't'},   {"connections", required_argument, NULL, 'c'},
-        {"pipeline", required_argument, NULL, 'p'}, {"questions", required_argument, NULL, 'q'},
-        {"options", required_argument, NULL, 'O'},  {"seats", required_argument, NULL, 'S'},
-        {"policy", required_argument, NULL, 'P'},   {"polls", required_argument, NULL, 'o'},
-        {"reads", required_argument, NULL, 'R'},    {"rate", required_argument, NULL, 'a'},
-        {"voters", required_argument, NULL, 'v'},   {"requests", required_argument, NULL, 'n'},
-        {"seconds", required_argument, NULL, 's'},  {"warm", required_argument, NULL, 'w'},
-        {"repeat", required_argument, NULL, 'r'},   {"threads", required_argument, NULL, 'T'},
-        {"pids", required_argument, NULL, 'i'},     {"json", required_argument, NULL, 'j'},
-        {"help", no_argument, NULL, 'h'},           {NULL, 0, NULL, 0},
+        {"endpoint", required_argument, NULL, 'e'},
+        {"key", required_argument, NULL, 'k'},
+        {"ca", required_argument, NULL, 'C'},
+        {"mode", required_argument, NULL, 'm'},
+        {"target", required_argument, NULL, 't'},
+        {"connections", required_argument, NULL, 'c'},
+        {"pipeline", required_argument, NULL, 'p'},
+        {"questions", required_argument, NULL, 'q'},
+        {"options", required_argument, NULL, 'O'},
+        {"seats", required_argument, NULL, 'S'},
+        {"policy", required_argument, NULL, 'P'},
+        {"polls", required_argument, NULL, 'o'},
+        {"reads", required_argument, NULL, 'R'},
+        {"rate", required_argument, NULL, 'a'},
+        {"voters", required_argument, NULL, 'v'},
+        {"requests", required_argument, NULL, 'n'},
+        {"seconds", required_argument, NULL, 's'},
+        {"warm", required_argument, NULL, 'w'},
+        {"repeat", required_argument, NULL, 'r'},
+        {"threads", required_argument, NULL, 'T'},
+        {"pids", required_argument, NULL, 'i'},
+        {"json", required_argument, NULL, 'j'},
+        {"hidden", required_argument, NULL, 'H'},
+        {"help", no_argument, NULL, 'h'},
+        {NULL, 0, NULL, 0},
     };
     *options = (struct options){.connections = {64},
                                 .connection_count = 1,

@@ -182,19 +182,34 @@ struct planned_ballot {
     char question[16];
 };
 
+static void write_choice(struct buffer *choice, unsigned options, uint32_t number)
+{
+    static const char *const choices[] = {"yes", "no", "yes", "abstain"};
+    if (options > 0) {
+        write_ranking(choice, options, number);
+    } else {
+        codec_write_text(choice, choices[number % 4]);
+    }
+}
+
+void requests_write_answers(struct buffer *answers, unsigned options, uint32_t number)
+{
+    codec_write_array(answers, 1);
+    codec_write_map(answers, 2);
+    codec_write_text(answers, "q");
+    codec_write_text(answers, "q1");
+    codec_write_text(answers, "a");
+    write_choice(answers, options, number);
+}
+
 static enum conclave_code fill_answer(void *context, size_t index,
                                       struct ballot_body_answer *answer)
 {
-    static const char *const choices[] = {"yes", "no", "yes", "abstain"};
     struct planned_ballot *ballot = context;
     uint32_t i = (uint32_t)index;
     (void)snprintf(ballot->question, sizeof ballot->question, "q%u", i + 1);
     answer->question = ballot->question;
-    if (ballot->plan->options > 0) {
-        write_ranking(&answer->choice, ballot->plan->options, ballot->number + i);
-    } else {
-        codec_write_text(&answer->choice, choices[(ballot->number + i) % 4]);
-    }
+    write_choice(&answer->choice, ballot->plan->options, ballot->number + i);
     return CONCLAVE_OK;
 }
 
@@ -280,6 +295,26 @@ void requests_make_ballots(struct request_set *set, const struct ballot_plan *pl
         (void)pthread_join(signers[i].thread, NULL);
         append_set(set, &signers[i].set);
     }
+}
+
+void requests_make_for_roll(struct request_set *set, const struct roll_plan *plan)
+{
+    struct buffer envelope, command;
+    requests_open(set, plan->voters->count + 1);
+    buffer_init(&envelope, LIMIT_COMMAND_BYTES);
+    buffer_init(&command, LIMIT_FRAME_BYTES);
+    for (uint32_t i = 0; i <= plan->voters->count; i++) {
+        char id[VOTER_ID_BYTES];
+        voter_id(i, id);
+        bool is_chair = i == plan->voters->count;
+        const char *member = is_chair ? plan->chair : id;
+        write_head(&envelope, plan->cluster, member, "ballot.cast");
+        plan->write_body(plan->context, member, i, &envelope);
+        append_submit(set, i, &envelope, is_chair ? plan->chair_key : &plan->voters->keys[i],
+                      &command);
+    }
+    buffer_close(&envelope);
+    buffer_close(&command);
 }
 
 void requests_make_reads(struct request_set *set, const struct voters *voters, uint32_t count)

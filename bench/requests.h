@@ -60,6 +60,20 @@ struct ballot_plan {
 void requests_make_ballots(struct request_set *set, const struct ballot_plan *plan, uint32_t count,
                            unsigned threads);
 
+/* Makes a ballot.cast of each voter, and last of the chair. `write_body` appends its body. */
+struct roll_plan {
+    const uint8_t *cluster;
+    const struct voters *voters;
+    const char *chair;
+    const struct auth_key *chair_key;
+    void (*write_body)(void *context, const char *member, uint32_t number, struct buffer *body);
+    void *context;
+};
+void requests_make_for_roll(struct request_set *set, const struct roll_plan *plan);
+
+/* Appends the `answers` of the ballot with this number, which answers the question "q1". */
+void requests_write_answers(struct buffer *answers, unsigned options, uint32_t number);
+
 /* Makes `count` linearizable member.get requests, for one voter after the other. */
 void requests_make_reads(struct request_set *set, const struct voters *voters, uint32_t count);
 

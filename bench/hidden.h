@@ -1,0 +1,19 @@
+/* Measures one sealed or secret poll, in which all voters and the chair vote once:
+ *
+ *   - the time from poll.open until ballots can be cast, for --repeat polls
+ *   - the ballots a second that the cluster takes over --connections connections
+ *   - the time from poll.close until the poll is decided
+ *   - the latency of --rate ballots a second in an ordinary poll: for --seconds before, while the
+ *     hidden ballots are cast, and while they are counted
+ *
+ * It checks the result, and prints one line of JSON. The cluster needs running trustees, and no
+ * other members. */
+#ifndef BENCH_HIDDEN_H
+#define BENCH_HIDDEN_H
+
+#include "cluster.h"
+
+/* Returns false after printing an error. */
+bool hidden_measure(struct cluster *cluster);
+
+#endif
