@@ -4,10 +4,13 @@ if(BENCH_SOURCES)
     find_package(Threads REQUIRED)
     add_executable(conclave-bench ${BENCH_SOURCES})
     target_link_libraries(conclave-bench PRIVATE conclave_library conclave_net conclave_codec conclave_auth conclave_tls
-        conclave_base PkgConfig::JANSSON Threads::Threads)
+        conclave_json conclave_hidden conclave_base PkgConfig::JANSSON Threads::Threads)
     if(BUILD_TESTING)
         add_test(NAME bench/smoke
             COMMAND bash "${PROJECT_SOURCE_DIR}/bench/run" --smoke)
+        add_test(NAME bench/hidden
+            COMMAND node "${PROJECT_SOURCE_DIR}/bench/hidden.mjs" --divide 1000 --opens 2 --seconds 1 --rate 10)
+        set_tests_properties(bench/hidden PROPERTIES TIMEOUT 900 LABELS bench COST 10 ENVIRONMENT "CONCLAVE_BIN_DIR=${PROJECT_BINARY_DIR}")
         set_tests_properties(bench/smoke PROPERTIES TIMEOUT 900 LABELS "bench;alone" RUN_SERIAL ON
             ENVIRONMENT "CONCLAVE_BIN_DIR=${PROJECT_BINARY_DIR}")
     endif()
@@ -41,11 +44,11 @@ if(BUILD_TESTING)
     target_compile_definitions(conclaved-without-record PRIVATE CONCLAVE_WITHOUT_RECORD)
     target_include_directories(conclaved-without-record PRIVATE "${PROJECT_SOURCE_DIR}/src")
     target_link_libraries(conclaved-without-record PRIVATE conclave_daemon)
-    # conclaved-without-signatures: a node that takes every command's signature for valid. It is the liar of test_lying_node.mjs, and tells
-    # bench/compare what the rest costs. Never installed.
+    # conclaved-without-signatures: a node that takes every command's signature, and every secret ballot's proofs, for valid. It is the liar of
+    # test_lying_node.mjs and test_belenios.mjs, and tells bench/compare what the rest costs. Never installed.
     add_executable(conclaved-without-signatures "${PROJECT_SOURCE_DIR}/src/node/daemon/main.c"
-        "${PROJECT_SOURCE_DIR}/src/node/daemon/verifier.c")
-    target_compile_definitions(conclaved-without-signatures PRIVATE CONCLAVE_WITHOUT_SIGNATURES)
+        "${PROJECT_SOURCE_DIR}/src/node/daemon/verifier.c" "${PROJECT_SOURCE_DIR}/src/node/rpc/proof_check.c")
+    target_compile_definitions(conclaved-without-signatures PRIVATE CONCLAVE_WITHOUT_SIGNATURES CONCLAVE_MUTANT=skips_ballot_proofs)
     target_include_directories(conclaved-without-signatures PRIVATE "${PROJECT_SOURCE_DIR}/src")
     target_link_libraries(conclaved-without-signatures PRIVATE conclave_daemon)
     add_test(NAME bench/budget COMMAND bash "${PROJECT_SOURCE_DIR}/bench/budget/run")
