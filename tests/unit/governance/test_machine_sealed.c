@@ -118,6 +118,7 @@ static void ballots_of_the_wrong_form_are_refused(void **state)
     (void)state;
     scene_start(SEALED, SCENE_YESNO);
     machine_ok(&scene, "chair", "poll.open", "%s", scene_body("plain", "", SCENE_YESNO));
+    scene_stop_auditing();
     tracks_admit(&scene, "late");
     scene_refused("ballot_not_hidden", "ada", "ballot.cast",
                   "{'poll':'p','answers':" SCENE_YES "}");
@@ -193,6 +194,7 @@ static void by_is_judged_as_of_the_ballot(void **state)
 {
     char by[256];
     (void)state;
+    scene_stop_auditing();
     machine_ok(&scene, "chair", "member.admit",
                "{'id':'bot','kind':'model','model':'m1','key':'%s'}", machine_key("bot"));
     scene_start(SEALED, SCENE_YESNO);
@@ -465,8 +467,6 @@ static void a_chair_takes_a_step_that_was_set_aside(void **state)
     (void)state;
     machine_close(&scene);
     machine_audit_open_endorsing(&scene);
-    audit_close(scene.auditor);
-    scene.auditor = NULL;
     machine_play_name_trustees(&scene);
     scene_start(SEALED, SCENE_YESNO);
     scene_vote("chair", SCENE_YES);

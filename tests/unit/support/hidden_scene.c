@@ -1,12 +1,9 @@
 /* See hidden_scene.h. */
 #include "unit/support/hidden_scene.h"
 
-#include <sodium.h>
 #include <stdio.h>
-#include <stdlib.h>
 
-#include "common/auth/genesis.h"
-#include "support/actors.h"
+#include "unit/support/machine_audit.h"
 
 #define PARAMS_BYTES 128u
 
@@ -14,10 +11,14 @@ struct machine_fixture scene;
 
 int scene_set_up(void **state)
 {
+    static const char *const members[] = {"ada", "bob", "cy", "dee"};
     (void)state;
-    machine_open_empty(&scene, NULL);
-    machine_found(&scene, 5, machine_real_key("chair"));
-    tracks_admit(&scene, "ada bob cy dee");
+    machine_audit_open(&scene, NULL, 5);
+    for (size_t i = 0; i < sizeof members / sizeof members[0]; i++) {
+        machine_ok(&scene, "chair", "member.admit", "{'id':'%s','key':'%s'}", members[i],
+                   machine_real_key(members[i]));
+        machine_sign_with(&scene, members[i], members[i]);
+    }
     machine_play_name_trustees(&scene);
     machine_ok(&scene, "chair", "policy.put",
                "{'id':'score','policy':{'method':'score','min':1,'max':11,'pass':[1,2,'>']}}");
@@ -27,8 +28,17 @@ int scene_set_up(void **state)
 int scene_tear_down(void **state)
 {
     (void)state;
+    if (scene.auditor != NULL) {
+        machine_audit_finish(&scene);
+    }
     machine_close(&scene);
     return 0;
+}
+
+void scene_stop_auditing(void)
+{
+    audit_close(scene.auditor);
+    scene.auditor = NULL;
 }
 
 const char *scene_body(const char *id, const char *fields, const char *questions)
@@ -80,6 +90,7 @@ void scene_pass(uint64_t ms, const char *trustees)
 
 void scene_admit(unsigned count)
 {
+    scene_stop_auditing();
     for (unsigned i = 0; i < count; i++) {
         char id[16];
         (void)snprintf(id, sizeof id, "m%u", i);
@@ -125,23 +136,8 @@ void scene_compare_methods(const char *fields, const char *questions)
 
 void scene_restore(void)
 {
-    const uint8_t seed[crypto_sign_SEEDBYTES] = "chair"; /* as in machine_real_key */
-    struct genesis_former former = {.count = 1, .index = scene.index, .leaves = scene.index};
-    struct actor actor;
-    struct buffer command;
-    struct genesis restore;
-    struct codec_error error;
-    actor_init(&actor, "chair");
-    assert_int_equal(crypto_sign_seed_keypair(actor.key.public_key, actor.key.secret_key, seed), 0);
-    memcpy(former.clusters[0], scene.cluster, sizeof scene.cluster);
-    buffer_init(&command, LIMIT_FRAME_BYTES);
-    actor_restore(&actor, &command, 3, scene.time_ms, &former);
-    machine_add_bytes(&scene, buffer_slice(&command));
-    machine_apply_batch(&scene, NULL);
+    machine_audit_restore(&scene, "chair");
     machine_expect_at(scene.replies, "0.code", "'ok'");
-    assert_int_equal(genesis_decode(&restore, buffer_slice(&command), &error), CONCLAVE_OK);
-    memcpy(scene.cluster, restore.cluster_id, sizeof scene.cluster);
-    buffer_close(&command);
 }
 
 void scene_expect_poll(const char *expected)

@@ -29,10 +29,14 @@
 
 extern struct machine_fixture scene;
 
-/* For cmocka: a test with a new cluster, which also has the policy `score` for 1 to 11. */
+/* For cmocka: a test with a new cluster, which also has the policy `score` for 1 to 11. The auditor
+ * must agree with every batch, and with all decisions at the end. */
 int scene_set_up(void **state);
 int scene_tear_down(void **state);
 #define SCENE_TEST(name_) cmocka_unit_test_setup_teardown(name_, scene_set_up, scene_tear_down)
+
+/* Goes on without the auditor, for a test in which further members send unsigned commands. */
+void scene_stop_auditing(void);
 
 /* Returns the body of a poll.open with these further fields. It is valid until the next call. */
 const char *scene_body(const char *id, const char *fields, const char *questions);
@@ -51,7 +55,7 @@ const char *scene_cast(const char *member, uint64_t number, enum hidden_flaw fla
 /* Lets time pass, and then the leader and these trustees work. */
 void scene_pass(uint64_t ms, const char *trustees);
 
-/* Admits the members m0, m1 and so on. */
+/* Admits the members m0, m1 and so on, and stops auditing. */
 void scene_admit(unsigned count);
 
 /* Lets the five members answer SCENE_METHODS in "p", and alike in a poll with open ballots. Closes
