@@ -1,0 +1,38 @@
+/* Gives libsodium the fault CVE-2025-69277: its check accepts a point of the subgroup plus the
+ * point of order 2. Ours must still refuse it, or nodes with different libraries would disagree. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+
+#include <cmocka.h>
+#include <dlfcn.h>
+#include <sodium.h>
+
+#include "unit/support/spoiled_words.h"
+
+int crypto_core_ed25519_is_valid_point(const unsigned char *p)
+{
+    int (*original)(const unsigned char *);
+    *(void **)&original = dlsym(RTLD_NEXT, "crypto_core_ed25519_is_valid_point");
+    ASSERT(original != NULL);
+    struct point sum;
+    return original(p) == 1 ||
+           (crypto_core_ed25519_add(sum.bytes, p, spoiled_order_two().bytes) == 0 &&
+            original(sum.bytes) == 1);
+}
+
+static void our_check_does_not_share_the_fault(void **state)
+{
+    (void)state;
+    struct point good = curve_base(scalar_random()), bad = curve_add(good, spoiled_order_two());
+    assert_int_equal(crypto_core_ed25519_is_valid_point(bad.bytes), 1);
+    assert_false(curve_is_point(bad));
+    assert_false(curve_is_point(CURVE_IDENTITY));
+    assert_true(curve_is_point(good));
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {cmocka_unit_test(our_check_does_not_share_the_fault)};
+    return sodium_init() >= 0 ? cmocka_run_group_tests(tests, NULL, NULL) : 1;
+}
