@@ -376,8 +376,12 @@ enum conclave_code audit_polls_end(struct audit_polls *polls, struct audit_momen
         codec_error_set(error, "poll \"%.*s\" was closed or cancelled, but is not open", SHOWN(id));
         return CONCLAVE_BAD_REQUEST;
     }
-    if (!poll->imported && moment.time_ms <= poll->closes_ms && author.size > 0 &&
-        !value_copy_id(poll->ended_by, author)) {
+    bool is_early = !poll->imported && moment.time_ms <= poll->closes_ms && author.size > 0 &&
+                    !audit_poll_is_paused(poll);
+    poll->ended_ms = is_early ? moment.time_ms : poll->ended_ms;
+    /* Whoever cancels a hidden poll after an early close takes the place of its closer. */
+    bool is_named = is_early || (cancel && poll->ended_by[0] != '\0');
+    if (is_named && !value_copy_id(poll->ended_by, author)) {
         codec_error_set(error, "the author of the end of poll \"%.*s\" has no id", SHOWN(id));
         return CONCLAVE_BAD_REQUEST;
     }
@@ -393,6 +397,7 @@ enum conclave_code audit_polls_cancel(struct audit_polls *polls, struct audit_po
 {
     ASSERT(poll->state == AUDIT_POLL_OPEN);
     memcpy(poll->ended_by, by->id, sizeof poll->ended_by);
+    poll->ended_ms = moment.time_ms;
     return audit_polls_decide(polls, poll, moment, AUDIT_POLL_CANCELLED);
 }
 

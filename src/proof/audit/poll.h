@@ -65,6 +65,7 @@ struct audit_poll {
     /* The chair who closed or cancelled the poll early. Empty if nobody did, and if the state
      * machine version does not record it. */
     char ended_by[LIMIT_ID_BYTES + 1];
+    uint64_t ended_ms; /* when; a hidden poll is decided later */
     struct audit_question *questions;
     unsigned question_count;
     unsigned contest_count; /* number of questions with options */

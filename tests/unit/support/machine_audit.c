@@ -207,6 +207,12 @@ void machine_audit_decision(struct machine_fixture *fixture, const json_t *decis
     read_pair(decision, "verdict.quorum", published.figures.quorum);
     read_pair(decision, "verdict.veto", published.figures.veto);
     expect_no_fault(fixture, audit_decision(fixture->auditor, &published));
+    const struct audit_poll *poll = audit_poll(fixture->auditor, published.poll);
+    if (poll != NULL && poll->hidden != NULL) { /* `verify` takes this field from the auditor */
+        machine_expect_at(decision, "closed_early",
+                          poll->ended_by[0] == '\0' ? "null" : "{'by':'%s','before_end':%llu}",
+                          poll->ended_by, (unsigned long long)(poll->closes_ms - poll->ended_ms));
+    }
 }
 
 void machine_audit_finish(struct machine_fixture *fixture)

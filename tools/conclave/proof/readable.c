@@ -222,7 +222,7 @@ static int set_early(json_t *decision, const struct audit_poll *poll)
     json_t *early = poll->ended_by[0] == '\0'
                         ? json_null()
                         : json_pack("{s:s, s:o}", "by", poll->ended_by, "before_end",
-                                    json_sprintf("%" PRIu64, poll->closes_ms - poll->closed_ms));
+                                    json_sprintf("%" PRIu64, poll->closes_ms - poll->ended_ms));
     return json_object_set_new(decision, "closed_early", early);
 }
 

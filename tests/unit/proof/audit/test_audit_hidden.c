@@ -211,6 +211,31 @@ static void a_closing_can_be_set_aside(void **state)
     }
 }
 
+/* A chair closes the first round, and then the second one in each phase that allows it. */
+static void a_chair_closes_each_round(void **state)
+{
+    (void)state;
+    for (int ending = 0; ending < 4; ending++) {
+        vote_two_to_one(TWICE);
+        machine_ok(&audited, "chair", "poll.close", "{'id':'p'}");
+        audited_work("12");
+        audited_pass(1);
+        audited_work(ending < 2 ? "1" : "123");
+        if (ending >= 2) {
+            audited_say("cy", "yes");
+        }
+        if (ending % 2 == 0) {
+            machine_ok(&audited, "chair", "poll.close", "{'id':'p'}");
+        }
+        audited_pass(ending == 1 ? 8 * DAY : 2 * HOUR);
+        audited_work("12");
+        audited_pass(1);
+        audited_expect_decision("q", "tally.yes.0", ending < 2 ? "2" : "3");
+        (void)finish();
+        audited_start_again();
+    }
+}
+
 /* --- Both kinds --- */
 
 static const char *const kinds[] = {SEALED, SECRET, SEALED ",'delegation':{}"};
@@ -515,6 +540,7 @@ int main(void)
         AUDITED_TEST(without_a_second_round_the_first_decides),
         AUDITED_TEST(the_second_round_can_be_changed),
         AUDITED_TEST(a_closing_can_be_set_aside),
+        AUDITED_TEST(a_chair_closes_each_round),
         AUDITED_TEST(silent_trustees_leave_a_poll_unopened),
         AUDITED_TEST(polls_with_options_end_without_a_count),
         AUDITED_TEST(a_log_may_end_in_any_phase),
