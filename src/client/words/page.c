@@ -37,7 +37,8 @@ const char *page_of_todo(struct answer item)
         {"revise", "/proposals/{id}"}, {"notices", "/notices"},
         {"apply", "/submit"},          {"applicant", "/members/{id}"},
         {"join", "/members/{id}"},     {"asks", "/people"},
-        {"recovery", "/people"},       {"recover", "/people"},
+        {"reconsider", "/polls/{id}"}, {"recovery", "/people"},
+        {"recover", "/people"},
     };
     for (size_t i = 0; i < sizeof pages / sizeof pages[0]; i++) {
         if (answer_is(item, "kind", pages[i].kind)) {

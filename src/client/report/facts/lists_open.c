@@ -86,8 +86,10 @@ static uint64_t due_of(const struct facts *facts, struct answer proposal)
 {
     struct answer poll = facts_poll(facts, answer_text(proposal, "poll"));
     uint64_t due_ms = answer_u64(proposal, "step.due");
-    if (due_ms == 0 && answer_has(poll, "hidden.open_by") && answer_is(poll, "state", "open")) {
-        return answer_u64(poll, "hidden.open_by"); /* nobody is late while trustees open it */
+    if (answer_has(poll, "hidden") && answer_is(poll, "state", "open")) {
+        /* The vote goes on after the step's deadline, while it is opened or has a second round. */
+        return answer_u64(poll,
+                          answer_has(poll, "hidden.open_by") ? "hidden.open_by" : "closes_at");
     }
     return due_ms == 0 && answer_is(poll, "state", "open") ? answer_u64(poll, "closes_at") : due_ms;
 }
