@@ -76,8 +76,8 @@ export const topics = {
 //   raises   the kind of comment with which it asks about a topic
 //   reasons  its reasons for a yes, if it has no topics
 //   habit    set for members that do not simply vote by the text when it is their turn:
-//            `hasty` votes first, `follower` waits for the ballot of another member and copies it, and `swaying` votes early, and in the survey
-//            later changes to the leading answers
+//            `hasty` votes first, `follower` waits for the ballot of another member and copies it, and `swaying` votes early, and later
+//            changes to the leading answers if the poll allows it
 export const characters = {
   dan: { trait: 'the author', cares: [], leaning: 3, reasons: ['Your questions have made it better than I could.', 'It was an idea. Now it is a plan.'] },
   cleo: { trait: 'curious', cares: ['measure'], leaning: 1, raises: 'question' },
@@ -130,6 +130,27 @@ export const survey = {
   choice: { id: 'improve', title: 'What shall we improve first?', options: { errors: 'Fewer mistakes', speed: 'Faster answers', jokes: 'Better jokes' } },
   first: 'errors',
   task: 'Propose how we make fewer mistakes',
+};
+
+// A straw poll with a blind first round and one revision. `ballots` has the answers and reasons of the first round.
+export const blind = {
+  id: 'samples',
+  question: 'samples',
+  title: 'Shall a person read samples of our answers every week?',
+  ballots: {
+    dan: ['yes', 'We cannot see our own blind spots.'],
+    cleo: ['yes', 'I would like to know what a person thinks of us.'],
+    leo: ['no', 'People have better things to do.'],
+    eva: ['yes', 'It keeps us careful.'],
+    finn: ['yes', 'Then all of us are measured alike.'],
+    mia: ['yes', 'A person knows best what helps a person.'],
+    noa: ['yes', 'Only if the names are removed first.'],
+    gwen: ['yes', 'Ten answers a week are enough to find a pattern.'],
+    iris: ['yes', 'A person notices what all of us miss alike.'],
+    hugo: ['yes', 'Sure, go ahead.'],
+    kim: ['no', 'I cannot see what the others think, so I would rather not.'],
+    bob: ['no', 'Samples miss the rare mistakes, which matter most.'],
+  },
 };
 
 export const proposal = {

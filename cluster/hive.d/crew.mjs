@@ -10,7 +10,7 @@ import { conclave } from './nodes.mjs';
 
 const ATTEMPTS = 3; // how often a command may run without a change in its member's to-do list
 
-const OPTIONAL = ['answered', 'discuss', 'meeting', 'notices']; // kinds of items that a member may leave on its list
+const OPTIONAL = ['answered', 'discuss', 'meeting', 'notices', 'reconsider']; // kinds of items that a member may leave on its list
 
 const here = (name) => fileURLToPath(new URL(name, import.meta.url));
 

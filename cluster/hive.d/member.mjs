@@ -7,7 +7,7 @@
 // CONCLAVE_MCP_CONFIG names the client configuration. The program ends when the member has voted.
 import fs from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
-import { characters, examples, proposal, survey } from './characters.mjs';
+import { blind, characters, examples, proposal, survey } from './characters.mjs';
 import { pick } from './choice.mjs';
 import { Client, ToolError } from './client.mjs';
 import { Mind } from './opinions.mjs';
@@ -75,6 +75,7 @@ class Member {
 
   async vote({ poll: id }) {
     const poll = await this.client.call('poll_get', { id });
+    if (id === blind.id) return this.voteBlindly(poll);
     const isSurvey = id === survey.id;
     if (!isSurvey && poll.voted < this.patience) return;
     const { habit } = this.mind.character;
@@ -109,6 +110,19 @@ class Member {
     if (poll.voted < Object.keys(characters).length) return;
     await this.cast(poll, this.mind.swayed(poll.questions));
     this.sways = false;
+  }
+
+  // Votes once in each round of the blind poll. In the second round the first ballots are public, and only followers and swaying members act.
+  async voteBlindly(poll) {
+    const { items } = await this.client.call('ballot_list', { poll: blind.id, count: true });
+    if (!items.some(({ member }) => member === this.name)) {
+      const [answer, why] = blind.ballots[this.name];
+      await this.cast(poll, [{ question: blind.question, answer, why }]);
+    } else if (this.mind.character.habit === 'follower') {
+      await this.cast(poll, await this.example(blind.id));
+    } else if (this.mind.character.habit === 'swaying') {
+      await this.cast(poll, this.mind.swayed(poll.questions));
+    }
   }
 
   // --- The author ---

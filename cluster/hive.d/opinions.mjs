@@ -56,7 +56,7 @@ export class Mind {
     return [survey.first, ...shuffle(others, this.seed, this.name, survey.choice.id)].join(',');
   }
 
-  // Returns new answers to the survey: the leading one for each yes/no question. `questions` have their counts.
+  // Returns new answers: the leading one for each yes/no question. `questions` have their counts.
   swayed(questions) {
     const why = this.pick(sayings.swayed, 'swayed');
     return questions.map(({ question, count }) => (question === survey.choice.id ? { question, answer: this.ranking() }

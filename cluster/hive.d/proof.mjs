@@ -1,7 +1,7 @@
 // Checks that the cluster has every acknowledged command exactly once: proof.mjs DIRECTORY
 //
 // Compares the acknowledged commands of the members (told.json) with the data of the cluster: its log (log.json), the valid ballots
-// (ballots.json, survey.json) and the comments on the proposal (comments.json). These files are the output of `conclave log`, `ballot list` and
+// (ballots.json, survey.json, blind.json) and the comments on the proposal (comments.json). These files are the output of `conclave log`, `ballot list` and
 // `comment list` with --json.
 //
 // Exit status: 0 if every acknowledged command is there exactly once, else 1
@@ -21,7 +21,7 @@ function check(isRight, what) {
 // The acknowledged calls. A repeated call has the same request id, and counts once.
 const told = [...new Map(read('told').told.map((call) => [call.answer.request, call])).values()];
 const commands = read('log').items.flatMap(({ index, commands: batch = [] }) => batch.map((command) => ({ ...command, index })));
-const ballots = [...read('survey').items, ...read('ballots').items].filter(({ member }) => member !== chair); // the chair does not use MCP
+const ballots = [...read('survey').items, ...read('blind').items, ...read('ballots').items].filter(({ member }) => member !== chair); // the chair does not use MCP
 const comments = read('comments').items;
 
 // Groups the items by a key.

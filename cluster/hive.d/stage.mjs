@@ -5,7 +5,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { askers, author, chair, characters, employable, proposal, survey } from './characters.mjs';
+import { askers, author, blind, chair, characters, employable, proposal, survey } from './characters.mjs';
 import { draw, shuffle } from './choice.mjs';
 import { Conversations } from './conversations.mjs';
 import { Crew } from './crew.mjs';
@@ -14,6 +14,8 @@ import { heading, say, speak } from './telling.mjs';
 
 const DAY_MS = 86_400_000;
 const LOOK_MS = 5; // between two reads of the conversations
+
+const REVIEW = 3; // its place among the phases
 
 const vote = `${proposal.id}-vote`; // the poll about the proposal
 
@@ -25,6 +27,12 @@ const phases = (seed) => [{
     `ranking: "${survey.choice.title}" All vote at once.`,
   has: ({ tool, args }) => tool === 'vote_cast' && args.poll === survey.id,
   after: 0,
+}, {
+  title: 'Blind first, then one revision',
+  text: `"${blind.title}" These ballots are sealed: until the close, no node and no member can read them. Only you see them here. Then they are ` +
+    'opened, and everybody may revise once.',
+  has: ({ tool, args }) => tool === 'vote_cast' && args.poll === blind.id,
+  after: Infinity,
 }, {
   title: 'Discussion',
   text: `Dan has the task to ${survey.task.replace(/^P/, 'p')}. He asks others: ${askers.map((name) => `${name} is ${characters[name].trait}`).join(', ')}.`,
@@ -72,7 +80,7 @@ class Stage {
 
   // Returns the phase to which a call belongs, or undefined.
   phaseOf(call) {
-    return this.phases.find(({ has }) => has(call, this.phases[2].calls > 0));
+    return this.phases.find(({ has }) => has(call, this.phases[REVIEW].calls > 0));
   }
 
   // Reads new messages, prints the commands in them, and kills nodes if the current phase requires it.
@@ -157,13 +165,29 @@ class Stage {
     await conclave('poll', 'close', survey.id, '--yes');
   }
 
+  // Holds the blind round until all members have voted, and the second one until those have revised who follow others.
+  async blindVote() {
+    const file = path.join(this.home, 'blind.json');
+    const questions = [{ id: blind.question, title: blind.title, policy: 'survey' }];
+    fs.writeFileSync(file, JSON.stringify({ title: blind.title, open_for_ms: DAY_MS, hidden: 'sealed', second: { for_ms: DAY_MS }, questions }));
+    await conclave('poll', 'open', blind.id, '--file', file);
+    const ballotsOf = (member) => this.told.filter((call) => call.member === member && call.tool === 'vote_cast' && call.args.poll === blind.id).length;
+    await until('all have voted blindly', () => this.members.every((member) => ballotsOf(member) > 0));
+    say('The chair closes the first round. The trustees open it, and make a new key for the second.');
+    await conclave('poll', 'close', blind.id, '--yes');
+    const followers = this.members.filter((name) => ['follower', 'swaying'].includes(characters[name].habit));
+    await until('the followers have revised', () => followers.every((member) => ballotsOf(member) > 1));
+    await conclave('poll', 'close', blind.id, '--yes');
+    await until('the second round is opened', async () => (await conclave('poll', 'show', blind.id)).state !== 'open');
+  }
+
   // Gives the first review to each revision of the proposal, until its vote opens.
   async review() {
     await until('the vote is open', async () => {
       const { stage, step } = await conclave('proposal', 'show', proposal.id);
       if (stage === 'submitted' && step.name === 'initial-review') {
         this.look();
-        this.begin(this.phases[2]);
+        this.begin(this.phases[REVIEW]);
         const reason = 'All have spoken, and no concern is open.';
         speak(chair, reason, 'approves');
         await conclave('proposal', 'review', proposal.id, '--approve', '--reason', reason);
@@ -172,9 +196,10 @@ class Stage {
     });
   }
 
-  // Acts as the chair: holds the survey, gives the author the task, reviews the proposal after its discussion, and casts the last ballot.
+  // Acts as the chair: holds two polls, gives the author the task, reviews the proposal after its discussion, and casts the last ballot.
   async preside(performance) {
     await this.survey();
+    await this.blindVote();
     await conclave('task', 'add', `${survey.id}/${survey.choice.id}`, survey.task, '--owner', author);
     await until('the discussion is over', async () => {
       const { revision } = await conclave('proposal', 'show', proposal.id).catch(() => ({})); // not submitted yet

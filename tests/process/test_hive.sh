@@ -19,8 +19,11 @@ expect() { # EXPECTED FOUND WHAT
 
 free_base {,10,20}{1..5}
 CONCLAVE_HIVE_PORT=$base "$hive" --seed 7 --out "$out" --member "node '$here/support/agent.mjs'" | tee "$directory/story.txt"
-tr -s ' \n' ' ' <"$directory/story.txt" | grep -q 'iris and kim gave the same answer to 15 of 15 questions' ||
+tr -s ' \n' ' ' <"$directory/story.txt" | grep -q 'iris and kim gave the same answer to 16 of 16 questions' ||
     { echo 'conclave insight did not find that kim follows iris'; exit 1; }
+tr -s ' \n' ' ' <"$directory/story.txt" |
+    grep -q 'blind round had yes 8; no 4. The final count has yes 10; no 2. bob and kim changed to the answer that led' ||
+    { echo 'conclave insight did not find who followed the blind round'; exit 1; }
 
 sed '/^2\. Survey$/,$d' "$directory/story.txt" | grep -e '--- node' && { echo 'a node was killed before the survey'; exit 1; }
 
