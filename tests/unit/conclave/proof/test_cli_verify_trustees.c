@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "proof/verify_export.h"
+#include "tools/conclave/proof/verify_export.h"
 #include "support/export_maker.h"
 #include "support/hidden_play.h"
 #include "unit/support/machine_json.h"

@@ -12,11 +12,12 @@
 #include "unit/support/audited_hidden.h"
 #include "unit/support/tracks.h"
 
-#define SEALED                   "'hidden':'sealed'"
-#define SECRET                   "'hidden':'secret'"
-#define TWICE                    SEALED ",'second':{'for_ms':3600000}"
-#define YES                      "[{'q':'q','a':'yes'}]"
-#define ABC                      "'options':[{'id':'a','title':'A'},{'id':'b','title':'B'},{'id':'c','title':'C'}]"
+#define SEALED "'hidden':'sealed'"
+#define SECRET "'hidden':'secret'"
+#define TWICE  SEALED ",'second':{'for_ms':3600000}"
+#define YES    "[{'q':'q','a':'yes'}]"
+#define ABC    "'options':[{'id':'a','title':'A'},{'id':'b','title':'B'},{'id':'c','title':'C'}]"
+
 #define ASK(id_, policy_, more_) "{'id':'" id_ "','title':'T','policy':'" policy_ "'" more_ "}"
 
 static struct audit_summary finish(void)
