@@ -140,12 +140,41 @@ set(CONSTITUTION_MUTANTS
     "further_call_unnoticed|governance/track/manager_apply.c|notices: a further call has none"
 )
 
+# Bugs of sealed and secret polls, so all their runs have such polls (tests/sim/sim_hidden.h).
+set(HIDDEN_MUTANTS
+    "share_before_close|governance/hidden/opening.c|a share is accepted while the poll is open"
+    "share_due_before_close|governance/hidden/query_hidden.c|trustees are asked for their shares while the poll is open"
+    "false_share_accepted|governance/hidden/unseal.c|shares are not compared with their keys"
+    "revision_counted_beside_first|governance/hidden/unseal.c|a revision does not replace the first ballot"
+    "earlier_ballot_replaces|governance/hidden/hidden_cast.c|a ballot with an old number replaces a later one"
+    "ballot_for_other_key|governance/hidden/hidden_cast.c|a ballot for another key is accepted"
+    "copied_ballot_counts|common/hidden/sealed_ballot.c|a copy of another member's sealed ballot counts"
+    "cancelled_after_close|governance/poll/poll_close.c|a hidden poll can be cancelled after its close"
+    "secret_closed_early|governance/hidden/hidden_phase.c|a chair can close a secret poll before all have voted"
+    "secret_with_weights|governance/hidden/hidden_draft.c|a secret poll can have unequal weights"
+    "one_result_decides|governance/hidden/counting_step.c|one trustee's result decides a secret poll"
+    "too_few_decrypted|common/hidden/secret_count.c|trustees decrypt although void ballots leave too few"
+    "false_mix_counts|common/hidden/secret_count.c|the proof of a shuffle is not checked"
+    "false_part_counts|common/hidden/secret_count.c|the proofs of a part are not checked"
+    "other_terms_confirmed|governance/hidden/ceremony_apply.c|a trustee can confirm other terms"
+    "complainer_blamed|governance/hidden/ceremony_apply.c|a complaint always unseats its author"
+    "liar_keeps_seat|governance/hidden/ceremony.c|a proven liar takes part in the next attempt"
+    "silent_trustee_stays|governance/hidden/ceremony.c|one silent trustee keeps a poll from its key"
+    "trustee_trusts_log_time|proof/trustee/turn.c|a trustee opens a poll that a wrong clock has closed"
+    "open_ballot_enters_log|governance/screen_hidden.c|a node submits an open ballot for a hidden poll"
+    "early_share_enters_log|governance/screen_hidden.c|a node submits a share before the close"
+    "bad_proofs_enter_log|node/rpc/hidden.c|a node submits a secret ballot with false proofs"
+    "lagging_node_screens|node/rpc/hidden.c|a node refuses a ballot without catching up first"
+)
+
 add_custom_target(mutants)
 set(MUTANT_TABLE "")
-foreach(MUTANT IN LISTS MUTANTS CONSTITUTION_MUTANTS)
+foreach(MUTANT IN LISTS MUTANTS CONSTITUTION_MUTANTS HIDDEN_MUTANTS)
     set(OPTION "")
     if(MUTANT IN_LIST CONSTITUTION_MUTANTS)
         set(OPTION --constitution)
+    elseif(MUTANT IN_LIST HIDDEN_MUTANTS)
+        set(OPTION --hidden)
     endif()
     string(REPLACE "|" ";" MUTANT "${MUTANT}")
     list(GET MUTANT 0 BUG)

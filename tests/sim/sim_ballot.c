@@ -73,6 +73,16 @@ static const char *take_answer(const struct sim_poll *poll, struct sim_voter *vo
     return rule->required && why_size == 0 && given->choice != SIM_LEFT_OUT ? "?" : "ok";
 }
 
+bool sim_ballot_read(const struct sim_poll *poll, struct sim_voter *voter,
+                     const msgpack_object *list, struct sim_answer *answers)
+{
+    const char *code = unpack_size(list) == 0 ? "?" : "ok";
+    for (uint32_t i = 0; i < unpack_size(list) && strcmp(code, "ok") == 0; i++) {
+        code = take_answer(poll, voter, unpack_item(list, i), answers);
+    }
+    return strcmp(code, "ok") == 0;
+}
+
 static bool answered(const struct sim_answer *given)
 {
     return given->choice != SIM_LEFT_OUT || given->review != 0 || given->reviewed;
@@ -127,16 +137,11 @@ const char *sim_ballot_cast(struct sim *sim, struct sim_poll *poll, unsigned aut
         return "not_on_roll";
     }
     struct sim_answer answers[SIM_QUESTIONS] = {0};
-    const msgpack_object *list = unpack_get(body, "answers");
-    const char *code = unpack_size(list) == 0 ? "?" : "ok";
-    for (uint32_t i = 0; i < unpack_size(list) && strcmp(code, "ok") == 0; i++) {
-        code = take_answer(poll, voter, unpack_item(list, i), answers);
-    }
-    if (strcmp(code, "ok") != 0) {
+    if (!sim_ballot_read(poll, voter, unpack_get(body, "answers"), answers)) {
         sim_count(sim, SIM_ballot_malformed);
-        return code;
+        return "?";
     }
-    code = check_final(poll, voter, answers);
+    const char *code = check_final(poll, voter, answers);
     if (strcmp(code, "ok") != 0) {
         sim_count(sim, SIM_ballot_final);
         return code;

@@ -4,6 +4,7 @@
 #include <stdio.h>
 
 #include "sim/sim_delegation.h"
+#include "sim/sim_hidden.h"
 #include "sim/sim_model.h"
 #include "sim/sim_op.h"
 #include "sim/sim_options.h"
@@ -32,6 +33,11 @@ static void labels(struct sim *sim, struct buffer *body, const char *name, const
 static const char *const classes[2] = {"architect", "general"};
 static const char *const roles[2] = {"expert:technical", "scribe"};
 
+static uint64_t draw_weight(struct sim *sim, uint64_t most)
+{
+    return sim->hidden->equal_weights ? 1 : 1 + draw(sim, most);
+}
+
 const char *sim_command_admit(struct sim *sim, struct buffer *body, const struct actor *who)
 {
     /* Admit few applicants at first, because polls need voters. */
@@ -42,7 +48,7 @@ const char *sim_command_admit(struct sim *sim, struct buffer *body, const struct
     pair(body, "id", who->id);
     codec_write_text(body, "key");
     codec_write_bytes(body, slice_of(who->key.public_key, sizeof who->key.public_key));
-    pair_number(body, "weight", 1 + draw(sim, 5));
+    pair_number(body, "weight", draw_weight(sim, 5));
     labels(sim, body, "classes", classes);
     labels(sim, body, "roles", roles);
     if (applies) {
@@ -222,7 +228,7 @@ const char *sim_command_update(struct sim *sim, struct buffer *body, unsigned me
     pair(body, "id", known->id);
     switch (draw(sim, 4)) {
     case 0:
-        pair_number(body, "weight", 1 + draw(sim, 9));
+        pair_number(body, "weight", draw_weight(sim, 9));
         break;
     case 1:
         labels(sim, body, "classes", classes);
@@ -311,7 +317,12 @@ static void write_answer(struct sim *sim, struct buffer *body, const struct sim_
 const char *sim_command_ballot(struct sim *sim, struct buffer *body, unsigned member,
                                const char *id)
 {
-    const struct sim_poll *poll = sim_model_poll(sim, id);
+    return sim_command_ballot_in(sim, body, member, sim_model_poll(sim, id));
+}
+
+const char *sim_command_ballot_in(struct sim *sim, struct buffer *body, unsigned member,
+                                  const struct sim_poll *poll)
+{
     ASSERT(poll != NULL);
     const struct sim_voter *voter = sim_model_voter(poll, member);
     bool included[SIM_QUESTIONS] = {false};
@@ -323,7 +334,7 @@ const char *sim_command_ballot(struct sim *sim, struct buffer *body, unsigned me
     bool claims = draw(sim, 2) == 0;
     buffer_clear(body);
     codec_write_map(body, claims ? 3 : 2);
-    pair(body, "poll", id);
+    pair(body, "poll", poll->id);
     codec_write_text(body, "answers");
     codec_write_array(body, count);
     for (unsigned q = 0; q < poll->question_count; q++) {

@@ -18,6 +18,9 @@ const char *sim_command_end(struct sim *sim, struct buffer *body, const char *po
 /* Writes a ballot of a member (by its number in the model) in a poll that is in the log. */
 const char *sim_command_ballot(struct sim *sim, struct buffer *body, unsigned member,
                                const char *poll);
+struct sim_poll;
+const char *sim_command_ballot_in(struct sim *sim, struct buffer *body, unsigned member,
+                                  const struct sim_poll *poll);
 
 /* Write a random part of a policy. `score`: the veto may have a score as its trigger. */
 void sim_write_pass(struct sim *sim, struct buffer *body);

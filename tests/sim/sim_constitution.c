@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "sim/sim_delegation.h"
+#include "sim/sim_hidden.h"
 #include "sim/sim_joining.h"
 #include "sim/sim_keys.h"
 #include "sim/sim_policy.h"
@@ -20,8 +21,9 @@ void sim_constitution_open(struct sim *sim, uint64_t seed)
         sim_checked(calloc(1, sizeof *constitution));
     struct sim_random *random = &constitution->random;
     random->state = seed;
-    constitution->is_played = sim_random_below(random, PLAYED_ONE_IN) == 0 ||
-                              sim->options.constitution;
+    constitution->is_played =
+        (sim_random_below(random, PLAYED_ONE_IN) == 0 && !sim->options.hidden) ||
+        sim->options.constitution;
     constitution->adopt_ms = sim_random_below(random, 5000);
     constitution->file_seed = sim_random_next(random);
     if (constitution->is_played) {
@@ -273,6 +275,8 @@ void sim_constitution_follow(struct sim *sim, uint32_t commands)
             constitution->tasks++;
         } else if (sim_is_bound(sim)) {
             follow(sim, event);
+        } else {
+            sim_hidden_follow(sim, event);
         }
     }
 }

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <strings.h>
 
+#include "sim/sim_hidden.h"
 #include "sim/sim_policy.h"
 #include "sim/sim_query.h"
 #include "sim/sim_unpack.h"
@@ -147,7 +148,7 @@ const char *sim_delegation_decide(struct sim *sim, unsigned author, const msgpac
     if (!sets && !unpack_is(kind, "delegation.end")) {
         return NULL;
     }
-    if (awaits_count(sim->model)) {
+    if (awaits_count(sim->model) || sim_hidden_awaits_close(sim)) {
         sim_count(sim, SIM_delegation_too_late);
         return "?";
     }

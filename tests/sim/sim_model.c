@@ -10,6 +10,7 @@
 #include "sim/sim_changes.h"
 #include "sim/sim_constitution.h"
 #include "sim/sim_delegation.h"
+#include "sim/sim_hidden.h"
 #include "sim/sim_joining.h"
 #include "sim/sim_keys.h"
 #include "sim/sim_membership.h"
@@ -207,7 +208,7 @@ static const char *update_member(struct sim *sim, const msgpack_object *body)
 
 /* --- Polls --- */
 
-static void freeze_roll(struct sim_model *model, struct sim_poll *poll)
+void sim_model_freeze_roll(struct sim_model *model, struct sim_poll *poll)
 {
     for (unsigned m = 0; m < model->member_count; m++) {
         struct sim_member *member = &model->members[m];
@@ -244,7 +245,7 @@ static bool begin_poll(struct sim *sim, struct sim_poll *poll)
 {
     struct sim_model *model = sim->model;
     bool has_elector = false;
-    freeze_roll(model, poll);
+    sim_model_freeze_roll(model, poll);
     for (unsigned i = 0; i < poll->voter_count; i++) {
         has_elector = has_elector || poll->voters[i].elector;
     }
@@ -382,6 +383,10 @@ static const char *apply(struct sim *sim, unsigned author, const msgpack_object 
                          const msgpack_object *body)
 {
     struct sim_model *model = sim->model;
+    const char *hidden = sim_hidden_decide(sim, author, kind, body);
+    if (hidden != NULL) {
+        return hidden;
+    }
     struct sim_member *member = &model->members[author];
     if (unpack_is(kind, "ballot.cast")) {
         return sim_ballot_cast(sim, poll_of(model, unpack_bytes(unpack_get(body, "poll"))), author,
@@ -505,24 +510,27 @@ static void decide(struct sim *sim, const msgpack_object *bytes, const msgpack_o
         decision->code = "wrong_cluster";
         return;
     }
-    struct sim_member *member = member_of(model, unpack_bytes(unpack_item(envelope, 2)));
+    unsigned author = sim_model_member(model, unpack_item(envelope, 2));
+    if (author == SIM_NOBODY) {
+        author = sim_hidden_author(sim, unpack_bytes(unpack_item(envelope, 2)));
+    }
     if (sim_signatures_is_forged(sim, decision->hash)) {
         sim_count(sim, SIM_forgery_in_log);
         decision->code = "bad_signature";
         return;
     }
     uint64_t not_after_ms = unpack_u64(unpack_item(envelope, 4), 0);
-    if (member == NULL || not_after_ms < model->time_ms) {
-        decision->code = member == NULL ? "unknown_author" : "expired";
-        sim->report.counts[SIM_command_expired] += member != NULL;
+    if (author == SIM_NOBODY || not_after_ms < model->time_ms) {
+        decision->code = author == SIM_NOBODY ? "unknown_author" : "expired";
+        sim->report.counts[SIM_command_expired] += author != SIM_NOBODY;
         return;
     }
-    unsigned author = (unsigned)(member - model->members);
     struct slice nonce = unpack_bytes(unpack_item(envelope, 3));
     const struct sim_kept *kept = find_kept(model, author, nonce);
     kept = kept != NULL && is_forgotten(sim, kept, decision->position) ? NULL : kept;
     decision->not_after_ms = not_after_ms;
-    decision->code = kept == NULL ? sim_keys_check(sim, author, bytes, envelope) : NULL;
+    decision->code =
+        kept == NULL && author < SIM_NOBODY ? sim_keys_check(sim, author, bytes, envelope) : NULL;
     if (decision->code != NULL) {
         return;
     }

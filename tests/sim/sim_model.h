@@ -374,6 +374,9 @@ unsigned sim_model_member(const struct sim_model *model, const msgpack_object *i
 
 void sim_model_set_status(struct sim_member *member, const msgpack_object *status);
 
+/* Puts the members who are active now on the roll of a new poll. */
+void sim_model_freeze_roll(struct sim_model *model, struct sim_poll *poll);
+
 /* Adds a poll that has its roll, and takes it over. */
 void sim_model_add_poll(struct sim *sim, struct sim_poll *poll);
 

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <xxhash.h>
 
+#include "sim/sim_hidden.h"
 #include "sim/sim_joining.h"
 #include "sim/sim_keys.h"
 #include "sim/sim_model.h"
@@ -18,11 +19,12 @@ struct known {
     uint64_t answer;   /* hash of the first answer; 0: none yet */
     unsigned actor;    /* its author */
     bool names_signer; /* a link or a spare key has signed it */
+    bool is_screened;  /* see sim_op_allow_screening */
     bool elsewhere;    /* another client may have sent it too */
 };
 
 struct sim_ops {
-    struct actor people[SIM_ACTORS]; /* index 0 is unused */
+    struct actor people[SIM_ACTORS + SIM_TRUSTEES]; /* index 0 is unused */
     struct buffer command;
     struct known *known; /* a hash table with open addressing */
     size_t known_count, known_capacity;
@@ -66,9 +68,9 @@ static void know(struct sim_ops *ops, uint64_t hash)
 void sim_ops_open(struct sim *sim)
 {
     struct sim_ops *ops = sim->ops = sim_checked(calloc(1, sizeof *ops));
-    for (unsigned i = 1; i < SIM_ACTORS; i++) {
+    for (unsigned i = 1; i < SIM_ACTORS + SIM_TRUSTEES; i++) {
         char id[SIM_NAME];
-        (void)snprintf(id, sizeof id, "member-%u", i);
+        (void)snprintf(id, sizeof id, "%s-%u", i < SIM_ACTORS ? "member" : "trustee", i);
         actor_init(&ops->people[i], id);
     }
     buffer_init(&ops->command, 2u * LIMIT_COMMAND_BYTES);
@@ -88,7 +90,7 @@ void sim_ops_close(struct sim *sim)
 
 struct actor *sim_op_actor(struct sim *sim, unsigned number)
 {
-    ASSERT(number < SIM_ACTORS);
+    ASSERT(number < SIM_ACTORS + SIM_TRUSTEES);
     return number == 0 ? &sim->chair : &sim->ops->people[number];
 }
 
@@ -139,6 +141,11 @@ void sim_op_free(struct sim_op *op)
     }
 }
 
+void sim_op_allow_screening(struct sim *sim, const struct sim_op *op)
+{
+    find(sim->ops, op->hash)->is_screened = true;
+}
+
 bool sim_op_signed(const struct sim *sim, uint64_t hash)
 {
     return find(sim->ops, hash)->hash == hash;
@@ -187,7 +194,8 @@ static bool same_code(const char *expected, const msgpack_object *code)
 }
 
 /* Checks a reply without a log entry. Only a refusal can be one, and only for a link, a spare key,
- * or an author who was not active. Under versions 2 to 4 the status is no reason for it. */
+ * a hidden poll, or an author who was not active. Under versions 2 to 4 the status is no reason for
+ * it. */
 static void check_screened(struct sim *sim, const struct sim_op *op, const msgpack_object *code)
 {
     const struct sim_model *model = sim->model;
@@ -198,10 +206,13 @@ static void check_screened(struct sim *sim, const struct sim_op *op, const msgpa
         was_inactive = was_inactive || (member->was_inactive && strcmp(member->id, author) == 0);
     }
     bool by_status = !unpack_is(code, "expired") && !unpack_is(code, "nonce_reused");
-    bool names_signer = find(sim->ops, op->hash)->names_signer;
-    if (unpack_is(code, "ok") || (!was_inactive && !names_signer) ||
+    const struct known *known = find(sim->ops, op->hash);
+    bool may_be_hidden = known->is_screened ||
+                         (unpack_is(code, "unknown_poll") && sim->hidden->added != 0);
+    if (unpack_is(code, "ok") || (!was_inactive && !known->names_signer && !may_be_hidden) ||
         (by_status && model->rules < 5)) {
-        sim_break(sim, "I9: a command of %s was answered without a log entry", author);
+        sim_break(sim, "I9: a command of %s was answered %.*s without a log entry", author,
+                  (int)unpack_bytes(code).size, (const char *)unpack_bytes(code).data);
     }
 }
 

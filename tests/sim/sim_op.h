@@ -26,6 +26,7 @@ void sim_ops_close(struct sim *sim);
 #define SIM_PEOPLE    12u /* members at the start, without the chair */
 #define SIM_LATECOMER 8u  /* members that may be admitted later */
 #define SIM_ACTORS    (1 + SIM_PEOPLE + SIM_LATECOMER)
+#define SIM_TRUSTEES  LIMIT_TRUSTEES /* they have the numbers from SIM_ACTORS on */
 struct actor *sim_op_actor(struct sim *sim, unsigned number);
 
 /* Signs a command that is valid for `life_ms` from now, by log time or by the true time, whichever
@@ -33,6 +34,9 @@ struct actor *sim_op_actor(struct sim *sim, unsigned number);
 struct sim_op *sim_op_make(struct sim *sim, unsigned actor, const char *kind, struct slice body,
                            uint64_t life_ms);
 void sim_op_free(struct sim_op *op);
+
+/* Notes that a node may refuse the command without a log entry, whoever its author is. */
+void sim_op_allow_screening(struct sim *sim, const struct sim_op *op);
 
 /* Checks an answer from the log: the command must be in the log where the answer says, with this
  * result, and must not have had a different answer before. The second function does so without the

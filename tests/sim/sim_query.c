@@ -7,6 +7,7 @@
 #include "common/codec/writer.h"
 #include "sim/sim_delegation.h"
 #include "sim/sim_disk.h"
+#include "sim/sim_hidden.h"
 #include "sim/sim_model.h"
 #include "sim/sim_unpack.h"
 
@@ -235,10 +236,10 @@ static void compare_result(const struct comparing *comparing, const struct sim_p
     }
 }
 
-static void compare_tally(struct comparing *comparing, const msgpack_object *root)
+static void compare_tally(struct comparing *comparing, const struct sim_poll *poll,
+                          const msgpack_object *root)
 {
     struct sim *sim = comparing->sim;
-    const struct sim_poll *poll = sim_model_poll(sim, comparing->poll);
     const struct sim_moment *moment = poll == NULL ? NULL
                                                    : sim_model_moment(poll, comparing->index);
     if (moment == NULL) {
@@ -267,6 +268,13 @@ static void compare_tally(struct comparing *comparing, const msgpack_object *roo
             compare_result(comparing, poll, unpack_get(tally, "result"), &moment->figures[q]);
         }
     }
+}
+
+void sim_query_compare_tally(struct sim *sim, unsigned node, const struct sim_poll *poll,
+                             const msgpack_object *tally)
+{
+    struct comparing comparing = {sim, node, poll->id, sim_query_applied(sim, node), 0};
+    compare_tally(&comparing, poll, tally);
 }
 
 uint64_t sim_query_applied(struct sim *sim, unsigned node)
@@ -306,7 +314,7 @@ uint64_t sim_query_tally(struct sim *sim, unsigned node, const char *poll)
             sim_break(sim, "I6: node %u answers for %" PRIu64 " and has applied %" PRIu64, node,
                       comparing.index, applied);
         }
-        compare_tally(&comparing, &unpacked.data);
+        compare_tally(&comparing, sim_model_poll(sim, poll), &unpacked.data);
         msgpack_unpacked_destroy(&unpacked);
     } else if (!sim_query_excused(sim, node, rv)) {
         const struct sim_poll *known = sim_model_poll(sim, poll);
@@ -339,7 +347,7 @@ void sim_query_counts(struct sim *sim, unsigned node)
         const char *name;
         uint64_t expected;
     } wanted[] = {{"members", sim->model->member_count},
-                  {"polls", sim->model->poll_count},
+                  {"polls", sim->model->poll_count + sim->hidden->poll_count},
                   {"ballots", sim->model->ballots},
                   {"commands", sim->model->commands},
                   {"refused", sim->model->refused}};

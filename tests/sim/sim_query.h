@@ -40,6 +40,11 @@ bool sim_query_open(struct sim *sim, unsigned node, const char *method, const ch
                     const char *value, struct sim_answered *answer) MUST_USE;
 void sim_query_close(struct sim_answered *answer);
 
+/* Compares a node's answer to `tally` with the figures of the poll at the node's index. */
+struct sim_poll;
+void sim_query_compare_tally(struct sim *sim, unsigned node, const struct sim_poll *poll,
+                             const msgpack_object *tally);
+
 /* Returns the index that the node has applied, for which it answers. */
 uint64_t sim_query_applied(struct sim *sim, unsigned node);
 

@@ -8,6 +8,7 @@
 #include "governance/machine.h"
 #include "proof/audit/audit.h"
 #include "sim/sim_unpack.h"
+#include "sim/sim_write.h"
 
 struct event {
     uint32_t commands; /* 0 for closings and timers, otherwise its command's position plus 1 */
@@ -167,24 +168,34 @@ const msgpack_object *sim_replay_event(struct sim *sim, uint32_t commands)
     return &replay->taken.data;
 }
 
-const msgpack_object *sim_replay_get(struct sim *sim, const char *method, const char *id,
-                                     struct sim_answered *answer)
+enum conclave_code sim_replay_ask(struct sim *sim, const char *method, struct slice params,
+                                  struct buffer *answer)
 {
     static const uint8_t digest[16];
     struct kv_transaction *transaction;
     struct codec_error error = {.text = ""};
-    msgpack_object_kv pair = {
-        .key = {.type = MSGPACK_OBJECT_STR, .via.str = {.size = 2, .ptr = "id"}},
-        .val = {.type = MSGPACK_OBJECT_STR, .via.str = {.size = (uint32_t)strlen(id), .ptr = id}}};
-    const msgpack_object params = {.type = MSGPACK_OBJECT_MAP, .via.map = {1, &pair}};
+    struct codec_tree tree;
+    ASSERT(codec_parse(&tree, params) == CONCLAVE_OK);
+    ASSERT(kv_begin(sim->replay->store, false, &transaction) == CONCLAVE_OK);
+    enum conclave_code code = machine_query(transaction, NULL, slice_of_text(method), &tree.root,
+                                            sim->replay->index, slice_of(digest, sizeof digest),
+                                            answer, &error);
+    kv_abort(transaction);
+    codec_tree_close(&tree);
+    return code;
+}
+
+const msgpack_object *sim_replay_get(struct sim *sim, const char *method, const char *id,
+                                     struct sim_answered *answer)
+{
+    struct buffer params;
+    buffer_init(&params, LIMIT_QUERY_BYTES);
+    codec_write_map(&params, 1);
+    pair(&params, "id", id);
     buffer_init(&answer->bytes, LIMIT_ANSWER_BYTES);
     msgpack_unpacked_init(&answer->unpacked);
-    ASSERT(kv_begin(sim->replay->store, false, &transaction) == CONCLAVE_OK);
-    enum conclave_code code = machine_query(transaction, NULL, slice_of_text(method), &params,
-                                            sim->replay->index, slice_of(digest, sizeof digest),
-                                            &answer->bytes, &error);
-    kv_abort(transaction);
-    ASSERT(code == CONCLAVE_OK);
+    ASSERT(sim_replay_ask(sim, method, buffer_slice(&params), &answer->bytes) == CONCLAVE_OK);
+    buffer_close(&params);
     ASSERT(msgpack_unpack_next(&answer->unpacked, (const char *)answer->bytes.data,
                                answer->bytes.size, NULL) == MSGPACK_UNPACK_SUCCESS);
     return &answer->unpacked.data;

@@ -2,7 +2,8 @@
  *
  * The model does not know the rules of constitutions. In runs with a constitution it takes results
  * and events from this state machine, and the auditor checks them with its own code
- * (proof/audit/invariant.h). A fault that the auditor finds ends the run. */
+ * (proof/audit/invariant.h). Runs with hidden polls use both too. A fault that the auditor finds
+ * ends the run. */
 #ifndef TESTS_SIM_REPLAY_H
 #define TESTS_SIM_REPLAY_H
 
@@ -22,6 +23,10 @@ const char *sim_replay_code(const struct sim *sim, uint32_t position);
 /* Takes the next event of the latest entry, unless it comes after the first `commands` commands.
  * Returns NULL if there is none. The event is valid until the next call. */
 const msgpack_object *sim_replay_event(struct sim *sim, uint32_t commands);
+
+/* Appends the answer of the state after the latest entry to a query with packed params. */
+enum conclave_code sim_replay_ask(struct sim *sim, const char *method, struct slice params,
+                                  struct buffer *answer) MUST_USE;
 
 /* Queries the state after the latest entry for the item with this id, which must exist. Call
  * sim_query_close afterwards. */

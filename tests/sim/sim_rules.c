@@ -7,6 +7,7 @@
 #include "common/codec/writer.h"
 #include "sim/sim_constitution.h"
 #include "sim/sim_delegation.h"
+#include "sim/sim_hidden.h"
 #include "sim/sim_model.h"
 #include "sim/sim_options.h"
 #include "sim/sim_subjects.h"
@@ -38,8 +39,9 @@ void sim_rules_open(struct sim *sim)
     sim->rules_goal = sim->mixed ? SIM_LATEST - (uint32_t)sim_random_below(&sim->version_random,
                                                                            SIM_LATEST - first)
                                  : first;
-    if (sim->constitution->is_played) { /* few upgrades are done in time for the adoption */
-        sim->mixed = sim->mixed && first == SIM_LATEST - 1;
+    /* Few upgrades are done in time for an adoption, and none for hidden polls. */
+    if (sim->constitution->is_played || sim->hidden->is_played) {
+        sim->mixed = sim->mixed && first == SIM_LATEST - 1 && !sim->hidden->is_played;
         first = sim->mixed ? first : SIM_LATEST;
         sim->rules_goal = SIM_LATEST;
     }

@@ -1,4 +1,5 @@
 /* An independent implementation of docs/guides/TRACKS.md. See sim_tracks.h. */
+#include "sim/sim_hidden.h"
 #include "sim/sim_tracks.h"
 
 #include <inttypes.h>
@@ -646,8 +647,9 @@ static void run_timers(struct sim *sim, uint64_t most)
     sim->report.counts[SIM_timer_ran] += ran;
     SOMETIMES(sim, ran > 1, timers_at_once);
     /* A leader may propose to run a timer before it applies the command that ended the step. It has
-     * applied its previous command that runs timers, so older steps do not matter. */
-    if (ran == 0 && sim->tracks->overtaken_ms >= now_ms) {
+     * applied its previous command that runs timers, so older steps do not matter. The timers of
+     * hidden polls are not modelled. */
+    if (ran == 0 && sim->tracks->overtaken_ms >= now_ms && sim->hidden->poll_count == 0) {
         sim_break(sim, "entry %" PRIu64 " runs timers, and none is due at %" PRIu64,
                   sim->model->index, now_ms);
     }

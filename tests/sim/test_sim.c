@@ -27,19 +27,19 @@ static void run_seed(const struct sim_options *options, struct sim_report *sum)
     struct sim_result result;
     sim_run(options, &result);
     if (!result.passed) {
-        fail_msg("%s; replay: conclave-sim --seed %llu --nodes %u%s --verbose", result.broken,
+        fail_msg("%s; replay: conclave-sim --seed %llu --nodes %u%s%s --verbose", result.broken,
                  (unsigned long long)options->seed, options->node_count,
-                 options->constitution ? " --constitution" : "");
+                 options->constitution ? " --constitution" : "",
+                 options->hidden ? " --hidden" : "");
     }
     sim_report_add(sum, &result.report);
 }
 
-static struct sim_report run_seeds(unsigned node_count, bool constitution)
+static struct sim_report run_seeds(struct sim_options options)
 {
     const char *text = getenv("CONCLAVE_SIM_SEEDS");
     uint64_t seeds = text == NULL ? SEEDS : strtoull(text, NULL, 10);
     struct sim_report sum = {.counts = {0}};
-    struct sim_options options = {.node_count = node_count, .constitution = constitution};
     for (options.seed = 1; options.seed <= seeds; options.seed++) {
         run_seed(&options, &sum);
     }
@@ -57,11 +57,10 @@ static struct sim_report run_seeds(unsigned node_count, bool constitution)
 /* Expects that runs reach each mark, because a checker proves nothing about a rule that no run
  * reaches. Any change of the simulator gives each seed another run, so a rare mark may be missing
  * from `report` by chance. Further seeds then run until they reach it. */
-static void expect_reached(struct sim_report *report, bool constitution,
+static void expect_reached(struct sim_report *report, struct sim_options options,
                            const enum sim_count *marks, size_t count)
 {
-    struct sim_options options = {
-        .seed = report->counts[SIM_seeds], .node_count = 3, .constitution = constitution};
+    options.seed = report->counts[SIM_seeds];
     const uint64_t last_seed = options.seed + FURTHER_SEEDS;
     for (size_t i = 0; i < count; i++) {
         while (report->counts[marks[i]] == 0 && options.seed < last_seed) {
@@ -77,14 +76,14 @@ static void expect_reached(struct sim_report *report, bool constitution,
 static void test_three_nodes(void **state)
 {
     (void)state;
-    struct sim_report sum = run_seeds(3, false);
+    struct sim_report sum = run_seeds((struct sim_options){.node_count = 3});
     sim_report_add(&all, &sum);
 }
 
 static void test_five_nodes(void **state)
 {
     (void)state;
-    struct sim_report sum = run_seeds(5, false);
+    struct sim_report sum = run_seeds((struct sim_options){.node_count = 5});
     sim_report_add(&all, &sum);
 }
 
@@ -113,7 +112,8 @@ static void test_the_rules_are_reached(void **state)
                                            SIM_track_poll_passed,
                                            SIM_track_poll_by_category,
                                            SIM_track_poll_carried};
-    expect_reached(&all, false, marks, sizeof marks / sizeof marks[0]);
+    expect_reached(&all, (struct sim_options){.node_count = 3}, marks,
+                   sizeof marks / sizeof marks[0]);
 }
 
 /* Few of the seeds above adopt a constitution, so these all do. */
@@ -129,8 +129,26 @@ static void test_constitutions(void **state)
         SIM_manager_acted,      SIM_straw_poll_opened, SIM_notices_read,
         SIM_join_confirmed,     SIM_recovery_granted,  SIM_keys_replaced_by_vote,
         SIM_stranger_admitted};
-    struct sim_report sum = run_seeds(3, true);
-    expect_reached(&sum, true, marks, sizeof marks / sizeof marks[0]);
+    const struct sim_options options = {.node_count = 3, .constitution = true};
+    struct sim_report sum = run_seeds(options);
+    expect_reached(&sum, options, marks, sizeof marks / sizeof marks[0]);
+}
+
+/* Few of the seeds above have sealed and secret polls, so these all do. */
+static void test_hidden_polls(void **state)
+{
+    (void)state;
+    static const enum sim_count marks[] = {
+        SIM_hidden_count_compared,  SIM_hidden_ballot_replaced, SIM_hidden_poll_cancelled,
+        SIM_sealed_ballot_void,     SIM_secret_ballot_void,     SIM_secret_ranking_counted,
+        SIM_secret_too_few,         SIM_revision_counted,       SIM_revision_void,
+        SIM_poll_not_opened,        SIM_trustee_left_out,       SIM_false_deal_proven,
+        SIM_false_complaint_judged, SIM_false_share_sent,       SIM_false_mix_stored,
+        SIM_false_part_stored,      SIM_false_result_stored,    SIM_early_share_refused,
+        SIM_ballot_kept_from_log,   SIM_share_kept_from_log};
+    const struct sim_options options = {.node_count = 3, .hidden = true};
+    struct sim_report sum = run_seeds(options);
+    expect_reached(&sum, options, marks, sizeof marks / sizeof marks[0]);
 }
 
 /* A seed gives the same run when repeated in this process, and in every build of the same commit. A
@@ -141,11 +159,13 @@ static void test_a_seed_always_gives_the_same_run(void **state)
     struct sim_result first[4];
     struct sim_result again[4];
     for (unsigned i = 0; i < 4; i++) {
-        const struct sim_options options = {.seed = 70 + i, .constitution = i == 0};
+        const struct sim_options options = {
+            .seed = 70 + i, .constitution = i == 0, .hidden = i == 1};
         sim_run(&options, &first[i]);
     }
     for (unsigned i = 4; i > 0; i--) {
-        const struct sim_options options = {.seed = 70 + i - 1, .constitution = i == 1};
+        const struct sim_options options = {
+            .seed = 70 + i - 1, .constitution = i == 1, .hidden = i == 2};
         sim_run(&options, &again[i - 1]);
     }
     for (unsigned i = 0; i < 4; i++) {
@@ -176,6 +196,7 @@ int main(void)
         cmocka_unit_test(test_members_vote),
         cmocka_unit_test(test_the_rules_are_reached),
         cmocka_unit_test(test_constitutions),
+        cmocka_unit_test(test_hidden_polls),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

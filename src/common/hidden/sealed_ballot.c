@@ -4,6 +4,7 @@
 #include <conclave/limits.h>
 #include <sodium.h>
 
+#include "common/base/mutant.h"
 #include "common/base/memory.h"
 #include "common/codec/object.h"
 #include "common/codec/writer.h"
@@ -94,7 +95,7 @@ static enum conclave_code parse(struct sealed_ballot *ballot,
     uint32_t count;
     if (codec_get_array(&ballot->tree.root, FIELDS, FIELDS, &fields, &count) != CONCLAVE_OK ||
         !is_number(&fields[AT_FORMAT], FORMAT) || !codec_is_text(&fields[AT_POLL], owner->poll) ||
-        !codec_is_text(&fields[AT_MEMBER], owner->member) ||
+        (!codec_is_text(&fields[AT_MEMBER], owner->member) && !MUTANT(copied_ballot_counts)) ||
         !is_number(&fields[AT_ROUND], owner->round)) {
         return CONCLAVE_BAD_VALUE;
     }

@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 
+#include "common/base/mutant.h"
 #include "common/base/memory.h"
 #include "common/base/sha256.h"
 #include "common/hidden/decryption.h"
@@ -179,7 +180,7 @@ static uint32_t ranking_count(const struct secret_count *count)
 
 static bool has_too_few(const struct secret_count *count)
 {
-    return count->result.valid < count->terms.least;
+    return count->result.valid < count->terms.least && !MUTANT(too_few_decrypted);
 }
 
 static enum conclave_code pack_result(struct secret_count *count)
@@ -295,7 +296,8 @@ static enum secret_step_verdict add_mix(struct secret_count *count, struct secre
     }
     struct ciphertext *rankings = count->ciphertexts + count->election.cells;
     if (awaited(count) != SECRET_STEP_MIX || step.number > size_of(count->mixed_by) ||
-        !shuffle_valid(data, &count->election, rankings, ranking_count(count))) {
+        (!shuffle_valid(data, &count->election, rankings, ranking_count(count)) &&
+         !MUTANT(false_mix_counts))) {
         return SECRET_STEP_WRONG;
     }
     const struct shuffle *shuffle = (const void *)data.data;
@@ -321,7 +323,8 @@ static enum secret_step_verdict add_part(struct secret_count *count, uint32_t se
     for (uint32_t i = 0; i < count->ciphertext_count; i++) {
         if (!decryption_valid(&decryptions[i], &count->election,
                               count->ceremony.seats[seat].confirm.share_key,
-                              count->ciphertexts[i])) {
+                              count->ciphertexts[i]) &&
+            !MUTANT(false_part_counts)) {
             return SECRET_STEP_WRONG;
         }
         count->factors[seat][i] = decryptions[i].factor;

@@ -1,6 +1,7 @@
 /* The records of ceremonies, their attempts and their timers. See ceremony.h. */
 #include "governance/hidden/ceremony.h"
 
+#include "common/base/mutant.h"
 #include "common/schema/hidden.h"
 #include "governance/state/events.h"
 #include "governance/state/timer.h"
@@ -369,7 +370,7 @@ enum conclave_code ceremony_answer(struct machine_context *context, struct cerem
 enum conclave_code ceremony_expel(struct machine_context *context, struct ceremony *ceremony,
                                   uint32_t place)
 {
-    ceremony->liars |= 1u << place;
+    ceremony->liars |= MUTANT(liar_keeps_seat) ? 0 : 1u << place;
     return next_attempt(context, ceremony, ceremony->seated & ~ceremony->liars);
 }
 
@@ -380,5 +381,5 @@ enum conclave_code ceremony_timer(struct machine_context *context, uint32_t numb
     if (code != CONCLAVE_OK || ceremony.due_ms == 0 || ceremony.due_ms >= context->head.time_ms) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    return next_attempt(context, &ceremony, ceremony.answered);
+    return next_attempt(context, &ceremony, MUTANT(silent_trustee_stays) ? 0 : ceremony.answered);
 }

@@ -2,6 +2,7 @@
  *
  * A command that comes after the deadline of its stage, but before the timer has run, is accepted.
  * Refusing it would only cost another attempt. */
+#include "common/base/mutant.h"
 #include "common/schema/hidden.h"
 #include "governance/hidden/ceremony.h"
 #include "governance/hidden/hidden.h"
@@ -142,7 +143,7 @@ enum conclave_code ceremony_apply_confirm(struct machine_context *context,
     if (code == CONCLAVE_OK) {
         code = ceremony_terms(context->transaction, &turn.ceremony, &terms);
     }
-    if (code == CONCLAVE_OK && !slice_equal(terms, body.terms)) {
+    if (code == CONCLAVE_OK && !slice_equal(terms, body.terms) && !MUTANT(other_terms_confirmed)) {
         return refuse(context, REFUSAL_CEREMONY_TERMS, .poll = body.poll);
     }
     return code == CONCLAVE_OK ? take_words(context, &turn, body.words, slice_of("", 0)) : code;
@@ -170,6 +171,7 @@ enum conclave_code ceremony_apply_complain(struct machine_context *context,
         liar++;
         ASSERT(liar < ceremony->trustees.count);
     }
+    liar = MUTANT(complainer_blamed) ? turn.place : liar;
     code = send_event(context, &turn, "complain");
     return code == CONCLAVE_OK ? ceremony_expel(context, ceremony, liar) : code;
 }

@@ -1,6 +1,7 @@
 /* The commands trustee.mix, trustee.part and trustee.result. See counting_step.h. */
 #include "governance/hidden/counting_step.h"
 
+#include "common/base/mutant.h"
 #include "common/hidden/decryption.h"
 #include "common/hidden/shuffle.h"
 #include "common/schema/hidden.h"
@@ -192,7 +193,7 @@ enum conclave_code counting_apply_result(struct machine_context *context,
     if (code == CONCLAVE_OK) {
         code = count_equal(context->transaction, poll, body.result, &equal);
     }
-    if (code != CONCLAVE_OK || equal < opening.need) {
+    if (code != CONCLAVE_OK || (equal < opening.need && !MUTANT(one_result_decides))) {
         return code;
     }
     poll->hidden.result_step = poll->hidden.step_count;

@@ -3,6 +3,7 @@
  * Only the size of the ciphertext is checked here. A sealed ballot is checked when it is opened.
  * The proofs of a secret one would take too long for a log entry, so the receiving node checks them
  * before the log, and the trustees again. */
+#include "common/base/mutant.h"
 #include "common/hidden/sealed_ballot.h"
 #include "governance/hidden/box.h"
 #include "governance/hidden/hidden.h"
@@ -44,7 +45,8 @@ enum conclave_code hidden_check_cast(struct machine_context *context, const stru
                                                        : REFUSAL_POLL_OPENING,
                       .poll = poll->id);
     }
-    if (!slice_equal(body->key, slice_of(hidden->key, sizeof hidden->key))) {
+    if (!slice_equal(body->key, slice_of(hidden->key, sizeof hidden->key)) &&
+        !MUTANT(ballot_for_other_key)) {
         return refuse(context, REFUSAL_BALLOT_KEY, .poll = poll->id);
     }
     bool fits = hidden->hiding.mode == HIDING_SECRET ? body->hidden.size == hidden->ballot_bytes
@@ -76,8 +78,9 @@ static enum conclave_code check_number(struct machine_context *context, uint64_t
     if (number > LIMIT_HIDDEN_BALLOTS || last == LIMIT_HIDDEN_BALLOTS) {
         return refuse(context, REFUSAL_BALLOTS_TOO_MANY, .limit = LIMIT_HIDDEN_BALLOTS);
     }
-    return number <= last ? refuse(context, REFUSAL_BALLOT_NUMBER, .got = number, .least = last + 1)
-                          : CONCLAVE_OK;
+    return number <= last && !MUTANT(earlier_ballot_replaces)
+               ? refuse(context, REFUSAL_BALLOT_NUMBER, .got = number, .least = last + 1)
+               : CONCLAVE_OK;
 }
 
 /* Sets `count` to the number of ballots that the voter cast in the first round. */

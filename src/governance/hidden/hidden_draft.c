@@ -1,4 +1,5 @@
 /* Checks whether a new poll can be sealed or secret. See hidden.h. */
+#include "common/base/mutant.h"
 #include "common/hidden/terms.h"
 #include "governance/hidden/hidden.h"
 #include "governance/poll/roll.h"
@@ -176,7 +177,8 @@ static enum conclave_code check_roll(struct machine_context *context, const stru
         return refuse(context, REFUSAL_SECRET_ROLL_SMALL, .got = poll->roll_heads,
                       .least = hiding->least);
     }
-    return poll->roll_weight != poll->roll_heads * figures.greatest_weight
+    return poll->roll_weight != poll->roll_heads * figures.greatest_weight &&
+                   !MUTANT(secret_with_weights)
                ? refuse(context, REFUSAL_SECRET_WEIGHTS)
                : CONCLAVE_OK;
 }

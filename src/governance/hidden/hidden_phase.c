@@ -1,4 +1,5 @@
 /* Moves a sealed or secret poll from one phase to the next. See hidden.h. */
+#include "common/base/mutant.h"
 #include "common/hidden/secret_election.h"
 #include "common/schema/hidden.h"
 #include "governance/hidden/box.h"
@@ -242,7 +243,7 @@ enum conclave_code hidden_check_close(struct machine_context *context, const str
         return refuse(context, REFUSAL_POLL_OPENING, .poll = poll->id);
     }
     /* An early close would isolate the first voters. */
-    bool early = context->head.time_ms <= poll->closes_at_ms;
+    bool early = context->head.time_ms <= poll->closes_at_ms && !MUTANT(secret_closed_early);
     return is_secret(poll) && early && poll->cast_heads < poll->roll_heads
                ? refuse(context, REFUSAL_SECRET_CLOSE_EARLY, .poll = poll->id,
                         .got = poll->cast_heads, .total = poll->roll_heads)

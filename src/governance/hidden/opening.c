@@ -1,6 +1,7 @@
 /* See opening.h. */
 #include "governance/hidden/opening.h"
 
+#include "common/base/mutant.h"
 #include "common/schema/hidden.h"
 #include "governance/hidden/hidden.h"
 #include "governance/state/events.h"
@@ -30,7 +31,7 @@ enum conclave_code opening_begin(struct machine_context *context, const struct c
     if (hidden->phase == PHASE_ENDED || round <= hidden->secret_count) {
         return opening_refuse(context, opening, REFUSAL_OPENING_LATE, 0);
     }
-    if (hidden->phase != PHASE_OPENING || round != hidden->round) {
+    if ((hidden->phase != PHASE_OPENING && !MUTANT(share_before_close)) || round != hidden->round) {
         return opening_refuse(context, opening, REFUSAL_OPENING_EARLY, 0);
     }
     opening->need = trustees_need(hidden->trustees.count);

@@ -1,6 +1,7 @@
 /* See query_hidden.h. Also answers the query trustee.work. */
 #include "governance/hidden/query_hidden.h"
 
+#include "common/base/mutant.h"
 #include "common/schema/hidden.h"
 #include "governance/hidden/ceremony.h"
 #include "governance/hidden/hidden.h"
@@ -151,8 +152,9 @@ static const char *find_due(const struct poll_hidden *hidden, const struct cerem
     if (hidden->phase == PHASE_PREPARING) {
         return ceremony_due(ceremony, place) ? ceremony_stage_name(ceremony->stage) : "";
     }
-    if (hidden->phase != PHASE_OPENING || poll_hidden_has_secret(hidden) ||
-        !has_place(ceremony->seated, place) || has_place(hidden->answered, place)) {
+    if ((hidden->phase != PHASE_OPENING && !MUTANT(share_due_before_close)) ||
+        poll_hidden_has_secret(hidden) || !has_place(ceremony->seated, place) ||
+        has_place(hidden->answered, place)) {
         return "";
     }
     return hidden->hiding.mode == HIDING_SECRET ? "count" : "share";

@@ -1,6 +1,7 @@
 /* See unseal.h. */
 #include "governance/hidden/unseal.h"
 
+#include "common/base/mutant.h"
 #include "common/hidden/sealed_ballot.h"
 #include "common/schema/hidden.h"
 #include "governance/hidden/box.h"
@@ -61,7 +62,8 @@ static enum conclave_code check_share(struct machine_context *context,
         code = ceremony_load_words(context->transaction, &opening->ceremony, &words);
     }
     uint32_t seat = ceremony_seat_of(&opening->ceremony, opening->place);
-    return code == CONCLAVE_OK && !pedersen_share_valid(&words, seat, &share)
+    return code == CONCLAVE_OK && !pedersen_share_valid(&words, seat, &share) &&
+                   !MUTANT(false_share_accepted)
                ? opening_refuse(context, opening, REFUSAL_OPENING_SHARE, 0)
                : code;
 }
@@ -160,7 +162,9 @@ static enum conclave_code open_ballot(struct machine_context *context, struct po
                    ? code
                    : box_make_void(context, poll, &voter, context->error.refusal.reason);
     }
-    code = poll->hidden.round > 1 ? retire_first(context, poll, &voter, &ballot) : CONCLAVE_OK;
+    code = poll->hidden.round > 1 && !MUTANT(revision_counted_beside_first)
+               ? retire_first(context, poll, &voter, &ballot)
+               : CONCLAVE_OK;
     if (code != CONCLAVE_OK) {
         return code;
     }

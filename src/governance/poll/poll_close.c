@@ -1,4 +1,5 @@
 /* Closes and cancels polls. */
+#include "common/base/mutant.h"
 #include "governance/hidden/hidden.h"
 #include "governance/poll/decision.h"
 #include "governance/poll/poll_apply.h"
@@ -118,7 +119,8 @@ enum conclave_code poll_apply_cancel(struct machine_context *context, const stru
     if (code != CONCLAVE_OK || reached) {
         return code;
     }
-    if ((poll_awaits_trustees(poll) || poll->hidden.round > 1) && !poll_waits(poll)) {
+    if ((poll_awaits_trustees(poll) || poll->hidden.round > 1) && !poll_waits(poll) &&
+        !MUTANT(cancelled_after_close)) {
         return refuse(context,
                       poll->hidden.round > 1 ? REFUSAL_POLL_REVEALED : REFUSAL_POLL_OPENING,
                       .poll = body.id);

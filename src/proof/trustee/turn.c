@@ -3,6 +3,7 @@
 
 #include <sodium.h>
 
+#include "common/base/mutant.h"
 #include "common/codec/writer.h"
 #include "common/hidden/secret_ballot.h"
 #include "proof/audit/value.h"
@@ -443,7 +444,7 @@ enum conclave_code trustee_take_turn(struct trustee_turn *turn)
     }
     /* The leader's timestamps close a poll, and no signature proves them. */
     if (task->due >= TRUSTEE_DUE_SHARE && !task->closed_by_chair &&
-        turn->now_ms < task->closes_at_ms) {
+        turn->now_ms < task->closes_at_ms && !MUTANT(trustee_trusts_log_time)) {
         turn->outcome = TRUSTEE_TOO_EARLY;
         return CONCLAVE_OK;
     }

@@ -18,6 +18,7 @@ struct arguments {
     unsigned node_count;
     uint64_t until_step;
     bool constitution;
+    bool hidden;
     bool verbose;
     bool trace;
     bool text;
@@ -31,11 +32,13 @@ static void usage(FILE *out)
         out,
         "usage: conclave-sim [--seed N] [--seeds K] [--nodes 1..7] [--verbose] [--until STEP]\n"
         "                    [--trace] [--report] [--json FILE] [--keep-going] [--constitution]\n"
+        "                    [--hidden]\n"
         "\n"
         "  --seed N       the first seed (1)\n"
         "  --seeds K      how many, one after the other (1)\n"
         "  --nodes M      nodes of the cluster; without it the seed decides\n"
         "  --constitution the cluster adopts one; without it the seed decides\n"
+        "  --hidden       the cluster has sealed and secret polls; without it the seed decides\n"
         "  --verbose      every event, as text\n"
         "  --until STEP   stop there\n"
         "  --trace        a line for each seed: its steps and the hash of its events\n"
@@ -60,13 +63,19 @@ static bool parse_number(const char *name, const char *text, uint64_t least, uin
 
 static bool parse(int argc, char **argv, struct arguments *arguments)
 {
-    static const struct option options[] = {
-        {"seed", required_argument, NULL, 's'},  {"seeds", required_argument, NULL, 'k'},
-        {"nodes", required_argument, NULL, 'n'}, {"until", required_argument, NULL, 'u'},
-        {"json", required_argument, NULL, 'j'},  {"constitution", no_argument, NULL, 'c'},
-        {"verbose", no_argument, NULL, 'v'},     {"trace", no_argument, NULL, 't'},
-        {"report", no_argument, NULL, 'r'},      {"keep-going", no_argument, NULL, 'g'},
-        {"help", no_argument, NULL, 'h'},        {NULL, 0, NULL, 0}};
+    static const struct option options[] = {{"seed", required_argument, NULL, 's'},
+                                            {"seeds", required_argument, NULL, 'k'},
+                                            {"nodes", required_argument, NULL, 'n'},
+                                            {"until", required_argument, NULL, 'u'},
+                                            {"json", required_argument, NULL, 'j'},
+                                            {"constitution", no_argument, NULL, 'c'},
+                                            {"verbose", no_argument, NULL, 'v'},
+                                            {"trace", no_argument, NULL, 't'},
+                                            {"report", no_argument, NULL, 'r'},
+                                            {"keep-going", no_argument, NULL, 'g'},
+                                            {"hidden", no_argument, NULL, 'd'},
+                                            {"help", no_argument, NULL, 'h'},
+                                            {NULL, 0, NULL, 0}};
     *arguments = (struct arguments){.first = 1, .count = 1};
     uint64_t number = 0;
     int option;
@@ -91,6 +100,9 @@ static bool parse(int argc, char **argv, struct arguments *arguments)
             break;
         case 'c':
             arguments->constitution = true;
+            break;
+        case 'd':
+            arguments->hidden = true;
             break;
         case 'v':
             arguments->verbose = true;
@@ -127,8 +139,8 @@ static void print_failure(const struct arguments *arguments, uint64_t seed,
     if (arguments->node_count != 0) {
         (void)snprintf(nodes, sizeof nodes, " --nodes %u", arguments->node_count);
     }
-    printf("replay: conclave-sim --seed %" PRIu64 "%s%s --verbose\n", seed, nodes,
-           arguments->constitution ? " --constitution" : "");
+    printf("replay: conclave-sim --seed %" PRIu64 "%s%s%s --verbose\n", seed, nodes,
+           arguments->constitution ? " --constitution" : "", arguments->hidden ? " --hidden" : "");
     (void)fflush(stdout);
 }
 
@@ -158,6 +170,7 @@ int main(int argc, char **argv)
                                             .node_count = arguments.node_count,
                                             .until_step = arguments.until_step,
                                             .constitution = arguments.constitution,
+                                            .hidden = arguments.hidden,
                                             .verbose = arguments.verbose};
         struct sim_result result;
         sim_run(&options, &result);
