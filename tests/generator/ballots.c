@@ -173,6 +173,37 @@ static void write_by(struct history *history, const msgpack_object *poll,
     queries_close(&member);
 }
 
+static bool is_expert(struct history *history, const msgpack_object *poll,
+                      const struct person *voter)
+{
+    struct query_answer answer;
+    char id[LIMIT_ID_BYTES + 1];
+    bool found = false;
+    ASSERT(value_copy_id(id, value_bytes(value_get(poll, "id"))));
+    const msgpack_object *items =
+        value_get(queries_get(history, "poll.roll", id, &answer), "items");
+    for (uint32_t i = 0; i < value_count(items); i++) {
+        const msgpack_object *item = value_item(items, i);
+        found |= value_is(value_get(item, "member"), voter->id) &&
+                 value_count(value_get(item, "domains")) > 0;
+    }
+    queries_close(&answer);
+    return found;
+}
+
+unsigned ballots_right_form(struct history *history, const msgpack_object *poll,
+                            const struct person *voter)
+{
+    struct query_answer member;
+    const msgpack_object *rule = value_get(value_item(value_get(poll, "questions"), 0), "rule");
+    bool has_by =
+        value_is(value_get(queries_get(history, "member.get", voter->id, &member), "kind"),
+                 "model") &&
+        value_is(value_get(rule, "by"), "required");
+    queries_close(&member);
+    return (has_map(rule, "experts") && is_expert(history, poll, voter) ? 0u : 2u) + has_by;
+}
+
 bool ballots_write_support(struct history *history, const msgpack_object *poll,
                            const struct person *voter, unsigned form, struct buffer *body)
 {

@@ -7,6 +7,7 @@
 #include "common/codec/writer.h"
 #include "generator/ballots.h"
 #include "generator/commands.h"
+#include "generator/hidden.h"
 #include "generator/queries.h"
 
 #define MINUTE_MS     UINT64_C(60000)
@@ -91,20 +92,45 @@ static void wait_until(struct campaign *campaign, uint64_t time_ms)
 
 /* --- Steps --- */
 
-static void vote(struct campaign *campaign, const char *poll_id)
+static void cast_ballots(struct campaign *campaign, const char *poll_id,
+                         const msgpack_object *object)
 {
     struct history *history = campaign->history;
-    struct query_answer poll;
-    const msgpack_object *object = queries_get(history, "poll.get", poll_id, &poll);
+    const bool is_hidden = value_get(object, "hidden") != NULL;
     for (uint32_t i = 0; i < history->people.count; i++) {
         const struct person *voter = &history->people.all[i];
         bool is_done = !is_active(voter) || !chance(&history->random, campaign->turnout);
         for (unsigned form = 0; !is_done && form < BALLOTS_FORMS; form++) {
-            is_done = ballots_write_support(history, object, voter, form, &campaign->body) &&
+            is_done = (!is_hidden || form == ballots_right_form(history, object, voter)) &&
+                      ballots_write_support(history, object, voter, form, &campaign->body) &&
+                      (!is_hidden || hidden_encrypt(history, poll_id, voter, &campaign->body)) &&
                       send_as(campaign, voter, "ballot.cast");
         }
     }
-    queries_close(&poll);
+}
+
+/* Does what the present phase of a poll needs. */
+static void vote(struct campaign *campaign, const char *poll_id)
+{
+    struct history *history = campaign->history;
+    struct query_answer answer;
+    const msgpack_object *poll = queries_get(history, "poll.get", poll_id, &answer);
+    const msgpack_object *phase = value_get(value_get(poll, "hidden"), "phase");
+    if (phase == NULL || value_is(phase, "open")) {
+        cast_ballots(campaign, poll_id, poll);
+        wait_until(campaign, value_u64(value_get(poll, "closes_at"), 0) + 1);
+    } else {
+        uint64_t index = history->index;
+        history->counts->milestones[MILESTONE_BOUND_OPENING] += hidden_serve(history, poll_id) &&
+                                                                value_is(phase, "opening");
+        wait_until(campaign, history->now_ms + 1);
+        if (history->index == index) { /* it waits in vain */
+            uint64_t closes_ms = value_u64(value_get(poll, "closes_at"), 0);
+            wait_until(campaign,
+                       value_u64(value_get(value_get(poll, "hidden"), "open_by"), closes_ms) + 1);
+        }
+    }
+    queries_close(&answer);
 }
 
 /* Does what the step needs. Returns false if the members can do nothing for it. */
@@ -133,7 +159,6 @@ static bool work_on(struct campaign *campaign, const msgpack_object *step)
         wait_until(campaign, now_ms + 1);
     } else {
         vote(campaign, poll_id);
-        wait_until(campaign, over_ms);
     }
     return true;
 }

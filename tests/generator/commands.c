@@ -6,6 +6,7 @@
 #include "common/auth/genesis.h"
 #include "common/codec/writer.h"
 #include "generator/fitting_bound.h"
+#include "generator/fitting_hidden.h"
 #include "generator/queries.h"
 #include "common/json/convert.h"
 
@@ -33,7 +34,10 @@ static const struct weight weights[] = {
     {"proposal.repeat", 1},    {"member.join", 8},        {"member.replace-keys", 1},
     {"member.recover", 12},    {"member.ask", 8},         {"member.answer", 6},
     {"recovery.withdraw", 6},  {"member.stop", 5},        {"link.open", 5},
-    {"link.close", 3}};
+    {"link.close", 3},         {"trustee.add", 1},        {"trustee.join", 2},
+    {"trustee.deal", 2},       {"trustee.confirm", 2},    {"trustee.complain", 2},
+    {"trustee.share", 2},      {"trustee.mix", 2},        {"trustee.part", 2},
+    {"trustee.result", 2}};
 
 /* The differences under a constitution. */
 static const struct weight bound_weights[] = {
@@ -122,6 +126,10 @@ static const struct schema_command *choose_kind(struct history *history)
     const struct schema_command *commands = schema_commands(&count);
     if (history->people.count < FIRST_MEMBERS && chance(&history->random, 70)) {
         return schema_find_command(slice_of_text("member.admit"));
+    }
+    const char *wanted = hiding_wanted_kind(history);
+    if (wanted != NULL) {
+        return schema_find_command(slice_of_text(wanted));
     }
     if (can_adopt(history) && history->drafted >= history->adoption_at &&
         chance(&history->random, 50)) {
@@ -430,6 +438,9 @@ static void learn_object(struct history *history, const struct schema_command *s
     uint64_t number = value_u64(value_get(result, topic), 0);
     if (same(kind, "member.invite")) {
         people_refresh_all(history);
+    }
+    if (same(kind, "trustee.add")) {
+        people_refresh(history, value_bytes(value_get(envelope->body, "id")));
     }
     if (number > 0) {
         add_numbered(history, topic, number, author);

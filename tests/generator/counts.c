@@ -25,7 +25,9 @@ static const char *const milestone_names[MILESTONE_COUNT] = {
     [MILESTONE_WAITING_VOTE] = "entries with waiting votes",
     [MILESTONE_FURTHER_CALL] = "further calls",
     [MILESTONE_FINAL_AMENDMENT] = "final states amended",
-    [MILESTONE_COMPARED_ENTRY] = "entries alike after upgrade"};
+    [MILESTONE_COMPARED_ENTRY] = "entries alike after upgrade",
+    [MILESTONE_SECOND_ROUND] = "second rounds",
+    [MILESTONE_BOUND_OPENING] = "hidden votes of tracks"};
 
 static void add_fields(const char *owner, const struct schema_field *field)
 {

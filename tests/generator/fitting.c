@@ -6,6 +6,7 @@
 #include "common/codec/writer.h"
 #include "generator/ballots.h"
 #include "generator/fitting_bound.h"
+#include "generator/fitting_hidden.h"
 #include "governance/cluster/signers.h"
 
 #define COUNT_OF(array_) (sizeof(array_) / sizeof((array_)[0]))
@@ -115,7 +116,7 @@ static const struct range *find(const struct range *table, size_t count, const s
 unsigned fitting_presence(struct draft *draft, const struct schema_field *field)
 {
     unsigned percent;
-    if (bound_presence(draft, field, &percent)) {
+    if (hiding_presence(draft, field, &percent) || bound_presence(draft, field, &percent)) {
         return percent;
     }
     if (same(field->name, "local") && draft->local_ms != 0) {
@@ -129,7 +130,7 @@ unsigned fitting_presence(struct draft *draft, const struct schema_field *field)
 uint32_t fitting_list_size(struct draft *draft)
 {
     uint32_t size;
-    if (bound_list_size(draft, &size)) {
+    if (hiding_list_size(draft, &size) || bound_list_size(draft, &size)) {
         return size;
     }
     if (draft->plain) {
@@ -196,6 +197,10 @@ static uint64_t choose_number(struct draft *draft, const struct schema_field *fi
     const struct history *history = draft->history;
     const struct range *range = find(ranges, COUNT_OF(ranges), draft, field);
     const char *topic = numbered_topic(draft, field);
+    uint64_t number;
+    if (hiding_number(draft, field, &number)) {
+        return number;
+    }
     if (range != NULL) {
         return sim_random_between(&draft->random, range->low, range->high);
     }

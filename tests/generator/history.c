@@ -11,6 +11,7 @@
 #include "generator/campaign.h"
 #include "generator/commands.h"
 #include "generator/described.h"
+#include "generator/hidden.h"
 #include "generator/marked.h"
 #include "generator/milestones.h"
 #include "generator/queries.h"
@@ -22,6 +23,7 @@
 #include "governance/timer_command.h"
 #include "common/json/convert.h"
 #include "support/actors.h"
+#include "support/hidden_play.h"
 
 #define START_MS    UINT64_C(1767225600000)
 #define DAY_MS      UINT64_C(86400000)
@@ -39,6 +41,8 @@ static const struct sort {
     {STATE_VERSION_MAX, STATE_VERSION_MAX, true},  {STATE_VERSION_4, STATE_VERSION_MAX, true},
     {STATE_VERSION_MAX, STATE_VERSION_MAX, false}};
 
+#define SORTS (sizeof sorts / sizeof *sorts)
+
 /* The batch that is being made. */
 struct pending {
     struct batch_parts parts;
@@ -51,7 +55,7 @@ struct pending {
 
 static const struct sort *sort_of(uint64_t seed)
 {
-    return &sorts[seed % (sizeof sorts / sizeof *sorts)];
+    return &sorts[seed % SORTS];
 }
 
 bool history_adopts(uint64_t seed)
@@ -407,6 +411,9 @@ static void play(struct history *history, struct pending *pending)
         if (history->times.has_constitution && chance(&history->random, 50)) {
             campaign_play(history);
         }
+        if (history->hides && chance(&history->random, 50)) {
+            hidden_work(history);
+        }
         queries_play(history);
         queries_play(history);
     }
@@ -423,6 +430,9 @@ void history_play(const struct history_options *options, struct counts *counts)
     history->options = *options;
     history->random.state = options->seed;
     history->counts = counts;
+    history->hides = options->seed / SORTS % 2 == 0;
+    buffer_init(&history->sealed, SIZE_MAX);
+    hidden_play_seed(options->seed);
     history->serial = 1; /* the nonce of genesis */
     history->pending = &pending;
     history->entries = tmpfile();
@@ -448,6 +458,7 @@ void history_play(const struct history_options *options, struct counts *counts)
     for (size_t i = 2; i <= history->index; i++) {
         buffer_close(&history->batches[i]);
     }
+    buffer_close(&history->sealed);
     (void)fclose(history->entries);
     audit_replay_close(&history->replay);
     free(history->batches);

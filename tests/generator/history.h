@@ -16,6 +16,8 @@
  * their tracks, and at the end an amendment. Entries under version 4 are also tried under the
  * latest version (upgraded.h).
  *
+ * Half of the histories that reach version 5 name trustees, and have hidden polls (hidden.h).
+ *
  * A replica starts on the restored log, and must reach the same root. The logs have no checkpoints,
  * and their signatures are those of the simulator. The generator must find each of its seeded bugs
  * in cmake/Mutants.cmake, most of which a release had.
@@ -67,6 +69,9 @@ struct history {
     struct files_seeds file; /* the latest constitution that was drafted */
     uint64_t adoption_at;    /* the first one is adopted after this many drafted commands */
     uint64_t rule_changes;   /* adoptions and enactments so far */
+    bool hides;              /* it names trustees, so that it can have sealed and secret polls */
+    size_t hidden_bytes;     /* of commands with costly cryptography so far */
+    struct buffer sealed;    /* the packed bodies from which its hidden ballots were made */
 
     struct audit_replay replay; /* has the state */
     uint8_t cluster_id[AUTH_CLUSTER_ID_BYTES];

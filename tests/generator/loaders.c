@@ -3,6 +3,8 @@
 
 #include "governance/cluster/signers.h"
 #include "governance/group/seats.h"
+#include "governance/hidden/box.h"
+#include "governance/hidden/ceremony.h"
 #include "governance/meeting/meeting.h"
 #include "governance/member/invitation.h"
 #include "governance/member/member_table.h"
@@ -280,6 +282,33 @@ static enum conclave_code load_groups(const struct record *record)
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
+/* Queries read only the latest round by default, and only the seats of its latest attempt. */
+static enum conclave_code load_ceremony(const struct record *record)
+{
+    struct ceremony ceremony;
+    struct pedersen words;
+    struct slice terms;
+    enum conclave_code code = ceremony_load(record->transaction, load_be32(record->rest.data),
+                                            record->rest.data[4], &ceremony);
+    if (code == CONCLAVE_OK) {
+        code = ceremony_terms(record->transaction, &ceremony, &terms);
+    }
+    bool has_seats = code == CONCLAVE_OK && ceremony.stage != CEREMONY_STOPPED;
+    return has_seats ? ceremony_load_words(record->transaction, &ceremony, &words) : code;
+}
+
+static enum conclave_code load_boxed(const struct record *record)
+{
+    struct box_ballot ballot;
+    return box_decode(record->value, &ballot);
+}
+
+/* A version, and two places on the roll and a flag for each delegation. */
+static enum conclave_code load_frozen_lines(const struct record *record)
+{
+    return expect(record->value.size % 9 == 1);
+}
+
 enum conclave_code loaders_load(struct kv_transaction *transaction, struct slice key, bool was_read)
 {
     static enum conclave_code (*const loaders[UINT8_MAX + 1])(const struct record *) = {
@@ -322,6 +351,9 @@ enum conclave_code loaders_load(struct kv_transaction *transaction, struct slice
         [KEY_ROLL_GROUPS] = load_packed,
         [KEY_POLL_POOL] = load_number,
         [KEY_SWEEP] = load_sweep,
+        [KEY_CEREMONY] = load_ceremony,
+        [KEY_HIDDEN_BOX] = load_boxed,
+        [KEY_HIDDEN_LINES] = load_frozen_lines,
     };
     struct record record = {transaction, slice_of(key.data + 1, key.size - 1), {0}};
     enum conclave_code code = kv_get(transaction, key, &record.value);

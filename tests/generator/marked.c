@@ -107,6 +107,20 @@ static void withhold_entry(const struct history *history, uint64_t index)
     batch_close(&batch);
 }
 
+/* Withholds the texts inside sealed ballots, which the log has only encrypted. */
+static void withhold_sealed(const struct history *history)
+{
+    msgpack_unpacked body;
+    size_t offset = 0;
+    msgpack_unpacked_init(&body);
+    while (offset < history->sealed.size) {
+        ASSERT(msgpack_unpack_next(&body, (const char *)history->sealed.data, history->sealed.size,
+                                   &offset) == MSGPACK_UNPACK_SUCCESS);
+        withhold(history, &body.data);
+    }
+    msgpack_unpacked_destroy(&body);
+}
+
 void marked_check(struct history *history)
 {
     static struct counts before;
@@ -117,6 +131,7 @@ void marked_check(struct history *history)
     for (uint64_t index = 2; index <= history->index; index++) {
         withhold_entry(history, index);
     }
+    withhold_sealed(history);
     is_running = true;
     sweep_all(history);
     is_running = false;

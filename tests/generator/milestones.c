@@ -20,6 +20,10 @@ void milestones_note_event(struct history *history, const struct batch_parts *pa
     const msgpack_object *end = value_get(event, "end");
     if (value_is(type, "poll.opened")) {
         names_add(&history->names, "poll", value_bytes(value_get(event, "poll")), 0);
+    } else if (value_is(type, "trustee.step")) {
+        names_add(&history->names, "hidden", value_bytes(value_get(event, "poll")), 0);
+    } else if (value_is(type, "poll.revealed")) {
+        milestones[MILESTONE_SECOND_ROUND]++;
     } else if (value_is(type, "constitution.adopted")) {
         history->rule_changes++;
         milestones[MILESTONE_FIRST_ADOPTION] += value_u64(value_get(event, "version"), 0) == 1;
