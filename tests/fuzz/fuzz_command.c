@@ -1,11 +1,12 @@
 /* Fuzzes src/governance: commands of every kind, without the check of signatures, in a state that
- * has every kind of object, in one of state machine version 2, and in one with a constitution.
+ * has every kind of object, in one of state machine version 2, in one with a constitution, and in
+ * one with hidden polls. A ballot or share is also screened, as by the receiving node.
  *
  * Every command gets one reply, a map. A refused command writes only its reply and the counters.
  * The same batches from the same state give the same writes and replies, in memory and in LMDB. The
  * resulting state can be read.
  *
- * fuzz: -max_len=640 -entropic=0
+ * fuzz: -max_len=1280 -entropic=0
  */
 #include <conclave/limits.h>
 #include <stdio.h>
@@ -14,13 +15,14 @@
 #include "common/codec/writer.h"
 #include "fuzz/mutate.h"
 #include "fuzz/state.h"
+#include "fuzz/state_hidden.h"
 #include "governance/state/keys.h"
 #include "common/schema/schema.h"
 
 #define COMMANDS_MAX 3u
 #define BATCHES_MAX  3u
 
-static struct machine_fixture *states[3];
+static struct machine_fixture *states[4];
 static struct machine_fixture *state; /* of the present run */
 static struct buffer batches[BATCHES_MAX], envelope, command, replies[2], answer;
 
@@ -29,6 +31,7 @@ void fuzz_open(void)
     states[0] = fuzz_state();
     states[1] = fuzz_state_before_upgrade();
     states[2] = fuzz_state_bound();
+    states[3] = fuzz_state_hidden();
     for (unsigned i = 0; i < BATCHES_MAX; i++) {
         buffer_init(&batches[i], LIMIT_BATCH_BYTES * 2);
     }
@@ -259,6 +262,25 @@ static struct slice choose(const msgpack_object *object, bool kind)
                               : fuzz_authors[number % FUZZ_AUTHORS]);
 }
 
+/* Screens the command if it can concern a hidden poll. That must not fail, whatever its body is. */
+static void screen(struct slice kind)
+{
+    struct kv_transaction *transaction;
+    struct envelope decoded;
+    struct machine_screening screening = {.verdict = MACHINE_PASSES};
+    if ((!slice_is_text(kind, "ballot.cast") && !machine_helps_to_open(kind)) ||
+        envelope_decode(&decoded, buffer_slice(&command), &screening.error) != CONCLAVE_OK) {
+        return;
+    }
+    envelope_close(&decoded);
+    buffer_init(&screening.bytes, LIMIT_FRAME_BYTES);
+    ASSERT(kv_begin(state->stores[0], false, &transaction) == CONCLAVE_OK);
+    ASSERT(machine_screen_hidden(transaction, 0, buffer_slice(&command), &screening) ==
+           CONCLAVE_OK);
+    kv_abort(transaction);
+    buffer_close(&screening.bytes);
+}
+
 /* Makes a command from [author, kind, body, nonce?]. */
 static bool make_command(const msgpack_object *object, unsigned number)
 {
@@ -287,6 +309,7 @@ static bool make_command(const msgpack_object *object, unsigned number)
     envelope_write_command(&command, buffer_slice(&envelope),
                            slice_of(signature, sizeof signature));
     ASSERT(command.status == CONCLAVE_OK);
+    screen(head.kind);
     return true;
 }
 
@@ -336,8 +359,9 @@ static void make_batches(const msgpack_object *items, uint32_t count, struct pla
         ASSERT(batches[b].status == CONCLAVE_OK);
         if (waits) {
             time_ms += passed % (2 * MACHINE_HOUR_MS);
-            closes[0] = slice_of_text(polls[passed % 8]);
-            closes[1] = slice_of_text(polls[passed / 8 % 8]);
+            const char *const *ids = state == states[3] ? state_hidden_polls : polls;
+            closes[0] = slice_of_text(ids[passed % 8]);
+            closes[1] = slice_of_text(ids[passed / 8 % 8]);
         }
         while (gathered > 0) {
             free(copies[--gathered]);
@@ -356,7 +380,7 @@ void fuzz_run(struct slice input)
     uint32_t count;
     struct plan plan;
     uint8_t digests[2][KV_DIGEST_BYTES];
-    state = states[fuzz_take(&input) % 3];
+    state = states[fuzz_take(&input) % 4];
     if (codec_parse(&tree, input) != CONCLAVE_OK) {
         return;
     }
@@ -389,6 +413,17 @@ static void add_bound_seeds(struct buffer *seed)
         codec_write_u64(seed, 200007); /* closes `recall-vote`, and ends a term */
         (void)snprintf(name, sizeof name, "bound-%zu", i);
         fuzz_seed_buffer(name, "2", seed);
+    }
+}
+
+static void add_hidden_seeds(struct buffer *seed)
+{
+    for (unsigned i = 0; i < STATE_HIDDEN_POLLS; i++) {
+        codec_write_array(seed, 3);
+        state_hidden_write_next(states[3], i, seed);
+        codec_write_u64(seed, 64 + 9 * i); /* runs the timers, and names this poll in closings */
+        codec_write_u64(seed, 128000 + 9 * i);
+        fuzz_seed_buffer(state_hidden_polls[i], "3", seed);
     }
 }
 
@@ -432,5 +467,6 @@ void fuzz_seeds(void)
         add_seeds(commands[i].rule.name, &seed);
     }
     add_bound_seeds(&seed);
+    add_hidden_seeds(&seed);
     buffer_close(&seed);
 }

@@ -11,7 +11,7 @@
 #include "fuzz/state.h"
 #include "common/schema/schema.h"
 
-static struct machine_fixture *states[2];
+static struct machine_fixture *states[3];
 static struct machine_fixture *state; /* of the present run */
 static struct buffer answers[2];
 
@@ -19,6 +19,7 @@ void fuzz_open(void)
 {
     states[0] = fuzz_state();
     states[1] = fuzz_state_bound();
+    states[2] = fuzz_state_hidden();
     buffer_init(&answers[0], LIMIT_ANSWER_BYTES);
     buffer_init(&answers[1], LIMIT_ANSWER_BYTES);
 }
@@ -47,7 +48,7 @@ void fuzz_run(struct slice input)
 {
     size_t count;
     const struct schema_query *queries = schema_queries(&count);
-    state = states[fuzz_take(&input) % 2];
+    state = states[fuzz_take(&input) % 3];
     const char *method = queries[fuzz_take(&input) % count].rule.name;
     struct codec_error errors[2] = {{.text = ""}, {.text = ""}};
     struct codec_tree params;
@@ -88,6 +89,11 @@ void fuzz_seeds(void)
         first[0] = '1';
         (void)snprintf(name, sizeof name, "bound-%s", queries[i].rule.name);
         fuzz_pack(&seed, is_check ? fuzz_bound_check : queries[i].example);
+        fuzz_seed_buffer(name, first, &seed);
+        first[0] = '2';
+        (void)snprintf(name, sizeof name, "hidden-%s", queries[i].rule.name);
+        fuzz_pack(&seed,
+                  "{'id': 'counting', 'poll': 'sharing', 'trustee': 'tr1', 'member': 'ann'}");
         fuzz_seed_buffer(name, first, &seed);
     }
     buffer_close(&seed);

@@ -9,14 +9,16 @@
 
 #include "common/codec/writer.h"
 #include "fuzz/state_bound.h"
+#include "fuzz/state_hidden.h"
 #include "fuzz/state_options.h"
 #include "common/json/convert.h"
 #include "common/schema/schema.h"
 #include "support/scratch.h"
 
-#define STATES 3u
+#define STATES 4u
 
-/* The state before the upgrade, the one that was upgraded, and the one with a constitution. */
+/* The state before the upgrade, the one that was upgraded, the one with a constitution, and the one
+ * with hidden polls. */
 static struct machine_fixture fixtures[STATES];
 static char directories[STATES][SCRATCH_PATH_BYTES]; /* empty if the state was not created */
 static struct machine_fixture *fixture;              /* the state that is being created */
@@ -189,10 +191,17 @@ static const char *const more_words[] = {"class",
                                          "group.elect",
                                          "group.remove",
                                          "member.update",
-                                         "constitution.apply"};
+                                         "constitution.apply",
+                                         "sealed",
+                                         "secret",
+                                         "tr1",
+                                         "tr2",
+                                         "sharing",
+                                         "mixing",
+                                         "counting"};
 
 #define COUNT_OF(array) (sizeof(array) / sizeof((array)[0]))
-#define WORDS_MAX       640u
+#define WORDS_MAX       704u
 
 static const char *words[WORDS_MAX + 1];
 static size_t word_count;
@@ -390,7 +399,7 @@ static void make_meetings(void)
 }
 
 /* Creates the state that all have in common. Returns false if it exists already. */
-static bool create(size_t i)
+static bool begin(size_t i)
 {
     if (directories[i][0] != '\0') {
         return false;
@@ -398,6 +407,15 @@ static bool create(size_t i)
     ASSERT(fixture != NULL || atexit(clean_up) == 0);
     fixture = &fixtures[i];
     scratch_make(directories[i]);
+    return true;
+}
+
+/* Does the same, and fills the state under state machine version 2. */
+static bool create(size_t i)
+{
+    if (!begin(i)) {
+        return false;
+    }
     machine_open(fixture, directories[i]);
     make_people();
     make_policies();
@@ -436,6 +454,15 @@ struct machine_fixture *fuzz_state_bound(void)
         state_bound_make(fixture);
     }
     return &fixtures[2];
+}
+
+struct machine_fixture *fuzz_state_hidden(void)
+{
+    if (begin(3)) {
+        machine_open_rules(fixture, directories[3], 5);
+        state_hidden_make(fixture);
+    }
+    return &fixtures[3];
 }
 
 /* --- JSON to MessagePack: texts "hex:..." stand for bytes, "asked" for the hash of what the poll

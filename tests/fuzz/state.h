@@ -23,6 +23,9 @@ struct machine_fixture *fuzz_state_before_upgrade(void);
  * powers, and proposals with effects. */
 struct machine_fixture *fuzz_state_bound(void);
 
+/* Returns a fourth state, which has only a few members, and hidden polls (state_hidden.h). */
+struct machine_fixture *fuzz_state_hidden(void);
+
 /* The authors of commands: chairs, voters, an expert, an inactive member, somebody who is not a
  * member, an applicant, and a model. */
 #define FUZZ_AUTHORS 10u
