@@ -24,6 +24,8 @@ enum actor {
     WAS_SUSPENDED,
     HISTORIC,
     APPLICANT,
+    TRUSTEE,
+    WAS_TRUSTEE,
     ACTORS
 };
 
@@ -46,6 +48,8 @@ static const struct {
                        "not_active", "ok"},
     [HISTORIC] = {"historic", 0, ROLE_SET(ROLE_HISTORIC), "not_active", "ok"},
     [APPLICANT] = {"applicant", ROLE_SET(ROLE_APPLICANT), ROLE_SET(ROLE_APPLICANT), "ok", "ok"},
+    [TRUSTEE] = {"trustee", ROLES_TRUSTEES, ROLES_TRUSTEES, "ok", "ok"},
+    [WAS_TRUSTEE] = {"idle since", ROLES_TRUSTEES, ROLE_SET(ROLE_IDLE), "not_active", "ok"},
 };
 
 /* One letter for each author, where reads are for members: Y is answered, p is refused with
@@ -55,21 +59,22 @@ static const struct {
     const char *members_only;
 } methods[] = {
     /* The order of the letters: nobody, revoked, suspended, retired, member, chair, revoked after
-     * `prove`, suspended after `prove`, historic, applicant. */
-    {"hello", "YYYYYYYYYY"},          {"status", "YYYYYYYYYY"},
-    {"watch", "pppYYYpppY"},          {"request", "pppYYYpppY"},
-    {"cluster.get", "pppYYYpppY"},    {"member.get", "pppYYYpppY"},
-    {"member.list", "pppYYYpppY"},    {"node.list", "pppYYYpppY"},
-    {"policy.get", "pppYYYpppY"},     {"policy.list", "pppYYYpppY"},
-    {"proposal.get", "pppYYYpppY"},   {"proposal.list", "pppYYYpppY"},
-    {"poll.get", "pppYYYpppY"},       {"poll.list", "pppYYYpppY"},
-    {"poll.roll", "pppYYYpppY"},      {"tally", "pppYYYpppY"},
-    {"decision.get", "pppYYYpppY"},   {"decision.list", "pppYYYpppY"},
-    {"ballot.get", "pppYYYpppY"},     {"ballot.list", "pppYYYpppY"},
-    {"log.read", "pppYYYpppY"},       {"record.checkpoint", "pppYYYpppY"},
-    {"record.receipt", "pppYYYpppY"}, {"record.proof", "pppYYYpppY"},
-    {"record.signers", "pppYYYpppY"}, {"record.leaves", "pppYYYpppY"},
-    {"event.list", "pppYYYpppY"},     {"key.whose", "YYYYYYYYYY"},
+     * `prove`, suspended after `prove`, historic, applicant, trustee in service, trustee no longer
+     * in service. */
+    {"hello", "YYYYYYYYYYYY"},          {"status", "YYYYYYYYYYYY"},
+    {"watch", "pppYYYpppYYp"},          {"request", "pppYYYpppYYp"},
+    {"cluster.get", "pppYYYpppYYp"},    {"member.get", "pppYYYpppYYp"},
+    {"member.list", "pppYYYpppYYp"},    {"node.list", "pppYYYpppYYp"},
+    {"policy.get", "pppYYYpppYYp"},     {"policy.list", "pppYYYpppYYp"},
+    {"proposal.get", "pppYYYpppYYp"},   {"proposal.list", "pppYYYpppYYp"},
+    {"poll.get", "pppYYYpppYYp"},       {"poll.list", "pppYYYpppYYp"},
+    {"poll.roll", "pppYYYpppYYp"},      {"tally", "pppYYYpppYYp"},
+    {"decision.get", "pppYYYpppYYp"},   {"decision.list", "pppYYYpppYYp"},
+    {"ballot.get", "pppYYYpppYYp"},     {"ballot.list", "pppYYYpppYYp"},
+    {"log.read", "pppYYYpppYYp"},       {"record.checkpoint", "pppYYYpppYYp"},
+    {"record.receipt", "pppYYYpppYYp"}, {"record.proof", "pppYYYpppYYp"},
+    {"record.signers", "pppYYYpppYYp"}, {"record.leaves", "pppYYYpppYYp"},
+    {"event.list", "pppYYYpppYYp"},     {"key.whose", "YYYYYYYYYYYY"},
 };
 
 #define METHODS (sizeof methods / sizeof methods[0])
@@ -286,8 +291,11 @@ static void later_queries_as_everybody(void **state)
             take_code(fixture, 5, code);
             assert_string_equal(code, "proof_needed");
             fixture_close(fixture);
+            /* A trustee needs those texts to replay the log. */
+            assert_true(role_allows(&schema[i].rule, ROLES_TRUSTEES, false));
+            assert_false(role_allows(&schema[i].rule, ROLE_SET(ROLE_IDLE), true));
         } else {
-            ask_as_everybody(schema[i].rule.name, "pppYYYpppY");
+            ask_as_everybody(schema[i].rule.name, "pppYYYpppYYp");
         }
     }
     assert_int_equal(found, METHODS + sizeof signed_methods / sizeof signed_methods[0]);
