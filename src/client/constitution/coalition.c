@@ -202,13 +202,29 @@ static uint64_t quorum_needed(const struct counting *counting, const char *what,
                : 0;
 }
 
+uint64_t coalition_least_ballots(struct answer track, struct answer policy)
+{
+    struct answer vote = coalition_vote_step(track);
+    bool is_secret = answer_is(policy, "hidden", "secret") || answer_is(vote, "hidden", "secret");
+    return is_secret ? greatest(answer_u64(vote, "least"), LIMIT_SECRET_LEAST) : 0;
+}
+
+/* Returns how many must vote. With too few voters for a secret vote, the figures are those of an
+ * open one, and the plan has a warning. */
+static uint32_t ballots_needed(const struct counting *counting)
+{
+    uint32_t voters = counting->total.heads[SET_VOTERS];
+    uint64_t ballots = coalition_least_ballots(counting->track, counting->policy);
+    return (uint32_t)greatest(quorum_needed(counting, "heads", voters),
+                              ballots <= voters ? ballots : 0);
+}
+
 static void demand_vote(const struct counting *counting, bool is_opposed,
                         struct cover_demand *demand)
 {
     const struct cover_demand *total = &counting->total;
     struct answer policy = counting->policy;
-    demand->heads[SET_VOTERS] =
-        (uint32_t)quorum_needed(counting, "heads", total->heads[SET_VOTERS]);
+    demand->heads[SET_VOTERS] = ballots_needed(counting);
     demand->weight = greatest(support_needed(policy, total->weight, is_opposed),
                               quorum_needed(counting, "weight", total->weight));
     demand->heads[SET_EXPERTS] = least(answer_u64(policy, "experts.approvals"), LIMIT_MEMBERS + 1);

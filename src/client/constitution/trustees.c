@@ -1,11 +1,12 @@
 /* Says who could read sealed and secret ballots under a file, and warns of votes that could not be
  * hidden. See planning.h. */
 #include "client/constitution/planning.h"
+#include "client/words/words.h"
 
-static bool is_hidden(const struct route *route, const char *mode)
+static bool is_hidden(const struct route *route)
 {
-    return answer_is(route->question.policy, "hidden", mode) ||
-           answer_is(coalition_vote_step(route->question.track), "hidden", mode);
+    return answer_has(route->question.policy, "hidden") ||
+           answer_has(coalition_vote_step(route->question.track), "hidden");
 }
 
 static bool concerns_trustees(const struct planning *planning)
@@ -16,8 +17,7 @@ static bool concerns_trustees(const struct planning *planning)
         concerns = concerns || answer_has(policy, "hidden");
     }
     for (size_t i = 0; i < planning->route_count; i++) {
-        concerns = concerns ||
-                   answer_has(coalition_vote_step(planning->routes[i].question.track), "hidden");
+        concerns = concerns || is_hidden(&planning->routes[i]);
     }
     return concerns;
 }
@@ -111,13 +111,12 @@ static const char *obstacle(const struct planning *planning, const struct route 
 {
     struct scope *scope = planning->scope;
     struct answer track = route->question.track;
-    uint64_t least = answer_u64(coalition_vote_step(track), "least");
+    uint64_t least = coalition_least_ballots(track, route->question.policy);
     uint64_t recused = answer_has(track, "recuse") ? 1 : 0;
-    least = least > 0 ? least : LIMIT_SECRET_LEAST;
     if (route->figures.voters > LIMIT_HIDDEN_ROLL) {
         return words_say(scope, "plan.hidden.many", "most", scope_number(scope, LIMIT_HIDDEN_ROLL));
     }
-    if (!is_hidden(route, "secret") || route->figures.voters == 0) {
+    if (least == 0 || route->figures.voters == 0) {
         return "";
     }
     if (route->figures.voters < least + recused) {
@@ -133,7 +132,7 @@ void trustees_warn(const struct planning *planning, struct answer list)
     warn_of_operator(planning, list);
     for (size_t i = 0; i < planning->route_count; i++) {
         const struct route *route = &planning->routes[i];
-        if (!is_hidden(route, "sealed") && !is_hidden(route, "secret")) {
+        if (!is_hidden(route)) {
             continue;
         }
         const char *why = obstacle(planning, route);

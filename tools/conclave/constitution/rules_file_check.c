@@ -154,6 +154,9 @@ static const char *advice_for(struct answer refusal, const char *key)
     if (answer_is(refusal, "reason", "group_unknown")) {
         return "add it to `groups`, or write `members` for everybody";
     }
+    if (answer_is(refusal, "reason", "trustee_unknown")) {
+        return "`conclave trustee list` shows those that exist";
+    }
     return answer_is(refusal, "reason", "field_missing") ? "add it"
            : answer_is(refusal, "code", "unknown_member")
                ? "admit the member first, or correct the id"

@@ -405,6 +405,17 @@ static void a_secret_vote_that_cannot_begin_is_a_warning(void **state)
     assert_true(has_line(plan_secret("", ""), "warnings", "it has more than 10"));
 }
 
+/* Of nine voters, six must vote. So six are needed to pass, and four block by staying away. */
+static void the_least_ballots_of_a_secret_vote_act_as_a_quorum(void **state)
+{
+    (void)state;
+    node.member_count = 9;
+    struct answer plan = plan_secret("", "'least':6,");
+    assert_int_equal(answer_u64(plan, "tracks.0.unopposed"), 6);
+    assert_int_equal(answer_u64(plan, "tracks.0.block"), 4);
+    assert_int_equal(answer_u64(plan_secret("", ""), "tracks.0.unopposed"), 3);
+}
+
 #define TEST(name_) cmocka_unit_test_setup_teardown(name_, open_node, close_node)
 
 int main(void)
@@ -420,6 +431,7 @@ int main(void)
         TEST(an_amendment_says_what_happens_to_proposals_and_labels),
         TEST(the_plan_says_who_could_read_hidden_ballots),
         TEST(a_secret_vote_that_cannot_begin_is_a_warning),
+        TEST(the_least_ballots_of_a_secret_vote_act_as_a_quorum),
         TEST(no_difference_is_hidden),
         TEST(voters_get_the_changes_and_the_figures),
         TEST(a_failed_query_gives_no_plan),
