@@ -104,21 +104,35 @@ struct answer words_hidden_progress(struct answer poll)
     return lines;
 }
 
-struct answer words_hidden_decision(struct answer decision, enum words_names names)
+struct answer words_hidden_faults(struct answer decision)
 {
-    struct scope *scope = decision.scope;
-    struct answer lines = words_list(scope);
+    struct answer lines = words_list(decision.scope);
     words_add(lines, void_ballots(decision));
     if (answer_u64(decision, "hidden.illegal") > 0) {
-        words_add(lines, words_say(scope, "hidden.illegal", "ballots",
+        words_add(lines, words_say(decision.scope, "hidden.illegal", "ballots",
                                    words_number(decision, "hidden.illegal")));
     }
+    return lines;
+}
+
+const char *words_hidden_first(struct answer decision, enum words_names names)
+{
+    const struct words_question first = {answer_at(decision, "hidden.first"), true, names};
+    if (!answer_has(first.tally, "")) {
+        return "";
+    }
+    const char *outcome =
+        words_outcome(decision.scope, answer_text(first.tally, "verdict.outcome"));
+    return words_note(decision.scope, outcome, words_reason(first));
+}
+
+struct answer words_hidden_decision(struct answer decision, enum words_names names)
+{
+    struct answer lines = words_hidden_faults(decision);
     if (answer_has(decision, "hidden.first")) {
-        const struct words_question first = {answer_at(decision, "hidden.first"), true, names};
-        const char *outcome = words_outcome(scope, answer_text(first.tally, "verdict.outcome"));
-        words_add(lines, words_say(scope, "hidden.first_count", "result",
-                                   words_note(scope, outcome, words_reason(first))));
-        words_add(lines, words_say(scope, "hidden.changed", "voters",
+        words_add(lines, words_say(decision.scope, "hidden.first_count", "result",
+                                   words_hidden_first(decision, names)));
+        words_add(lines, words_say(decision.scope, "hidden.changed", "voters",
                                    words_number(decision, "hidden.changed")));
     }
     return lines;
@@ -126,5 +140,10 @@ struct answer words_hidden_decision(struct answer decision, enum words_names nam
 
 const char *words_uncounted(struct answer tally)
 {
-    return words_lookup(tally.scope, "hidden.reason.", answer_text(tally, "verdict.outcome"), "");
+    const char *outcome = answer_text(tally, "verdict.outcome");
+    const char *otherwise = !answer_has(tally, "uncounted") ? ""
+                            : answer_is(tally, "verdict.outcome", "no_quorum")
+                                ? words_say(tally.scope, "hidden.uncounted.no_quorum")
+                                : words_say(tally.scope, "hidden.never_opened");
+    return words_lookup(tally.scope, "hidden.reason.", outcome, otherwise);
 }

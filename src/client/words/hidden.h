@@ -19,8 +19,13 @@ const char *words_hidden_who(struct answer poll);
  * Once the poll has ended, the list only has the number of void ballots. */
 struct answer words_hidden_progress(struct answer poll);
 
-/* Returns a list for a decision: void ballots, invalid rankings, the count of the first round, and
- * how many voters changed their answer. */
+/* Returns a list that counts the void ballots and the invalid rankings of a decision. */
+struct answer words_hidden_faults(struct answer decision);
+
+/* Returns the outcome of a decision's first round with its figures, or "" if it had one round. */
+const char *words_hidden_first(struct answer decision, enum words_names names);
+
+/* Returns a list with both, and with how many voters changed their answer. */
 struct answer words_hidden_decision(struct answer decision, enum words_names names);
 
 /* Says why a tally has no figures: its ballots are still hidden, or were never opened. Returns ""

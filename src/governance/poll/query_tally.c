@@ -133,8 +133,9 @@ static enum conclave_code begin_tally(const struct query *query, struct buffer *
 {
     const struct poll_question *asked = &poll->questions[question];
     struct tally_roll roll = poll_question_roll(poll, question);
+    bool is_uncounted = poll->state != POLL_STATE_OPEN && poll_hides_answers(poll);
     codec_write_map(buffer, TALLY_PAIRS + query_count_binding(poll) + (poll->constitution > 0) +
-                                (asked->option_count > 0 ? CONTEST_PAIRS : 0));
+                                is_uncounted + (asked->option_count > 0 ? CONTEST_PAIRS : 0));
     pair_string(buffer, "question", asked->id);
     pair_string(buffer, "title", asked->title);
     pair_string_or_nil(buffer, "proposal", asked->proposal);
@@ -145,6 +146,9 @@ static enum conclave_code begin_tally(const struct query *query, struct buffer *
     codec_write_text(buffer, "rule");
     policy_write(buffer, &asked->policy);
     write_figures(buffer, poll, question);
+    if (is_uncounted) {
+        pair_bool(buffer, "uncounted", true);
+    }
     codec_write_text(buffer, "roll");
     codec_write_map(buffer, 4);
     pair_u64(buffer, "heads", roll.heads);

@@ -25,6 +25,7 @@ const struct shape shapes_of_tallies[] = {
         F("answers", NUMBER, ""),
         ALL_OF("figures"),
         F("left_out", NUMBER, ""),
+        MAY("uncounted", FLAG, "A hidden poll ended unopened, so the zeros are no count"),
         F("roll", OBJECT(F("heads", NUMBER, ""), F("weight", NUMBER, ""),
                          F("veto_class", NUMBER, ""), F("experts", NUMBER, "")), ""),
         F("verdict", NAMED("verdict"), "The present or final one"),

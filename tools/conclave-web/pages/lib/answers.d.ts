@@ -5969,6 +5969,8 @@ export type Tally = {
   scored: Votes;
   score_sum: Integer;
   left_out: Integer;
+  /** A hidden poll ended unopened, so the zeros are no count */
+  uncounted?: boolean;
   roll: {
     heads: Integer;
     weight: Integer;
