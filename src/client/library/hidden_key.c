@@ -93,8 +93,7 @@ static bool has_questions(const struct terms *terms, const msgpack_object *poll)
     return all;
 }
 
-const char *hidden_key_check(struct terms *terms, const msgpack_object *key,
-                             const uint8_t cluster[CONCLAVE_CLUSTER_ID_BYTES], const char *id,
+const char *hidden_key_check(struct terms *terms, const msgpack_object *key, const char *id,
                              const msgpack_object *poll)
 {
     const msgpack_object *hidden = peek_at(poll, "hidden");
@@ -104,8 +103,7 @@ const char *hidden_key_check(struct terms *terms, const msgpack_object *key,
     if (!are_confirmed(terms, key)) {
         return "a trustee has not signed its terms";
     }
-    if (memcmp(terms->cluster, cluster, sizeof terms->cluster) != 0 ||
-        !slice_is_text(terms->poll, id)) {
+    if (!slice_is_text(terms->poll, id)) {
         return "the trustees made it for another poll";
     }
     if (!peek_is(hidden, "mode", terms->secret ? "secret" : "sealed") ||

@@ -7,13 +7,12 @@
 #include "common/codec/reader.h"
 #include "common/hidden/terms.h"
 
-/* Reads the terms of `key`. Checks that every seat has signed them, and that they agree with the
- * cluster's id and with `poll`, the answer of poll.get for `id`. Returns the problem, such as "a
+/* Reads the terms of `key`. Checks that every seat has signed them, and that they agree with
+ * `poll`, the answer of poll.get for `id`. Returns the problem, such as "a
  * trustee has not signed its terms", or NULL. `terms` points into `key`.
  *
- * This proves nothing unless the trustees in the terms are the right ones. */
-const char *hidden_key_check(struct terms *terms, const msgpack_object *key,
-                             const uint8_t cluster[CONCLAVE_CLUSTER_ID_BYTES], const char *id,
+ * This proves nothing unless the cluster and the trustees in the terms are the right ones. */
+const char *hidden_key_check(struct terms *terms, const msgpack_object *key, const char *id,
                              const msgpack_object *poll) MUST_USE;
 
 /* Writes a hash of the trustees' ids, keys and operators as hexadecimal text. Their order has no

@@ -89,20 +89,46 @@ static enum conclave_code read_poll(struct hidden_vote *vote)
                                                     : CONCLAVE_OK;
 }
 
+/* Checks that the terms are for this cluster. A sealed poll keeps its terms if the cluster is
+ * restored from a backup, which gives the cluster a new id. */
+static enum conclave_code check_cluster(struct hidden_vote *vote)
+{
+    const struct poll_query query = {.method = "cluster.get"};
+    struct slice named = slice_of(vote->terms.cluster, sizeof vote->terms.cluster);
+    struct peek cluster = {.tree.zone = NULL};
+    uint8_t id[CONCLAVE_CLUSTER_ID_BYTES];
+    enum conclave_code code = conclave_cluster_id(vote->client, id);
+    if (code != CONCLAVE_OK || slice_equal(named, slice_of(id, sizeof id))) {
+        return code;
+    }
+    code = poll_view_ask(vote->client, &query, &cluster);
+    const msgpack_object *former = peek_at(&cluster.tree.root, "restored.clusters");
+    for (uint32_t i = 0; !vote->terms.secret && i < peek_count(former, ""); i++) {
+        vote->is_restored = vote->is_restored ||
+                            slice_equal(peek_bytes(peek_item(former, "", i), ""), named);
+    }
+    peek_close(&cluster);
+    return code != CONCLAVE_OK || vote->is_restored
+               ? code
+               : distrust(vote, "the trustees made it for another cluster");
+}
+
 static enum conclave_code read_key(struct hidden_vote *vote)
 {
     const char *id = vote->request.poll;
     const struct poll_query query = {"poll.key", "id", id, .is_stale = false};
-    uint8_t cluster[CONCLAVE_CLUSTER_ID_BYTES];
-    enum conclave_code code = conclave_cluster_id(vote->client, cluster);
-    code = code == CONCLAVE_OK ? poll_view_ask(vote->client, &query, &vote->key) : code;
+    enum conclave_code code = poll_view_ask(vote->client, &query, &vote->key);
     if (code != CONCLAVE_OK) {
         return code;
     }
     const char *problem =
-        hidden_key_check(&vote->terms, &vote->key.tree.root, cluster, id, &vote->poll.tree.root);
+        hidden_key_check(&vote->terms, &vote->key.tree.root, id, &vote->poll.tree.root);
     if (problem != NULL) {
         return distrust(vote, problem);
+    }
+    code = check_cluster(vote);
+    if (code != CONCLAVE_OK) {
+        return code;
     }
     vote->view = poll_view_of(&vote->poll.tree.root);
     hidden_key_fingerprint(&vote->terms, vote->trustees);
@@ -228,12 +254,12 @@ static enum conclave_code make_box(const struct hidden_vote *vote, struct slice 
         codec_error_set(error, "a secret ballot cannot say which model cast it");
         return CONCLAVE_BAD_ANSWER;
     }
+    if (vote->terms.secret) { /* its terms have all rules for its answers */
+        return make_secret(vote, ballot, box, error);
+    }
     enum conclave_code code = precheck_ballot(&facts, answers, by, error);
     if (code != CONCLAVE_OK) {
         return code;
-    }
-    if (vote->terms.secret) {
-        return make_secret(vote, ballot, box, error);
     }
     const struct sealed_ballot_owner owner = {vote->terms.poll, slice_of_text(vote->request.member),
                                               vote->terms.round};

@@ -73,9 +73,12 @@ static enum conclave_code ask(struct conclave_client *client, size_t endpoint, u
     struct buffer params;
     struct conclave_bytes bytes = {0};
     buffer_init(&params, LIMIT_QUERY_BYTES);
-    codec_write_map(&params, 1u + (query->second != NULL) + query->is_stale);
-    codec_write_text(&params, query->first);
-    codec_write_text(&params, query->first_value);
+    codec_write_map(&params,
+                    0u + (query->first != NULL) + (query->second != NULL) + query->is_stale);
+    if (query->first != NULL) {
+        codec_write_text(&params, query->first);
+        codec_write_text(&params, query->first_value);
+    }
     if (query->second != NULL) {
         codec_write_text(&params, query->second);
         codec_write_text(&params, query->second_value);
@@ -128,7 +131,10 @@ static enum opinion ask_other(struct conclave_client *client, size_t endpoint, u
         bool denies = code == CONCLAVE_UNKNOWN_POLL && view.mode != POLL_MODE_ORDINARY;
         return denies ? OPINION_CONTRADICTS : OPINION_NONE;
     }
-    return agrees ? OPINION_AGREES : OPINION_CONTRADICTS;
+    /* If the poll is ordinary after all, its ballots are public anyway. */
+    return agrees                             ? OPINION_AGREES
+           : other.mode == POLL_MODE_ORDINARY ? OPINION_NONE
+                                              : OPINION_CONTRADICTS;
 }
 
 static enum conclave_code check_least(struct conclave_client *client, const char *poll,

@@ -44,7 +44,7 @@ struct poll_view poll_view_of(const msgpack_object *poll);
 const struct poll_view *poll_view_recall(const struct conclave_client *client, const char *poll);
 void poll_view_remember(struct conclave_client *client, const char *poll, struct poll_view view);
 
-/* Sends a query with one or two fields of text (`second` may be NULL), and keeps its answer. Fails
+/* Sends a query with up to two fields of text (NULL: none), and keeps its answer. Fails
  * as conclave_query does. */
 struct poll_query {
     const char *method;

@@ -161,6 +161,11 @@ static enum conclave_code probe(const struct vote *vote)
                                "ballot.cast", body.data, body.size, nonce, &reply);
     }
     buffer_close(&body);
+    if (code == CONCLAVE_BAD_REQUEST) { /* the node takes only encrypted ballots for this poll */
+        return client_fail(vote->client, CONCLAVE_NOT_ACTIVE, NULL,
+                           "no ballot was sent, because the poll is hidden, and only active "
+                           "members may read its key");
+    }
     return code == CONCLAVE_BALLOT_EMPTY ? CONCLAVE_OK : code;
 }
 
