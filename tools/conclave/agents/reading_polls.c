@@ -157,10 +157,12 @@ static void add_figures(json_t *count, struct answer result)
     quote_words(count, result, "order leading winners");
 }
 
-/* Adds the votes on a question and the outcome. `opened` is true while the poll is open, so that
- * the outcome is not final. */
-static void add_count(json_t *shown, struct answer question, bool opened)
+/* Adds the votes on a question and the outcome. During a second round, they are those of the
+ * finished first one. */
+static void add_count(json_t *shown, struct answer question, struct answer poll)
 {
+    bool is_first = is_open(poll) && answer_is(poll, "hidden.round", "2");
+    bool opened = is_open(poll) && !is_first;
     struct answer verdict = answer_at(question, "verdict");
     json_t *count = json_object();
     if (words_uncounted(question)[0] != '\0') {
@@ -181,7 +183,10 @@ static void add_count(json_t *shown, struct answer question, bool opened)
                                       quote_integer(answer_field(question, answers[i]), "0"));
         }
     }
-    (void)json_object_set_new(count, opened ? "outcome_if_closed_now" : "outcome",
+    (void)json_object_set_new(count,
+                              is_first ? "outcome_of_first_round"
+                              : opened ? "outcome_if_closed_now"
+                                       : "outcome",
                               json_string(quote_word(verdict, "outcome")));
     (void)json_object_set_new(count, "because", json_string(answer_text(verdict, "text")));
     (void)json_object_set_new(count, "why",
@@ -246,7 +251,7 @@ static void add_question(const struct view *view, json_t *shown, struct answer q
         }
         reading_copy_decision(view->agent, shown, question, "supersedes");
         if (view->counts) {
-            add_count(shown, question, is_open(view->poll));
+            add_count(shown, question, view->poll);
         }
     }
     add_text(shown, question, piece);

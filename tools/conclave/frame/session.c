@@ -327,6 +327,9 @@ static int refuse(struct cli *cli, enum conclave_code code, int64_t offset_ms, c
         code == CONCLAVE_EXPIRED        ? own_clock_hint(&cli->scope, offset_ms)
         : code == CONCLAVE_UNKNOWN_KIND ? version_hint(cli, kind)
         : code == CONCLAVE_BAD_REQUEST  ? field_hint(cli, kind, reply)
+        : answer_is(reply, "reason", "secret_close_early")
+            ? "wait for its deadline: an early count could show how the first members voted. "
+              "`conclave poll roll POLL --missing` lists the others"
         : code == CONCLAVE_UNKNOWN_POLICY && strcmp(kind, "poll.open") == 0
             ? "name one with --policy ID: `conclave policy list` shows all policies"
         : code == CONCLAVE_UNKNOWN_PROPOSAL && strcmp(kind, "task.add") == 0

@@ -25,7 +25,6 @@ enum output_style count_outcome_style(const char *outcome)
            : strcmp(outcome, "to_revision") == 0 ? OUTPUT_NOTICE
            : strcmp(outcome, "tied") == 0        ? OUTPUT_NOTICE
            : strcmp(outcome, "cancelled") == 0   ? OUTPUT_DIM
-           : strcmp(outcome, "hidden") == 0      ? OUTPUT_DIM
                                                  : OUTPUT_BAD;
 }
 
@@ -142,12 +141,12 @@ static void print_row(const struct output *output, const char *name, const char 
 }
 
 /* Prints the outcome, and the calculation behind it. */
-static void print_outcome(const struct output *output, struct answer tally, bool final)
+static void print_outcome(const struct output *output, struct answer tally, bool final,
+                          const char *label)
 {
     const char *outcome = answer_text(tally, "verdict.outcome");
-    bool is_counted = final || words_uncounted(tally)[0] != '\0' || !result_has_options(tally) ||
-                      !result_is(tally, "stv");
-    count_name(output, final ? "outcome" : "as of now");
+    bool is_counted = final || !result_has_options(tally) || !result_is(tally, "stv");
+    count_name(output, label);
     output_safe(output, is_counted ? count_outcome_style(outcome) : OUTPUT_DIM,
                 is_counted ? words_outcome(tally.scope, outcome)
                            : words_say(tally.scope, "outcome.not_counted"));
@@ -160,25 +159,9 @@ static void print_outcome(const struct output *output, struct answer tally, bool
     }
 }
 
-/* Prints what is known of a question whose ballots were not counted: its options and turnout. */
-static void print_turnout(const struct output *output, struct answer tally)
-{
-    answer_foreach (option, tally, "options") {
-        const char *id = answer_text(option, "id");
-        count_name(output, option_index == 0 ? "options" : "");
-        output_words(output, COUNT_TEXT,
-                     words_note(tally.scope,
-                                scope_join(tally.scope, "  ", id, count_title(tally, id)),
-                                answer_has(option, "withdrawn")
-                                    ? words_say(tally.scope, "result.mark_withdrawn")
-                                    : ""));
-    }
-    print_row(
-        output, "turnout",
-        words_voted(tally.scope, answer_u64(tally, "ballots"), answer_u64(tally, "roll.heads")));
-}
-
-void count_print(const struct output *output, struct answer tally, bool final)
+/* `label` names the row with the outcome. */
+static void print_count(const struct output *output, struct answer tally, bool final,
+                        const char *label)
 {
     ASSERT(output != NULL);
     struct scope texts = {.parent = tally.scope};
@@ -201,7 +184,9 @@ void count_print(const struct output *output, struct answer tally, bool final)
                  scope_join(&texts, ": ",
                             answer_format(tally, "[{policy} version {policy_version|0}]"), rule));
     if (words_uncounted(tally)[0] != '\0') {
-        print_turnout(output, tally);
+        print_row(
+            output, "turnout",
+            words_voted(&texts, answer_u64(tally, "ballots"), answer_u64(tally, "roll.heads")));
     } else if (result_has_options(tally)) {
         count_options(output, tally, final);
         print_conditions(output, tally);
@@ -209,9 +194,26 @@ void count_print(const struct output *output, struct answer tally, bool final)
         print_answers(output, tally);
         print_conditions(output, tally);
     }
-    print_outcome(output, tally, final);
+    if (!answer_is(tally, "verdict.outcome", "hidden")) {
+        print_outcome(output, tally, final, label);
+    }
     print_row(output, "supersedes", answer_text(tally, "supersedes"));
     scope_clear(&texts);
+}
+
+void count_print(const struct output *output, struct answer tally, bool final)
+{
+    print_count(output, tally, final, final ? "outcome" : "as of now");
+}
+
+void count_print_in(const struct output *output, struct answer tally, struct answer poll,
+                    bool final)
+{
+    if (!final && answer_is(poll, "hidden.round", "2") && words_uncounted(tally)[0] == '\0') {
+        print_count(output, tally, true, "first round");
+    } else {
+        count_print(output, tally, final);
+    }
 }
 
 void count_delegation(const struct output *output, struct answer object, bool final)

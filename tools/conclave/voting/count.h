@@ -11,6 +11,11 @@
  * is closed. */
 void count_print(const struct output *output, struct answer tally, bool final);
 
+/* Likewise for a question of `poll`. During a second round, its tally is the finished count of the
+ * first one. */
+void count_print_in(const struct output *output, struct answer tally, struct answer poll,
+                    bool final);
+
 /* Prints the titles of a question's options, which count_print may cut, and the headings that a
  * reason must have. */
 void count_wording(const struct output *output, struct answer tally);

@@ -100,6 +100,7 @@ static int print_changes(struct cli *cli, struct answer decision)
     uint64_t changed = answer_u64(decision, "hidden.changed");
     uint64_t shown = 0;
     if (changed == 0) {
+        output_field(&cli->output, "changed", answer_has(decision, "hidden.first") ? "nobody" : "");
         return 0;
     }
     struct pager ballots = pager_open(
@@ -114,8 +115,9 @@ static int print_changes(struct cli *cli, struct answer decision)
                                       answer_text(ballot, "member"), first, last));
         }
         if (shown == CHANGED_SHOWN && shown < changed) {
-            output_field(&cli->output, "",
-                         answer_format(decision, "and more: conclave ballot list {poll}"));
+            output_field(
+                &cli->output, "",
+                answer_format(decision, "{hidden.changed} in all: conclave ballot list {poll}"));
             break;
         }
     }
@@ -148,9 +150,10 @@ static int print_decision(struct cli *cli, struct answer decision)
     output_field(output, "constitution", answer_format(decision, "[version {constitution}]"));
     output_field(output, "in force", words_force(decision));
     print_voters(output, decision);
-    answer_foreach (line, words_hidden_decision(decision, WORDS_IDS_AND_TITLES), "") {
+    answer_foreach (line, words_hidden_faults(decision), "") {
         output_field(output, line_index == 0 ? "ballots" : "", answer_text(line, ""));
     }
+    output_field(output, "first round", words_hidden_first(decision, WORDS_IDS_AND_TITLES));
     int status = print_changes(cli, decision);
     output_field(output, "poll", early);
     output_field(output, "reason", answer_text(decision, "reason"));

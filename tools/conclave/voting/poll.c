@@ -70,7 +70,7 @@ static void print_undecided(const struct output *output, struct answer poll)
 {
     answer_foreach (question, poll, "questions") {
         if (answer_is(poll, "state", "open") && words_uncounted(question)[0] == '\0') {
-            count_print(output, question, false);
+            count_print_in(output, question, poll, false);
         }
     }
     poll_hidden_print_progress(output, poll);
@@ -92,9 +92,12 @@ static int run_close(struct cli *cli)
         print_closed(cli, id, reply);
         print_undecided(&cli->output, poll);
     }
-    const char *what = !answer_is(poll, "state", "open")            ? ""
-                       : answer_is(poll, "hidden.phase", "opening") ? ", but it is not decided yet"
-                                                                    : " for its first round";
+    const char *what =
+        answer_is(poll, "hidden.phase", "open")
+            ? answer_format(poll,
+                            " for its first round: it is open for revisions until {closes_at:time}")
+        : answer_is(poll, "state", "open") ? ", but it is not decided yet"
+                                           : "";
     return cli_done(cli, reply, scope_format(&cli->scope, "closed %s%s", id, what));
 }
 
@@ -201,7 +204,7 @@ static int run_show(struct cli *cli)
     }
     answer_foreach (question, poll, "questions") {
         output_print(&cli->output, OUTPUT_PLAIN, "\n");
-        count_print(&cli->output, question, final);
+        count_print_in(&cli->output, question, poll, final);
         count_wording(&cli->output, question);
         int status = final ? 0 : consent_print_plan(cli, answer_at(question, "effects"));
         if (status != 0) {

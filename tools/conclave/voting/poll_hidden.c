@@ -5,6 +5,7 @@
 
 #include "arguments/until.h"
 #include "client/words/hidden.h"
+#include "client/words/time.h"
 #include "common/base/clock.h"
 #include "files/map_file.h"
 #include "frame/session.h"
@@ -117,9 +118,9 @@ void poll_hidden_print(const struct output *output, struct answer poll)
     }
     if (answer_u64(poll, "hidden.round") > 1) {
         output_field(output, "second round", answer_format(poll, "{hidden.revisions} voted again"));
-    } else {
+    } else if (answer_has(poll, "hidden.second_for_ms")) {
         output_field(output, "second round",
-                     answer_format(poll, "[open for {hidden.second_for_ms:duration}]"));
+                     words_length(poll.scope, answer_u64(poll, "hidden.second_for_ms")));
     }
     output_field(output, "trustees", list_trustees(poll));
     output_field(output, "secrecy", words_hidden_who(poll));
@@ -142,8 +143,9 @@ struct answer poll_hidden_await(struct cli *cli, const char *id)
         struct answer found = cli_ask(cli, "poll.get", PARAMS(param_text("id", id)),
                                       .scope = &round, .is_quiet = true, .is_fresh = true);
         pause_ms = pause_ms < PAUSE_MOST_MS ? pause_ms : PAUSE_MOST_MS;
-        bool is_over = !answer_is(found, "hidden.phase", "opening") ||
-                       clock_monotonic_ms(&clock_system) + pause_ms > deadline_ms;
+        bool is_busy = answer_is(found, "hidden.phase", "opening") ||
+                       answer_is(found, "hidden.phase", "preparing");
+        bool is_over = !is_busy || clock_monotonic_ms(&clock_system) + pause_ms > deadline_ms;
         found = is_over ? answer_keep(&cli->scope, found) : found;
         scope_clear(&round);
         if (is_over) {

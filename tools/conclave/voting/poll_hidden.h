@@ -17,8 +17,8 @@ void poll_hidden_print(const struct output *output, struct answer poll);
 /* Prints the lines of words_hidden_progress as sentences. */
 void poll_hidden_print_progress(const struct output *output, struct answer poll);
 
-/* Waits up to --timeout while the trustees open a closed poll. Returns the answer of poll.get,
- * which is missing if the poll cannot be read. */
+/* Waits up to --timeout while the trustees open a closed poll, and make the key of its second
+ * round. Returns the answer of poll.get, which is missing if the poll cannot be read. */
 struct answer poll_hidden_await(struct cli *cli, const char *id) MUST_USE;
 
 #endif

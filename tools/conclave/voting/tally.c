@@ -42,7 +42,7 @@ static int run_tally(struct cli *cli)
     poll_hidden_print_progress(output, poll);
     answer_foreach (question, tally, "questions") {
         output_print(output, OUTPUT_PLAIN, "\n");
-        count_print(output, question, final);
+        count_print_in(output, question, poll, final);
     }
     if (!final || answer_has(tally, "questions.0.carried")) {
         count_delegation(output, poll, final);

@@ -138,6 +138,12 @@ static int probe(struct cli *cli, const char *poll)
     cli->expected = CONCLAVE_OK;
     bool is_empty = cli->client != NULL &&
                     conclave_last_failure(cli->client)->code == CONCLAVE_BALLOT_EMPTY;
+    if (cli->client != NULL && conclave_last_failure(cli->client)->code == CONCLAVE_BAD_REQUEST &&
+        !cli->output.json) {
+        fputs("hint: this program could not encrypt it, because only active members may read the "
+              "poll's key\n",
+              cli->output.error);
+    }
     return is_empty || reply.json != NULL ? 0 : cli->status;
 }
 

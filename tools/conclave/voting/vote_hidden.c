@@ -95,8 +95,9 @@ static int trust(const struct vote_hidden *hidden)
                          fingerprint);
     }
     int status = found == TRUSTEES_CHANGED && !is_accepted ? accept_change(hidden) : 0;
-    return status == 0 && found != TRUSTEES_KNOWN ? trustees_known_add(&hidden->known, hidden->vote)
-                                                  : status;
+    /* A restored copy of this cluster has the same trustees, and may have published its key. */
+    bool needs_proof = found != TRUSTEES_KNOWN || hidden->vote->is_restored;
+    return status == 0 && needs_proof ? trustees_known_add(&hidden->known, hidden->vote) : status;
 }
 
 /* --- The ballot --- */
@@ -142,6 +143,18 @@ struct answer vote_hidden_poll(const struct vote_hidden *hidden)
     return answer_own(&hidden->cli->scope, convert_to_json(&hidden->vote->poll.tree.root));
 }
 
+static int fail_ballot(const struct vote_hidden *hidden)
+{
+    enum conclave_code code = conclave_last_failure(hidden->cli->client)->code;
+    bool has_reason = code == CONCLAVE_RATIONALE_NOT_WANTED;
+    return cli_failure_hinted(
+        hidden->cli,
+        hidden->vote->terms.secret && has_reason
+            ? "a secret ballot has no reasons, because they could betray the voter"
+            : NULL,
+        NULL);
+}
+
 int vote_hidden_encrypt(const struct vote_hidden *hidden, const struct draft *draft,
                         struct buffer *body)
 {
@@ -156,7 +169,7 @@ int vote_hidden_encrypt(const struct vote_hidden *hidden, const struct draft *dr
     if (code != CONCLAVE_OK) {
         status = cli_error(cli, code, NULL, "%s", conclave_code_text(code));
     } else if (hidden_vote_encrypt(hidden->vote, buffer_slice(&plain), body) != CONCLAVE_OK) {
-        status = fail(cli, hidden->poll);
+        status = fail_ballot(hidden);
     }
     ballot_body_wipe(&plain);
     ballot_body_wipe(&fields.pairs);

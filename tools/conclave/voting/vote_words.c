@@ -59,6 +59,14 @@ static int try_poll(struct vote_words *words)
     return 0;
 }
 
+/* Reads the poll for an answer that cannot be understood without it. Begins as for a plain answer,
+ * because different queries would tell the node whether the voter abstains. */
+static int load_for_answer(struct vote_words *words)
+{
+    int status = try_poll(words);
+    return status == 0 ? vote_words_load_poll(words) : status;
+}
+
 /* Returns whether a text such as "lgo=fox" begins with a misspelt id of the question. Returns false
  * if the word before "=" is an option. */
 static bool is_misspelt(struct answer question, const char *text, size_t size)
@@ -140,7 +148,7 @@ static int add_answer(struct vote_words *words, const char *text)
     if (value != NULL && is_plain(value + 1)) {
         return add_plain(words, draft_add_answer, text);
     }
-    int status = vote_words_load_poll(words);
+    int status = load_for_answer(words);
     if (status != 0) {
         return status;
     }
@@ -207,7 +215,7 @@ static int read_why_file(struct vote_words *words, const char *given)
 
 static int add_why(struct vote_words *words, const char *text)
 {
-    int status = strchr(text, '=') == NULL ? vote_words_load_poll(words) : 0;
+    int status = strchr(text, '=') == NULL ? load_for_answer(words) : 0;
     if (status != 0) {
         return status;
     }
@@ -224,7 +232,7 @@ static int add_why(struct vote_words *words, const char *text)
 /* Adds "QUESTION", or the options to veto: "QUESTION=OPTION,OPTION". */
 static int add_veto(struct vote_words *words, const char *text)
 {
-    int status = strchr(text, '=') == NULL ? try_poll(words) : vote_words_load_poll(words);
+    int status = strchr(text, '=') == NULL ? try_poll(words) : load_for_answer(words);
     if (status != 0) {
         return status;
     }
@@ -242,7 +250,7 @@ static int add_review(struct vote_words *words, const char *text)
     if (value != NULL && (strcmp(value, "=approve") == 0 || strcmp(value, "=object") == 0)) {
         return add_plain(words, draft_add_review, text);
     }
-    int status = vote_words_load_poll(words);
+    int status = load_for_answer(words);
     if (status != 0) {
         return status;
     }
