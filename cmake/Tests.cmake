@@ -123,6 +123,10 @@ target_link_libraries(record-samples PRIVATE conclave_record conclave_auth)
 add_executable(forge "${TEST_DIR}/process/forgery/forge.c")
 target_link_libraries(forge PRIVATE conclave_log conclave_codec)
 
+# Votes through the installed form of libconclave, for test_hidden_clients.mjs. Not installed.
+add_executable(library-voter "${TEST_DIR}/process/support/library_voter.c")
+target_link_libraries(library-voter PRIVATE conclave::conclave)
+
 # Kills the program that loads it, for test_cut_off.mjs. Not installed.
 add_library(test-cut-off MODULE "${TEST_DIR}/process/support/cut_off.c")
 set_target_properties(test-cut-off PROPERTIES PREFIX "")

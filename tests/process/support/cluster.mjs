@@ -36,7 +36,7 @@ export function run(file, args, { environment = {}, input = '', timeoutMs = 120_
     child.stderr.on('data', (data) => error.push(data));
     child.on('error', reject);
     child.stdin.on('error', () => {}); // the program may not read its input
-    child.stdin.end(input);
+    if (input !== null) child.stdin.end(input); // with null, `started` writes the input
     child.on('close', (status, signal) => {
       clearTimeout(timer);
       running.delete(child);
