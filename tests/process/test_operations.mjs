@@ -169,11 +169,11 @@ done
 });
 
 // Runs the pages in order on a new cluster, as its first chair. They must have at least `leastTasks` headings with commands.
-async function runGuides(t, pages, leastTasks) {
+async function runGuides(t, pages, leastTasks, options = {}) {
   const tasks = pages.flatMap(readSections).map(({ heading, blocks }) => ({ task: heading, steps: stepsOf(blocks) }))
     .filter((task) => task.steps.length > 0);
   assert.ok(tasks.length >= leastTasks);
-  const cluster = await Cluster.start(t, 3);
+  const cluster = await Cluster.start(t, 3, options);
   const environment = {
     CONCLAVE_ENDPOINTS: cluster.endpoints(),
     CONCLAVE_KEY: path.join(cluster.data, 'chair.key'),
@@ -183,6 +183,8 @@ async function runGuides(t, pages, leastTasks) {
 }
 
 test('the first vote, and the guide to running votes', (t) => runGuides(t, votingGuides, 10));
+
+test('the guide to sealed and secret votes', (t) => runGuides(t, [votingGuides[0], 'docs/guides/HIDDEN_VOTES.md'], 6, { trustees: true }));
 
 test('the guide to constitutions', (t) => runGuides(t, constitutionPages, 7));
 
