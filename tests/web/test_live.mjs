@@ -40,6 +40,8 @@ class Server {
 
   answers = []; // statuses other than 200, for the next requests
 
+  index = '4'; // the header Conclave-Index of the next answers
+
   install() {
     globalThis.fetch = async (url, { headers, signal }) => {
       const request = { url, after: headers.get('Last-Event-ID'), ended: false };
@@ -48,11 +50,11 @@ class Server {
       if (status === 0) throw new TypeError('fetch failed');
       if (status !== 200) return Response.json({ status, code: 'x' }, { status });
       const body = new ReadableStream({ start: (controller) => { request.stream = controller; } });
-      signal.addEventListener('abort', () => {
+      signal?.addEventListener('abort', () => {
         request.ended = true;
         request.stream.error(signal.reason);
       });
-      return new Response(body);
+      return new Response(body, { headers: { 'Conclave-Index': this.index } });
     };
   }
 
@@ -90,6 +92,15 @@ test('a page gets each event once, whatever happens to its connections', async (
   await settle();
   assert.equal(server.latest.after, null);
   assert.deepEqual(heard, []);
+
+  // An answer that was made before the stream began arrives after it. Only if it is older than the stream, events are missing.
+  const { request } = await pageModule('lib/api.ts');
+  for (const [index, expected] of [['4', []], ['3', [null]], ['3', []]]) {
+    server.index = index;
+    await request('cluster');
+    server.requests.pop();
+    assert.deepEqual(heard.splice(0), expected);
+  }
 
   // The connection is lost before its first event, so the next one cannot continue it.
   server.latest.stream.close();

@@ -73,6 +73,13 @@ export function authoriseWith(source: (refused: string | null) => Promise<string
   authorise = source;
 }
 
+/** Gets the log index of the state that an answer shows (live.ts). */
+let noteIndex: (index: number) => void = () => {};
+
+export function watchIndexes(watcher: (index: number) => void) {
+  noteIndex = watcher;
+}
+
 /** Whether the page's URL contains a password for a proxy. If so, fetch refuses relative URLs. */
 const hasPassword = /^\w+:\/\/[^/]*@/.test(globalThis.document?.baseURI ?? '');
 
@@ -81,14 +88,17 @@ const needsToken = async (response: Response) =>
   response.status === 403 && (await problemOf(response.clone())).code === 'proof_needed';
 
 export async function request(path: string, options: RequestInit = {}) {
-  const send = (bearer: string | null) => {
+  const send = async (bearer: string | null) => {
     const headers = new Headers(options.headers);
     // Use a separate header, because a proxy may need Authorization for its password.
     headers.set('Conclave-Authorization', bearer ? `Bearer ${bearer}` : 'none');
-    return fetch(hasPassword ? urlOf(`/api/v1/${path}`) : `${ROOT}/api/v1/${path}`, {
-      ...options,
-      headers,
-    });
+    const response = await fetch(
+      hasPassword ? urlOf(`/api/v1/${path}`) : `${ROOT}/api/v1/${path}`,
+      { ...options, headers },
+    );
+    const index = response.headers.get('Conclave-Index');
+    if (index && path !== 'events' && !options.method) noteIndex(Number(index));
+    return response;
   };
   try {
     // These routes need no token, so suspended members and removed keys can read them too.

@@ -4,7 +4,7 @@
 // repeated. After the message `reset`, events may be missing, so all answers are reloaded. Hidden
 // tabs close their stream, because browsers allow only six connections to a server.
 import type * as Api from './answers.d.ts';
-import { Problem, problemOf, request } from './api.ts';
+import { Problem, problemOf, request, watchIndexes } from './api.ts';
 import { readMessages, type Message } from './event_stream.ts';
 import { errorOf } from './problem.ts';
 
@@ -66,6 +66,23 @@ function publish(events: ClusterEvent[] | null) {
   for (const listener of [...listeners]) listener(events);
 }
 
+/** The lowest log index that an answer has shown, and the index after which the stream began. */
+const start = { answers: Infinity, stream: 0 };
+
+/**
+ * Reloads all answers if one is older than the stream. A page asks for both at once, so the events
+ * between the two would otherwise be missed.
+ */
+function closeGap(seen: Partial<typeof start>) {
+  start.answers = Math.min(start.answers, seen.answers ?? Infinity);
+  start.stream = seen.stream ?? start.stream;
+  if (start.answers >= start.stream) return;
+  Object.assign(start, { answers: Infinity, stream: 0 });
+  publish(null);
+}
+
+watchIndexes((answers) => closeGap({ answers }));
+
 /** Events that arrived since the last call of the listeners. */
 let collected: ClusterEvent[] = [];
 let isPaced = false;
@@ -126,7 +143,9 @@ async function readStream(isLate: boolean) {
     });
     if (!response.ok || !response.body) throw await problemOf(response);
     become('live');
-    if (isLate && !last) publish(null); // reload, because events may have been missed
+    if (isLate && !last)
+      publish(null); // reload, because events may have been missed
+    else if (!last) closeGap({ stream: Number(response.headers.get('Conclave-Index')) });
     for await (const message of readMessages(response.body)) handle(message);
   } finally {
     stop();

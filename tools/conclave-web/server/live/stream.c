@@ -15,6 +15,7 @@
 #include "server/live/stream.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "common/base/clock.h"
@@ -457,6 +458,9 @@ void stream_open(struct gateway *gateway, struct http_request *request)
     }
     reader_count++;
     link_reader(reader, &apart);
+    char start[sizeof "18446744073709551615"];
+    (void)snprintf(start, sizeof start, "%" PRIu64, index);
+    http_add_header(request, "Conclave-Index", start);
     http_stream_begin(request, "text/event-stream", reader_left, reader);
     advance(reader);
 }
