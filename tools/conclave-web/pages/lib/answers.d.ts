@@ -6064,6 +6064,10 @@ export type DecisionWords = {
   kind: string;
   closed_early: string;
   delegation: Array<string>;
+  /** While a hidden poll takes ballots: who could learn an answer */
+  secrecy?: string;
+  /** What a hidden poll waits for, or how its ballots were opened */
+  hidden?: Array<string>;
   outcome: string;
   reason: string;
   /** Who could vote; by group only for a single decision */
@@ -6173,6 +6177,10 @@ export type PollWords = {
   kind: string;
   closed_early: string;
   delegation: Array<string>;
+  /** While a hidden poll takes ballots: who could learn an answer */
+  secrecy?: string;
+  /** What a hidden poll waits for, or how its ballots were opened */
+  hidden?: Array<string>;
 };
 
 /** A later deadline. */

@@ -14,7 +14,8 @@ static const struct {
 } cursors[] = {
     {"ballot.list", "member"},     {"comment.list", "comment"},  {"comment.threads", "on"},
     {"decision.overdue", "place"}, {"delegation.list", "place"}, {"poll.roll", "member"},
-    {"task.history", "change"},    {"task.list", "place"},
+    {"task.history", "change"},    {"task.list", "place"},       {"poll.box", "member"},
+    {"trustee.work", "poll"},
 };
 
 static const char *cursor_of(const char *method)

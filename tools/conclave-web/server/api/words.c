@@ -10,6 +10,7 @@
 #include "client/words/effect.h"
 #include "client/words/figures.h"
 #include "client/words/group.h"
+#include "client/words/hidden.h"
 #include "client/words/notice.h"
 #include "client/words/outcome.h"
 #include "client/words/result.h"
@@ -110,7 +111,11 @@ static struct answer add_ending(struct answer object, bool is_final)
 static void add_to_poll(struct answer poll)
 {
     bool is_final = !answer_is(poll, "state", "open");
-    (void)add_ending(poll, is_final);
+    struct answer words = add_ending(poll, is_final);
+    if (answer_has(poll, "hidden")) {
+        set_text(words, "secrecy", words_hidden_who(poll));
+        set_sentences(words, "hidden", words_hidden_progress(poll), "");
+    }
     answer_foreach (tally, poll, "questions") {
         add_to_tally((struct words_question){tally, is_final, WORDS_TITLES});
     }
@@ -123,6 +128,13 @@ static void add_to_decision(struct answer decision)
     set_outcome(words, question);
     set(words, "voters", words_voters(decision));
     add_to_tally(question);
+    if (answer_has(decision, "hidden")) {
+        set_sentences(words, "hidden", words_hidden_decision(decision, WORDS_TITLES), "");
+    }
+    if (answer_has(decision, "hidden.first")) {
+        question.tally = answer_at(decision, "hidden.first");
+        add_to_tally(question);
+    }
 }
 
 /* --- Rules --- */
