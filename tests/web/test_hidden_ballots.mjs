@@ -1,0 +1,157 @@
+// Tests the cryptography of the pages (pages/lib/hidden) without a browser: against the vectors that the C code passes too, and against a real
+// cluster with trustees.
+import assert from 'node:assert/strict';
+import { sign } from 'node:crypto';
+import fs from 'node:fs';
+import path from 'node:path';
+import test from 'node:test';
+import { decode, encode, makeCommand } from '../chaos/lib/rpc.mjs';
+import { callPatiently } from '../process/support/chair.mjs';
+import { Cluster, run, sourceDirectory } from '../process/support/cluster.mjs';
+import { HiddenPolls } from './support/hidden.mjs';
+import { pageModule } from './support/page_module.mjs';
+import { Team } from './support/world.mjs';
+
+const { refusalOf } = await pageModule('lib/hidden/check.ts');
+const { cellsOf, isRanking, ranksOf } = await pageModule('lib/hidden/choices.ts');
+const { electionOf, embed } = await pageModule('lib/hidden/secret.ts');
+const { FalseTerms, readTerms, signedTerms } = await pageModule('lib/hidden/terms.ts');
+
+const HOUR_MS = 3_600_000;
+const OPTIONS = ['a', 'b', 'c'].map((id) => ({ id, title: id.toUpperCase() }));
+
+test('elections, cells and embedded rankings are those of the vectors', () => {
+  const vectors = JSON.parse(fs.readFileSync(path.join(sourceDirectory, 'tests/unit/common/hidden/noble.json'), 'utf8'));
+  const terms = readTerms(Uint8Array.from(Buffer.from(vectors.terms, 'hex')));
+  assert.equal(electionOf(terms), vectors.election);
+  for (const { answers, values } of vectors.choices) {
+    assert.deepEqual(terms.questions.map((question, at) => (isRanking(question) ? ranksOf : cellsOf)(question, answers[at].a)), values);
+  }
+  for (const { ranks, point } of vectors.embeddings) assert.equal(Buffer.from(embed(ranks).toBytes()).toString('hex'), point);
+});
+
+const PASS = { pass: [1, 2, '>'] };
+const VETO = { class: 'core', trigger: 'explicit', justification: 10, share_of: 'roll', reject: [1, 2], revise: [1, 4] };
+const GATES = { veto: VETO, experts: { domain: 'law', approvals: 1, objections: 1 } };
+const SCORE = { method: 'score', min: 1, max: 5, ...PASS };
+const POLICIES = {
+  plain: { method: 'yesno', ...PASS },
+  gated: { method: 'yesno', ...PASS, ...GATES, rationale: { mode: 'none' } },
+  reasoned: { method: 'yesno', ...PASS, rationale: { mode: 'required', min: 6, max: 20, sections: ['Why:'] } },
+  named: { method: 'yesno', ...PASS, by: 'required' },
+  low: { ...SCORE, veto: { ...VETO, trigger: ['score', 1] }, rationale: { mode: 'none' } },
+  scores: SCORE,
+  approving: { method: 'approval', most: 2, ...PASS, ...GATES },
+  ranking: { method: 'ranked', unranked: 'last', none: true, ...GATES },
+  skipping: { method: 'ranked', unranked: 'skip', none: false },
+  seating: { method: 'stv', tie: 'listed' },
+};
+const WITH_OPTIONS = ['scores', 'approving', 'ranking', 'skipping', 'seating'];
+const CHOICES = [undefined, 'yes', 'no', 'abstain', 'perhaps', -1, 0, 1, 2, 2.5, 5, 6, [], ['a'], ['none'], ['b', 'none'], ['a', 'b'], ['a', 'b', 'c'], ['a', 'a'], ['x'],
+  [1], [[]], [['a']], [['a', 'b']], [['a', 'b'], 'c'], [['a'], ['a']], [[['a']]], { a: 1, b: 5, c: 3 }, { a: 1, b: 5 }, { a: 0, b: 5, c: 3 }, { a: 1, b: 2, x: 3 }];
+const REASONS = [undefined, '', 'Why:', 'Why: äö', 'It is against the law', 'Nine byte', 'Why: ääääääää', 'x'.repeat(8192), 'x'.repeat(8193)];
+const VETOES = [true, false, [], ['a'], ['c', 'c'], ['none'], ['x']];
+const REVIEWS = ['approve', 'perhaps', {}, { a: 'object' }, { a: 'perhaps' }, { none: 'approve' }, { x: 'approve' }];
+
+// Returns pairs of a member and a ballot: every choice, and for some of them every reason, veto and review.
+function casesOf(q) {
+  const usual = WITH_OPTIONS.includes(q) ? [undefined, 'abstain', q === 'scores' ? { a: 1, b: 1, c: 1 } : ['a', 'b']] : [undefined, ...(q === 'low' ? [1, 2] : ['yes', 'no'])];
+  const rest = [...REASONS.map((why) => ({ why })), ...REVIEWS.map((review) => ({ review })),
+    ...VETOES.flatMap((veto) => ['Nine byte', 'It is against the law'].map((why) => ({ veto, why })))];
+  const answers = [...CHOICES.map((a) => ({ a })), ...usual.flatMap((a) => rest.map((more) => ({ a, ...more })))].map((answer) => JSON.parse(JSON.stringify({ q, ...answer })));
+  const members = POLICIES[q].veto || POLICIES[q].by ? ['ada', 'bob', 'eve'] : ['ada'];
+  return members.flatMap((member) => answers.map((answer) => [member, [answer]]));
+}
+
+// A sealed poll and an open one have the same questions. The pages must refuse for the first exactly what the cluster refuses in the second.
+async function compareChecks(t, team, polls) {
+  for (const [id, policy] of Object.entries(POLICIES)) await team.submit('chair', 'policy.put', { id, policy: { title: id, ...policy } });
+  const questions = Object.keys(POLICIES).map((id) => ({ id, title: id, policy: id, ...(WITH_OPTIONS.includes(id) && { options: OPTIONS }) }));
+  await polls.open('twin', 'Open', { questions, classes: ['voters'] });
+  await polls.open('checked', 'Sealed', { questions, classes: ['voters'], hidden: 'sealed' });
+  const poll = await polls.get('polls/checked');
+  const authors = Object.fromEntries(await Promise.all(['ada', 'bob', 'eve'].map(async (id) => [id, await polls.authorOf('checked', id)])));
+  const yes = { q: 'plain', a: 'yes' };
+  const cases = [...Object.keys(POLICIES).flatMap(casesOf), ...[[], [yes, yes], [{ q: 'x', a: 'yes' }], [{ ...yes, colour: 1 }], [yes, { q: 'low', a: 9 }]].map((answers) => ['ada', answers])];
+  const differences = [];
+  let accepted = 0;
+  const left = [...cases];
+  await Promise.all(Array.from({ length: 16 }, async () => {
+    while (left.length > 0) {
+      const [author, answers] = left.pop();
+      const { command } = makeCommand({ cluster: team.cluster, author, key: team.key(author), kind: 'ballot.cast', body: { poll: 'twin', answers }, lifetimeMs: HOUR_MS });
+      const { code, message } = await callPatiently(team.connection, 'submit', { command });
+      const refusal = refusalOf(poll, authors[author], answers);
+      if ((code === 'ok') !== (refusal === '')) differences.push(`${author} ${JSON.stringify(answers).slice(0, 120)}: "${refusal}", but ${code} ${message}`);
+      accepted += code === 'ok';
+    }
+  }));
+  assert.deepEqual(differences, []);
+  assert.ok(accepted > 100 && cases.length - accepted > 100);
+  t.diagnostic(`${cases.length} ballots, of which ${accepted} are valid`);
+}
+
+async function refuseFalseTerms(team, polls) {
+  const questions = [{ id: 'q', title: 'Which?', policy: 'scores', options: OPTIONS }];
+  for (const id of ['real', 'other']) await polls.open(id, 'Secret', { hidden: 'secret', questions });
+  const [{ poll, terms }] = [await polls.ready('real'), await polls.ready('other')];
+  const [real, other] = [await polls.get('polls/real/key'), await polls.get('polls/other/key')];
+  const changed = (change) => {
+    const fields = decode(Buffer.from(real.terms, 'hex'));
+    change(fields);
+    return { ...real, terms: Buffer.from(encode(fields)).toString('hex') };
+  };
+  const [envelope] = decode(Buffer.from(real.confirms[0].command, 'base64url'));
+  const forged = { command: Buffer.from(encode([envelope, sign(null, envelope, team.key('ada').privateKey)])).toString('base64url') };
+  const [first, ...rest] = real.confirms;
+  const answers = {
+    'another poll': other,
+    'another key': changed((fields) => { fields[8] = decode(Buffer.from(other.terms, 'hex'))[8]; }),
+    'reordered options': changed((fields) => fields[11][0][2].reverse()),
+    'one seat': { ...changed((fields) => { fields[10] = [0]; }), confirms: [first] },
+    'a missing confirm': { ...real, confirms: rest },
+    'a confirm twice': { ...real, confirms: [rest[0], ...rest] },
+    'a confirm of other terms': { ...real, confirms: [other.confirms[0], ...rest] },
+    'a forged confirm': { ...real, confirms: [forged, ...rest] },
+    'cut terms': { ...real, terms: real.terms.slice(0, -2) },
+  };
+  for (const [what, answer] of Object.entries(answers)) assert.throws(() => signedTerms(answer, terms.cluster, poll), FalseTerms, what);
+  assert.throws(() => signedTerms(real, '00'.repeat(16), poll), FalseTerms);
+  for (const told of [{ mode: 'sealed' }, { round: '2' }, { least: '5' }, { need: '3' }, { one_operator: null }, { secret_keys: [poll.hidden.key] }]) {
+    assert.throws(() => signedTerms(real, terms.cluster, { ...poll, hidden: { ...poll.hidden, ...told } }), FalseTerms, JSON.stringify(told));
+  }
+  assert.equal(Buffer.from(signedTerms(real, terms.cluster, poll).key).toString('hex'), poll.hidden.key);
+}
+
+async function runExample(cluster, team, polls) {
+  const trusted = path.join(cluster.directory, 'trustees');
+  const hooks = path.join(sourceDirectory, 'tests/web/support/page_module.mjs'); // for Node.js before 22.18
+  const vote = (id, member, a) => run(process.execPath, ['--import', hooks, path.join(sourceDirectory, 'docs/examples/vote_hidden.mjs'), cluster.webUrl(),
+    team.keyFile(member), trusted, id, JSON.stringify([{ q: 'q', a }])]);
+  fs.writeFileSync(trusted, (await cluster.conclave(['trustee', 'list', '--json'])).out);
+  for (const hidden of ['sealed', 'secret']) {
+    await polls.open(hidden, 'Tea?', { hidden, classes: ['voters'] });
+    const { status, out, error } = await vote(hidden, 'ada', 'no');
+    assert.equal(status, 0, error);
+    assert.match(out, /2 of the 3 trustees together could read it.*\nballot 1 is in\n$/);
+    await polls.cast(hidden, { bob: 'yes', cleo: 'yes' });
+    const [{ yes, no }] = (await polls.decide(hidden)).questions;
+    assert.deepEqual([yes[0], no[0]], ['2', '1']);
+  }
+  fs.writeFileSync(trusted, '');
+  assert.match((await vote('checked', 'ada', 'no')).error, /a trustee that you do not trust/);
+}
+
+test('hidden ballots and a real cluster', { timeout: 600_000 }, async (t) => {
+  const cluster = await Cluster.start(t, 3, { web: true, trustees: true });
+  const team = new Team(cluster.data, cluster.portBase + 101);
+  t.after(() => team.close());
+  await team.admit('ada', { kind: 'person', classes: ['voters', 'core'], roles: ['expert:law'] });
+  await team.admit('bob', { kind: 'model', model: 'm1', classes: ['voters'] });
+  await team.admit('cleo', { kind: 'person', classes: ['voters'] });
+  await team.admit('eve', { kind: 'person', roles: ['expert:law'] }); // on the rolls only as an expert
+  const polls = new HiddenPolls(cluster, team);
+  await t.test('the pages refuse the ballots that the cluster refuses', (own) => compareChecks(own, team, polls));
+  await t.test('false terms are refused', () => refuseFalseTerms(team, polls));
+  await t.test('the example of the manual casts a sealed and a secret ballot', () => runExample(cluster, team, polls));
+});

@@ -1,0 +1,29 @@
+// Makes the body of a ballot.cast for a sealed or secret poll.
+import type * as Api from '../answers.d.ts';
+import { refusalOf, type Author } from './check.ts';
+import { sealedBallot } from './sealed.ts';
+import { secretBallot } from './secret.ts';
+import type { Terms } from './terms.ts';
+
+/** The error for answers that the poll does not take. Its message names the cluster's refusal. */
+export class BadAnswers extends Error {}
+
+/**
+ * Checks the answers, and encrypts them. `terms` come from `signedTerms`. `earlier` is the member's
+ * present ballot in the poll, or null.
+ */
+export async function hiddenBallot(
+  { poll, terms, earlier }: { poll: Api.Poll; terms: Terms; earlier: Api.Ballot | null },
+  author: Author,
+  answers: Api.AnswerInput[],
+) {
+  const refusal = refusalOf(poll, author, answers);
+  if (refusal) throw new BadAnswers(refusal);
+  const encrypt = terms.mode === 'secret' ? secretBallot : sealedBallot;
+  return {
+    poll: terms.poll,
+    number: Number(earlier?.next_number ?? 1),
+    key: terms.key,
+    hidden: await encrypt(terms, author.voter.member, answers),
+  };
+}
