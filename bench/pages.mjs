@@ -1,17 +1,22 @@
 // Measures how soon the web pages are usable. See --help.
+/* global document, addEventListener */
 import { Cluster, binaryDirectory } from '../tests/process/support/cluster.mjs';
-import { launch, open, signIn } from '../tests/web/support/browser.mjs';
+import { launch, open, press, sees, signIn, waitFor } from '../tests/web/support/browser.mjs';
 import { fillClub, firstPages, people } from '../tests/web/support/club.mjs';
-import { arrive } from '../tests/web/support/looks.mjs';
+import { HiddenPolls } from '../tests/web/support/hidden.mjs';
+import { arrive, settled } from '../tests/web/support/looks.mjs';
+import { Team } from '../tests/web/support/world.mjs';
 import { parseOptions } from './options.mjs';
 
-const usage = `usage: node bench/pages.mjs [--loads N] [--kbit N] [--delay MS] [--port BASE] [--programs DIR]
+const usage = `usage: node bench/pages.mjs [--loads N] [--ballots N] [--kbit N] [--delay MS] [--port BASE] [--programs DIR]
 
 Starts a separate cluster with a club of 48 members, and loads the pages with which people arrive in Chromium, with an empty cache.
 Prints the size of each page, and the time until its button or ballot is there. Chromium emulates the network.
+With --ballots, it measures sealed and secret ballots instead: the time from the tap until the ballot is sent, and how long the page freezes.
 Needs the packages of the web tests: tools/dev/node-packages tests/web
 
   --loads N       loads of each page (default 9)
+  --ballots N     measure N hidden ballots of each kind (at most 16)
   --kbit N        speed of the network in kbit/s (default 10000)
   --delay MS      delay of each request (default 40)
   --port BASE     the cluster listens from this port on (default: a free one)
@@ -20,26 +25,87 @@ Needs the packages of the web tests: tools/dev/node-packages tests/web
 exit status: 0 measured, 1 failed, 2 wrong usage
 `;
 
-const undo = [];
-try {
-  const options = parseOptions('bench/pages', usage, { loads: 9, kbit: 10_000, delay: 40, port: 0, programs: binaryDirectory });
-  const owner = { after: (step) => undo.push(step) };
-  const cluster = await Cluster.start(owner, 3, { programs: options.programs, portBase: options.port, web: true });
+const optionsOf = (count) => Array.from({ length: count }, (_, i) => ({ id: `o${i}`, title: `Option ${i}` }));
+const asked = (policy, ...counts) => counts.map((count, i) => ({ id: `q${i}`, title: 'Which?', policy, ...(count > 0 && { options: optionsOf(count) }) }));
+const BALLOTS = [['sealed', 'any method', asked('simple-majority', 0)], ['secret', 'yes or no', asked('simple-majority', 0)],
+  ['secret', 'approval of 10', asked('approval', 10)], ['secret', 'scores 0 to 10 of 10', asked('marks', 10)], ['secret', 'ranking of 10', asked('ranked', 10)],
+  ['secret', 'the largest, 128 cells', asked('approval', 31, 31, 31, 31)]];
+
+const spread = (times) => {
+  const sorted = times.map(Math.round).sort((a, b) => a - b);
+  return `${sorted[sorted.length >> 1]} ms (median), ${sorted.at(-1)} ms (longest)`;
+};
+
+// Runs in the page. Answers each question, and notes the last click and the longest time between two ticks of a timer.
+function fillAndWatch() {
+  for (const question of document.querySelectorAll('.ballot .asked')) {
+    question.querySelector('.rank, input[type=radio], input[type=checkbox]').click(); // for scores, this abstains, which is the same work
+  }
+  let tick = performance.now();
+  addEventListener('click', () => {
+    tick = performance.now();
+    globalThis.watched = { tapped: tick, frozen: 0 };
+  }, true);
+  setInterval(() => {
+    const isMaking = !performance.getEntriesByType('resource').some(({ name }) => name.endsWith('/commands'));
+    if (isMaking && globalThis.watched) globalThis.watched.frozen = Math.max(globalThis.watched.frozen, performance.now() - tick);
+    tick = performance.now();
+  }, 5);
+}
+
+async function measureBallots(cluster, browser, { ballots: count, kbit, delay }) {
+  const [site, team] = [cluster.webUrl(), new Team(cluster.data, cluster.portBase + 101)];
+  const polls = new HiddenPolls(cluster, team);
+  for (const id of ['ada', 'ben']) await team.admit(id, { kind: 'person' });
+  await team.submit('chair', 'policy.put', { id: 'marks', policy: { title: 'Marks', method: 'score', min: 0, max: 10, pass: [1, 2, '>='] } });
+  const page = await open(browser, site, { width: 390 });
+  await signIn(page, site, team.keyFile('ada'));
+  await page.emulateNetworkConditions({ download: kbit * 125, upload: kbit * 125, latency: delay });
+  for (const [at, [hidden, name, questions]] of BALLOTS.entries()) {
+    await polls.open(`p${at}`, name, { hidden, questions });
+    await polls.ready(`p${at}`);
+    const ballots = [];
+    while (ballots.length < Math.min(count, 16)) {
+      await page.goto(`${site}/polls/p${at}`);
+      if (ballots.length > 0) await press(page, 'Change my vote');
+      await sees(page, 'Choose an answer');
+      await waitFor(page, 'the key', () => Object.keys(localStorage).some((key) => key.includes('trustees'))
+        && performance.getEntriesByType('resource').some((entry) => entry.name.endsWith('/key')));
+      await settled(page);
+      await page.evaluate(fillAndWatch);
+      await page.click('.ballot button.main');
+      if (await page.$('.ballot h2[tabindex]')) await press(page, 'Cast my vote');
+      await sees(page, 'Your vote is in.');
+      ballots.push(await page.evaluate(() => ({ frozen: globalThis.watched.frozen,
+        ms: performance.getEntriesByType('resource').find((entry) => entry.name.endsWith('/commands')).startTime - globalThis.watched.tapped })));
+    }
+    console.log(`${hidden}, ${name}: sent after ${spread(ballots.map(({ ms }) => ms))}; frozen for ${spread(ballots.map(({ frozen }) => frozen))}`);
+  }
+  team.close();
+}
+
+async function measurePages(cluster, browser, options) {
   const site = cluster.webUrl();
   const { team, links } = await fillClub(cluster);
   team.close();
-  const browser = await launch(owner);
   for (const { name, address, usable, isMember } of firstPages(links)) {
     const page = await open(await browser.createBrowserContext(), site, { width: 390 });
     if (isMember) await signIn(page, site, team.keyFile(people.ben));
     await page.emulateNetworkConditions({ download: options.kbit * 125, upload: options.kbit * 125, latency: options.delay });
     const loads = [];
     while (loads.length < options.loads) loads.push(await arrive(page, site + address, usable));
-    const times = loads.map(({ ms }) => Math.round(ms)).sort((a, b) => a - b);
     const [first, all] = [loads[0].bytes, loads[0].allBytes].map((bytes) => Math.round(bytes / 1000));
-    console.log(`${name}: ${first} kB (${all} kB in the end), usable after ${times[times.length >> 1]} ms (median), ${times.at(-1)} ms (longest)`);
+    console.log(`${name}: ${first} kB (${all} kB in the end), usable after ${spread(loads.map(({ ms }) => ms))}`);
     await page.browserContext().close();
   }
+}
+
+const undo = [];
+try {
+  const options = parseOptions('bench/pages', usage, { loads: 9, ballots: 0, kbit: 10_000, delay: 40, port: 0, programs: binaryDirectory });
+  const owner = { after: (step) => undo.push(step) };
+  const cluster = await Cluster.start(owner, 3, { programs: options.programs, portBase: options.port, web: true, trustees: options.ballots > 0 });
+  await (options.ballots ? measureBallots : measurePages)(cluster, await launch(owner), options);
 } catch (error) {
   console.error(`bench/pages: ${error.message}`);
   process.exitCode = 1;

@@ -18,7 +18,7 @@ endif()
 # The tests that take longest. They have a high COST, because ctest starts tests with a higher COST first.
 set(SLOW_TESTS
     process/test_operations process/test_tls process/test_upgrade process/test_upgrade_release_3 process/test_upgrade_release_4
-    web/test_association web/test_chair web/test_club web/test_pages web/test_people web/test_proxies web/test_vote
+    web/test_association web/test_chair web/test_club web/test_hidden_votes web/test_pages web/test_people web/test_proxies web/test_vote
     test_rpc_flood test_machine_commands test_machine_shares test_replica_soak test_sim)
 # Unit tests that mostly wait for timeouts. They take one slot, and start early.
 set(WAITING_TESTS test_cli_vote_terminal test_client test_client_commands test_net_connection test_net_peers_named test_net_tls)

@@ -12,6 +12,7 @@ import { checker, packages, walk } from './support/schemas.mjs';
 import { fill, fillOptions } from './support/world.mjs';
 import { launch, open, shows, signIn } from './support/browser.mjs';
 import { startGateway } from './support/gateway.mjs';
+import { fillHidden } from './support/hidden.mjs';
 import { bearer, whose } from './support/token.mjs';
 
 const HOUR_MS = 3_600_000;
@@ -29,6 +30,8 @@ const routes = [
   ['log/entries?from=1&limit=3'], ['log/events?from=1&limit=3'], ['record/checkpoint'], ['record/leaves?from=0&limit=2'], ['record/proof?leaf=0'], ['record/receipt?poll=lunch&member=cleo'], ['record/signers'], ['status'], [''],
   ['withholdings'], ['recoveries'], ['links'], ['asks'], ['search?q=threads'], ['members?named=lind'], ['members?ids=ada&ids=bob'],
   ['groups'], ['groups/chair'], ['groups/chair/holders'], ['notices'], ['constitution/versions'], ['plan?proposal=H-001'],
+  ['trustees'], ['trustees/trustee1/work'], ['polls/blind', 'poll show blind'], ['polls/blind/key'], ['polls/blind/ceremony'], ['polls/blind/box'], ['polls/blind/ballots'],
+  ['polls/blind/tally'], ['polls/twice'], ['polls/revised/ballots'], ['decisions/revised/q'], ['decisions/ranking/q'], ['polls/ranking/steps'], ['polls/ranking/rankings'],
   ['health'], ['reports?period=day'], ['reports?period=2026-12-01..2026-W53'], ['insights?poll=lunch', 'insight lunch'], ['insights?poll=autumn'], ['reports?period=all&zone=-03:30'], ['calendar?format=json'], ['calendar?format=json&member=bob'], ['openapi.json'],
 ];
 
@@ -39,7 +42,7 @@ const problems = [
   ['reports?format=pdf', 400, 'bad_request'], ['reports?period=sometimes', 400, 'bad_request'], ['calendar?who=ada', 400, 'bad_request'], ['insights', 400, 'bad_request'], ['insights?poll=none', 404, 'unknown_poll'], ['calendar?format=pdf', 400, 'bad_request'],
   ['constitution', 404, 'not_found'], ['packed?of=members', 400, 'bad_request'], ['log/original?from=1', 401, 'proof_needed'],
   ['plan', 400, 'bad_request'], ['plan?proposal=H-001&revision=x', 400, 'bad_request'], ['plan?proposal=none', 404, 'unknown_proposal'],
-  ['calendar?member=nobody&format=json', 404, 'unknown_member'],
+  ['calendar?member=nobody&format=json', 404, 'unknown_member'], ['polls/lunch/key', 404, 'not_found'],
   ['reports?period=2026-12-15..2026-12-01', 400, 'bad_request'], ['polls/lunch/tally/more', 404, 'not_found'],
 ];
 
@@ -66,9 +69,10 @@ function untyped(description) {
 
 test('the HTTP API', { timeout: 600_000 }, async (t) => {
   await run(path.join(sourceDirectory, 'tools/dev/node-packages'), [packages]);
-  const cluster = await Cluster.start(t, 3, { web: true });
+  const cluster = await Cluster.start(t, 3, { web: true, trustees: true });
   const team = await fill(cluster.data, cluster.portBase + 101);
   await fillOptions(team);
+  await fillHidden(cluster, team);
   t.after(() => team.close());
   await team.admit('a:b+c');
   const api = `${cluster.webUrl()}/api/v1`;

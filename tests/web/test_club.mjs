@@ -5,7 +5,7 @@ import path from 'node:path';
 import test from 'node:test';
 import { Cluster } from '../process/support/cluster.mjs';
 import { byTier } from '../process/support/tier.mjs';
-import { fillIn, launch, open, press, sees, signIn, waitFor } from './support/browser.mjs';
+import { fieldOf, fillIn, launch, open, press, sees, signIn, waitFor } from './support/browser.mjs';
 import { fillClub, firstPages, people } from './support/club.mjs';
 import { arrive, faultsOf, FIRST_PAGE_BYTES, keyboardFaultsOf, settled } from './support/looks.mjs';
 import { startMail } from './support/mail.mjs';
@@ -130,8 +130,21 @@ async function checkHome(browser, site, { team }) {
   await page.browserContext().close();
 }
 
+// The first vote of an invitee is a secret one, in a club where only members may read.
+async function voteSecretly(browser, site, { team, links }) {
+  const title = 'Shall Ben keep the keys of the shed?';
+  await team.submit(people.ada, 'poll.open', { id: 'keys', title, hidden: 'secret', open_for_ms: 3_600_000, questions: [{ id: 'q', title, policy: 'majority' }] });
+  const page = await open(await browser.createBrowserContext(), `${site}/join#${links.invitation}`);
+  await press(page, 'Join as Mira Primer');
+  await sees(page, 'This vote is secret.');
+  await (await fieldOf(page, 'Yes')).click();
+  await press(page, 'Cast my vote: Yes');
+  await sees(page, 'Your receipt proves');
+  await checkPages(page, site, 'chrome', 'an invitee', [['/polls/keys', 'Zora Founder', (own) => press(own, 'Who are the trustees?')]]);
+}
+
 test('the pages of a club', { timeout: 900_000 }, async (t) => {
-  const cluster = await Cluster.start(t, 3, { web: true });
+  const cluster = await Cluster.start(t, 3, { web: true, trustees: true });
   const site = cluster.webUrl();
   const relay = await startMail(t, cluster);
   const browsers = { chrome: await launch(t), firefox: await launch(t, 'firefox') };
@@ -150,4 +163,5 @@ test('the pages of a club', { timeout: 900_000 }, async (t) => {
   await t.test('the checks find seeded faults', () => findSeededFaults(browsers.chrome, site));
   await t.test('Home counts only what needs the member', () => checkHome(browsers.chrome, site, club));
   await t.test('each first page has less than 100 kB', (size) => checkSizes(size, browsers.chrome, site, club));
+  await t.test('an invitee joins and casts a secret ballot', () => voteSecretly(browsers.chrome, site, club));
 });

@@ -8,6 +8,7 @@ import path from 'node:path';
 import test from 'node:test';
 import { Cluster, sourceDirectory, until } from '../process/support/cluster.mjs';
 import { fill, fillOptions } from './support/world.mjs';
+import { fillHidden } from './support/hidden.mjs';
 import { arrive, faultsOf, FIRST_PAGE_BYTES, settled } from './support/looks.mjs';
 import { inspect, launch, open, press, shows, signIn } from './support/browser.mjs';
 
@@ -19,6 +20,7 @@ const EXAMPLES = { polls: ['lunch'], proposals: ['H-002'], decisions: ['H-001-vo
 /** Without a query, these pages say that the link is incomplete. */
 const INCOMPLETE = ['/keys/add', '/chair/admit', '/people/recover'];
 const MORE = ['/no-such-page', '/search?q=threads', '/polls/H-001-vote', '/polls/retreat', '/polls/autumn', '/proposals/H-001', '/verify?poll=lunch&member=cleo',
+  '/polls/ballot-box', '/polls/twice', '/decisions/revised/q', '/polls/ranking',
   `/chair/admit?id=kim&name=Kim&key=ed25519:${'A'.repeat(43)}`];
 
 /** Returns an address for every page. Reads them from the table in app.tsx, so that the test covers new pages, too. */
@@ -147,9 +149,10 @@ async function watchCluster(browser, site, cluster) {
 }
 
 test('pages', { timeout: 600_000 }, async (t) => {
-  const cluster = await Cluster.start(t, 3, { web: true });
+  const cluster = await Cluster.start(t, 3, { web: true, trustees: true });
   const team = await fill(cluster.data, cluster.portBase + 101);
   await fillOptions(team);
+  await fillHidden(cluster, team);
   await team.submit('chair', 'poll.open', { id: 'formula', title: '=1+1', open_for_ms: 60_000, questions: [{ id: 'sum', title: '=1+1', policy: 'simple-majority' }] });
   await team.submit('chair', 'poll.close', { id: 'formula' });
   team.close();

@@ -188,7 +188,7 @@ test('entries about options become the answers of a ballot, and back', () => {
     assert.equal(buttonWords([asked], { classes: [] }, entriesOf([asked], { answers })), words); // null: it needs a review
   }
   const entry = (a, more) => ({ q: { a, why: '', veto: false, review: '', ...more } });
-  const problem = (asked, a) => problemsOf([asked], entry(a)).q?.a;
+  const problem = (asked, a) => problemsOf({ questions: [asked] }, entry(a)).q?.a;
   assert.match(problem(question('approval', { most: '1' }), ['a', 'b']), /at most 1/);
   assert.match(problem(question('score', { min: '0', max: '9' }), { a: '1', b: '10', c: '2' }), /0 to 9\. “B” has none/);
   assert.match(problem(question('ranked', { unranked: 'skip' }), [['a']]), /at least two/);

@@ -6,20 +6,23 @@ import { Problem } from './api.ts';
 import {
   allPending,
   commandOf,
+  dropDraft,
   dropPending,
   keepPending,
   readPending,
-  saveDraft,
+  type Entries,
   type Pending,
 } from './draft.ts';
+import { answersOf } from './entries.ts';
+import { errorOf } from './problem.ts';
 import { sign, submitSigned } from './sign.ts';
 
 /**
- * `waiting`: the cluster has not answered yet, so the outcome is unknown. `refused`: the ballot had
- * no effect.
+ * `encrypting`: a hidden ballot is being made, or waits for the poll's key. `waiting`: the cluster
+ * has not answered yet, so the outcome is unknown. `refused`: the ballot had no effect.
  */
 export type Cast = {
-  state: 'sending' | 'waiting' | 'counted' | 'refused';
+  state: 'encrypting' | 'sending' | 'waiting' | 'counted' | 'refused';
   pending: Pending;
   problem?: Problem;
 };
@@ -47,7 +50,7 @@ async function deliver(pending: Pending) {
         hasCopies: true,
         onRetry: (problem) => become({ state: 'waiting', pending, problem }),
       });
-      saveDraft(pending.member, pending.poll, null);
+      dropDraft(pending.member, pending.poll);
       dropPending(pending);
       become({ state: 'counted', pending });
       return;
@@ -63,10 +66,34 @@ async function deliver(pending: Pending) {
   }
 }
 
+const askBeforeLeaving = (event: Event) => event.preventDefault();
+
+/** Encrypts a ballot as soon as the poll has its key. Only the encrypted ballot is stored. */
+async function castHidden(poll: Api.Poll, member: string, entries: Entries) {
+  const ballot = { member, poll: poll.id, title: poll.title };
+  const shown = poll.hidden?.mode === 'sealed' ? entries : undefined;
+  const pending = { ...ballot, command: '', entries: shown };
+  become({ state: 'encrypting', pending });
+  addEventListener('beforeunload', askBeforeLeaving);
+  try {
+    const { encryptFor } = await import('./poll_key.ts');
+    const body = await encryptFor(poll, member, answersOf(poll.questions, entries));
+    deliver({ ...keepPending(ballot, await sign('ballot.cast', body)), entries: shown });
+  } catch (error) {
+    const problem =
+      error instanceof Problem ? error : new Problem({ code: '', detail: errorOf(error).message });
+    become({ state: 'refused', pending, problem });
+  }
+  if (![...casts.values()].some(({ state }) => state === 'encrypting'))
+    removeEventListener('beforeunload', askBeforeLeaving);
+}
+
 /** Signs a ballot, stores it in the browser, and sends it. */
-export async function cast(ballot: Omit<Pending, 'command'>, answers: Api.AnswerInput[]) {
-  const command = await sign('ballot.cast', { poll: ballot.poll, answers });
-  deliver(keepPending(ballot, command));
+export async function cast(poll: Api.Poll, member: string, entries: Entries) {
+  if (poll.hidden) return castHidden(poll, member, entries);
+  const answers = answersOf(poll.questions, entries);
+  const command = await sign('ballot.cast', { poll: poll.id, answers });
+  deliver(keepPending({ member, poll: poll.id, title: poll.title, entries }, command));
 }
 
 /** Forgets the outcome of the last ballot, so that the form appears again. */

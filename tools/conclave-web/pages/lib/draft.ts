@@ -1,6 +1,7 @@
 // Stores drafts of ballots, and signed ballots whose outcome is not known.
 //
 // Both are in localStorage, because it is synchronous. So nothing is lost if the page is closed.
+// But a sealed or secret answer is never stored, so its draft is only in the page's memory.
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type * as Api from './answers.d.ts';
 import { fromBase64, toBase64 } from './keys.ts';
@@ -28,13 +29,16 @@ export type Entry = {
 };
 /** The entries of a ballot, by question. */
 export type Entries = Record<string, Entry>;
-/** A signed ballot that was sent, or is about to be. */
+/**
+ * A signed ballot that was sent, or is about to be. `command` is empty until a hidden ballot is
+ * encrypted, and `entries` are missing if this page may not know or show them.
+ */
 export type Pending = {
   member: string;
   poll: string;
   title: string;
   command: string;
-  entries: Entries;
+  entries?: Entries;
 };
 
 const DRAFT = 'conclave-draft';
@@ -51,14 +55,28 @@ function read<T>(name: string): T | null {
   }
 }
 
-export const readDraft = (member: string, poll: string): Entries | null =>
-  read(nameOf(DRAFT, member, poll));
+/** The drafts of hidden polls, by name. */
+const unstored = new Map<string, Entries>();
 
-/** Stores a draft. Returns false if the browser cannot store it. */
-export function saveDraft(member: string, poll: string, entries: Entries | null) {
+const readDraft = (name: string) => unstored.get(name) ?? read<Entries>(name);
+
+/** Returns false if the browser allows no storage. */
+export function dropDraft(member: string, poll: string) {
+  unstored.delete(nameOf(DRAFT, member, poll));
   try {
-    if (entries) localStorage.setItem(nameOf(DRAFT, member, poll), JSON.stringify(entries));
-    else localStorage.removeItem(nameOf(DRAFT, member, poll));
+    localStorage.removeItem(nameOf(DRAFT, member, poll));
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Keeps a draft. Returns false if the browser cannot store it. */
+export function saveDraft(member: string, poll: Api.PollSummary, entries: Entries) {
+  const name = nameOf(DRAFT, member, poll.id);
+  try {
+    if (poll.hidden) unstored.set(name, entries);
+    else localStorage.setItem(name, JSON.stringify(entries));
     return true;
   } catch {
     return false;
@@ -102,29 +120,30 @@ export function allPending(member: string): Pending[] {
 
 /**
  * Returns the member's draft for a poll, or null, and a function that changes it. All windows share
- * the draft.
+ * a stored draft.
  */
 export function useDraft(
   member: string,
-  poll: string,
+  poll: Api.PollSummary,
 ): [Entries | null, (entries: Entries | null) => boolean] {
   const [, render] = useState(0);
   const changed = () => render((count) => count + 1);
   const draft = useRef<Entries | null | undefined>(undefined);
-  if (draft.current === undefined) draft.current = readDraft(member, poll);
+  const name = nameOf(DRAFT, member, poll.id);
+  if (draft.current === undefined) draft.current = readDraft(name);
   useEffect(() => {
     const follow = ({ key }: StorageEvent) => {
-      if (key !== nameOf(DRAFT, member, poll)) return;
-      draft.current = readDraft(member, poll);
+      if (key !== name) return;
+      draft.current = readDraft(name);
       changed();
     };
     addEventListener('storage', follow);
     return () => removeEventListener('storage', follow);
-  }, [member, poll]);
+  }, [name]);
   const set = (entries: Entries | null) => {
     draft.current = entries;
     changed();
-    return saveDraft(member, poll, entries);
+    return entries ? saveDraft(member, poll, entries) : dropDraft(member, poll.id);
   };
   return [draft.current, set];
 }

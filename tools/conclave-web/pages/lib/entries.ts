@@ -22,6 +22,7 @@ export type Given = Api.AnswerInput | Api.CastAnswer;
 export type GivenValue = Api.ChoiceInput | Api.Choice;
 
 export const MOST_BYTES = 8192;
+const HIDDEN_BALLOTS_MOST = 16;
 /** The most characters of an answer that fit on the button that casts it. */
 const BUTTON_MOST = 24;
 
@@ -62,7 +63,7 @@ export function entriesOf(questions: Api.Tally[], ballot?: { answers: Given[] } 
 
 /** Returns the text of a reason, or '' if nothing was added to the initial headings. */
 const reasonOf = (question: Api.Tally, { why }: Entry) =>
-  why.trim() === template(question).trim() ? '' : why.trim();
+  why.trim() === template(question).trim() ? '' : why.trim().toWellFormed();
 
 /**
  * Returns true if an entry has an explicit veto. Without options, a veto counts only with an answer
@@ -156,8 +157,8 @@ function checkAnswer(question: Api.Tally, { a }: Entry) {
 /** Error messages by question and field. */
 export type Problems = Record<string, { a?: string; why?: string }>;
 
-/** Checks the entries as the cluster does. */
-export function problemsOf(questions: Api.Tally[], entries: Entries): Problems {
+/** Checks the entries as the cluster does. A secret ballot must answer every question. */
+export function problemsOf({ questions, hidden }: Api.Poll, entries: Entries): Problems {
   const problems: Problems = {};
   for (const question of questions) {
     const entry = entries[question.question];
@@ -170,6 +171,8 @@ export function problemsOf(questions: Api.Tally[], entries: Entries): Problems {
     else if (why && answered) problems[question.question] = { why };
     else if (!answered && reasonOf(question, entry))
       problems[question.question] = { a: t('You gave a reason, but no answer.') };
+    else if (!answered && hidden?.mode === 'secret')
+      problems[question.question] = { a: t('Please choose an answer.') };
   }
   if (
     questions.every(({ question }) => !isAnswered(entries[question])) &&
@@ -246,7 +249,14 @@ export function buttonWords(questions: Api.Tally[], voter: Api.Voter, entries: E
 }
 
 /** Returns true if a ballot with these answers cannot be changed later. */
-export const isFinal = (questions: Api.Tally[], answers: { q: string }[]) =>
+export const isFinal = ({ questions, hidden }: Api.Poll, answers: { q: string }[]) =>
   questions.some(
-    ({ question, rule }) => rule.revote === 'final' && answers.some(({ q }) => q === question),
+    ({ question, rule }) =>
+      rule.revote === 'final' && (hidden || answers.some(({ q }) => q === question)),
   );
+
+/** Returns true if the member can cast another ballot after this one. */
+export function mayReplace(poll: Api.Poll, { answers, next_number: next = '1' }: Api.Ballot) {
+  if (poll.hidden && next === '1') return true; // the second round has begun
+  return !isFinal(poll, answers) && Number(next) <= HIDDEN_BALLOTS_MOST;
+}

@@ -191,6 +191,16 @@ const SENTENCES: { [Type in keyof Events]?: (event: Events[Type]) => ComponentCh
       time: timeOf(event.closes_at),
     }),
   'option.withdrawn': (event) => <OptionWithdrawn event={event} />,
+  'poll.ready': (event) =>
+    event.round === '1' ? '' : tx('The second round of {vote} began.', { vote: poll(event.poll) }),
+  'poll.opening': (event) =>
+    tx('The trustees began to open the vote {vote}.', { vote: poll(event.poll) }),
+  'poll.revealed': (event) =>
+    tx('The first answers of {vote} became public.', { vote: poll(event.poll) }),
+  'trustee.step': () => '',
+  'trustee.added': ({ trustee, operator }) =>
+    tx('{name} added the trustee {trustee}.', { name: person(operator), trustee }),
+  'trustees.changed': () => t('The trustees of sealed and secret votes were changed.'),
   'poll.closed': pollClosed,
   'decision.stated': (event) =>
     tx('{name} wrote a statement on the decision {title}.', {

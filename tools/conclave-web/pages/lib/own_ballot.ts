@@ -25,13 +25,24 @@ async function questionsFor({ id, questions }: Api.Poll, member: string): Promis
   );
 }
 
+/** Returns the question as a secret ballot asks it. A reason would betray the voter. */
+const withoutReason = (question: Api.Tally): Api.Tally => ({
+  ...question,
+  rule: { ...question.rule, rationale: { ...question.rule.rationale, mode: 'none', sections: [] } },
+});
+
 async function loadOwn(poll: Api.Poll, member: string) {
   const [roll, questions, ballot] = await Promise.all([
     get('polls/{id}/roll', { id: poll.id, member }),
     questionsFor(poll, member),
     orNull(get('polls/{poll}/ballots/{member}', { poll: poll.id, member })),
   ]);
-  return { voter: roll.items.at(0), ballot, questions };
+  const isSecret = poll.hidden?.mode === 'secret';
+  return {
+    voter: roll.items.at(0),
+    ballot,
+    questions: isSecret ? questions.map(withoutReason) : questions,
+  };
 }
 
 const withdrawalsIn = ({ questions }: Api.Poll) =>

@@ -50,6 +50,7 @@ export const STATUS_TONES: Record<Status, Tone> = {
   retired: '',
   historic: '',
   revoked: 'bad',
+  trustee: '',
 };
 
 export const statusWords = (status: Status) =>
@@ -60,6 +61,7 @@ export const statusWords = (status: Status) =>
     retired: t('Has left'),
     historic: t('From earlier records'),
     revoked: t('Shut out'),
+    trustee: t('Trustee'),
   })[status];
 
 export const kindWords = (kind: Api.Member['kind']) =>

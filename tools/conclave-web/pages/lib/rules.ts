@@ -23,6 +23,9 @@ export type Policy = {
   rationale?: { mode?: string };
   veto?: { class: string };
   experts?: { domain: string };
+  by?: string;
+  early_close?: object;
+  hidden?: string;
 };
 export type Step = {
   name: string;
@@ -41,6 +44,10 @@ export type Step = {
   extend?: number;
   delegation?: object | null;
   after?: number;
+  hidden?: string;
+  least?: number;
+  open_within?: number;
+  second?: number;
 };
 export type Track = {
   title?: string;
@@ -70,6 +77,7 @@ export type Rules = {
   tracks?: Record<string, Track>;
   recovery?: { officers?: number; wait?: number };
   confirm_joins?: boolean;
+  trustees?: string[];
 };
 /** `sha256` is missing unless the rules are a constitution. */
 export type InForce = { file: Rules; sha256?: Uint8Array };

@@ -19,6 +19,7 @@ export const needsAction = ({ kind, id }: Api.TodoItem, member: string) =>
 export function todoPage({ kind, id, on }: Api.TodoItem) {
   switch (kind) {
     case 'vote':
+    case 'reconsider':
     case 'quorum':
       return `/${pathOf('polls', id)}`;
     case 'review':

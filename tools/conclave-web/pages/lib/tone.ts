@@ -11,6 +11,7 @@ const OUTCOME_TONES: Record<string, Tone> = {
   to_revision: 'warn',
   experts_missing: 'warn',
   tied: 'warn',
+  not_opened: 'warn',
 };
 
 export const outcomeTone = (outcome: string): Tone => OUTCOME_TONES[outcome] ?? '';

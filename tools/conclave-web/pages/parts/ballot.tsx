@@ -11,19 +11,23 @@ import {
   buttonWords,
   entriesOf,
   isFinal,
+  mayReplace,
   meansVeto,
   problemsOf,
   type Problems,
 } from '../lib/entries.ts';
 import { t, tx } from '../lib/language.tsx';
 import { own } from '../lib/own.ts';
+import { isSecondRound } from '../lib/phase.ts';
 import { useProblem } from '../lib/problem.ts';
 import { useConstitution } from '../lib/reader.ts';
 import { prepare } from '../lib/sign.ts';
 import { dateTime } from '../lib/time.tsx';
 import { Answers } from './answer.tsx';
 import { QuestionEffects, useLacksPlan } from './effects.tsx';
+import { HiddenAnswers } from './hidden_lazy.tsx';
 import { Icon } from './icon.tsx';
+import { lazy } from './lazy.tsx';
 import { Failure } from './parts.tsx';
 import { Name } from './person.tsx';
 import { QuestionFields, VetoWarning } from './question.tsx';
@@ -31,9 +35,30 @@ import { ReceiptOf } from './receipt.tsx';
 
 type Props = { poll: Api.Poll; voter: Api.Voter; entries: Entries };
 
+const TrusteeCheck = lazy(async () => (await import('./trustee_check.tsx')).TrusteeCheck);
+
+/** Shows the answers of the member's own ballot, or says why it cannot. */
+export const OwnAnswers = ({ poll, ballot }: { poll: Api.Poll; ballot: Api.Ballot }) =>
+  poll.hidden ? (
+    <HiddenAnswers poll={poll} ballot={ballot} />
+  ) : (
+    <Answers poll={poll} answers={ballot.answers} />
+  );
+
 /** Says who will see the voter's answer. Until that is known, it assumes the wider audience. */
-function Audience() {
+function Audience({ poll: { hidden, words } }: { poll: Api.Poll }) {
   const isClosed = useConstitution().value?.reads === 'members';
+  if (hidden)
+    return (
+      <p class="audience small">
+        <Icon name="lock" />
+        <span>
+          <b>{hidden.mode === 'secret' ? t('This vote is secret.') : t('This vote is sealed.')}</b>{' '}
+          {words?.secrecy}{' '}
+          {t('You also trust this website, because it serves the code that hides your answer.')}
+        </span>
+      </p>
+    );
   return (
     <p class="audience small">
       <Icon name="eye" />
@@ -54,8 +79,7 @@ function useSigning({ poll, voter: { member }, entries }: Props) {
   const sign = async () => {
     setIsBusy(true);
     setProblem(null);
-    const ballot = { member, poll: poll.id, title: poll.title, entries };
-    await cast(ballot, answersOf(poll.questions, entries)).catch(setProblem);
+    await cast(poll, member, entries).catch(setProblem);
     setIsBusy(false);
   };
   const failure = problem && (
@@ -68,7 +92,7 @@ function useSigning({ poll, voter: { member }, entries }: Props) {
 }
 
 const FinalWarning = ({ poll, entries }: Props) =>
-  isFinal(poll.questions, answersOf(poll.questions, entries)) && (
+  isFinal(poll, answersOf(poll.questions, entries)) && (
     <p class="note warn">{t('Your vote is final. You cannot change it once you have cast it.')}</p>
   );
 
@@ -95,7 +119,7 @@ function Review({ back, ...props }: Props & { back: () => void }) {
       </h2>
       <Answers poll={poll} answers={answersOf(poll.questions, entries)} below={below} />
       <p class="small">{tx('You vote as {name}.', { name: <Name id={voter.member} /> })}</p>
-      <Audience />
+      <Audience poll={poll} />
       <FinalWarning {...props} />
       {failure}
       {/* The second click of a double click on "Review my ballot" must not cast it. */}
@@ -146,7 +170,7 @@ function Form({
   const lacksPlan = useLacksPlan(first.proposal ?? '', first.proposal_revision, first.effects);
   const put = (id: string, values: Partial<Entry>) => {
     const next = { ...entries, [id]: { ...entries[id], ...values } };
-    const left = problemsOf(poll.questions, next);
+    const left = problemsOf(poll, next);
     setProblems((shown) =>
       Object.fromEntries(Object.entries(left).filter(([question]) => own(shown, question))),
     );
@@ -157,7 +181,7 @@ function Form({
   const check = (event: Event) => {
     event.preventDefault();
     if (lacksPlan || isBusy) return;
-    const found = problemsOf(poll.questions, entries);
+    const found = problemsOf(poll, entries);
     setProblems(found);
     if (Object.keys(found).length > 0) setFailedChecks(failedChecks + 1);
     else if (answer === null) review();
@@ -166,10 +190,12 @@ function Form({
   useLayoutEffect(() => {
     if (failedChecks > 0) focusWrong(form.current);
   }, [failedChecks]);
+  // Browsers save fields to restore a session, and some send texts away to check their spelling.
+  const discreet = poll.hidden && { autocomplete: 'off', spellcheck: false };
   return (
-    <form class="stack" ref={form} onSubmit={check} noValidate>
+    <form class="stack" ref={form} onSubmit={check} noValidate {...discreet}>
       {refusal && !refused && <Failure problem={refusal} />}
-      <Audience />
+      <Audience poll={poll} />
       {poll.questions.map((question) => (
         <QuestionFields
           key={question.question}
@@ -209,7 +235,12 @@ function Form({
   );
 }
 
-function stateWords(sent: Cast | undefined) {
+function stateWords({ hidden }: Api.Poll, sent: Cast | undefined) {
+  if (sent?.state === 'encrypting')
+    return hidden?.phase === 'preparing'
+      ? [t('Your ballot is sent as soon as the trustees are ready. Keep this page open.')]
+      : [t('Your answer is being locked. Keep this page open.')];
+  if (sent?.pending.command === '') return [t('Your vote was not sent.')];
   if (sent?.problem?.code === 'fork')
     return [
       t('The servers have lost or changed their history, so your ballot is held back.'),
@@ -224,12 +255,13 @@ function stateWords(sent: Cast | undefined) {
   return sent ? [t('Your ballot is on its way. It is not counted yet.')] : [];
 }
 
-/** Says when the member voted, and offers the receipt. */
+/** Says when the member voted, and offers the receipt of their latest ballot. */
 export const Counted = ({ poll, ballot }: { poll: Api.Poll; ballot: Api.Ballot }) => (
   <div class="stack tight">
     <p class="small">
-      {t('You voted on {time}.', { time: dateTime(Number(ballot.time)) })}{' '}
+      {t('You voted on {time}.', { time: dateTime(Number((ballot.revision ?? ballot).time)) })}{' '}
       {Number(ballot.ballot) > 1 &&
+        !ballot.revision &&
         t(
           {
             one: 'This replaced your {count} earlier ballot.',
@@ -238,7 +270,7 @@ export const Counted = ({ poll, ballot }: { poll: Api.Poll; ballot: Api.Ballot }
           { count: Number(ballot.ballot) - 1 },
         )}
     </p>
-    <ReceiptOf poll={poll} ballot={ballot} />
+    <ReceiptOf poll={poll} ballot={{ ...ballot, ...ballot.revision }} />
   </div>
 );
 
@@ -257,7 +289,7 @@ export function Ballot({
 }) {
   const { member } = voter;
   const sent = useCast(member, poll.id);
-  const [draft, setDraft] = useDraft(member, poll.id);
+  const [draft, setDraft] = useDraft(member, poll);
   const [isReviewing, setIsReviewing] = useState(false);
   const blank = entriesOf(poll.questions);
   const entries = { ...blank, ...(draft ?? entriesOf(poll.questions, ballot)) };
@@ -268,10 +300,10 @@ export function Ballot({
   // Keeps the focus here after the focused button has disappeared.
   const stay = () => place.current?.focus();
   useLayoutEffect(() => {
-    if (sent?.state === 'sending') stay();
+    if (sent?.state === 'sending' || sent?.state === 'encrypting') stay();
     if (sent) setIsReviewing(false);
   }, [sent]);
-  const words = stateWords(sent).join(' ');
+  const words = stateWords(poll, sent).join(' ');
   const tone = sent?.state === 'refused' ? 'bad' : sent?.state === 'waiting' ? 'warn' : '';
   const change = (next: Entries | null) => {
     if (sent) dismiss(member, poll.id);
@@ -296,19 +328,25 @@ export function Ballot({
       <p role="status" class={words ? `note ${tone}` : 'hidden'}>
         {words}
       </p>
+      {poll.hidden?.phase === 'open' && <TrusteeCheck poll={poll} />}
       {sent && sent.state !== 'refused' ? (
-        <Answers
-          poll={poll}
-          answers={answersOf(poll.questions, { ...blank, ...sent.pending.entries })}
-        />
+        sent.pending.entries && (
+          <Answers
+            poll={poll}
+            answers={answersOf(poll.questions, { ...blank, ...sent.pending.entries })}
+          />
+        )
       ) : isReviewing ? (
         <Review poll={poll} voter={voter} entries={entries} back={goBack} />
       ) : ballot && !draft ? (
         <>
           <h2>{t('Your vote')}</h2>
-          <Answers poll={poll} answers={ballot.answers} />
+          <OwnAnswers poll={poll} ballot={ballot} />
+          {isSecondRound(poll) && !ballot.revision && (
+            <p>{t('This was your first answer. It counts unless you change it.')}</p>
+          )}
           <Counted poll={poll} ballot={ballot} />
-          {isFinal(poll.questions, ballot.answers) ? (
+          {!mayReplace(poll, ballot) ? (
             <p>{t('Your vote is final.')}</p>
           ) : (
             <p>
@@ -327,7 +365,7 @@ export function Ballot({
           change={change}
           review={() => setIsReviewing(true)}
           cancel={() => turnTo(null)}
-          refusal={sent?.problem}
+          refusal={sent?.problem?.code === 'trustees_changed' ? undefined : sent?.problem}
         />
       )}
     </div>

@@ -13,7 +13,7 @@ function outcomeWords({ straw, verdict, options }: Api.Tally, date: string) {
   if (verdict.outcome === 'cancelled') return t('Cancelled on {date}', { date });
   if (straw) return t('Straw poll of {date}', { date });
   if (verdict.outcome === 'passed') return t('We decided on {date}', { date });
-  return options || verdict.outcome === 'no_quorum' || verdict.outcome === 'tied'
+  return options || ['no_quorum', 'tied', 'not_opened'].includes(verdict.outcome)
     ? t('Nothing was decided on {date}', { date })
     : t('Not adopted on {date}', { date });
 }
@@ -60,8 +60,21 @@ function summaryOf(tally: Api.Tally) {
     : tally.words?.reason;
 }
 
-/** `title` is the heading. The question stands below it if it differs. */
-export function Decided({ tally, time, title }: { tally: Api.Tally; time: string; title: string }) {
+/**
+ * `title` is the heading. The question stands below it if it differs. `isCounted` is false if the
+ * ballots were never opened.
+ */
+export function Decided({
+  tally,
+  time,
+  title,
+  isCounted,
+}: {
+  tally: Api.Tally;
+  time: string;
+  title: string;
+  isCounted: boolean;
+}) {
   const { outcome } = tally.verdict;
   const summary = summaryOf(tally);
   return (
@@ -78,7 +91,7 @@ export function Decided({ tally, time, title }: { tally: Api.Tally; time: string
           {tally.title}
         </p>
       )}
-      {outcome !== 'cancelled' && <Picture tally={tally} />}
+      {outcome !== 'cancelled' && isCounted && <Picture tally={tally} />}
       {summary && (
         <p class="soft">
           <Quoting text={summary} />
@@ -90,7 +103,7 @@ export function Decided({ tally, time, title }: { tally: Api.Tally; time: string
 
 /** Says when and how a poll ended, with the full date and the time zone. */
 export function Ended({ poll }: { poll: Api.Poll }) {
-  const time = fullTime(Number(poll.closed_at));
+  const time = fullTime(Number(poll.hidden?.closed_at ?? poll.closed_at));
   const name = poll.closed_early && <Name id={poll.closed_early.by} />;
   if (poll.closed_by === 'cancelled')
     return name

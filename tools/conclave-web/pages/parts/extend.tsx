@@ -4,6 +4,7 @@ import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { t, tx } from '../lib/language.tsx';
 import { useMayEnd } from '../lib/own_ballot.ts';
+import { isSecondRound, isVoting } from '../lib/phase.ts';
 import { isManager, useReader } from '../lib/reader.ts';
 import { dateTime, deadlineOf, toLocalInput } from '../lib/time.tsx';
 import { Act } from './act.tsx';
@@ -71,6 +72,8 @@ export const Extend = ({ poll }: { poll: Api.Poll }) => (
         {reason && tx('The reason: {reason}', { reason })}
       </p>
     ))}
-    {poll.state === 'open' && <Offer poll={poll} />}
+    {isVoting(poll) && !(isSecondRound(poll) && poll.hidden?.phase === 'preparing') && (
+      <Offer poll={poll} />
+    )}
   </>
 );

@@ -3,9 +3,11 @@ import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { t } from '../lib/language.tsx';
 import { useMayEnd } from '../lib/own_ballot.ts';
+import { hasFigures, isSecondRound, isVoting } from '../lib/phase.ts';
 import { useReader } from '../lib/reader.ts';
 import { Carried } from './carried.tsx';
 import { Extend } from './extend.tsx';
+import { Opened } from './hidden_lazy.tsx';
 import { Insight } from './insight.tsx';
 import { Section } from './parts.tsx';
 import { OpenConcerns, proposalsOf, ProposalTalk } from './proposal_talk.tsx';
@@ -38,7 +40,11 @@ export function Results({ poll }: Props) {
   const isOpen = poll.state === 'open';
   const isOnly = poll.questions.length === 1;
   return (
-    <Section title={isOpen ? t('Result so far') : t('How the votes fell')}>
+    <Section
+      title={
+        isOpen ? (poll.hidden ? t('The first round') : t('Result so far')) : t('How the votes fell')
+      }
+    >
       {poll.questions.map((question) => (
         <div class="asked" key={question.question}>
           {!isOnly && (
@@ -46,7 +52,13 @@ export function Results({ poll }: Props) {
               <bdi>{question.title}</bdi>
             </h3>
           )}
-          <TallyOf tally={question} open={isOpen} hasOutcome={isOpen || !isOnly} />
+          <TallyOf
+            tally={question}
+            open={isOpen}
+            hasOutcome={isOpen || !isOnly}
+            isCounted={hasFigures(poll, question)}
+          />
+          {poll.hidden && !isOpen && <Opened poll={poll} question={question.question} />}
           {!(isOnly && isOpen) && <AboutQuestion question={question} />}
           {!isOpen && isOnly && <Statement poll={poll} question={question.question} />}
           {!isOpen && (
@@ -73,11 +85,11 @@ const textsOf = (poll: Api.Poll) => [
 
 /** Shows what the reader can do with a poll, besides voting. */
 export function Tools({ poll }: Props) {
-  const isOpen = poll.state === 'open';
+  const isOpen = isVoting(poll);
   const mayEnd = useMayEnd(useReader(), poll);
   return (
     <div class="stack tight">
-      {isOpen && <Remind poll={poll} />}
+      {isOpen && !isSecondRound(poll) && <Remind poll={poll} />}
       <div class="row">
         <Share title={poll.title} />
         {isOpen && mayEnd && (
@@ -96,15 +108,18 @@ export function Tools({ poll }: Props) {
 /** Shows the discussions, and who voted how. */
 export function Rest({ poll }: Props) {
   const proposals = proposalsOf(poll.questions);
+  const arePublic =
+    !poll.hidden ||
+    (poll.hidden.secret_keys.length > 0 && (poll.state !== 'open' || isSecondRound(poll)));
   return (
     <>
       {proposals.map((each) => (
         <ProposalTalk key={each.id} {...each} isNamed={proposals.length > 1} />
       ))}
-      {poll.state === 'open' && <Results poll={poll} />}
+      {poll.state === 'open' && arePublic && <Results poll={poll} />}
       <Ballots poll={poll} />
       <Thread on={`poll/${poll.id}`} title={t('Comments on this vote')} />
-      <Insight key={poll.id} poll={poll} />
+      {arePublic && <Insight key={poll.id} poll={poll} />}
     </>
   );
 }

@@ -2,6 +2,7 @@
 import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
+import { isOpening, isSecondRound } from '../lib/phase.ts';
 import { longDate, Time } from '../lib/time.tsx';
 import { outcomeTone } from '../lib/tone.ts';
 import { Glyph } from './icon.tsx';
@@ -11,6 +12,13 @@ function Own({ state }: { state: string }) {
   if (state === 'missing') return <Badge tone="warn">{t('Needs your vote')}</Badge>;
   return state === 'voted' ? <Badge tone="good">{t('You voted')}</Badge> : null;
 }
+
+const kindOf = (poll: Api.PollSummary) =>
+  poll.hidden?.mode === 'secret'
+    ? t('Secret##a vote')
+    : poll.state === 'open' && isSecondRound(poll)
+      ? t('Second round')
+      : t('Sealed##a vote');
 
 function Outcomes({ decisions }: { decisions: Api.Decision[] }) {
   const count = decisions.filter(({ outcome }) => outcome === 'passed').length;
@@ -45,9 +53,12 @@ export const PollItem = ({
     end={poll.state === 'open' ? <Own state={own} /> : <Outcomes decisions={decisions} />}
   >
     {poll.straw && `${t('Straw poll')} · `}
-    {poll.closed_at === null
-      ? tx('Closes {time}', { time: <Time at={poll.closes_at} /> })
-      : longDate(Number(poll.closed_at))}
+    {poll.hidden && `${kindOf(poll)} · `}
+    {isOpening(poll)
+      ? t('Being counted')
+      : poll.closed_at === null
+        ? tx('Closes {time}', { time: <Time at={poll.closes_at} /> })
+        : longDate(Number(poll.closed_at))}
     {' · '}
     {t('{count} of {of} voted', { count: Number(poll.voted), of: Number(poll.roll.heads) })}
   </Item>

@@ -1,6 +1,8 @@
 // The rules of a poll as sentences, which voters can read before they vote.
 import type * as Api from '../lib/answers.d.ts';
 import { t, tx } from '../lib/language.tsx';
+import { isVoting } from '../lib/phase.ts';
+import { Trustees } from './hidden_lazy.tsx';
 import { Listed } from './listed.tsx';
 import { Fact, Facts } from './parts.tsx';
 
@@ -27,7 +29,8 @@ export function RuleOf({ question }: { question: Api.Tally }) {
   );
 }
 
-export function PollRules({ poll: { questions, state } }: { poll: Api.Poll }) {
+export function PollRules({ poll }: { poll: Api.Poll }) {
+  const { questions, state } = poll;
   const [first] = questions;
   const isShared = questions.every(
     ({ words, rule }) => rule.tie !== 'listed' && words?.rule.join() === first.words?.rule.join(),
@@ -47,11 +50,12 @@ export function PollRules({ poll: { questions, state } }: { poll: Api.Poll }) {
           </details>
         ))
       )}
-      {state === 'open' && questions.every(({ rule }) => rule.revote !== 'final') && (
+      {isVoting(poll) && questions.every(({ rule }) => rule.revote !== 'final') && (
         <Facts>
           <Fact icon="pencil" title={t('Voters can change their answers until the vote closes.')} />
         </Facts>
       )}
+      {poll.hidden && <Trustees poll={poll} />}
     </section>
   );
 }

@@ -1,8 +1,11 @@
 // The one sentence that says where a proposal stands, and the action that moves it on.
 import type { ComponentChildren } from 'preact';
+import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
+import type { ClusterEvent } from '../lib/live.ts';
+import { isOpening } from '../lib/phase.ts';
 import { isManager, maySome, type Reader } from '../lib/reader.ts';
 import { useReviewers } from '../lib/reviewers.ts';
 import { awaitsPoll, phaseOf } from '../lib/steps.ts';
@@ -180,7 +183,25 @@ function InDiscussion({ step }: { step: Api.Step }) {
   );
 }
 
-export function ProposalStatus(props: Props) {
+function InVote({ id, children }: { id: string; children: string }) {
+  const concerns = (event: ClusterEvent) => event.poll === id && event.type.startsWith('poll.');
+  const poll = useAnswer('polls/{id}', { id, words: undefined }, concerns).value;
+  return (
+    <Status
+      tone="good"
+      icon="vote"
+      action={
+        <Button to={`/${pathOf('polls', id)}`} main>
+          {t('Go to the vote')}
+        </Button>
+      }
+    >
+      <b>{poll && isOpening(poll) ? t('The vote has closed, and is being counted.') : children}</b>
+    </Status>
+  );
+}
+
+function Phase(props: Props) {
   const { proposal, reader } = props;
   const { id, step, poll, author } = proposal;
   const phase = phaseOf(proposal);
@@ -202,17 +223,9 @@ export function ProposalStatus(props: Props) {
   if (step?.kind === 'discussion') return <InDiscussion step={step} />;
   if (phase === 'vote' && poll && !step?.waits)
     return (
-      <Status
-        tone="good"
-        icon="vote"
-        action={
-          <Button to={`/${pathOf('polls', poll)}`} main>
-            {t('Go to the vote')}
-          </Button>
-        }
-      >
-        <b>{step ? t('The vote is open until {time}.', { time }) : t('The vote is open.')}</b>
-      </Status>
+      <InVote id={poll}>
+        {step ? t('The vote is open until {time}.', { time }) : t('The vote is open.')}
+      </InVote>
     );
   if (phase === 'work')
     return (
@@ -236,3 +249,14 @@ export function ProposalStatus(props: Props) {
     </Status>
   );
 }
+
+export const ProposalStatus = (props: Props) => (
+  <>
+    <Phase {...props} />
+    {props.proposal.step?.open_ballots && (
+      <Status tone="warn" icon="eye">
+        {t('The next vote will be open, although the rules ask for hidden answers.')}
+      </Status>
+    )}
+  </>
+);

@@ -5,6 +5,8 @@ import type * as Api from '../lib/answers.d.ts';
 import { t, tx } from '../lib/language.tsx';
 import { readList } from '../lib/pages.ts';
 import { AnswerOf, Answers } from './answer.tsx';
+import { isSecondRound, isVoting } from '../lib/phase.ts';
+import { Revisions } from './hidden_lazy.tsx';
 import { Listed } from './listed.tsx';
 import { Loaded, Section } from './parts.tsx';
 import { Face, Name } from './person.tsx';
@@ -168,37 +170,52 @@ export function Ballots({ poll }: { poll: Api.Poll }) {
   const { loaded, showMore } = useList('ballots', poll, (most) =>
     readList('polls/{poll}/ballots', { poll: poll.id }, 'member', most),
   );
+  const all = loaded.value?.items ?? [];
+  const hidden = all.filter((ballot) => ballot.hidden);
+  const hasAnswers = !poll.hidden || hidden.length < all.length;
   return (
-    <Section title={t('Votes and reasons')}>
-      <Loaded from={loaded}>
-        {({ items, more }) => {
-          const ballots = ballotsOn(poll, items);
-          return (
-            <>
-              {ballots.length === 0 && (
-                <p class="soft">
-                  {poll.state === 'open' ? t('Nobody has voted yet.') : t('Nobody voted.')}
-                </p>
-              )}
-              <WithReasons poll={poll} ballots={ballots.filter(hasReason)} />
-              <Silent poll={poll} ballots={ballots.filter((ballot) => !hasReason(ballot))} />
-              {more && (
-                <p class="small">
-                  {t('{shown} of {count} ballots are shown.', {
-                    shown: items.length,
-                    count: Number(poll.ballots),
-                  })}{' '}
-                  <button class="link" onClick={showMore}>
-                    {t('Show more votes')}
-                  </button>
-                </p>
-              )}
-            </>
-          );
-        }}
-      </Loaded>
-      <Missing poll={poll} />
-    </Section>
+    <>
+      {poll.hidden?.second_for_ms && <Revisions poll={poll} ballots={all} />}
+      <Section title={hasAnswers ? t('Votes and reasons') : t('Who has voted')}>
+        <Loaded from={loaded}>
+          {({ items, more }) => {
+            const ballots = ballotsOn(poll, items);
+            return (
+              <>
+                {hidden.length > 0 && (
+                  <p>
+                    <Listed
+                      items={hidden.map(({ member }) => (
+                        <Name id={member} />
+                      ))}
+                    />
+                  </p>
+                )}
+                {ballots.length + hidden.length === 0 && (
+                  <p class="soft">
+                    {isVoting(poll) ? t('Nobody has voted yet.') : t('Nobody voted.')}
+                  </p>
+                )}
+                <WithReasons poll={poll} ballots={ballots.filter(hasReason)} />
+                <Silent poll={poll} ballots={ballots.filter((ballot) => !hasReason(ballot))} />
+                {more && (
+                  <p class="small">
+                    {t('{shown} of {count} ballots are shown.', {
+                      shown: items.length,
+                      count: Number(poll.ballots),
+                    })}{' '}
+                    <button class="link" onClick={showMore}>
+                      {t('Show more votes')}
+                    </button>
+                  </p>
+                )}
+              </>
+            );
+          }}
+        </Loaded>
+        <Missing poll={poll} />
+      </Section>
+    </>
   );
 }
 
@@ -213,7 +230,7 @@ function Missing({ poll }: { poll: Api.Poll }) {
   return (
     <details onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>
-        {poll.state === 'open'
+        {isVoting(poll) && !isSecondRound(poll)
           ? t(
               {
                 one: '{count} member has not voted yet',

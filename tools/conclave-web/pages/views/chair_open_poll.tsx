@@ -25,7 +25,9 @@ import { Choice, IdInput, Input } from '../parts/input.tsx';
 import { Listed } from '../parts/listed.tsx';
 import { Fact, Facts, Heading, Loaded, Section } from '../parts/parts.tsx';
 import { WhoIsTold } from '../parts/remind.tsx';
+import { useTrustees } from '../parts/trustees.tsx';
 import { Writing } from '../parts/writing.tsx';
+import { HidingChoice, hidingFields, type HidingDraft, type Planned } from './chair_hiding.tsx';
 import {
   needsOptions,
   NO_OPTIONS,
@@ -41,7 +43,7 @@ const NAMES_MOST = 12;
 const DESCRIPTION_MOST = 16_384;
 
 type Question = Options & { title: string; proposal: string; policy: string };
-type Draft = {
+type Draft = HidingDraft & {
   /** Made with the draft, so that a draft that is sent twice opens one poll. */
   id: string;
   /** Only for several questions */
@@ -265,7 +267,11 @@ function Preview({
 }
 
 /** Returns the command, or throws an Error that names the missing input. */
-async function commandOf(draft: Draft, context: Context): Promise<Command<'poll.open'>> {
+async function commandOf(
+  draft: Draft,
+  context: Context,
+  hiding: Pick<Api.PollOpenBody, 'hidden' | 'second'>,
+): Promise<Command<'poll.open'>> {
   const { id } = draft;
   const closes = Date.parse(draft.closes);
   const titles = draft.questions.map((question) => titleOf(question, context));
@@ -297,6 +303,7 @@ async function commandOf(draft: Draft, context: Context): Promise<Command<'poll.
       description: draft.description.trim() || undefined,
       questions,
       closes_at: closes,
+      ...hiding,
       classes: draft.classes.length > 0 ? draft.classes : undefined,
       ...(draft.hasDelegates && {
         delegation: { steps: 1 },
@@ -335,6 +342,16 @@ function Form({ policies, proposals, proposal }: Omit<Context, 'nameOf'> & { pro
     : [...new Set(members.flatMap(({ classes }) => classes))]
         .sort()
         .map((id) => ({ id, title: '' }));
+  const trustees = useTrustees().filter(({ named }) => named);
+  const planned: Planned = {
+    questions: draft.questions.flatMap((question) => {
+      const rule = policyOf(context, question.policy)?.policy;
+      const options = question.proposal ? 0 : optionsOf(question, context).length;
+      return rule ? [{ policy: rule, options }] : [];
+    }),
+    roll: rollOf(members, draft.classes, reader.bound),
+    hasDelegates: draft.hasDelegates,
+  };
   const opened = ({ id }: { id: string }) => {
     setDraft(null);
     navigate(`/${pathOf('polls', id)}`);
@@ -379,6 +396,7 @@ function Form({ policies, proposals, proposal }: Omit<Context, 'nameOf'> & { pro
             groups={groups.map(({ id, title }) => [id, titleWords(id, title)])}
           />
         )}
+        <HidingChoice draft={draft} change={change} planned={planned} trustees={trustees} />
         <More draft={draft} change={change} />
       </div>
       <div class="stack">
@@ -389,7 +407,7 @@ function Form({ policies, proposals, proposal }: Omit<Context, 'nameOf'> & { pro
           key={JSON.stringify(draft)}
           label={t('Open the vote')}
           main
-          command={() => commandOf(draft, context)}
+          command={() => commandOf(draft, context, hidingFields(draft, planned, trustees))}
           onDone={opened}
         >
           <p>

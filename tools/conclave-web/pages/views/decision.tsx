@@ -4,12 +4,14 @@ import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
+import { hasFigures } from '../lib/phase.ts';
 import { urlOf } from '../lib/root.ts';
 import { isInForce, isUnenacted } from '../lib/tally.ts';
 import { fullTime } from '../lib/time.tsx';
 import { Carried } from '../parts/carried.tsx';
 import { Decided, Ended } from '../parts/decided.tsx';
 import { Extend } from '../parts/extend.tsx';
+import { Opened, Trustees } from '../parts/hidden_lazy.tsx';
 import { Icon } from '../parts/icon.tsx';
 import { DecisionLink, ProposalLink } from '../parts/links.tsx';
 import { Listed } from '../parts/listed.tsx';
@@ -65,7 +67,7 @@ function Standing({ decision }: { decision: Api.Decision }) {
           )}
         </small>
       )}
-      {decision.outcome === 'no_quorum' && (
+      {['no_quorum', 'not_opened'].includes(decision.outcome) && (
         <small>{t('The question can be put to the vote again.')}</small>
       )}
     </Fact>
@@ -122,10 +124,11 @@ function Minutes({ decision, poll }: Props) {
   };
   const proposals = proposalsOf([tally]);
   const part = { ...poll, questions: poll.questions.filter((each) => each.question === question) };
+  const isCounted = hasFigures(poll, tally);
   useUnfolding();
   return (
     <>
-      <Decided tally={tally} time={time} title={tally.title} />
+      <Decided tally={tally} time={time} title={tally.title} isCounted={isCounted} />
       {words?.kind && <p class="note warn">{words.kind}</p>}
       <div class="beside">
         <div class="stack wide">
@@ -144,7 +147,8 @@ function Minutes({ decision, poll }: Props) {
             </Section>
           )}
           <Section title={t('How the votes fell')}>
-            <TallyOf tally={tally} open={false} hasOutcome={false} />
+            <TallyOf tally={tally} open={false} hasOutcome={false} isCounted={isCounted} />
+            {poll.hidden && <Opened poll={poll} question={question} />}
             <Withdrawn poll={part} />
             <AboutOptions poll={part} />
             <Carried from={decision} />
@@ -170,6 +174,7 @@ function Minutes({ decision, poll }: Props) {
           </Section>
           <Section title={t('How this was decided')}>
             <RuleOf question={tally} />
+            {poll.hidden && <Trustees poll={poll} />}
           </Section>
         </div>
         <div class="stack wide">

@@ -18,6 +18,7 @@ const SOON_MS = 3 * 86_400_000;
 
 const ICONS: Record<string, IconName> = {
   vote: 'vote',
+  reconsider: 'vote',
   quorum: 'pie',
   task: 'task',
   reassign: 'task',
@@ -48,6 +49,7 @@ function Due({ item: { kind, due } }: { item: Api.TodoItem }) {
   const left = at - Date.now();
   const isShown =
     kind === 'vote' ||
+    kind === 'reconsider' ||
     kind === 'meeting' ||
     (left <= SOON_MS && !['discuss', 'moved', 'cancelled'].includes(kind));
   if (at === 0 || !isShown) return <Icon name="next" />;
@@ -175,7 +177,13 @@ const Waiting = ({ item }: { item: Api.TodoItem }) => (
 
 /** Orders the list: a recovery first, then votes, then what people have asked the reader. */
 const rankOf = ({ kind }: Api.TodoItem) =>
-  kind === 'recovery' ? 0 : kind === 'vote' ? 1 : ADDRESSED.includes(kind) ? 2 : 3;
+  kind === 'recovery'
+    ? 0
+    : kind === 'vote' || kind === 'reconsider'
+      ? 1
+      : ADDRESSED.includes(kind)
+        ? 2
+        : 3;
 
 export function Todo({ items, member }: { items: Api.TodoItem[]; member: string }) {
   const next = items.find(({ kind }) => kind === 'vote');

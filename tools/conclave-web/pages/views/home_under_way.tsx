@@ -3,6 +3,7 @@ import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
+import { isOpening } from '../lib/phase.ts';
 import type { Reader } from '../lib/reader.ts';
 import { awaitsPoll } from '../lib/steps.ts';
 import { dayAndMonth, Time } from '../lib/time.tsx';
@@ -24,11 +25,13 @@ const OpenVote = ({ poll }: { poll: Api.PollSummary }) => (
     title={poll.title}
     end={poll.straw && <Badge>{t('Straw poll')}</Badge>}
   >
-    {tx('{count} of {roll} voted. Closes {time}', {
-      count: Number(poll.voted),
-      roll: Number(poll.roll.heads),
-      time: <Time at={poll.closes_at} />,
-    })}
+    {isOpening(poll)
+      ? t('Being counted')
+      : tx('{count} of {roll} voted. Closes {time}', {
+          count: Number(poll.voted),
+          roll: Number(poll.roll.heads),
+          time: <Time at={poll.closes_at} />,
+        })}
   </Item>
 );
 
@@ -91,7 +94,7 @@ export function UnderWay({ reader, todo }: { reader: Reader; todo: Api.TodoItem[
   const listed = (...kinds: string[]) =>
     new Set(todo.filter(({ kind }) => kinds.includes(kind)).map(({ id }) => id));
   const [pollsListed, proposalsListed] = [
-    listed('vote'),
+    listed('vote', 'reconsider'),
     listed('discuss', 'review', 'revise', 'stuck'),
   ];
   const mayStart = reader.chair === true;

@@ -2,7 +2,7 @@
 //
 // The cluster has no list of attendance. But every ballot and note is signed and has a time, so
 // those who cast or wrote one during the meeting are known to have taken part.
-import { useLoaded } from '../lib/answer.ts';
+import { useAnswer, useLoaded } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { get } from '../lib/api.ts';
 import { decisionsOf } from '../lib/decided.ts';
@@ -11,6 +11,7 @@ import { locale, t } from '../lib/language.tsx';
 import type { ClusterEvent } from '../lib/live.ts';
 import { useNames } from '../lib/names.ts';
 import { readList } from '../lib/pages.ts';
+import { isOpening } from '../lib/phase.ts';
 import { may, useReader } from '../lib/reader.ts';
 import { submitOnce } from '../lib/submit_once.ts';
 import { fullTime } from '../lib/time.tsx';
@@ -78,6 +79,16 @@ async function loadPresent(on: string, polls: string[], { since, until }: Span) 
   ];
 }
 
+function Undecided({ id }: { id: string }) {
+  const concerns = (event: ClusterEvent) => event.poll === id && event.type.startsWith('poll.');
+  const poll = useAnswer('polls/{id}', { id, words: undefined }, concerns).value;
+  return poll && isOpening(poll) ? (
+    <Badge>{t('Being counted')}</Badge>
+  ) : (
+    <Badge tone="good">{t('Vote open')}</Badge>
+  );
+}
+
 export function Agenda({ meeting }: { meeting: Api.Meeting }) {
   const topics = useTopics(meeting);
   return (
@@ -91,7 +102,7 @@ export function Agenda({ meeting }: { meeting: Api.Meeting }) {
               {items.map(({ topic, title, poll, decisions }) => (
                 <li>
                   {isSubject(topic) ? <Subject on={topic} title={title} /> : <bdi>{title}</bdi>}{' '}
-                  {poll && decisions.length === 0 && <Badge tone="good">{t('Vote open')}</Badge>}
+                  {poll && decisions.length === 0 && <Undecided id={poll} />}
                   {decisions.length > 0 && (
                     <ul class="list bare">
                       {decisions.map((decision) => (

@@ -6,6 +6,7 @@ import { get, orNull, pathOf } from '../lib/api.ts';
 import type { Given } from '../lib/entries.ts';
 import { t, tx } from '../lib/language.tsx';
 import { readList, readPages } from '../lib/pages.ts';
+import { isSecondRound, isVoting } from '../lib/phase.ts';
 import { stageOf } from '../lib/steps.ts';
 import { Time } from '../lib/time.tsx';
 import { AnswerOf, Reason } from '../parts/answer.tsx';
@@ -88,7 +89,9 @@ const Vote = ({
         <Time at={ballot ? ballot.time : poll.opened_at} />
       </span>
     </div>
-    {ballot ? (
+    {ballot?.hidden ? (
+      <p class="small">{t('voted, but the answer is hidden')}</p>
+    ) : ballot ? (
       ballot.answers.map((answer) => (
         <Answer
           title={poll.title}
@@ -97,7 +100,9 @@ const Vote = ({
         />
       ))
     ) : (
-      <p class="small">{poll.state === 'open' ? t('has not voted yet') : t('did not vote')}</p>
+      <p class="small">
+        {isVoting(poll) && !isSecondRound(poll) ? t('has not voted yet') : t('did not vote')}
+      </p>
     )}
   </li>
 );

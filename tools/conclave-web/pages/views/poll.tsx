@@ -8,12 +8,14 @@ import { answersOf, entriesOf } from '../lib/entries.ts';
 import { useIdentity } from '../lib/keys.ts';
 import { t, tx } from '../lib/language.tsx';
 import { useOwnBallot } from '../lib/own_ballot.ts';
+import { hasFigures, isOpening, isSecondRound } from '../lib/phase.ts';
 import { useReader } from '../lib/reader.ts';
 import { nameWords } from '../lib/steps.ts';
 import { deadlineOf } from '../lib/time.tsx';
 import { Answers } from '../parts/answer.tsx';
-import { Ballot, Counted } from '../parts/ballot.tsx';
+import { Ballot, Counted, OwnAnswers } from '../parts/ballot.tsx';
 import { Decided, Ended } from '../parts/decided.tsx';
+import { NoBallot, Progress } from '../parts/hidden_lazy.tsx';
 import { Icon } from '../parts/icon.tsx';
 import { lazy } from '../parts/lazy.tsx';
 import { Listed } from '../parts/listed.tsx';
@@ -62,7 +64,9 @@ function OwnBallot({ poll, member }: OwnProps) {
   return (
     <Loaded from={own}>
       {({ voter, ballot, questions }) =>
-        voter ? (
+        voter && !ballot && isSecondRound(poll) ? (
+          <NoBallot voter={voter} />
+        ) : voter ? (
           <>
             <Ballot key={member} poll={{ ...poll, questions }} voter={voter} ballot={ballot} />
             {poll.delegation && !ballot && <Substitute poll={poll} member={member} />}
@@ -79,6 +83,15 @@ function YourVote({ poll }: Props) {
   const who = useIdentity();
   if (poll.imported)
     return <p class="note">{t('These are imported minutes, so nobody votes here.')}</p>;
+  if (isOpening(poll))
+    return (
+      who && (
+        <>
+          <Unsent poll={poll} member={who.member} />
+          <PastBallot poll={poll} member={who.member} />
+        </>
+      )
+    );
   if (who) return <OwnBallot poll={poll} member={who.member} />;
   return (
     who === null && (
@@ -93,7 +106,7 @@ function YourVote({ poll }: Props) {
 
 /** Shows the draft that the member did not send before the poll ended, and scrolls to it. */
 function Unsent({ poll, member }: OwnProps) {
-  const [draft, setDraft] = useDraft(member, poll.id);
+  const [draft, setDraft] = useDraft(member, poll);
   const sent = useCast(member, poll.id);
   const notice = useRef<HTMLDivElement>(null);
   const isInDoubt = sent !== undefined && sent.state !== 'refused';
@@ -124,7 +137,7 @@ function Unsent({ poll, member }: OwnProps) {
   );
 }
 
-/** Shows the member's ballot in a poll that has ended. */
+/** Shows the member's ballot in a poll that takes no more. */
 function PastBallot({ poll, member }: OwnProps) {
   const own = useOwnBallot(poll, member);
   return (
@@ -133,9 +146,11 @@ function PastBallot({ poll, member }: OwnProps) {
         {({ voter, ballot }) =>
           ballot ? (
             <>
-              <Answers poll={poll} answers={ballot.answers} />
+              <OwnAnswers poll={poll} ballot={ballot} />
               <Counted poll={poll} ballot={ballot} />
             </>
+          ) : voter?.void ? (
+            <NoBallot voter={voter} />
           ) : (
             <p class="soft">
               {voter?.carried_by
@@ -177,19 +192,29 @@ const Description = ({ poll }: Props) =>
 
 const Kind = ({ poll }: Props) => poll.words?.kind && <p class="note warn">{poll.words.kind}</p>;
 
+function State({ poll }: Props) {
+  if (isOpening(poll)) return <Badge>{t('Being counted')}</Badge>;
+  const hasDeadline = !isSecondRound(poll) || poll.hidden?.phase === 'open';
+  return (
+    <>
+      <Badge tone="good">
+        <Icon name="vote" />
+        {isSecondRound(poll) ? t('Second round') : t('Vote open')}
+      </Badge>
+      <span class="small">
+        {hasDeadline && t('Closes {time}', { time: deadlineOf(Number(poll.closes_at)) })}
+      </span>
+    </>
+  );
+}
+
 function Open({ poll }: Props) {
   const [first, second] = poll.questions;
   return (
     <div class="beside">
       <div class="stack">
         <p class="row">
-          <Badge tone="good">
-            <Icon name="vote" />
-            {t('Vote open')}
-          </Badge>
-          <span class="small">
-            {t('Closes {time}', { time: deadlineOf(Number(poll.closes_at)) })}
-          </span>
+          <State poll={poll} />
         </p>
         <h1 tabindex={-1} dir="auto">
           {poll.title}
@@ -203,6 +228,7 @@ function Open({ poll }: Props) {
         <Description poll={poll} />
         {!second && <AboutQuestion question={first} />}
         <Warnings poll={poll} />
+        {poll.hidden && <Progress poll={poll} />}
         <YourVote poll={poll} />
       </div>
       <div class="stack wide aside">
@@ -230,7 +256,12 @@ function Closed({ poll, member }: OwnProps) {
           {poll.title}
         </h1>
       ) : (
-        <Decided tally={first} time={poll.closed_at ?? ''} title={poll.title} />
+        <Decided
+          tally={first}
+          time={poll.closed_at ?? ''}
+          title={poll.title}
+          isCounted={hasFigures(poll, first)}
+        />
       )}
       <Kind poll={poll} />
       <Description poll={poll} />
@@ -258,7 +289,9 @@ export function Poll({ id }: { id: string }) {
   const member = useIdentity()?.member ?? '';
   const sent = useCast(member, id);
   const isCounted = sent?.state === 'counted';
-  useEffect(() => () => dismissCounted(member, id), [member, id]);
+  // The page after a vote is about one round.
+  const round = answer.value?.hidden?.round;
+  useEffect(() => () => dismissCounted(member, id), [member, id, round]);
   // The button that leaves the page after a vote disappears with it.
   const wasCounted = useRef(false);
   useLayoutEffect(() => {

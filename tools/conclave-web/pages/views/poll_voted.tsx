@@ -5,12 +5,13 @@ import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { dismiss } from '../lib/cast.ts';
 import { saveDraft, type Pending } from '../lib/draft.ts';
-import { answersOf, entriesOf, isFinal } from '../lib/entries.ts';
+import { answersOf, entriesOf, isFinal, mayReplace } from '../lib/entries.ts';
 import { t, tx } from '../lib/language.tsx';
 import { useOwnBallot } from '../lib/own_ballot.ts';
+import { isSecondRound, isVoting } from '../lib/phase.ts';
 import { deadlineOf } from '../lib/time.tsx';
 import { Answers } from '../parts/answer.tsx';
-import { Counted } from '../parts/ballot.tsx';
+import { Counted, OwnAnswers } from '../parts/ballot.tsx';
 import { Icon } from '../parts/icon.tsx';
 import { Turnout } from '../parts/seats.tsx';
 import { SpareOffer } from '../parts/spare_offer.tsx';
@@ -52,11 +53,12 @@ export function Voted({
   }, []);
   const entries = { ...entriesOf(poll.questions), ...sent.entries };
   const answers = answersOf(poll.questions, entries);
-  const mayChange = poll.state === 'open' && !isFinal(poll.questions, answers);
   const ballot = isCurrent && own.value?.ballot;
+  const mayChange = isVoting(poll) && (ballot ? mayReplace(poll, ballot) : !isFinal(poll, answers));
+  const hasSecond = Boolean(poll.hidden?.second_for_ms) && !isSecondRound(poll);
   const leave = () => dismiss(member, poll.id);
   const change = () => {
-    saveDraft(member, poll.id, entries);
+    saveDraft(member, poll, entries);
     leave();
   };
   const time = deadlineOf(Number(poll.closes_at));
@@ -77,19 +79,28 @@ export function Voted({
         <h1 tabindex={-1} ref={heading}>
           {t('Your vote is in.')}
         </h1>
-        <Answers poll={poll} answers={answers} />
+        {sent.entries ? (
+          <Answers poll={poll} answers={answers} />
+        ) : (
+          ballot && <OwnAnswers poll={poll} ballot={ballot} />
+        )}
         <p class="lead">
-          {poll.state !== 'open'
+          {!isVoting(poll)
             ? t('The vote has closed.')
             : mayChange
               ? t('The vote closes on {time}. Until then you can change yours.', { time })
-              : t('The vote closes on {time} at the latest. Yours is final.', { time })}
+              : t('The vote closes on {time} at the latest. Yours is final.', { time })}{' '}
+          {hasSecond && t('A second round follows, in which you can change your answer.')}
         </p>
         <NextVote member={member} poll={poll.id} />
         <SpareOffer />
         <div class="row">
           <button onClick={leave}>
-            {poll.state === 'open' ? t('See the votes so far') : t('See the result')}
+            {poll.state !== 'open'
+              ? t('See the result')
+              : poll.hidden
+                ? t('See the vote')
+                : t('See the votes so far')}
           </button>
           {mayChange && <button onClick={change}>{t('Change my vote')}</button>}
         </div>

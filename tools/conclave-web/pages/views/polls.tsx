@@ -8,6 +8,7 @@ import { decisionsOf } from '../lib/decided.ts';
 import { useIdentity } from '../lib/keys.ts';
 import { t } from '../lib/language.tsx';
 import { list } from '../lib/pages.ts';
+import { isOpening, isSecondRound } from '../lib/phase.ts';
 import { Empty, Heading, Loaded, Section } from '../parts/parts.tsx';
 import { PollItem } from '../parts/poll_item.tsx';
 
@@ -22,8 +23,12 @@ async function loadOpen(member: string | undefined) {
     member ? list('polls', { state: 'open', member }, 'id') : [],
   ]);
   const [waits, mine] = [waiting, own].map((items) => new Set(items.map(({ id }) => id)));
-  const ownOf = ({ id, imported }: Api.PollSummary) =>
-    !member || imported ? undefined : waits.has(id) ? 'missing' : mine.has(id) ? 'voted' : 'none';
+  const ownOf = (poll: Api.PollSummary) => {
+    if (!member || poll.imported) return undefined;
+    if (waits.has(poll.id)) return 'missing';
+    // After its first close, a hidden poll no longer waits for those who have not voted.
+    return mine.has(poll.id) && !isOpening(poll) && !isSecondRound(poll) ? 'voted' : 'none';
+  };
   const items = polls.map((poll) => ({ poll, own: ownOf(poll) }));
   return items.sort(
     (a, b) =>

@@ -94,9 +94,10 @@ export function Decided({ decided }: { decided: Api.ReportDecision[] }) {
                   <span class="small">{dateOf(closed)}</span>
                 </span>
               </div>
-              {tally?.method === 'yesno' && !imported && outcome !== 'cancelled' && (
-                <Votes tally={tally} />
-              )}
+              {tally?.method === 'yesno' &&
+                !imported &&
+                outcome !== 'cancelled' &&
+                outcome !== 'not_opened' && <Votes tally={tally} />}
               <p class="small">
                 {imported ? t('From minutes of an earlier time') : arithmetic.join('; ')}
               </p>

@@ -92,7 +92,10 @@ function Proven({ proof, signer }: { proof: Proof; signer: string }) {
       {here.value && !isHere && (
         <p class="note warn">{t('This is not the cluster of this page.')}</p>
       )}
-      {ballot && <Ballot answers={ballot.answers} poll={isHere ? ballot.poll : null} />}
+      {ballot?.answers && <Ballot answers={ballot.answers} poll={isHere ? ballot.poll : null} />}
+      {ballot?.hidden && (
+        <p>{t('The ballot is sealed or secret, so its receipt does not show the answer.')}</p>
+      )}
       <p>
         {
           {
@@ -126,6 +129,9 @@ function Proven({ proof, signer }: { proof: Proof; signer: string }) {
         <li>
           {t('That no later ballot replaced this one. The page of the vote shows which counts.')}
         </li>
+        {ballot?.hidden && (
+          <li>{t('That the ballot was valid. This shows only after the close.')}</li>
+        )}
         <li>
           {tx('That this page is honest. If you doubt it, check the file with {command}.', {
             command: <code>conclave verify</code>,

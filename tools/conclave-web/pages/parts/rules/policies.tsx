@@ -4,6 +4,7 @@ import { t, tx } from '../../lib/language.tsx';
 import { own } from '../../lib/own.ts';
 import { freeName, withValue, type Path, type Policy } from '../../lib/rules.ts';
 import { ChoiceValue, ShareValue } from './editors.tsx';
+import { PolicyHiding } from './hiding.tsx';
 import { Add, Rule, RuleSection } from './row.tsx';
 import { useEditing } from './value.tsx';
 import { groupWords, titleOf } from './words.ts';
@@ -114,7 +115,8 @@ function PolicyRule({ name, policy, full }: { name: string; policy: Policy; full
               ? withValue(rules, [...path, 'rationale'], { mode })
               : withValue(rules, [...path, 'rationale', 'mode'], mode)
           }
-        />
+        />{' '}
+        <PolicyHiding path={path} policy={policy} />
       </div>
     </Rule>
   );

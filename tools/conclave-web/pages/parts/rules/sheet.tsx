@@ -5,6 +5,7 @@ import { t } from '../../lib/language.tsx';
 import { Markdown } from '../markdown.tsx';
 import { Section } from '../parts.tsx';
 import { TextValue } from './editors.tsx';
+import { TrusteeRules } from './hiding.tsx';
 import { Offices } from './offices.tsx';
 import { Policies } from './policies.tsx';
 import { Tracks } from './tracks.tsx';
@@ -48,6 +49,7 @@ export function Sheet({ words, existing }: { words?: SheetWords; existing: strin
       {isFile && <Offices existing={existing} reads={reads} />}
       <Policies words={words?.policies} />
       <Tracks words={words?.tracks} />
+      <TrusteeRules />
       {isFile && <Text />}
       {isFile && isRestructuring && <WholeRules />}
     </div>

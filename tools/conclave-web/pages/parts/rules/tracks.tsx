@@ -12,6 +12,7 @@ import {
   PolicyValue,
   Several,
 } from './editors.tsx';
+import { StepHiding } from './hiding.tsx';
 import { Add, Rule, RuleSection } from './row.tsx';
 import { useEditing, Value } from './value.tsx';
 import { allowanceWords, anyOf, groupWords, powersOf, titleOf } from './words.ts';
@@ -138,7 +139,7 @@ const Vote = ({ step, path }: StepAt) => (
         [step.delegation ?? {}, t('Votes can be delegated.')],
       ]}
     />{' '}
-    <Extension step={step} path={path} />
+    <StepHiding step={step} path={path} /> <Extension step={step} path={path} />
   </>
 );
 
