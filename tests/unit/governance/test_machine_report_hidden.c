@@ -215,6 +215,14 @@ static void a_report_warns_of_missing_trustees(void **state)
     expect_text(INSIGHT, "The ballots were never opened");
 }
 
+/* Who can read the ballots is a matter of the rules. */
+static void a_report_lists_the_naming_of_trustees(void **state)
+{
+    (void)state;
+    audited_trustees();
+    expect_text(REPORT, "chair changes the settings of the cluster (trustees: ");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -223,6 +231,7 @@ int main(void)
         AUDITED_TEST(both_rounds_are_compared),
         AUDITED_TEST(a_secret_poll_is_never_compared),
         AUDITED_TEST(a_report_warns_of_missing_trustees),
+        AUDITED_TEST(a_report_lists_the_naming_of_trustees),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -40,6 +40,7 @@ static const struct trace {
     {"text.", NULL},
     {"time.", NULL},
     {"track.", "track"},
+    {"trustees.", NULL},
 };
 
 /* The entries to read, as an array of log indexes in ascending order. */
