@@ -126,7 +126,8 @@ static const struct command backup_commands[] = {
          "backup. Exit status: 0 if everything is proven, 1 if something is wrong (the message "
          "says what), 2 if the file is not a backup, 3 if the file does not exist, 8 if nothing is "
          "wrong but no majority of the nodes is known to have signed the last entries, 9 if the "
-         "proof holds but the auditor's second opinion on rights, steps or counts differs.",
+         "proof holds but the auditor's second opinion on rights, steps or counts differs, or "
+         "trustees have signed a false result.",
      .examples = "conclave backup verify hive.backup --cluster 59a7b4e3562e6d723599209c00ddf91e\n"
                  "conclave backup verify hive.backup ./receipts/*.tlog-proof\n",
      .options = verify_options,

@@ -381,7 +381,7 @@ static const struct command restore_commands[] = {
          "has all members, polls, ballots and decisions of the backup. Commands decided after the "
          "backup are missing. The cluster has a new id, so that it cannot be confused with the old "
          "one. Its log records the restore, the old cluster's id and the chair. If only the "
-         "auditor's second opinion differs (`backup verify` ends with status 9), the command needs "
+         "auditor's second opinion differs (`backup verify` says \"disputed\"), the command needs "
          "--despite-entry with the disputed entry. A wrong checksum, signature, decision or root "
          "is never accepted. Exit status: 1 if "
          "the backup is not proven, 2 if it is not a backup or the command is wrong, 3 if a file "

@@ -60,7 +60,7 @@ static const struct command verify_commands[] = {
          "up to the time shown; 1 if something is wrong; 2 for wrong usage; 3 if a file does not "
          "exist; 8 if nothing is wrong, but a majority of the nodes has not signed all of the log; "
          "9 if signatures, decisions and roots are proven, but the auditor's second opinion on "
-         "rights, steps or counts differs. "
+         "rights, steps or counts differs, or trustees have signed a false result. "
          "With several receipts, the first one that is not proven determines the exit status.",
      .examples =
          "conclave verify ~/.local/share/conclave/receipts/*/lunch.bob.*.tlog-proof\n"

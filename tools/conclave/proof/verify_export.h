@@ -10,7 +10,7 @@
 #define VERIFY_IN_PART 8
 
 /* The exit status if the proof holds, but the auditor's second opinion differs
- * (proof/audit/audit.h). */
+ * (proof/audit/audit.h), or trustees have signed a false result. */
 #define VERIFY_DISPUTED 9
 
 /* A reason not to accept a file. */
