@@ -9,6 +9,7 @@ import test from 'node:test';
 import { binaryDirectory, Cluster, run, sourceDirectory, until } from './support/cluster.mjs';
 import { differences } from './support/release_compare.mjs';
 import { askAgentServer, askGateway } from './support/release_doors.mjs';
+import { voteOpenly } from './support/release_hidden.mjs';
 import { installLibrary, runProgram, runUnitTests, testHeaders } from './support/release_library.mjs';
 import { refuseAll } from './support/release_refusals.mjs';
 import { changeNodes, runScenario, verified } from './support/release_scenario.mjs';
@@ -240,5 +241,7 @@ test('programs of the release with new nodes', { timeout: 1_500_000 }, async (t)
     const scenario = underLatest();
     await runProgram(cluster.directory, flags, { endpoint: cluster.endpoint(2), poll: 'library', member: scenario.id('ada'), key: scenario.key('ada') });
   });
+
+  await t.test("the release's open ballots for a sealed poll stay out of the log", () => voteOpenly(cluster, release, secondClient));
   t.diagnostic(`${Math.round((Date.now() - started) / 1000)} s`);
 });
