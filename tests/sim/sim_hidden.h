@@ -94,7 +94,7 @@ struct sim_trustee {
     bool is_faulty, is_liar;
     struct sim_errand errand;
     /* By poll: */
-    enum hidden_lie lies[SIM_HIDDEN_POLLS];
+    enum hidden_lie lies[SIM_HIDDEN_POLLS];  /* while the key is made */
     const char *silent_at[SIM_HIDDEN_POLLS]; /* a kind of command, or NULL */
     bool is_silent[SIM_HIDDEN_POLLS];
     struct trustee_notes notes[SIM_HIDDEN_POLLS];        /* on its disk */

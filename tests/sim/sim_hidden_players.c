@@ -30,8 +30,7 @@ static void draw_faults(struct sim *sim, struct sim_trustee *trustee, bool may_l
     trustee->is_liar = may_lie && draw(sim, 4) != 0;
     for (unsigned i = 0; i < SIM_HIDDEN_POLLS; i++) {
         if (trustee->is_liar) {
-            trustee->lies[i] = draw(sim, 2) == 0 ? HIDDEN_LIE_GARBLED
-                                                 : (enum hidden_lie)draw(sim, HIDDEN_LIES);
+            trustee->lies[i] = (enum hidden_lie)draw(sim, HIDDEN_LIES);
         } else {
             trustee->silent_at[i] = PICK(kinds);
         }
@@ -207,7 +206,8 @@ static const char *write_end(struct sim *sim, struct buffer *body)
     bool is_overdue = hidden->phase == SIM_TAKING_BALLOTS && !hidden->is_secret &&
                       sim->now_ms > hidden->ready_ms + 4000;
     bool is_whim = !sim->faults_over && draw(sim, hidden->closed_rounds > 0 ? 8 : 60) == 0;
-    if (!is_overdue && !is_whim) {
+    bool is_hasty = hidden->phase == SIM_TAKING_BALLOTS && hidden->is_secret && draw(sim, 10) == 0;
+    if (!is_overdue && !is_whim && !is_hasty) {
         return NULL;
     }
     return sim_command_end(sim, body, hidden->poll.id, is_whim && draw(sim, 2) == 0);
@@ -246,9 +246,12 @@ static bool write_lie(struct sim *sim, unsigned number, const struct sim_hidden_
     if (!is_opening && draw(sim, 60) == 0) {
         return hidden_play_hasty(play, id, &all->body, step);
     }
-    if (lie == HIDDEN_LIE_GARBLED && draw(sim, 12) >= (is_opening ? 9 : 1)) {
-        lie = is_opening ? HIDDEN_LIE_RESULT : HIDDEN_HONEST;
-    } else if (draw(sim, 6) == 0) {
+    if (is_opening) {
+        static const enum hidden_lie lies[] = {HIDDEN_LIE_GARBLED, HIDDEN_LIE_GARBLED,
+                                               HIDDEN_LIE_FORGED,  HIDDEN_LIE_FORGED,
+                                               HIDDEN_LIE_RESULT,  HIDDEN_LIE_SIZE};
+        lie = PICK(lies);
+    } else if (draw(sim, 12) >= (lie == HIDDEN_LIE_GARBLED ? 2 : 10)) {
         lie = HIDDEN_HONEST;
     }
     return hidden_play_trustee(play, id, lie, &all->body, step);

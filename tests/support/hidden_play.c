@@ -4,10 +4,12 @@
 #include <sodium.h>
 #include <stdlib.h>
 
+#include "common/hidden/decryption.h"
 #include "common/hidden/sealed_ballot.h"
 #include "common/hidden/secret_ballot.h"
 #include "common/hidden/secret_count.h"
 #include "common/hidden/secret_result.h"
+#include "common/hidden/shuffle.h"
 #include "sim/sim_random.h"
 #include "sim/sim_unpack.h"
 #include "sim/sim_write.h"
@@ -350,6 +352,21 @@ static void make_false_result(struct seat *seat, const struct terms *terms, uint
     seat->step->is_false = true;
 }
 
+/* Changes what a mix or part says, but keeps its proofs and puts only valid points into it. */
+static void forge(struct seat *seat, enum secret_step_kind kind)
+{
+    if (kind == SECRET_STEP_MIX) {
+        struct shuffle *shuffle = (void *)seat->data.data;
+        for (uint32_t i = 1; shuffle_size(i) < seat->data.size; i++) {
+            shuffle->rows[i].output = shuffle->rows[0].output;
+        }
+        seat->step->is_false = true;
+    } else if (kind == SECRET_STEP_PART) {
+        ((struct decryption *)(void *)seat->data.data)->factor = curve_base(scalar_random());
+        seat->step->is_false = true;
+    }
+}
+
 static bool write_count(struct seat *seat)
 {
     struct secret_count *count;
@@ -363,6 +380,9 @@ static bool write_count(struct seat *seat)
     }
     if (due.kind != SECRET_STEP_NONE) {
         ASSERT(secret_count_make(count, seat->number, &share, &seat->data) == CONCLAVE_OK);
+    }
+    if (seat->lie == HIDDEN_LIE_FORGED) {
+        forge(seat, due.kind);
     }
     if (due.kind == SECRET_STEP_MIX) {
         begin_body(seat, "trustee.mix", "words", 1);

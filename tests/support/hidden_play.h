@@ -30,6 +30,7 @@ enum hidden_lie {
     HIDDEN_LIE_COMPLAINT, /* confirm: it complains without a reason */
     HIDDEN_LIE_TERMS,     /* confirm: it signs other terms */
     HIDDEN_LIE_RESULT,    /* count: a false result that is well formed, the same from all liars */
+    HIDDEN_LIE_FORGED,    /* count: a mix that repeats one ranking, or a part with a false factor */
     HIDDEN_LIES
 };
 
