@@ -61,17 +61,26 @@ void follower_close(struct follower *follower)
     buffer_close(&follower->fork);
 }
 
+void follower_stop(struct follower *follower)
+{
+    struct conclave_client *client = follower->client;
+    follower->stopped = 1;
+    if (client != NULL) {
+        conclave_interrupt(client); /* only writes to an eventfd */
+    }
+}
+
 /* --- Failures --- */
 
 void follower_fail(struct follower *follower, enum conclave_code code, const char *why)
 {
     const struct home *home = follower->home;
     bool ends_round = ++follower->failures % home->endpoint_count == 0;
-    if (ends_round && code != follower->reported) {
-        LOG_WARN("no node can be followed; trying again",
+    if (code != follower->reported[follower->endpoint] && !follower->stopped) {
+        LOG_WARN("a node cannot be followed; trying the next",
                  FIELD_TEXT("node", home->endpoints[follower->endpoint]),
                  FIELD_TEXT("code", conclave_code_name(code)), FIELD_TEXT("why", why));
-        follower->reported = code;
+        follower->reported[follower->endpoint] = code;
     }
     uint64_t rounds = least(follower->failures / home->endpoint_count, 16);
     follower->look_ms = now_ms() +
@@ -179,6 +188,9 @@ static bool connect_node(struct follower *follower)
         return false;
     }
     follower->client = client;
+    if (follower->stopped) { /* the signal came before it could interrupt this client */
+        return false;
+    }
     enum conclave_code code =
         ask(follower, "hello",
             PARAMS(param_bytes("cluster", slice_of(home->cluster, sizeof home->cluster))), ASK_MS,
@@ -321,11 +333,12 @@ static void plan(struct follower *follower, uint64_t index, uint64_t leaves, boo
     }
     follower->look_ms = now_ms() + (follower->urgent ? URGENT_MS : behind ? LAZY_MS : IDLE_MS);
     if (advanced || !behind) {
-        if (follower->reported != CONCLAVE_OK) {
-            LOG_INFO("following the log again");
+        if (follower->failures > 0) {
+            LOG_INFO("following the log",
+                     FIELD_TEXT("node", follower->home->endpoints[follower->endpoint]));
         }
         follower->failures = 0;
-        follower->reported = CONCLAVE_OK;
+        follower->reported[follower->endpoint] = CONCLAVE_OK;
     }
 }
 

@@ -14,6 +14,8 @@
 #ifndef CONCLAVE_TRUSTEE_FOLLOWER_H
 #define CONCLAVE_TRUSTEE_FOLLOWER_H
 
+#include <signal.h>
+
 #include "trustee/home.h"
 #include "trustee/replay.h"
 
@@ -31,11 +33,15 @@ struct follower {
     uint64_t look_ms;                        /* monotonic time of the next look */
     unsigned failures;                       /* failed looks in a row */
     unsigned restarts;                       /* replays in a row that had to be dropped */
-    enum conclave_code reported;             /* the last failure in the log; OK: none */
+    enum conclave_code reported[LIMIT_ENDPOINTS]; /* each node's last logged failure; OK: none */
+    volatile sig_atomic_t stopped;
 };
 
 void follower_open(struct follower *follower, const struct home *home);
 void follower_close(struct follower *follower);
+
+/* Sets `stopped`, and ends the running request. A signal handler may call this. */
+void follower_stop(struct follower *follower);
 
 /* Advances the replay if that is due. Returns whether the replay is covered, and has everything
  * that was verified earlier. Only then may the trustee act. */

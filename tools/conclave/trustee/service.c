@@ -47,18 +47,14 @@ struct service {
     bool is_named;          /* the log has named this trustee, as far as is known */
 };
 
-static volatile sig_atomic_t stopping;
-static struct follower *volatile stopped_follower;
+static struct follower *volatile running_follower; /* for the signal handler */
 
 static void on_signal(int number)
 {
     (void)number;
     int error = errno;
-    struct conclave_client *client = stopped_follower == NULL ? NULL : stopped_follower->client;
-    stopping = 1;
-    if (client != NULL) {
-        /* NOLINTNEXTLINE(bugprone-signal-handler,cert-sig30-c): it only writes to an eventfd */
-        conclave_interrupt(client);
+    if (running_follower != NULL) {
+        follower_stop(running_follower);
     }
     errno = error;
 }
@@ -379,8 +375,8 @@ static uint64_t run_jobs(struct service *service)
     if (service->survey.agreed_leaves != agreed_leaves) {
         wake_jobs(service);
     }
-    for (struct job **link = &service->jobs;
-         *link != NULL && follower->client != NULL && follower->fork.size == 0 && !stopping;) {
+    for (struct job **link = &service->jobs; *link != NULL && follower->client != NULL &&
+                                             follower->fork.size == 0 && !follower->stopped;) {
         struct job *job = *link;
         if (job->turn_ms <= now_ms() && !run_job(service, job)) {
             remove_job(link);
@@ -414,14 +410,14 @@ static void serve(struct service *service)
 {
     const struct home *home = service->home;
     struct follower *follower = &service->follower;
-    for (size_t i = 0; !stopping && !enrolment_submit(home, home->endpoints[i]);
+    for (size_t i = 0; !follower->stopped && !enrolment_submit(home, home->endpoints[i]);
          i = (i + 1) % home->endpoint_count) {
         (void)poll(NULL, 0, ENROL_PAUSE_MS);
     }
-    while (!stopping && follower->fork.size == 0) {
+    while (!follower->stopped && follower->fork.size == 0) {
         uint64_t next_ms = follower_look(follower) && list_jobs(service) ? run_jobs(service)
                                                                          : NEVER;
-        if (!stopping && follower->fork.size == 0) {
+        if (!follower->stopped && follower->fork.size == 0) {
             follower_wait(follower, next_ms);
         }
     }
@@ -441,7 +437,7 @@ int trustee_serve(struct cli *cli, const struct home *home)
     const struct sigaction stop = {.sa_handler = on_signal};
     service->home = home;
     follower_open(&service->follower, home);
-    stopped_follower = &service->follower;
+    running_follower = &service->follower;
     (void)sigaction(SIGTERM, &stop, NULL);
     (void)sigaction(SIGINT, &stop, NULL);
     (void)setpriority(PRIO_PROCESS, 0, NICE); /* fails if the priority is already lower */
@@ -463,7 +459,7 @@ int trustee_serve(struct cli *cli, const struct home *home)
         }
         status = report_fork(cli, fork_path);
     }
-    stopped_follower = NULL;
+    running_follower = NULL;
     survey_close(&service->survey);
     follower_close(&service->follower);
     while (service->jobs != NULL) {

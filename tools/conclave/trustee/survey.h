@@ -15,7 +15,11 @@ struct survey_question {
     struct conclave_client *client;
     pthread_t thread;
     atomic_bool ended, cancelled;
-    struct conclave_bytes answer; /* owned by `client`; empty: none */
+    uint64_t leaves;      /* size of the replay when the survey began */
+    struct buffer answer; /* to record.checkpoint; empty: none */
+    /* If that checkpoint is larger, the answer to record.proof from `leaves` to it. Owned by
+     * `client`; empty: none. */
+    struct conclave_bytes proof;
 };
 
 /* A survey of zeros is valid, and does not run. */
