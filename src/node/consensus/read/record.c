@@ -366,7 +366,12 @@ static enum conclave_code place_of_ballot(struct replica *replica,
                        error);
     }
     if (rv == CONCLAVE_OK) {
-        rv = codec_decode_map(&tree.root, place_fields, 2, false, place, error);
+        /* In a second round, the member's latest ballot is the sealed revision. */
+        static const struct codec_field revision = {"revision", CODEC_MAP, false, 0, 0, 0};
+        const msgpack_object *latest = &tree.root;
+        rv = codec_decode_map(&tree.root, &revision, 1, false, &latest, error);
+        rv = rv == CONCLAVE_OK ? codec_decode_map(latest, place_fields, 2, false, place, error)
+                               : rv;
         codec_tree_close(&tree);
     }
     buffer_close(&question);
