@@ -3,6 +3,8 @@
 
 #include "client/mcp/server.h"
 
+#include "common/base/memory.h"
+
 void mcp_result_close(struct mcp_result *result)
 {
     json_decref(result->value);
@@ -139,7 +141,7 @@ static json_t *content_of(const struct mcp_result *result)
     }
     char *text = json_dumps(result->value, JSON_COMPACT);
     json_t *content = json_pack("[{s:s, s:s}]", "type", "text", "text", text);
-    free(text);
+    memory_free(text);
     return content;
 }
 
@@ -164,7 +166,7 @@ static void answer_details(struct mcp_server *server, const struct mcp_request *
                json_pack("{s:[{s:s, s:o}, {s:s, s:s}], s:b}", "content", "type", "text", "text",
                          mcp_text(result->problem), "type", "text", "text", details, "isError", 1),
                false);
-    free(details);
+    memory_free(details);
 }
 
 static void answer_result(struct mcp_server *server, const struct mcp_request *request,

@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "common/base/memory.h"
+
 #define LISTS_MS 3600000 /* how long clients may cache the lists of tools and prompts: an hour */
 
 json_t *mcp_server_info(const struct mcp_service *service)
@@ -26,7 +28,7 @@ void mcp_send_json(struct mcp_server *server, const json_t *message)
 {
     char *line = json_dumps(message, JSON_COMPACT);
     server->send(server->send_context, line);
-    free(line);
+    memory_free(line);
 }
 
 void mcp_send_message(struct mcp_server *server, json_t *message)
@@ -107,6 +109,6 @@ void mcp_refuse_line(struct mcp_server *server, int code, const char *message)
     }
     server->send(server->send_context, line.status == CONCLAVE_OK ? (const char *)line.data : NULL);
     buffer_close(&line);
-    free(text);
+    memory_free(text);
     json_decref(error);
 }

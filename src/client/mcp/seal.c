@@ -21,7 +21,7 @@ void mcp_seal_open(struct mcp_seal *seal)
 /* Returns a value as compact JSON, or "" if there is no memory. */
 static const char *dump(struct scope *scope, const json_t *value, size_t flags)
 {
-    const char *text = scope_own(scope, json_dumps(value, JSON_COMPACT | flags), free);
+    const char *text = scope_own(scope, json_dumps(value, JSON_COMPACT | flags), memory_free);
     return text == NULL ? "" : text;
 }
 

@@ -1,6 +1,7 @@
 /* See agent.h. */
 #include "agents/agent.h"
 
+#include <sodium.h>
 #include <fnmatch.h>
 #include <inttypes.h>
 #include <stdarg.h>
@@ -8,6 +9,8 @@
 
 #include "agents/quote.h"
 #include "frame/session.h"
+
+#define WIPED_STACK_BYTES (128u * 1024u)
 
 void agent_fail(struct mcp_result *result, const char *format, ...)
 {
@@ -30,6 +33,7 @@ void agent_finish(struct agent *agent, struct mcp_result *result)
     }
     scope_clear(scope);
     scope->failed = false;
+    sodium_stackzero(WIPED_STACK_BYTES); /* the call may have had the answers of a hidden poll */
 }
 
 /* Returns a hint for the agent on how to handle an error, or "". The hints of the command line do

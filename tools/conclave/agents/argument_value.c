@@ -6,6 +6,7 @@
 
 #include "common/base/decimal.h"
 #include "client/answer/format.h"
+#include "common/base/memory.h"
 
 /* 2^53: a double represents all integers up to this one exactly. */
 #define PRECISE_MAX 9007199254740992.0
@@ -42,7 +43,7 @@ static json_t *to_string(const json_t *value)
     }
     char *text = json_dumps(value, JSON_ENCODE_ANY | JSON_REAL_PRECISION(15));
     json_t *string = json_string(text);
-    free(text);
+    memory_free(text);
     return string;
 }
 

@@ -220,7 +220,8 @@ static int run_mcp(struct cli *cli)
         return cli_error(cli, CONCLAVE_NO_MEMORY, NULL, "cannot start");
     }
     cli->output.json = true;
-    memory_wipe_when_freed(); /* any call may have the answers of a hidden poll */
+    memory_wipe_when_freed();               /* any call may have the answers of a hidden poll */
+    (void)setvbuf(stdout, NULL, _IONBF, 0); /* a buffer would keep the form that confirms them */
     bool good = mcp_serve(&service, STDIN_FILENO, stdout);
     (void)fclose(cli->output.error);
     free(agent.errors);

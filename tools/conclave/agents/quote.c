@@ -207,7 +207,8 @@ const char *quote_message(const char *message, struct answer details)
 
 const char *quote_dump(struct answer value, size_t flags)
 {
-    const char *text = scope_own(value.scope, json_dumps(value.json, JSON_COMPACT | flags), free);
+    const char *text =
+        scope_own(value.scope, json_dumps(value.json, JSON_COMPACT | flags), memory_free);
     return text == NULL ? "" : text;
 }
 

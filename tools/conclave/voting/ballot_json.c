@@ -20,7 +20,8 @@
 static const char *show(const struct draft *draft, const json_t *value)
 {
     const char *whole = scope_own(
-        draft->scope, json_dumps(value, JSON_COMPACT | JSON_ENCODE_ANY | JSON_ENSURE_ASCII), free);
+        draft->scope, json_dumps(value, JSON_COMPACT | JSON_ENCODE_ANY | JSON_ENSURE_ASCII),
+        memory_free);
     return whole == NULL
                ? "?"
                : scope_format(draft->scope, "%.40s%s", whole, strlen(whole) > 40 ? "..." : "");

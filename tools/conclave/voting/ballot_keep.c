@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "common/base/clock.h"
+#include "common/base/memory.h"
 #include "common/base/whole_file.h"
 #include "files/kept_file.h"
 
@@ -26,7 +27,8 @@ static bool has_text(const struct draft *draft)
 /* Returns a draft as JSON text, or NULL if memory runs out. `flags` are those of json_dumps. */
 static const char *text_of(const struct draft *draft, size_t flags)
 {
-    return scope_own(draft->scope, json_dumps(draft_json(draft), JSON_INDENT(2) | flags), free);
+    return scope_own(draft->scope, json_dumps(draft_json(draft), JSON_INDENT(2) | flags),
+                     memory_free);
 }
 
 /* Writes a draft to a new file. Returns its path, or NULL with `why` set. */
