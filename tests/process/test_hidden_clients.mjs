@@ -217,6 +217,8 @@ test('sealed and secret polls on the command line, in MCP and in the library', a
     const ballot = { poll: 'blind', seen: (await agent.call('poll_get', { id: 'blind' })).seen, answers: [{ question: 'q', answer: 'yes' }] };
     assert.deepEqual([(await agent.call('vote_cast', ballot)).repeated, (await agent.call('vote_cast', ballot)).repeated], [false, true]);
     assert.match(await ok('ada', ['vote', 'blind', 'yes']), /replaces your earlier ballot/);
+    const { revision } = await cluster.json(['ballot', 'show', 'blind', 'ada']);
+    assert.match(await ok('ada', ['receipt', 'blind']), new RegExp(`blind\\.ada\\.${revision.index}-`));
     await refused('chair', ['vote', 'blind', 'yes'], 4, /no valid first ballot/);
     assert.match(await ok('ben', ['ballot', 'list', 'blind']), /ada .* q=no \(revised, still sealed\) ben /);
 
@@ -272,6 +274,23 @@ test('sealed and secret polls on the command line, in MCP and in the library', a
     assert.deepEqual(listed.sort(), ['abstain', 'cat', 'owl,fox', 'owl,fox=cat']);
   });
 
+  await t.test('a void ballot is named, and a delegate votes instead', async () => {
+    await open('spoilt', '--sealed', '--delegation');
+    await ok('ben', ['delegate', 'ada', '--poll', 'spoilt']);
+    await ok('ada', ['vote', 'spoilt', 'yes']);
+    await ok('chair', ['vote', 'spoilt', 'yes']);
+    // Only a false rule lets a client seal an invalid answer.
+    relay.change = (method, result) => { if (method === 'poll.get') Object.assign(result.questions[0].rule, { method: 'score', min: 0, max: 9 }); };
+    for (const id of ['ben', 'max']) await ok(id, ['vote', 'spoilt', 'q=7'], { endpoints: relay.endpoint });
+    relay.change = () => {};
+    assert.match(await ok('chair', ['poll', 'close', 'spoilt']), /q passed Void ballots, which do not count: 2\./);
+    assert.match(await ok('ada', ['decision', 'show', 'spoilt/q']), /ballots void ballots, which do not count: 2 .*delegates voted for 1 absent member/);
+    assert.match(await ok('ada', ['poll', 'roll', 'spoilt']), /ben 1 yes void \(answer_not_yes_no\), by ada max 1 yes void \(answer_not_yes_no\) /);
+    await refused('ada', ['ballot', 'show', 'spoilt', 'max'], 3, /void/);
+    const { responses } = await askAgent(cluster, keys.max, [call('poll_get', { id: 'spoilt' })]);
+    assert.equal(responses[0].result.structuredContent.your_ballot, 'void: answer_not_yes_no');
+  });
+
   await t.test('a poll that ends unopened shows no zeros as its count', async () => {
     await open('dropped', '--sealed');
     await ok('ada', ['vote', 'dropped', 'yes']);
@@ -318,7 +337,7 @@ test('sealed and secret polls on the command line, in MCP and in the library', a
     }
 
     // A new machine wants a receipt that proves the trustees.
-    lie({ 'poll.key': (key) => { Object.assign(key.confirms[0], { index: other['poll.key'].confirms[0].index }); } });
+    lie({ 'poll.key': (key) => { Object.assign(key.confirms[0], other['poll.key'].confirms[0], { command: key.confirms[0].command }); } });
     await refused('ada', ['vote', 'vault', 'fox'], 1, /has not proven that these are the trustees/, { endpoints: relay.endpoint, home: 'new' });
 
     // The node calls the poll ordinary. Another node, an option or the machine's memory knows better.

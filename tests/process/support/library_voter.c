@@ -13,7 +13,7 @@ static void run_line(struct conclave_client *client, const struct conclave_key *
                      const char *line)
 {
     char verb[16] = "", poll[80] = "", question[80] = "", choice[80] = "", why[80] = "";
-    struct conclave_tally tally;
+    struct conclave_tally tally = {.open = false};
     int count = sscanf(line, "%15s %79s %79s %79s %79s", verb, poll, question, choice, why);
     const struct conclave_answer answer = {question, choice, count == 5 ? why : NULL, false, NULL};
     enum conclave_code code = CONCLAVE_OK;
@@ -21,7 +21,10 @@ static void run_line(struct conclave_client *client, const struct conclave_key *
         conclave_accept_trustees(client, poll);
     } else if (strcmp(verb, "vote") == 0) {
         code = conclave_vote(client, key, poll, &answer, 1);
-    } else if ((code = conclave_read_tally(client, poll, question, &tally)) == CONCLAVE_OK) {
+    } else {
+        code = conclave_read_tally(client, poll, question, &tally);
+    }
+    if (code == CONCLAVE_OK && strcmp(verb, "tally") == 0) {
         printf("%s, %s: %" PRIu64 " ballots, %" PRIu64 " yes, %" PRIu64 " no\n",
                tally.open ? "open" : "closed", tally.outcome, tally.ballots, tally.yes.heads,
                tally.no.heads);

@@ -374,6 +374,9 @@ static json_t *show_part(struct agent *agent, struct answer poll, unsigned part,
     }
     if (answer_has(voter, "voted")) {
         add_own_answers(agent, shown, poll);
+    } else if (answer_has(voter, "void")) {
+        reading_add_words(shown, "your_ballot",
+                          scope_format(poll.scope, "void: %s", quote_word(voter, "void")));
     }
     if (hides) {
         (void)json_object_set_new(

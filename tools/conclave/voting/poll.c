@@ -224,6 +224,9 @@ static const char *right_of(struct answer voter, void *context)
 static const char *has_voted(struct answer voter, void *context)
 {
     (void)context;
+    if (answer_has(voter, "void") && !answer_has(voter, "voted")) {
+        return answer_format(voter, "void ({void})[, by {carried_by}]");
+    }
     return answer_has(voter, "voted")           ? "yes"
            : answer_is(voter, "carried_by", "") ? "no"
                                                 : answer_format(voter, "by {carried_by}");
