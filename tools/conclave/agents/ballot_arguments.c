@@ -17,7 +17,7 @@ void ballot_arguments_add(json_t *properties, json_t *required)
         "{\"question\": {\"type\": \"string\", \"description\": \"Its id\"}, \"answer\": "
         "{\"description\": \"yes, no, abstain, a score such as 7, or options such as x,y: see "
         "`answers` in poll_get\"}, \"why\": {\"type\": \"string\", \"description\": \"Your own "
-        "reason, which everybody can read\"}, \"veto\": {\"description\": \"true to veto it, or "
+        "reason\"}, \"veto\": {\"description\": \"true to veto it, or "
         "the options to veto, if the rule lets you; `why` must justify it\"}, \"review\": "
         "{\"description\": \"Your review as an expert, if the rule has experts: approve or object; "
         "for options x:approve,y:object\"}}, \"required\": [\"question\"], "

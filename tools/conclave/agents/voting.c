@@ -47,7 +47,7 @@ static void add_arguments(json_t *properties, json_t *required)
     ballot_arguments_add(properties, required);
     (void)json_object_set_new(
         properties, "trustees",
-        json_pack("{s:s, s:s}", "type", "string", "description", "Only if an error asks for it"));
+        json_pack("{s:s, s:s}", "type", "string", "description", "If an error asks"));
 }
 
 static void add_delegate(json_t *properties, json_t *required)
@@ -486,10 +486,9 @@ static void run_vote(struct agent *agent, const struct agent_tool *tool,
 const struct agent_tool agent_voting[] = {
     {.name = "vote_cast",
      .title = "Cast a ballot",
-     .description = "Signs your ballot and casts it. Everybody can read it, unless poll_get shows "
-                    "`secrecy`. It replaces your "
-                    "earlier ballot in this poll as a whole, if the rules allow it. A repeated "
-                    "call with the same arguments counts once.",
+     .description =
+         "Signs and casts your ballot, which is public unless the poll has `secrecy`. It replaces "
+         "your earlier one, if the rules allow. A repeated call counts once.",
      .source = "ballot.cast",
      .fields = "poll",
      .add_arguments = add_arguments,
