@@ -174,6 +174,13 @@ groups:
           summary: 'A poll should have closed {{ $value | humanizeDuration }} ago'
           description: The leader closes polls when their time is over. So the cluster has no leader, or the leader's clock is behind.
 
+      - alert: ConclaveTrusteesLate
+        expr: max by (job) (conclave_polls_awaiting_trustees_seconds) > 900
+        labels: { severity: warning }
+        annotations:
+          summary: 'A sealed or secret poll has waited {{ $value | humanizeDuration }} for its trustees'
+          description: '`conclave poll show POLL` names those that have not answered.'
+
       - alert: ConclavePollSlow
         expr: max by (job) (conclave_polls_slow) > 0
         for: 5m

@@ -234,6 +234,21 @@ tests:
               summary: 2 open polls have passed half of their time with less than half of their votes
               description: '`conclave poll roll POLL` lists who has not voted.'
 
+  - name: a poll that waits for its trustees
+    interval: 1m
+    input_series:
+      - { series: 'conclave_polls_awaiting_trustees_seconds{job="conclave",instance="n1"}', values: '840 900 960 0' }
+    alert_rule_test:
+      - { eval_time: 1m, alertname: ConclaveTrusteesLate, exp_alerts: [] }
+      - eval_time: 2m
+        alertname: ConclaveTrusteesLate
+        exp_alerts:
+          - exp_labels: { severity: warning, job: conclave }
+            exp_annotations:
+              summary: A sealed or secret poll has waited 16m 0s for its trustees
+              description: '`conclave poll show POLL` names those that have not answered.'
+      - { eval_time: 3m, alertname: ConclaveTrusteesLate, exp_alerts: [] }
+
   - name: a node that sends forged commands
     interval: 1m
     input_series:

@@ -17,6 +17,7 @@ const forAll = async (cluster, command, trustees = TRUSTEES) => { for (const tru
 test('a majority of the trustees is lost', async (t) => {
   const cluster = await Cluster.start(t, 3, { trustees: true });
   const assembly = await Assembly.of(cluster);
+  const awaitedSeconds = async () => Number(/^conclave_polls_awaiting_trustees_seconds (\S+)$/m.exec((await cluster.http(1, '/metrics'))?.text)?.[1]);
   const lost = ['trustee2', 'trustee3'];
   await assembly.hold('sealed', '--sealed');
   await assembly.hold('secret', '--secret', '--open-within', '3s');
@@ -33,6 +34,7 @@ test('a majority of the trustees is lost', async (t) => {
     await assembly.says('trustee1', /poll=sealed kind=trustee\.share/);
     const { state, hidden } = await assembly.show('sealed');
     assert.deepEqual([state, hidden.phase, hidden.trustees.map(({ answered }) => answered)], ['open', 'opening', [true, false, false]]);
+    await assembly.until('the metrics show the wait', async () => await awaitedSeconds() >= 1); // as long as `hurried` has waited
   });
 
   await t.test('a copy of `secret` brings a trustee back for the sealed poll, but not for the secret one', async () => {
@@ -51,6 +53,7 @@ test('a majority of the trustees is lost', async (t) => {
 
   await t.test('polls that were cancelled or given up are never opened', async () => {
     await assembly.until('the notes are erased', () => assembly.notes('trustee1').length === 0);
+    await assembly.until('no poll waits', async () => await awaitedSeconds() === 0);
     assert.deepEqual(await assembly.released('cancelled'), []);
     assert.ok(!(await assembly.released('hurried')).includes('trustee2 trustee.share'));
   });

@@ -30,6 +30,11 @@ static void count_poll(const struct poll *poll, uint64_t now_ms, struct machine_
             overview->overdue_ms_max = overdue_ms;
         }
     }
+    uint64_t since_ms = awaits ? poll->hidden.closed_at_ms : poll->opened_at_ms;
+    if ((awaits || poll->hidden.phase == PHASE_PREPARING) &&
+        now_ms > since_ms + overview->awaiting_ms_max) {
+        overview->awaiting_ms_max = now_ms - since_ms;
+    }
     overview->slow += !awaits && poll->hidden.round < 2 && is_slow(poll, now_ms);
 }
 

@@ -17,6 +17,7 @@ struct machine_overview {
     uint64_t open;
     uint64_t overdue; /* past their deadline, but not closed yet */
     uint64_t overdue_ms_max;
+    uint64_t awaiting_ms_max; /* the longest wait of a hidden poll for its key or its opening */
     uint64_t slow;   /* polls that are half over while less than half of their roll has voted */
     uint64_t voted;  /* members who have voted, summed over the polls */
     uint64_t rolled; /* members who may vote, summed over the polls */

@@ -308,6 +308,9 @@ static void write_overview(struct exposition *to, const struct machine_overview 
     exposition_family(to, "conclave_polls_overdue_seconds", EXPOSITION_GAUGE,
                       "Time since the deadline of the most overdue poll.");
     exposition_seconds(to, NULL, overview->overdue_ms_max * 1000);
+    exposition_family(to, "conclave_polls_awaiting_trustees_seconds", EXPOSITION_GAUGE,
+                      "The longest time that a sealed or secret poll is waiting for its trustees.");
+    exposition_seconds(to, NULL, overview->awaiting_ms_max * 1000);
     gauge(to, "conclave_polls_slow",
           "Open polls past half of their time in which less than half of the voters have voted.",
           overview->slow);
