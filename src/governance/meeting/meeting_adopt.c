@@ -5,12 +5,13 @@
 #include "governance/meeting/meeting_change.h"
 #include "governance/state/body.h"
 
-/* Decodes a meeting of the file as the body of meeting.call. */
+/* Decodes a meeting of the file as the body of meeting.call. The body points into `pairs`. */
 static enum conclave_code decode(struct machine_context *context, struct slice id,
-                                 const msgpack_object *map, struct meeting_call_body *body)
+                                 const msgpack_object *map,
+                                 msgpack_object_kv pairs[SCHEMA_FIELDS_MAX + 1u],
+                                 struct meeting_call_body *body)
 {
-    msgpack_object_kv pairs[SCHEMA_FIELDS_MAX + 1u] = {
-        {codec_text_object(slice_of_text("id")), codec_text_object(id)}};
+    pairs[0] = (msgpack_object_kv){codec_text_object(slice_of_text("id")), codec_text_object(id)};
     msgpack_object whole = *map;
     if (map->type == MSGPACK_OBJECT_MAP) {
         /* Cutting a longer map hides no mistake: the decoder still finds too many fields. */
@@ -75,6 +76,7 @@ static enum conclave_code adopt_pair(struct machine_context *context, struct sli
                                      const msgpack_object_map *map, uint32_t position,
                                      struct slice *id)
 {
+    msgpack_object_kv pairs[SCHEMA_FIELDS_MAX + 1u];
     struct meeting_call_body body = {0};
     struct meeting_draft draft;
     if (codec_get_string(&map->ptr[position].key, id) != CONCLAVE_OK) {
@@ -84,7 +86,7 @@ static enum conclave_code adopt_pair(struct machine_context *context, struct sli
     if (is_listed(map, position, *id)) {
         return refuse(context, REFUSAL_MEETING_EXISTS, .meeting = *id);
     }
-    enum conclave_code code = decode(context, *id, &map->ptr[position].val, &body);
+    enum conclave_code code = decode(context, *id, &map->ptr[position].val, pairs, &body);
     if (code != CONCLAVE_OK) {
         return code;
     }

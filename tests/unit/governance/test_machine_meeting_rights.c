@@ -94,6 +94,16 @@ static void the_file_calls_changes_and_cancels(void **state)
                     "'effects':[{'meeting.cancel':{'id':'old'}}]}");
 }
 
+/* The decoded body points to both. AddressSanitizer checks that they outlive the decoding. */
+static void a_meeting_in_the_file_has_its_agenda_and_zone(void **state)
+{
+    (void)state;
+    tracks_admit(&fixture, "ann bob");
+    adopt("'m':{" FIELDS(SOON) ",'agenda':['Tea','Cake'],'zone':{'name':'UTC','offset':0}}");
+    expect("m", "agenda", "['Tea','Cake']");
+    expect("m", "zone.name", "'UTC'");
+}
+
 static void faults_in_the_file_are_refused(void **state)
 {
     (void)state;
@@ -220,6 +230,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(the_file_calls_changes_and_cancels),
+        TEST(a_meeting_in_the_file_has_its_agenda_and_zone),
         TEST(faults_in_the_file_are_refused),
         TEST(powers_are_for_all_or_for_one_group),
         TEST(an_officer_cannot_stop_the_meeting_of_a_vote),
