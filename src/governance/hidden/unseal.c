@@ -2,13 +2,13 @@
 #include "governance/hidden/unseal.h"
 
 #include "common/base/mutant.h"
-#include "common/hidden/sealed_ballot.h"
 #include "common/schema/hidden.h"
 #include "governance/hidden/box.h"
 #include "governance/hidden/opening.h"
 #include "governance/poll/ballot_by.h"
 #include "governance/poll/ballot_check.h"
 #include "governance/state/body.h"
+#include "governance/state/query.h"
 #include "governance/state/timer.h"
 
 #define AGAIN_AFTER_MS (UINT64_C(24) * 3600 * 1000)
@@ -18,12 +18,31 @@
 #define BALLOT_LOAD 6u
 #define BLOCK_LOAD  2u /* for each KiB */
 
-bool unseal_key(const struct poll_hidden *hidden, uint32_t round, struct sealed_box_key *key)
+enum conclave_code unseal_ballot(const struct poll_hidden *hidden,
+                                 const struct sealed_ballot_owner *owner, struct slice box,
+                                 struct sealed_ballot *ballot)
 {
-    struct scalar secret;
-    ASSERT(round >= 1 && round <= hidden->secret_count);
-    memcpy(secret.bytes, hidden->secrets[round - 1], sizeof secret.bytes);
-    return sealed_box_key_of(key, &secret);
+    static const struct sealed_box_key none;
+    ASSERT(owner->round >= 1 && owner->round <= HIDDEN_ROUNDS);
+    const struct sealed_box_key *key = &hidden->box_keys[owner->round - 1];
+    *ballot = (struct sealed_ballot){0};
+    return memcmp(key, &none, sizeof none) == 0 ? CONCLAVE_BAD_VALUE
+                                                : sealed_ballot_open(ballot, box, key, owner);
+}
+
+enum conclave_code unseal_command(const struct poll_hidden *hidden, const struct envelope *envelope,
+                                  uint32_t round, struct sealed_ballot *ballot)
+{
+    const msgpack_object *poll = query_map_value(envelope->body, "poll");
+    const msgpack_object *bytes = query_map_value(envelope->body, "hidden");
+    struct sealed_ballot_owner owner = {.member = envelope->author, .round = round};
+    struct slice box;
+    *ballot = (struct sealed_ballot){0};
+    if (poll == NULL || bytes == NULL || codec_get_string(poll, &owner.poll) != CONCLAVE_OK ||
+        codec_get_bytes(bytes, &box) != CONCLAVE_OK) {
+        return CONCLAVE_BAD_VALUE;
+    }
+    return unseal_ballot(hidden, &owner, box, ballot);
 }
 
 enum conclave_code unseal_resume(struct machine_context *context, struct poll *poll)
@@ -48,6 +67,10 @@ static void combine_shares(const struct opening *opening, struct poll_hidden *hi
         }
     }
     struct scalar secret = pedersen_combine(seats, shares);
+    struct sealed_box_key key;
+    if (sealed_box_key_of(&key, &secret)) { /* otherwise, once in 2^126, all ballots are void */
+        hidden->box_keys[hidden->secret_count] = key;
+    }
     memcpy(hidden->secrets[hidden->secret_count++], secret.bytes, HIDDEN_WORD_BYTES);
 }
 
@@ -95,10 +118,8 @@ enum conclave_code unseal_apply_share(struct machine_context *context,
 
 /* --- The ballots --- */
 
-/* Reads a ballot from the box, with the checks of an ordinary ballot.cast. A refusal makes it void.
- * `key` may be NULL. */
+/* Reads a ballot from the box, with the checks of an ordinary ballot.cast. A refusal voids it. */
 static enum conclave_code read_ballot(struct machine_context *context, const struct poll *poll,
-                                      const struct sealed_box_key *key,
                                       const struct roll_voter *voter,
                                       const struct box_ballot *boxed, struct ballot *ballot)
 {
@@ -112,8 +133,7 @@ static enum conclave_code read_ballot(struct machine_context *context, const str
     member.model = boxed->model;
     const struct sealed_ballot_owner owner = {
         .poll = poll->id, .member = member.id, .round = poll->hidden.round};
-    code = key == NULL ? CONCLAVE_BAD_VALUE
-                       : sealed_ballot_open(&plain, boxed->hidden, key, &owner);
+    code = unseal_ballot(&poll->hidden, &owner, boxed->hidden, &plain);
     if (code == CONCLAVE_BAD_VALUE ||
         (code == CONCLAVE_OK && plain.answers->type != MSGPACK_OBJECT_ARRAY)) {
         code = refuse(context, REFUSAL_BALLOT_UNREADABLE);
@@ -147,8 +167,7 @@ static enum conclave_code retire_first(struct machine_context *context, struct p
 }
 
 static enum conclave_code open_ballot(struct machine_context *context, struct poll *poll,
-                                      const struct sealed_box_key *key, uint32_t member,
-                                      const struct box_ballot *boxed)
+                                      uint32_t member, const struct box_ballot *boxed)
 {
     struct roll_voter voter;
     struct ballot ballot;
@@ -156,7 +175,7 @@ static enum conclave_code open_ballot(struct machine_context *context, struct po
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
     }
-    code = read_ballot(context, poll, key, &voter, boxed, &ballot);
+    code = read_ballot(context, poll, &voter, boxed, &ballot);
     if (code != CONCLAVE_OK) {
         return store_failed(code)
                    ? code
@@ -176,11 +195,9 @@ static enum conclave_code open_ballot(struct machine_context *context, struct po
  * that has emptied the box. */
 static enum conclave_code open_some(struct machine_context *context, struct poll *poll)
 {
-    struct sealed_box_key key;
     struct scan scan;
     struct box_ballot boxed;
     uint32_t member;
-    bool has_key = unseal_key(&poll->hidden, poll->hidden.round, &key);
     ASSERT(context->in_timer);
     box_scan(&scan, poll->number, 0);
     enum conclave_code code;
@@ -188,7 +205,7 @@ static enum conclave_code open_some(struct machine_context *context, struct poll
            context->timer_load < TIMER_LOAD_MOST) {
         uint32_t blocks = (uint32_t)(boxed.hidden.size / SEALED_BALLOT_BLOCK_BYTES);
         timer_add_load(context, BALLOT_LOAD + blocks * BLOCK_LOAD);
-        code = open_ballot(context, poll, has_key ? &key : NULL, member, &boxed);
+        code = open_ballot(context, poll, member, &boxed);
         if (code == CONCLAVE_OK) {
             code = box_remove(context->transaction, poll->number, member);
         }

@@ -67,6 +67,7 @@ enum conclave_code poll_hidden_save(struct machine_context *context, const struc
     }
     encode_bytes(record, hidden->closer, hidden->closer_size);
     encode_bytes(record, hidden->secrets, (size_t)hidden->secret_count * HIDDEN_WORD_BYTES);
+    encode_bytes(record, hidden->box_keys, hidden->secret_count * sizeof hidden->box_keys[0]);
     uint32_t questions = hidden->round > 1 ? poll->question_count : 0;
     encode_u8(record, (uint8_t)questions);
     for (uint32_t i = 0; i < questions; i++) {
@@ -102,6 +103,7 @@ static bool decode(struct slice record, struct poll_hidden *hidden)
     }
     decode_bytes(&decoder, hidden->closer, hidden->closer_size);
     decode_bytes(&decoder, hidden->secrets, (size_t)hidden->secret_count * HIDDEN_WORD_BYTES);
+    decode_bytes(&decoder, hidden->box_keys, hidden->secret_count * sizeof hidden->box_keys[0]);
     uint32_t questions = decode_u8(&decoder);
     for (uint32_t i = 0; i < questions && i < LIMIT_QUESTIONS; i++) {
         hidden->changed[i] = decode_u32(&decoder);

@@ -3,12 +3,14 @@
 #ifndef GOVERNANCE_POLL_HIDDEN_H
 #define GOVERNANCE_POLL_HIDDEN_H
 
+#include "common/hidden/sealed_box.h"
 #include "governance/member/trustee.h"
 #include "governance/policy/hiding.h"
 
 #define HIDDEN_ROUNDS     2u
 #define HIDDEN_WORD_BYTES 32u                        /* a point or a scalar */
 #define HIDDEN_MIXES      (LIMIT_TRUSTEES / 2u + 1u) /* the greatest `need` */
+#define HIDDEN_KEY_MS     UINT64_C(600000) /* trustees may always take this long for a first key */
 
 /* The numbers are stored. */
 enum poll_phase {
@@ -42,6 +44,8 @@ struct poll_hidden {
     uint8_t shares[LIMIT_TRUSTEES][HIDDEN_WORD_BYTES]; /* of `answered`, until the key is known */
     uint32_t secret_count;                             /* rounds whose secret key is known */
     uint8_t secrets[HIDDEN_ROUNDS][HIDDEN_WORD_BYTES];
+    /* They follow from `secrets`, but deriving one takes longer than opening a ballot. */
+    struct sealed_box_key box_keys[HIDDEN_ROUNDS];
     uint32_t revisions;                /* members who have cast a ballot in the second round */
     uint32_t changed[LIMIT_QUESTIONS]; /* those whose answer to a question has changed */
 

@@ -1,7 +1,7 @@
 /* ballot.get and ballot.list. The counted answers come from the state. Rationales and the origin of
  * imported ballots come from the log. */
 #include "governance/hidden/box.h"
-#include "governance/hidden/sealed_texts.h"
+#include "governance/hidden/unseal.h"
 #include "governance/member/member.h"
 #include "governance/member/query_member.h"
 #include "governance/poll/ballot.h"
@@ -14,12 +14,6 @@
 
 /* The most ballots on a page that needs their sealed texts, because each takes a decryption. */
 #define SEALED_PAGE_ITEMS 100u
-
-/* The poll whose ballots are written. */
-struct reading {
-    const struct poll *poll;
-    struct sealed_texts sealed;
-};
 
 /* What only the log has of a ballot. Each part may be NULL. */
 struct texts {
@@ -269,7 +263,7 @@ static void write_pairs(struct buffer *buffer, const struct poll *poll, struct s
 }
 
 /* Reads the texts of a ballot that was cast in this round. The caller closes them in any case. */
-static enum conclave_code texts_open(const struct query *query, struct reading *reading,
+static enum conclave_code texts_open(const struct query *query, const struct poll *poll,
                                      const struct ballot *ballot, uint32_t round,
                                      struct texts *texts)
 {
@@ -284,13 +278,13 @@ static enum conclave_code texts_open(const struct query *query, struct reading *
         return code;
     }
     texts->has_envelope = true;
-    if (!poll_is_hidden(reading->poll)) {
+    if (!poll_is_hidden(poll)) {
         texts->answers = query_map_value(texts->envelope.body, "answers");
         texts->by = query_map_value(texts->envelope.body, "by");
         texts->imported = query_map_value(texts->envelope.body, "imported");
         return CONCLAVE_OK;
     }
-    code = sealed_texts_open(&reading->sealed, &texts->envelope, round, &texts->sealed);
+    code = unseal_command(&poll->hidden, &texts->envelope, round, &texts->sealed);
     texts->answers = texts->sealed.answers;
     texts->by = texts->sealed.by;
     return code == CONCLAVE_BAD_VALUE ? CONCLAVE_CORRUPT : code;
@@ -344,7 +338,7 @@ static uint32_t count_rounds(const struct poll *poll, const struct rounds *round
 
 /* Writes `first` and `changed` for a ballot that has been revised. */
 static enum conclave_code write_first(const struct query *query, struct buffer *buffer,
-                                      struct reading *reading, const struct ballot *first,
+                                      const struct poll *poll, const struct ballot *first,
                                       const struct ballot *ballot)
 {
     struct texts texts;
@@ -352,9 +346,9 @@ static enum conclave_code write_first(const struct query *query, struct buffer *
     for (uint32_t i = 0; i < ballot->answer_count; i++) {
         changed = changed || !ballot_same_answer(first, ballot, i);
     }
-    enum conclave_code code = texts_open(query, reading, first, 1, &texts);
+    enum conclave_code code = texts_open(query, poll, first, 1, &texts);
     if (code == CONCLAVE_OK) {
-        write_answers(buffer, "first", reading->poll, first, texts.answers);
+        write_answers(buffer, "first", poll, first, texts.answers);
         pair_bool(buffer, "changed", changed);
     }
     texts_close(&texts);
@@ -362,10 +356,9 @@ static enum conclave_code write_first(const struct query *query, struct buffer *
 }
 
 static enum conclave_code write_rounds(const struct query *query, struct buffer *buffer,
-                                       struct reading *reading, const struct rounds *rounds,
+                                       const struct poll *poll, const struct rounds *rounds,
                                        const struct ballot *ballot, const struct texts *texts)
 {
-    const struct poll *poll = reading->poll;
     pair_bool(buffer, "hidden", ballot_is_hidden(ballot));
     pair_u64(buffer, "next_number", rounds->pending ? rounds->boxed.number + 1u : 1u);
     if (shows_revision(poll, rounds)) {
@@ -379,7 +372,7 @@ static enum conclave_code write_rounds(const struct query *query, struct buffer 
         pair_string(buffer, "void_revision", rounds->why_void);
     }
     if (rounds->revised) {
-        return write_first(query, buffer, reading, &rounds->first, ballot);
+        return write_first(query, buffer, poll, &rounds->first, ballot);
     }
     if (shows_first(poll, rounds)) {
         write_answers(buffer, "first", poll, ballot, texts->answers);
@@ -392,10 +385,9 @@ static enum conclave_code write_rounds(const struct query *query, struct buffer 
 
 /* Writes one ballot: as the whole answer if `buffer` is that, and otherwise as an item. */
 static enum conclave_code write_ballot(const struct query *query, struct buffer *buffer,
-                                       struct reading *reading, uint32_t member_number,
+                                       const struct poll *poll, uint32_t member_number,
                                        const struct ballot *ballot)
 {
-    const struct poll *poll = reading->poll;
     const bool hidden = poll_is_hidden(poll);
     struct member member;
     struct roll_voter voter;
@@ -420,12 +412,12 @@ static enum conclave_code write_ballot(const struct query *query, struct buffer 
     } else {
         codec_write_map(buffer, pairs);
     }
-    code = texts_open(query, reading, ballot, rounds.revised ? 2 : 1, &texts);
+    code = texts_open(query, poll, ballot, rounds.revised ? 2 : 1, &texts);
     if (code == CONCLAVE_OK) {
         write_pairs(buffer, poll, member.id, voter.weight, ballot, &texts);
     }
     if (code == CONCLAVE_OK && hidden) {
-        code = write_rounds(query, buffer, reading, &rounds, ballot, &texts);
+        code = write_rounds(query, buffer, poll, &rounds, ballot, &texts);
     }
     texts_close(&texts);
     return code;
@@ -491,8 +483,7 @@ static enum conclave_code get_ballot(const struct query *query,
     if (code != CONCLAVE_OK) {
         return code;
     }
-    struct reading reading = {.poll = poll, .sealed = {.hidden = &poll->hidden}};
-    return write_ballot(query, query->answer, &reading, member, &ballot);
+    return write_ballot(query, query->answer, poll, member, &ballot);
 }
 
 enum conclave_code query_ballot_get(const struct query *query)
@@ -546,12 +537,11 @@ enum conclave_code query_ballot_list(const struct query *query)
         scan_after(&scan, &from);
         struct query without_log = *query;
         without_log.log = NULL;
-        struct reading reading = {.poll = poll, .sealed = {.hidden = &poll->hidden}};
         bool decrypts = !params.brief && poll->hidden.secret_count > 0;
         uint64_t limit = decrypts && (params.limit == 0 || params.limit > SEALED_PAGE_ITEMS)
                              ? SEALED_PAGE_ITEMS
                              : params.limit;
-        code = query_list(params.brief ? &without_log : query, limit, &scan, write_item, &reading);
+        code = query_list(params.brief ? &without_log : query, limit, &scan, write_item, poll);
     }
     poll_free(poll);
     return code;

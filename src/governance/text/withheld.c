@@ -7,7 +7,7 @@
 #include "common/base/mutant.h"
 #include "common/codec/object.h"
 #include "common/schema/schema.h"
-#include "governance/hidden/sealed_texts.h"
+#include "governance/hidden/unseal.h"
 #include "governance/state/query.h"
 #include "governance/text/protected.h"
 #include "governance/text/withholding.h"
@@ -212,7 +212,6 @@ static enum conclave_code filter_sealed(struct filter *filter, const struct enve
                                         msgpack_object *box)
 {
     struct poll_hidden hidden;
-    struct sealed_texts texts = {.hidden = &hidden};
     struct sealed_ballot ballot = {0};
     enum conclave_code code = poll_hidden_load(
         filter->transaction, texts_bytes(texts_field(envelope->body, "poll")), &hidden);
@@ -221,11 +220,15 @@ static enum conclave_code filter_sealed(struct filter *filter, const struct enve
     }
     code = CONCLAVE_BAD_VALUE;
     for (uint32_t round = 1; code == CONCLAVE_BAD_VALUE && round <= hidden.secret_count; round++) {
-        code = sealed_texts_open(&texts, envelope, round, &ballot);
+        code = unseal_command(&hidden, envelope, round, &ballot);
     }
     if (code == CONCLAVE_OK) {
         msgpack_object_kv pairs[] = {{codec_text_object(slice_of_text("answers")), *ballot.answers},
                                      {codec_text_object(slice_of_text("by")), {0}}};
+        msgpack_object *answers = &pairs[0].val;
+        if (answers->type == MSGPACK_OBJECT_ARRAY && answers->via.array.size > LIMIT_QUESTIONS) {
+            answers->via.array.size = LIMIT_QUESTIONS; /* a void ballot can have thousands */
+        }
         if (ballot.by != NULL) {
             pairs[1].val = *ballot.by;
         }
