@@ -187,11 +187,12 @@ enum conclave_code hidden_draft(struct machine_context *context, struct poll *po
                                 const struct roll_draft *roll, const struct hiding *asked)
 {
     struct poll_hidden *hidden = &poll->hidden;
-    hidden->hiding = *asked;
-    enum conclave_code code = choose(context, poll, &hidden->hiding);
-    if (code != CONCLAVE_OK || !poll_is_hidden(poll)) {
-        return code;
+    struct hiding chosen = *asked;
+    enum conclave_code code = choose(context, poll, &chosen);
+    if (code != CONCLAVE_OK || chosen.mode == HIDING_NONE) {
+        return code; /* `hidden` stays all zeros, as poll_load expects if it has no mode */
     }
+    hidden->hiding = chosen;
     bool secret = hidden->hiding.mode == HIDING_SECRET;
     if (poll->imported || (secret && poll->delegation_steps > 0)) {
         return refuse(context, REFUSAL_HIDDEN_EXCLUDES, .state = mode_of(poll),
