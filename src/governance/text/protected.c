@@ -34,7 +34,8 @@ static struct slice poll_of(const struct texts_place *place)
 {
     bool is_poll = is(place, "poll.get") || is(place, "poll_summary") ||
                    is(place, "waiting_poll") ||
-                   (is(place, "todo_item") && has(place, "kind", "vote"));
+                   (is(place, "todo_item") &&
+                    (has(place, "kind", "vote") || has(place, "kind", "reconsider")));
     if (is_poll || is(place, "tally") || is(place, "poll.opened")) {
         return texts_bytes(texts_field(place->map, is_poll ? "id" : "poll"));
     }
