@@ -79,9 +79,8 @@ ATTACK(stop_the_trustees_so_that_no_amendment_can_pass)
     wait_for_count("a");
     expect_result("a", "not_opened 0/0");
     expect_proposal("a", "step.open_ballots", "true");
-    repeat("submitted at vote, stuck: absent");
+    repeat("submitted at vote, stuck: no_poll");
     expect_proposal("a", "step.groups", "['core']");
-    expect_notices("call", "eve a");
     decide("a", "ada bob", "cy");
     expect_version(2);
     expect_member("tr4", "in_service", "true");
@@ -98,9 +97,36 @@ ATTACK(refuse_to_open_a_sealed_amendment)
     wait_for(7 * DAY - 1);
     expect_status("a", "voting at vote");
     wait_for(2);
-    repeat("submitted at vote, stuck: absent");
+    repeat("submitted at vote, stuck: no_poll");
     decide("a", COUNCIL, "");
     expect_version(2);
+}
+
+/* A further call would count half of the 10 absent, and 5 of 10 would then be a quorum. */
+ATTACK(refuse_to_open_an_amendment_so_that_its_quorum_falls)
+{
+    write_in("policies.two-thirds", "quorum", "[1,2,'heads']");
+    found_hidden("sealed");
+    propose_amendment("title", "'New'");
+    vote_hidden("m1..m10", "no", "a");
+    wait_for_count("a");
+    wait_for(7 * DAY + 1);
+    act("eve", "proposal.repeat", "{'id':'a'}");
+    decide("a", COUNCIL, "");
+    expect_version(1);
+}
+
+/* Nobody could vote, and so every vote would fail without a fallback to open ballots. Or friends
+ * could vote alone, in the last second of the 14 days. */
+ATTACK(make_the_key_of_an_amendment_in_its_last_second)
+{
+    found_hidden("sealed");
+    propose_amendment("title", "'New'");
+    wait_for(14 * DAY - 1000);
+    trustees_work(TRUSTEES, "a");
+    wait_for(1001);
+    expect_result("a", "not_opened 0/0");
+    expect_proposal("a", "step.open_ballots", "true");
 }
 
 /* Only the amending track gives up secrecy. */
@@ -183,4 +209,19 @@ ATTACK(reject_a_sealed_vote_after_its_close_by_setting_the_time_back)
     stage_sign_as("m3");
     machine_set_back_as(&stage.machine, "m3", DAY);
     REFUSED("step_over", reject("m1", "a"));
+}
+
+ATTACK(withhold_the_title_of_a_vote_in_its_second_round)
+{
+    write_in(AMENDING_VOTE, "second", "86400000");
+    found_hidden("sealed");
+    propose_amendment("title", "'New'");
+    vote_hidden(COUNCIL, "yes", "a");
+    wait_for_opening("a");
+    trustees_work(TRUSTEES, "a");
+    act("ada", "text.withhold", /* the SHA-256 of "Title" */
+        "{'ground':'other','digests':"
+        "'hex:7e8cd2056da73a7fefb6cd91f4e5d199d08d9058c517b9a2476b1b520324d674'}");
+    expect_answer("todo", "{'member':'bob'}", "items.0.kind", "'reconsider'");
+    expect_answer("todo", "{'member':'bob'}", "items.0.title", "'Title'");
 }

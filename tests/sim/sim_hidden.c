@@ -230,14 +230,21 @@ static void follow_revealed(struct sim *sim, struct sim_hidden_poll *hidden)
     memset(hidden->casts, 0, sizeof hidden->casts);
 }
 
+/* Returns true after the deadline, or after both ten minutes and half of the poll's time. */
+static bool is_late_for_key(const struct sim_poll *poll, uint64_t now_ms)
+{
+    return now_ms > poll->closes_ms ||
+           (now_ms > poll->opened_ms + 600000 && 2 * now_ms > poll->opened_ms + poll->closes_ms);
+}
+
 /* Ends a poll whose present round was not opened. */
 static void give_up(struct sim *sim, struct sim_hidden_poll *hidden, const msgpack_object *by)
 {
     const uint64_t now_ms = sim->model->time_ms;
     bool is_first_key = hidden->phase == SIM_PREPARING && hidden->round == 1;
-    bool is_late = now_ms > (is_first_key ? hidden->poll.closes_ms
-                                          : hidden->waits_since_ms + hidden->open_within_ms);
-    expect(sim, hidden, is_late || (hidden->phase == SIM_PREPARING && unpack_is(by, "chair")),
+    bool is_late = is_first_key ? is_late_for_key(&hidden->poll, now_ms)
+                                : now_ms > hidden->waits_since_ms + hidden->open_within_ms;
+    expect(sim, hidden, is_late || (is_first_key && unpack_is(by, "chair")),
            "H2: a poll ends without the shares or results of a majority, and before its time");
     hidden->uncounted = hidden->round == 1 ? "not_opened" : NULL;
     SOMETIMES(sim, hidden->round == 1 && !is_first_key, poll_not_opened);

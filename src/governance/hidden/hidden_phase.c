@@ -92,8 +92,11 @@ enum conclave_code hidden_key_ready(struct machine_context *context, uint32_t nu
     poll->dirty = true;
     if (is_secret(poll)) {
         hidden->ballot_bytes = measure_ballots(poll, ceremony.key);
-    } else if (hidden->round > 1) {
+    }
+    if (hidden->round > 1) {
         code = start_second_round(context, poll);
+    } else if (!poll_waits(poll)) {
+        code = poll_move_due(context->transaction, poll, poll_regular_due(poll));
     }
     const struct poll_ready_event event = {
         .poll = poll->id, .round = hidden->round, .closes_at = poll->closes_at_ms};
@@ -241,6 +244,10 @@ enum conclave_code hidden_check_close(struct machine_context *context, const str
     }
     if (poll->hidden.phase == PHASE_OPENING && !poll_hidden_has_secret(&poll->hidden)) {
         return refuse(context, REFUSAL_POLL_OPENING, .poll = poll->id);
+    }
+    /* The decision would not show that a chair has left out the second round. */
+    if (poll->hidden.phase == PHASE_PREPARING && poll->hidden.round > 1) {
+        return refuse(context, REFUSAL_POLL_PREPARING, .poll = poll->id);
     }
     /* An early close would isolate the first voters. */
     bool early = context->head.time_ms <= poll->closes_at_ms && !MUTANT(secret_closed_early);

@@ -198,6 +198,17 @@ static inline bool poll_awaits_trustees(const struct poll *poll)
     return poll->hidden.open_by_ms != 0 && poll->hidden.phase != PHASE_ENDED;
 }
 
+/* Returns when a poll is due that does not wait for its trustees after a close. That is just after
+ * its deadline. But the first key of a hidden poll must be ready within half of its time, or the
+ * trustees could leave the voters only a moment. */
+static inline uint64_t poll_regular_due(const struct poll *poll)
+{
+    uint64_t half_ms = (poll->closes_at_ms - poll->opened_at_ms) / 2;
+    uint64_t key_by_ms = poll->opened_at_ms + (half_ms > HIDDEN_KEY_MS ? half_ms : HIDDEN_KEY_MS);
+    bool lacks_key = poll->hidden.phase == PHASE_PREPARING && poll->hidden.round == 1;
+    return (lacks_key && key_by_ms < poll->closes_at_ms ? key_by_ms : poll->closes_at_ms) + 1;
+}
+
 /* Returns whether the tallies lack the answers, because those are hidden. */
 static inline bool poll_hides_answers(const struct poll *poll)
 {
@@ -259,7 +270,7 @@ enum conclave_code poll_hold(struct machine_context *context, struct slice id, s
 enum conclave_code poll_hold_number(struct machine_context *context, uint32_t number,
                                     struct poll **poll) MUST_USE;
 
-/* Stores a change of the current poll's frozen part. The poll is then due at its deadline. */
+/* Stores a change of the current poll's frozen part. It is then due at poll_regular_due. */
 enum conclave_code poll_save_changed(struct machine_context *context, struct poll *poll) MUST_USE;
 
 /* Writes the progress of the current poll if it has changed. Also checks whether the poll is

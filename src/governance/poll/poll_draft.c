@@ -262,7 +262,7 @@ static enum conclave_code write_records(struct machine_context *context, struct 
     poll->roll_changes = POLL_CHANGES_ALL;
     poll->index = context->index;
     poll->state = POLL_STATE_OPEN;
-    poll->due_ms = poll->closes_at_ms + 1;
+    poll->due_ms = poll_regular_due(poll);
     context->head.open_polls++;
     enum conclave_code code = poll_hash_asked(context, poll);
     if (code == CONCLAVE_OK) {

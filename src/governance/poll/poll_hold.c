@@ -64,7 +64,7 @@ enum conclave_code poll_save_changed(struct machine_context *context, struct pol
     poll_encode(&context->record, poll);
     enum conclave_code code = store_put(context->transaction, &key, &context->record);
     poll->settled = false; /* poll_flush finds out again */
-    return code == CONCLAVE_OK ? poll_move_due(context->transaction, poll, poll->closes_at_ms + 1)
+    return code == CONCLAVE_OK ? poll_move_due(context->transaction, poll, poll_regular_due(poll))
                                : code;
 }
 

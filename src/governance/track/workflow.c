@@ -144,12 +144,12 @@ static enum conclave_code awaits_call(struct workflow *workflow)
     return undecided(workflow, MUTANT(absent_vote_forgotten) ? STUCK_NOT : STUCK_ABSENT);
 }
 
-/* The voters may have had no chance to vote, so they keep their place. */
+/* The author may repeat the same call. A further one would let the trustees lower the quorum. */
 static enum conclave_code awaits_open_call(struct workflow *workflow)
 {
     workflow->run.open_ballots = 1;
     note_not_opened(workflow);
-    return undecided(workflow, STUCK_ABSENT);
+    return undecided(workflow, STUCK_NO_POLL);
 }
 
 enum conclave_code workflow_poll_ends(struct machine_context *context, uint32_t proposal,

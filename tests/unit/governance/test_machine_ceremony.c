@@ -207,7 +207,7 @@ static void test_no_timer_runs_while_too_few_have_joined(void **state)
     (void)state;
     open_poll(3, "'hidden': 'sealed'");
     work("1");
-    assert_true(next_due_in() >= DAY);
+    assert_true(next_due_in() >= DAY / 2); /* when the poll gives up */
     tracks_pass(&fixture, HOUR);
     work("3");
     tracks_pass(&fixture, 10 * SECOND);

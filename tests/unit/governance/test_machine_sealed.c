@@ -326,13 +326,51 @@ static void without_enough_trustees_it_is_not_opened(void **state)
     assert_string_equal(send_share_now("tr2"), "opening_late");
 }
 
-static void a_poll_without_a_key_ends_at_its_deadline(void **state)
+static void a_poll_without_a_key_ends_after_half_of_its_time(void **state)
 {
     (void)state;
     scene_open(SEALED, SCENE_YESNO);
-    scene_pass(HOUR + 1, "");
+    scene_pass(HOUR / 2, "");
+    scene_expect_poll("{'state':'open'}");
+    scene_pass(1, "");
     scene_expect_decision("q", "{'outcome':'not_opened'}");
+    scene_expect_poll("{'closed_by':'deadline','closed_early':null}");
     machine_play_expect(&scene, "poll.ceremony", "{'id':'p'}", "{'stage':'stopped'}");
+}
+
+static void a_short_poll_waits_ten_minutes_for_its_key(void **state)
+{
+    (void)state;
+    machine_ok(&scene, "chair", "poll.open",
+               "{'id':'p','title':'P','open_for_ms':700000," SEALED ",'questions':[" SCENE_YESNO
+               "]}");
+    scene_pass(600000, "");
+    scene_expect_poll("{'state':'open'}");
+    scene_pass(1, "");
+    scene_expect_decision("q", "{'outcome':'not_opened'}");
+}
+
+/* The poll opens at 1,000,000, and is extended to two hours. */
+static void an_extension_gives_the_trustees_half_of_it(void **state)
+{
+    (void)state;
+    scene_open(SEALED, SCENE_YESNO);
+    machine_ok(&scene, "chair", "poll.extend", "{'id':'p','closes_at':8200000}");
+    scene_pass(HOUR, "");
+    scene_expect_poll("{'state':'open'}");
+    scene_pass(1, "");
+    scene_expect_decision("q", "{'outcome':'not_opened'}");
+}
+
+static void a_key_at_the_last_moment_leaves_the_voters_half_of_the_time(void **state)
+{
+    (void)state;
+    scene_open(SEALED, SCENE_YESNO);
+    scene_pass(HOUR / 2, ALL);
+    scene_pass(HOUR / 2, "");
+    scene_vote("ada", SCENE_YES);
+    scene_pass(1, ALL);
+    scene_expect_decision("q", "{'tally.yes':[1,1]}");
 }
 
 static void a_poll_without_ballots_needs_no_trustees(void **state)
@@ -529,6 +567,27 @@ static void a_withheld_reason_takes_its_ciphertext_out_of_the_public_log(void **
     assert_true(public_bytes(first + 2) > 1072);
 }
 
+/* A void ballot can have thousands of reasons, and every reader of the log would wait for their
+ * hashes. */
+static void only_as_many_reasons_are_searched_as_a_ballot_can_have(void **state)
+{
+    char answers[2048] = "[";
+    size_t size = 1;
+    (void)state;
+    for (unsigned i = 0; i < LIMIT_QUESTIONS; i++) {
+        size += (size_t)snprintf(answers + size, sizeof answers - size, "{'why':'%u'},", i + 1);
+    }
+    (void)snprintf(answers + size, sizeof answers - size, "{'why':'Further'}]");
+    scene_start(SEALED, SCENE_YESNO);
+    scene_vote("ada", answers);
+    const uint64_t index = scene.index;
+    scene_pass(HOUR + 1, ALL);
+    withhold(slice_of_text("Further"));
+    assert_true(public_bytes(index) > 1072);
+    withhold(slice_of_text("64"));
+    assert_true(public_bytes(index) < 300);
+}
+
 static void expect_not_withheld(const char *method, const char *path)
 {
     uint8_t bytes[2048];
@@ -578,7 +637,10 @@ int main(void)
         SCENE_TEST(a_trustee_without_a_seat_has_no_share),
         SCENE_TEST(a_poll_keeps_its_trustees_until_it_ends),
         SCENE_TEST(without_enough_trustees_it_is_not_opened),
-        SCENE_TEST(a_poll_without_a_key_ends_at_its_deadline),
+        SCENE_TEST(a_poll_without_a_key_ends_after_half_of_its_time),
+        SCENE_TEST(a_short_poll_waits_ten_minutes_for_its_key),
+        SCENE_TEST(an_extension_gives_the_trustees_half_of_it),
+        SCENE_TEST(a_key_at_the_last_moment_leaves_the_voters_half_of_the_time),
         SCENE_TEST(a_poll_without_ballots_needs_no_trustees),
         SCENE_TEST(a_chair_can_close_but_then_change_nothing),
         SCENE_TEST(a_cancelled_poll_is_never_opened),
@@ -589,6 +651,7 @@ int main(void)
         SCENE_TEST(a_restore_gives_the_trustees_their_time_again),
         SCENE_TEST(a_chair_takes_a_step_that_was_set_aside),
         SCENE_TEST(a_withheld_reason_takes_its_ciphertext_out_of_the_public_log),
+        SCENE_TEST(only_as_many_reasons_are_searched_as_a_ballot_can_have),
         SCENE_TEST(an_officer_cannot_withhold_what_voters_and_trustees_need),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

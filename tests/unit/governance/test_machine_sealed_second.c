@@ -92,6 +92,19 @@ static void the_first_ballots_decide_without_a_second_key(void **state)
     scene_expect_decision("q", "{'outcome':'failed','tally.no':[3,3],'hidden.first.no':[3,3]}");
 }
 
+/* A chair who likes the first count could otherwise end the poll, and it would show as closed by
+ * its deadline. */
+static void a_chair_cannot_skip_the_second_round_unseen(void **state)
+{
+    (void)state;
+    vote_first(TWO_ROUNDS);
+    reveal();
+    scene_refused("poll_preparing", "chair", "poll.close", "{'id':'p'}");
+    scene_pass(0, ALL);
+    machine_ok(&scene, "chair", "poll.close", "{'id':'p'}");
+    scene_expect_poll("{'closed_by':'chair','closed_early':{'by':'chair','before_end':600000}}");
+}
+
 static void the_first_ballots_decide_if_the_revisions_stay_sealed(void **state)
 {
     (void)state;
@@ -158,6 +171,7 @@ int main(void)
         SCENE_TEST(revisions_decide_and_both_counts_are_shown),
         SCENE_TEST(a_void_revision_leaves_the_first_ballot),
         SCENE_TEST(the_first_ballots_decide_without_a_second_key),
+        SCENE_TEST(a_chair_cannot_skip_the_second_round_unseen),
         SCENE_TEST(the_first_ballots_decide_if_the_revisions_stay_sealed),
         SCENE_TEST(a_round_without_revisions_needs_no_trustees),
         SCENE_TEST(without_a_valid_first_ballot_there_is_no_second_round),

@@ -252,13 +252,18 @@ static void settle_failed(struct audit *audit, struct audit_authorship *proposal
 {
     struct audit_workflow_run *run = &proposal->run;
     const char *outcome = poll->questions[0].outcome;
-    if (audit_file_amends(audit_steps_track(proposal)) && poll->absence != AUDIT_ABSENCE_NONE) {
+    bool amends = audit_file_amends(audit_steps_track(proposal));
+    if (amends && strcmp(outcome, "not_opened") == 0) {
+        /* Trustees must not be able to prevent every amendment, or to lower its quorum. */
+        run->lack = AUDIT_LACK_POLL;
+        run->open_ballots = true;
+        matter->in_force = false;
+    } else if (amends && poll->absence != AUDIT_ABSENCE_NONE) {
         run->lack = AUDIT_LACK_VOTERS;
         run->everybody = run->everybody || (run->call > 1 && poll->absence == AUDIT_ABSENCE_TOTAL);
-        /* Trustees or a few voters must not be able to prevent every amendment. */
-        run->open_ballots = run->open_ballots || strcmp(outcome, "not_opened") == 0 ||
-                            (poll->hidden != NULL && poll->cast_count > 0 &&
-                             poll->cast_count < poll->hidden->settings.least);
+        /* Voters who stay away must not be able to prevent every amendment either. */
+        run->open_ballots = run->open_ballots || (poll->hidden != NULL && poll->cast_count > 0 &&
+                                                  poll->cast_count < poll->hidden->settings.least);
         matter->in_force = false;
     } else if (!audit_links_decides(outcome)) {
         bool is_absent = strcmp(outcome, "no_quorum") == 0 || strcmp(outcome, "not_opened") == 0;

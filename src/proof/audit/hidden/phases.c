@@ -3,6 +3,8 @@
 #include "proof/audit/core.h"
 #include "proof/audit/roll.h"
 
+#define FIRST_KEY_LEAST_MS (UINT64_C(10) * 60 * 1000)
+
 static const char NOT_OPENED[] = "not_opened";
 
 static enum conclave_code wrong(struct codec_error *error, const struct audit_poll *poll,
@@ -340,9 +342,16 @@ static enum conclave_code reveal(struct audit *audit, struct audit_poll *poll)
 /* Returns the time after which a closing ends the poll's present phase. */
 static uint64_t limit_of(const struct audit_poll *poll)
 {
-    return audit_poll_is_paused(poll)
-               ? poll->hidden->since_ms + poll->hidden->settings.open_within_ms
-               : poll->closes_ms;
+    if (audit_poll_is_paused(poll)) {
+        return poll->hidden->since_ms + poll->hidden->settings.open_within_ms;
+    }
+    if (poll->hidden->phase != AUDIT_PHASE_PREPARING) {
+        return poll->closes_ms;
+    }
+    /* The first key has half of the poll's time, or FIRST_KEY_LEAST_MS of a shorter poll. */
+    uint64_t whole_ms = poll->closes_ms - poll->opened_ms;
+    uint64_t least_ms = whole_ms < FIRST_KEY_LEAST_MS ? whole_ms : FIRST_KEY_LEAST_MS;
+    return poll->opened_ms + (whole_ms / 2 > least_ms ? whole_ms / 2 : least_ms);
 }
 
 enum conclave_code audit_hidden_close(struct audit *audit, struct audit_poll *poll, bool by_hand,
@@ -360,7 +369,9 @@ enum conclave_code audit_hidden_close(struct audit *audit, struct audit_poll *po
         return CONCLAVE_OK;
     }
     if (hidden->phase == AUDIT_PHASE_PREPARING) {
-        return give_up(audit, poll);
+        return is_late || poll->waits || hidden->round == 1
+                   ? give_up(audit, poll)
+                   : wrong(error, poll, "was closed before its second round had begun");
     }
     if (hidden->phase == AUDIT_PHASE_OPENING) {
         return is_late || poll->waits ? give_up(audit, poll)

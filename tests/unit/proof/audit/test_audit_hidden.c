@@ -225,10 +225,12 @@ static void a_chair_closes_each_round(void **state)
         if (ending >= 2) {
             audited_say("cy", "yes");
         }
-        if (ending % 2 == 0) {
+        if (ending == 0) {
+            machine_refused(&audited, "preparing", "chair", "poll.close", "{'id':'p'}");
+        } else if (ending == 2) {
             machine_ok(&audited, "chair", "poll.close", "{'id':'p'}");
         }
-        audited_pass(ending == 1 ? 8 * DAY : 2 * HOUR);
+        audited_pass(ending < 2 ? 8 * DAY : 2 * HOUR);
         audited_work("12");
         audited_pass(1);
         audited_expect_decision("q", "tally.yes.0", ending < 2 ? "2" : "3");
