@@ -37,7 +37,9 @@ static enum conclave_code ask_poll(struct vote_words *words, bool stale)
 int vote_words_need_poll(struct vote_words *words)
 {
     ASSERT(words != NULL);
-    return words->poll.json == NULL ? consent_unread(words->cli, ask_poll(words, false)) : 0;
+    return words->poll.json == NULL && !words->is_unknown
+               ? consent_unread(words->cli, ask_poll(words, false))
+               : 0;
 }
 
 /* Reads the poll from any node, waits only briefly, and prints nothing if that fails. */
@@ -53,7 +55,7 @@ static int try_poll(struct vote_words *words)
     if (ask_poll(words, true) == CONCLAVE_UNKNOWN_POLL) {
         /* Ask again for the newest state, because a follower learns of a new poll only with the
          * next heartbeat. */
-        (void)ask_poll(words, false);
+        words->is_unknown = ask_poll(words, false) == CONCLAVE_UNKNOWN_POLL;
     }
     conclave_set_timeout(cli->client, cli->timeout_ms);
     return 0;

@@ -12,6 +12,7 @@ struct vote_words {
     struct cli *cli;
     struct draft *draft;
     struct answer poll; /* answer of poll.get; missing until it is read */
+    bool is_unknown;    /* the cluster has said that there is no such poll */
     json_t *warnings;   /* owned; see warnings.h */
     struct vote_hidden hidden;
 };
