@@ -1,6 +1,8 @@
-// Tests what becomes of sealed and secret polls if too many trustees are lost, the cluster is restored, its time runs ahead, or it forks.
+// Tests what becomes of sealed and secret polls if too many trustees are lost, the cluster is restored, its time runs ahead, a node
+// lies, or the cluster forks.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
+import net from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
 import test from 'node:test';
@@ -94,7 +96,7 @@ test('a restored cluster', async (t) => {
   await assembly.passes('after');
 });
 
-test('log time runs ahead, and a node is silent', async (t) => {
+test('a node lies, log time runs ahead, and a node is silent', async (t) => {
   const cluster = await Cluster.start(t, 3, { trustees: true });
   const assembly = await Assembly.of(cluster);
   const [ofNodes, ofTrustees] = ['nodes', 'trustees'].map((name) => new Clock(path.join(cluster.directory, name)));
@@ -103,6 +105,27 @@ test('log time runs ahead, and a node is silent', async (t) => {
   cluster.environment = ofTrustees.environment;
   await forAll(cluster, 'restart');
   cluster.environment = {};
+
+  await t.test('a node that changes a signed command is passed over', async (t) => {
+    // Stands before node 1, and changes a word in everything that the node sends.
+    const liar = net.createServer((client) => {
+      const node = net.connect(cluster.portBase + 101, '127.0.0.1');
+      client.pipe(node);
+      node.on('data', (piece) => client.write(Buffer.from(piece.toString('latin1').replaceAll('Shall we?', 'Shall he?'), 'latin1')));
+      for (const [one, other] of [[client, node], [node, client]]) one.on('error', () => {}).on('close', () => other.destroy());
+    });
+    await new Promise((resolve) => { liar.listen(cluster.portBase + 104, '127.0.0.1', resolve); });
+    const endpoints = assembly.file('trustee1', 'endpoints');
+    fs.writeFileSync(endpoints, `${cluster.endpoint(4)}\n${fs.readFileSync(endpoints, 'utf8')}`);
+    t.after(() => liar.close());
+    cluster.environment = ofTrustees.environment;
+    await cluster.local('restart', 'trustee1');
+    await assembly.hold('changed', '--sealed');
+    assert.match(assembly.log('trustee1'), new RegExp(`the replay has failed.* node=${cluster.endpoint(4)} why=.*sign`));
+    await assembly.says('trustee1', /poll=changed kind=trustee\.confirm/);
+    await assembly.close('changed');
+    await assembly.passes('changed');
+  });
 
   await t.test('nothing is released before the deadline by their own clocks', async () => {
     const polls = ['sealed', 'secret'];

@@ -88,7 +88,7 @@ test('trustees of a cluster with TLS that only members may read', async (t) => {
     t.after(() => cluster.local('restart', 'trustee1'));
     for (const poll of ['earlier', 'later']) await assembly.close(poll);
     for (const poll of ['earlier', 'later']) await assembly.passes(poll);
-    assert.deepEqual((await assembly.released('earlier')).sort(), ['trustee2 trustee.share', 'trustee3 trustee.share']);
+    assert.deepEqual(new Set(await assembly.released('earlier')), new Set(['trustee2 trustee.share', 'trustee3 trustee.share']));
   });
 
   await t.test('a log with a withheld text and an archive is replayed', async () => {

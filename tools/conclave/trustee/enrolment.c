@@ -173,17 +173,19 @@ bool enrolment_submit(const struct home *home, const char *endpoint)
     if (code == CONCLAVE_OK) {
         code = home_open_client(home, endpoint, &client, &failure);
     }
+    bool is_silent = false; /* the follower reports why */
     if (code == CONCLAVE_OK) {
         uint8_t cluster[AUTH_CLUSTER_ID_BYTES];
         conclave_set_timeout(client, SUBMIT_MS);
         code = conclave_cluster_id(client, cluster);
+        is_silent = code != CONCLAVE_OK;
     }
     if (code == CONCLAVE_OK && !has_trustees(client)) {
         code = submit_lines(&scope, client, scope_copy(&scope, buffer_slice(text)));
     }
-    bool is_temporary = code == CONCLAVE_UNKNOWN_OUTCOME || code == CONCLAVE_NO_MEMORY ||
-                        conclave_code_exit_status(code) ==
-                            conclave_code_exit_status(CONCLAVE_UNREACHABLE);
+    bool is_temporary =
+        is_silent || code == CONCLAVE_UNKNOWN_OUTCOME || code == CONCLAVE_NO_MEMORY ||
+        conclave_code_exit_status(code) == conclave_code_exit_status(CONCLAVE_UNREACHABLE);
     if (code == CONCLAVE_OK) {
         (void)unlink(path); /* if it stays, the next start finds the trustees named */
     } else if (!done && !is_temporary) {

@@ -417,8 +417,11 @@ void follower_wait(struct follower *follower, uint64_t until_ms)
             return;
         }
         enum conclave_code code = conclave_next_event(follower->client, wait_ms, &event);
+        if (code == CONCLAVE_UNKNOWN_OUTCOME) {
+            return;
+        }
         if (code != CONCLAVE_OK) {
-            (void)(code == CONCLAVE_UNKNOWN_OUTCOME || fail_request(follower, code));
+            (void)fail_request(follower, code);
             return;
         }
         note_event(follower, event);

@@ -2,7 +2,6 @@
 #include "trustee/service.h"
 
 #include <errno.h>
-#include <poll.h>
 #include <signal.h>
 #include <sodium.h>
 #include <sys/resource.h>
@@ -20,7 +19,6 @@
 #define SEND_MS        3000u /* after this, the command is made again and sent to the next node */
 #define SURVEY_LOOK_MS 10u
 #define CLOCK_LOOK_MS  1000u /* the clock may be set while a poll waits for it */
-#define ENROL_PAUSE_MS 100
 #define PAUSE_LEAST_MS 1000u /* after a failed step; doubles, because the log keeps refusals */
 #define PAUSE_MOST_MS  600000u
 #define NEVER          UINT64_MAX
@@ -410,11 +408,9 @@ static void serve(struct service *service)
 {
     const struct home *home = service->home;
     struct follower *follower = &service->follower;
-    for (size_t i = 0; !follower->stopped && !enrolment_submit(home, home->endpoints[i]);
-         i = (i + 1) % home->endpoint_count) {
-        (void)poll(NULL, 0, ENROL_PAUSE_MS);
-    }
+    bool enrolled = false;
     while (!follower->stopped && follower->fork.size == 0) {
+        enrolled = enrolled || enrolment_submit(home, home->endpoints[follower->endpoint]);
         uint64_t next_ms = follower_look(follower) && list_jobs(service) ? run_jobs(service)
                                                                          : NEVER;
         if (!follower->stopped && follower->fork.size == 0) {
