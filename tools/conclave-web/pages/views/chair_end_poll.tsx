@@ -39,7 +39,7 @@ const Forecast = ({ poll }: Props) => (
 function obstacleOf(poll: Api.Poll) {
   if (poll.hidden?.mode === 'secret' && poll.voted !== poll.roll.heads)
     return t('A secret vote can close early only when everybody has voted.');
-  return poll.hidden?.phase === 'preparing' && !isSecondRound(poll)
+  return poll.hidden?.phase === 'preparing'
     ? t('Nobody can vote until the trustees are ready, so there is nothing to count.')
     : '';
 }
