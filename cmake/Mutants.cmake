@@ -262,12 +262,12 @@ endforeach()
 # A first seed only saves time: if a change of the generator moves the fault, the search goes on from there.
 set(GENERATOR_MUTANTS
     "endless_meeting_stored|governance/meeting/meeting.c|failed: corrupt|a meeting without an end is stored, and cannot be read"
-    "audit_accepts_max_weight|proof/audit/people.c|conclave verify|the auditor takes the weight 2^64-1 for a weight"
-    "audit_accepts_max_number|proof/audit/poll.c|conclave verify|the auditor takes 2^64-1 for a number of winners or a closing time|--seed=9"
-    "audit_ends_endless_meeting|proof/audit/meeting_series.c|the meeting was over|for the auditor a meeting without an end is over|--seed=38"
+    "audit_accepts_max_weight|proof/audit/people.c|conclave verify|the auditor takes the weight 2^64-1 for a weight|--seed=14"
+    "audit_accepts_max_number|proof/audit/poll.c|conclave verify|the auditor takes 2^64-1 for a number of winners or a closing time|--seed=2"
+    "audit_ends_endless_meeting|proof/audit/meeting_series.c|the meeting was over|for the auditor a meeting without an end is over|--seed=3"
     "audit_allows_late_category|proof/audit/rights.c|but its author was allowed|the auditor objects to the refusal of a late change of category|--seed=8"
     "straw_without_constitution|governance/poll/straw.c|an upgrade changes|every poll is a straw poll from version 5 on"
-    "amendment_needs_voters|governance/track/placement.c|cannot enact an amendment|nobody can submit an amendment if its voters cannot vote|--bound|--seed=105"
+    "amendment_needs_voters|governance/track/placement.c|cannot enact an amendment|nobody can submit an amendment if its voters cannot vote|--bound|--seed=37"
 )
 foreach(MUTANT IN LISTS GENERATOR_MUTANTS)
     string(REPLACE "|" ";" MUTANT "${MUTANT}")

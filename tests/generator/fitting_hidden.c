@@ -54,7 +54,7 @@ bool hiding_presence(struct draft *draft, const struct schema_field *field, unsi
     const char *name = field->name;
     const enum hiding_mode mode = mode_of(draft);
     /* A few commands have a field that does not fit. A file with many votes would be refused. */
-    const unsigned stray = !draft->rich ? 0 : draft->place.in_file ? 2 : 12;
+    const unsigned stray = !draft->rich ? 0 : draft->place.in_file ? 2 : 20;
     if (same(draft->owner, "ballot.cast")) {
         bool is_needed = same(name, "answers");
         *percent = is_needed ? 99 : stray;
