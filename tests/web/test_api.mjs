@@ -144,7 +144,8 @@ test('the HTTP API', { timeout: 600_000 }, async (t) => {
   });
 
   await t.test('lists link to their next page', async () => {
-    for (const [address, size] of [['members?limit=4', 12], ['polls?since=0&limit=1', 6], ['log/events?from=1&limit=25', null], ['comments?limit=1&on=proposal%2FH-001', 2]]) {
+    for (const [address, size] of [['members?limit=4', 12], ['polls?since=0&limit=1', 11], ['polls/blind/box?limit=1', 2], ['trustees/trustee1/work?limit=1', 3],
+      ['polls/ranking/steps?limit=2', null], ['polls/ranking/rankings?limit=4', null], ['log/events?from=1&limit=25', null], ['comments?limit=1&on=proposal%2FH-001', 2]]) {
       const items = [];
       let next = `/api/v1/${address}`;
       while (next) {

@@ -40,7 +40,7 @@ const struct shape shapes_of_hidden[] = {
         STATE_INDEX,
         F("terms", ANY_BYTES, "Packed"),
         F("confirms", LIST(OBJECT(
-            F("command", ANY_BYTES, "The signed `trustee.confirm`"),
+            F("command", BASE64, "The signed `trustee.confirm`"),
             F("index", NUMBER, ""),
             F("position", NUMBER, ""))), "One for each seat")),
     ANSWER("poll.ceremony",

@@ -133,7 +133,7 @@ const struct shape shapes_of_reports[] = {
             F("kind", TEXT, "The mode in words"),
             F("progress", TEXT, "The phase in words")), "Only for such a poll"),
         MAY("straw", FLAG, "Only for a straw poll"),
-        F("expected", NULLABLE(OBJECT(N("from", ""), N("likely", ""), N("to", ""))),
+        MAY("expected", NULLABLE(OBJECT(N("from", ""), N("likely", ""), N("to", ""))),
           "The turnout; only of the first five polls")),
     GATEWAY("report_proposal", "",
         F("id", ID, ""),

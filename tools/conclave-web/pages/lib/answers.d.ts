@@ -974,7 +974,7 @@ export type PollKeyAnswer = {
   /** One for each seat */
   confirms: Array<{
     /** The signed `trustee.confirm` */
-    command: Hex;
+    command: Base64;
     index: Integer;
     position: Integer;
   }>;
@@ -1385,7 +1385,7 @@ export type ReportPoll = {
   /** Only for a straw poll */
   straw?: boolean;
   /** The turnout; only of the first five polls */
-  expected: {
+  expected?: {
     from: number;
     likely: number;
     to: number;
