@@ -2,15 +2,19 @@
 // No answer may be stored in the browser or sent in the clear. CONCLAVE_SCREENSHOTS=DIR saves pictures of each state.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
+import path from 'node:path';
 import test from 'node:test';
 import { keyOf } from '../chaos/lib/rpc.mjs';
-import { Cluster } from '../process/support/cluster.mjs';
+import { Cluster, until } from '../process/support/cluster.mjs';
+import { Node } from '../process/support/node.mjs';
 import { byTier } from '../process/support/tier.mjs';
 import { choose, confirm, fieldOf, fillIn, launch, open, press, sees, signIn, waitFor } from './support/browser.mjs';
+import { startGateway } from './support/gateway.mjs';
 import { HiddenPolls } from './support/hidden.mjs';
 import { faultsOf, keyboardFaultsOf, settled } from './support/looks.mjs';
 import { pageModule } from './support/page_module.mjs';
 import { textOf } from './support/people.mjs';
+import { editRule } from './support/rules.mjs';
 import { Team } from './support/world.mjs';
 
 const { sealedBallot } = await pageModule('lib/hidden/sealed.ts');
@@ -80,7 +84,7 @@ async function openByForm({ page, site, polls }) {
 
 async function firstRound({ page, polls }) {
   const { terms } = await polls.ready('mower');
-  await looks(page, 'sealed ballot', 'only 2 of the 3 trustees together could read it', 'Zora Founder runs enough trustees', 'You also trust this website');
+  await looks(page, 'sealed ballot', 'only 2 of the 3 trustees together could read it', 'Zora Founder, runs enough trustees', 'You also trust this website');
   assert.deepEqual(await keyboardFaultsOf(page, 'sealed ballot'), []);
   await page.evaluate(() => { // Puppeteer does not report binary bodies
     const { fetch: send } = globalThis;
@@ -265,6 +269,51 @@ async function askAboutOtherTrustees({ page, site, polls }) {
   await sees(page, 'Your vote is in.');
 }
 
+async function hideByRules({ page, site, polls }) {
+  await polls.team.submit('chair', 'track.put', { id: 'quick', track: { title: 'Quick', steps: [{ name: 'vote', kind: 'vote', policy: 'simple-majority', open_for: DAY_MS }] } });
+  await page.goto(`${site}/rules`);
+  await press(page, 'Change the rules');
+  await editRule(page, 'Simple majority', 'Each vote says who sees the answers.', () => pick(page, 'Answers are sealed until the close.'));
+  await editRule(page, 'Quick', 'The way of counting says who sees the answers.', () => pick(page, 'Answers are sealed until the close.'));
+  await editRule(page, 'Quick', 'no second round', () => fillIn(page, 'How many', '2'));
+  await press(page, 'Review the draft');
+  await press(page, 'Change the rules now');
+  const step = await until('the new track', async () => (await polls.get('tracks/quick')).track.steps.find(({ hidden }) => hidden));
+  assert.deepEqual([step.hidden, step.second, (await polls.get('policies/simple-majority')).policy.hidden], ['sealed', String(2 * DAY_MS), 'sealed']);
+  await page.goto(`${site}/chair/open-poll`);
+  await sees(page, 'The rule that you chose demands hidden answers.');
+  assert.deepEqual(await page.$$eval('[name=hiding]', (fields) => fields.map(({ value, checked }) => [value, checked])), [['sealed', true], ['revised', false], ['secret', false]]);
+}
+
+async function showInOtherLanguages({ pageOf }) {
+  const page = await pageOf('ben', '/polls/coffee');
+  for (const [language, text] of [['de', 'Diese Abstimmung ist geheim.'], ['pt', 'Esta votação é secreta.'], ['ar', 'هذا التصويت سرّي.']]) {
+    await waitFor(page, 'the choice of a language', () => document.querySelector('select.language'));
+    await Promise.all([page.waitForNavigation(), page.select('select.language', language)]);
+    await looks(page, `secret ballot, ${language}`, text);
+    await lacks(page, /trustees|\bvote\b|ballot/i);
+  }
+  await page.browserContext().close();
+}
+
+// The key was made for the former cluster, so no receipt shows its trustees.
+async function voteAfterRestore(t, { cluster, browser, polls }) {
+  const file = (name) => path.join(cluster.directory, name);
+  await cluster.json(['backup', 'save', file('backup')]);
+  await cluster.local('down');
+  await cluster.json(['restore', file('backup'), '--out', file('new'), '--node', `1=127.0.0.1:${cluster.portBase + 1},${cluster.endpoint(1)}`]);
+  new Node(t, file('new.log'), '--config', file('new/node1.ini'), '--bootstrap', file('new/genesis'), '--restore', file('backup')).start();
+  const site = await startGateway(t, cluster, cluster.portBase + 252);
+  const page = await open(await browser.createBrowserContext(), site);
+  await signIn(page, site, polls.team.keyFile('ada'));
+  await page.goto(`${site}/polls/fence`);
+  await sees(page, 'This browser cannot prove who the trustees of this vote are.');
+  await press(page, 'Accept these trustees');
+  await pick(page, 'No');
+  await press(page, 'Cast my vote: No');
+  await sees(page, 'Your vote is in.');
+}
+
 async function voteInFirefox(t, { site, polls }) {
   const page = await open(await launch(t, 'firefox'), site);
   await signIn(page, site, polls.team.keyFile('carla'));
@@ -292,7 +341,7 @@ test('sealed and secret votes', { timeout: 900_000 }, async (t) => {
     await page.goto(site + address);
     return page;
   };
-  const world = { cluster, site, pageOf, polls: new HiddenPolls(cluster, team), page: await pageOf('chair', '/') };
+  const world = { cluster, site, browser, pageOf, polls: new HiddenPolls(cluster, team), page: await pageOf('chair', '/') };
   await t.test('the form offers what can work', () => openByForm(world));
   await t.test('a sealed answer is neither stored nor sent in the clear', () => firstRound(world));
   await t.test('a second round shows both counts, who changed, and a void ballot', () => secondRound(world));
@@ -302,6 +351,9 @@ test('sealed and secret votes', { timeout: 900_000 }, async (t) => {
   await t.test('only a hidden poll loads the cryptography', () => loadOnlyWhenNeeded(world));
   await t.test('a secret ballot of Firefox', (own) => voteInFirefox(own, world));
   await t.test('a false key or receipt stops the ballot', () => refuseFalseKeys(world));
+  await t.test('the ballot is in the language of the voter', () => showInOtherLanguages(world));
   await t.test('pages wait for trustees that are down', () => waitForTrustees(world));
   await t.test('a voter is asked about other trustees', () => askAboutOtherTrustees(world));
+  await t.test('the rules can demand hidden answers', () => hideByRules(world));
+  await t.test('a sealed vote goes on after a restore', (own) => voteAfterRestore(own, world));
 });

@@ -10,7 +10,3 @@ export const isSecondRound = ({ hidden }: Api.PollSummary) => hidden?.round === 
 
 /** Returns true if members can vote now, or as soon as the trustees have made the key. */
 export const isVoting = (poll: Api.PollSummary) => poll.state === 'open' && !isOpening(poll);
-
-/** Returns false if the zeros in a tally only mean that its ballots were not opened. */
-export const hasFigures = ({ hidden }: Api.PollSummary, { answers }: Api.Tally) =>
-  !hidden || answers !== '0';

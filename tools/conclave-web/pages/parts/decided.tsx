@@ -60,21 +60,8 @@ function summaryOf(tally: Api.Tally) {
     : tally.words?.reason;
 }
 
-/**
- * `title` is the heading. The question stands below it if it differs. `isCounted` is false if the
- * ballots were never opened.
- */
-export function Decided({
-  tally,
-  time,
-  title,
-  isCounted,
-}: {
-  tally: Api.Tally;
-  time: string;
-  title: string;
-  isCounted: boolean;
-}) {
+/** `title` is the heading. The question stands below it if it differs. */
+export function Decided({ tally, time, title }: { tally: Api.Tally; time: string; title: string }) {
   const { outcome } = tally.verdict;
   const summary = summaryOf(tally);
   return (
@@ -91,7 +78,7 @@ export function Decided({
           {tally.title}
         </p>
       )}
-      {outcome !== 'cancelled' && isCounted && <Picture tally={tally} />}
+      {outcome !== 'cancelled' && !tally.uncounted && <Picture tally={tally} />}
       {summary && (
         <p class="soft">
           <Quoting text={summary} />

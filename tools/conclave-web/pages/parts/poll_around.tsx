@@ -3,7 +3,7 @@ import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { t } from '../lib/language.tsx';
 import { useMayEnd } from '../lib/own_ballot.ts';
-import { hasFigures, isSecondRound, isVoting } from '../lib/phase.ts';
+import { isSecondRound, isVoting } from '../lib/phase.ts';
 import { useReader } from '../lib/reader.ts';
 import { Carried } from './carried.tsx';
 import { Extend } from './extend.tsx';
@@ -52,12 +52,7 @@ export function Results({ poll }: Props) {
               <bdi>{question.title}</bdi>
             </h3>
           )}
-          <TallyOf
-            tally={question}
-            open={isOpen}
-            hasOutcome={isOpen || !isOnly}
-            isCounted={hasFigures(poll, question)}
-          />
+          <TallyOf tally={question} open={isOpen} hasOutcome={isOpen || !isOnly} />
           {poll.hidden && !isOpen && <Opened poll={poll} question={question.question} />}
           {!(isOnly && isOpen) && <AboutQuestion question={question} />}
           {!isOpen && isOnly && <Statement poll={poll} question={question.question} />}

@@ -68,18 +68,15 @@ function Answered({ tally }: { tally: Api.Tally }) {
 
 /**
  * Shows the count of a question. `hasOutcome` is false if the page states the outcome elsewhere.
- * `isCounted` is false if the ballots were never opened.
  */
 export function TallyOf({
   tally,
   open,
   hasOutcome = true,
-  isCounted = true,
 }: {
   tally: Api.Tally;
   open: boolean;
   hasOutcome?: boolean;
-  isCounted?: boolean;
 }) {
   const { verdict, words } = tally;
   // The votes of an stv count are transferred only when the poll closes.
@@ -93,7 +90,7 @@ export function TallyOf({
           <Quoting text={reason} />
         </p>
       )}
-      {!isCounted ? (
+      {tally.uncounted ? (
         <p class="soft">{t('No answers were counted.')}</p>
       ) : hasOptions(tally) ? (
         <OptionFigures tally={tally} open={open} />
@@ -106,7 +103,7 @@ export function TallyOf({
           <Support tally={tally} />
         </div>
       )}
-      {isCounted && <Answered tally={tally} />}
+      {!tally.uncounted && <Answered tally={tally} />}
       {[words?.experts, words?.vetoes].map(
         (text) =>
           text &&

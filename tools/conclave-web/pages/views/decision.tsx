@@ -4,7 +4,6 @@ import { useAnswer } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
 import { pathOf } from '../lib/api.ts';
 import { t, tx } from '../lib/language.tsx';
-import { hasFigures } from '../lib/phase.ts';
 import { urlOf } from '../lib/root.ts';
 import { isInForce, isUnenacted } from '../lib/tally.ts';
 import { fullTime } from '../lib/time.tsx';
@@ -124,11 +123,10 @@ function Minutes({ decision, poll }: Props) {
   };
   const proposals = proposalsOf([tally]);
   const part = { ...poll, questions: poll.questions.filter((each) => each.question === question) };
-  const isCounted = hasFigures(poll, tally);
   useUnfolding();
   return (
     <>
-      <Decided tally={tally} time={time} title={tally.title} isCounted={isCounted} />
+      <Decided tally={tally} time={time} title={tally.title} />
       {words?.kind && <p class="note warn">{words.kind}</p>}
       <div class="beside">
         <div class="stack wide">
@@ -147,7 +145,7 @@ function Minutes({ decision, poll }: Props) {
             </Section>
           )}
           <Section title={t('How the votes fell')}>
-            <TallyOf tally={tally} open={false} hasOutcome={false} isCounted={isCounted} />
+            <TallyOf tally={tally} open={false} hasOutcome={false} />
             {poll.hidden && <Opened poll={poll} question={question} />}
             <Withdrawn poll={part} />
             <AboutOptions poll={part} />

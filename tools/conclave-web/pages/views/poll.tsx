@@ -8,7 +8,7 @@ import { answersOf, entriesOf } from '../lib/entries.ts';
 import { useIdentity } from '../lib/keys.ts';
 import { t, tx } from '../lib/language.tsx';
 import { useOwnBallot } from '../lib/own_ballot.ts';
-import { hasFigures, isOpening, isSecondRound } from '../lib/phase.ts';
+import { isOpening, isSecondRound } from '../lib/phase.ts';
 import { useReader } from '../lib/reader.ts';
 import { nameWords } from '../lib/steps.ts';
 import { deadlineOf } from '../lib/time.tsx';
@@ -256,12 +256,7 @@ function Closed({ poll, member }: OwnProps) {
           {poll.title}
         </h1>
       ) : (
-        <Decided
-          tally={first}
-          time={poll.closed_at ?? ''}
-          title={poll.title}
-          isCounted={hasFigures(poll, first)}
-        />
+        <Decided tally={first} time={poll.closed_at ?? ''} title={poll.title} />
       )}
       <Kind poll={poll} />
       <Description poll={poll} />

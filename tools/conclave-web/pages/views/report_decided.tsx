@@ -97,7 +97,7 @@ export function Decided({ decided }: { decided: Api.ReportDecision[] }) {
               {tally?.method === 'yesno' &&
                 !imported &&
                 outcome !== 'cancelled' &&
-                outcome !== 'not_opened' && <Votes tally={tally} />}
+                !tally.uncounted && <Votes tally={tally} />}
               <p class="small">
                 {imported ? t('From minutes of an earlier time') : arithmetic.join('; ')}
               </p>
