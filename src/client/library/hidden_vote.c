@@ -91,7 +91,7 @@ static enum conclave_code read_poll(struct hidden_vote *vote)
 
 /* Checks that the terms are for this cluster. A sealed poll keeps its terms if the cluster is
  * restored from a backup, which gives the cluster a new id. */
-static enum conclave_code check_cluster(struct hidden_vote *vote)
+static enum conclave_code check_cluster(const struct hidden_vote *vote)
 {
     const struct poll_query query = {.method = "cluster.get"};
     struct slice named = slice_of(vote->terms.cluster, sizeof vote->terms.cluster);
@@ -103,12 +103,12 @@ static enum conclave_code check_cluster(struct hidden_vote *vote)
     }
     code = poll_view_ask(vote->client, &query, &cluster);
     const msgpack_object *former = peek_at(&cluster.tree.root, "restored.clusters");
+    bool is_restored = false;
     for (uint32_t i = 0; !vote->terms.secret && i < peek_count(former, ""); i++) {
-        vote->is_restored = vote->is_restored ||
-                            slice_equal(peek_bytes(peek_item(former, "", i), ""), named);
+        is_restored = is_restored || slice_equal(peek_bytes(peek_item(former, "", i), ""), named);
     }
     peek_close(&cluster);
-    return code != CONCLAVE_OK || vote->is_restored
+    return code != CONCLAVE_OK || is_restored
                ? code
                : distrust(vote, "the trustees made it for another cluster");
 }
@@ -286,7 +286,9 @@ static enum conclave_code read_number(const struct hidden_vote *vote, uint64_t *
         client_clear_failure(vote->client);
         return CONCLAVE_OK;
     }
-    return code;
+    return code == CONCLAVE_OK ? poll_view_confirm_number(vote->client, request->poll, vote->view,
+                                                          request->member, *number)
+                               : code;
 }
 
 static void write_body(const struct hidden_vote *vote, uint64_t number, struct slice box,

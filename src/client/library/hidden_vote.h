@@ -25,8 +25,7 @@ struct hidden_vote {
     struct poll_view view;
     struct terms terms;
     char trustees[CONCLAVE_TRUSTEES_BYTES]; /* their fingerprint */
-    bool is_restored; /* the node says that the terms are from before a restore of this cluster */
-    struct peek poll, key, roll, member; /* the answers of the node */
+    struct peek poll, key, roll, member;    /* the answers of the node */
 };
 
 /* Fails with PREPARING if the key is not made in time, with NOT_PROVEN if a check fails, with the

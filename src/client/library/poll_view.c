@@ -112,12 +112,23 @@ enum conclave_code poll_view_ask(struct conclave_client *client, const struct po
 
 /* --- A second opinion --- */
 
-/* Asks another node. Whether a poll is ordinary never changes, so a stale answer proves it. */
-static enum opinion ask_other(struct conclave_client *client, size_t endpoint, uint64_t wait_ms,
-                              const char *poll, struct poll_view view, struct slice key)
+/* What the current node has said: the view and the key, or the number of a member's next ballot. */
+struct claim {
+    const char *poll;
+    struct poll_view view;
+    struct slice key;
+    const char *member; /* NULL: the claim is not about a number */
+    uint64_t number;
+};
+
+/* Whether a poll is ordinary never changes, so a stale answer proves it. */
+static enum opinion ask_about_view(struct conclave_client *client, size_t endpoint,
+                                   uint64_t wait_ms, const struct claim *claim)
 {
+    const struct poll_view view = claim->view;
     struct peek answer = {.tree.zone = NULL};
-    struct poll_query query = {"poll.get", "id", poll, .is_stale = view.mode == POLL_MODE_ORDINARY};
+    struct poll_query query = {"poll.get", "id", claim->poll,
+                               .is_stale = view.mode == POLL_MODE_ORDINARY};
     enum conclave_code code = ask(client, endpoint, wait_ms, &query, &answer);
     if (code == CONCLAVE_UNKNOWN_POLL && query.is_stale) {
         query.is_stale = false;
@@ -125,16 +136,34 @@ static enum opinion ask_other(struct conclave_client *client, size_t endpoint, u
     }
     struct poll_view other = poll_view_of(&answer.tree.root);
     bool agrees = other.mode == view.mode && other.round == view.round &&
-                  slice_equal(peek_bytes(&answer.tree.root, "hidden.key"), key);
+                  slice_equal(peek_bytes(&answer.tree.root, "hidden.key"), claim->key);
     peek_close(&answer);
     if (code != CONCLAVE_OK) {
-        bool denies = code == CONCLAVE_UNKNOWN_POLL && view.mode != POLL_MODE_ORDINARY;
+        /* A liar could play a cluster of its own, which the honest nodes do not belong to. */
+        bool denies = code == CONCLAVE_WRONG_CLUSTER ||
+                      (code == CONCLAVE_UNKNOWN_POLL && view.mode != POLL_MODE_ORDINARY);
         return denies ? OPINION_CONTRADICTS : OPINION_NONE;
     }
     /* If the poll is ordinary after all, its ballots are public anyway. */
     return agrees                             ? OPINION_AGREES
            : other.mode == POLL_MODE_ORDINARY ? OPINION_NONE
                                               : OPINION_CONTRADICTS;
+}
+
+/* A number that is too low does no harm, because the cluster refuses its ballot. */
+static enum opinion ask_about_number(struct conclave_client *client, size_t endpoint,
+                                     uint64_t wait_ms, const struct claim *claim)
+{
+    const struct poll_query query = {"ballot.get", "poll",        claim->poll,
+                                     "member",     claim->member, false};
+    struct peek answer = {.tree.zone = NULL};
+    enum conclave_code code = ask(client, endpoint, wait_ms, &query, &answer);
+    bool agrees = peek_number(&answer.tree.root, "next_number") >= claim->number;
+    peek_close(&answer);
+    if (code != CONCLAVE_OK && code != CONCLAVE_NOT_FOUND) {
+        return OPINION_NONE;
+    }
+    return agrees ? OPINION_AGREES : OPINION_CONTRADICTS;
 }
 
 static enum conclave_code check_least(struct conclave_client *client, const char *poll,
@@ -158,10 +187,10 @@ static enum conclave_code check_least(struct conclave_client *client, const char
                        message);
 }
 
-static enum conclave_code ask_others(struct conclave_client *client, const char *poll,
-                                     struct poll_view view, struct slice key)
+static enum conclave_code ask_others(struct conclave_client *client, const struct claim *claim)
 {
-    uint64_t wait_ms = view.mode == POLL_MODE_ORDINARY ? WAIT_ORDINARY_MS : WAIT_HIDDEN_MS;
+    bool is_number = claim->member != NULL;
+    uint64_t wait_ms = claim->view.mode == POLL_MODE_ORDINARY ? WAIT_ORDINARY_MS : WAIT_HIDDEN_MS;
     wait_ms = wait_ms < client->timeout_ms / 4 ? wait_ms : client->timeout_ms / 4 + 1;
     uint64_t deadline_ms = client_now_ms() + WAITS_MOST * wait_ms;
     size_t first = client->current;
@@ -171,7 +200,7 @@ static enum conclave_code ask_others(struct conclave_client *client, const char 
          i < client->endpoint_count && opinion != OPINION_AGREES && client_now_ms() < deadline_ms;
          i++) {
         size_t endpoint = (first + i) % client->endpoint_count;
-        opinion = ask_other(client, endpoint, wait_ms, poll, view, key);
+        opinion = (is_number ? ask_about_number : ask_about_view)(client, endpoint, wait_ms, claim);
         against = opinion == OPINION_CONTRADICTS ? endpoint : against;
     }
     client_clear_failure(client);
@@ -179,11 +208,12 @@ static enum conclave_code ask_others(struct conclave_client *client, const char 
         return CONCLAVE_OK;
     }
     char message[sizeof client->failure.message];
-    (void)snprintf(message, sizeof message,
-                   "no ballot was sent: the nodes at %.96s and %.96s disagree on whether the poll "
-                   "%.64s is hidden, or on its key",
-                   client->endpoints[first].address.text, client->endpoints[against].address.text,
-                   poll);
+    (void)snprintf(
+        message, sizeof message,
+        "no ballot was sent: the nodes at %.96s and %.96s disagree on %s the poll %.64s%s",
+        client->endpoints[first].address.text, client->endpoints[against].address.text,
+        is_number ? "your earlier ballots in" : "whether", claim->poll,
+        is_number ? "" : " is hidden, or on its key");
     client->current = against;
     return client_fail(client, CONCLAVE_NOT_PROVEN, client->endpoints[first].address.text, message);
 }
@@ -198,7 +228,16 @@ enum conclave_code poll_view_confirm(struct conclave_client *client, const char 
         code = check_least(client, poll, view, *known);
     }
     bool is_settled = known != NULL && view.mode == POLL_MODE_ORDINARY;
-    return code == CONCLAVE_OK && !is_settled ? ask_others(client, poll, view, key) : code;
+    const struct claim claim = {.poll = poll, .view = view, .key = key};
+    return code == CONCLAVE_OK && !is_settled ? ask_others(client, &claim) : code;
+}
+
+enum conclave_code poll_view_confirm_number(struct conclave_client *client, const char *poll,
+                                            struct poll_view view, const char *member,
+                                            uint64_t number)
+{
+    const struct claim claim = {.poll = poll, .view = view, .member = member, .number = number};
+    return number > 1 ? ask_others(client, &claim) : CONCLAVE_OK;
 }
 
 enum conclave_code poll_view_confirm_ordinary(struct conclave_client *client, const char *poll,

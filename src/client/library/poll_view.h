@@ -64,6 +64,12 @@ enum conclave_code poll_view_confirm(struct conclave_client *client, const char 
                                      struct poll_view view, struct poll_view least,
                                      struct slice key) MUST_USE;
 
+/* Likewise for the number of a member's next hidden ballot. A node that named too high a number
+ * could hold that ballot back, and let it replace one that the member casts later elsewhere. */
+enum conclave_code poll_view_confirm_number(struct conclave_client *client, const char *poll,
+                                            struct poll_view view, const char *member,
+                                            uint64_t number) MUST_USE;
+
 /* Likewise for a poll that the node calls ordinary, which the client then remembers. */
 enum conclave_code poll_view_confirm_ordinary(struct conclave_client *client, const char *poll,
                                               struct poll_view least) MUST_USE;

@@ -6,6 +6,7 @@
 
 #include "client/words/words.h"
 #include "common/base/clock.h"
+#include "common/base/sha256.h"
 #include "files/kept_file.h"
 #include "proof/receipts.h"
 
@@ -82,21 +83,26 @@ const char *trustees_known_list(struct scope *scope, const struct terms *terms)
     return words_and(list);
 }
 
-/* Checks that a valid receipt is for an accepted confirmation of the vote's terms. */
-static enum conclave_code check_receipt(const struct trustees_known *known,
-                                        const struct hidden_vote *vote, struct slice text,
-                                        struct codec_error *error)
+/* Checks that a valid receipt is for this confirmation, and that it was accepted. It compares
+ * hashes, because a receipt leaves out a large command. */
+static enum conclave_code check_receipt(const struct trustees_known *known, struct slice confirm,
+                                        struct slice text, struct codec_error *error)
 {
+    struct envelope envelope;
     struct audit_receipt proven;
-    enum conclave_code code =
-        audit_receipt_open_with(&proven, text, known->cluster, known->cli->chair_key, error);
+    uint8_t hash[SHA256_BYTES];
+    enum conclave_code code = envelope_decode(&envelope, confirm, error);
     if (code != CONCLAVE_OK) {
         return code;
     }
-    if (!proven.has_command || !slice_is_text(proven.leaf.code, "ok") ||
-        !slice_is_text(proven.envelope.kind, "trustee.confirm") ||
-        !slice_equal(peek_bytes(proven.envelope.body, "terms"),
-                     peek_bytes(&vote->key.tree.root, "terms"))) {
+    sha256(envelope.bytes, hash);
+    envelope_close(&envelope);
+    code = audit_receipt_open_with(&proven, text, known->cluster, known->cli->chair_key, error);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    if (!slice_is_text(proven.leaf.code, "ok") ||
+        !slice_equal(proven.leaf.envelope, slice_of(hash, sizeof hash))) {
         codec_error_set(error, "the receipt is not for an accepted confirmation of this key");
         code = CONCLAVE_NOT_PROVEN;
     }
@@ -104,7 +110,7 @@ static enum conclave_code check_receipt(const struct trustees_known *known,
     return code;
 }
 
-int trustees_known_add(const struct trustees_known *known, const struct hidden_vote *vote)
+int trustees_known_prove(const struct trustees_known *known, const struct hidden_vote *vote)
 {
     struct cli *cli = known->cli;
     const msgpack_object *confirm = peek_item(&vote->key.tree.root, "confirms", 0);
@@ -120,7 +126,9 @@ int trustees_known_add(const struct trustees_known *known, const struct hidden_v
     enum conclave_code code = receipts_ask(cli, params, known->cluster,
                                            clock_monotonic_ms(&clock_system) + cli->timeout_ms,
                                            text, &error);
-    code = code == CONCLAVE_OK ? check_receipt(known, vote, buffer_slice(text), &error) : code;
+    if (code == CONCLAVE_OK) {
+        code = check_receipt(known, peek_bytes(confirm, "command"), buffer_slice(text), &error);
+    }
     if (code != CONCLAVE_OK) {
         return cli_error(cli, code, code == CONCLAVE_NOT_PROVEN ? "" : NULL,
                          "no ballot was sent, because the node has not proven that these are the "
@@ -128,9 +136,14 @@ int trustees_known_add(const struct trustees_known *known, const struct hidden_v
                          vote->request.poll,
                          error.text[0] == '\0' ? conclave_code_text(code) : error.text);
     }
-    keep(known, TRUSTEES_PREFIX, vote->trustees,
-         scope_format(&cli->scope, "%s\n", trustees_known_list(&cli->scope, &vote->terms)));
     return 0;
+}
+
+void trustees_known_add(const struct trustees_known *known, const struct hidden_vote *vote)
+{
+    struct scope *scope = &known->cli->scope;
+    keep(known, TRUSTEES_PREFIX, vote->trustees,
+         scope_format(scope, "%s\n", trustees_known_list(scope, &vote->terms)));
 }
 
 /* --- Polls --- */

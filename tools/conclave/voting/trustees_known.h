@@ -33,8 +33,12 @@ enum trustees_trust trustees_known_find(const struct trustees_known *known,
 const char *trustees_known_list(struct scope *scope, const struct terms *terms);
 
 /* Proves by a receipt that the cluster has accepted the vote's terms, and so its trustees. One node
- * cannot forge that. Then remembers the trustees. Returns 0 or the exit status. */
-int trustees_known_add(const struct trustees_known *known, const struct hidden_vote *vote) MUST_USE;
+ * cannot forge that. Returns 0 or the exit status. */
+int trustees_known_prove(const struct trustees_known *known, const struct hidden_vote *vote)
+    MUST_USE;
+
+/* Remembers the vote's trustees as trusted. */
+void trustees_known_add(const struct trustees_known *known, const struct hidden_vote *vote);
 
 /* Returns the remembered view of a poll, or that of an ordinary one. */
 struct poll_view trustees_known_poll(const struct trustees_known *known, const char *poll);

@@ -95,9 +95,13 @@ static int trust(const struct vote_hidden *hidden)
                          fingerprint);
     }
     int status = found == TRUSTEES_CHANGED && !is_accepted ? accept_change(hidden) : 0;
-    /* A restored copy of this cluster has the same trustees, and may have published its key. */
-    bool needs_proof = found != TRUSTEES_KNOWN || hidden->vote->is_restored;
-    return status == 0 && needs_proof ? trustees_known_add(&hidden->known, hidden->vote) : status;
+    /* Known trustees need the proof too. They may have been replaced because they were stolen, or
+     * have published this key in a restored copy of the cluster. */
+    status = status == 0 ? trustees_known_prove(&hidden->known, hidden->vote) : status;
+    if (status == 0 && found != TRUSTEES_KNOWN) {
+        trustees_known_add(&hidden->known, hidden->vote);
+    }
+    return status;
 }
 
 /* --- The ballot --- */
