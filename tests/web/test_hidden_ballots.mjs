@@ -15,7 +15,8 @@ import { Team } from './support/world.mjs';
 const { refusalOf } = await pageModule('lib/hidden/check.ts');
 const { cellsOf, isRanking, ranksOf } = await pageModule('lib/hidden/choices.ts');
 const { electionOf, embed } = await pageModule('lib/hidden/secret.ts');
-const { FalseTerms, readTerms, signedTerms } = await pageModule('lib/hidden/terms.ts');
+const { commandBytes, FalseTerms, readTerms, signedTerms } = await pageModule('lib/hidden/terms.ts');
+const { verifyReceipt } = await pageModule('lib/verify/receipt.ts');
 
 const HOUR_MS = 3_600_000;
 const OPTIONS = ['a', 'b', 'c'].map((id) => ({ id, title: id.toUpperCase() }));
@@ -28,6 +29,19 @@ test('elections, cells and embedded rankings are those of the vectors', () => {
     assert.deepEqual(terms.questions.map((question, at) => (isRanking(question) ? ranksOf : cellsOf)(question, answers[at].a)), values);
   }
   for (const { ranks, point } of vectors.embeddings) assert.equal(Buffer.from(embed(ranks).toBytes()).toString('hex'), point);
+});
+
+test('the time that embedding takes does not show how soon a ranking has found its point', () => {
+  const counterOf = (ranks) => embed(ranks).toBytes()[0];
+  const timeOf = (ranks) => Math.min(...Array.from({ length: 5 }, () => {
+    const before = process.cpuUsage();
+    embed(ranks);
+    const { user, system } = process.cpuUsage(before);
+    return user + system;
+  }));
+  const [early, late] = [[1, 0, 0], [1, 1, 3]];
+  assert.deepEqual([early, late].map(counterOf), [0, 98]);
+  assert.ok(timeOf(late) < 3 * timeOf(early));
 });
 
 const PASS = { pass: [1, 2, '>'] };
@@ -113,6 +127,7 @@ async function refuseFalseTerms(team, polls) {
     'a confirm twice': { ...real, confirms: [rest[0], ...rest] },
     'a confirm of other terms': { ...real, confirms: [other.confirms[0], ...rest] },
     'a forged confirm': { ...real, confirms: [forged, ...rest] },
+    'another command first, whose receipt the pages would check': { ...real, confirms: [other.confirms[0], ...real.confirms] },
     'cut terms': { ...real, terms: real.terms.slice(0, -2) },
   };
   for (const [what, answer] of Object.entries(answers)) assert.throws(() => signedTerms(answer, terms.cluster, poll), FalseTerms, what);
@@ -142,6 +157,17 @@ async function runExample(cluster, team, polls) {
   assert.match((await vote('checked', 'ada', 'no')).error, /a trustee that you do not trust/);
 }
 
+async function proveLargeTerms(polls) {
+  const options = Array.from({ length: 31 }, (_, i) => ({ id: `o${i}`.padEnd(64, '-'), title: `Option ${i}` }));
+  await polls.open('large', 'Large', { hidden: 'secret', questions: ['a', 'b', 'c', 'd'].map((id) => ({ id, title: id, policy: 'approval', options })) });
+  await polls.ready('large');
+  const [first, second] = (await polls.get('polls/large/key')).confirms;
+  const { receipt } = await polls.get(`record/receipt?index=${first.index}&position=${first.position}`);
+  assert.equal((await verifyReceipt(receipt)).command, null);
+  assert.equal((await verifyReceipt(receipt, [], commandBytes(first.command))).command.kind, 'trustee.confirm');
+  await assert.rejects(verifyReceipt(receipt, [], commandBytes(second.command)), /not the one in the log/);
+}
+
 test('hidden ballots and a real cluster', { timeout: 600_000 }, async (t) => {
   const cluster = await Cluster.start(t, 3, { web: true, trustees: true });
   const team = new Team(cluster.data, cluster.portBase + 101);
@@ -153,5 +179,6 @@ test('hidden ballots and a real cluster', { timeout: 600_000 }, async (t) => {
   const polls = new HiddenPolls(cluster, team);
   await t.test('the pages refuse the ballots that the cluster refuses', (own) => compareChecks(own, team, polls));
   await t.test('false terms are refused', () => refuseFalseTerms(team, polls));
+  await t.test('a receipt proves terms that are too large to be in it', () => proveLargeTerms(polls));
   await t.test('the example of the manual casts a sealed and a secret ballot', () => runExample(cluster, team, polls));
 });

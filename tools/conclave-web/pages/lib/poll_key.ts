@@ -15,10 +15,9 @@ import { keep, readKept } from './kept.ts';
 import { t } from './language.tsx';
 import { listen } from './live.ts';
 import { fromHex, prepare } from './sign.ts';
-import { isEqual, NotProven, unpack } from './verify/bytes.ts';
+import { NotProven } from './verify/bytes.ts';
 import { verifyReceipt } from './verify/receipt.ts';
 import { KeyNeeded } from './verify/signers.ts';
-import { asBytes, asList } from './verify/values.ts';
 
 /** A hidden tab gets no events, so it looks for the key this often. */
 const LOOK_MS = 15_000;
@@ -61,14 +60,13 @@ function checkRound(cluster: string, { poll, round }: Terms) {
 async function isOnRecord(terms: Terms, { confirms }: Api.Paths['polls/{id}/key']) {
   const [{ command, index, position }] = confirms;
   const { receipt } = await get('record/receipt', { index, position });
-  const proof = await verifyReceipt(receipt).catch((error: unknown) => {
+  const confirm = commandBytes(command ?? '');
+  const proof = await verifyReceipt(receipt, [], confirm).catch((error: unknown) => {
     if (error instanceof KeyNeeded) return null;
     throw error;
   });
   if (!proof) return false;
-  const envelope = asBytes(asList(unpack(commandBytes(command ?? '')))[0]);
-  const isIt = proof.command && isEqual(proof.command.envelope, envelope);
-  if (!isIt || proof.cluster !== terms.cluster || proof.code !== 'ok')
+  if (proof.cluster !== terms.cluster || proof.code !== 'ok')
     throw new FalseTerms('the receipt is that of another command');
   return true;
 }

@@ -13,6 +13,11 @@ import type { SecretQuestion, Terms } from './terms.ts';
 const SLICE_MS = 30;
 /** The bits of an embedded ranking that are free to find a point of the group. */
 const PADDING_BITS = 14n;
+/**
+ * One point of the curve in 8 is in the group. A search that stopped at the first would betray the
+ * ranking by its duration. So it tries this many, which is enough for all but one ranking in 5,000.
+ */
+const CANDIDATES = 64;
 
 /**
  * What the answers of one ballot share. `voter` ties their proofs to the election and the member.
@@ -110,15 +115,19 @@ async function summedAnswer(maker: Maker, question: SecretQuestion, a: Api.Choic
 
 /** Returns the first point of the group whose y coordinate begins with these bytes. */
 export function embed(ranks: number[]) {
-  for (let y = bytesToNumberBE(Uint8Array.from(ranks)) << PADDING_BITS; ; y++) {
+  let y = bytesToNumberBE(Uint8Array.from(ranks)) << PADDING_BITS;
+  let found: Point | undefined;
+  for (let tried = 0; !found || tried % CANDIDATES > 0; y++) {
     let point;
     try {
       point = Point.fromBytes(wordOf(y));
     } catch {
       continue; // no point of the curve has this y
     }
-    if (point.isTorsionFree()) return point;
+    tried++;
+    if (point.isTorsionFree()) found ??= point;
   }
+  return found;
 }
 
 function rankedAnswer({ key, voter }: Maker, question: SecretQuestion, a: Api.ChoiceInput) {

@@ -193,7 +193,8 @@ function compare(terms: Terms, cluster: string, poll: Api.Poll) {
 
 /**
  * Returns the terms in an answer of poll.key. Throws FalseTerms unless all seats have signed them,
- * and they fit the poll. Whether the trustees in them are the real ones is for the caller to check.
+ * and they fit the poll. The caller must check that the trustees in them are the real ones. A
+ * receipt of any command in the answer proves that, because all of them must confirm these terms.
  */
 export function signedTerms(answer: Api.Paths['polls/{id}/key'], cluster: string, poll: Api.Poll) {
   const packed = hexToBytes(answer.terms);
@@ -203,7 +204,7 @@ export function signedTerms(answer: Api.Paths['polls/{id}/key'], cluster: string
     ({ command }) => command && confirmedBy(commandBytes(command), terms, packed),
   );
   demand(
-    terms.seats.every((seat) => signers.includes(seat)),
+    signers.every(Boolean) && terms.seats.every((seat) => signers.includes(seat)),
     'a trustee has not signed the terms',
   );
   return terms;

@@ -147,9 +147,14 @@ async function checkReply(bytes: Uint8Array, leaf: Leaf) {
 
 /**
  * Verifies the text of a receipt. Throws NotProven if a check fails. `trusted` are the keys of
- * members who may have appointed the signers, besides that of the first chair.
+ * members who may have appointed the signers, besides that of the first chair. `expected` is the
+ * command that the receipt must prove. Without it, a large command is not in the result.
  */
-export async function verifyReceipt(text: string, trusted: Uint8Array[] = []): Promise<Proof> {
+export async function verifyReceipt(
+  text: string,
+  trusted: Uint8Array[] = [],
+  expected?: Uint8Array,
+): Promise<Proof> {
   try {
     const { leaf: bytes, genesis, command, reply, links, index, path, checkpoint } = read(text);
     let signers = await firstSigners(genesis, trusted);
@@ -160,7 +165,8 @@ export async function verifyReceipt(text: string, trusted: Uint8Array[] = []): P
       t('the command is not in the log that the nodes signed'),
     );
     const leaf = readLeaf(bytes);
-    const decided = command && (await readCommand(command, leaf, signers.cluster));
+    const signed = expected ?? command;
+    const decided = signed && (await readCommand(signed, leaf, signers.cluster));
     if (reply) await checkReply(reply, leaf);
     const { kind, code, position, time } = leaf;
     return {
