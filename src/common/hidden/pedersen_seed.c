@@ -106,7 +106,7 @@ static CURVE_OWN_FRAME enum conclave_code open_boxes(const struct pedersen *cere
     struct scalar sum = scalar_of(0);
     for (uint32_t dealer = 0; dealer < ceremony->size; dealer++) {
         const struct pedersen_deal *deal = &ceremony->seats[dealer].deal;
-        struct scalar value;
+        struct scalar value = {{0}};
         struct point expected;
         if (!sealed_box_open(value.bytes, slice_of(deal->boxes[seat], PEDERSEN_BOX_BYTES), &key) ||
             !curve_is_scalar(value) ||

@@ -109,7 +109,7 @@ static void finish(struct search *search, const char *kind, struct slice id, str
 
 static enum conclave_code visit_member(struct search *search, struct slice id)
 {
-    struct member member;
+    struct member member = {0};
     uint32_t number;
     bool key_ended;
     enum conclave_code code = member_find(search->query->transaction, id, &number, &key_ended);

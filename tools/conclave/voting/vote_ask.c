@@ -113,7 +113,7 @@ static void say_rationale(const struct output *output, const struct rationale *r
 static const char *edit_why(const struct rationale *rationale, struct answer question,
                             const struct draft_answer *answer, bool is_private, struct buffer *text)
 {
-    const char *problem;
+    const char *problem = NULL;
     const char *about = scope_format(question.scope, "Question %s, %.300s: your answer is %s%s.",
                                      answer->question, answer_text(question, "title"),
                                      answer->choice[0] == '\0' ? "left out" : answer->choice,

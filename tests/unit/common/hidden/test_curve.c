@@ -13,7 +13,7 @@
 
 static struct point point_of(const char *hex)
 {
-    struct point point;
+    struct point point = {{0}};
     assert_true(convert_hex_parse(hex, point.bytes, sizeof point.bytes));
     return point;
 }

@@ -41,7 +41,7 @@ static void terms_give_the_election_and_are_written_alike(void **state)
     struct secret_election election;
     secret_election_init(&election, &terms);
     assert_string_equal(election.fingerprint, convert_text(vectors, "fingerprint"));
-    struct point credential;
+    struct point credential = {{0}};
     bytes_of(vectors, "credential", credential.bytes, sizeof credential);
     assert_true(curve_equal(
         credential, curve_base(secret_election_credential(&election, slice_of_text("ada")))));
@@ -89,7 +89,7 @@ static void rankings_become_points(void **state)
         for (uint32_t place = 0; place < count; place++) {
             ranks[place] = (uint8_t)convert_item_u64(json_object_get(vector, "ranks"), place);
         }
-        struct point point;
+        struct point point = {{0}};
         bytes_of(vector, "point", point.bytes, sizeof point);
         assert_true(curve_equal(embedding_make(ranks, count), point));
         assert_true(embedding_read(point, read, count));
