@@ -37,9 +37,10 @@ const spread = (times) => {
 };
 
 // Runs in the page. Answers each question, and notes the last click and the longest time between two ticks of a timer.
-function fillAndWatch() {
+async function fillAndWatch() {
   for (const question of document.querySelectorAll('.ballot .asked')) {
     question.querySelector('.rank, input[type=radio], input[type=checkbox]').click(); // for scores, this abstains, which is the same work
+    await new Promise((resolve) => { setTimeout(resolve); }); // the form is rendered again
   }
   let tick = performance.now();
   addEventListener('click', () => {
@@ -70,10 +71,10 @@ async function measureBallots(cluster, browser, { ballots: count, kbit, delay })
       if (ballots.length > 0) await press(page, 'Change my vote');
       await sees(page, 'Choose an answer');
       await waitFor(page, 'the key', () => Object.keys(localStorage).some((key) => key.includes('trustees'))
-        && performance.getEntriesByType('resource').some((entry) => entry.name.endsWith('/key')));
+        && performance.getEntriesByType('resource').some((entry) => entry.name.includes('/key?')));
       await settled(page);
       await page.evaluate(fillAndWatch);
-      await page.click('.ballot button.main');
+      await page.$eval('.ballot button.main', (button) => button.click());
       if (await page.$('.ballot h2[tabindex]')) await press(page, 'Cast my vote');
       await sees(page, 'Your vote is in.');
       ballots.push(await page.evaluate(() => ({ frozen: globalThis.watched.frozen,
