@@ -52,8 +52,9 @@ test('the gateway speaks HTTP', { timeout: 600_000 }, async (t) => {
   await t.test('HEAD of the event stream ends after its headers', async () => {
     const wire = connect();
     const head = await wire.head('/api/v1/events?after=0');
-    wire.send('GET', '/api/v1/events');
+    wire.send('GET', '/api/v1/events?after=0');
     const got = await wire.readHead();
+    assert.equal(got.headers['conclave-index'], '0');
     assert.deepEqual([got.status, got.headers['content-type'], got.headers['x-accel-buffering']], [200, 'text/event-stream', 'no']);
     assert.deepEqual({ ...head.headers, date: '', 'transfer-encoding': 'chunked' }, { ...got.headers, date: '' });
   });

@@ -111,7 +111,8 @@ test('a refusal that is not stored does not leave an earlier copy to take effect
 
   await t.test('a ballot is withdrawn before it is dropped', async () => {
     delayFirst();
-    await cast({ member: 'dan', poll: 'dinner', title: 'Dinner', entries: {} }, [{ q: 'q', a: 'yes' }]);
+    const questions = [{ question: 'q', rule: { rationale: { mode: 'none' } } }];
+    await cast({ id: 'dinner', title: 'Dinner', questions }, 'dan', { q: { a: 'yes', why: '', veto: false, review: '' } });
     await until('the ballot is settled', () => readPending('dan', 'dinner') === null);
     await become('active');
     await open('dinner');
