@@ -163,7 +163,7 @@ static void seeds_and_keys_are_derived_as_documented(void **state)
         convert_hex_parse("ccbd83dc2946ae455cc89035705351d36a8e319e5eef2125dd289d9da6780156",
                           expected, sizeof expected));
     assert_memory_equal(seed, expected, sizeof seed);
-    struct scalar decrypting, secret = pedersen_combine(3, holders.shares);
+    struct scalar decrypting = {{0}}, secret = pedersen_combine(3, holders.shares);
     assert_true(
         convert_hex_parse("90804f4d73225ce951f23ad6ce788ffc0f51bdcff9432011284c3bd12eca6003",
                           expected, sizeof expected));
