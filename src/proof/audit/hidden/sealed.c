@@ -85,7 +85,9 @@ static bool is_plain(const struct audit_poll *poll, const struct sealed_ballot *
                !value_is(value_get(value_item(ballot->answers, at), "q"), poll->questions[q].id)) {
             at++;
         }
-        found += is_plain_answer(&poll->questions[q], value_item(ballot->answers, at));
+        /* The auditor knows only the kinds that commands name, so any voter may be a model. */
+        bool lacks_by = ballot->by == NULL && poll->questions[q].rule.wants_provenance;
+        found += !lacks_by && is_plain_answer(&poll->questions[q], value_item(ballot->answers, at));
     }
     return found > 0 && found == value_count(ballot->answers) && has_plain_types(ballot->answers) &&
            (ballot->by == NULL || is_plain_by(ballot->by));
