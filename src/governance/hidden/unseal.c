@@ -13,10 +13,12 @@
 
 #define AGAIN_AFTER_MS (UINT64_C(24) * 3600 * 1000)
 
-/* The work of opening a ballot, in the units of TIMER_LOAD_MOST. One entry then opens 125 small
- * ballots, or 8 of the largest. */
-#define BALLOT_LOAD 6u
+/* The share of TIMER_LOAD_MOST that opening a ballot takes. One entry opens 40 small ballots, or 7
+ * of the largest, in a few milliseconds. The pause after it leaves most of the time to the ballots
+ * of other polls. */
+#define BALLOT_LOAD 23u
 #define BLOCK_LOAD  2u /* for each KiB */
+#define PAUSE_MS    15u
 
 enum conclave_code unseal_ballot(const struct poll_hidden *hidden,
                                  const struct sealed_ballot_owner *owner, struct slice box,
@@ -45,12 +47,20 @@ enum conclave_code unseal_command(const struct poll_hidden *hidden, const struct
     return unseal_ballot(hidden, &owner, box, ballot);
 }
 
-enum conclave_code unseal_resume(struct machine_context *context, struct poll *poll)
+static enum conclave_code resume_after(struct machine_context *context, struct poll *poll,
+                                       uint64_t pause_ms)
 {
     uint64_t now_ms = context->head.time_ms;
     enum conclave_code code = poll_move_due(context->transaction, poll, now_ms + AGAIN_AFTER_MS);
-    /* A timer is due when log time is past its deadline, so this one is due in the next entry. */
-    return code == CONCLAVE_OK ? timer_set(context, now_ms - 1, TIMER_UNSEAL, poll->number) : code;
+    /* A timer is due when log time is past its deadline. */
+    return code == CONCLAVE_OK
+               ? timer_set(context, now_ms + pause_ms - 1, TIMER_UNSEAL, poll->number)
+               : code;
+}
+
+enum conclave_code unseal_resume(struct machine_context *context, struct poll *poll)
+{
+    return resume_after(context, poll, 0);
 }
 
 /* --- trustee.share --- */
@@ -228,7 +238,7 @@ enum conclave_code unseal_timer(struct machine_context *context, uint32_t number
     if (code == CONCLAVE_NOT_FOUND) {
         code = poll_move_due(context->transaction, poll, context->head.time_ms);
     } else if (code == CONCLAVE_OK) {
-        code = unseal_resume(context, poll);
+        code = resume_after(context, poll, PAUSE_MS);
     }
     return code == CONCLAVE_OK ? poll_flush(context) : code;
 }

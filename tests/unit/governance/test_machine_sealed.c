@@ -416,11 +416,13 @@ static void a_cancelled_poll_is_never_opened(void **state)
     scene_expect_ballot("ada", "{'hidden':true}");
 }
 
-static void cast_300(void)
+#define PAUSE_MS 15u /* between two entries that open ballots */
+
+static void cast_120(void)
 {
-    scene_admit(300);
+    scene_admit(120);
     scene_start(SEALED, SCENE_YESNO);
-    for (unsigned i = 0; i < 300; i++) {
+    for (unsigned i = 0; i < 120; i++) {
         char id[16];
         (void)snprintf(id, sizeof id, "m%u", i);
         machine_play_add_ballot(&scene, "p", (struct hidden_vote){.member = id, .number = 1},
@@ -431,20 +433,24 @@ static void cast_300(void)
     assert_string_equal(machine_play_step(&scene, "p", "tr2", HIDDEN_HONEST), "");
 }
 
-static void an_entry_opens_125_ballots(void **state)
+static void an_entry_opens_40_ballots_and_then_pauses(void **state)
 {
     (void)state;
-    cast_300();
+    cast_120();
     assert_true(machine_play_lead(&scene));
-    machine_play_expect(&scene, "poll.box", "{'id':'p','limit':1}", "{'items.0.member':'m125'}");
+    machine_play_expect(&scene, "poll.box", "{'id':'p','limit':1}", "{'items.0.member':'m40'}");
     scene_expect_poll("{'questions.0.yes':[0,0],'quorum_missing':0}");
-    assert_true(machine_play_lead(&scene));
-    assert_true(machine_play_lead(&scene));
+    for (unsigned i = 0; i < 2; i++) {
+        scene.time_ms += PAUSE_MS - 1;
+        assert_false(machine_play_lead(&scene));
+        scene.time_ms++;
+        assert_true(machine_play_lead(&scene));
+    }
     /* The poll is due now, which must not keep members from delegating in other polls. */
     machine_ok(&scene, "bob", "delegation.set", "{'to':'ada'}");
     scene_expect_poll("{'state':'open'}");
     assert_true(machine_play_lead(&scene));
-    scene_expect_decision("q", "{'tally.yes':[200,200],'tally.no':[100,100]}");
+    scene_expect_decision("q", "{'tally.yes':[80,80],'tally.no':[40,40]}");
     assert_false(machine_play_lead(&scene));
     machine_play_expect(&scene, "ballot.list", "{'poll':'p','limit':1000}",
                         "{'more':true,'items.99.member':'m99'}");
@@ -453,23 +459,26 @@ static void an_entry_opens_125_ballots(void **state)
 static void a_known_key_opens_the_poll_however_late(void **state)
 {
     (void)state;
-    cast_300();
+    cast_120();
     assert_true(machine_play_lead(&scene));
     scene_pass(2 * WEEK, "");
-    scene_expect_decision("q", "{'outcome':'passed','tally.yes':[200,200]}");
+    scene_pass(PAUSE_MS, "");
+    scene_expect_decision("q", "{'outcome':'passed','tally.yes':[80,80]}");
 }
 
 static void a_chair_resumes_the_opening_after_time_was_set_back(void **state)
 {
     (void)state;
-    cast_300();
+    cast_120();
     machine_set_back(&scene, HOUR / 2);
     assert_false(machine_play_lead(&scene));
     machine_ok(&scene, "chair", "poll.close", "{'id':'p'}");
     scene_pass(0, "");
-    scene_expect_poll("{'closed_by':'deadline','questions.0.yes':[200,200]}");
+    scene_pass(PAUSE_MS, "");
+    scene_pass(PAUSE_MS, "");
+    scene_expect_poll("{'closed_by':'deadline','questions.0.yes':[80,80]}");
     scene_pass(HOUR, ""); /* the earlier timer finds nothing to do */
-    scene_expect_poll("{'questions.0.yes':[200,200]}");
+    scene_expect_poll("{'questions.0.yes':[80,80]}");
 }
 
 static void a_restored_poll_goes_on(void **state)
@@ -644,7 +653,7 @@ int main(void)
         SCENE_TEST(a_poll_without_ballots_needs_no_trustees),
         SCENE_TEST(a_chair_can_close_but_then_change_nothing),
         SCENE_TEST(a_cancelled_poll_is_never_opened),
-        SCENE_TEST(an_entry_opens_125_ballots),
+        SCENE_TEST(an_entry_opens_40_ballots_and_then_pauses),
         SCENE_TEST(a_known_key_opens_the_poll_however_late),
         SCENE_TEST(a_chair_resumes_the_opening_after_time_was_set_back),
         SCENE_TEST(a_restored_poll_goes_on),
