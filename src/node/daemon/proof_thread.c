@@ -1,9 +1,15 @@
 /* See proof_thread.h. */
 #include "node/daemon/proof_thread.h"
 
+#include <sys/resource.h>
+
+#define NICENESS 10 /* a check takes milliseconds, and ballots of other polls go first */
+
 static void run(void *context)
 {
     struct proof_thread *thread = context;
+    /* On Linux this changes only the calling thread. It fails if the priority is already lower. */
+    (void)setpriority(PRIO_PROCESS, 0, NICENESS);
     proof_check_run(thread->check);
     wakeup_send(&thread->finished);
 }
