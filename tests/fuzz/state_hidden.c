@@ -66,9 +66,9 @@ void state_hidden_write_next(struct machine_fixture *fixture, unsigned number, s
     struct buffer body;
     buffer_init(&body, LIMIT_COMMAND_BYTES);
     /* A poll that waits for neither of these trustees takes ballots. */
-        hidden_play_trustee(&play, "tr3", HIDDEN_HONEST, &body, &step)   ? "tr3"
-        : hidden_play_trustee(&play, "tr1", HIDDEN_HONEST, &body, &step) ? "tr1"
-                                                                         : "ann";
+    const char *author = hidden_play_trustee(&play, "tr3", HIDDEN_HONEST, &body, &step)   ? "tr3"
+                         : hidden_play_trustee(&play, "tr1", HIDDEN_HONEST, &body, &step) ? "tr1"
+                                                                                          : "ann";
     if (body.size == 0) {
         machine_play_ballot(fixture, play.poll, author, recipes[number].answers, &body);
     }
