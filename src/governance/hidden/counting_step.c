@@ -15,7 +15,7 @@
 /* The data is the rest of the record. */
 #define COUNTING_STEP(FIELD) \
     FIELD(U32, trustee)      \
-    FIELD(U8, kind)          \
+    FIELD(ENUM, kind)        \
     FIELD(U8, step)
 RECORD_FUNCTIONS(counting_step, COUNTING_STEP)
 

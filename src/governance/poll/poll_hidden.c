@@ -6,12 +6,12 @@
 #define HIDDEN_VERSION 1u
 
 #define COMMON(FIELD)                 \
-    FIELD(U8, hiding.mode)            \
+    FIELD(ENUM, hiding.mode)          \
     FIELD(U32, hiding.least)          \
     FIELD(U64, hiding.open_within_ms) \
     FIELD(U64, hiding.second_for_ms)  \
     FIELD(U32, trustees.count)        \
-    FIELD(U8, phase)                  \
+    FIELD(ENUM, phase)                \
     FIELD(U32, round)                 \
     FIELD(U64, ready_at_ms)           \
     FIELD(BYTES, key)                 \

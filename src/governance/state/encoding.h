@@ -100,12 +100,14 @@ enum conclave_code decode_code(struct decoder *decoder); /* INTERNAL if the name
 #define RECORD_DECODE(type_, field_) RECORD_DECODE_##type_(field_)
 
 #define RECORD_ENCODE_U8(field_)    encode_u8(buffer, record->field_);
+#define RECORD_ENCODE_ENUM(field_)  encode_u8(buffer, (uint8_t)record->field_);
 #define RECORD_ENCODE_U32(field_)   encode_u32(buffer, record->field_);
 #define RECORD_ENCODE_U64(field_)   encode_u64(buffer, record->field_);
 #define RECORD_ENCODE_SLICE(field_) encode_slice(buffer, record->field_);
 #define RECORD_ENCODE_CODE(field_)  encode_code(buffer, record->field_);
 #define RECORD_ENCODE_BYTES(field_) encode_bytes(buffer, record->field_, sizeof record->field_);
 #define RECORD_DECODE_U8(field_)    record->field_ = decode_u8(decoder);
+#define RECORD_DECODE_ENUM(field_)  record->field_ = decode_u8(decoder);
 #define RECORD_DECODE_U32(field_)   record->field_ = decode_u32(decoder);
 #define RECORD_DECODE_U64(field_)   record->field_ = decode_u64(decoder);
 #define RECORD_DECODE_SLICE(field_) record->field_ = decode_slice(decoder);

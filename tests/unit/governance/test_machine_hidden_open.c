@@ -55,8 +55,8 @@ static void fields_must_fit_the_mode(void **state)
 static void policies_must_fit_the_mode(void **state)
 {
     static const char *const betraying[] = {
-        "'veto':{'class':'red','trigger':'explicit','share_of':'roll','reject':[1,1],'revise':[1,2]"
-        "}",
+        ("'veto':{'class':'red','trigger':'explicit','share_of':'roll','reject':[1,1],"
+         "'revise':[1,2]}"),
         "'experts':{'domain':'law','approvals':0,'objections':0}",
         "'rationale':{'mode':'required'}", "'by':'required'"};
     (void)state;
