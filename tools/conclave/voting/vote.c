@@ -355,7 +355,10 @@ static int submit_hidden(struct cli *cli, struct vote_words *words, bool is_late
 {
     uint32_t round = words->hidden.vote->view.round;
     struct buffer *body = scope_buffer(&cli->scope, LIMIT_FRAME_BYTES);
-    int status = body == NULL ? cli_no_memory(cli) : is_late ? vote_hidden_open(&words->hidden) : 0;
+    if (body == NULL) {
+        return cli_no_memory(cli);
+    }
+    int status = is_late ? vote_hidden_open(&words->hidden) : 0;
     if (status == 0 && words->hidden.vote->view.round != round) {
         return cli_error(cli, CONCLAVE_POLL_CLOSED, "", "the first round of the poll %s has closed",
                          words->draft->poll);
