@@ -24,6 +24,6 @@ add_executable(conclave-sim "${PROJECT_SOURCE_DIR}/tools/dev/conclave-sim/main.c
 target_link_libraries(conclave-sim PRIVATE conclave_sim)
 
 # What each program is linked from: tests/process/test_sim_objects.sh compares them.
-foreach(PROGRAM IN ITEMS conclave-sim conclaved)
+foreach(PROGRAM IN ITEMS conclave-sim conclaved conclave)
     target_link_options(${PROGRAM} PRIVATE "-Wl,-Map=${PROJECT_BINARY_DIR}/${PROGRAM}.map")
 endforeach()

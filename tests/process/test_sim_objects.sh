@@ -1,7 +1,8 @@
 #!/bin/bash
 # Tests that conclave-sim runs the same code as conclaved: every object of the product in the
-# simulator is also in the daemon, with the same hash. The exception is the auditor with its
-# allocator, which only checks the log. The objects are read from the linker's maps of both programs.
+# simulator is also in the daemon, with the same hash. The exceptions are the auditor with its
+# allocator, which only checks the log, and the code of trustees, which must be that of `conclave`.
+# The objects are read from the linker's maps of the programs.
 set -euo pipefail
 
 # shellcheck source=tests/process/support/check.sh
@@ -33,7 +34,8 @@ objects conclave-sim.map >"$directory/simulator"
 check 'conclaved is what its archives make' not_older conclaved <"$directory/daemon"
 check 'conclave-sim is what its archives make' not_older conclave-sim <"$directory/simulator"
 
-comm -13 <(sort "$directory/daemon") <(sort "$directory/simulator") | cut -d ' ' -f 2- | tee "$directory/own"
+objects conclave.map | grep -E ' libconclave_(trustee|hidden)\.a ' >"$directory/trustee"
+comm -13 <(sort -u "$directory/daemon" "$directory/trustee") <(sort "$directory/simulator") | cut -d ' ' -f 2- | tee "$directory/own"
 check 'the simulator links no other objects' diff "$directory/own" /dev/null
 
 comm -12 <(sort "$directory/daemon") <(sort "$directory/simulator") >"$directory/same"
