@@ -65,7 +65,7 @@ kill -STOP "$(cat "$directory/one/node1.pid")"
 check "stop ends a paused node" timeout 20 "$here/cluster/local" --dir "$directory/one" stop 1
 up one
 check "up again starts it, and is harmless for the others" test "$status" = 0
-mapfile -t orphans < <(cat "$directory"/one/{node?,web}.pid)
+mapfile -t orphans < <(cat "$directory"/one/{node?,trustee?,web}.pid)
 
 up two --nodes 3
 check "a port in use is named, with the process that has it" holds_port
