@@ -35,8 +35,8 @@ extern const struct point CURVE_IDENTITY;
  * called as well. */
 bool curve_is_point(struct point point) MUST_USE;
 
-/* The whole curve has 8 times as many points as the subgroup. The first function accepts any bytes,
- * and the other two any point of the curve. They do not rely on libsodium's check. */
+/* The whole curve has 8 times as many points as the subgroup. The first function takes untrusted
+ * bytes, and the other two need a point of the curve. They do not rely on libsodium's check. */
 bool curve_is_on_curve(struct point point) MUST_USE;
 bool curve_is_in_subgroup(struct point point) MUST_USE;
 struct point curve_clear_cofactor(struct point point); /* multiplies by 8 */

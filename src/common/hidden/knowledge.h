@@ -12,7 +12,8 @@ struct knowledge {
     struct scalar challenge, response;
 };
 
-/* Schnorr's proof that the prover knows the logarithm of a point. The check accepts any bytes. */
+/* Make and check Schnorr's proof that the prover knows the discrete logarithm of a point. The check
+ * is safe on untrusted input, and returns false for a malformed point or scalar. */
 struct knowledge knowledge_prove(struct transcript prefix, struct scalar secret);
 bool knowledge_check(struct transcript prefix, struct point public_key, struct knowledge proof)
     MUST_USE;

@@ -11,7 +11,7 @@
  *
  * We add the hash in the join, so that the last dealer cannot steer the key. A seat keeps only a
  * seed: its share follows from the seed and the published words. The struct has no secrets and no
- * pointers. Checks are deterministic, and accept any bytes.
+ * pointers. Checks are deterministic, and safe on untrusted input.
  */
 #ifndef HIDDEN_PEDERSEN_H
 #define HIDDEN_PEDERSEN_H

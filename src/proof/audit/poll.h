@@ -95,7 +95,7 @@ struct audit_poll {
     enum audit_absence absence;              /* set when a vote closes */
 };
 
-/* Returns how often the absent members are halved (count.h). */
+/* Returns how many times a further call halves the absent members in its quorum (count.h). */
 static inline uint32_t audit_poll_halvings(const struct audit_poll *poll)
 {
     return poll->call > 1 ? poll->call - 1 : 0;

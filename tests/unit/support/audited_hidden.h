@@ -9,8 +9,8 @@
 /* Adds the trustees, and names the first three. */
 void audited_trustees(void);
 
-/* Does the same, and opens the poll `p` for a day. `more` has further fields of its poll.open.
- * Without `questions` among them, it has the question `q` under a simple majority. */
+/* Calls audited_trustees, and opens the poll `p` for a day. `more` has further fields of its
+ * poll.open. Without `questions` among them, it has the question `q` under a simple majority. */
 void audited_open(const char *more);
 
 /* Sets the poll of the functions below. audited_open sets it to `p`. */

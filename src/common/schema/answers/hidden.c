@@ -1,4 +1,4 @@
-/* Sealed and secret polls, in answers. See rows.h. */
+/* Describes the answers to queries about sealed and secret polls. See rows.h. */
 #include "common/schema/answers/rows.h"
 
 /* clang-format off */
