@@ -18,5 +18,6 @@ const ways = {
   },
 };
 const { items } = await client.call('todo');
-for (const { settle } of items.filter(({ kind }) => kind !== 'meeting')) await client.call(settle.tool, await ways[settle.tool](settle.arguments));
+// An invitation to a meeting, which is listed on some days of the week, has nothing to settle.
+for (const { settle } of items.filter((item) => item.settle)) await client.call(settle.tool, await ways[settle.tool](settle.arguments));
 await client.close();
