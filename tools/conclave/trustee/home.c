@@ -86,8 +86,10 @@ static int copy_ca(struct cli *cli, const char *from, const char *to)
                                strerror(errno));
     }
     struct buffer *text = scope_buffer(&cli->scope, BOUNDED_FILE_SETTINGS_BYTES);
-    int status = text == NULL ? cli_no_memory(cli)
-                              : session_read_file(cli, from, BOUNDED_FILE_SETTINGS_BYTES, text);
+    if (text == NULL) {
+        return cli_no_memory(cli);
+    }
+    int status = session_read_file(cli, from, BOUNDED_FILE_SETTINGS_BYTES, text);
     return status == 0 ? write_file(cli, to, buffer_slice(text)) : status;
 }
 
