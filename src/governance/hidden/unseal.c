@@ -13,12 +13,12 @@
 
 #define AGAIN_AFTER_MS (UINT64_C(24) * 3600 * 1000)
 
-/* The share of TIMER_LOAD_MOST that opening a ballot takes. One entry opens 40 small ballots, or 7
+/* The share of TIMER_LOAD_MOST that opening a ballot takes. One entry opens 20 small ballots, or 6
  * of the largest, in a few milliseconds. The pause after it leaves most of the time to the ballots
  * of other polls. */
-#define BALLOT_LOAD 23u
+#define BALLOT_LOAD 48u
 #define BLOCK_LOAD  2u /* for each KiB */
-#define PAUSE_MS    15u
+#define PAUSE_MS    8u
 
 enum conclave_code unseal_ballot(const struct poll_hidden *hidden,
                                  const struct sealed_ballot_owner *owner, struct slice box,
