@@ -18,6 +18,7 @@ struct measurement {
     struct cluster *cluster;
     const char *endpoints[OPTIONS_ENDPOINTS];
     unsigned endpoint_count;
+    const char *hiding; /* "sealed", "secret", or NULL for an ordinary poll to compare with */
     char poll[CLUSTER_POLL_BYTES];
     uint8_t packed_terms[TERMS_BYTES_MAX];
     struct terms terms;
@@ -63,6 +64,9 @@ static json_t *ask(struct measurement *measurement, const char *method, const ch
 
 static bool await_phase(struct measurement *measurement, const char *phase)
 {
+    if (measurement->hiding == NULL) {
+        return true;
+    }
     uint64_t until_us = load_now_us() + STAGE_MS_MAX * UINT64_C(1000);
     while (load_now_us() < until_us) {
         json_t *poll = ask(measurement, "poll.get", "id");
@@ -96,7 +100,7 @@ static bool open_polls(struct measurement *measurement)
             }
         }
         uint64_t start_us = load_now_us();
-        if (!cluster_open_poll(cluster, cluster->options->hidden, measurement->poll) ||
+        if (!cluster_open_poll(cluster, measurement->hiding, measurement->poll) ||
             !await_phase(measurement, "open")) {
             return false;
         }
@@ -150,16 +154,21 @@ static void write_ballot(void *context, const char *member, uint32_t number, str
     buffer_init(&answers, LIMIT_BALLOT_BYTES);
     buffer_init(&ballot, LIMIT_BALLOT_BYTES);
     requests_write_answers(&answers, measurement->cluster->options->options, number);
-    encrypt(measurement, slice_of_text(member), buffer_slice(&answers), &ballot);
-    codec_write_map(body, 4);
+    codec_write_map(body, measurement->hiding != NULL ? 4 : 2);
     codec_write_text(body, "poll");
     codec_write_text(body, measurement->poll);
-    codec_write_text(body, "number");
-    codec_write_u64(body, 1);
-    codec_write_text(body, "key");
-    codec_write_bytes(body, slice_of(&measurement->terms.key, sizeof(struct point)));
-    codec_write_text(body, "hidden");
-    codec_write_bytes(body, buffer_slice(&ballot));
+    if (measurement->hiding != NULL) {
+        encrypt(measurement, slice_of_text(member), buffer_slice(&answers), &ballot);
+        codec_write_text(body, "number");
+        codec_write_u64(body, 1);
+        codec_write_text(body, "key");
+        codec_write_bytes(body, slice_of(&measurement->terms.key, sizeof(struct point)));
+        codec_write_text(body, "hidden");
+        codec_write_bytes(body, buffer_slice(&ballot));
+    } else {
+        codec_write_text(body, "answers");
+        buffer_append(body, answers.data, answers.size);
+    }
     buffer_close(&answers);
     buffer_close(&ballot);
 }
@@ -264,7 +273,7 @@ static bool measure(struct measurement *measurement)
     struct cluster *cluster = measurement->cluster;
     measurement->endpoint_count = cluster_targets(cluster, measurement->endpoints);
     if (measurement->endpoint_count == 0 || !cluster_open_poll(cluster, NULL, cluster->polls[0]) ||
-        !open_polls(measurement) || !read_terms(measurement)) {
+        !open_polls(measurement) || (measurement->hiding != NULL && !read_terms(measurement))) {
         return false;
     }
     const struct roll_plan plan = {cluster->id,         &cluster->voters, cluster->chair,
@@ -281,7 +290,9 @@ bool hidden_measure(struct cluster *cluster)
         return fail("--hidden needs a --rate of at most 1000, and one question", "");
     }
     static struct measurement measurement;
+    const char *hidden = cluster->options->hidden;
     measurement.cluster = cluster;
+    measurement.hiding = strcmp(hidden, "no") != 0 ? hidden : NULL;
     measurement.figures = json_object();
     bool measured = measure(&measurement) &&
                     json_dumpf(measurement.figures, stdout, JSON_COMPACT) == 0 && puts("") >= 0;

@@ -1,4 +1,5 @@
-/* Measures one sealed or secret poll, in which all voters and the chair vote once:
+/* Measures one sealed or secret poll, or an ordinary one to compare with. All voters and the chair
+ * vote once:
  *
  *   - the time from poll.open until ballots can be cast, for --repeat polls
  *   - the ballots a second that the cluster takes over --connections connections

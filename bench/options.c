@@ -38,7 +38,7 @@ static const char help_text[] =
     "  --policy ID          the questions' policy (default simple-majority, or ranked with "
     "--options)\n"
     "  --seats N            winners of each question with options (default 1)\n"
-    "  --hidden MODE        instead, measure one sealed or secret poll (see bench/hidden.mjs)\n"
+    "  --hidden MODE        instead, measure one poll: sealed, secret or no (bench/hidden.mjs)\n"
     "  --polls N            polls open at once, one ballot after the other (default 1)\n"
     "  --voters N           members that vote, one after the other (default 10000)\n"
     "  --requests N         requests to make ready (default: enough for the time)\n"
@@ -133,7 +133,7 @@ static bool parse_word(const char *option, const char *text, const char *const *
 static bool parse_option(struct options *options, int option, const char *text)
 {
     static const char *const modes[] = {"ballots", "reads", "mixed"};
-    static const char *const hidden_modes[] = {"sealed", "secret"};
+    static const char *const hidden_modes[] = {"sealed", "secret", "no"};
     static const char *const targets[] = {"leader", "followers", "all"};
     unsigned value = 0;
     unsigned pids[OPTIONS_COUNTS];
@@ -180,7 +180,7 @@ static bool parse_option(struct options *options, int option, const char *text)
         return true;
     case 'H':
         options->hidden = text;
-        return parse_word("--hidden", text, hidden_modes, 2, &value);
+        return parse_word("--hidden", text, hidden_modes, 3, &value);
     case 'o':
         return parse_number("--polls", text, 1, CLUSTER_POLLS_MAX, &options->polls);
     case 'R':

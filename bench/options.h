@@ -38,7 +38,7 @@ struct options {
     unsigned options;   /* options of each question, which the ballots rank; 0: yes or no */
     unsigned seats;     /* of each question with options */
     const char *policy; /* NULL: simple-majority, or ranked for questions with options */
-    const char *hidden; /* "sealed" or "secret": measure such a poll (hidden.h); NULL: do not */
+    const char *hidden; /* "sealed", "secret" or "no": measure such a poll (hidden.h); or NULL */
     unsigned polls;
     unsigned reads_percent; /* share of reads in mixed requests */
     unsigned rate;          /* requests per second of an open loop; 0: a closed loop */

@@ -9,7 +9,7 @@ if(BENCH_SOURCES)
         add_test(NAME bench/smoke
             COMMAND bash "${PROJECT_SOURCE_DIR}/bench/run" --smoke)
         add_test(NAME bench/hidden
-            COMMAND node "${PROJECT_SOURCE_DIR}/bench/hidden.mjs" --divide 1000 --opens 2 --seconds 1 --rate 10)
+            COMMAND node "${PROJECT_SOURCE_DIR}/bench/hidden.mjs" --divide 1000 --runs 1 --opens 1 --seconds 1 --rate 10)
         set_tests_properties(bench/hidden PROPERTIES TIMEOUT 900 LABELS bench COST 10 ENVIRONMENT "CONCLAVE_BIN_DIR=${PROJECT_BINARY_DIR}")
         set_tests_properties(bench/smoke PROPERTIES TIMEOUT 900 LABELS "bench;alone" RUN_SERIAL ON
             ENVIRONMENT "CONCLAVE_BIN_DIR=${PROJECT_BINARY_DIR}")
