@@ -7,7 +7,7 @@
 #   kubectl create secret generic conclave-tls --from-file=made/certs/ca.pem \
 #       $(for n in 1 2 3; do echo --from-file=made/certs/node$n.pem --from-file=made/certs/node$n.key; done)
 #   kubectl create secret generic conclave-keys $(for n in 1 2 3; do echo --from-file=made/node$n.key; done)
-#   kubectl create secret generic conclave-trustees $(for n in 1 2 3; do for file in secret cluster endpoints enrolment ca.pem; do
+#   kubectl create secret generic conclave-trustees $(for n in 1 2 3; do for file in secret cluster endpoints enrolment ca.pem; do \
 #       echo --from-file=$n.$file=made/trustee$n/$file; done; done)
 #
 # When all pods are ready, remove the genesis. Otherwise pods with new volumes would found a second, empty cluster under the same id:

@@ -1,6 +1,6 @@
 #!/bin/bash
 # Tests the ways to deploy Conclave. Builds the Debian packages, checks their contents and runs their programs. Validates the systemd units and
-# the container and Kubernetes files. Starts the units under a systemd, and the nodes of a compose file without Docker.
+# the container and Kubernetes files. Starts the units under a systemd, and the containers' programs without an engine.
 set -euo pipefail
 
 build=${CONCLAVE_BIN_DIR:?give the build directory in CONCLAVE_BIN_DIR}
@@ -135,19 +135,21 @@ node --test "$check/check.mjs" >"$work/check.log" 2>&1 || {
     cat "$work/check.log"
     fail "container or Kubernetes files"
 }
-# Follow the instructions at the head of a compose file.
+# Follow the instructions at the head of a compose file and of the Kubernetes manifest.
 if [[ $(id -u) = 0 ]] && unshare --net --mount true 2>/dev/null; then
     install -D -t "$work/bin" "$work"/unpacked/usr/bin/conclave{,d}
-    mkdir "$work/compose"
     chmod 755 "$work"
-    # shellcheck disable=SC2016 # for the inner shell
-    PATH=$work/bin:$PATH timeout 60 unshare --net --mount bash -c 'ip link set lo up && exec node "$@"' _ \
-        "$check/compose.mjs" "$source_dir/cluster/container/compose3.yml" "$work/compose" >"$work/compose.log" 2>&1 || {
-        cat "$work/compose.log"
-        fail "what the head of compose3.yml says does not work"
+    follow() { # SCRIPT FILE
+        mkdir "$work/$1"
+        PATH=$work/bin:$PATH timeout 120 unshare --net --mount node "$check/$1.mjs" "$source_dir/cluster/$2" "$work/$1" >"$work/$1.log" 2>&1 || {
+            cat "$work/$1.log"
+            fail "what the head of $2 says does not work"
+        }
     }
+    follow compose container/compose3.yml
+    follow pods kubernetes/conclave.yaml
 else
-    echo "skipped: the comment of compose3.yml is not followed: that needs root and namespaces"
+    echo "skipped: the containers' programs are not run: that needs root and namespaces"
 fi
 # conclaved must know every flag in these files.
 "$work/unpacked/usr/bin/conclaved" --help >"$work/help"

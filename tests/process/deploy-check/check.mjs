@@ -4,7 +4,6 @@ import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import fs from 'node:fs';
 import http from 'node:http';
-import os from 'node:os';
 import path from 'node:path';
 import test from 'node:test';
 import { Ajv2019 } from 'ajv/dist/2019.js';
@@ -97,26 +96,6 @@ test('a pod is bootstrapped only while the ConfigMap with the genesis exists', (
     `install() { :; }; HOSTNAME=conclave-0\n${container.command.at(-1).replaceAll('/genesis/genesis', genesis).replace('exec conclaved', 'echo')}`], { encoding: 'utf8' });
   assert.ok(flags(process.execPath).includes(`--bootstrap ${process.execPath} `));
   assert.match(flags('/no/such/file'), /^--node-id 1 --node-key \S+ --listen-peer /);
-});
-
-test('a pod of a trustee copies its own files once, and closes them to the group at each start', (t) => {
-  const set = YAML.parseAllDocuments(read('kubernetes/conclave.yaml')).map((document) => document.toJS())
-    .find((object) => object.metadata.name === 'conclave-trustee');
-  const root = fs.mkdtempSync(path.join(os.tmpdir(), 'conclave-pod-'));
-  t.after(() => fs.rmSync(root, { recursive: true }));
-  const [, files] = /for file in ([^;]+); do\n#/.exec(read('kubernetes/conclave.yaml')); // those in the command of the head comment
-  fs.mkdirSync(`${root}/made`);
-  for (const n of [1, 2, 3]) for (const file of files.split(' ')) fs.writeFileSync(`${root}/made/${n}.${file}`, `${file} of ${n}`);
-  const [shell, flags, script] = set.spec.template.spec.containers[0].command;
-  const start = () => execFileSync(shell, [flags,
-    `HOSTNAME=conclave-trustee-1\n${script.replaceAll(/\/(data|made)\//g, `${root}$&`).replace('exec conclave', 'echo')}`], { encoding: 'utf8' });
-  const secret = `${root}/data/trustee/secret`;
-  assert.equal(start(), `trustee run ${root}/data/trustee\n`);
-  assert.equal(fs.readFileSync(secret, 'utf8'), 'secret of 2');
-  fs.rmSync(`${root}/made`, { recursive: true });
-  fs.chmodSync(secret, 0o660);
-  start();
-  assert.equal(fs.statSync(secret).mode & 0o777, 0o600);
 });
 
 // Runs the preStop hook of the first of three pods, whose /readyz are served on 127.0.0.1 to 127.0.0.3.
