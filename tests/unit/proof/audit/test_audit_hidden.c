@@ -401,6 +401,24 @@ static void all_methods_are_recounted_from_the_result(void **state)
     assert_int_equal(hidden_of_poll()->liars, 0);
 }
 
+static void approvals_may_be_limited_to_any_number(void **state)
+{
+    (void)state;
+    for (unsigned most = 2; most <= 4; most++) { /* of three options */
+        machine_ok(&audited, "chair", "policy.put",
+                   "{'id':'few','policy':{'method':'approval','most':%u,'pass':[1,2,'>']}}", most);
+        audited_open(SECRET ",'questions':[" ASK("q", "few", "," ABC) "]");
+        audited_work("123");
+        audited_cast("ann", "[{'q':'q','a':['a','c']}]", HIDDEN_FLAWLESS);
+        audited_cast("bob", "[{'q':'q','a':['a']}]", HIDDEN_FLAWLESS);
+        audited_cast("cy", "[{'q':'q','a':['a','b']}]", HIDDEN_FLAWLESS);
+        close_and_open("12");
+        audited_expect_decision("q", "tally.result.approvals", "{'a':3,'b':1,'c':1}");
+        assert_int_equal(finish().proven_ballots, 3);
+        audited_start_again();
+    }
+}
+
 static void too_few_valid_ballots_are_not_decrypted(void **state)
 {
     (void)state;
@@ -551,6 +569,7 @@ int main(void)
         AUDITED_TEST(a_late_trustee_is_left_out),
         AUDITED_TEST(a_complaint_shows_the_liar),
         AUDITED_TEST(all_methods_are_recounted_from_the_result),
+        AUDITED_TEST(approvals_may_be_limited_to_any_number),
         AUDITED_TEST(too_few_valid_ballots_are_not_decrypted),
         AUDITED_TEST(one_liar_is_named_and_changes_nothing),
         AUDITED_TEST(a_majority_of_liars_is_found),
