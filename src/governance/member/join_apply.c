@@ -158,8 +158,12 @@ static enum conclave_code must_wait(struct machine_context *context, const struc
     if (code != CONCLAVE_OK || MUTANT(office_joins_at_once)) {
         return code;
     }
-    code = holds_office(context->transaction, &member->classes, waits);
-    code = code == CONCLAVE_OK ? holds_office(context->transaction, &member->roles, waits) : code;
+    /* An applicant may have labels from before the constitution, but they give no office. */
+    if (member_may_hold(member)) {
+        code = holds_office(context->transaction, &member->classes, waits);
+        code = code == CONCLAVE_OK ? holds_office(context->transaction, &member->roles, waits)
+                                   : code;
+    }
     return code == CONCLAVE_OK && !*waits
                ? groups_await(context->transaction, member->number, waits)
                : code;

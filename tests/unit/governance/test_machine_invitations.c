@@ -382,6 +382,18 @@ static void nobody_gets_an_office_before_joining(void **state)
     assert_string_equal(confirm("bob", "phone"), "ok");
 }
 
+static void an_applicant_with_an_old_label_joins_at_once(void **state)
+{
+    (void)state;
+    assert_string_equal(invite_as("chair", "mira", "link", ",'status':'applicant'"), "ok");
+    EXPECT("ok", "chair", "member.update", "{'id':'mira','add_classes':['board']}");
+    audited_adopt(OFFICES ",'rules':['clerk','board'],'membership':['board','clerk']}");
+    JOIN("ok", "mira", "link", "phone");
+    assert_string_not_equal(confirm("bob", "phone"), "ok");
+    EXPECT("ok", "bob", "member.update", "{'id':'mira','status':'active'}");
+    keys_expect("member.get", "{'id':'mira'}", "classes", "[]");
+}
+
 static void the_winner_of_the_next_term_needs_a_second_officer(void **state)
 {
     (void)state;
@@ -644,6 +656,7 @@ int main(void)
         KEYS_TEST(a_sole_chair_turns_it_off_for_all),
         KEYS_TEST(joins_of_retired_members_hide_no_later_join),
         KEYS_TEST(nobody_gets_an_office_before_joining),
+        KEYS_TEST(an_applicant_with_an_old_label_joins_at_once),
         KEYS_TEST(the_winner_of_the_next_term_needs_a_second_officer),
         KEYS_TEST(an_invitee_cannot_freeze_the_constitution),
         KEYS_TEST(register_reaches_no_seat_of_a_voter),
