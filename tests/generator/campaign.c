@@ -284,8 +284,9 @@ static void make_room(struct campaign *campaign)
     }
 }
 
-/* Lets time pass until the next deadline. Returns false if there is none. */
-static bool wait_for_next(struct history *history)
+/* Lets time pass until the next deadline, but at least for `least_ms`. Returns false if there is no
+ * deadline. */
+static bool wait_for_next(struct history *history, uint64_t least_ms)
 {
     struct kv_transaction *transaction;
     uint64_t due_ms;
@@ -294,13 +295,15 @@ static bool wait_for_next(struct history *history)
     kv_abort(transaction);
     if (code != CONCLAVE_NOT_FOUND) {
         history_expect(history, code, "reading the next deadline");
-        history_wait(history, due_ms);
+        uint64_t soonest_ms = history->now_ms + least_ms;
+        history_wait(history, due_ms > soonest_ms ? due_ms : soonest_ms);
     }
     return code == CONCLAVE_OK;
 }
 
 /* Submits the amendment. This can take several rounds, because an earlier proposal that is in the
- * way cannot be withdrawn until its vote has ended. */
+ * way cannot be withdrawn until its vote has ended. The waits grow, or frequent reminders would use
+ * up the rounds. */
 static bool submit(struct campaign *campaign)
 {
     for (unsigned round = 0; round < ROUNDS_MOST; round++) {
@@ -312,7 +315,8 @@ static bool submit(struct campaign *campaign)
         enum refusal_reason refusal = campaign->refusal;
         make_room(campaign);
         campaign->refusal = refusal;
-        if (index == campaign->history->index && !wait_for_next(campaign->history)) {
+        if (index == campaign->history->index &&
+            !wait_for_next(campaign->history, 10 * MINUTE_MS * round)) {
             break;
         }
     }
