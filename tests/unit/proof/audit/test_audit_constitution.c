@@ -135,6 +135,15 @@ static void an_applicant_with_the_power_restores(void **state)
     audited_expect_totals(0, 0, 2);
 }
 
+static void an_applicant_with_the_power_fills_a_group(void **state)
+{
+    (void)state;
+    machine_ok(&audited, "chair", "member.update", "{'id':'dee','status':'applicant'}");
+    audited_adopt("'groups':{'guides':{}},'powers':{'group:guides':['applicants']}");
+    machine_ok(&audited, "dee", "group.add", "{'group':'guides','members':['ann']}");
+    machine_audit_finish(&audited);
+}
+
 static void a_restore_starts_a_wait_again(void **state)
 {
     (void)state;
@@ -635,6 +644,7 @@ int main(void)
         AUDITED_TEST(a_repeated_call_is_a_notice),
         AUDITED_TEST(a_restore_starts_a_wait_of_the_same_instant_again),
         AUDITED_TEST(an_applicant_with_the_power_restores),
+        AUDITED_TEST(an_applicant_with_the_power_fills_a_group),
         AUDITED_TEST(a_restore_starts_a_wait_again),
         AUDITED_TEST(an_omitted_meeting_comes_back_with_log_time),
         AUDITED_TEST(revisions_and_revocations_change_reviews),
