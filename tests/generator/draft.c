@@ -245,7 +245,10 @@ void draft_move_to_edge(struct draft *draft, struct buffer *out)
     struct history *history = draft->history;
     uint64_t lowest = UINT64_MAX;
     for (uint32_t i = 0; i < DRAFT_VALUES && draft->values[i] != NULL; i++) {
-        uint64_t rank = (uint64_t)history->played_edges[counts_field(draft->values[i])] << 8 |
+        /* The field with the fewest edges so far, and among those the rarest. */
+        uint32_t candidate = counts_field(draft->values[i]);
+        uint64_t rank = (uint64_t)history->played_edges[candidate] << 40 |
+                        (uint64_t)history->offered_edges[candidate]++ << 8 |
                         sim_random_below(&history->random, 256);
         if (rank < lowest) {
             lowest = rank;

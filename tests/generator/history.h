@@ -56,8 +56,9 @@ struct history {
     struct history_options options;
     struct sim_random random;
     struct counts *counts;
-    uint32_t played_edges[COUNTS_FIELDS];       /* by field, in this history alone */
-    uint32_t weights[COUNTS_NAMES];             /* how often each kind of command is chosen */
+    uint32_t played_edges[COUNTS_FIELDS];  /* by field, in this history alone */
+    uint32_t offered_edges[COUNTS_FIELDS]; /* how often each could have been moved to an edge */
+    uint32_t weights[COUNTS_NAMES];        /* how often each kind of command is chosen */
     bool refusals[COUNTS_NAMES][REFUSAL_COUNT]; /* the reasons that each kind has met */
     uint64_t serial;                            /* makes ids, addresses and nonces unique */
     /* The poll in which the first `voters_left` members vote next, so that it reaches its quorum.
