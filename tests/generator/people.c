@@ -132,7 +132,7 @@ const struct person *people_restorer(struct history *history)
         return people_pick(people, ROLES_CHAIRS, &history->random);
     }
     for (uint32_t i = 0; i < people->count; i++) {
-        if (holds_nodes(history, &people->all[i])) {
+        if (!people->all[i].is_invited && holds_nodes(history, &people->all[i])) {
             return &people->all[i];
         }
     }

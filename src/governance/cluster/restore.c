@@ -105,7 +105,7 @@ static enum conclave_code check_power(struct machine_context *context, const str
     }
     code = power_groups(context->transaction, POWER_NODES, all, &groups);
     if (code == CONCLAVE_OK) {
-        code = groups_count(context->transaction, &groups, now_ms, 1, &holders);
+        code = groups_count_joined(context->transaction, &groups, now_ms, 1, &holders);
     }
     return code == CONCLAVE_OK && (holders > 0 || author->status != MEMBER_ACTIVE)
                ? refuse(context, REFUSAL_RESTORE_NOT_HOLDER, .member = author->id)

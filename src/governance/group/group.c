@@ -3,6 +3,7 @@
 
 #include "governance/group/power.h"
 #include "governance/group/seats.h"
+#include "governance/member/invitation.h"
 
 bool group_name_reserved(struct slice name)
 {
@@ -243,6 +244,39 @@ enum conclave_code groups_count(struct kv_transaction *transaction, const struct
     }
     *count = *count < most ? *count : most;
     return code;
+}
+
+enum conclave_code groups_count_joined(struct kv_transaction *transaction,
+                                       const struct labels *groups, uint64_t now_ms, uint32_t most,
+                                       uint32_t *count)
+{
+    struct joining joining;
+    struct key prefix;
+    struct scan scan;
+    struct slice number;
+    struct slice record;
+    enum conclave_code code = joining_load(transaction, &joining);
+    if (code == CONCLAVE_OK) {
+        code = groups_count(transaction, groups, now_ms, most + joining.invited, count);
+    }
+    /* The invitations are read only if they can change the result. */
+    bool has_enough = code == CONCLAVE_OK && *count == most + joining.invited;
+    key_begin(&prefix, KEY_INVITATION);
+    scan_begin(&scan, &prefix);
+    while (code == CONCLAVE_OK && !has_enough && *count > 0 &&
+           (code = scan_next(transaction, &scan, &number, &record)) == CONCLAVE_OK) {
+        struct member invitee;
+        bool included = false;
+        code = number.size == sizeof(uint32_t)
+                   ? member_load(transaction, load_be32(number.data), &invitee)
+                   : CONCLAVE_CORRUPT;
+        if (code == CONCLAVE_OK) {
+            code = groups_include(transaction, groups, &invitee, now_ms, &included);
+        }
+        *count -= included;
+    }
+    *count = *count < most ? *count : most;
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
 enum conclave_code groups_lapsed(struct kv_transaction *transaction, const struct labels *groups,

@@ -65,6 +65,11 @@ enum conclave_code groups_present(struct kv_transaction *transaction, const stru
 enum conclave_code groups_count(struct kv_transaction *transaction, const struct labels *groups,
                                 uint64_t now_ms, uint32_t most, uint32_t *count) MUST_USE;
 
+/* The same without invitees who have not joined, because they may never do so. */
+enum conclave_code groups_count_joined(struct kv_transaction *transaction,
+                                       const struct labels *groups, uint64_t now_ms, uint32_t most,
+                                       uint32_t *count) MUST_USE;
+
 /* Sets `lapsed` if a term in one of the groups is over, and its timer has not run yet. The labels
  * of the members are then outdated, so no roll may be built from them. */
 enum conclave_code groups_lapsed(struct kv_transaction *transaction, const struct labels *groups,

@@ -140,6 +140,10 @@ static enum conclave_code count_reviewers(const struct reviewers *reviewers,
                                           struct reviewers_known *known, uint32_t most,
                                           uint32_t *members)
 {
+    if (reviewers->capped) {
+        return groups_count_joined(reviewers->transaction, &reviewers->groups, reviewers->now_ms,
+                                   most, members);
+    }
     for (uint32_t i = 0; known != NULL && i < known->count && i < REVIEWERS_KNOWN; i++) {
         *members = known->items[i].members;
         if (slice_equal(known->items[i].by, reviewers->by) &&
@@ -168,7 +172,7 @@ static enum conclave_code count_one(const struct reviewers *reviewers, uint32_t 
     struct member member;
     bool included = false;
     enum conclave_code code = member_load(reviewers->transaction, number, &member);
-    if (code == CONCLAVE_OK) {
+    if (code == CONCLAVE_OK && (!reviewers->capped || member_has_joined(&member))) {
         code = reviewers_include(reviewers, &member, &included);
     }
     *count += included ? 1 : 0;

@@ -205,7 +205,8 @@ enum conclave_code audit_reviews_count(const struct audit *audit, struct audit_w
 enum conclave_code audit_reviews_refresh(const struct audit *audit, struct audit_workflow_run *run)
     MUST_USE;
 
-/* Sets `approve` to whether everybody who may review the proposal now has approved it. */
+/* Sets `approve` to whether everybody who has joined and may review the proposal now has approved
+ * it. */
 enum conclave_code audit_reviews_all_approve(const struct audit *audit,
                                              const struct audit_authorship *proposal, bool *approve)
     MUST_USE;

@@ -136,7 +136,8 @@ enum conclave_code audit_reviews_all_approve(const struct audit *audit,
          i++) {
         const struct audit_person *person = audit->people.all[i];
         paged_enforce_limit(audit->people.heap);
-        if (is_asked(audit, proposal, person, all) && !audit_was_author(proposal, person)) {
+        if (person->key_count > 0 && is_asked(audit, proposal, person, all) &&
+            !audit_was_author(proposal, person)) {
             code = read_verdict(audit, &proposal->run, person->number, &verdict);
         }
     }

@@ -431,6 +431,37 @@ static void an_invitee_cannot_freeze_the_constitution(void **state)
     keys_expect("proposal.get", "{'id':'a'}", "step.groups", "['owners']");
 }
 
+static void an_amendment_waits_for_no_invitee_as_sponsor(void **state)
+{
+    (void)state;
+    invite("mira", "link");
+    EXPECT("ok", "chair", "member.update", "{'id':'mira','add_classes':['owners']}");
+    EXPECT("ok", "chair", "member.update", "{'id':'ann','add_classes':['owners']}");
+    EXPECT("ok", "chair", "member.update", "{'id':'bob','add_classes':['owners']}");
+    audited_adopt("'groups':{'owners':{}},'tracks':{'amend':{'from':['owners'],'steps':"
+                  "[{'name':'sponsors','kind':'review','by':['owners'],'approvals':2,"
+                  "'objections':'ignore','within':86400000},{'name':'vote','kind':'vote',"
+                  "'by':['owners'],'policy':'majority','open_for':86400000}]}}");
+    EXPECT("ok", "ann", "proposal.submit",
+           SUBMIT("a", ",'track':'amend','effects':[{'constitution.apply':%s}]"),
+           constitution_body(&audited, audited_file_with("'title':'Second'")));
+    keys_expect("proposal.get", "{'id':'a'}", "step.name", "'sponsors'");
+    EXPECT("ok", "bob", "proposal.review", "{'id':'a','verdict':'approve'}");
+    keys_expect("proposal.get", "{'id':'a'}", "step.name", "'vote'");
+}
+
+static void an_invitee_keeps_nobody_from_restoring(void **state)
+{
+    (void)state;
+    invite("mira", "link");
+    EXPECT("ok", "chair", "member.update", "{'id':'mira','add_classes':['operators']}");
+    audited_adopt("'groups':{'operators':{}},'powers':{'nodes':['operators']}");
+    machine_audit_restore(&audited, "dee");
+    char index[24];
+    (void)snprintf(index, sizeof index, "%llu", (unsigned long long)audited.index);
+    keys_expect("cluster.get", "{}", "restored.index", index);
+}
+
 static void register_reaches_no_seat_of_a_voter(void **state)
 {
     (void)state;
@@ -659,6 +690,8 @@ int main(void)
         KEYS_TEST(an_applicant_with_an_old_label_joins_at_once),
         KEYS_TEST(the_winner_of_the_next_term_needs_a_second_officer),
         KEYS_TEST(an_invitee_cannot_freeze_the_constitution),
+        KEYS_TEST(an_amendment_waits_for_no_invitee_as_sponsor),
+        KEYS_TEST(an_invitee_keeps_nobody_from_restoring),
         KEYS_TEST(register_reaches_no_seat_of_a_voter),
         KEYS_TEST(notices_count_on_under_a_constitution),
         KEYS_TEST(only_the_file_decides_who_invites_and_how),

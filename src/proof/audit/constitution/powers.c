@@ -36,8 +36,9 @@ bool audit_may_restore(const struct audit *audit, const struct audit_person *per
     bool may = audit_has_power(&audit->constitution, person, "nodes", NO_GROUP, now_ms);
     for (size_t i = 0; !may && i < audit->people.count; i++) {
         paged_enforce_limit(audit->people.heap);
-        if (audit_has_power(&audit->constitution, audit->people.all[i], "nodes", NO_GROUP,
-                            now_ms)) {
+        const struct audit_person *other = audit->people.all[i];
+        if (other->key_count > 0 &&
+            audit_has_power(&audit->constitution, other, "nodes", NO_GROUP, now_ms)) {
             return false;
         }
     }
