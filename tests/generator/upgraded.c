@@ -113,6 +113,8 @@ static bool is_corrected(struct slice kind, struct outcome before, struct outcom
         {"proposal.review", REFUSAL_NONE, REFUSAL_NONE},
         /* A revision returns to the first review. */
         {"proposal.revise", REFUSAL_NONE, REFUSAL_NONE},
+        /* A work step does not wait for a task that some other member added. */
+        {"task.update", REFUSAL_NONE, REFUSAL_NONE},
         /* An application replaces nothing. */
         {NULL, REFUSAL_NONE, REFUSAL_APPLICATION_REPLACES},
         /* A reviewer cannot become the author. */
