@@ -416,7 +416,7 @@ static void a_cancelled_poll_is_never_opened(void **state)
     scene_expect_ballot("ada", "{'hidden':true}");
 }
 
-#define PAUSE_MS 15u /* between two entries that open ballots */
+#define PAUSE_MS 8u /* between two entries that open ballots */
 
 static void cast_120(void)
 {
@@ -433,14 +433,21 @@ static void cast_120(void)
     assert_string_equal(machine_play_step(&scene, "p", "tr2", HIDDEN_HONEST), "");
 }
 
-static void an_entry_opens_40_ballots_and_then_pauses(void **state)
+static void pass_pauses(unsigned count)
+{
+    for (unsigned i = 0; i < count; i++) {
+        scene_pass(PAUSE_MS, "");
+    }
+}
+
+static void an_entry_opens_20_ballots_and_then_pauses(void **state)
 {
     (void)state;
     cast_120();
     assert_true(machine_play_lead(&scene));
-    machine_play_expect(&scene, "poll.box", "{'id':'p','limit':1}", "{'items.0.member':'m40'}");
+    machine_play_expect(&scene, "poll.box", "{'id':'p','limit':1}", "{'items.0.member':'m20'}");
     scene_expect_poll("{'questions.0.yes':[0,0],'quorum_missing':0}");
-    for (unsigned i = 0; i < 2; i++) {
+    for (unsigned i = 0; i < 5; i++) {
         scene.time_ms += PAUSE_MS - 1;
         assert_false(machine_play_lead(&scene));
         scene.time_ms++;
@@ -462,7 +469,7 @@ static void a_known_key_opens_the_poll_however_late(void **state)
     cast_120();
     assert_true(machine_play_lead(&scene));
     scene_pass(2 * WEEK, "");
-    scene_pass(PAUSE_MS, "");
+    pass_pauses(4);
     scene_expect_decision("q", "{'outcome':'passed','tally.yes':[80,80]}");
 }
 
@@ -474,8 +481,7 @@ static void a_chair_resumes_the_opening_after_time_was_set_back(void **state)
     assert_false(machine_play_lead(&scene));
     machine_ok(&scene, "chair", "poll.close", "{'id':'p'}");
     scene_pass(0, "");
-    scene_pass(PAUSE_MS, "");
-    scene_pass(PAUSE_MS, "");
+    pass_pauses(5);
     scene_expect_poll("{'closed_by':'deadline','questions.0.yes':[80,80]}");
     scene_pass(HOUR, ""); /* the earlier timer finds nothing to do */
     scene_expect_poll("{'questions.0.yes':[80,80]}");
@@ -653,7 +659,7 @@ int main(void)
         SCENE_TEST(a_poll_without_ballots_needs_no_trustees),
         SCENE_TEST(a_chair_can_close_but_then_change_nothing),
         SCENE_TEST(a_cancelled_poll_is_never_opened),
-        SCENE_TEST(an_entry_opens_40_ballots_and_then_pauses),
+        SCENE_TEST(an_entry_opens_20_ballots_and_then_pauses),
         SCENE_TEST(a_known_key_opens_the_poll_however_late),
         SCENE_TEST(a_chair_resumes_the_opening_after_time_was_set_back),
         SCENE_TEST(a_restored_poll_goes_on),
