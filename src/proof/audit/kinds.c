@@ -24,7 +24,7 @@ static const struct {
     {"decision.state", AUDIT_SENDERS_CHAIRS},
     {"delegation.end", AUDIT_SENDERS_MEMBERS},
     {"delegation.set", AUDIT_SENDERS_MEMBERS},
-    {"group.add", AUDIT_SENDERS_CONTRIBUTORS},
+    {"group.add", AUDIT_SENDERS_MEMBERS},
     {"group.elect", AUDIT_SENDERS_MEMBERS},
     {"group.remove", AUDIT_SENDERS_KEY_HOLDERS},
     {"link.close", AUDIT_SENDERS_CHAIRS},

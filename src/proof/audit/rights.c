@@ -94,12 +94,14 @@ static bool removes_foreign_key(const struct audit_action *action)
            !slice_is_text(value_bytes(id), action->author->id);
 }
 
-/* Returns who may send the command. Under a constitution, powers.c checks those of chairs. */
+/* Returns who may send the command. Under a constitution, powers.c checks those that need a power.
+ */
 static enum audit_senders senders_of(const struct audit_action *action)
 {
     enum audit_senders senders = removes_foreign_key(action) ? AUDIT_SENDERS_CHAIRS
                                                              : audit_senders_of(action->kind);
-    if (action->rights->constitution == NULL || senders != AUDIT_SENDERS_CHAIRS) {
+    bool needs_power = senders == AUDIT_SENDERS_CHAIRS || audit_action_is(action, "group.add");
+    if (action->rights->constitution == NULL || !needs_power) {
         return senders;
     }
     return audit_action_is(action, "member.revoke") ? AUDIT_SENDERS_KEY_HOLDERS
