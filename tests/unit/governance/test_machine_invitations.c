@@ -1,4 +1,4 @@
-/* Tests invitations, joining, spare keys and key.whose. The auditor follows every test. */
+/* Tests invitations, joining and key.whose. The auditor follows every test. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -25,34 +25,10 @@ static void invite(const char *id, const char *link)
     assert_string_equal(invite_as("chair", id, link, ""), "ok");
 }
 
-static const char *dispute(const char *member, const char *link)
-{
-    machine_sign_with(&audited, member, link);
-    return keys_outcome(
-        machine_submit(&audited, member, "member.dispute", "{'by':'%s'}", machine_real_key(link)));
-}
-
 static const char *confirm(const char *officer, const char *device)
 {
     return keys_outcome(machine_submit(&audited, officer, "member.confirm",
                                        "{'id':'mira','key':'%s'}", machine_real_key(device)));
-}
-
-static void open_poll(const char *id)
-{
-    machine_ok(&audited, "chair", "poll.open",
-               "{'id':'%s','title':'Lunch','closes_at':%llu,"
-               "'questions':[{'id':'q','title':'Q','policy':'simple-majority'}]}",
-               id, (unsigned long long)(audited.time_ms + DAY));
-}
-
-#define BALLOT "ballot.cast", "{'poll':'p','answers':[{'q':'q','a':'yes'}]}"
-
-/* Lets time pass. Log time follows only with an entry. */
-static void wait_for(uint64_t ms)
-{
-    audited.time_ms += ms;
-    (void)machine_submit(&audited, "dee", "notice.acknowledge", "{'through':1}");
 }
 
 /* --- Joining --- */
@@ -61,7 +37,7 @@ static void an_invitee_is_on_the_roll_joins_and_votes(void **state)
 {
     (void)state;
     invite("mira", "link");
-    open_poll("p");
+    keys_open_poll("p");
     keys_expect("poll.get", "{'id':'p'}", "roll.heads", "6");
     keys_expect("member.get", "{'id':'mira'}", "key", "null");
     keys_expect("member.get", "{'id':'mira'}", "kind", "'person'");
@@ -73,14 +49,14 @@ static void an_invitee_is_on_the_roll_joins_and_votes(void **state)
     keys_expect_whose("link", "inviter.id", "'chair'");
     keys_expect_whose("link", "poll", "{'id':'p','title':'Lunch','closes_at':87400000}");
     machine_sign_with(&audited, "mira", "link");
-    EXPECT("command_forged", "mira", BALLOT);
+    EXPECT("command_forged", "mira", KEYS_BALLOT);
     EXPECT("ok", "mira", "member.join",
            "{'by':'%s','key':'%s','proof':'%s','name':'Mira P.','device':'phone'}",
            machine_real_key("link"), machine_real_key("phone"), keys_proof("mira", "phone"));
-    EXPECT("command_forged", "mira", BALLOT);
+    EXPECT("command_forged", "mira", KEYS_BALLOT);
     JOIN("signer_ended", "mira", "link", "thief");
     machine_sign_with(&audited, "mira", "phone");
-    EXPECT("ok", "mira", BALLOT);
+    EXPECT("ok", "mira", KEYS_BALLOT);
     keys_expect("member.get", "{'id':'mira'}", "name", "'Mira P.'");
     keys_expect("member.get", "{'id':'mira'}", "joined_at", "1000000");
     keys_expect("member.get", "{'id':'mira'}", "keys.0.name", "'phone'");
@@ -138,9 +114,9 @@ static void links_expire_and_are_replaced(void **state)
 {
     (void)state;
     invite("mira", "first");
-    wait_for(30 * DAY);
+    keys_wait(30 * DAY);
     keys_expect_whose("first", "state", "'valid'");
-    wait_for(1);
+    keys_wait(1);
     keys_expect_whose("first", "state", "'expired'");
     JOIN("link_expired", "mira", "first", "phone");
     assert_string_equal(
@@ -162,15 +138,15 @@ static void a_decision_lists_new_links_joins_and_disputes(void **state)
 {
     (void)state;
     invite("mira", "mailed");
-    open_poll("p");
-    assert_string_equal(dispute("mira", "mailed"), "link_unused");
+    keys_open_poll("p");
+    assert_string_equal(keys_dispute("mira", "mailed"), "link_unused");
     invite("mira", "kept");
     JOIN("ok", "mira", "kept", "thief");
-    EXPECT("ok", "mira", BALLOT);
-    assert_string_equal(dispute("mira", "mailed"), "ok");
-    assert_string_equal(dispute("mira", "mailed"), "link_disputed_already");
-    assert_string_equal(dispute("mira", "kept"), "ok");
-    open_poll("later");
+    EXPECT("ok", "mira", KEYS_BALLOT);
+    assert_string_equal(keys_dispute("mira", "mailed"), "ok");
+    assert_string_equal(keys_dispute("mira", "mailed"), "link_disputed_already");
+    assert_string_equal(keys_dispute("mira", "kept"), "ok");
+    keys_open_poll("later");
     keys_expect("member.get", "{'id':'mira'}", "disputed", "true");
     keys_expect("notice.list", "{}", "items.1.kind", "'dispute'");
     keys_expect("notice.list", "{'after':'2'}", "items", "[]");
@@ -202,9 +178,9 @@ static void many_new_links_hide_no_dispute(void **state)
 {
     (void)state;
     invite_many(120, "first");
-    open_poll("p");
+    keys_open_poll("p");
     invite_many(120, "second");
-    assert_string_equal(dispute("m0", "firstm0"), "ok");
+    assert_string_equal(keys_dispute("m0", "firstm0"), "ok");
     machine_ok(&audited, "chair", "poll.close", "{'id':'p'}");
     keys_expect("decision.get", "{'poll':'p','question':'q'}", "roll_changes.120.what",
                 "'disputed'");
@@ -215,7 +191,7 @@ static void an_officer_cannot_crowd_a_theft_out_of_the_decision(void **state)
     (void)state;
     invite("mira", "mailed");
     invite("ben", "link0");
-    open_poll("p");
+    keys_open_poll("p");
     for (unsigned i = 1; i <= 1000; i++) {
         char link[16];
         (void)snprintf(link, sizeof link, "link%u", i);
@@ -226,7 +202,7 @@ static void an_officer_cannot_crowd_a_theft_out_of_the_decision(void **state)
     }
     invite("mira", "kept");
     JOIN("ok", "mira", "kept", "thief");
-    assert_string_equal(dispute("mira", "mailed"), "ok");
+    assert_string_equal(keys_dispute("mira", "mailed"), "ok");
     machine_ok(&audited, "chair", "poll.close", "{'id':'p'}");
     const char *decision = "{'poll':'p','question':'q'}";
     keys_expect("decision.get", decision, "roll_changes.101.what", "'reinvited'");
@@ -280,8 +256,8 @@ static void strict_joining_needs_a_second_officer(void **state)
     machine_ok(&audited, "chair", "cluster.set", "{'confirm_joins':false}");
     JOIN("ok", "mira", "second", "phone");
     keys_expect_whose("phone", "state", "'waiting'");
-    open_poll("p");
-    EXPECT("command_forged", "mira", BALLOT);
+    keys_open_poll("p");
+    EXPECT("command_forged", "mira", KEYS_BALLOT);
     keys_expect("todo", "{'member':'ann'}", "items.1.kind", "'join'");
     assert_string_equal(confirm("chair", "phone"), "join_own_invitation");
     assert_string_equal(confirm("bob", "phone"), "author_not_chair");
@@ -289,7 +265,7 @@ static void strict_joining_needs_a_second_officer(void **state)
     assert_string_equal(confirm("ann", "phone"), "ok");
     assert_string_equal(confirm("ann", "phone"), "join_not_waiting");
     keys_expect_whose("phone", "state", "'valid'");
-    EXPECT("ok", "mira", BALLOT);
+    EXPECT("ok", "mira", KEYS_BALLOT);
 }
 
 static void set_confirm(const char *chair, const char *value)
@@ -473,7 +449,7 @@ static void register_reaches_no_seat_of_a_voter(void **state)
     assert_string_equal(invite_as("cy", "mira", "third", ",'status':'applicant'"), "power_missing");
     JOIN("ok", "mira", "second", "phone");
     keys_expect_whose("phone", "state", "'waiting'");
-    assert_string_equal(dispute("mira", "first"), "ok");
+    assert_string_equal(keys_dispute("mira", "first"), "ok");
     for (unsigned i = 2; i <= 100; i++) {
         char link[16];
         (void)snprintf(link, sizeof link, "link%u", i);
@@ -487,7 +463,7 @@ static void notices_count_on_under_a_constitution(void **state)
     (void)state;
     invite("mira", "link");
     JOIN("ok", "mira", "link", "thief");
-    assert_string_equal(dispute("mira", "link"), "ok");
+    assert_string_equal(keys_dispute("mira", "link"), "ok");
     audited_adopt("");
     keys_expect("notice.list", "{}", "items.1.number", "2");
 }
@@ -502,93 +478,6 @@ static void only_the_file_decides_who_invites_and_how(void **state)
     assert_string_equal(invite_as("cy", "mira", "link", ",'status':'applicant'"), "ok");
     JOIN("ok", "mira", "link", "phone");
     keys_expect_whose("phone", "state", "'waiting'");
-}
-
-/* --- Spare keys --- */
-
-static void a_spare_key_only_adds_device_keys(void **state)
-{
-    (void)state;
-    open_poll("p");
-    assert_string_equal(keys_add_spare("ann", "passkey", "passkey"), "ok");
-    assert_string_equal(keys_add_spare("ann", "code", "old"), "ok");
-    assert_string_equal(keys_add_spare("ann", "code", "code"), "ok");
-    assert_string_equal(keys_add_spare("ann", "device", "other"), "spare_purpose");
-    keys_expect("member.get", "{'id':'ann'}", "spares.1.purpose", "'code'");
-    machine_sign_with(&audited, "ann", "code");
-    EXPECT("command_forged", "ann", BALLOT);
-    assert_string_equal(keys_add_spare("ann", "passkey", "other"), "command_forged");
-    assert_string_equal(dispute("ann", "code"), "signer_purpose");
-    JOIN("signer_purpose", "ann", "code", "phone");
-    SIGN_IN("signer_ended", "ann", "old", "phone");
-    SIGN_IN("ok", "ann", "code", "phone");
-    SIGN_IN("ok", "ann", "code", "tablet");
-    EXPECT("ok", "ann", BALLOT);
-    EXPECT("ok", "ann", "member.remove-key", "{'key':'%s'}", machine_real_key("code"));
-    EXPECT("key_not_in_force", "bob", "member.remove-key", "{'key':'%s'}",
-           machine_real_key("passkey"));
-    SIGN_IN("signer_ended", "ann", "code", "laptop");
-    machine_ok(&audited, "chair", "member.revoke", "{'id':'ann'}");
-    SIGN_IN("signer_ended", "ann", "passkey", "laptop");
-    keys_expect("member.get", "{'id':'ann'}", "spares", "[]");
-}
-
-static void a_sign_in_link_works_once_within_a_day(void **state)
-{
-    (void)state;
-    assert_string_equal(keys_add_spare("ann", "link", "late"), "ok");
-    wait_for(DAY + 1);
-    JOIN("link_expired", "ann", "late", "phone");
-    machine_sign_with(&audited, "ann", "ann");
-    assert_string_equal(keys_add_spare("ann", "link", "link"), "ok");
-    JOIN("ok", "ann", "link", "phone");
-    JOIN("signer_ended", "ann", "link", "tablet");
-    assert_string_equal(dispute("ann", "link"), "signer_purpose");
-}
-
-static void signing_in_ends_the_oldest_key_and_has_limits(void **state)
-{
-    (void)state;
-    char seed[16];
-    for (unsigned i = 0; i <= 16; i++) {
-        (void)snprintf(seed, sizeof seed, "spare%u", i);
-        assert_string_equal(keys_add_spare("ann", "passkey", seed), i < 16 ? "ok" : "spares_full");
-    }
-    for (unsigned i = 1; i <= 49; i++) {
-        (void)snprintf(seed, sizeof seed, "device%u", i);
-        SIGN_IN(i <= 48 ? "ok" : "keys_day_full", "ann", "spare0", seed);
-        keys_expect_whose("ann", "state", i < 16 ? "'valid'" : "'replaced'");
-    }
-    /* More keys than state machine version 4 allows. */
-    for (unsigned i = 49; i <= 300; i++) {
-        wait_for(MACHINE_HOUR_MS * (i == 49 ? 24 : 1));
-        (void)snprintf(seed, sizeof seed, "device%u", i);
-        SIGN_IN("ok", "ann", "spare0", seed);
-    }
-    /* device285 is the oldest key in force, so device29 is the 256th of those that ended last. */
-    machine_sign_with(&audited, "ann", "device29");
-    EXPECT("key_ended", "ann", BALLOT);
-    machine_sign_with(&audited, "ann", "device28");
-    EXPECT("command_forged", "ann", BALLOT);
-}
-
-/* The answer to member.get must fit, also with the longest names and reasons. */
-static void a_member_has_4096_device_keys_at_most(void **state)
-{
-    (void)state;
-    char seed[16];
-    for (unsigned i = 2; i <= 4096; i++) {
-        (void)snprintf(seed, sizeof seed, "device%u", i);
-        audited.time_ms += MACHINE_HOUR_MS;
-        EXPECT("ok", "ann", "member.add-key", "{'key':'%s','proof':'%s','name':'%0*u'}",
-               machine_real_key(seed), keys_proof("ann", seed), (int)LIMIT_NAME_BYTES, i);
-        EXPECT("ok", "ann", "member.remove-key", "{'key':'%s','reason':'%0*u'}",
-               machine_real_key(seed), (int)LIMIT_TITLE_BYTES, i);
-    }
-    EXPECT("keys_full", "ann", "member.add-key", "{'key':'%s','proof':'%s'}",
-           machine_real_key("phone"), keys_proof("ann", "phone"));
-    keys_expect("member.get", "{'id':'ann'}", "keys.4095.ended", "'removed'");
-    keys_expect("member.get", "{'id':'ann'}", "keys.3839.reason", "null");
 }
 
 /* --- Doors --- */
@@ -650,11 +539,11 @@ static void a_join_verifies_without_the_second_opinion(void **state)
     auditor->proof_only = true;
     invite("mira", "first");
     invite("mira", "second");
-    open_poll("p");
-    assert_string_equal(dispute("mira", "first"), "ok");
+    keys_open_poll("p");
+    assert_string_equal(keys_dispute("mira", "first"), "ok");
     JOIN("signer_ended", "mira", "first", "thief");
     JOIN("ok", "mira", "second", "phone");
-    EXPECT("ok", "mira", BALLOT);
+    EXPECT("ok", "mira", KEYS_BALLOT);
 }
 
 static void version_4_knows_none_of_it(void **state)
@@ -695,10 +584,6 @@ int main(void)
         KEYS_TEST(register_reaches_no_seat_of_a_voter),
         KEYS_TEST(notices_count_on_under_a_constitution),
         KEYS_TEST(only_the_file_decides_who_invites_and_how),
-        KEYS_TEST(a_spare_key_only_adds_device_keys),
-        KEYS_TEST(a_sign_in_link_works_once_within_a_day),
-        KEYS_TEST(signing_in_ends_the_oldest_key_and_has_limits),
-        KEYS_TEST(a_member_has_4096_device_keys_at_most),
         KEYS_TEST(only_the_holder_learns_whose_a_key_is),
         KEYS_TEST(a_join_that_would_fail_needs_no_log_entry),
         KEYS_TEST(a_join_verifies_without_the_second_opinion),

@@ -77,6 +77,27 @@ const char *keys_add_spare(const char *member, const char *purpose, const char *
                                        machine_real_key(seed), keys_proof(member, seed), purpose));
 }
 
+const char *keys_dispute(const char *member, const char *link)
+{
+    machine_sign_with(&audited, member, link);
+    return keys_outcome(
+        machine_submit(&audited, member, "member.dispute", "{'by':'%s'}", machine_real_key(link)));
+}
+
+void keys_open_poll(const char *id)
+{
+    machine_ok(&audited, "chair", "poll.open",
+               "{'id':'%s','title':'Lunch','closes_at':%llu,"
+               "'questions':[{'id':'q','title':'Q','policy':'simple-majority'}]}",
+               id, (unsigned long long)(audited.time_ms + 24 * MACHINE_HOUR_MS));
+}
+
+void keys_wait(uint64_t ms)
+{
+    audited.time_ms += ms;
+    (void)machine_submit(&audited, "dee", "notice.acknowledge", "{'through':1}");
+}
+
 int keys_finish(void **state)
 {
     machine_audit_finish(&audited);

@@ -32,6 +32,16 @@ const char *keys_enter(const char *kind, const char *member, const char *by, con
 
 const char *keys_add_spare(const char *member, const char *purpose, const char *seed);
 
+/* Says with the link that somebody else has used it. Returns the outcome. */
+const char *keys_dispute(const char *member, const char *link);
+
+/* Opens a poll for a day. KEYS_BALLOT is a ballot for the poll "p". */
+void keys_open_poll(const char *id);
+#define KEYS_BALLOT "ballot.cast", "{'poll':'p','answers':[{'q':'q','a':'yes'}]}"
+
+/* Lets time pass. Log time follows only with an entry. */
+void keys_wait(uint64_t ms);
+
 /* For cmocka: a test whose whole log the auditor must accept. */
 int keys_finish(void **state);
 #define KEYS_TEST(name_) cmocka_unit_test_setup_teardown(name_, audited_set_up, keys_finish)
