@@ -157,7 +157,7 @@ const MembersOnly = () => (
 
 /** Shows who is signed in, as a link to their account. */
 function Me({ reader: { id, member, chair, applicant }, path }: { reader: Reader; path: string }) {
-  const name = member?.name || id;
+  const name = chair === undefined ? '' : member?.name || id; // no id flashes while the name loads
   return (
     <a
       class="me row"
@@ -169,7 +169,7 @@ function Me({ reader: { id, member, chair, applicant }, path }: { reader: Reader
         <b aria-hidden="true">
           <bdi>{name}</bdi>
         </b>
-        <span class="unseen">{tx('Signed in as {name}', { name })}</span>
+        {name && <span class="unseen">{tx('Signed in as {name}', { name })}</span>}
         <small>{chair ? t('Chair') : applicant ? t('Applicant') : t('Your account')}</small>
       </span>
     </a>
