@@ -1,5 +1,5 @@
 // The group's logo. An <img> cannot send the reader's token, so the picture becomes a data: URL.
-import { useAnswer, useLoaded } from './answer.ts';
+import { useLoaded } from './answer.ts';
 import { request } from './api.ts';
 
 async function load() {
@@ -10,10 +10,8 @@ async function load() {
   return `data:${response.headers.get('Content-Type') ?? ''};base64,${btoa(text)}`;
 }
 
-/** Returns the address of the logo, unless there is none or the reader may not see it. */
-export function useLogo() {
-  const cluster = useAnswer('cluster', { words: true }, ({ type }) => type === 'cluster.described');
-  const hash = cluster.value?.logo;
+/** Returns the address of the logo with this hash, unless the reader may not see it. */
+export function useLogo(hash: string | null | undefined) {
   return useLoaded(hash ? `logo ${hash}` : null, load, ({ type }) => type.startsWith('text.'))
     .value;
 }

@@ -10,9 +10,12 @@ export const useHello = () =>
   useAnswer('', {}, ({ type }) => type.startsWith('cluster.') || type === 'leader.changed').value;
 
 export function Brand() {
-  const group = useHello()?.name || 'Conclave';
+  const hello = useHello();
+  const cluster = useAnswer('cluster', { words: true }, ({ type }) => type === 'cluster.described');
+  // Everybody gets `hello`, but it may come from a node that has not applied a new name yet.
+  const group = (cluster.value ?? hello)?.name || 'Conclave';
   useEffect(() => setTitle({ group }), [group]);
-  const logo = useLogo();
+  const logo = useLogo(cluster.value?.logo);
   return (
     <a class="brand" href="/">
       {logo ? (
