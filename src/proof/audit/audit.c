@@ -113,23 +113,31 @@ enum conclave_code audit_fault_at(struct audit *audit, uint64_t index, const cha
 
 /* --- Chairs --- */
 
-enum conclave_code audit_may_sign(struct audit *audit, const struct audit_person *person,
-                                  bool restores, bool *may)
+bool audit_may_sign(const struct audit *audit, const struct audit_person *person)
 {
-    bool held = true;
+    if (audit->proof_only && audit->replay.events.bound) {
+        return audit->replayed.has_nodes;
+    }
     if (!audit->proof_only && audit->constitution.file != NULL) {
-        *may = restores ? audit_may_restore(audit, person)
-                        : audit_has_power(&audit->constitution, person, "nodes", slice_of("", 0),
-                                          audit->times.now_ms);
-        return CONCLAVE_OK;
+        return audit_has_power(&audit->constitution, person, "nodes", slice_of("", 0),
+                               audit->times.now_ms);
     }
-    if (!audit->proof_only || !audit->replay.events.bound) {
-        *may = audit_labels_have(&person->roles, "", slice_of_text("chair"));
-        return CONCLAVE_OK;
+    return audit_labels_have(&person->roles, "", slice_of_text("chair"));
+}
+
+static enum conclave_code check_restorer(const struct audit *audit,
+                                         const struct audit_person *person)
+{
+    if (audit->proof_only && audit->replay.events.bound) {
+        return CONCLAVE_OK; /* the replayed state machine judges the power */
     }
-    enum conclave_code code = restores ? audit_replayed_nodes_held(audit, &held) : CONCLAVE_OK;
-    *may = audit->replayed.has_nodes || !held;
-    return code;
+    bool is_bound = !audit->proof_only && audit->constitution.file != NULL;
+    bool may = audit_may_sign(audit, person);
+    /* A file can give `nodes` to the applicants. */
+    if (!person->active && !(is_bound && may)) {
+        return CONCLAVE_NOT_ACTIVE;
+    }
+    return may || (is_bound && audit_may_restore(audit, person)) ? CONCLAVE_OK : CONCLAVE_NOT_CHAIR;
 }
 
 enum conclave_code audit_chair(struct audit *audit, struct slice id,
@@ -141,17 +149,9 @@ enum conclave_code audit_chair(struct audit *audit, struct slice id,
     if (code != CONCLAVE_OK || person == NULL) {
         return code == CONCLAVE_OK ? CONCLAVE_UNKNOWN_AUTHOR : code;
     }
-    /* A file can give `nodes` to the applicants. */
-    bool is_officer = !audit->proof_only && audit->constitution.file != NULL &&
-                      audit_has_power(&audit->constitution, person, "nodes", slice_of("", 0),
-                                      audit->times.now_ms);
-    if (!person->active && !is_officer) {
-        return CONCLAVE_NOT_ACTIVE;
-    }
-    bool may;
-    code = audit_may_sign(audit, person, true, &may);
-    if (code != CONCLAVE_OK || !may) {
-        return code == CONCLAVE_OK ? CONCLAVE_NOT_CHAIR : code;
+    code = check_restorer(audit, person);
+    if (code != CONCLAVE_OK) {
+        return code;
     }
     return audit_people_has_key(person, key) ? CONCLAVE_OK : CONCLAVE_KEY_REVOKED;
 }

@@ -184,7 +184,7 @@ enum conclave_code audit_covered(struct audit *audit, struct slice note,
                                  const struct merkle_proof *proof) MUST_USE;
 
 /* Checks that the member may sign a restore at the end of the log, with this key: as a chair, or
- * under a constitution with the power `nodes`, unless nobody has it. Errors:
+ * under a constitution with the power `nodes`, unless nobody who has joined has it. Errors:
  * UNKNOWN_AUTHOR, NOT_CHAIR, NOT_ACTIVE, KEY_REVOKED (the member has a different key). */
 enum conclave_code audit_chair(struct audit *audit, struct slice id,
                                const uint8_t key[AUTH_PUBLIC_KEY_BYTES]) MUST_USE;

@@ -113,9 +113,6 @@ void audit_replayed_close(struct audit_replayed *replayed);
  * ballots, and changes of log time. Used if the auditor keeps no records of its own. */
 enum conclave_code audit_replayed_apply(const struct audit_case *command) MUST_USE;
 
-/* Sets `held` to whether an active member has the power `nodes` in the replayed state. */
-enum conclave_code audit_replayed_nodes_held(const struct audit *audit, bool *held) MUST_USE;
-
 /* Counts the decisions in the replayed state. */
 enum conclave_code audit_replayed_count(const struct audit *audit, uint64_t *decided) MUST_USE;
 
@@ -169,10 +166,9 @@ enum conclave_code audit_record_command(struct audit_case *command) MUST_USE;
 /* Applies an accepted member.admit, member.update or member.revoke to the register of members. */
 enum conclave_code audit_record_member(struct audit_case *command) MUST_USE;
 
-/* Sets `may` to whether the active member may sign for the nodes: as a chair, or with the power
- * `nodes`. With `restores`, everybody may if nobody has that power. */
-enum conclave_code audit_may_sign(struct audit *audit, const struct audit_person *person,
-                                  bool restores, bool *may) MUST_USE;
+/* Returns whether the active member may sign for the nodes: as a chair, or with the power `nodes`.
+ * Without a second opinion, `person` must be the latest result of audit_member. */
+bool audit_may_sign(const struct audit *audit, const struct audit_person *person);
 
 /* Query one object of the replayed state by its id. audit_ask_after continues the object's list
  * after item `after`. The caller closes `tree` and `answer`, also after an error. */

@@ -97,23 +97,6 @@ enum conclave_code audit_member(struct audit *audit, struct slice id, struct aud
     return audit_is_failure(code) ? code : CONCLAVE_OK;
 }
 
-enum conclave_code audit_replayed_nodes_held(const struct audit *audit, bool *held)
-{
-    struct buffer answer;
-    struct codec_tree tree = {0};
-    buffer_init(&answer, LIMIT_ANSWER_BYTES);
-    enum conclave_code code = audit_ask_all(audit, "group.list", &answer, &tree);
-    const msgpack_object *items = value_get(&tree.root, "items");
-    *held = false;
-    for (uint32_t i = 0; i < value_count(items); i++) {
-        *held = *held || (value_u64(value_get(value_item(items, i), "holders"), 0) > 0 &&
-                          value_lists_text(value_get(value_item(items, i), "powers"), "nodes"));
-    }
-    codec_tree_close(&tree);
-    buffer_close(&answer);
-    return code;
-}
-
 /* --- Commands --- */
 
 /* Records the first key of a stranger whom member.answer has admitted. */

@@ -30,13 +30,11 @@ static enum conclave_code trust_chair(struct audit *audit, struct audit_signers 
     }
     const struct audit_key *key =
         audit_people_signer(chair, link->envelope, link->signature.data, !now);
-    bool may = false;
-    code = now && chair->active ? audit_may_sign(audit, chair, false, &may) : CONCLAVE_OK;
-    if (key != NULL && (may || !now)) {
+    if (key != NULL && (!now || (chair->active && audit_may_sign(audit, chair)))) {
         memcpy(signers->chairs[1].key, key->bytes, AUTH_PUBLIC_KEY_BYTES);
         signers->chair_count = 2;
     }
-    return code;
+    return CONCLAVE_OK;
 }
 
 enum conclave_code audit_expect_link(struct audit *audit, struct slice bytes)

@@ -135,6 +135,18 @@ static void an_applicant_with_the_power_restores(void **state)
     audited_expect_totals(0, 0, 2);
 }
 
+static void that_restore_verifies_without_the_second_opinion(void **state)
+{
+    (void)state;
+    struct audit_summary summary;
+    auditor->proof_only = true;
+    machine_ok(&audited, "chair", "member.update", "{'id':'dee','status':'applicant'}");
+    audited_adopt("'powers':{'nodes':['applicants']}");
+    machine_audit_restore(&audited, "dee");
+    audit_totals(auditor, &summary);
+    assert_int_equal(summary.former_count, 1);
+}
+
 static void an_applicant_with_the_power_fills_a_group(void **state)
 {
     (void)state;
@@ -644,6 +656,7 @@ int main(void)
         AUDITED_TEST(a_repeated_call_is_a_notice),
         AUDITED_TEST(a_restore_starts_a_wait_of_the_same_instant_again),
         AUDITED_TEST(an_applicant_with_the_power_restores),
+        AUDITED_TEST(that_restore_verifies_without_the_second_opinion),
         AUDITED_TEST(an_applicant_with_the_power_fills_a_group),
         AUDITED_TEST(a_restore_starts_a_wait_again),
         AUDITED_TEST(an_omitted_meeting_comes_back_with_log_time),
