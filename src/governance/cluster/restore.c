@@ -87,7 +87,7 @@ static enum conclave_code check_former(struct machine_context *context,
 }
 
 /* Refuses an author who does not hold the power `nodes`, as chairs do without a constitution. If
- * nobody holds it, any active member may sign, because a cluster that is lost cannot vote. */
+ * no holder has joined, any active member may sign, because a cluster that is lost cannot vote. */
 static enum conclave_code check_power(struct machine_context *context, const struct member *author)
 {
     const struct slice all = slice_of("", 0);

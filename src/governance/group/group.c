@@ -160,40 +160,23 @@ enum conclave_code groups_voting(struct kv_transaction *transaction, const struc
     return code;
 }
 
-static enum conclave_code has_joined_holder(struct kv_transaction *transaction, struct slice name,
-                                            uint64_t now_ms, bool *found)
-{
-    struct group group;
-    uint32_t number = 0;
-    *found = group_name_reserved(name);
-    enum conclave_code code = *found ? CONCLAVE_OK : group_load(transaction, name, &group);
-    while (code == CONCLAVE_OK && !*found &&
-           (code = group_next_member(transaction, &group, &number)) == CONCLAVE_OK) {
-        struct member member;
-        code = member_load(transaction, number, &member);
-        if (code == CONCLAVE_OK && member_has_joined(&member)) {
-            code = includes(transaction, name, &member, now_ms, found);
-        }
-    }
-    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
-}
-
 enum conclave_code groups_present(struct kv_transaction *transaction, const struct labels *groups,
                                   uint64_t now_ms, bool *present)
 {
     struct labels voting;
+    uint32_t joined = 0;
     enum conclave_code code = groups_voting(transaction, groups, now_ms, &voting);
-    *present = false;
-    for (uint32_t i = 0; code == CONCLAVE_OK && !*present && i < voting.count; i++) {
-        code = has_joined_holder(transaction, voting.items[i], now_ms, present);
+    if (code == CONCLAVE_OK) {
+        code = groups_count_joined(transaction, &voting, now_ms, 1, &joined);
     }
+    *present = joined > 0;
     return code;
 }
 
 /* Adds to `count` the holders of the group `name` who belong to none of the groups `counted`. */
 static enum conclave_code count_others(struct kv_transaction *transaction, struct slice name,
-                                       const struct labels *counted, uint64_t now_ms, uint32_t most,
-                                       uint32_t *count)
+                                       const struct labels *counted, bool only_joined,
+                                       uint64_t now_ms, uint32_t most, uint32_t *count)
 {
     struct group group;
     uint32_t number = 0;
@@ -204,7 +187,7 @@ static enum conclave_code count_others(struct kv_transaction *transaction, struc
         bool holds = false;
         bool known = false;
         code = member_load(transaction, number, &member);
-        if (code == CONCLAVE_OK) {
+        if (code == CONCLAVE_OK && (!only_joined || member_has_joined(&member))) {
             code = includes(transaction, name, &member, now_ms, &holds);
         }
         if (code == CONCLAVE_OK && holds) {
@@ -238,7 +221,8 @@ enum conclave_code groups_count(struct kv_transaction *transaction, const struct
     bool complete = largest == 0 || labels_have(groups, slice_of_text(GROUP_MEMBERS));
     for (uint32_t i = 0; code == CONCLAVE_OK && !complete && i < groups->count; i++) {
         if (!labels_have(&counted, groups->items[i])) {
-            code = count_others(transaction, groups->items[i], &counted, now_ms, most, count);
+            code =
+                count_others(transaction, groups->items[i], &counted, false, now_ms, most, count);
             counted.items[counted.count++] = groups->items[i];
         }
     }
@@ -251,32 +235,26 @@ enum conclave_code groups_count_joined(struct kv_transaction *transaction,
                                        uint32_t *count)
 {
     struct joining joining;
-    struct key prefix;
-    struct scan scan;
-    struct slice number;
-    struct slice record;
+    struct group_totals totals;
+    struct labels counted = {0};
     enum conclave_code code = joining_load(transaction, &joining);
     if (code == CONCLAVE_OK) {
-        code = groups_count(transaction, groups, now_ms, most + joining.invited, count);
+        code = group_totals_load(transaction, &totals);
     }
-    /* The invitations are read only if they can change the result. */
-    bool has_enough = code == CONCLAVE_OK && *count == most + joining.invited;
-    key_begin(&prefix, KEY_INVITATION);
-    scan_begin(&scan, &prefix);
-    while (code == CONCLAVE_OK && !has_enough && *count > 0 &&
-           (code = scan_next(transaction, &scan, &number, &record)) == CONCLAVE_OK) {
-        struct member invitee;
-        bool included = false;
-        code = number.size == sizeof(uint32_t)
-                   ? member_load(transaction, load_be32(number.data), &invitee)
-                   : CONCLAVE_CORRUPT;
-        if (code == CONCLAVE_OK) {
-            code = groups_include(transaction, groups, &invitee, now_ms, &included);
-        }
-        *count -= included;
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    bool has_members = labels_have(groups, slice_of_text(GROUP_MEMBERS));
+    *count = has_members ? totals.active - joining.active : 0;
+    if (labels_have(groups, slice_of_text(GROUP_APPLICANTS))) {
+        *count += totals.applicants - joining.applicants;
+    }
+    for (uint32_t i = 0; code == CONCLAVE_OK && !has_members && i < groups->count; i++) {
+        code = count_others(transaction, groups->items[i], &counted, true, now_ms, most, count);
+        counted.items[counted.count++] = groups->items[i];
     }
     *count = *count < most ? *count : most;
-    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    return code;
 }
 
 enum conclave_code groups_lapsed(struct kv_transaction *transaction, const struct labels *groups,

@@ -17,10 +17,12 @@
     FIELD(BYTES, device)
 RECORD_FUNCTIONS(invitation, INVITATION)
 
-#define JOINING(FIELD)  \
-    FIELD(U8, confirm)  \
-    FIELD(U32, invited) \
-    FIELD(U32, off_by)  \
+#define JOINING(FIELD)     \
+    FIELD(U8, confirm)     \
+    FIELD(U32, invited)    \
+    FIELD(U32, active)     \
+    FIELD(U32, applicants) \
+    FIELD(U32, off_by)     \
     FIELD(U32, off_members)
 RECORD_FUNCTIONS(joining, JOINING)
 
@@ -67,6 +69,27 @@ enum conclave_code joining_set_confirm(struct machine_context *context, bool con
     joining.confirm = confirm ? 1 : 0;
     code = joining_save(context, &joining);
     return code == CONCLAVE_OK ? event_emit(context, "joining.changed", &event) : code;
+}
+
+static int is_invitee(const struct member *member, enum member_status status)
+{
+    return member != NULL && member->invited && !member_has_joined(member) &&
+           member->status == status;
+}
+
+enum conclave_code joining_follow(struct machine_context *context, const struct member *before,
+                                  const struct member *after)
+{
+    int active = is_invitee(after, MEMBER_ACTIVE) - is_invitee(before, MEMBER_ACTIVE);
+    int applicants = is_invitee(after, MEMBER_APPLICANT) - is_invitee(before, MEMBER_APPLICANT);
+    if (active == 0 && applicants == 0) {
+        return CONCLAVE_OK;
+    }
+    struct joining joining;
+    enum conclave_code code = joining_load(context->transaction, &joining);
+    joining.active += (uint32_t)active;
+    joining.applicants += (uint32_t)applicants;
+    return code == CONCLAVE_OK ? joining_save(context, &joining) : code;
 }
 
 static enum conclave_code count_invited(struct machine_context *context, bool one_more)

@@ -27,6 +27,8 @@ struct invitation {
 struct joining {
     uint8_t confirm;  /* `confirm_joins` */
     uint32_t invited; /* members with an invitation */
+    uint32_t active;  /* how many of them are active */
+    uint32_t applicants;
     /* The chair who has turned `confirm` off, or 0, and the number of members at that time. */
     uint32_t off_by;
     uint32_t off_members;
@@ -48,6 +50,10 @@ enum conclave_code joining_load(struct kv_transaction *transaction, struct joini
  * cluster.set, or 0 for a constitution. */
 enum conclave_code joining_set_confirm(struct machine_context *context, bool confirm,
                                        uint32_t chair) MUST_USE;
+
+/* Keeps `active` and `applicants` in step with a changed member. `before` is NULL for a new one. */
+enum conclave_code joining_follow(struct machine_context *context, const struct member *before,
+                                  const struct member *after) MUST_USE;
 
 /* Returns NOT_FOUND if the member was never invited, has joined, or was revoked. */
 enum conclave_code invitation_load(struct kv_transaction *transaction, uint32_t member,

@@ -4,6 +4,7 @@
 
 #include "governance/group/group.h"
 #include "governance/member/applicant.h"
+#include "governance/member/invitation.h"
 #include "governance/member/member_key.h"
 #include "governance/member/member_table.h"
 #include "governance/notice/notice.h"
@@ -289,6 +290,9 @@ enum conclave_code member_insert(struct machine_context *context, struct member 
     context->head.member_changes++;
     code = groups_follow(context, NULL, member);
     if (code == CONCLAVE_OK) {
+        code = joining_follow(context, NULL, member);
+    }
+    if (code == CONCLAVE_OK) {
         code = notice_skip_all(context, member->number);
     }
     if (code == CONCLAVE_OK) {
@@ -342,6 +346,9 @@ enum conclave_code member_replace(struct machine_context *context, const struct 
 {
     enum conclave_code code = groups_follow(context, before, after);
     struct roll_change_set changes = {0};
+    if (code == CONCLAVE_OK) {
+        code = joining_follow(context, before, after);
+    }
     if (code == CONCLAVE_OK && !labels_equal(&before->classes, &after->classes)) {
         code = class_set_number(context, &after->classes, &after->class_set);
         roll_change_add(&changes, ROLL_CHANGE_CLASSES);

@@ -426,6 +426,27 @@ static void an_amendment_waits_for_no_invitee_as_sponsor(void **state)
     keys_expect("proposal.get", "{'id':'a'}", "step.name", "'vote'");
 }
 
+static void among_all_members_an_invitee_sponsors_after_joining(void **state)
+{
+    (void)state;
+    invite("mira", "link");
+    invite("noor", "other");
+    audited_adopt("'tracks':{'amend':{'steps':[{'name':'sponsors','kind':'review',"
+                  "'by':['members'],'approvals':9,'objections':'ignore','within':86400000},"
+                  "{'name':'vote','kind':'vote','policy':'majority','open_for':86400000}]}}");
+    EXPECT("ok", "ann", "proposal.submit",
+           SUBMIT("a", ",'track':'amend','effects':[{'constitution.apply':%s}]"),
+           constitution_body(&audited, audited_file_with("'title':'Second'")));
+    JOIN("ok", "mira", "link", "phone");
+    const char *const others[] = {"chair", "bob", "cy", "dee"};
+    for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
+        EXPECT("ok", others[i], "proposal.review", "{'id':'a','verdict':'approve'}");
+    }
+    keys_expect("proposal.get", "{'id':'a'}", "step.name", "'sponsors'");
+    EXPECT("ok", "mira", "proposal.review", "{'id':'a','verdict':'approve'}");
+    keys_expect("proposal.get", "{'id':'a'}", "step.name", "'vote'");
+}
+
 static void an_invitee_keeps_nobody_from_restoring(void **state)
 {
     (void)state;
@@ -436,6 +457,13 @@ static void an_invitee_keeps_nobody_from_restoring(void **state)
     char index[24];
     (void)snprintf(index, sizeof index, "%llu", (unsigned long long)audited.index);
     keys_expect("cluster.get", "{}", "restored.index", index);
+}
+
+/* Trustees follow the log in this way, and would stop for good at a restore that they dispute. */
+static void that_restore_verifies_without_the_second_opinion(void **state)
+{
+    auditor->proof_only = true;
+    an_invitee_keeps_nobody_from_restoring(state);
 }
 
 static void register_reaches_no_seat_of_a_voter(void **state)
@@ -580,7 +608,9 @@ int main(void)
         KEYS_TEST(the_winner_of_the_next_term_needs_a_second_officer),
         KEYS_TEST(an_invitee_cannot_freeze_the_constitution),
         KEYS_TEST(an_amendment_waits_for_no_invitee_as_sponsor),
+        KEYS_TEST(among_all_members_an_invitee_sponsors_after_joining),
         KEYS_TEST(an_invitee_keeps_nobody_from_restoring),
+        KEYS_TEST(that_restore_verifies_without_the_second_opinion),
         KEYS_TEST(register_reaches_no_seat_of_a_voter),
         KEYS_TEST(notices_count_on_under_a_constitution),
         KEYS_TEST(only_the_file_decides_who_invites_and_how),
