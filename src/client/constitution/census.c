@@ -88,7 +88,8 @@ void census_add(struct census *census, struct answer member)
     struct census_member record = {
         .id = scope_copy(census->scope, slice_of_text(answer_text(member, "id"))),
         .weight = answer_u64(member, "weight"),
-        .is_chair = answer_contains(member, "roles", "chair")};
+        .is_chair = answer_contains(member, "roles", "chair"),
+        .is_invitee = json_is_false(answer_at(member, "joined").json)};
     size_t i;
     json_t *number;
     add_labels(census, answer_at(member, "classes"), &record);
@@ -208,6 +209,15 @@ void census_remove(const struct census *census, uint64_t *set, const uint64_t *o
 {
     for (size_t i = 0; set != NULL && others != NULL && i < words_of(census); i++) {
         set[i] &= ~others[i];
+    }
+}
+
+void census_remove_invitees(const struct census *census, uint64_t *set)
+{
+    for (uint32_t rank = 0; set != NULL && rank < census->count; rank++) {
+        if (census->members[rank].is_invitee) {
+            set[rank / CENSUS_WORD_BITS] &= ~(UINT64_C(1) << rank % CENSUS_WORD_BITS);
+        }
     }
 }
 

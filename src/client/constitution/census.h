@@ -16,6 +16,7 @@ struct census_member {
     const char *id;
     uint64_t weight;
     bool is_chair;
+    bool is_invitee;                                              /* has not joined */
     uint64_t groups[LIMIT_CONSTITUTION_ITEMS / CENSUS_WORD_BITS]; /* a bitmap over the groups */
 };
 
@@ -72,6 +73,8 @@ uint32_t census_count(const struct census *census, const uint64_t *set);
 
 /* Removes the members of `others` from `set`. */
 void census_remove(const struct census *census, uint64_t *set, const uint64_t *others);
+
+void census_remove_invitees(const struct census *census, uint64_t *set);
 
 /* Returns "ada, bob and cy". Of many members, returns the first few and how many follow. */
 const char *census_names(const struct census *census, const uint64_t *set);

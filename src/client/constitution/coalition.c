@@ -124,6 +124,19 @@ static uint64_t *find_managers(const struct census *census, struct answer track,
     return managers;
 }
 
+/* An amendment waits for no sponsor who has not joined. */
+static uint64_t *find_reviewers(const struct census *census, struct answer track,
+                                struct answer step, bool falls_back)
+{
+    uint64_t *reviewers = falls_back
+                              ? census_group(census, track.scope, "members", CENSUS_ACTING)
+                              : census_groups(census, coalition_step_groups(step), CENSUS_VOTING);
+    if (answer_contains(track, "may", "rules")) {
+        census_remove_invitees(census, reviewers);
+    }
+    return reviewers;
+}
+
 static void find_sets(const struct census *census, const struct counting *counting,
                       const char *group, const uint64_t *sets[COVER_SETS])
 {
@@ -137,11 +150,12 @@ static void find_sets(const struct census *census, const struct counting *counti
                                    : census_groups(census, coalition_authors(track), CENSUS_ACTING);
     for (size_t i = 0; i < counting->step_count; i++) {
         struct answer step = answer_item(answer_at(track, "steps"), i);
-        bool is_vote = answer_is(step, "kind", "vote");
-        if (is_vote || answer_is(step, "kind", "review")) {
-            sets[is_vote ? SET_VOTERS : SET_REVIEWS + i] =
+        if (answer_is(step, "kind", "vote")) {
+            sets[SET_VOTERS] =
                 falls_back ? all
                            : census_groups(census, coalition_step_groups(step), CENSUS_VOTING);
+        } else if (answer_is(step, "kind", "review")) {
+            sets[SET_REVIEWS + i] = find_reviewers(census, track, step, falls_back);
         }
     }
     uint64_t *veto =

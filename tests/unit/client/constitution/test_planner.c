@@ -31,6 +31,7 @@ struct node {
     struct scope scope;
     struct buffer packed;
     unsigned member_count;
+    unsigned invitees;     /* the first members have not joined */
     bool has_weights;      /* member n has the weight n + 1 */
     const char *proposals; /* the answer of proposal.list */
     const char *in_force;  /* the answer of constitution.get */
@@ -79,7 +80,9 @@ static void write_members(struct slice packed)
     codec_write_text(&node.packed, "items");
     codec_write_array(&node.packed, end - first);
     for (unsigned n = first; n < end; n++) {
-        codec_write_map(&node.packed, 4);
+        codec_write_map(&node.packed, 5);
+        codec_write_text(&node.packed, "joined");
+        codec_write_bool(&node.packed, n >= node.invitees);
         codec_write_text(&node.packed, "id");
         write_numbered('m', n);
         codec_write_text(&node.packed, "status");
@@ -221,6 +224,17 @@ static void a_group_with_half_of_its_seats_empty_passes_nothing(void **state)
     assert_says(plan, "warnings", "board has 1 holder for 2 seats");
     assert_says(plan, "warnings", "No proposal can pass on the track order: nobody can vote.");
     assert_says(plan, "warnings", "so all members decide amendments");
+}
+
+static void an_amendment_needs_no_invitee_as_sponsor(void **state)
+{
+    (void)state;
+    const char *file = "{'policies':{" MAJORITY "},'tracks':{'amend':{'may':['rules'],'steps':["
+                       "{'name':'sponsors','kind':'review','by':['members'],'approvals':8,"
+                       "'objections':'ignore'}," VOTE("members", DAY) "]}}}";
+    assert_string_equal(answer_text(first_plan(file), "tracks.0.pass"), "9");
+    node.invitees = 2;
+    assert_string_equal(answer_text(first_plan(file), "tracks.0.pass"), "7");
 }
 
 static void a_manager_cannot_block_a_change_of_the_own_group(void **state)
@@ -425,6 +439,7 @@ int main(void)
         TEST(an_expulsion_that_no_amendment_can_stop_is_a_warning),
         TEST(a_concern_that_nobody_can_resolve_is_a_warning),
         TEST(a_group_with_half_of_its_seats_empty_passes_nothing),
+        TEST(an_amendment_needs_no_invitee_as_sponsor),
         TEST(a_manager_cannot_block_a_change_of_the_own_group),
         TEST(a_manager_cannot_block_a_fixed_effect_on_the_own_person),
         TEST(the_heaviest_member_can_pass_alone),
