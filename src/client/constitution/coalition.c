@@ -124,16 +124,21 @@ static uint64_t *find_managers(const struct census *census, struct answer track,
     return managers;
 }
 
-/* An amendment waits for no sponsor who has not joined. */
+/* An amendment waits for no sponsor who has not joined. Without a voter who has, all review. */
 static uint64_t *find_reviewers(const struct census *census, struct answer track,
-                                struct answer step, bool falls_back)
+                                struct answer step)
 {
-    uint64_t *reviewers = falls_back
-                              ? census_group(census, track.scope, "members", CENSUS_ACTING)
-                              : census_groups(census, coalition_step_groups(step), CENSUS_VOTING);
-    if (answer_contains(track, "may", "rules")) {
-        census_remove_invitees(census, reviewers);
+    uint64_t *reviewers = census_groups(census, coalition_step_groups(step), CENSUS_VOTING);
+    if (!answer_contains(track, "may", "rules")) {
+        return reviewers;
     }
+    uint64_t *voters =
+        census_groups(census, coalition_step_groups(coalition_vote_step(track)), CENSUS_VOTING);
+    census_remove_invitees(census, voters);
+    if (census_count(census, voters) == 0) {
+        reviewers = census_group(census, track.scope, "members", CENSUS_ACTING);
+    }
+    census_remove_invitees(census, reviewers);
     return reviewers;
 }
 
@@ -155,7 +160,7 @@ static void find_sets(const struct census *census, const struct counting *counti
                 falls_back ? all
                            : census_groups(census, coalition_step_groups(step), CENSUS_VOTING);
         } else if (answer_is(step, "kind", "review")) {
-            sets[SET_REVIEWS + i] = find_reviewers(census, track, step, falls_back);
+            sets[SET_REVIEWS + i] = find_reviewers(census, track, step);
         }
     }
     uint64_t *veto =

@@ -237,6 +237,17 @@ static void an_amendment_needs_no_invitee_as_sponsor(void **state)
     assert_string_equal(answer_text(first_plan(file), "tracks.0.pass"), "7");
 }
 
+static void all_members_sponsor_if_no_voter_has_joined(void **state)
+{
+    (void)state;
+    node.invitees = 1;
+    struct answer plan = first_plan(
+        "{'groups':{'board':{'initial':['m0']}},'policies':{" MAJORITY "},'tracks':{'amend':{"
+        "'may':['rules'],'from':['board'],'steps':[{'name':'sponsors','kind':'review',"
+        "'by':['board'],'approvals':3,'objections':'ignore'}," VOTE("board", DAY) "]}}}");
+    assert_string_equal(answer_text(plan, "tracks.0.pass"), "4"); /* m0 and three sponsors */
+}
+
 static void a_manager_cannot_block_a_change_of_the_own_group(void **state)
 {
     (void)state;
@@ -440,6 +451,7 @@ int main(void)
         TEST(a_concern_that_nobody_can_resolve_is_a_warning),
         TEST(a_group_with_half_of_its_seats_empty_passes_nothing),
         TEST(an_amendment_needs_no_invitee_as_sponsor),
+        TEST(all_members_sponsor_if_no_voter_has_joined),
         TEST(a_manager_cannot_block_a_change_of_the_own_group),
         TEST(a_manager_cannot_block_a_fixed_effect_on_the_own_person),
         TEST(the_heaviest_member_can_pass_alone),
