@@ -119,6 +119,11 @@ struct machine_cluster {
 enum conclave_code machine_cluster(struct kv_transaction *transaction,
                                    struct machine_cluster *cluster) MUST_USE;
 
+/* Sets `may` to whether the member `id` may sign a restore now. NOT_FOUND: there is no such member.
+ */
+enum conclave_code machine_may_restore(struct kv_transaction *transaction, struct slice id,
+                                       bool *may) MUST_USE;
+
 /* The data about an author with which nodes check commands before they enter the log.
  * machine_author returns UNKNOWN_AUTHOR if there is no such member. If `roles` has ROLE_REVOKED,
  * the keys in force are those that the revocation ended. */

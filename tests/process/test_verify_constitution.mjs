@@ -106,7 +106,8 @@ test('verify proves the constitution', { timeout: 600_000 }, async (t) => {
     const place = ['--node', `1=127.0.0.1:${cluster.portBase + 1},${cluster.endpoint(1)}`];
     const { index } = JSON.parse(await wrong(9, 'backup', 'verify', 'parts', '--json')).disputed;
     assert.match(await conclave(4, 'restore', 'parts', '--out', 'never', ...place), /does not hold the power nodes/);
-    await wrong(4, 'restore', 'parts', '--out', 'never', ...place, '--despite-entry', index);
+    assert.match(await wrong(4, 'restore', 'parts', '--out', 'never', ...place, '--despite-entry', index), /does not hold the power nodes/);
+    assert.ok(!fs.existsSync(path.join(cluster.directory, 'never')));
     await conclave(0, 'restore', 'parts', '--out', 'restored', ...place, '--key', ada);
     await wrong(0, 'restore', 'parts', '--out', 'despite', ...place, '--key', ada, '--despite-entry', index);
   });

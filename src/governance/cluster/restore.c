@@ -7,9 +7,11 @@
 #include "governance/group/group.h"
 #include "governance/group/power.h"
 #include "governance/hidden/hidden.h"
+#include "governance/machine.h"
 #include "governance/member/member_key.h"
 #include "governance/notice/notice.h"
 #include "governance/state/events.h"
+#include "governance/state/head.h"
 #include "governance/track/manager.h"
 
 #define RESTORE_VERSION   1u
@@ -86,30 +88,56 @@ static enum conclave_code check_former(struct machine_context *context,
     return CONCLAVE_OK;
 }
 
-/* Refuses an author who does not hold the power `nodes`, as chairs do without a constitution. If
- * no holder has joined, any active member may sign, because a cluster that is lost cannot vote. */
-static enum conclave_code check_power(struct machine_context *context, const struct member *author)
+/* A restore needs the power `nodes`, which chairs have without a constitution. If no holder has
+ * joined, any active member may sign, because a cluster that is lost cannot vote. */
+static enum conclave_code may_restore(struct kv_transaction *transaction,
+                                      const struct machine_head *head, const struct member *author,
+                                      bool *may)
 {
     const struct slice all = slice_of("", 0);
-    uint64_t now_ms = context->head.time_ms;
     struct labels groups;
     uint32_t holders = 0;
-    bool holds;
     enum conclave_code code =
-        power_holds(context->transaction, author, POWER_NODES, all, now_ms, &holds);
-    if (code != CONCLAVE_OK || holds) {
+        power_holds(transaction, author, POWER_NODES, all, head->time_ms, may);
+    if (code != CONCLAVE_OK || *may || head->constitution == 0) {
         return code;
     }
-    if (!has_constitution(context)) {
-        return refuse(context, REFUSAL_RESTORE_NOT_CHAIR, .member = author->id);
-    }
-    code = power_groups(context->transaction, POWER_NODES, all, &groups);
+    code = power_groups(transaction, POWER_NODES, all, &groups);
     if (code == CONCLAVE_OK) {
-        code = groups_count_joined(context->transaction, &groups, now_ms, 1, &holders);
+        code = groups_count_joined(transaction, &groups, head->time_ms, 1, &holders);
     }
-    return code == CONCLAVE_OK && (holders > 0 || author->status != MEMBER_ACTIVE)
+    *may = holders == 0 && author->status == MEMBER_ACTIVE;
+    return code;
+}
+
+enum conclave_code machine_may_restore(struct kv_transaction *transaction, struct slice id,
+                                       bool *may)
+{
+    struct machine_head head;
+    struct member author;
+    uint32_t number;
+    bool key_ended;
+    *may = false;
+    enum conclave_code code = head_load(transaction, &head);
+    if (code == CONCLAVE_OK) {
+        code = member_find(transaction, id, &number, &key_ended);
+    }
+    if (code == CONCLAVE_OK) {
+        code = member_load(transaction, number, &author);
+    }
+    return code == CONCLAVE_OK ? may_restore(transaction, &head, &author, may) : code;
+}
+
+static enum conclave_code check_power(struct machine_context *context, const struct member *author)
+{
+    bool may = false;
+    enum conclave_code code = may_restore(context->transaction, &context->head, author, &may);
+    if (code != CONCLAVE_OK || may) {
+        return code;
+    }
+    return has_constitution(context)
                ? refuse(context, REFUSAL_RESTORE_NOT_HOLDER, .member = author->id)
-               : code;
+               : refuse(context, REFUSAL_RESTORE_NOT_CHAIR, .member = author->id);
 }
 
 /* Checks that the author may restore, and signed with a key in force. genesis_decode has verified

@@ -125,14 +125,16 @@ bool audit_may_sign(const struct audit *audit, const struct audit_person *person
     return audit_labels_have(&person->roles, "", slice_of_text("chair"));
 }
 
-static enum conclave_code check_restorer(const struct audit *audit,
+static enum conclave_code check_restorer(const struct audit *audit, struct slice id,
                                          const struct audit_person *person)
 {
+    bool may = false;
     if (audit->proof_only && audit->replay.events.bound) {
-        return CONCLAVE_OK; /* the replayed state machine judges the power */
+        enum conclave_code code = audit_replay_may_restore(&audit->replay, id, &may);
+        return code != CONCLAVE_OK || may ? code : CONCLAVE_NOT_CHAIR;
     }
     bool is_bound = !audit->proof_only && audit->constitution.file != NULL;
-    bool may = audit_may_sign(audit, person);
+    may = audit_may_sign(audit, person);
     /* A file can give `nodes` to the applicants. */
     if (!person->active && !(is_bound && may)) {
         return CONCLAVE_NOT_ACTIVE;
@@ -149,7 +151,7 @@ enum conclave_code audit_chair(struct audit *audit, struct slice id,
     if (code != CONCLAVE_OK || person == NULL) {
         return code == CONCLAVE_OK ? CONCLAVE_UNKNOWN_AUTHOR : code;
     }
-    code = check_restorer(audit, person);
+    code = check_restorer(audit, id, person);
     if (code != CONCLAVE_OK) {
         return code;
     }

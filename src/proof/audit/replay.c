@@ -330,6 +330,18 @@ enum conclave_code audit_replay_batch(struct audit_replay *replay, uint64_t inde
     return kv_commit(transaction);
 }
 
+enum conclave_code audit_replay_may_restore(const struct audit_replay *replay, struct slice id,
+                                            bool *may)
+{
+    struct kv_transaction *transaction;
+    enum conclave_code code = kv_begin(replay->kv, false, &transaction);
+    if (code == CONCLAVE_OK) {
+        code = machine_may_restore(transaction, id, may);
+        kv_abort(transaction);
+    }
+    return code;
+}
+
 enum conclave_code audit_replay_query(const struct audit_replay *replay, uint64_t index,
                                       const char *method, struct slice params,
                                       struct buffer *answer)
