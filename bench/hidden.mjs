@@ -67,7 +67,7 @@ async function measure(poll, options) {
 const seconds = (us, aim) => `${(us / 1e6).toFixed(2)}${aim === undefined ? '' : ` (aim ${aim}${us > aim * 1e6 ? ', missed' : ''})`}`;
 
 function speedRow({ name, size: { voters }, open, cast, decide, aimSeconds }) {
-  return [name, voters, seconds(open.first_us), seconds(open.median_us), seconds(open.longest_us, OPEN_AIM_SECONDS),
+  return [name, voters, seconds(open.first_us, OPEN_AIM_SECONDS), seconds(open.median_us), seconds(open.longest_us, OPEN_AIM_SECONDS),
     (voters * 1e6 / cast.us).toFixed(0), seconds(decide.us, aimSeconds)];
 }
 
