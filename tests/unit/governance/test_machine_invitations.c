@@ -1,4 +1,4 @@
-/* Tests invitations, joining and key.whose. The auditor follows every test. */
+/* Tests invitations, joining and key.whose. The auditor checks each log. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -389,6 +389,15 @@ static void the_winner_of_the_next_term_needs_a_second_officer(void **state)
     assert_string_equal(confirm("bob", "phone"), "ok");
 }
 
+/* Submits the proposal "a", which changes the constitution's title. Returns the outcome. */
+static const char *submit_amendment(const char *author)
+{
+    return keys_outcome(
+        machine_submit(&audited, author, "proposal.submit",
+                       SUBMIT("a", ",'track':'amend','effects':[{'constitution.apply':%s}]"),
+                       constitution_body(&audited, audited_file_with("'title':'Second'"))));
+}
+
 static void an_invitee_cannot_freeze_the_constitution(void **state)
 {
     (void)state;
@@ -398,12 +407,9 @@ static void an_invitee_cannot_freeze_the_constitution(void **state)
     audited_adopt("'groups':{'owners':{}},'tracks':{'amend':{'from':['owners'],'steps':"
                   "[{'name':'vote','kind':'vote','by':['owners'],'policy':'majority',"
                   "'open_for':86400000}]}}");
-    const char *rules = constitution_body(&audited, audited_file_with("'title':'Second'"));
-#define AMEND SUBMIT("a", ",'track':'amend','effects':[{'constitution.apply':%s}]"), rules
-    EXPECT("track_not_for_author", "cy", "proposal.submit", AMEND);
+    assert_string_equal(submit_amendment("cy"), "track_not_for_author");
     EXPECT("ok", "bob", "group.remove", "{'group':'owners','members':['bob']}");
-    EXPECT("ok", "cy", "proposal.submit", AMEND);
-#undef AMEND
+    assert_string_equal(submit_amendment("cy"), "ok");
     keys_expect("proposal.get", "{'id':'a'}", "step.groups", "['owners']");
 }
 
@@ -418,9 +424,7 @@ static void an_amendment_waits_for_no_invitee_as_sponsor(void **state)
                   "[{'name':'sponsors','kind':'review','by':['owners'],'approvals':2,"
                   "'objections':'ignore','within':86400000},{'name':'vote','kind':'vote',"
                   "'by':['owners'],'policy':'majority','open_for':86400000}]}}");
-    EXPECT("ok", "ann", "proposal.submit",
-           SUBMIT("a", ",'track':'amend','effects':[{'constitution.apply':%s}]"),
-           constitution_body(&audited, audited_file_with("'title':'Second'")));
+    assert_string_equal(submit_amendment("ann"), "ok");
     keys_expect("proposal.get", "{'id':'a'}", "step.name", "'sponsors'");
     EXPECT("ok", "bob", "proposal.review", "{'id':'a','verdict':'approve'}");
     keys_expect("proposal.get", "{'id':'a'}", "step.name", "'vote'");
@@ -434,9 +438,7 @@ static void among_all_members_an_invitee_sponsors_after_joining(void **state)
     audited_adopt("'tracks':{'amend':{'steps':[{'name':'sponsors','kind':'review',"
                   "'by':['members'],'approvals':9,'objections':'ignore','within':86400000},"
                   "{'name':'vote','kind':'vote','policy':'majority','open_for':86400000}]}}");
-    EXPECT("ok", "ann", "proposal.submit",
-           SUBMIT("a", ",'track':'amend','effects':[{'constitution.apply':%s}]"),
-           constitution_body(&audited, audited_file_with("'title':'Second'")));
+    assert_string_equal(submit_amendment("ann"), "ok");
     JOIN("ok", "mira", "link", "phone");
     const char *const others[] = {"chair", "bob", "cy", "dee"};
     for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
