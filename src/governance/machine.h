@@ -119,8 +119,7 @@ struct machine_cluster {
 enum conclave_code machine_cluster(struct kv_transaction *transaction,
                                    struct machine_cluster *cluster) MUST_USE;
 
-/* Sets `may` to whether the member `id` may sign a restore now. NOT_FOUND: there is no such member.
- */
+/* Sets `may` to whether the member may sign a restore now. NOT_FOUND for an unknown `id`. */
 enum conclave_code machine_may_restore(struct kv_transaction *transaction, struct slice id,
                                        bool *may) MUST_USE;
 

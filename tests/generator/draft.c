@@ -245,7 +245,8 @@ void draft_move_to_edge(struct draft *draft, struct buffer *out)
     struct history *history = draft->history;
     uint64_t lowest = UINT64_MAX;
     for (uint32_t i = 0; i < DRAFT_VALUES && draft->values[i] != NULL; i++) {
-        /* The field with the fewest edges so far, and among those the rarest. */
+        /* Choose the field that was least often set to a boundary value. In a tie, choose the one
+         * that commands have contained least often. */
         uint32_t candidate = counts_field(draft->values[i]);
         uint64_t rank = (uint64_t)history->played_edges[candidate] << 40 |
                         (uint64_t)history->offered_edges[candidate]++ << 8 |

@@ -124,7 +124,8 @@ static uint64_t *find_managers(const struct census *census, struct answer track,
     return managers;
 }
 
-/* An amendment waits for no sponsor who has not joined. Without a voter who has, all review. */
+/* Returns the reviewers of a step. On the amending track, invitees who have not joined do not
+ * count. If none of its voters has joined, all members review instead. */
 static uint64_t *find_reviewers(const struct census *census, struct answer track,
                                 struct answer step)
 {

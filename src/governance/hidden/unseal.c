@@ -13,9 +13,9 @@
 
 #define AGAIN_AFTER_MS (UINT64_C(24) * 3600 * 1000)
 
-/* The share of TIMER_LOAD_MOST that opening a ballot takes. One entry opens 20 small ballots, or 6
- * of the largest, in a few milliseconds. The pause after it leaves most of the time to the ballots
- * of other polls. */
+/* The cost of decrypting one ballot. The timers of one log entry have a budget of TIMER_LOAD_MOST,
+ * which is enough for 20 small ballots, or 6 of the largest. That takes a few milliseconds. Then
+ * the node pauses, so that voters in other polls get their turn. */
 #define BALLOT_LOAD 48u
 #define BLOCK_LOAD  2u /* for each KiB */
 #define PAUSE_MS    8u

@@ -71,7 +71,8 @@ enum conclave_code joining_set_confirm(struct machine_context *context, bool con
     return code == CONCLAVE_OK ? event_emit(context, "joining.changed", &event) : code;
 }
 
-static int is_invitee(const struct member *member, enum member_status status)
+/* Returns whether the member has this status, and was invited but has not joined. */
+static bool is_invitee(const struct member *member, enum member_status status)
 {
     return member != NULL && member->invited && !member_has_joined(member) &&
            member->status == status;

@@ -14,7 +14,7 @@ struct reviewers {
     struct labels groups; /* under a constitution: those groups that can review now */
     uint32_t approvals;   /* as the track says */
     bool sponsors;        /* objections do not count */
-    bool capped;          /* the step needs no more approvals than reviewers have joined */
+    bool capped;          /* the step is also done when all joined reviewers approve */
 };
 
 /* Finds the reviewers of a review step. `track` may be NULL: then the function loads the run's

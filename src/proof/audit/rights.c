@@ -94,8 +94,7 @@ static bool removes_foreign_key(const struct audit_action *action)
            !slice_is_text(value_bytes(id), action->author->id);
 }
 
-/* Returns who may send the command. Under a constitution, powers.c checks those that need a power.
- */
+/* Returns who may send the command. If it needs a power of a constitution, powers.c checks that. */
 static enum audit_senders senders_of(const struct audit_action *action)
 {
     enum audit_senders senders = removes_foreign_key(action) ? AUDIT_SENDERS_CHAIRS

@@ -1,4 +1,4 @@
-/* Tests signing in with passkeys, codes and links. The auditor follows every test. */
+/* Tests signing in with passkeys, codes and links. The auditor checks each log. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -62,7 +62,7 @@ static void signing_in_ends_the_oldest_key_and_has_limits(void **state)
         SIGN_IN(i <= 48 ? "ok" : "keys_day_full", "ann", "spare0", seed);
         keys_expect_whose("ann", "state", i < 16 ? "'valid'" : "'replaced'");
     }
-    /* More keys than state machine version 4 allows. */
+    /* A member can have had more than 256 keys, which was the limit of version 4. */
     for (unsigned i = 49; i <= 300; i++) {
         keys_wait(MACHINE_HOUR_MS * (i == 49 ? 24 : 1));
         (void)snprintf(seed, sizeof seed, "device%u", i);

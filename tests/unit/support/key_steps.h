@@ -39,7 +39,7 @@ const char *keys_dispute(const char *member, const char *link);
 void keys_open_poll(const char *id);
 #define KEYS_BALLOT "ballot.cast", "{'poll':'p','answers':[{'q':'q','a':'yes'}]}"
 
-/* Lets time pass. Log time follows only with an entry. */
+/* Advances the clock. The state machine sees the new time only with the next log entry. */
 void keys_wait(uint64_t ms);
 
 /* For cmocka: a test whose whole log the auditor must accept. */

@@ -81,7 +81,7 @@ static enum terms_fit add_question(struct terms *terms, const struct audit_quest
                                    .option_count = question->contest.options,
                                    .has_none = rule->none};
     if (rule->method == AUDIT_METHOD_APPROVAL) {
-        /* A limit that no ballot can exceed is written as none. */
+        /* If a voter may approve all options, the terms have `most` 0, which means no limit. */
         asked.most = rule->most >= question->contest.options ? 0 : (uint32_t)rule->most;
     } else if (rule->method == AUDIT_METHOD_SCORE) {
         asked.min = (uint32_t)rule->min;
