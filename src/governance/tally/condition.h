@@ -1,0 +1,140 @@
+/* Conditions: comparisons that decide a vote or a review, such as "yes >= 2/3 of yes + no".
+ *
+ *     SUM (< | <= | > | >=) (NUMBER | SUM | N/D of SUM) [by weight | by affiliation] [else OUTCOME]
+ *     SUM = MEASURE [in GROUP] {+ MEASURE [in GROUP]}
+ *
+ * docs/reference/CONDITIONS.md is the contract. The functions are pure, and the caller supplies the
+ * value of each measure. Records keep the text of a condition, so the parser must accept for ever
+ * what it has accepted once. */
+#ifndef TALLY_CONDITION_H
+#define TALLY_CONDITION_H
+
+#include "common/base/slice.h"
+#include "governance/tally/tally.h"
+
+#define CONDITIONS_MOST       8u   /* conditions of one policy, review or option */
+#define CONDITION_TEXT_BYTES  256u /* the longest text */
+#define CONDITION_TERMS       4u   /* measures in one sum */
+#define CONDITION_NUMBER_MOST UINT64_C(1000000000000000000) /* the highest total of scores */
+
+enum condition_scope {
+    CONDITION_OF_VOTE,
+    CONDITION_OF_REVIEW /* has no `else` */
+};
+
+enum condition_measure {
+    /* Of votes: */
+    MEASURE_YES,
+    MEASURE_NO,
+    MEASURE_ABSTAIN,
+    MEASURE_VETO,
+    MEASURE_SCORE,
+    MEASURE_MAX_SCORE,
+    MEASURE_PRESENT,
+    /* Of both: */
+    MEASURE_MISSING,
+    MEASURE_ROLL,
+    MEASURE_SEATS,
+    /* Of reviews: */
+    MEASURE_APPROVE,
+    MEASURE_OBJECT,
+    CONDITION_MEASURES
+};
+
+enum condition_unit {
+    CONDITION_HEADS,
+    CONDITION_WEIGHT,
+    /* Distinct affiliations. Members without one count together as one. Each side is then a single
+     * measure, so that no affiliation counts twice. `missing` is the number of affiliations from
+     * which nobody has answered. */
+    CONDITION_AFFILIATIONS
+};
+
+enum condition_comparison {
+    CONDITION_GREATER = TALLY_GREATER,
+    CONDITION_AT_LEAST = TALLY_AT_LEAST,
+    CONDITION_LESS,
+    CONDITION_AT_MOST
+};
+
+struct condition_term {
+    enum condition_measure measure;
+    struct slice group; /* empty: the whole roll */
+};
+
+struct condition_sum {
+    uint32_t count;
+    struct condition_term terms[CONDITION_TERMS];
+};
+
+/* All slices point into the parsed text. */
+struct condition {
+    struct slice text;
+    struct condition_sum left;
+    enum condition_comparison comparison;
+    struct condition_sum right;     /* without terms if the right side is `number` */
+    uint64_t number;                /* at most CONDITION_NUMBER_MOST */
+    struct tally_fraction fraction; /* of `right`; 0/0 if the text has none */
+    enum condition_unit unit;
+    enum tally_outcome outcome; /* if the condition is not met; TALLY_FAILED by default */
+};
+
+struct condition_fault {
+    uint32_t position; /* of the first wrong byte, from 1 */
+    const char *cause; /* a static English phrase of at most 64 bytes, so that refusals hold it */
+};
+
+/* Parses a text from outside. Returns false and sets `fault` if it is not a condition. Does not
+ * check whether the groups exist. */
+bool condition_parse(struct slice text, enum condition_scope scope, struct condition *condition,
+                     struct condition_fault *fault) MUST_USE;
+
+/* Returns the value of a term. It is at most CONDITION_NUMBER_MOST. */
+typedef uint64_t condition_measure_of(const void *context, const struct condition_term *term,
+                                      enum condition_unit unit);
+
+struct condition_figures {
+    uint64_t have; /* the left sum */
+    uint64_t of;   /* the right sum before the fraction is taken, or the number */
+    /* The least value of `have` that meets > or >=, or the greatest that meets < or <=. It means
+     * nothing if `of` is 0 and the comparison is <, or >= with a fraction: these are never met. */
+    uint64_t needs;
+    bool met;
+};
+
+/* Tests a condition with the values that `measure` returns. Compares exactly, in 128 bits. */
+void condition_test(const struct condition *condition, condition_measure_of *measure,
+                    const void *context, struct condition_figures *figures);
+
+/* Compares `have` with a fraction of `of`. At least a fraction of 0 is never reached. The keys
+ * `pass`, `quorum` and `veto` of a policy use this comparison too. */
+static inline bool condition_compare(uint64_t have, enum condition_comparison comparison,
+                                     struct tally_fraction fraction, uint64_t of)
+{
+    unsigned __int128 left = (unsigned __int128)have * fraction.denominator;
+    unsigned __int128 right = (unsigned __int128)of * fraction.numerator;
+    return comparison == CONDITION_GREATER    ? left > right
+           : comparison == CONDITION_AT_LEAST ? left >= right && of > 0
+           : comparison == CONDITION_LESS     ? left < right
+                                              : left <= right;
+}
+
+/* Returns the terms of both sides, the left ones first. Returns NULL after the last one. */
+static inline const struct condition_term *condition_term_at(const struct condition *condition,
+                                                             uint32_t index)
+{
+    uint32_t left = condition->left.count;
+    return index < left                            ? &condition->left.terms[index]
+           : index - left < condition->right.count ? &condition->right.terms[index - left]
+                                                   : NULL;
+}
+
+/* Returns whether either side has this measure. */
+bool condition_counts(const struct condition *condition, enum condition_measure measure);
+
+/* Return the words of the language. The units are "heads", "weight" and "affiliation". */
+const char *condition_measure_name(enum condition_measure measure);
+const char *condition_unit_name(enum condition_unit unit);
+const char *condition_comparison_name(enum condition_comparison comparison);
+
+#endif
