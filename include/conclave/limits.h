@@ -162,6 +162,9 @@
 #define LIMIT_MEETING_MS       (7ull * 24u * 3600u * 1000u) /* longest duration of a meeting */
 /* How far ahead a meeting may begin: a hundred years. */
 #define LIMIT_MEETING_AHEAD_MS (36525ull * 24u * 3600u * 1000u)
+/* How long before a meeting a member can arrive, and how often in 24 hours at all meetings. */
+#define LIMIT_ARRIVAL_EARLY_MS (30ull * 60u * 1000u)
+#define LIMIT_ARRIVALS_A_DAY   32u
 /* Occurrences of one meeting that are cancelled or moved. At the limit, the oldest past exception
  * is dropped. */
 #define LIMIT_MEETING_EXCEPTIONS 64u

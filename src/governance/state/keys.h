@@ -99,6 +99,8 @@
  *                                               or exceptions; the end is the
  *                                               maximum if the meeting repeats
  *   MEETING_MISSED  time u64, id                empty; it does not begin then    meeting.c
+ *   SITTING         see sitting.h               attendance, business             sitting.c
+ *   MEETING_QUEUE   see workflow_meeting.c      steps that wait for a meeting    workflow_meeting.c
  *   TASK_ABANDONED  member u32                  empty; an inactive member with   task_abandoned.c
  *                                               unfinished tasks
  *   COMMENT         comment u64                 a comment, place of its text     comment.c
@@ -243,6 +245,8 @@ enum key_space {
     KEY_MEETING = 0x68,
     KEY_MEETING_COMING = 0x69,
     KEY_MEETING_MISSED = 0x6b,
+    KEY_SITTING = 0xf0,
+    KEY_MEETING_QUEUE = 0xf1,
     KEY_TIMER = 0x6c,
     KEY_RECENT = 0x6e,
     KEY_TRACK_ID = 0x60,
