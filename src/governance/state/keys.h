@@ -85,6 +85,9 @@
  *                   proposal u32
  *   SWEEP                                       progress, count of restores      workflow_sweep.c
  *   REVIEW          proposal, round, member u32 a review, place of its reason    review.c
+ *   REVIEW_ROLL     proposal u32, step u8       the reviewers that it counts     review_roll.c
+ *   CONCERN         comment u64                 the groups of its author         concerns.c
+ *   CONCERN_COUNT   proposal u32, groups' hash  the groups, open concerns        concerns.c
  *   FORMER_AUTHOR   proposal u32, member u32    empty                            authors.c
  *   REVIEW_SWEEP                                progress of a recount            review_sweep.c
  *   DISCUSSED       proposal u32, member u32    step of their latest comment     discussed.c
@@ -257,6 +260,9 @@ enum key_space {
     KEY_RUN_OPEN = 0x6a,
     KEY_STEP = 0x65,
     KEY_REVIEW = 0x66,
+    KEY_REVIEW_ROLL = 0x7d,
+    KEY_CONCERN = 0x7e,
+    KEY_CONCERN_COUNT = 0x7f,
     KEY_FORMER_AUTHOR = 0x67,
     KEY_REVIEW_SWEEP = 0x6d,
     KEY_DISCUSSED = 0x6f,
