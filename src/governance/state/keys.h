@@ -123,6 +123,8 @@
  *   ROLL_GROUPS     roll u32                    its voters by group              roll_groups.c
  *   POLL_POOL       pool u8                     open polls in it u32             poll_pool.c
  *   POLL_RESERVED   poll id                     empty; an effect opens it        effect_store.c
+ *   OPTION          see option.c                sponsors, ranks, candidates      option.c
+ *   SLATE           proposal u32                the options of its vote          slate.c
  *   RECENT          see recent.h                empty; open and newest first     recent.c
  *   SHARE           see share.h                 number of items in the share     share.c
  *   SHARE_ITEM      see share.h                 key of the item's share          share.c
@@ -284,6 +286,8 @@ enum key_space {
     KEY_POLL_RESERVED = 0x94,
     KEY_VOTE_QUEUE = 0x98,
     KEY_SWEEP = 0x99,
+    KEY_OPTION = 0xd8,
+    KEY_SLATE = 0xd9,
     KEY_ACCESS_KEY = 0xa0,
     KEY_SPARE_KEY = 0xa1,
     KEY_INVITATION = 0xa2,

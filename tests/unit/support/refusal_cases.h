@@ -676,6 +676,7 @@ static const struct {
     {REFUSAL_STRAW_DAY_FULL, "limit_reached", "straw_day_full",
      "{'member':'ann','limit':64,'time':1790000000000}"},
 #include "unit/support/refusal_cases_recovery.def"
+#include "unit/support/refusal_cases_candidates.def"
     {REFUSAL_ENACTMENT_SET_ASIDE, "set_aside", "enactment_set_aside",
      "{'proposal':'P-7','entry':88}"},
 #include "unit/support/refusal_cases_withholding.def"
