@@ -4,6 +4,7 @@
 #include "common/base/state_version.h"
 #include "common/codec/object.h"
 #include "governance/member/member.h"
+#include "governance/poll/poll_request.h"
 #include "governance/poll/poll_subjects.h"
 #include "governance/poll/replace.h"
 #include "governance/poll/straw.h"
@@ -169,12 +170,22 @@ static enum conclave_code parse_options(struct machine_context *context, struct 
     return code;
 }
 
-/* Sets the number of winners. An stv count needs more options than seats. */
+static void take_choice(struct poll *poll, struct poll_question *question,
+                        const struct poll_choice *choice)
+{
+    ASSERT(poll->option_count == 0 && choice->count >= 1 && choice->count <= LIMIT_OPTIONS);
+    memcpy(poll->options, choice->options, choice->count * sizeof choice->options[0]);
+    poll->option_count = question->option_count = choice->count;
+}
+
+/* Sets the number of winners. An stv count needs more options than seats, except in the vote of a
+ * track, which must be held with the candidates that it has. */
 static enum conclave_code parse_seats(struct machine_context *context,
                                       struct poll_question *question, uint64_t winners)
 {
     const struct tally_rule *rule = &question->policy.rule;
-    uint32_t most = question->option_count - (rule->method == TALLY_STV ? 1 : 0);
+    bool needs_loser = rule->method == TALLY_STV && question->proposal.size == 0;
+    uint32_t most = question->option_count - (needs_loser ? 1 : 0);
     uint64_t seats = winners == UINT64_MAX ? 1 : winners;
     if (seats < 1 || seats > most) {
         return refuse(context, REFUSAL_WINNERS_COUNT, .question = question->id, .got = seats,
@@ -234,7 +245,7 @@ enum conclave_code draft_options(struct machine_context *context, struct poll *p
 {
     enum tally_method method = question->policy.rule.method;
     struct slice name = slice_of_text(policy_method_name(method));
-    if (body->options == NULL) {
+    if (body->options == NULL && body->choice == NULL) {
         bool has_extra = body->winners != UINT64_MAX || body->none.data != NULL ||
                          body->order.data != NULL;
         return method > TALLY_SCORE || has_extra ? refuse(context, REFUSAL_OPTIONS_MISSING,
@@ -245,12 +256,17 @@ enum conclave_code draft_options(struct machine_context *context, struct poll *p
         return refuse(context, REFUSAL_OPTIONS_YESNO, .question = question->id,
                       .policy = question->policy_id);
     }
-    if (question->proposal.size > 0) {
+    enum conclave_code code = CONCLAVE_OK;
+    if (body->choice != NULL) {
+        take_choice(poll, question, body->choice);
+    } else if (question->proposal.size > 0) {
         return refuse(context, REFUSAL_OPTIONS_AND_PROPOSAL, .question = question->id);
+    } else {
+        code = parse_options(context, poll, question, body->options);
     }
-    enum conclave_code code = parse_options(context, poll, question, body->options);
     if (code == CONCLAVE_OK) {
-        code = parse_seats(context, question, body->winners);
+        code = parse_seats(context, question,
+                           body->choice != NULL ? body->choice->seats : body->winners);
     }
     if (code == CONCLAVE_OK) {
         code = parse_presentation(context, question, body);

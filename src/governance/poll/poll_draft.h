@@ -11,6 +11,8 @@
 #include "governance/poll/poll.h"
 #include "governance/poll/roll_draft.h"
 
+struct poll_choice;
+
 struct poll_draft_question {
     struct slice id;
     struct slice proposal; /* empty: none */
@@ -22,6 +24,7 @@ struct poll_draft_question {
     uint64_t winners;              /* number of seats; UINT64_MAX: not given */
     struct slice none;
     struct slice order;
+    const struct poll_choice *choice; /* in place of these four, for the vote of a track */
 };
 
 /* Refuses the poll if too many are open, or if its id is taken. */

@@ -8,6 +8,7 @@
 #include "governance/hidden/hidden.h"
 #include "governance/policy/policy_store.h"
 #include "governance/poll/poll_draft.h"
+#include "governance/poll/poll_note.h"
 #include "governance/poll/poll_pool.h"
 #include "governance/poll/poll_possible.h"
 #include "governance/poll/replace.h"
@@ -46,7 +47,8 @@ static enum conclave_code draft(struct machine_context *context, const struct po
     const struct poll_draft_question question = {.id = request->proposal,
                                                  .proposal = request->proposal,
                                                  .policy = request->policy,
-                                                 .winners = UINT64_MAX};
+                                                 .winners = UINT64_MAX,
+                                                 .choice = request->choice};
     enum conclave_code code = poll_draft_times(context, poll, request->open_for_ms);
     if (code == CONCLAVE_OK) {
         code = poll_draft_question(context, poll, &question);
@@ -82,6 +84,19 @@ static enum conclave_code draft(struct machine_context *context, const struct po
     return code == CONCLAVE_OK ? possible_poll(context, poll) : code;
 }
 
+static enum conclave_code note_candidates(struct machine_context *context,
+                                          const struct poll_choice *choice)
+{
+    enum conclave_code code = CONCLAVE_OK;
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < choice->count; i++) {
+        const struct poll_note note = {.member = choice->candidates[i], .text = slice_of("", 0)};
+        if (note.member.size > 0) {
+            code = poll_note_save(context, context->poll->number, NOTE_OPTION, i, &note);
+        }
+    }
+    return code;
+}
+
 /* Opens the poll as context->poll, which is empty. */
 static enum conclave_code open_current(struct machine_context *context,
                                        const struct poll_request *request, struct slice id)
@@ -91,6 +106,9 @@ static enum conclave_code open_current(struct machine_context *context,
     enum conclave_code code = draft(context, request, id, context->poll, &roll);
     if (code == CONCLAVE_OK) {
         code = poll_draft_write(context, context->poll, &roll);
+    }
+    if (code == CONCLAVE_OK && request->choice != NULL) {
+        code = note_candidates(context, request->choice);
     }
     roll_draft_close(&roll);
     return code == CONCLAVE_OK ? poll_flush(context) : code;

@@ -8,6 +8,14 @@
 
 #include "governance/poll/poll.h"
 
+/* The options of a vote that chooses among rival texts or candidates (track/slate.h). */
+struct poll_choice {
+    uint32_t count; /* from 1 to LIMIT_OPTIONS */
+    uint32_t seats; /* from 1 to `count` */
+    struct poll_option options[LIMIT_OPTIONS];
+    struct slice candidates[LIMIT_OPTIONS]; /* member ids outside the store; empty for a text */
+};
+
 struct poll_request {
     struct slice proposal; /* the poll has one question, about this proposal */
     struct slice policy;
@@ -24,6 +32,7 @@ struct poll_request {
     uint32_t call;        /* 2 or more for a further call (call.h) */
     bool open_ballots;    /* the poll is not hidden, whatever its policy says */
     struct hiding hiding; /* the policy can make it stricter */
+    const struct poll_choice *choice; /* NULL: the question has no options */
 };
 
 /* Sets `waits` if the poll cannot open now, but can later without anybody's help: it has no free

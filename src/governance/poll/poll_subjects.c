@@ -7,7 +7,7 @@
 bool poll_next_option(const struct poll *poll, const struct poll_question *asked, uint32_t *option,
                       struct poll_question *question)
 {
-    while (*option < asked->option_count) {
+    while (asked->proposal.size == 0 && *option < asked->option_count) {
         const struct poll_option *found = &poll_options(poll, asked)[(*option)++];
         if (found->proposal.size > 0) {
             *question = *asked;
@@ -28,7 +28,7 @@ bool poll_next_subject(const struct poll *poll, uint32_t *next, struct poll_ques
     for (; *next / step < poll->question_count; *next = (*next / step + 1) * step) {
         const struct poll_question *asked = &poll->questions[*next / step];
         uint32_t option = *next % step;
-        if (asked->option_count == 0 && asked->proposal.size > 0 && option == 0) {
+        if (asked->proposal.size > 0 && option == 0) {
             *question = *asked;
             *next += 1;
             return true;
