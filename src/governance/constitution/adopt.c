@@ -122,7 +122,7 @@ static enum conclave_code adopt_track(struct machine_context *context, struct ad
     }
     place_entry(&file->place, "tracks", id);
     if (track.category_count == 0 && track.effects.size == 0 && track.may.count == 0 &&
-        !repeals_others(file, id)) {
+        track.elects_group.size == 0 && !repeals_others(file, id)) {
         return refuse(context, REFUSAL_FILE_TRACK_UNUSED, .track = id);
     }
     if (track.amends && amending->size > 0) {

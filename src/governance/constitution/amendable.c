@@ -184,6 +184,9 @@ enum conclave_code amendable_check(struct machine_context *context, struct file 
                                    struct slice id, const struct track *track)
 {
     ASSERT(track->amends);
+    if (track_find_vote(track) == track->step_count) {
+        return refuse(context, REFUSAL_AMENDING_NO_VOTE, .track = id);
+    }
     const struct track_step *vote = &track->steps[track_find_vote(track)];
     const struct labels voters = groups_of(vote);
     place_entry(&file->place, "tracks", id);

@@ -2,6 +2,7 @@
 #include "governance/constitution/file_track.h"
 
 #include "common/codec/object.h"
+#include "governance/constitution/file_step.h"
 #include "governance/effect/effect.h"
 #include "governance/group/group.h"
 #include "governance/group/power.h"
@@ -14,9 +15,9 @@
 #define IN_TRACK         2u /* the depth of a track's keys in the file */
 
 struct track_map {
-    const msgpack_object *from, *managers, *may, *repeal, *effects;
+    const msgpack_object *from, *managers, *may, *repeal, *effects, *elects, *conditions;
     bool recuse;
-    uint64_t max_open;
+    uint64_t max_open, min_weight;
     const msgpack_object *other; /* a key that track_parse_head reads */
 };
 
@@ -197,6 +198,31 @@ static enum conclave_code check_effects(struct reading *reading)
     return code;
 }
 
+enum track_attaches file_track_attaches(const msgpack_object *track, struct slice *move_to)
+{
+    const msgpack_object *effects = file_find(track, slice_of_text("effects"));
+    bool is_list = effects != NULL && effects->type == MSGPACK_OBJECT_ARRAY;
+    *move_to = slice_of_text("");
+    for (uint32_t i = 0; is_list && i < effects->via.array.size; i++) {
+        const msgpack_object *effect = &effects->via.array.ptr[i];
+        const msgpack_object *move = file_find(effect, slice_of_text("proposal.move"));
+        if (move != NULL) {
+            const msgpack_object *to = file_find(move, slice_of_text("to"));
+            if (to != NULL && to->type == MSGPACK_OBJECT_STR) {
+                *move_to = slice_of(to->via.str.ptr, to->via.str.size);
+            }
+            return ATTACHES_MOVE;
+        }
+        if (file_find(effect, slice_of_text("proposal.amend")) != NULL) {
+            return ATTACHES_AMEND;
+        }
+        if (file_find(effect, slice_of_text("option.add")) != NULL) {
+            return ATTACHES_OPTION;
+        }
+    }
+    return ATTACHES_NONE;
+}
+
 static enum conclave_code pack_effects(struct reading *reading, struct buffer *packed)
 {
     struct track *track = reading->track;
@@ -285,26 +311,51 @@ static enum conclave_code read_deciders(struct reading *reading, struct track_st
     return code == CONCLAVE_OK ? check_policies(reading, step) : code;
 }
 
-/* Refuses a track that could enact without a vote, and adds the step `enact` if it is missing. */
+/* Returns the index after the last step of a kind, or 0 if the track has none. */
+static uint32_t after_last(const struct track *track, enum step_kind kind)
+{
+    uint32_t after = track->step_count;
+    while (after > 0 && track->steps[after - 1].kind != kind) {
+        after--;
+    }
+    return after;
+}
+
+/* Returns the first index at which the track can enact: after its last vote, or without a vote
+ * after its last review. */
+static uint32_t enact_place(const struct track *track)
+{
+    uint32_t after_vote = after_last(track, STEP_VOTE);
+    return after_vote > 0 ? after_vote : after_last(track, STEP_REVIEW);
+}
+
+/* Refuses a step `enact` that is not the only one, or comes too early. */
+static enum conclave_code check_enact(struct reading *reading)
+{
+    const struct track *track = reading->track;
+    uint32_t first = track_find_enact(track);
+    uint32_t last = after_last(track, STEP_ENACT) - 1;
+    bool is_early = after_last(track, STEP_VOTE) > first ||
+                    (first == 0 && track->attaches != ATTACHES_OPTION);
+    if (!is_early && first == last) {
+        return CONCLAVE_OK;
+    }
+    const struct track_step *step = &track->steps[is_early ? first : last];
+    file_place_step(reading->file, step, NULL);
+    return refuse(reading->context, REFUSAL_FILE_ENACT_PLACE, .step = step->name);
+}
+
+/* Refuses a track on which nothing is decided, and adds the step `enact` if it is missing. */
 static enum conclave_code complete_steps(struct reading *reading)
 {
     struct track *track = reading->track;
-    uint32_t vote = track_find_vote(track);
-    bool enacts = false;
+    uint32_t place = track->attaches == ATTACHES_OPTION ? track->step_count : enact_place(track);
     enter(reading, "steps");
-    if (vote == track->step_count) {
+    if (place == 0 && track->attaches != ATTACHES_OPTION) {
         return refuse(reading->context, REFUSAL_FILE_NO_VOTE, .track = reading->id);
     }
-    for (uint32_t i = 0; i < track->step_count; i++) {
-        const struct track_step *step = &track->steps[i];
-        if (step->kind == STEP_ENACT && (i < vote || enacts)) {
-            file_place_step(reading->file, step, NULL);
-            return refuse(reading->context, REFUSAL_FILE_ENACT_PLACE, .step = step->name);
-        }
-        enacts |= step->kind == STEP_ENACT;
-    }
-    if (enacts) {
-        return CONCLAVE_OK;
+    if (track_find_enact(track) < track->step_count) {
+        return check_enact(reading);
     }
     uint32_t named = track_find_step(track, slice_of_text(ENACT_NAME));
     if (named < track->step_count) {
@@ -315,10 +366,10 @@ static enum conclave_code complete_steps(struct reading *reading)
         return refuse(reading->context, REFUSAL_FILE_STEPS_MANY, .track = reading->id,
                       .limit = LIMIT_STEPS);
     }
-    for (uint32_t i = track->step_count++; i > vote + 1; i--) {
+    for (uint32_t i = track->step_count++; i > place; i--) {
         track->steps[i] = track->steps[i - 1];
     }
-    track->steps[vote + 1] = (struct track_step){
+    track->steps[place] = (struct track_step){
         .name = slice_of_text(ENACT_NAME), .kind = STEP_ENACT, .late = LATE_REMIND};
     return CONCLAVE_OK;
 }
@@ -353,10 +404,34 @@ static enum conclave_code read_steps(struct reading *reading, const msgpack_obje
     if (code == CONCLAVE_OK) {
         code = complete_steps(reading);
     }
+    /* An added step `enact` has no map. */
+    bool is_added = track->step_count > steps->via.array.size;
+    for (uint32_t i = 0, written = 0; code == CONCLAVE_OK && i < track->step_count; i++) {
+        bool has_map = !is_added || track->steps[i].kind != STEP_ENACT;
+        code = file_step_read(reading->context, reading->file,
+                              has_map ? &steps->via.array.ptr[written++] : NULL, track, i);
+    }
     return code == CONCLAVE_OK ? check_after_enact(reading) : code;
 }
 
 /* --- The track --- */
+
+static enum conclave_code read_elects(struct reading *reading)
+{
+    static const struct codec_field fields[] = {
+        {"group", CODEC_STRING, true, offsetof(struct track, elects_group), 1, LIMIT_LABEL_BYTES},
+        {"before", CODEC_U64, false, offsetof(struct track, elects_before_ms), 0, LIMIT_TERM_MS},
+    };
+    struct track *track = reading->track;
+    enter(reading, "elects");
+    enum conclave_code code = codec_decode_map(reading->map.elects, fields, COUNT_OF(fields), true,
+                                               track, &reading->context->error);
+    if (code == CONCLAVE_OK && file_find(reading->file->groups, track->elects_group) == NULL) {
+        return refuse(reading->context, REFUSAL_FILE_GROUP_UNKNOWN, .group = track->elects_group);
+    }
+    track->from.count = 0;
+    return code;
+}
 
 #define FIELD(name_, type_, member_, min_, max_)                                           \
     {                                                                                      \
@@ -373,6 +448,9 @@ static enum conclave_code decode(struct reading *reading, const msgpack_object *
         FIELD("effects", ARRAY, effects, 1, 0),
         FIELD("recuse", BOOL, recuse, 0, 0),
         FIELD("max_open", U64, max_open, 1, LIMIT_MAX_OPEN),
+        FIELD("min_weight", U64, min_weight, 1, LIMIT_WEIGHT),
+        FIELD("elects", MAP, elects, 0, 0),
+        FIELD("conditions", ARRAY, conditions, 1, LIMIT_TRACK_CONDITIONS),
         FIELD("title", ANY, other, 0, 0),
         FIELD("for", ANY, other, 0, 0),
         FIELD("admits", ANY, other, 0, 0),
@@ -426,6 +504,16 @@ enum conclave_code file_track_read(struct machine_context *context, struct file 
     if (code == CONCLAVE_OK) {
         code = pack_effects(&reading, effects);
     }
+    if (code == CONCLAVE_OK && reading.map.elects != NULL) {
+        code = read_elects(&reading);
+    }
+    if (code == CONCLAVE_OK && reading.map.conditions != NULL) {
+        enter(&reading, "conditions");
+        code = file_conditions_read(context, file, reading.map.conditions, STEP_VOTE,
+                                    track->conditions, &track->condition_count);
+    }
+    track->attaches = file_track_attaches(map, &track->move_to);
+    track->min_weight = reading.map.min_weight;
     track->recuse = reading.map.recuse;
     track->max_open = (uint32_t)reading.map.max_open;
     track->amends = labels_have(&track->may, slice_of_text("rules"));

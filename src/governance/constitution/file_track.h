@@ -10,6 +10,9 @@ enum conclave_code file_track_read(struct machine_context *context, struct file 
                                    uint32_t index, struct buffer *effects, struct track *track)
     MUST_USE;
 
+/* Returns what the map of a track does to a main proposal. The map may be unchecked, or NULL. */
+enum track_attaches file_track_attaches(const msgpack_object *track, struct slice *move_to);
+
 /* Sets the place to a key of a step, or to the step if `key` is NULL. The place must be within the
  * track. */
 void file_place_step(struct file *file, const struct track_step *step, const char *key);

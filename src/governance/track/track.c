@@ -7,6 +7,7 @@
 #include "common/base/state_version.h"
 #include "governance/policy/policy_store.h"
 #include "governance/poll/poll_request.h"
+#include "governance/state/query.h"
 
 static const char *const kind_names[] = {"review", "discussion", "vote", "work", "enact"};
 static const char *const late_names[] = {"remind", "escalate", "return", "next", "reject"};
@@ -100,6 +101,7 @@ struct step_map {
     /* In a constitution, `by` and `objections` have several forms. */
     const msgpack_object *groups;
     const msgpack_object *objections_or_ignore;
+    const msgpack_object *other; /* a key that file_step_read reads */
 };
 
 #define FIELD(name_, type_, required_, member_)                                       \
@@ -146,14 +148,39 @@ static const struct codec_field work_fields[] = {
     FIELD("late", STRING, false, late),
 };
 
+#define OTHER(name_) FIELD(name_, ANY, false, other)
+#define ROUTE_FIELDS OTHER("routes"), OTHER("attempts")
+
 static const struct codec_field file_review_fields[] = {
     NAME_AND_KIND,
     FIELD("by", ANY, true, groups),
-    FIELD("approvals", U64, true, approvals),
+    FIELD("approvals", U64, false, approvals),
     FIELD("objections", ANY, false, objections_or_ignore),
-    FIELD("within", U64, true, within_ms),
+    FIELD("within", U64, false, within_ms),
+    FIELD("at_least", U64, false, at_least_ms),
     FIELD("late", STRING, false, late),
     FIELD("keep_reviews", BOOL, false, keep_reviews),
+    OTHER("conditions"),
+    OTHER("self_review"),
+    ROUTE_FIELDS,
+};
+static const struct codec_field file_discussion_fields[] = {
+    NAME_AND_KIND,
+    FIELD("at_least", U64, true, at_least_ms),
+    FIELD("at_most", U64, true, within_ms),
+    FIELD("late", STRING, false, late),
+    OTHER("concerns"),
+    OTHER("quiet"),
+    OTHER("takes"),
+    OTHER("meeting"),
+    ROUTE_FIELDS,
+};
+static const struct codec_field file_work_fields[] = {
+    NAME_AND_KIND,
+    FIELD("within", U64, true, within_ms),
+    FIELD("report_every", U64, false, report_ms),
+    FIELD("late", STRING, false, late),
+    ROUTE_FIELDS,
 };
 static const struct codec_field file_vote_fields[] = {
     NAME_AND_KIND,
@@ -164,6 +191,8 @@ static const struct codec_field file_vote_fields[] = {
     FIELD("classes", ARRAY, false, classes),
     FIELD("delegation", MAP, false, delegation),
     FIELD("extend", U64, false, extend_ms),
+    OTHER("meeting"),
+    ROUTE_FIELDS,
     HIDING_FIELDS,
 };
 static const struct codec_field enact_fields[] = {
@@ -186,9 +215,9 @@ static const struct step_form put_forms[] = {
 };
 static const struct step_form file_forms[] = {
     {file_review_fields, COUNT_OF(file_review_fields), "within"},
-    {discussion_fields, COUNT_OF(discussion_fields), "at_most"},
+    {file_discussion_fields, COUNT_OF(file_discussion_fields), "at_most"},
     {file_vote_fields, COUNT_OF(file_vote_fields), "open_for"},
-    {work_fields, COUNT_OF(work_fields), "within"},
+    {file_work_fields, COUNT_OF(file_work_fields), "within"},
     {enact_fields, COUNT_OF(enact_fields), NULL},
 };
 
@@ -252,7 +281,8 @@ static enum conclave_code parse_review(struct machine_context *context, const st
         return refuse(context, REFUSAL_STEP_LABEL, .step = step->name, .label = map->by,
                       .limit = LIMIT_LABEL_BYTES);
     }
-    enum conclave_code code = check_number(context, step, "approvals", map->approvals, 1);
+    uint64_t least = map->groups != NULL ? 0 : 1; /* only a constitution has lazy consensus */
+    enum conclave_code code = check_number(context, step, "approvals", map->approvals, least);
     if (code == CONCLAVE_OK && map->objections_or_ignore != NULL) {
         code = parse_objections(context, map->objections_or_ignore, step, &objections);
     }
@@ -263,6 +293,7 @@ static enum conclave_code parse_review(struct machine_context *context, const st
     step->approvals = (uint32_t)map->approvals;
     step->objections = (uint32_t)objections;
     step->keep_reviews = map->keep_reviews;
+    step->at_least_ms = map->at_least_ms;
     return code;
 }
 
@@ -277,7 +308,8 @@ static enum conclave_code parse_discussion(struct machine_context *context,
     return CONCLAVE_OK;
 }
 
-/* Refuses a policy that does not exist, or that cannot decide about a single proposal. */
+/* Refuses a policy that does not exist, or that cannot decide about a single proposal. A
+ * constitution checks the latter when it knows the ways through the track. */
 static enum conclave_code check_policy(struct machine_context *context,
                                        const struct track_step *step, const char *field,
                                        struct slice policy)
@@ -291,7 +323,8 @@ static enum conclave_code check_policy(struct machine_context *context,
     if (code == CONCLAVE_NOT_FOUND) {
         return refuse(context, REFUSAL_STEP_POLICY, .step = step->name, .policy = policy);
     }
-    return code == CONCLAVE_OK && found.policy.rule.method > TALLY_SCORE
+    return code == CONCLAVE_OK && found.policy.rule.method > TALLY_SCORE &&
+                   !has_constitution(context)
                ? refuse(context, REFUSAL_STEP_POLICY_OPTIONS, .step = step->name, .policy = policy)
                : code;
 }
@@ -494,6 +527,13 @@ static enum conclave_code parse_step(struct machine_context *context, const msgp
     if (late == 0 || (late == LATE_REJECT && !track->of_constitution)) {
         return refuse(context, REFUSAL_STEP_LATE, .step = map.name, .value = map.late);
     }
+    if (kind == STEP_REVIEW && track->of_constitution &&
+        query_map_value(object, "within") == NULL) {
+        if (map.at_least_ms == 0) {
+            return refuse(context, REFUSAL_FIELD_MISSING, .field = slice_of_text("within"));
+        }
+        map.within_ms = map.at_least_ms;
+    }
     *step = (struct track_step){.name = map.name,
                                 .kind = (enum step_kind)kind,
                                 .within_ms = map.within_ms,
@@ -513,7 +553,7 @@ static enum conclave_code parse_step(struct machine_context *context, const msgp
     case STEP_DISCUSSION:
         return parse_discussion(context, &map, step);
     case STEP_VOTE:
-        if (track_find_vote(track) < track->step_count) {
+        if (!track->of_constitution && track_find_vote(track) < track->step_count) {
             return refuse(context, REFUSAL_STEP_SECOND_VOTE, .step = step->name);
         }
         return parse_vote(context, &map, step);
@@ -570,13 +610,14 @@ static enum conclave_code parse_categories(struct machine_context *context,
 enum conclave_code track_parse_head(struct machine_context *context, const msgpack_object *map,
                                     struct track *track, const msgpack_object **steps)
 {
-    static const struct codec_field fields[] = {
+    const size_t steps_least = track->of_constitution ? 0 : 1;
+    const struct codec_field fields[] = {
         {"title", CODEC_STRING, false, offsetof(struct track_map, title), 0, 0},
         {"for", CODEC_STRING, false, offsetof(struct track_map, purpose), 0, 0},
         {"admits", CODEC_BOOL, false, offsetof(struct track_map, admits), 0, 0},
         {"categories", CODEC_ARRAY, false, offsetof(struct track_map, categories), 0,
          LIMIT_TRACK_CATEGORIES},
-        {"steps", CODEC_ARRAY, true, offsetof(struct track_map, steps), 1, LIMIT_STEPS},
+        {"steps", CODEC_ARRAY, true, offsetof(struct track_map, steps), steps_least, LIMIT_STEPS},
     };
     struct track_map found = {.title = slice_of("", 0), .purpose = slice_of("", 0)};
     enum conclave_code code = codec_decode_map(map, fields, COUNT_OF(fields),

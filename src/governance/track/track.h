@@ -4,6 +4,7 @@
  * docs/guides/TRACKS.md explains the rules. common/schema/answers/policies.c describes the map.
  *
  * track.c           reads and checks maps
+ * route.c           where a proposal goes when a step ends
  * track_hiding.c    checks sealed and secret votes
  * track_write.c     writes maps and records
  * track_preset.c    the tracks that every cluster has
@@ -27,6 +28,7 @@
 #include "governance/policy/hiding.h"
 #include "governance/state/context.h"
 #include "governance/state/labels.h"
+#include "governance/tally/tally.h"
 
 /* The track without steps. Chairs open the polls about its proposals. */
 #define TRACK_DIRECT "direct"
@@ -51,6 +53,43 @@ enum step_late {
     LATE_REJECT    /* the proposal is rejected; only under a constitution */
 };
 
+#define LIMIT_TRACK_CONDITIONS 8u  /* of a review, or of the track of an option */
+#define LIMIT_ATTEMPTS         20u /* beginnings of one step for one revision */
+#define DEFAULT_ATTEMPTS       3u
+
+/* How a step ends. An enum tally_outcome can be cast to it. */
+enum route_end {
+    ROUTE_DONE, /* of any step but a vote */
+    ROUTE_PASSED = TALLY_PASSED,
+    ROUTE_FAILED = TALLY_FAILED,
+    ROUTE_NO_QUORUM = TALLY_NO_QUORUM,
+    ROUTE_REJECTED_BY_VETO = TALLY_REJECTED_BY_VETO,
+    ROUTE_TO_REVISION = TALLY_TO_REVISION,
+    ROUTE_EXPERTS_MISSING = TALLY_EXPERTS_MISSING,
+    ROUTE_CANCELLED = TALLY_CANCELLED, /* a file cannot give it a route */
+    ROUTE_TIED = TALLY_TIED,
+    ROUTE_NOT_OPENED = TALLY_NOT_OPENED,
+    ROUTE_OBJECTED,
+    ROUTE_LATE,
+    ROUTE_UNOPPOSED, /* a vote has no more candidates than seats, and is not held */
+    ROUTE_ENDS
+};
+
+/* The target of a route is the index of a step, step_count for the end of the track, or one of
+ * these. */
+#define ROUTE_AUTHOR   0xf0u
+#define ROUTE_REJECT   0xf1u
+#define ROUTE_POSTPONE 0xf2u
+#define ROUTE_DEFAULT  0xf3u /* there is no route */
+
+/* What the proposals of a track do to the main proposal to which they are attached. */
+enum track_attaches {
+    ATTACHES_NONE,
+    ATTACHES_OPTION, /* option.add */
+    ATTACHES_AMEND,  /* proposal.amend */
+    ATTACHES_MOVE    /* proposal.move */
+};
+
 /* The policy of a vote about proposals of one category. */
 struct step_policy {
     struct slice category;
@@ -72,8 +111,24 @@ struct track_step {
     uint32_t objections; /* objections allowed; one more returns the proposal to its author */
     bool keep_reviews;   /* reviews count for later revisions too */
 
-    uint64_t at_least_ms; /* the minimum duration of a discussion, or `after` of an `enact` step */
-    uint64_t report_ms;   /* only in a work step: time between progress reports; 0: none */
+    bool self_review;         /* the author can approve */
+    uint32_t condition_count; /* if there are any, `approvals` and `objections` are 0 */
+    struct slice conditions[LIMIT_TRACK_CONDITIONS];
+
+    /* Only in the discussion of a constitution. */
+    struct labels concerns; /* the groups whose concerns count, or `members`; empty: everybody */
+    uint64_t quiet_ms;      /* 0: a revision restarts the discussion */
+    struct labels takes;    /* the tracks whose proposals can be attached */
+
+    /* Only under a constitution. */
+    uint8_t routes[ROUTE_ENDS]; /* each target plus 1, or 0: use track_route */
+    uint32_t attempts;          /* how often the step can begin for one revision */
+    bool at_meeting;            /* a discussion or vote begins only during a meeting */
+    uint64_t meeting_notice_ms;
+
+    /* The minimum duration of a discussion or review, or `after` of an `enact` step. */
+    uint64_t at_least_ms;
+    uint64_t report_ms; /* only in a work step: time between progress reports; 0: none */
 
     /* Only in a vote step. */
     struct slice policy; /* the policy for categories that are not in `policies` */
@@ -112,6 +167,13 @@ struct track {
     bool amends;            /* it is the amending track */
     bool elects;            /* group.elect is among its fixed effects */
     uint32_t max_open;      /* undecided proposals of one member */
+    uint64_t min_weight;    /* the least weight of an author */
+    enum track_attaches attaches;
+    struct slice move_to; /* with ATTACHES_MOVE: a step of the main track, postpone or reject */
+    struct slice elects_group; /* not empty: only the cluster submits, and `from` is empty */
+    uint64_t elects_before_ms;
+    uint32_t condition_count; /* with ATTACHES_OPTION: what the vote asks of its options */
+    struct slice conditions[LIMIT_TRACK_CONDITIONS];
 };
 
 const char *step_kind_name(enum step_kind kind);
@@ -147,6 +209,26 @@ void track_decode(struct decoder *decoder, bool of_constitution, struct track *t
  * is none. */
 uint32_t track_find_step(const struct track *track, struct slice name);
 uint32_t track_find_vote(const struct track *track);
+
+/* Returns the index of the step `enact`, which every track of a constitution has once. The steps
+ * before it concern an undecided proposal, and no route leads across it in either direction. */
+uint32_t track_find_enact(const struct track *track);
+
+/* Returns where a proposal goes if the step ends in this way: by its route, by its key `late`, or
+ * by default. Returns ROUTE_DEFAULT if the proposal stays in the step, as it does after a reminder
+ * or without a quorum. */
+uint32_t track_route(const struct track *track, uint32_t step, enum route_end end);
+
+/* Get and set the target that the step has in `routes`. ROUTE_DEFAULT: it has none for this end. */
+uint32_t step_route_written(const struct track_step *step, enum route_end end);
+void step_route_set(struct track_step *step, enum route_end end, uint32_t target);
+
+/* Return the name of an end, and of a target other than ROUTE_DEFAULT. */
+const char *route_end_name(enum route_end end);
+struct slice route_target_name(const struct track *track, uint32_t target);
+
+/* Returns the target with this name, or ROUTE_DEFAULT. */
+uint32_t route_find_target(const struct track *track, struct slice name);
 
 /* Returns whether two categories are equal, ignoring case. */
 bool track_category_equal(struct slice a, struct slice b);

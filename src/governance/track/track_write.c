@@ -81,6 +81,90 @@ static void write_vote(struct buffer *buffer, const struct track_step *step)
     write_hiding(buffer, &step->hiding);
 }
 
+static void pair_texts(struct buffer *buffer, const char *key, const struct slice *texts,
+                       uint32_t count)
+{
+    codec_write_text(buffer, key);
+    codec_write_array(buffer, count);
+    for (uint32_t i = 0; i < count; i++) {
+        codec_write_string(buffer, texts[i]);
+    }
+}
+
+static uint32_t count_routes(const struct track_step *step)
+{
+    uint32_t count = 0;
+    for (enum route_end end = 0; end < ROUTE_ENDS; end++) {
+        count += step_route_written(step, end) != ROUTE_DEFAULT;
+    }
+    return count;
+}
+
+static void write_routes(struct buffer *buffer, const struct track *track,
+                         const struct track_step *step)
+{
+    codec_write_text(buffer, "routes");
+    codec_write_map(buffer, count_routes(step));
+    for (enum route_end end = 0; end < ROUTE_ENDS; end++) {
+        uint32_t target = step_route_written(step, end);
+        if (target != ROUTE_DEFAULT) {
+            pair_string(buffer, route_end_name(end), route_target_name(track, target));
+        }
+    }
+}
+
+static bool has_attempts(const struct track_step *step)
+{
+    return step->attempts != 0 && step->attempts != DEFAULT_ATTEMPTS;
+}
+
+static bool is_timed_review(const struct track_step *step)
+{
+    return step->kind == STEP_REVIEW && step->at_least_ms > 0;
+}
+
+static uint32_t count_file_pairs(const struct track_step *step)
+{
+    return (uint32_t)((count_routes(step) > 0) + has_attempts(step) + (step->condition_count > 0) +
+                      step->self_review + is_timed_review(step) + (step->concerns.count > 0) +
+                      (step->quiet_ms > 0) + (step->takes.count > 0) + step->at_meeting);
+}
+
+/* Writes the keys that only the steps of a constitution have, unless they have their default. */
+static void write_file_pairs(struct buffer *buffer, const struct track *track,
+                             const struct track_step *step)
+{
+    if (count_routes(step) > 0) {
+        write_routes(buffer, track, step);
+    }
+    if (has_attempts(step)) {
+        pair_u64(buffer, "attempts", step->attempts);
+    }
+    if (step->condition_count > 0) {
+        pair_texts(buffer, "conditions", step->conditions, step->condition_count);
+    }
+    if (step->self_review) {
+        pair_bool(buffer, "self_review", true);
+    }
+    if (is_timed_review(step)) {
+        pair_u64(buffer, "at_least", step->at_least_ms);
+    }
+    if (step->concerns.count > 0) {
+        pair_labels(buffer, "concerns", &step->concerns);
+    }
+    if (step->quiet_ms > 0) {
+        pair_u64(buffer, "quiet", step->quiet_ms);
+    }
+    if (step->takes.count > 0) {
+        pair_labels(buffer, "takes", &step->takes);
+    }
+    if (step->at_meeting) {
+        codec_write_text(buffer, "meeting");
+        codec_write_map(buffer, 1);
+        pair_u64(buffer, "notice", step->meeting_notice_ms);
+    }
+}
+
 static void write_step(struct buffer *buffer, const struct track *track,
                        const struct track_step *step)
 {
@@ -95,7 +179,7 @@ static void write_step(struct buffer *buffer, const struct track *track,
     if (step->kind == STEP_REVIEW) {
         optional = track->of_constitution ? 2 : 0;
     }
-    codec_write_map(buffer, pairs[step->kind] + optional);
+    codec_write_map(buffer, pairs[step->kind] + optional + count_file_pairs(step));
     pair_string(buffer, "name", step->name);
     pair_text(buffer, "kind", step_kind_name(step->kind));
     switch (step->kind) {
@@ -121,9 +205,14 @@ static void write_step(struct buffer *buffer, const struct track *track,
         pair_u64(buffer, "after", step->at_least_ms);
         break;
     }
+    write_file_pairs(buffer, track, step);
 }
 
-#define CONSTITUTION_PAIRS 8u
+static uint32_t count_constitution_pairs(const struct track *track)
+{
+    return (uint32_t)(8 + (track->min_weight > 0) + (track->elects_group.size > 0) +
+                      (track->condition_count > 0));
+}
 
 static void write_constitution_pairs(struct buffer *buffer, const struct track *track)
 {
@@ -140,11 +229,23 @@ static void write_constitution_pairs(struct buffer *buffer, const struct track *
     pair_bool(buffer, "recuse", track->recuse);
     pair_bool(buffer, "amends", track->amends);
     pair_u64(buffer, "max_open", track->max_open);
+    if (track->min_weight > 0) {
+        pair_u64(buffer, "min_weight", track->min_weight);
+    }
+    if (track->elects_group.size > 0) {
+        codec_write_text(buffer, "elects");
+        codec_write_map(buffer, 2);
+        pair_string(buffer, "group", track->elects_group);
+        pair_u64(buffer, "before", track->elects_before_ms);
+    }
+    if (track->condition_count > 0) {
+        pair_texts(buffer, "conditions", track->conditions, track->condition_count);
+    }
 }
 
 void track_write(struct buffer *buffer, const struct track *track)
 {
-    codec_write_map(buffer, 5 + (track->of_constitution ? CONSTITUTION_PAIRS : 0));
+    codec_write_map(buffer, 5 + (track->of_constitution ? count_constitution_pairs(track) : 0));
     pair_string(buffer, "title", track->title);
     pair_string(buffer, "for", track->purpose);
     pair_bool(buffer, "admits", track->admits);
@@ -255,8 +356,67 @@ static void decode_step(struct decoder *decoder, struct track_step *step)
     }
 }
 
-#define STEP_SPONSORS 1
-#define STEP_EXTENDS  2 /* `extend_ms` follows */
+static void encode_conditions(struct buffer *buffer, const struct slice *texts, uint32_t count)
+{
+    encode_u8(buffer, (uint8_t)count);
+    for (uint32_t i = 0; i < count; i++) {
+        encode_slice(buffer, texts[i]);
+    }
+}
+
+static uint32_t decode_conditions(struct decoder *decoder, struct slice *texts)
+{
+    uint32_t count = decode_u8(decoder);
+    if (count > LIMIT_TRACK_CONDITIONS) {
+        decoder->failed = true;
+        return 0;
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        texts[i] = decode_slice(decoder);
+    }
+    return count;
+}
+
+/* The flags of a constitution's step. */
+#define STEP_SPONSORS    1
+#define STEP_SELF_REVIEW 2
+#define STEP_AT_MEETING  4
+
+static void encode_file_step(struct buffer *buffer, const struct track_step *step)
+{
+    encode_u8(buffer, (step->sponsors ? STEP_SPONSORS : 0) |
+                          (step->self_review ? STEP_SELF_REVIEW : 0) |
+                          (step->at_meeting ? STEP_AT_MEETING : 0));
+    encode_u64(buffer, step->extend_ms);
+    encode_u64(buffer, step->quiet_ms);
+    encode_u64(buffer, step->meeting_notice_ms);
+    encode_u8(buffer, (uint8_t)step->attempts);
+    encode_bytes(buffer, step->routes, sizeof step->routes);
+    encode_conditions(buffer, step->conditions, step->condition_count);
+    labels_encode(buffer, &step->concerns);
+    labels_encode(buffer, &step->takes);
+}
+
+static void decode_file_step(struct decoder *decoder, uint32_t step_count, struct track_step *step)
+{
+    uint8_t flags = decode_u8(decoder);
+    step->sponsors = (flags & STEP_SPONSORS) != 0;
+    step->self_review = (flags & STEP_SELF_REVIEW) != 0;
+    step->at_meeting = (flags & STEP_AT_MEETING) != 0;
+    step->extend_ms = decode_u64(decoder);
+    step->quiet_ms = decode_u64(decoder);
+    step->meeting_notice_ms = decode_u64(decoder);
+    step->attempts = decode_u8(decoder);
+    for (enum route_end end = 0; end < ROUTE_ENDS; end++) {
+        step->routes[end] = decode_u8(decoder);
+        uint32_t target = step_route_written(step, end);
+        decoder->failed |= target >= step_count &&
+                           (target < ROUTE_AUTHOR || target > ROUTE_DEFAULT);
+    }
+    step->condition_count = decode_conditions(decoder, step->conditions);
+    labels_decode(decoder, &step->concerns);
+    labels_decode(decoder, &step->takes);
+}
 
 /* The record of a constitution's track goes on after its steps. */
 static void encode_constitution_part(struct buffer *buffer, const struct track *track)
@@ -270,13 +430,14 @@ static void encode_constitution_part(struct buffer *buffer, const struct track *
     encode_u8(buffer, track->amends ? 1 : 0);
     encode_u8(buffer, track->elects ? 1 : 0);
     encode_u32(buffer, track->max_open);
+    encode_u64(buffer, track->min_weight);
+    encode_u8(buffer, (uint8_t)track->attaches);
+    encode_slice(buffer, track->move_to);
+    encode_slice(buffer, track->elects_group);
+    encode_u64(buffer, track->elects_before_ms);
+    encode_conditions(buffer, track->conditions, track->condition_count);
     for (uint32_t i = 0; i < track->step_count; i++) {
-        const struct track_step *step = &track->steps[i];
-        encode_u8(buffer,
-                  (step->sponsors ? STEP_SPONSORS : 0) | (step->extend_ms > 0 ? STEP_EXTENDS : 0));
-        if (step->extend_ms > 0) {
-            encode_u64(buffer, step->extend_ms);
-        }
+        encode_file_step(buffer, &track->steps[i]);
     }
 }
 
@@ -291,10 +452,15 @@ static void decode_constitution_part(struct decoder *decoder, struct track *trac
     track->amends = decode_u8(decoder) != 0;
     track->elects = decode_u8(decoder) != 0;
     track->max_open = decode_u32(decoder);
+    track->min_weight = decode_u64(decoder);
+    track->attaches = decode_u8(decoder);
+    decoder->failed |= track->attaches > ATTACHES_MOVE;
+    track->move_to = decode_slice(decoder);
+    track->elects_group = decode_slice(decoder);
+    track->elects_before_ms = decode_u64(decoder);
+    track->condition_count = decode_conditions(decoder, track->conditions);
     for (uint32_t i = 0; i < track->step_count; i++) {
-        uint8_t flags = decode_u8(decoder);
-        track->steps[i].sponsors = (flags & STEP_SPONSORS) != 0;
-        track->steps[i].extend_ms = (flags & STEP_EXTENDS) != 0 ? decode_u64(decoder) : 0;
+        decode_file_step(decoder, track->step_count, &track->steps[i]);
     }
 }
 

@@ -42,15 +42,16 @@ static const struct form step = MAP("",
     KEY("report_every", DURATION), KEY("after", DURATION), KEY("extend", DURATION),
     KEY("hidden", TEXT), KEY("open_within", DURATION), KEY("least", NUMBER),
     KEY("second", DURATION),
-    KEY("routes", LATER), KEY("attempts", LATER), KEY("conditions", LATER),
-    KEY("self_review", LATER), KEY("concerns", LATER), KEY("quiet", LATER), KEY("takes", LATER),
-    KEY("meeting", LATER));
+    NESTED("routes", NAMED, &text), KEY("attempts", NUMBER), TEXTS("conditions"),
+    KEY("self_review", FLAG), TEXTS("concerns"), KEY("quiet", DURATION), TEXTS("takes"),
+    MAP("meeting", KEY("notice", DURATION)));
 
 static const struct form track = MAP("",
     KEY("title", TEXT), KEY("for", TEXT), TEXTS("categories"), TEXTS("from"), TEXTS("managers"),
     TEXTS("may"), NESTED("effects", LIST, &effect), KEY("admits", FLAG), KEY("recuse", FLAG),
     TEXTS("repeal"), KEY("max_open", NUMBER), NESTED("steps", LIST, &step),
-    KEY("elects", LATER), KEY("min_weight", LATER), KEY("conditions", LATER));
+    MAP("elects", KEY("group", TEXT), KEY("before", DURATION)), KEY("min_weight", NUMBER),
+    TEXTS("conditions"));
 
 static const struct form meeting = MAP("",
     KEY("title", TEXT), KEY("at", TIME), RENAMED("for", DURATION, "for_ms"), KEY("repeat", TEXT),

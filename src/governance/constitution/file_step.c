@@ -1,0 +1,260 @@
+/* See file_step.h. */
+#include "governance/constitution/file_step.h"
+
+#include "governance/constitution/file_track.h"
+#include "governance/group/group.h"
+
+#define COUNT_OF(array_) (sizeof(array_) / sizeof((array_)[0]))
+
+/* track_parse_step has refused the keys that a kind of step does not have. */
+struct step_keys {
+    const msgpack_object *routes, *conditions, *concerns, *takes, *meeting;
+    const msgpack_object *late, *approvals, *objections;
+    uint64_t attempts, quiet_ms, notice_ms;
+    bool self_review;
+};
+
+#define FIELD(name_, type_, member_, min_, max_)                                           \
+    {                                                                                      \
+        (name_), CODEC_##type_, false, offsetof(struct step_keys, member_), (min_), (max_) \
+    }
+
+struct reading {
+    struct machine_context *context;
+    struct file *file;
+    const struct track *track;
+    struct track_step *step;
+    struct step_keys keys;
+};
+
+/* --- Routes --- */
+
+static bool kind_has_end(enum step_kind kind, enum route_end end)
+{
+    switch (end) {
+    case ROUTE_DONE:
+    case ROUTE_LATE:
+        return kind != STEP_VOTE;
+    case ROUTE_OBJECTED:
+        return kind == STEP_REVIEW;
+    case ROUTE_CANCELLED: /* whoever cancels the poll must not choose the next step */
+        return false;
+    default:
+        return kind == STEP_VOTE;
+    }
+}
+
+static enum conclave_code read_end(struct reading *reading, struct slice name, enum route_end *end)
+{
+    const struct track_step *step = reading->step;
+    for (*end = 0; *end < ROUTE_ENDS; (*end)++) {
+        if (slice_is_text(name, route_end_name(*end)) && kind_has_end(step->kind, *end)) {
+            return CONCLAVE_OK;
+        }
+    }
+    if (step->kind == STEP_VOTE) {
+        return refuse(reading->context, REFUSAL_FILE_ROUTE_OUTCOME, .step = step->name,
+                      .value = name);
+    }
+    return refuse(reading->context, REFUSAL_FILE_ROUTE_END, .step = step->name, .value = name,
+                  .state = slice_of_text(step->kind == STEP_REVIEW ? "done, objected and late"
+                                                                   : "done and late"));
+}
+
+static enum conclave_code read_route(struct reading *reading, uint32_t index)
+{
+    struct machine_context *context = reading->context;
+    struct track_step *step = reading->step;
+    struct slice name = file_name(reading->keys.routes, index);
+    struct slice to = slice_of_text("");
+    enum route_end end;
+    file_place_step(reading->file, step, "routes");
+    place_key(&reading->file->place, reading->file->place.depth, name);
+    enum conclave_code code = read_end(reading, name, &end);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    if (step_route_written(step, end) != ROUTE_DEFAULT) {
+        return refuse(context, REFUSAL_FILE_NAME_TWICE, .kind = slice_of_text("routes"),
+                      .value = name);
+    }
+    if (end == ROUTE_LATE && reading->keys.late != NULL) {
+        return refuse(context, REFUSAL_FILE_ROUTE_LATE, .step = step->name);
+    }
+    if (codec_get_string(&reading->keys.routes->via.map.ptr[index].val, &to) != CONCLAVE_OK ||
+        route_find_target(reading->track, to) == ROUTE_DEFAULT) {
+        return refuse(context, REFUSAL_FILE_ROUTE_TARGET, .step = step->name, .value = to);
+    }
+    step_route_set(step, end, route_find_target(reading->track, to));
+    return CONCLAVE_OK;
+}
+
+/* --- Reviews --- */
+
+enum conclave_code file_conditions_read(struct machine_context *context, struct file *file,
+                                        const msgpack_object *array, enum step_kind scope,
+                                        struct slice texts[LIMIT_TRACK_CONDITIONS], uint32_t *count)
+{
+    const uint32_t depth = file->place.depth;
+    (void)scope;
+    ASSERT(array->via.array.size <= LIMIT_TRACK_CONDITIONS);
+    for (*count = 0; *count < array->via.array.size; (*count)++) {
+        place_index(&file->place, depth, *count);
+        if (codec_get_string(&array->via.array.ptr[*count], &texts[*count]) != CONCLAVE_OK) {
+            return refuse(context, REFUSAL_FIELD_NOT_TEXTS, .field = slice_of_text("conditions"));
+        }
+        enum conclave_code code =
+            check_text(context, "conditions", texts[*count], 1, LIMIT_TITLE_BYTES);
+        if (code != CONCLAVE_OK) {
+            return code;
+        }
+    }
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code read_review_conditions(struct reading *reading)
+{
+    struct track_step *step = reading->step;
+    const struct step_keys *keys = &reading->keys;
+    if (keys->approvals != NULL || (keys->objections != NULL && !step->sponsors)) {
+        return refuse(reading->context, REFUSAL_FILE_REVIEW_NUMBERS, .step = step->name,
+                      .field = slice_of_text(keys->approvals != NULL ? "approvals" : "objections"));
+    }
+    file_place_step(reading->file, step, "conditions");
+    return file_conditions_read(reading->context, reading->file, keys->conditions, STEP_REVIEW,
+                                step->conditions, &step->condition_count);
+}
+
+static enum conclave_code read_review(struct reading *reading)
+{
+    struct machine_context *context = reading->context;
+    struct track_step *step = reading->step;
+    step->self_review = reading->keys.self_review;
+    if (step->at_least_ms > step->within_ms) {
+        return refuse(context, REFUSAL_FILE_STEP_LONGER, .step = step->name,
+                      .field = slice_of_text("at_least"), .got_ms = step->at_least_ms,
+                      .limit_ms = step->within_ms);
+    }
+    if (reading->keys.conditions != NULL) {
+        return read_review_conditions(reading);
+    }
+    if (reading->keys.approvals == NULL) {
+        return refuse(context, REFUSAL_FIELD_MISSING, .field = slice_of_text("approvals"));
+    }
+    file_place_step(reading->file, step, "approvals");
+    if (step->approvals == 0 && step->at_least_ms == 0) {
+        return refuse(context, REFUSAL_FILE_LAZY_TIME, .step = step->name);
+    }
+    return step->approvals == 0 && step->sponsors
+               ? refuse(context, REFUSAL_FILE_LAZY_SPONSORS, .step = step->name)
+               : CONCLAVE_OK;
+}
+
+/* --- Discussions --- */
+
+static enum conclave_code read_concerns(struct reading *reading)
+{
+    struct labels *groups = &reading->step->concerns;
+    file_place_step(reading->file, reading->step, "concerns");
+    enum conclave_code code =
+        labels_parse(reading->context, "concerns", reading->keys.concerns, LABELS_MAX, groups);
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < groups->count; i++) {
+        if (!slice_is_text(groups->items[i], GROUP_MEMBERS) &&
+            file_find(reading->file->groups, groups->items[i]) == NULL) {
+            return refuse(reading->context, REFUSAL_FILE_GROUP_UNKNOWN, .group = groups->items[i]);
+        }
+    }
+    return code;
+}
+
+static enum conclave_code read_takes(struct reading *reading)
+{
+    const msgpack_object *array = reading->keys.takes;
+    struct labels *takes = &reading->step->takes;
+    for (uint32_t i = 0; i < array->via.array.size; i++) {
+        struct slice id;
+        file_place_step(reading->file, reading->step, "takes");
+        place_index(&reading->file->place, reading->file->place.depth, i);
+        if (codec_get_string(&array->via.array.ptr[i], &id) != CONCLAVE_OK) {
+            return refuse(reading->context, REFUSAL_FIELD_NOT_TEXTS,
+                          .field = slice_of_text("takes"));
+        }
+        if (labels_have(takes, id)) {
+            return refuse(reading->context, REFUSAL_LABEL_TWICE, .field = slice_of_text("takes"),
+                          .label = id);
+        }
+        if (file_find(reading->file->tracks, id) == NULL || !envelope_id_valid(id)) {
+            return refuse(reading->context, REFUSAL_FILE_TRACK_UNKNOWN, .track = id);
+        }
+        takes->items[takes->count++] = id;
+    }
+    return CONCLAVE_OK;
+}
+
+static enum conclave_code read_discussion(struct reading *reading)
+{
+    struct track_step *step = reading->step;
+    step->quiet_ms = reading->keys.quiet_ms;
+    if (step->quiet_ms > step->within_ms) {
+        return refuse(reading->context, REFUSAL_FILE_STEP_LONGER, .step = step->name,
+                      .field = slice_of_text("quiet"), .got_ms = step->quiet_ms,
+                      .limit_ms = step->within_ms);
+    }
+    enum conclave_code code = reading->keys.concerns != NULL ? read_concerns(reading) : CONCLAVE_OK;
+    return code == CONCLAVE_OK && reading->keys.takes != NULL ? read_takes(reading) : code;
+}
+
+/* --- The step --- */
+
+static enum conclave_code read_meeting(struct reading *reading)
+{
+    static const struct codec_field fields[] = {FIELD("notice", U64, notice_ms, 0, LIMIT_STEP_MS)};
+    file_place_step(reading->file, reading->step, "meeting");
+    enum conclave_code code = codec_decode_map(reading->keys.meeting, fields, COUNT_OF(fields),
+                                               true, &reading->keys, &reading->context->error);
+    reading->step->at_meeting = true;
+    reading->step->meeting_notice_ms = reading->keys.notice_ms;
+    return code;
+}
+
+enum conclave_code file_step_read(struct machine_context *context, struct file *file,
+                                  const msgpack_object *map, struct track *track, uint32_t index)
+{
+    static const struct codec_field fields[] = {
+        FIELD("routes", MAP, routes, 0, ROUTE_ENDS),
+        FIELD("attempts", U64, attempts, 1, LIMIT_ATTEMPTS),
+        FIELD("conditions", ARRAY, conditions, 1, LIMIT_TRACK_CONDITIONS),
+        FIELD("self_review", BOOL, self_review, 0, 0),
+        FIELD("concerns", ARRAY, concerns, 1, 0),
+        FIELD("quiet", U64, quiet_ms, 1, LIMIT_STEP_MS),
+        FIELD("takes", ARRAY, takes, 0, LABELS_MAX),
+        FIELD("meeting", MAP, meeting, 0, 0),
+        FIELD("late", ANY, late, 0, 0),
+        FIELD("approvals", ANY, approvals, 0, 0),
+        FIELD("objections", ANY, objections, 0, 0),
+    };
+    struct track_step *step = &track->steps[index];
+    struct reading reading = {.context = context,
+                              .file = file,
+                              .track = track,
+                              .step = step,
+                              .keys = {.attempts = DEFAULT_ATTEMPTS}};
+    file_place_step(file, step, NULL);
+    enum conclave_code code = map == NULL ? CONCLAVE_OK
+                                          : codec_decode_map(map, fields, COUNT_OF(fields), false,
+                                                             &reading.keys, &context->error);
+    step->attempts = (uint32_t)reading.keys.attempts;
+    if (code == CONCLAVE_OK && step->kind == STEP_REVIEW) {
+        code = read_review(&reading);
+    }
+    if (code == CONCLAVE_OK && step->kind == STEP_DISCUSSION) {
+        code = read_discussion(&reading);
+    }
+    if (code == CONCLAVE_OK && reading.keys.meeting != NULL) {
+        code = read_meeting(&reading);
+    }
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < file_count(reading.keys.routes); i++) {
+        code = read_route(&reading, i);
+    }
+    return code;
+}

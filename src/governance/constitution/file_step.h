@@ -1,0 +1,20 @@
+/* Reads the keys that only the steps of a constitution have. */
+#ifndef GOVERNANCE_FILE_STEP_H
+#define GOVERNANCE_FILE_STEP_H
+
+#include "governance/constitution/file.h"
+
+/* Reads these keys of the step `index` from its map, and checks each on its own. The track must
+ * have all its steps, also `enact`, because routes name them. The place must be within the track.
+ */
+enum conclave_code file_step_read(struct machine_context *context, struct file *file,
+                                  const msgpack_object *map, struct track *track, uint32_t index)
+    MUST_USE;
+
+/* Reads a list of conditions for a review or a vote. The place must be that of the list. */
+enum conclave_code file_conditions_read(struct machine_context *context, struct file *file,
+                                        const msgpack_object *array, enum step_kind scope,
+                                        struct slice texts[LIMIT_TRACK_CONDITIONS], uint32_t *count)
+    MUST_USE;
+
+#endif
