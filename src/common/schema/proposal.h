@@ -24,7 +24,8 @@
     F(body, PROSE, REQUIRED, 0, LIMIT_PROPOSAL_BODY_BYTES, "The text") \
     F(replaces, LIST, OPTIONAL, 0, 0, "The proposals that it replaces") \
     F(track, ID, OPTIONAL, 0, 0, "Its track (default: the one for its category, or direct)") \
-    PROPOSAL_EFFECTS(F)
+    PROPOSAL_EFFECTS(F) \
+    F(main, ID, OPTIONAL, 0, 0, "The proposal to which it is attached")
 
 #define PROPOSAL_TRANSFER(F) \
     F(id, ID, REQUIRED, 0, 0, "The proposal") \
@@ -45,7 +46,8 @@
       .summary = "Submit a proposal", \
       .details = \
           "`replaces` ([up to 8](SEMANTICS.md#replacing-a-proposal)) and `track` need version 4. " \
-          "On a track with `admits` only applicants submit, one open proposal each.", \
+          "On a track with `admits` only applicants submit, one open proposal each. " \
+          "`main` [attaches it](CONSTITUTION.md#attached-proposals) to another proposal.", \
       .example = "{'id': 'P-002', 'title': 'Meet weekly', 'body': 'On Mondays.'}") \
     C(proposal_transfer, PROPOSAL_TRANSFER, "proposal.transfer", STATE_VERSION_4, EDITORS, \
       .summary = "Give a proposal to another author", \
@@ -75,7 +77,8 @@
     F(underway, FLAG, OPTIONAL, 0, 0, "Only proposals that are not decided, or being carried out") \
     F(since, TIME, OPTIONAL, 0, 0, "Only proposals that were submitted at this time or later") \
     F(until, TIME, OPTIONAL, 0, 0, "Only proposals that were submitted before this time") \
-    F(recent, FLAG, OPTIONAL, 0, 0, "Undecided proposals first, and the newest first")
+    F(recent, FLAG, OPTIONAL, 0, 0, "Undecided proposals first, and the newest first") \
+    F(main, ID, OPTIONAL, 0, 0, "Only proposals that are attached to this one, the oldest first")
 
 #define PROPOSAL_QUERIES(Q) \
     Q(proposal_get, PROPOSAL_GET, "proposal.get", .path = "proposals/{id}", \

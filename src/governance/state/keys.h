@@ -84,6 +84,9 @@
  *   VOTE_QUEUE      pool u8, time u64,          empty; its vote waits for a poll workflow_vote.c
  *                   proposal u32
  *   SWEEP                                       progress, count of restores      workflow_sweep.c
+ *   ATTACHED        proposal u32, list u8,      empty; see attached.h            attached.c
+ *                   [group,] proposal u32
+ *   DEBATE          proposal u32                which attached ones are closed   attached.c
  *   REVIEW          proposal, round, member u32 a review, place of its reason    review.c
  *   REVIEW_ROLL     proposal u32, step u8       the reviewers that it counts     review_roll.c
  *   CONCERN         comment u64                 the groups of its author         concerns.c
@@ -286,6 +289,8 @@ enum key_space {
     KEY_POLL_RESERVED = 0x94,
     KEY_VOTE_QUEUE = 0x98,
     KEY_SWEEP = 0x99,
+    KEY_ATTACHED = 0xc8,
+    KEY_DEBATE = 0xc9,
     KEY_OPTION = 0xd8,
     KEY_SLATE = 0xd9,
     KEY_ACCESS_KEY = 0xa0,
