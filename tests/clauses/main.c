@@ -1,5 +1,6 @@
 /* Runs the scenario of each row of docs/reference/CLAUSES.md, and so keeps that page true. It fails
- * if a row has no passing scenario, or a scenario has no row. `clauses 'K*'` runs only some. */
+ * if a row has no passing scenario, or a scenario has no row. It also runs the stories.
+ * `clauses 'K*'` runs only some. */
 #include <regex.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -12,7 +13,7 @@
 #include "unit/support/json_source.h"
 
 #define PAGE     CONCLAVE_SOURCE_DIR "/docs/reference/CLAUSES.md"
-#define ROWS_MAX 200u
+#define ROWS_MAX 256u /* including the stories */
 
 struct row {
     const char *id;
@@ -77,6 +78,13 @@ static void row_is_true(void **state)
     }
 }
 
+static void story_holds(void **state)
+{
+    const struct scenario *story = *state;
+    story->run();
+    stage_finish();
+}
+
 static void each_scenario_has_one_row(void **state)
 {
     (void)state;
@@ -85,7 +93,7 @@ static void each_scenario_has_one_row(void **state)
         for (size_t i = 0; i < row_count; i++) {
             found += strcmp(rows[i].id, scenario->id) == 0;
         }
-        if (found != 1) {
+        if (found != 1 && !scenario->is_story) {
             fail_msg("the scenario %s has %u rows in %s", scenario->id, found, PAGE);
         }
     }
@@ -138,10 +146,18 @@ int main(int argument_count, char **arguments)
         tests[2 + i] =
             (struct CMUnitTest){rows[i].id, row_is_true, stage_open, stage_close, &rows[i]};
     }
+    size_t count = 2 + row_count;
+    for (struct scenario *story = scenarios; story != NULL; story = story->next) {
+        if (story->is_story) {
+            ASSERT(count < 2 + ROWS_MAX);
+            tests[count++] =
+                (struct CMUnitTest){story->id, story_holds, stage_open, stage_close, story};
+        }
+    }
     if (argument_count > 1) {
         cmocka_set_test_filter(arguments[1]);
     }
-    int failures = _cmocka_run_group_tests("clauses", tests, 2 + row_count, NULL, NULL);
+    int failures = _cmocka_run_group_tests("clauses", tests, count, NULL, NULL);
     scope_clear(&scope);
     return failures != 0;
 }

@@ -16,18 +16,25 @@
 #define PRINTF_LIKE(at_) __attribute__((format(printf, at_, (at_) + 1)))
 
 /* Defines the scenario of a clause. */
-#define CLAUSE(id_)                                                     \
-    static void clause_##id_(void);                                     \
-    __attribute__((constructor)) static void register_##id_(void)       \
-    {                                                                   \
-        static struct scenario own = {.id = #id_, .run = clause_##id_}; \
-        scenario_register(&own);                                        \
-    }                                                                   \
-    static void clause_##id_(void)
+#define CLAUSE(id_) SCENARIO(id_, #id_, false)
+
+/* Defines a scenario that has no row, such as two years in the life of a template. It runs under
+ * the name story_NAME. */
+#define STORY(name_) SCENARIO(name_, "story_" #name_, true)
+
+#define SCENARIO(name_, id_, is_story_)                                               \
+    static void scenario_of_##name_(void);                                            \
+    __attribute__((constructor)) static void register_##name_(void)                   \
+    {                                                                                 \
+        static struct scenario own = {(id_), scenario_of_##name_, (is_story_), NULL}; \
+        scenario_register(&own);                                                      \
+    }                                                                                 \
+    static void scenario_of_##name_(void)
 
 struct scenario {
     const char *id;
     void (*run)(void);
+    bool is_story;
     struct scenario *next;
 };
 

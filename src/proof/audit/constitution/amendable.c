@@ -32,7 +32,8 @@ static const char *object_to_amending(const msgpack_object *track,
     for (uint32_t i = 0; steps->all[i].kind != AUDIT_STEP_ENACT; i++) {
         const struct audit_step *step = &steps->all[i];
         if (step->kind == AUDIT_STEP_REVIEW &&
-            (!step->sponsors || !is_within(audit_file_by(step), voters))) {
+            ((!step->sponsors && value_get(step->map, "routes") == NULL) ||
+             !is_within(audit_file_by(step), voters))) {
             return "a review of the amending track does more than collect sponsors among its "
                    "voters";
         }
@@ -111,12 +112,13 @@ static const char *object_to_track(const struct audit_file *file, const msgpack_
         return "the steps of a track are malformed";
     }
     uint32_t vote = audit_steps_find(steps, AUDIT_STEP_VOTE);
-    if (vote == steps->count || audit_steps_find(steps, AUDIT_STEP_ENACT) < vote) {
+    if (audit_steps_find(steps, AUDIT_STEP_ENACT) == 0 &&
+        audit_file_fixed(track, "option.add") == NULL) {
         return "a track enacts proposals without a vote";
     }
     bool exist = has_groups(file, audit_file_from(track), false) &&
                  has_groups(file, value_get(track, "managers"), true) &&
-                 has_policies(file, &steps->all[vote]);
+                 (vote == steps->count || has_policies(file, &steps->all[vote]));
     for (uint32_t i = 0; i < steps->count; i++) {
         exist = exist && has_groups(file, audit_file_by(&steps->all[i]), false);
     }

@@ -91,13 +91,29 @@ bool audit_file_steps(const msgpack_object *track, struct audit_track_steps *ste
     if (audit_steps_read(value_get(track, "steps"), steps) != CONCLAVE_OK) {
         return false;
     }
-    uint32_t vote = audit_steps_find(steps, AUDIT_STEP_VOTE);
-    if (vote < steps->count && audit_steps_find(steps, AUDIT_STEP_ENACT) == steps->count) {
-        memmove(&steps->all[vote + 2], &steps->all[vote + 1],
-                (steps->count++ - vote - 1) * sizeof steps->all[0]);
-        steps->all[vote + 1] = (struct audit_step){.name = "enact", .kind = AUDIT_STEP_ENACT};
+    if (audit_steps_find(steps, AUDIT_STEP_ENACT) < steps->count) {
+        return true;
     }
+    bool votes = audit_steps_find(steps, AUDIT_STEP_VOTE) < steps->count;
+    bool at_end = audit_file_fixed(track, "option.add") != NULL;
+    uint32_t place = steps->count++;
+    for (; !at_end && place > 0 &&
+           steps->all[place - 1].kind != (votes ? AUDIT_STEP_VOTE : AUDIT_STEP_REVIEW);
+         place--) {
+        steps->all[place] = steps->all[place - 1];
+    }
+    steps->all[place] = (struct audit_step){.name = "enact", .kind = AUDIT_STEP_ENACT};
     return true;
+}
+
+const msgpack_object *audit_file_fixed(const msgpack_object *track, const char *kind)
+{
+    const msgpack_object *effects = value_get(track, "effects");
+    const msgpack_object *body = NULL;
+    for (uint32_t i = 0; body == NULL && i < value_count(effects); i++) {
+        body = value_get(value_item(effects, i), kind);
+    }
+    return body;
 }
 
 const msgpack_object *audit_file_from(const msgpack_object *track)

@@ -42,6 +42,9 @@ uint64_t audit_file_second_call_ms(const struct audit_file *file);
  * are malformed. */
 bool audit_file_steps(const msgpack_object *track, struct audit_track_steps *steps) MUST_USE;
 
+/* Returns the body of a track's fixed effect of this kind, or NULL. */
+const msgpack_object *audit_file_fixed(const msgpack_object *track, const char *kind);
+
 /* Returns the list of groups who may submit on a track. */
 const msgpack_object *audit_file_from(const msgpack_object *track);
 
