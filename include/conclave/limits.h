@@ -237,6 +237,14 @@
 #define LIMIT_SECOND_CALL_LEAST_MS (30ull * 24u * 3600u * 1000u)
 #define LIMIT_SECOND_CALL_MOST_MS  (365ull * 24u * 3600u * 1000u)
 
+/* Affiliations, inactive holders and elections. */
+#define LIMIT_AFFILIATION_BYTES  60u
+#define LIMIT_AFFILIATIONS_A_DAY 3u /* declarations of one member in 24 hours */
+#define LIMIT_CORRECTION_MS      (90ull * 24u * 3600u * 1000u) /* a corrected affiliation stays */
+#define LIMIT_PAUSES_A_DAY       8u                            /* of one member in 24 hours */
+#define LIMIT_INACTIVE_AFTER     100u /* the highest `inactive_after` of a group */
+#define LIMIT_ABSENCE_LEAST_MS   (30ull * 24u * 3600u * 1000u) /* the span of the missed votes */
+
 /* Recoveries and open links */
 #define LIMIT_RECOVERY_OFFICERS      8u /* that a constitution can require */
 #define LIMIT_RECOVERY_WAIT_LEAST_MS (2ull * 24u * 3600u * 1000u)

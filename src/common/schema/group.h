@@ -15,6 +15,8 @@
     F(all, FLAG, OPTIONAL, 0, 0, "All holders leave") \
     F(reason, TEXT, OPTIONAL, 0, LIMIT_TITLE_BYTES, "The reason, for the notice")
 
+#define GROUP_PAUSE(F) F(group, TEXT, REQUIRED, 1, LIMIT_LABEL_BYTES, "The group")
+
 #define GROUP_COMMANDS(C) \
     C(group_add, GROUP_ADD, "group.add", STATE_VERSION_5, MEMBERS, \
       .summary = "Add members to a group", \
@@ -24,6 +26,14 @@
       .summary = "Give members a new term in a group", \
       .details = "Possible only as a fixed effect of a track.", \
       .example = "{'group': 'council', 'members': ['bob']}") \
+    C(group_pause, GROUP_PAUSE, "group.pause", STATE_VERSION_5, MEMBERS, \
+      .summary = "Become inactive in a group, until you return", \
+      .details = "The group needs `pause`. You keep your seat, but have no vote and no power.", \
+      .example = "{'group': 'core'}", .done = "you are now inactive in {group}") \
+    C(group_return, GROUP_PAUSE, "group.return", STATE_VERSION_5, MEMBERS, \
+      .summary = "Become active in a group again", \
+      .details = "The group needs `pause`. Polls that are open keep their voters.", \
+      .example = "{'group': 'core'}", .done = "you are active in {group} again") \
     C(group_remove, GROUP_REMOVE, "group.remove", STATE_VERSION_5, KEY_HOLDERS, \
       .summary = "Remove members from a group", \
       .details = "Needs `members` or `all`. Holders can always remove themselves.", \
@@ -52,7 +62,8 @@
 #define GROUP_CHANGED(F) \
     F(group, TEXT, REQUIRED, 0, 0, "The group") \
     F(member, ID, REQUIRED, 0, 0, "The member") \
-    F(change, WORD, REQUIRED, 0, 0, "added, elected, seated, removed, resigned, ended or left") \
+    F(change, WORD, REQUIRED, 0, 0, \
+      "added, elected, seated, removed, resigned, ended, left, paused, absent or returned") \
     F(until, TIME, REQUIRED, 0, 0, "The end of the member's term, or 0")
 
 #define GROUP_EVENTS(E) \

@@ -49,6 +49,11 @@
     F(reason, TEXT, OPTIONAL, 0, LIMIT_TITLE_BYTES, "The reason, for the notice (version 5)") \
     F(kind, WORD, OPTIONAL, 0, 0, "model, person or service")
 
+#define MEMBER_AFFILIATE(F) \
+    F(affiliation, TEXT, REQUIRED, 0, LIMIT_AFFILIATION_BYTES, "Such as your employer, or empty") \
+    F(id, ID, OPTIONAL, 0, 0, "The member; by default the author") \
+    F(reason, TEXT, OPTIONAL, 0, LIMIT_TITLE_BYTES, "The reason, stored in the log")
+
 #define MEMBER_RENAME(F) F(name, TEXT, REQUIRED, 1, LIMIT_NAME_BYTES, "Your name for people")
 
 #define MEMBER_COMMANDS(C) \
@@ -66,6 +71,11 @@
       .example = "{'id': 'dora', 'key': " \
                  "'hex:646f72610000000000000000000000000000000000000000000000000000000a', " \
                  "'classes': ['general'], 'roles': ['expert:technical'], 'weight': 3}") \
+    C(member_affiliate, MEMBER_AFFILIATE, "member.affiliate", STATE_VERSION_5, CONTRIBUTORS, \
+      .summary = "Declare your affiliation, such as your employer", \
+      .details = "Needs a constitution. At most 3 times in 24 hours. Only an effect corrects " \
+                 "that of another member, who then cannot change it for 90 days.", \
+      .example = "{'affiliation': 'Acme'}", .done = "your affiliation is now \"{affiliation}\"") \
     C(member_remove_key, MEMBER_REMOVE_KEY, "member.remove-key", STATE_VERSION_4, KEY_HOLDERS, \
       .summary = "Remove one of a member's keys permanently", \
       .details = "Members remove their own keys, also the one that signs the command. Chairs " \
@@ -140,7 +150,13 @@
     F(name, TEXT, REQUIRED, 0, 0, "The new name") \
     F(was, TEXT, REQUIRED, 0, 0, "The earlier name")
 
+#define MEMBER_AFFILIATED(F) \
+    F(member, ID, REQUIRED, 0, 0, "The member") \
+    F(affiliation, TEXT, REQUIRED, 0, 0, "The new affiliation, or empty")
+
 #define MEMBER_EVENTS(E) \
+    E(member_affiliated, MEMBER_AFFILIATED, "member.affiliated", \
+      "a member's affiliation was declared or corrected") \
     E(member_renamed, MEMBER_RENAMED, "member.renamed", "a member has changed their own name") \
     E(member_changed, MEMBER_CHANGED, "member.changed", "a member was admitted or changed") \
     E(member_key_added, MEMBER_KEY_ADDED, "member.key-added", \

@@ -22,7 +22,8 @@
       .details = "The oldest comes first.", .example = "{'unread': 'bob'}")
 
 #define NOTICE_KINDS \
-    "constitution, amendment, call, effect, term, restore, act, manager, dispute or renewal"
+    "constitution, amendment, call, effect, term, restore, act, manager, dispute, renewal, cap, " \
+    "absence or election"
 
 #define NOTICE_ADDED(F) \
     F(notice, NUMBER, REQUIRED, 0, 0, "Its number, from 1") \

@@ -25,6 +25,7 @@ static const struct effect_kind KINDS[] = {
     {"meeting.set-occurrence", meeting_apply_set_occurrence, BY(MEETINGS), 0},
     {"meeting.update", meeting_apply_update, BY(MEETINGS), 0},
     {"member.admit", member_apply_admit, BY(MEMBERSHIP) | BY(REGISTER), EFFECT_ON_MEMBER},
+    {"member.affiliate", member_apply_affiliate, BY(MEMBERSHIP), EFFECT_ON_MEMBER},
     {"member.remove-key", member_apply_remove_key, BY(MEMBERSHIP), EFFECT_ON_MEMBER},
     {"member.replace-keys", member_apply_replace_keys, BY(RECOVER),
      EFFECT_ONLY_WRITTEN | EFFECT_ON_MEMBER},

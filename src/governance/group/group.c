@@ -117,11 +117,14 @@ static enum conclave_code count_holders(struct kv_transaction *transaction,
         if (!seat_lapsed(group, &seats.items[i], now_ms)) {
             continue;
         }
-        struct member holder = {.status = MEMBER_ACTIVE};
-        if (counts.active < counts.taken) {
+        bool is_counted = counts.active == counts.taken;
+        if (!is_counted) {
+            struct member holder;
             code = member_load(transaction, seats.items[i].holder, &holder);
+            is_counted = code == CONCLAVE_OK && holder.status == MEMBER_ACTIVE &&
+                         group_has(group, &holder);
         }
-        *count -= holder.status == MEMBER_ACTIVE;
+        *count -= is_counted;
     }
     return code;
 }

@@ -1,4 +1,6 @@
 /* Makes the groups of a file the groups in force (groups_adopt in group.h). */
+#include "governance/group/absence.h"
+#include "governance/group/cap.h"
 #include "governance/group/census.h"
 #include "governance/group/group.h"
 #include "governance/group/holder.h"
@@ -13,6 +15,9 @@ struct written {
     uint64_t seats;
     uint64_t term_ms;
     uint64_t holdover_ms;
+    const msgpack_object *cap; /* or NULL */
+    bool pause;
+    uint64_t inactive_after;
     const msgpack_object *initial; /* an array, or NULL */
 };
 
@@ -71,6 +76,10 @@ static enum conclave_code read_fields(struct machine_context *context, const msg
         {"seats", CODEC_U64, false, offsetof(struct written, seats), 1, LIMIT_SEATS},
         {"term", CODEC_U64, false, offsetof(struct written, term_ms), 1, LIMIT_TERM_MS},
         {"holdover", CODEC_U64, false, offsetof(struct written, holdover_ms), 0, LIMIT_TERM_MS},
+        {"cap", CODEC_ANY, false, offsetof(struct written, cap), 0, 0},
+        {"pause", CODEC_BOOL, false, offsetof(struct written, pause), 0, 0},
+        {"inactive_after", CODEC_U64, false, offsetof(struct written, inactive_after), 1,
+         LIMIT_INACTIVE_AFTER},
         {"initial", CODEC_ARRAY, false, offsetof(struct written, initial), 0, 0},
     };
     if (map->type != MSGPACK_OBJECT_MAP) {
@@ -291,15 +300,19 @@ static enum conclave_code create(struct adoption *adoption, const struct census_
                : code;
 }
 
-/* Refuses `seats` for a group with more holders than any group can have seats. */
-static enum conclave_code check_change(struct machine_context *context, const struct group *group)
+/* Refuses a rule that reads all holders, for a group that has too many. */
+static enum conclave_code check_size(struct machine_context *context, const struct group *group)
 {
     struct group_counts counts;
     enum conclave_code code = group_counts_load(context->transaction, group, &counts);
-    return code == CONCLAVE_OK && group->seats > 0 && counts.taken > LIMIT_SEATS
+    if (code != CONCLAVE_OK || !group_is_small(group) || counts.taken <= LIMIT_SEATS) {
+        return code;
+    }
+    return group->seats > 0
                ? refuse(context, REFUSAL_GROUP_TOO_MANY_HOLDERS, .group = group_name(group),
                         .got = counts.taken, .limit = group->seats)
-               : code;
+               : refuse(context, REFUSAL_GROUP_HOLDERS_FULL, .group = group_name(group),
+                        .limit = LIMIT_SEATS);
 }
 
 /* Creates or changes a group, and gives its seats their terms. */
@@ -314,17 +327,27 @@ static enum conclave_code define(struct adoption *adoption, const struct written
                           .in_roles = old.in_roles,
                           .seats = (uint32_t)written->seats,
                           .term_ms = written->term_ms,
-                          .holdover_ms = written->holdover_ms};
+                          .holdover_ms = written->holdover_ms,
+                          .pause = written->pause,
+                          .inactive_after = (uint32_t)written->inactive_after};
     memcpy(group.name, written->name.data, written->name.size);
     memcpy(group.title, written->title.data, written->title.size);
-    if (code == CONCLAVE_OK) {
-        code = label == NULL ? check_change(context, &group) : create(adoption, label, &group);
+    if (code == CONCLAVE_OK && written->cap != NULL) {
+        code = cap_parse(context, written->cap, &group);
     }
     if (label != NULL) {
+        code = code == CONCLAVE_OK ? create(adoption, label, &group) : code;
         census_release(label);
     }
     if (code == CONCLAVE_OK) {
+        code = check_size(context, &group);
+    }
+    if (code == CONCLAVE_OK) {
         code = group_save(context, &group);
+    }
+    if (code == CONCLAVE_OK &&
+        (group.cap != old.cap || group.cap_of != old.cap_of || group.seats != old.seats)) {
+        code = cap_recount(context, &group);
     }
     if (code != CONCLAVE_OK || (group.seats == old.seats && group.term_ms == old.term_ms &&
                                 group.holdover_ms == old.holdover_ms)) {
@@ -371,6 +394,13 @@ static enum conclave_code remove_omitted(struct adoption *adoption)
         code = holders_begin(&holders, context, group_name(&group));
         holders.seats.count = 0;
         code = holders_end(&holders, code);
+        group.cap = 0;
+        if (code == CONCLAVE_OK) {
+            code = cap_recount(context, &group);
+        }
+        if (code == CONCLAVE_OK) {
+            code = absences_clear(context, &group);
+        }
         if (code == CONCLAVE_OK) {
             code = group_delete(context, &group);
         }

@@ -45,7 +45,8 @@ static enum conclave_code elect(struct holders *holders, const struct change *ch
             struct member member;
             code = holders_find(holders, id_at(change, i), &member);
             if (code == CONCLAVE_OK && !elected[i] &&
-                (pass > 0 || group_has(&holders->group, &member))) {
+                (pass > 0 || group_has(&holders->group, &member) ||
+                 seats_held_by(&holders->seats, member.number) != NULL)) {
                 elected[i] = true;
                 code = holder_elect(holders, &member);
             }

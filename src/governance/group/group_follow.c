@@ -1,5 +1,6 @@
 /* Keeps the counters, bitmaps and seats of groups in step with the records of members. Every change
  * of a member passes through groups_follow (group.h). */
+#include "governance/group/absence.h"
 #include "governance/group/group.h"
 #include "governance/group/holder.h"
 
@@ -22,26 +23,21 @@ static enum conclave_code recount_group(struct machine_context *context, struct 
                                         const struct member *before, const struct member *after)
 {
     struct group group;
-    struct group_counts counts;
+    struct absence absence;
     enum conclave_code code = group_load(context->transaction, name, &group);
     if (code == CONCLAVE_OK) {
-        code = group_counts_load(context->transaction, &group, &counts);
+        code = absence_load(context->transaction, &group, after->number, &absence);
     }
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
     bool had = group_has(&group, before);
     bool has = group_has(&group, after);
-    if (!had && !has) {
-        return CONCLAVE_OK;
-    }
-    counts.taken = counts.taken - had + has;
-    counts.active -= had && before->status == MEMBER_ACTIVE;
-    counts.active += has && after->status == MEMBER_ACTIVE;
-    code = group_counts_save(context, &group, &counts);
-    return code == CONCLAVE_OK && had != has
-               ? group_bitmap_mark(context, &group, after->number, has)
-               : code;
+    int active = (has && after->status == MEMBER_ACTIVE) - (had && before->status == MEMBER_ACTIVE);
+    /* A holder who pauses or returns keeps the place, although the label changes. */
+    return had || has
+               ? holder_count(context, &group, after, absence.inactive ? 0 : has - had, active)
+               : CONCLAVE_OK;
 }
 
 /* Recounts each group that the member joins or leaves, and all groups of a member whose status
@@ -83,13 +79,13 @@ static enum conclave_code strip(struct machine_context *context, struct labels *
 
 /* Takes the seat and the next term in one group from a member who leaves. */
 static enum conclave_code vacate(struct machine_context *context, const struct group *group,
-                                 const struct member *member)
+                                 const struct member *member, bool has_place)
 {
     struct holders holders;
     enum conclave_code code = holders_begin(&holders, context, group_name(group));
     struct seat *held = seats_held_by(&holders.seats, member->number);
     struct seat *promised = seats_promised_to(&holders.seats, member->number);
-    if (code == CONCLAVE_OK && promised == NULL && !group_has(group, member)) {
+    if (code == CONCLAVE_OK && promised == NULL && !has_place) {
         buffer_close(&holders.record);
         return CONCLAVE_OK;
     }
@@ -98,6 +94,13 @@ static enum conclave_code vacate(struct machine_context *context, const struct g
     }
     if (promised != NULL) {
         promised->successor = 0;
+    }
+    if (code == CONCLAVE_OK) {
+        code = absence_clear(context, group, member->number);
+    }
+    /* An inactive holder has no label by which recount_groups would find the group. */
+    if (code == CONCLAVE_OK && has_place && !group_has(group, member)) {
+        code = holder_count(context, group, member, -1, 0);
     }
     return holders_end(
         &holders, code == CONCLAVE_OK ? holder_changed(&holders, member->id, "left", 0) : code);
@@ -111,9 +114,13 @@ static enum conclave_code vacate_all(struct machine_context *context, const stru
     group_scan(&scan);
     while ((code = group_next(context->transaction, &scan, &group)) == CONCLAVE_OK) {
         bool waiting;
+        bool has_place = false;
         code = seats_have_successor(context->transaction, &group, &waiting);
-        if (code == CONCLAVE_OK && (waiting || group_has(&group, member))) {
-            code = vacate(context, &group, member);
+        if (code == CONCLAVE_OK) {
+            code = group_has_place(context->transaction, &group, member, &has_place);
+        }
+        if (code == CONCLAVE_OK && (waiting || has_place)) {
+            code = vacate(context, &group, member, has_place);
         }
         if (code != CONCLAVE_OK) {
             return code;

@@ -63,6 +63,10 @@ static enum conclave_code decode(struct slice name, struct slice record, struct 
     group->seats = decode_u32(&decoder);
     group->term_ms = decode_u64(&decoder);
     group->holdover_ms = decode_u64(&decoder);
+    group->cap = decode_u32(&decoder);
+    group->cap_of = decode_u32(&decoder);
+    group->pause = decode_u8(&decoder) != 0;
+    group->inactive_after = decode_u32(&decoder);
     struct slice title = decode_slice(&decoder);
     if (!decoder_done(&decoder) || version != GROUP_VERSION || name.size >= sizeof group->name ||
         title.size >= sizeof group->title) {
@@ -96,6 +100,10 @@ enum conclave_code group_save(struct machine_context *context, const struct grou
     encode_u32(record, group->seats);
     encode_u64(record, group->term_ms);
     encode_u64(record, group->holdover_ms);
+    encode_u32(record, group->cap);
+    encode_u32(record, group->cap_of);
+    encode_u8(record, group->pause ? 1 : 0);
+    encode_u32(record, group->inactive_after);
     encode_slice(record, slice_of_text(group->title));
     return store_put(context->transaction, &key, record);
 }

@@ -15,6 +15,10 @@ struct group {
     uint32_t seats;  /* 0: no limit */
     uint64_t term_ms;
     uint64_t holdover_ms;
+    uint32_t cap;            /* 0: none */
+    uint32_t cap_of;         /* the denominator if the cap is a fraction; otherwise 0 */
+    bool pause;              /* holders can become inactive and return */
+    uint32_t inactive_after; /* missed votes; 0: never */
     char name[LIMIT_LABEL_BYTES + 1];
     char title[LIMIT_TITLE_BYTES + 1];
 };
@@ -31,10 +35,16 @@ static inline const struct labels *group_labels(const struct group *group,
     return group->in_roles ? &member->roles : &member->classes;
 }
 
-/* Returns whether the member has a place in the group, also while suspended. */
+/* Returns whether the member is a holder who is not inactive (absence.h), also while suspended. */
 static inline bool group_has(const struct group *group, const struct member *member)
 {
     return member_may_hold(member) && labels_have(group_labels(group, member), group_name(group));
+}
+
+/* Returns whether the group has a rule that reads all holders, and so at most LIMIT_SEATS. */
+static inline bool group_is_small(const struct group *group)
+{
+    return group->seats > 0 || group->cap > 0 || group->inactive_after > 0;
 }
 
 /* Loads a group of the constitution in force, or returns NOT_FOUND. */
@@ -72,8 +82,8 @@ enum conclave_code group_totals_save(struct machine_context *context,
 
 /* Both counters include holders whose term has lapsed, until their timer runs. */
 struct group_counts {
-    uint32_t taken;  /* places of active and suspended members */
-    uint32_t active; /* how many of these members are active */
+    uint32_t taken;  /* places of active and suspended members, also of inactive holders */
+    uint32_t active; /* how many of these members are active, and not inactive in the group */
 };
 
 enum conclave_code group_counts_load(struct kv_transaction *transaction, const struct group *group,

@@ -2,6 +2,9 @@
 #include "governance/group/group_term.h"
 
 #include "common/codec/object.h"
+#include "governance/group/absence.h"
+#include "governance/group/cap.h"
+#include "governance/member/affiliation.h"
 #include "governance/notice/notice.h"
 #include "governance/state/timer.h"
 
@@ -71,21 +74,14 @@ static enum conclave_code begin_term(struct holders *holders, struct seat *seat,
 
 /* --- Elections --- */
 
-/* Returns whether an election can give the seat to somebody. */
-static bool is_open(const struct seat *seat, uint64_t now_ms)
-{
-    return seat->successor == 0 &&
-           (seat->holder == 0 || seat->until_ms <= now_ms + seat->term_ms / 4);
-}
-
-/* Returns the open seat that an election fills first: a vacant one before one with a holder, and
- * then the one with the earliest end. Returns NULL if no seat is open. */
-static struct seat *first_open(struct seats *seats, uint64_t now_ms)
+/* Returns the seat at stake that an election fills first: a vacant one before one with a holder,
+ * and then the one with the earliest end. Returns NULL if there is none. */
+static struct seat *first_at_stake(struct seats *seats, const struct stake *stake)
 {
     struct seat *best = NULL;
     for (uint32_t i = 0; i < seats->count; i++) {
         struct seat *seat = &seats->items[i];
-        if (!is_open(seat, now_ms)) {
+        if (!seat_at_stake(seat, stake)) {
             continue;
         }
         bool alike = best != NULL && (seat->holder == 0) == (best->holder == 0);
@@ -96,49 +92,64 @@ static struct seat *first_open(struct seats *seats, uint64_t now_ms)
     return best;
 }
 
-/* Counts the seats that no election can fill now. After an amendment has lowered `seats`, they may
- * be all that the group has, although other seats are open. */
-static uint32_t count_closed(const struct seats *seats, uint64_t now_ms)
+uint32_t seats_count_at_stake(const struct group *group, const struct seats *seats,
+                              const struct stake *stake)
 {
     uint32_t closed = 0;
     for (uint32_t i = 0; i < seats->count; i++) {
-        closed += !is_open(&seats->items[i], now_ms);
+        closed += !seat_at_stake(&seats->items[i], stake);
     }
-    return closed;
+    uint32_t all = seats->count < group->seats ? seats->count : group->seats;
+    return closed < all ? all - closed : 0;
 }
 
-enum conclave_code holder_elect(struct holders *holders, const struct member *member)
+enum conclave_code holder_take_seat(struct holders *holders, const struct member *member,
+                                    const struct stake *stake)
 {
     struct machine_context *context = holders->context;
     const struct group *group = &holders->group;
     struct seats *seats = &holders->seats;
     uint64_t now_ms = context->head.time_ms;
-    if (group->term_ms == 0) {
-        return holder_add(holders, member, true);
-    }
-    enum conclave_code code = holder_check_status(holders, member);
-    if (code != CONCLAVE_OK || seats_promised_to(seats, member->number) != NULL) {
-        return code;
-    }
     struct seat *own = seats_held_by(seats, member->number);
-    if (own != NULL && own->until_ms > now_ms + own->term_ms / 4) {
-        return refuse(context, REFUSAL_GROUP_TERM_RUNS, .member = member->id,
-                      .group = group_name(group), .time = own->until_ms - own->term_ms / 4);
-    }
-    struct seat *seat = own != NULL && is_open(own, now_ms) ? own : first_open(seats, now_ms);
-    if (seat == NULL || count_closed(seats, now_ms) >= group->seats) {
+    struct seat *seat = own != NULL && seat_at_stake(own, stake) ? own
+                                                                 : first_at_stake(seats, stake);
+    if (seats_count_at_stake(group, seats, stake) == 0) {
         return refuse(context, REFUSAL_GROUP_NO_OPEN_SEAT, .group = group_name(group));
     }
+    ASSERT(seat != NULL);
     if (seat->holder != 0 && seat->until_ms >= now_ms) {
         seat->successor = member->number;
         return holder_changed(holders, member->id, "elected", seat->until_ms + group->term_ms);
     }
+    enum conclave_code code = CONCLAVE_OK;
     if (seat == own) {
         code = add_notice(holders, "group.elect", member->id);
     } else if (seat->holder != 0) {
         code = end_term(holders, seat);
     }
     return code == CONCLAVE_OK ? begin_term(holders, seat, member, now_ms) : code;
+}
+
+enum conclave_code holder_elect(struct holders *holders, const struct member *member)
+{
+    struct machine_context *context = holders->context;
+    const struct stake stake = {
+        .vacant = true, .until_ms = context->head.time_ms, .last_quarter = true};
+    if (holders->group.term_ms == 0) {
+        return holder_add(holders, member, true);
+    }
+    enum conclave_code code = holder_check_status(holders, member);
+    if (code != CONCLAVE_OK || seats_promised_to(&holders->seats, member->number) != NULL) {
+        return code;
+    }
+    const struct seat *own = seats_held_by(&holders->seats, member->number);
+    if (own != NULL && own->until_ms > stake.until_ms + own->term_ms / 4) {
+        return refuse(context, REFUSAL_GROUP_TERM_RUNS, .member = member->id,
+                      .group = group_name(&holders->group),
+                      .time = own->until_ms - own->term_ms / 4);
+    }
+    code = cap_check_election(holders, member, &stake, AFFILIATION_NOW);
+    return code == CONCLAVE_OK ? holder_take_seat(holders, member, &stake) : code;
 }
 
 /* --- The timer --- */
@@ -155,11 +166,16 @@ static enum conclave_code seat_successor(struct holders *holders, struct seat *s
     seat->successor = 0;
     /* An amendment may have abolished the vacant seat, and the successor may have joined as many
      * other groups as a member can hold. Then the promise is void. */
-    if (renews && !group_has(&holders->group, &successor)) {
+    bool has_place;
+    code = group_has_place(holders->context->transaction, &holders->group, &successor, &has_place);
+    if (code == CONCLAVE_OK && renews && !has_place) {
         code = holders_check_room(holders);
     }
     if (code == CONCLAVE_OK) {
         code = begin_term(holders, seat, &successor, seat->until_ms);
+    }
+    if (code != CONCLAVE_OK && !store_failed(code) && seat->holder == successor.number) {
+        return end_term(holders, seat); /* an inactive holder has no room for the label */
     }
     if (code != CONCLAVE_OK) {
         return store_failed(code) ? code : holder_changed(holders, successor.id, "ended", 0);

@@ -7,4 +7,14 @@
 /* Gives the member a new term by the rules of group.elect. May refuse after it has written. */
 enum conclave_code holder_elect(struct holders *holders, const struct member *member) MUST_USE;
 
+/* Counts the seats that an election can fill. After an amendment has lowered `seats`, these are
+ * fewer than the seats at stake. */
+uint32_t seats_count_at_stake(const struct group *group, const struct seats *seats,
+                              const struct stake *stake);
+
+/* Gives an elected member a seat at stake, if possible their own: at once if it is vacant or its
+ * term is over, and otherwise at the end of that term. The caller has checked status and cap. */
+enum conclave_code holder_take_seat(struct holders *holders, const struct member *member,
+                                    const struct stake *stake) MUST_USE;
+
 #endif

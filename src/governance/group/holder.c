@@ -3,6 +3,8 @@
 
 #include "common/base/mutant.h"
 #include "common/schema/group.h"
+#include "governance/group/absence.h"
+#include "governance/group/cap.h"
 #include "governance/group/group.h"
 #include "governance/state/events.h"
 
@@ -70,11 +72,32 @@ enum conclave_code holders_check_room(struct holders *holders)
     for (uint32_t i = 0; group->term_ms == 0 && i < holders->seats.count; i++) {
         taken += holders->seats.items[i].holder == 0 && holders->seats.items[i].successor != 0;
     }
+    if (code == CONCLAVE_OK && group->seats == 0 && group_is_small(group) && taken >= LIMIT_SEATS) {
+        return refuse(holders->context, REFUSAL_GROUP_HOLDERS_FULL, .group = group_name(group),
+                      .limit = LIMIT_SEATS);
+    }
     return code == CONCLAVE_OK && group->seats > 0 &&
                    taken >= group->seats + (MUTANT(one_seat_too_many) ? 1u : 0u)
                ? refuse(holders->context, REFUSAL_GROUP_FULL, .group = group_name(group),
                         .limit = group->seats)
                : code;
+}
+
+enum conclave_code holder_count(struct machine_context *context, const struct group *group,
+                                const struct member *member, int taken, int active)
+{
+    struct group_counts counts;
+    enum conclave_code code = group_counts_load(context->transaction, group, &counts);
+    counts.taken += (uint32_t)taken;
+    counts.active += (uint32_t)active;
+    if (code == CONCLAVE_OK) {
+        code = group_counts_save(context, group, &counts);
+    }
+    if (code != CONCLAVE_OK || taken == 0) {
+        return code;
+    }
+    code = group_bitmap_mark(context, group, member->number, taken > 0);
+    return code == CONCLAVE_OK ? cap_follow_holder(context, group, member, taken > 0) : code;
 }
 
 enum conclave_code holder_changed(struct holders *holders, struct slice member, const char *change,
@@ -122,21 +145,59 @@ enum conclave_code holder_join(struct holders *holders, const struct member *mem
     }
     labels->items[labels->count++] = group_name(group);
     code = member_replace(holders->context, member, &after);
+    if (code == CONCLAVE_OK) {
+        code = absence_clear(holders->context, group, member->number);
+    }
     return code == CONCLAVE_OK ? holder_changed(holders, member->id, change, until_ms) : code;
+}
+
+static enum conclave_code take_label(struct holders *holders, const struct member *member)
+{
+    const struct group *group = &holders->group;
+    struct member after = *member;
+    labels_remove(group->in_roles ? &after.roles : &after.classes, group_name(group));
+    return member_replace(holders->context, member, &after);
+}
+
+static uint64_t term_end_ms(struct holders *holders, const struct member *member)
+{
+    const struct seat *seat = seats_held_by(&holders->seats, member->number);
+    return seat == NULL ? 0 : seat->until_ms;
+}
+
+enum conclave_code holder_pause(struct holders *holders, const struct member *member,
+                                const char *change)
+{
+    struct machine_context *context = holders->context;
+    ASSERT(group_has(&holders->group, member));
+    const struct absence absence = {.inactive = 1, .since_ms = context->head.time_ms};
+    enum conclave_code code = absence_save(context, &holders->group, member->number, &absence);
+    if (code == CONCLAVE_OK) {
+        code = take_label(holders, member);
+    }
+    return code == CONCLAVE_OK
+               ? holder_changed(holders, member->id, change, term_end_ms(holders, member))
+               : code;
+}
+
+enum conclave_code holder_return(struct holders *holders, const struct member *member)
+{
+    return holder_join(holders, member, "returned", term_end_ms(holders, member));
 }
 
 enum conclave_code holder_leave(struct holders *holders, const struct member *member,
                                 const char *change)
 {
     const struct group *group = &holders->group;
-    ASSERT(group_has(group, member));
     struct seat *seat = seats_held_by(&holders->seats, member->number);
     if (seat != NULL) {
         seat->holder = 0;
     }
-    struct member after = *member;
-    labels_remove(group->in_roles ? &after.roles : &after.classes, group_name(group));
-    enum conclave_code code = member_replace(holders->context, member, &after);
+    enum conclave_code code = absence_clear(holders->context, group, member->number);
+    if (code == CONCLAVE_OK) {
+        code = group_has(group, member) ? take_label(holders, member)
+                                        : holder_count(holders->context, group, member, -1, 0);
+    }
     return code == CONCLAVE_OK ? holder_changed(holders, member->id, change, 0) : code;
 }
 
@@ -187,9 +248,18 @@ enum conclave_code holder_add(struct holders *holders, const struct member *memb
                        : refuse(context, REFUSAL_GROUP_HELD_ALREADY, .member = member->id,
                                 .group = group_name(group));
     }
-    enum conclave_code code = holder_check_status(holders, member);
+    bool is_inactive;
+    enum conclave_code code = group_has_place(context->transaction, group, member, &is_inactive);
+    if (code != CONCLAVE_OK || is_inactive) {
+        code = code == CONCLAVE_OK ? check_kept_places(holders, member) : code;
+        return code == CONCLAVE_OK ? holder_return(holders, member) : code;
+    }
+    code = holder_check_status(holders, member);
     if (code == CONCLAVE_OK) {
         code = holders_check_room(holders);
+    }
+    if (code == CONCLAVE_OK) {
+        code = cap_check_addition(holders, member);
     }
     if (code == CONCLAVE_OK) {
         code = check_kept_places(holders, member);
@@ -212,8 +282,11 @@ enum conclave_code holder_remove(struct holders *holders, const struct member *m
     if (promised != NULL) {
         promised->successor = 0;
     }
-    if (group_has(&holders->group, member)) {
-        return holder_leave(holders, member, change);
+    bool has_place;
+    enum conclave_code code =
+        group_has_place(holders->context->transaction, &holders->group, member, &has_place);
+    if (code != CONCLAVE_OK || has_place) {
+        return code == CONCLAVE_OK ? holder_leave(holders, member, change) : code;
     }
     if (promised != NULL) {
         return holder_changed(holders, member->id, change, 0);

@@ -38,15 +38,25 @@ enum conclave_code holders_check_room(struct holders *holders) MUST_USE;
 enum conclave_code holder_join(struct holders *holders, const struct member *member,
                                const char *change, uint64_t until_ms) MUST_USE;
 
-/* Takes the group's label and the seat from the member. A next term stays promised. */
+/* Make an active holder inactive, and an inactive one active. The seat stays theirs. */
+enum conclave_code holder_pause(struct holders *holders, const struct member *member,
+                                const char *change) MUST_USE;
+enum conclave_code holder_return(struct holders *holders, const struct member *member) MUST_USE;
+
+/* Takes the place and the seat from a holder. A next term stays promised. */
 enum conclave_code holder_leave(struct holders *holders, const struct member *member,
                                 const char *change) MUST_USE;
+
+/* Changes the group's counters by -1, 0 or 1 for a member. Its bitmap and cap follow `taken`. */
+enum conclave_code holder_count(struct machine_context *context, const struct group *group,
+                                const struct member *member, int taken, int active) MUST_USE;
 
 /* Sends the event group.changed. */
 enum conclave_code holder_changed(struct holders *holders, struct slice member, const char *change,
                                   uint64_t until_ms) MUST_USE;
 
-/* Adds a member by the rules of group.add. With `lenient`, the member may be a holder already. */
+/* Adds a member by the rules of group.add, or brings an inactive holder back. With `lenient`, the
+ * member may be an active holder already. */
 enum conclave_code holder_add(struct holders *holders, const struct member *member, bool lenient)
     MUST_USE;
 

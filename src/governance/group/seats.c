@@ -196,6 +196,13 @@ struct seat *seats_promised_to(struct seats *seats, uint32_t member)
     return NULL;
 }
 
+bool seat_at_stake(const struct seat *seat, const struct stake *stake)
+{
+    uint64_t until_ms = stake->until_ms + (stake->last_quarter ? seat->term_ms / 4 : 0);
+    return seat->successor == 0 &&
+           ((stake->vacant && seat->holder == 0) || seat->until_ms <= until_ms);
+}
+
 uint64_t seat_due_ms(const struct group *group, const struct seat *seat)
 {
     if (is_unused(seat)) {

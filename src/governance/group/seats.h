@@ -23,6 +23,15 @@ struct seats {
     struct seat items[LIMIT_SEATS];
 };
 
+/* Says which seats an election fills. A seat with a successor is never among them. */
+struct stake {
+    bool vacant;       /* all vacant seats */
+    uint64_t until_ms; /* and all whose term ends by then */
+    bool last_quarter; /* and all whose term has at most a quarter left by then */
+};
+
+bool seat_at_stake(const struct seat *seat, const struct stake *stake);
+
 /* Loads the seats. There are none if the group has never had terms. */
 enum conclave_code seats_load(struct kv_transaction *transaction, const struct group *group,
                               struct seats *seats) MUST_USE;

@@ -1,6 +1,7 @@
 /* member.get and member.list. */
 #include "governance/group/group.h"
 #include "governance/group/power.h"
+#include "governance/member/affiliation.h"
 #include "governance/member/invitation.h"
 #include "governance/member/member_key.h"
 #include "governance/member/member_spelling.h"
@@ -139,12 +140,17 @@ static enum conclave_code write_spares(const struct query *query, const struct m
     return code;
 }
 
-/* Writes the groups and the powers that the member holds now. */
+/* Writes the affiliation, the groups and the powers that the member has now. */
 static enum conclave_code write_held(const struct query *query, const struct member *member)
 {
     uint64_t now_ms;
+    struct affiliation affiliation;
     enum conclave_code code = query_now(query, &now_ms);
     if (code == CONCLAVE_OK) {
+        code = affiliation_load(query->transaction, member->number, AFFILIATION_NOW, &affiliation);
+    }
+    if (code == CONCLAVE_OK) {
+        pair_string_or_nil(query->answer, "affiliation", affiliation.text);
         codec_write_text(query->answer, "groups");
         code = groups_write_held(query->transaction, member, now_ms, query->answer);
     }
@@ -174,7 +180,7 @@ enum conclave_code query_member_get(const struct query *query)
     bool bound;
     code = groups_in_force(query->transaction, &bound);
     bool is_trustee = member.status == MEMBER_TRUSTEE;
-    query_begin_shape(query, MEMBER_PAIRS + (bound ? 4u : 2u) + (is_trustee ? 1u : 0u));
+    query_begin_shape(query, MEMBER_PAIRS + (bound ? 5u : 2u) + (is_trustee ? 1u : 0u));
     if (code == CONCLAVE_OK && is_trustee) {
         struct trustee trustee;
         code = trustee_load(query->transaction, number, &trustee);

@@ -19,15 +19,16 @@
     FIELD(SLICE, by)         \
     FIELD(SLICE, power)      \
     FIELD(SLICE, proposal)   \
+    FIELD(SLICE, group)      \
     FIELD(SLICE, command)    \
     FIELD(SLICE, reason)
 RECORD_FUNCTIONS(notice_record, NOTICE_RECORD)
 
 const char *notice_kind_name(enum notice_kind kind)
 {
-    static const char *const names[] = {"constitution", "amendment", "call", "effect",
-                                        "term",         "restore",   "act",  "manager",
-                                        "dispute",      "renewal"};
+    static const char *const names[] = {
+        "constitution", "amendment", "call",    "effect", "term",    "restore", "act",
+        "manager",      "dispute",   "renewal", "cap",    "absence", "election"};
     ASSERT(kind >= NOTICE_CONSTITUTION && kind < NOTICE_KIND_END);
     return names[kind - NOTICE_CONSTITUTION];
 }
@@ -113,6 +114,7 @@ enum conclave_code notice_add(struct machine_context *context, const struct noti
                                          .by = or_empty(notice->by),
                                          .power = or_empty(notice->power),
                                          .proposal = or_empty(notice->proposal),
+                                         .group = or_empty(notice->group),
                                          .command = or_empty(notice->command),
                                          .reason = reason_of(notice)};
     struct buffer *record = record_begin(context, NOTICE_VERSION);

@@ -14,8 +14,11 @@ enum notice_kind {
     NOTICE_RESTORE,
     NOTICE_ACT,
     NOTICE_MANAGER,
-    NOTICE_DISPUTE, /* `by` is the member whose invitation is disputed */
-    NOTICE_RENEWAL, /* a member.invite, with only the voters whose links it replaced */
+    NOTICE_DISPUTE,  /* `by` is the member whose invitation is disputed */
+    NOTICE_RENEWAL,  /* a member.invite, with only the voters whose links it replaced */
+    NOTICE_CAP,      /* a change has broken the cap of a group; `by` is the changed member */
+    NOTICE_ABSENCE,  /* a holder has missed too many votes */
+    NOTICE_ELECTION, /* the cluster has submitted an election */
     NOTICE_KIND_END
 };
 
@@ -25,6 +28,7 @@ struct notice {
     struct slice by; /* the member who acted */
     struct slice power;
     struct slice proposal;
+    struct slice group;
     struct slice command;       /* the kind of command that says what was done */
     const msgpack_object *body; /* its body */
     uint32_t version;           /* of the constitution, the revision or the call */

@@ -13,6 +13,7 @@ struct notice_record {
     struct slice by;
     struct slice power;
     struct slice proposal;
+    struct slice group;
     struct slice command;
     struct slice reason;
     struct slice body; /* packed; empty: none */

@@ -18,7 +18,10 @@ static struct slice number_text(char text[NUMBER_BYTES], uint32_t number)
 static void write_notice(struct buffer *item, uint32_t number, const struct notice_record *notice)
 {
     char id[NUMBER_BYTES];
-    codec_write_map(item, NOTICE_PAIRS);
+    codec_write_map(item, NOTICE_PAIRS + (notice->group.size > 0 ? 1u : 0u));
+    if (notice->group.size > 0) {
+        pair_string(item, "group", notice->group);
+    }
     pair_string(item, "id", number_text(id, number));
     pair_u64(item, "number", number);
     pair_text(item, "kind", notice_kind_name(notice->kind));

@@ -35,7 +35,9 @@ struct query;
     H("delegation.set", delegation_apply_set)                 \
     H("group.add", group_apply_add)                           \
     H("group.elect", group_apply_elect)                       \
+    H("group.pause", group_apply_pause)                       \
     H("group.remove", group_apply_remove)                     \
+    H("group.return", group_apply_return)                     \
     H("link.close", link_apply_close)                         \
     H("link.open", link_apply_open)                           \
     H("meeting.call", meeting_apply_call)                     \
@@ -44,6 +46,7 @@ struct query;
     H("meeting.update", meeting_apply_update)                 \
     H("member.add-key", member_apply_add_key)                 \
     H("member.admit", member_apply_admit)                     \
+    H("member.affiliate", member_apply_affiliate)             \
     H("member.answer", member_apply_answer)                   \
     H("member.ask", member_apply_ask)                         \
     H("member.confirm", member_apply_confirm)                 \

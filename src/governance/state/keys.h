@@ -138,6 +138,11 @@
  *   IN_FILE         key space u8, id            empty; a policy or track of it   in_file.c
  *   GROUP           see group_record.c          groups, counters, holders        group_record.c
  *   SEATS           group u32                   its seats that have a term       seats.c
+ *   ABSENCE         group u32, member u32       missed votes, or inactivity      absence.c
+ *   CAP             group u32                   its holders by affiliation       cap.c
+ *   ELECTION        group u32                   its track, running election      election.c
+ *   AFFILIATION     member u32, ~moment u64     a declared affiliation           affiliation.c
+ *   AFFILIATION_NAME  folded text               its number u32 (none: latest)    affiliation.c
  *   POWER           name                        its groups, a track that has it  power.c
  *   DAILY           member u32, kind u8         times of commands in a day       daily.c
  *   WITHHOLDING     withholding u32             a withholding (none: counts)     withholding.c
@@ -275,6 +280,11 @@ enum key_space {
     KEY_IN_FILE = 0x81,
     KEY_GROUP = 0x88,
     KEY_SEATS = 0x89,
+    KEY_CAP = 0x83,
+    KEY_ABSENCE = 0x84,
+    KEY_ELECTION = 0x85,
+    KEY_AFFILIATION = 0x86,
+    KEY_AFFILIATION_NAME = 0x87,
     KEY_POWER = 0x8a,
     KEY_DAILY = 0x8b,
     KEY_WITHHOLDING = 0xc0,

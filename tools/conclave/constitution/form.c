@@ -19,7 +19,7 @@ static const struct form holder = NESTED("", HOLDER, (TABLE(KEY("id", TEXT), KEY
 static const struct form group = MAP("",
     KEY("title", TEXT), KEY("seats", NUMBER), KEY("term", DURATION), KEY("holdover", DURATION),
     NESTED("initial", LIST, &holder),
-    KEY("cap", LATER), KEY("pause", LATER), KEY("inactive_after", LATER));
+    KEY("cap", ANY), KEY("pause", FLAG), KEY("inactive_after", NUMBER));
 
 static const struct form policy = MAP("",
     KEY("title", TEXT), KEY("for", TEXT), KEY("method", TEXT), KEY("min", NUMBER),

@@ -15,7 +15,7 @@ const struct shape shapes_of_effects[] = {
         COMMAND("meeting.call"), COMMAND("meeting.cancel"), COMMAND("meeting.set-occurrence"),
         COMMAND("meeting.update"),
         COMMAND("member.admit"), COMMAND("member.remove-key"), COMMAND("member.revoke"),
-        COMMAND("member.update"),
+        COMMAND("member.affiliate"), COMMAND("member.update"),
         COMMAND("node.add"), COMMAND("node.lead"), COMMAND("node.remove"), COMMAND("node.update"),
         COMMAND("task.update")),
     SHAPE("effect",

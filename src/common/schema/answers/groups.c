@@ -38,6 +38,7 @@ const struct shape shapes_of_groups[] = {
         F("by", NULLABLE(ID), "The member who acted"),
         F("power", NULLABLE(TEXT), "The power that was used by hand"),
         F("proposal", NULLABLE(ID), ""),
+        MAY("group", TEXT, "For `cap`, `absence` and `election`"),
         F("effect", NULLABLE(NAMED("act")), "What was done; for `term`, a `group.remove`"),
         F("version", NULLABLE(NUMBER), "Of the constitution, the revision or the call"),
         F("reason", TEXT, ""),

@@ -1,0 +1,33 @@
+/* Inactive holders, and the votes that active ones have missed.
+ *
+ * An inactive holder keeps the seat, but loses the group's label. So rolls, reviews and powers need
+ * no rule of their own for inactivity. Only this record, the group's bitmap and its counter `taken`
+ * still include the member. */
+#ifndef GOVERNANCE_ABSENCE_H
+#define GOVERNANCE_ABSENCE_H
+
+#include "governance/group/group_record.h"
+
+struct absence {
+    uint8_t inactive;
+    uint32_t missed;   /* votes in a row */
+    uint64_t since_ms; /* when the first of them opened, or when the holder became inactive */
+};
+
+/* Loads the record, which is all zeros if the holder is active and took part in the last vote. */
+enum conclave_code absence_load(struct kv_transaction *transaction, const struct group *group,
+                                uint32_t member, struct absence *absence) MUST_USE;
+enum conclave_code absence_save(struct machine_context *context, const struct group *group,
+                                uint32_t member, const struct absence *absence) MUST_USE;
+
+/* Remove the record of one member, or all records of the group. */
+enum conclave_code absence_clear(struct machine_context *context, const struct group *group,
+                                 uint32_t member) MUST_USE;
+enum conclave_code absences_clear(struct machine_context *context, const struct group *group)
+    MUST_USE;
+
+/* Sets `has_place` to whether the member is a holder, also a suspended or an inactive one. */
+enum conclave_code group_has_place(struct kv_transaction *transaction, const struct group *group,
+                                   const struct member *member, bool *has_place) MUST_USE;
+
+#endif

@@ -1,0 +1,44 @@
+/* The cap of a group: the most holders with the same affiliation. Suspended and inactive holders
+ * count, because they can come back without a check. Holders without an affiliation have no cap.
+ *
+ * A cap refuses additions only. Any other change that breaks it unseats nobody, and is a notice.
+ * One record of each group with a cap counts its holders by affiliation. */
+#ifndef GOVERNANCE_CAP_H
+#define GOVERNANCE_CAP_H
+
+#include "governance/group/holder.h"
+
+/* Reads `cap` from a file into the group: a number, or a text such as "1/3". */
+enum conclave_code cap_parse(struct machine_context *context, const msgpack_object *value,
+                             struct group *group) MUST_USE;
+
+/* Returns the most holders with one affiliation, which is at least 1. A fraction is that of the
+ * seats or, in a group without seats, of the `holders`. */
+uint32_t cap_limit(const struct group *group, uint32_t holders);
+
+/* Sets `broken` to whether some affiliation has more holders than the cap allows. */
+enum conclave_code cap_is_broken(struct kv_transaction *transaction, const struct group *group,
+                                 bool *broken) MUST_USE;
+
+/* Counts the holders again after an adoption, or removes the counts if the group has no cap. */
+enum conclave_code cap_recount(struct machine_context *context, const struct group *group) MUST_USE;
+
+/* Counts a member who has just joined or left the group, whose counters are up to date. */
+enum conclave_code cap_follow_holder(struct machine_context *context, const struct group *group,
+                                     const struct member *member, bool joined) MUST_USE;
+
+/* Counts a member's change from one affiliation to another in all groups. */
+enum conclave_code caps_follow_affiliation(struct machine_context *context,
+                                           const struct member *member, uint32_t from, uint32_t to)
+    MUST_USE;
+
+/* Refuses to add a member who would break the cap now, or when the elected successors come. */
+enum conclave_code cap_check_addition(struct holders *holders, const struct member *member)
+    MUST_USE;
+
+/* Refuses to elect a member who would break the cap. The holders of the seats at stake do not
+ * count, because they leave unless they are elected too. Affiliations are those at `moment`. */
+enum conclave_code cap_check_election(struct holders *holders, const struct member *member,
+                                      const struct stake *stake, uint64_t moment) MUST_USE;
+
+#endif

@@ -1,0 +1,80 @@
+/* The command member.affiliate, by which members declare their affiliation, and effects correct it.
+ * A correction would be useless if the member could undo it at once, so it holds for some time. */
+#include "common/schema/member.h"
+#include "governance/group/cap.h"
+#include "governance/group/power.h"
+#include "governance/member/affiliation.h"
+#include "governance/state/body.h"
+#include "governance/state/daily.h"
+#include "governance/state/events.h"
+
+/* Refuses the command unless it is an allowed effect, or the member may declare now. */
+static enum conclave_code check_sender(struct machine_context *context,
+                                       const struct command *command, const struct member *member,
+                                       const struct affiliation *before)
+{
+    if (command->enactment != NULL) {
+        return power_require(context, command, POWER_MEMBERSHIP, slice_of("", 0));
+    }
+    if (member->number != command->author) {
+        return refuse(context, REFUSAL_AFFILIATION_OF_OTHER, .member = member->id);
+    }
+    return context->head.time_ms < before->locked_until_ms
+               ? refuse(context, REFUSAL_AFFILIATION_CORRECTED, .member = member->id,
+                        .time = before->locked_until_ms)
+               : CONCLAVE_OK;
+}
+
+static enum conclave_code affiliate(struct machine_context *context, const struct command *command,
+                                    const struct member *member, struct slice text)
+{
+    struct affiliation before;
+    struct affiliation after = {.text = text};
+    enum conclave_code code =
+        affiliation_load(context->transaction, member->number, AFFILIATION_NOW, &before);
+    if (code == CONCLAVE_OK) {
+        code = check_sender(context, command, member, &before);
+    }
+    if (code != CONCLAVE_OK || (command->enactment == NULL && slice_equal(before.text, text))) {
+        return code;
+    }
+    if (command->enactment == NULL) {
+        code = daily_take(context, command, DAILY_AFFILIATIONS, 1);
+    } else {
+        after.locked_until_ms = context->head.time_ms + LIMIT_CORRECTION_MS;
+    }
+    if (code == CONCLAVE_OK) {
+        code = affiliation_number(context, text, &after.number);
+    }
+    if (code == CONCLAVE_OK) {
+        code = affiliation_save(context, member->number, &after);
+    }
+    if (code == CONCLAVE_OK) {
+        code = caps_follow_affiliation(context, member, before.number, after.number);
+    }
+    const struct member_affiliated_event event = {.member = member->id, .affiliation = text};
+    return code == CONCLAVE_OK ? event_emit(context, "member.affiliated", &event) : code;
+}
+
+enum conclave_code member_apply_affiliate(struct machine_context *context,
+                                          const struct command *command)
+{
+    struct member_affiliate_body body = {0};
+    struct buffer record;
+    struct member member;
+    enum conclave_code code = body_decode(context, command, &body);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    if (!has_constitution(context)) {
+        return refuse(context, REFUSAL_AFFILIATION_UNBOUND);
+    }
+    buffer_init(&record, KV_VALUE_BYTES);
+    code = member_named(context, body.id.size > 0 ? body.id : command->envelope->author, &record,
+                        &member);
+    if (code == CONCLAVE_OK) {
+        code = affiliate(context, command, &member, body.affiliation);
+    }
+    buffer_close(&record);
+    return code;
+}
