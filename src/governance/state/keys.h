@@ -56,6 +56,7 @@
  *   BALLOT          poll u32, member u32        answers, place in the log        ballot.c
  *   CONTEST         poll u32, question u8,      sums of the options (part 0:     poll_contest.c
  *                   part u8                     ballots, 1: carried votes)
+ *   METER           poll u32, see meter_store.c what conditions count            meter_store.c
  *   POLL_NOTE       poll u32, kind u8, item u32 a description, statement, etc.   poll_note.c
  *   HIDDEN          poll id                     mode, trustees, phase, keys      poll_hidden.c
  *   CEREMONY        poll u32, round u8, part u8 its attempt, terms or one seat   ceremony.c
@@ -227,6 +228,7 @@ enum key_space {
     KEY_CONTEST = 0x4f,
     KEY_POLL_NOTE = 0xd0,
     KEY_LOGO = 0xd1,
+    KEY_METER = 0xd3,
     KEY_HIDDEN = 0xe0,
     KEY_HIDDEN_BOX = 0xe1,
     KEY_HIDDEN_VOID = 0xe2,

@@ -1,0 +1,105 @@
+/* See condition.h. */
+#include "client/words/condition.h"
+
+#include "client/words/name.h"
+#include "client/words/share.h"
+
+#define SEVERAL 3u /* a count that chooses the plural of a measure without a number */
+
+/* Returns the measures of a sum in the form for `count`: "yes and abstentions". */
+static const char *measures(struct answer sum, uint64_t count)
+{
+    struct scope *scope = sum.scope;
+    struct answer names = words_list(scope);
+    answer_foreach (term, sum, "") {
+        const char *measure = words_label(answer_text(term, "measure"));
+        bool is_known = words_id(scope, "measure.", scope_format(scope, "%s_other", measure));
+        const char *name =
+            is_known ? words_count(scope, scope_format(scope, "measure.%s", measure), count)
+                     : measure;
+        if (answer_has(term, "group")) {
+            name = words_say(scope, "condition.in_group", "measure", name, "group",
+                             words_name(scope, WORDS_GROUP, answer_text(term, "group")));
+        }
+        words_add(names, name);
+    }
+    return words_and(names);
+}
+
+static const char *left_side(struct answer condition, uint64_t count)
+{
+    const char *text = measures(answer_at(condition, "left"), count);
+    const char *id = words_id(condition.scope, "condition.by.", answer_text(condition, "by"));
+    return id == NULL ? text : words_say(condition.scope, id, "measures", text);
+}
+
+static const char *counted(struct scope *scope, uint64_t count, const char *text)
+{
+    return words_say(scope, "condition.counted", "number", words_figure(scope, count), "measures",
+                     text);
+}
+
+/* Returns "at least two thirds of yes and no", or with the figure "… of 6 yes and no". */
+static const char *bound(struct answer condition, bool with_figure)
+{
+    struct scope *scope = condition.scope;
+    struct answer fraction = answer_at(condition, "fraction");
+    uint64_t of = answer_u64(condition, "of");
+    const char *value = words_number(condition, "number");
+    if (answer_has(condition, "right")) {
+        value = measures(answer_at(condition, "right"), with_figure ? of : SEVERAL);
+        value = with_figure ? counted(scope, of, value) : value;
+    }
+    if (answer_u64(fraction, "0") < answer_u64(fraction, "1")) {
+        value = words_say(scope, "share.of", "share", words_share(fraction), "max", value);
+    }
+    const char *id = answer_is(condition, "comparison", ">")    ? "share.above"
+                     : answer_is(condition, "comparison", ">=") ? "share.least"
+                     : answer_is(condition, "comparison", "<")  ? "share.below"
+                                                                : "share.most";
+    return words_say(scope, id, "share", value);
+}
+
+const char *words_condition_rule(struct answer condition)
+{
+    if (!answer_has(condition, "left")) {
+        return answer_text(condition, "");
+    }
+    return words_say(condition.scope, "condition.rule", "measures", left_side(condition, SEVERAL),
+                     "bound", bound(condition, false));
+}
+
+const char *words_condition(struct answer condition)
+{
+    struct scope *scope = condition.scope;
+    uint64_t have = answer_u64(condition, "have");
+    uint64_t needs = answer_u64(condition, "needs");
+    bool is_least = answer_text(condition, "comparison")[0] == '>';
+    if (!answer_has(condition, "have")) {
+        return words_condition_rule(condition);
+    }
+    bool reaches = is_least ? have >= needs : have <= needs;
+    if (reaches && !answer_has(condition, "met")) {
+        return words_say(scope, "condition.of_nothing", "rule", words_condition_rule(condition));
+    }
+    const char *amount = counted(scope, needs, left_side(condition, needs));
+    if (answer_has(condition, "right")) {
+        amount = words_note(scope, amount, bound(condition, true));
+    }
+    const char *text = words_say(scope, is_least ? "condition.needs" : "condition.allows", "amount",
+                                 amount, "have", words_figure(scope, have));
+    /* Only a further call of an amendment meets a condition against its figures. */
+    return !reaches && answer_has(condition, "met")
+               ? words_say(scope, "condition.waived", "text", text)
+               : text;
+}
+
+struct answer words_first_unmet(struct answer conditions)
+{
+    answer_foreach (condition, conditions, "") {
+        if (answer_has(condition, "have") && !answer_has(condition, "met")) {
+            return condition;
+        }
+    }
+    return answer_borrow(conditions.scope, NULL);
+}
