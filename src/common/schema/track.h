@@ -42,10 +42,11 @@
       .details = "Possible until the proposal is enacted. Cancels its open poll.", \
       .example = "{'id': 'P-003', 'reason': 'Out of scope'}", .done = "rejected {id}") \
     C(proposal_repeat, PROPOSAL_REPEAT, "proposal.repeat", STATE_VERSION_5, CONTRIBUTORS, \
-      .summary = "Repeat the step in which a proposal is stuck", \
+      .summary = "Repeat a stuck step, or start a postponed proposal again", \
       .details = "For the managers of its track. The author can repeat a vote without a quorum " \
-                 "twice, and ask for the next call of an amendment.", \
-      .example = "{'id': 'P-003'}", .done = "{id} repeats its step") \
+                 "twice, ask for the next call of an amendment, and start a postponed proposal " \
+                 "again at its first step.", \
+      .example = "{'id': 'P-003'}", .done = "{id} goes on along its track") \
     C(proposal_review, PROPOSAL_REVIEW, "proposal.review", STATE_VERSION_4, MEMBERS, \
       .summary = "Approve a proposal in review, or object to it", \
       .details = "For the members whom the step names, except the proposal's authors. A later " \
@@ -89,9 +90,14 @@
     F(until, TIME, REQUIRED, 0, 0, "When it ended, or 0") \
     F(end, TEXT, REQUIRED, 0, 0, \
       "Why it ended: done, late, returned, revised, rejected, decided, moved, withdrawn, " \
-      "repeated, restarted; or empty") \
+      "repeated, restarted, postponed; objected, unopposed or the outcome of a poll if a route " \
+      "for that led to a step; or empty") \
     F(by, ID, REQUIRED, 0, 0, "The member who ended it by hand, or empty") \
-    F(why, TEXT, REQUIRED, 0, 0, "That member's reason, or empty")
+    F(why, TEXT, REQUIRED, 0, 0, "That member's reason, or empty") \
+    F(outcome, TEXT, REQUIRED, 0, 0, \
+      "Under a constitution, the end whose route it took: done, objected, late, unopposed or the " \
+      "outcome of its poll; or empty") \
+    F(exhausted, FLAG, REQUIRED, 0, 0, "Whether that route led to a step without an attempt left")
 
 #define TRACK_GET(F) \
     F(id, ID, REQUIRED, 0, 0, "The track") \
@@ -145,7 +151,8 @@
     F(from, ID, REQUIRED, 0, 0, "The step that ended, or empty") \
     F(end, TEXT, REQUIRED, 0, 0, \
       "Why it ended: done, late, returned, revised, rejected, decided, moved, withdrawn, " \
-      "repeated, restarted; or empty") \
+      "repeated, restarted, postponed; objected, unopposed or the outcome of a poll if a route " \
+      "for that led to a step; or empty") \
     F(step, ID, REQUIRED, 0, 0, "The step that began; empty: none") \
     F(kind, TEXT, REQUIRED, 0, 0, "Its kind: review, discussion, vote, work, enact; or empty") \
     F(by, TEXT, REQUIRED, 0, 0, "The group that reviews, or empty") \

@@ -22,11 +22,25 @@ static enum conclave_code note_enactment(struct machine_context *context, struct
     struct standing standing;
     enum conclave_code code = standing_load(context->transaction, proposal, &standing);
     standing.enacted_index = context->index;
+    standing.enacted_ms = context->head.time_ms;
     return code == CONCLAVE_OK ? standing_save(context, proposal, &standing) : code;
 }
 
-enum conclave_code decision_enact(struct machine_context *context, struct slice id)
+static enum conclave_code enact_without_vote(struct machine_context *context, struct slice proposal,
+                                             uint32_t revision)
 {
+    const struct standing standing = {.enacted_index = context->index,
+                                      .enacted_ms = context->head.time_ms};
+    enum conclave_code code = standing_save(context, proposal, &standing);
+    return code == CONCLAVE_OK ? replace_without_vote(context, proposal, revision) : code;
+}
+
+enum conclave_code decision_enact(struct machine_context *context, struct slice id,
+                                  struct slice proposal, uint32_t revision)
+{
+    if (id.size == 0) {
+        return enact_without_vote(context, proposal, revision);
+    }
     uint32_t number;
     struct poll *poll = poll_new();
     enum conclave_code code = poll == NULL ? CONCLAVE_NO_MEMORY

@@ -12,8 +12,10 @@
 enum conclave_code decision_check_enact(struct machine_context *context, struct slice proposal,
                                         uint32_t revision) MUST_USE;
 
-/* Puts the passed decision of this poll in force, and replaces what its proposal replaces. The
- * proposal has passed decision_check_enact, and has been accepted. Returns only failures. */
-enum conclave_code decision_enact(struct machine_context *context, struct slice poll) MUST_USE;
+/* Puts a proposal in force, and replaces what it replaces. `poll` is the last poll that this
+ * revision has passed. If that is empty, the proposal is in force without a decision. The proposal
+ * has passed decision_check_enact, and has been accepted. Returns only failures. */
+enum conclave_code decision_enact(struct machine_context *context, struct slice poll,
+                                  struct slice proposal, uint32_t revision) MUST_USE;
 
 #endif

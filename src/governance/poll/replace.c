@@ -93,8 +93,10 @@ static enum conclave_code check_one(struct machine_context *context, const struc
     if (code != CONCLAVE_OK) {
         return code;
     }
-    struct supersede_links links;
-    code = supersede_load(context->transaction, slice_of_text(standing.decision), &links);
+    struct supersede_links links = {0};
+    if (standing_has_decision(&standing)) {
+        code = supersede_load(context->transaction, slice_of_text(standing.decision), &links);
+    }
     if (code == CONCLAVE_OK && links.claimed_by.size > 0) {
         return refuse(context, REFUSAL_REPLACES_UNDER_VOTE, .proposal = id,
                       .other = links.claimed_by);
@@ -136,7 +138,8 @@ enum conclave_code replace_claim(struct machine_context *context, const struct p
         struct standing standing;
         struct supersede_links links;
         code = load_known(context, replaces.ids[i], &standing);
-        if (code != CONCLAVE_OK || standing.replaced_by[0] != '\0') {
+        if (code != CONCLAVE_OK || standing.replaced_by[0] != '\0' ||
+            !standing_has_decision(&standing)) {
             continue;
         }
         struct slice decision = slice_of_text(standing.decision);
@@ -161,7 +164,7 @@ static enum conclave_code replace(struct machine_context *context, struct slice 
     memcpy(standing->replaced_by, by_proposal.data, by_proposal.size);
     standing->replaced_by[by_proposal.size] = '\0';
     enum conclave_code code = standing_save(context, id, standing);
-    if (code == CONCLAVE_OK && !decision_holds) {
+    if (code == CONCLAVE_OK && !decision_holds && standing_has_decision(standing)) {
         code = in_force_drop(context, slice_of_text(standing->decision));
     }
     const struct proposal_replaced_event event = {.proposal = id, .by = by_proposal};
@@ -175,6 +178,25 @@ static bool is_revoked(const struct poll *poll, enum tally_outcome outcome)
     return poll->imported && outcome != TALLY_PASSED;
 }
 
+/* Writes the link from the decision that accepted a proposal to the question `by`, which was to
+ * replace it. */
+static enum conclave_code link_decision(struct machine_context *context, struct slice decision,
+                                        struct slice by, enum tally_outcome outcome,
+                                        bool decision_holds)
+{
+    struct supersede_links links;
+    enum conclave_code code = supersede_load(context->transaction, decision, &links);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    links.claimed_by = slice_of("", 0);
+    links.superseded_by = outcome == TALLY_PASSED && !decision_holds ? by : slice_of("", 0);
+    if (tally_decides(outcome) && outcome != TALLY_PASSED) {
+        supersede_uphold(&links, by);
+    }
+    return supersede_save(context, decision, &links);
+}
+
 /* Applies the outcome of the vote to one of the proposals that were to be replaced. */
 static enum conclave_code settle_one(struct machine_context *context, const struct poll *poll,
                                      const struct poll_question *question, const char *name,
@@ -184,7 +206,6 @@ static enum conclave_code settle_one(struct machine_context *context, const stru
     struct slice by = supersede_id(poll->id, question->id, bytes);
     struct slice id = slice_of_text(name);
     struct standing standing;
-    struct supersede_links links;
     enum conclave_code code = load_known(context, name, &standing);
     bool was_replaced = standing.replaced_by[0] != '\0';
     bool attempted = tally_decides(outcome);
@@ -193,19 +214,11 @@ static enum conclave_code settle_one(struct machine_context *context, const stru
         return code;
     }
     struct slice decision = slice_of_text(standing.decision);
-    code = in_force_has_others(context, decision, id, &decision_holds);
-    if (code == CONCLAVE_OK) {
-        code = supersede_load(context->transaction, decision, &links);
+    if (standing_has_decision(&standing)) {
+        code = in_force_has_others(context, decision, id, &decision_holds);
+        code = code == CONCLAVE_OK ? link_decision(context, decision, by, outcome, decision_holds)
+                                   : code;
     }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    links.claimed_by = slice_of("", 0);
-    links.superseded_by = outcome == TALLY_PASSED && !decision_holds ? by : slice_of("", 0);
-    if (attempted && outcome != TALLY_PASSED) {
-        supersede_uphold(&links, by);
-    }
-    code = supersede_save(context, decision, &links);
     if (code != CONCLAVE_OK || !attempted) {
         return code;
     }
@@ -225,6 +238,27 @@ enum conclave_code replace_settle(struct machine_context *context, const struct 
     enum conclave_code code = load_list(context, question, &replaces);
     for (uint32_t i = 0; code == CONCLAVE_OK && i < replaces.count; i++) {
         code = settle_one(context, poll, question, replaces.ids[i], outcome);
+    }
+    return code;
+}
+
+enum conclave_code replace_without_vote(struct machine_context *context, struct slice proposal,
+                                        uint32_t revision)
+{
+    struct replaces replaces;
+    enum conclave_code code = replaces_load(context->transaction, proposal, revision, &replaces);
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < replaces.count; i++) {
+        struct slice id = slice_of_text(replaces.ids[i]);
+        struct standing standing;
+        bool decision_holds = false;
+        code = load_known(context, replaces.ids[i], &standing);
+        if (code == CONCLAVE_OK && standing_has_decision(&standing)) {
+            code =
+                in_force_has_others(context, slice_of_text(standing.decision), id, &decision_holds);
+        }
+        if (code == CONCLAVE_OK) {
+            code = replace(context, id, &standing, proposal, decision_holds);
+        }
     }
     return code;
 }

@@ -24,4 +24,8 @@ enum conclave_code replace_settle(struct machine_context *context, const struct 
                                   const struct poll_question *question, enum tally_outcome outcome)
     MUST_USE;
 
+/* Replaces the proposals that a revision names, when it is enacted without a vote. */
+enum conclave_code replace_without_vote(struct machine_context *context, struct slice proposal,
+                                        uint32_t revision) MUST_USE;
+
 #endif

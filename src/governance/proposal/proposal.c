@@ -18,10 +18,10 @@ static const char *const stage_names[] = {"submitted", "voting",   "accepted",
 
 /* The stages that may follow each stage. An accepted or rejected proposal can only be put to the
  * vote again, by a poll that supersedes the decision. Only tracks move a proposal between SUBMITTED
- * and REVISION, and reject it without a poll. */
+ * and REVISION, and accept or reject it without a poll. */
 static const unsigned legal_next[] = {
-    [PROPOSAL_SUBMITTED] = BIT(PROPOSAL_VOTING) | BIT(PROPOSAL_REJECTED) | BIT(PROPOSAL_REVISION) |
-                           BIT(PROPOSAL_WITHDRAWN),
+    [PROPOSAL_SUBMITTED] = BIT(PROPOSAL_VOTING) | BIT(PROPOSAL_ACCEPTED) | BIT(PROPOSAL_REJECTED) |
+                           BIT(PROPOSAL_REVISION) | BIT(PROPOSAL_WITHDRAWN),
     [PROPOSAL_VOTING] = BIT(PROPOSAL_SUBMITTED) | BIT(PROPOSAL_ACCEPTED) | BIT(PROPOSAL_REJECTED) |
                         BIT(PROPOSAL_REVISION),
     [PROPOSAL_ACCEPTED] = BIT(PROPOSAL_VOTING),
@@ -342,7 +342,7 @@ enum conclave_code proposal_decided(struct machine_context *context, struct slic
     if (code == CONCLAVE_OK) {
         code = workflow_poll_ends(context, proposal.number, outcome, &verdict);
     }
-    if (code == CONCLAVE_OK && verdict != VERDICT_TO_ENACT) {
+    if (code == CONCLAVE_OK && verdict != VERDICT_BY_ROUTE) {
         enum proposal_stage before = proposal.stage_before;
         code = save_in_stage(
             context, &proposal,

@@ -33,11 +33,15 @@ enum conclave_code query_write_standing(const struct query *query, struct buffer
         codec_write_nil(buffer);
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    codec_write_map(buffer, 5);
+    codec_write_map(buffer, standing_has_decision(&standing) ? 5 : 7);
     pair_text(buffer, "state", standing.replaced_by[0] == '\0' ? "in_force" : "superseded");
     pair_text(buffer, "decision", standing.decision);
     pair_string_or_nil(buffer, "superseded_by", slice_of_text(standing.replaced_by));
     pair_string_or_nil(buffer, "upheld_by", slice_of_text(standing.upheld_by));
     pair_u64(buffer, "upheld", standing.upheld);
+    if (!standing_has_decision(&standing)) {
+        pair_u64(buffer, "enacted", standing.enacted_ms);
+        pair_u64(buffer, "enacted_index", standing.enacted_index);
+    }
     return CONCLAVE_OK;
 }

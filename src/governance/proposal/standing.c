@@ -4,7 +4,7 @@
 #include "governance/proposal/proposal.h"
 
 #define STANDING_VERSION         1u
-#define STANDING_VERSION_ENACTED 2u /* ends with `enacted_index` */
+#define STANDING_VERSION_ENACTED 2u /* ends with `enacted_index` and `enacted_ms` */
 
 /* Copies a text of the record. Fails the decoder if it is too long. */
 static void decode_text(struct decoder *decoder, char *text, size_t size_max)
@@ -48,6 +48,7 @@ enum conclave_code standing_load(struct kv_transaction *transaction, struct slic
     standing->upheld = decode_u32(&decoder);
     bool is_enacted = version == STANDING_VERSION_ENACTED;
     standing->enacted_index = is_enacted ? decode_u64(&decoder) : 0;
+    standing->enacted_ms = is_enacted ? decode_u64(&decoder) : 0;
     return decoder_done(&decoder) && (is_enacted || version == STANDING_VERSION) ? CONCLAVE_OK
                                                                                  : CONCLAVE_CORRUPT;
 }
@@ -65,6 +66,7 @@ enum conclave_code standing_save(struct machine_context *context, struct slice p
     encode_u32(record, standing->upheld);
     if (is_enacted) {
         encode_u64(record, standing->enacted_index);
+        encode_u64(record, standing->enacted_ms);
     }
     key_of_id(&key, KEY_STANDING, proposal);
     return store_put(context->transaction, &key, record);

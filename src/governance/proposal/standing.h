@@ -10,14 +10,21 @@
 
 /* The standing of one accepted proposal. The texts are copies, so they stay valid after writes. */
 struct standing {
-    char decision[STANDING_ID_BYTES + 1]; /* "poll/question" that accepted the proposal */
+    char decision[STANDING_ID_BYTES + 1]; /* "poll/question" that accepted it; "": none */
     char replaced_by[LIMIT_ID_BYTES + 1]; /* the proposal that replaced it; "": in force */
     /* The latest failed attempt to overturn the proposal: the id of a proposal that was to replace
      * it, or "poll/question" of a new vote on the proposal itself; "": none. */
     char upheld_by[STANDING_ID_BYTES + 1];
     uint32_t upheld;        /* number of such attempts */
     uint64_t enacted_index; /* the log entry that enacted it under a constitution, or 0 */
+    uint64_t enacted_ms;
 };
+
+/* Returns false if the proposal was enacted without having passed a vote. */
+static inline bool standing_has_decision(const struct standing *standing)
+{
+    return standing->decision[0] != '\0';
+}
 
 /* Loads the standing of a proposal. Returns NOT_FOUND if it is not accepted. */
 enum conclave_code standing_load(struct kv_transaction *transaction, struct slice proposal,

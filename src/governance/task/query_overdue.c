@@ -14,7 +14,7 @@
 #define DUE_PLACE_BYTES 12u
 
 /* Finds the decision that a subject stands for. Sets `question` to UINT32_MAX if the subject is a
- * meeting or a proposal that is not accepted. */
+ * meeting or a proposal that no decision has accepted. */
 static enum conclave_code find_decision(const struct query *query, const struct subject *subject,
                                         struct poll *poll, uint32_t *question)
 {
@@ -28,7 +28,7 @@ static enum conclave_code find_decision(const struct query *query, const struct 
     }
     if (subject->kind == SUBJECT_PROPOSAL) {
         enum conclave_code code = standing_load(query->transaction, id, &standing);
-        if (code != CONCLAVE_OK) {
+        if (code != CONCLAVE_OK || !standing_has_decision(&standing)) {
             return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
         }
         id = slice_of_text(standing.decision);

@@ -76,7 +76,8 @@ static enum conclave_code check_managers_move(const struct workflow *workflow,
                                               const struct proposal *proposal, uint32_t to)
 {
     const struct workflow_run *run = &workflow->run;
-    bool ends_work = run->state == RUN_ACTIVE && run->kind == STEP_WORK && to == run->step + 1u;
+    bool ends_work = run->state == RUN_ACTIVE && run->kind == STEP_WORK &&
+                     to == workflow_onward(workflow, run->step);
     bool stuck;
     enum conclave_code code = is_stuck(workflow, &stuck);
     if (code != CONCLAVE_OK) {
@@ -103,6 +104,9 @@ static enum conclave_code move(struct workflow *workflow, const struct command *
     if (code == CONCLAVE_OK && to == track->step_count && !slice_is_text(body->to, TRACK_DONE)) {
         return refuse(context, REFUSAL_MOVE_STEP_UNKNOWN, .track = run->track, .step = body->to);
     }
+    if (to == track->step_count && bound && workflow_onward(workflow, run->step) > to) {
+        to = workflow_onward(workflow, run->step); /* `done`, for a route that leads to no step */
+    }
     if (code == CONCLAVE_OK && bound) {
         code = check_managers_move(workflow, proposal, to);
     }
@@ -110,11 +114,12 @@ static enum conclave_code move(struct workflow *workflow, const struct command *
         return code;
     }
     if (!bound) { /* after a chair's move, every review begins anew */
-        run->reached = 0;
+        run->done = 0;
         run->kept_round = 0;
     }
     const struct departure departure = {.end = END_MOVED, .by = command->envelope->author};
-    code = workflow_to(workflow, to, &departure);
+    code = bound && to == run->step ? workflow_repeat(workflow, &departure)
+                                    : workflow_route(workflow, to, &departure);
     return code == CONCLAVE_OK ? manager_acted(context, command, body->id, body->why) : code;
 }
 
@@ -232,7 +237,7 @@ static enum conclave_code repeat_as_author(struct workflow *workflow,
         return code;
     }
     if (run->stuck == STUCK_NO_QUORUM) {
-        run->repeats++;
+        run->begun[run->step]++;
     }
     if (run->stuck == STUCK_ABSENT) {
         run->call = run->call == 0 ? 2 : (uint8_t)(run->call + (run->call < CALLS_COUNTED ? 1 : 0));
@@ -244,7 +249,19 @@ static enum conclave_code repeat_as_author(struct workflow *workflow,
                                                               .version = run->call,
                                                               .reason = reason});
     }
-    return code == CONCLAVE_OK ? workflow_to(workflow, run->step, departure) : code;
+    return code == CONCLAVE_OK ? workflow_repeat(workflow, departure) : code;
+}
+
+/* Starts the track of a postponed proposal again, for its author or a manager. */
+static enum conclave_code resume(struct workflow *workflow, const struct command *command,
+                                 struct slice reason)
+{
+    bool is_author = workflow->run.author == command->author;
+    enum conclave_code code = is_author ? CONCLAVE_OK : check_manager(workflow, command);
+    code = code == CONCLAVE_OK ? workflow_resume(workflow, command) : code;
+    return code == CONCLAVE_OK && !is_author
+               ? manager_acted(workflow->context, command, workflow->run.id, reason)
+               : code;
 }
 
 static enum conclave_code repeat(struct workflow *workflow, const struct command *command,
@@ -268,13 +285,13 @@ static enum conclave_code repeat(struct workflow *workflow, const struct command
     code = check_manager(workflow, command);
     if (code == CONCLAVE_NOT_CHAIR && is_author && run->stuck == STUCK_NO_QUORUM) {
         return refuse(context, REFUSAL_REPEATS_USED, .proposal = run->id,
-                      .limit = LIMIT_VOTE_REPEATS);
+                      .limit = run->attempts - 1u);
     }
     if (code == CONCLAVE_OK) {
         code = check_managers_move(workflow, proposal, run->step);
     }
     if (code == CONCLAVE_OK) {
-        code = workflow_to(workflow, run->step, &departure);
+        code = workflow_repeat(workflow, &departure);
     }
     return code == CONCLAVE_OK ? manager_acted(context, command, run->id, reason) : code;
 }
@@ -291,7 +308,9 @@ enum conclave_code proposal_apply_repeat(struct machine_context *context,
     }
     code = open_bound(&workflow, context, command, body.id, &proposal);
     if (code == CONCLAVE_OK) {
-        code = repeat(&workflow, command, &proposal, body.reason);
+        code = workflow.run.state == RUN_POSTPONED
+                   ? resume(&workflow, command, body.reason)
+                   : repeat(&workflow, command, &proposal, body.reason);
     }
     workflow_close(&workflow);
     return code;

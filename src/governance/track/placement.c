@@ -68,12 +68,16 @@ enum conclave_code placement_policy_version(struct kv_transaction *transaction,
                                             const struct track *track, struct slice category,
                                             uint32_t *version)
 {
-    struct policy_version policy;
-    uint32_t vote = track_find_vote(track);
-    ASSERT(vote < track->step_count);
-    enum conclave_code code =
-        policy_load(transaction, track_policy_for(&track->steps[vote], category), 0, &policy);
-    *version = code == CONCLAVE_OK ? policy.version : 0;
+    enum conclave_code code = CONCLAVE_OK;
+    *version = 0;
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < track->step_count; i++) {
+        struct policy_version policy;
+        if (track->steps[i].kind == STEP_VOTE) {
+            code =
+                policy_load(transaction, track_policy_for(&track->steps[i], category), 0, &policy);
+            *version += code == CONCLAVE_OK ? policy.version : 0;
+        }
+    }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
@@ -355,10 +359,11 @@ static enum conclave_code search_open(struct search *search)
                : code;
 }
 
-/* Places a proposal. `was_on` is its track so far, or empty if it is new. */
+/* Places a proposal. `was_on` is its track so far, or empty if it is new. A postponed proposal does
+ * not count towards `max_open` until it is placed again. */
 static enum conclave_code place(struct machine_context *context,
                                 const struct placement_request *request, struct slice was_on,
-                                bool counted, struct placement *placement)
+                                bool counted, bool postponed, struct placement *placement)
 {
     struct search search = {.context = context, .request = request, .placement = placement};
     enum conclave_code code = search_open(&search);
@@ -371,7 +376,7 @@ static enum conclave_code place(struct machine_context *context,
     if (code == CONCLAVE_OK) {
         code = check_author(&search);
     }
-    if (code == CONCLAVE_OK && counted && !slice_is_text(was_on, placement->track)) {
+    if (code == CONCLAVE_OK && counted && (postponed || !slice_is_text(was_on, placement->track))) {
         code = check_max_open(&search);
     }
     if (code == CONCLAVE_OK) {
@@ -389,7 +394,7 @@ enum conclave_code placement_for_submit(struct machine_context *context,
                                         const struct placement_request *request,
                                         struct placement *placement)
 {
-    return place(context, request, slice_of("", 0), true, placement);
+    return place(context, request, slice_of("", 0), true, false, placement);
 }
 
 /* --- Placing again --- */
@@ -400,6 +405,7 @@ struct kept {
     char member[LIMIT_ID_BYTES + 1];
     struct buffer effects; /* only if the author has written them */
     struct codec_tree tree;
+    bool postponed;
 };
 
 static enum conclave_code load_kept(struct machine_context *context,
@@ -426,6 +432,7 @@ static enum conclave_code load_kept(struct machine_context *context,
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
     }
+    kept->postponed = run.state == RUN_POSTPONED;
     COPY_TEXT(kept->track, run.track);
     COPY_TEXT(kept->member, revision.member);
     if (effects.size == 0 || version.track.effects.size > 0) {
@@ -456,7 +463,8 @@ enum conclave_code placement_for_revision(struct machine_context *context,
         request.effects = &kept.tree.root;
     }
     if (code == CONCLAVE_OK) {
-        code = place(context, &request, slice_of_text(kept.track), counted, placement);
+        code =
+            place(context, &request, slice_of_text(kept.track), counted, kept.postponed, placement);
     }
     codec_tree_close(&kept.tree);
     buffer_close(&kept.effects);

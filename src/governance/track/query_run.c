@@ -53,7 +53,7 @@ static enum conclave_code write_bound(struct kv_transaction *transaction, struct
     if (run->open_ballots != 0) {
         pair_bool(buffer, "open_ballots", true);
     }
-    pair_u64(buffer, "repeats", LIMIT_VOTE_REPEATS - run->repeats);
+    pair_u64(buffer, "repeats", workflow_run_attempts_left(run));
     return CONCLAVE_OK;
 }
 
@@ -91,7 +91,8 @@ static void write_step(struct buffer *buffer, const struct workflow_run *run,
     pair_string_or_nil(buffer, "stuck", stuck == NULL ? slice_of("", 0) : slice_of_text(stuck));
     pair_u64(buffer, "since", run->since_ms);
     pair_u64(buffer, "due", run->due_ms);
-    pair_bool(buffer, "late", run->late != 0 && run->state != RUN_RETURNED);
+    pair_bool(buffer, "late",
+              run->late != 0 && run->state != RUN_RETURNED && run->state != RUN_POSTPONED);
     pair_string_or_nil(buffer, "by", run->by);
     pair_u64(buffer, "approvals", run->approvals);
     pair_u64(buffer, "needed", run->needed);

@@ -96,7 +96,10 @@ static enum conclave_code write_past(const struct query *query, struct history *
         .kind = slice_of_text(step_kind_name(history->version.track.steps[past.step].kind)),
         .since = past.since_ms,
         .until = past.until_ms,
-        .end = slice_of_text(step_end_name(past.end)),
+        .end = slice_of_text(step_end_name(past.end, past.cause)),
+        .outcome =
+            slice_of_text(past.cause == 0 ? "" : route_end_name((enum route_end)(past.cause - 1))),
+        .exhausted = past.exhausted,
         .by = past.by,
         .why = why};
     query_put_item(query, &steps_item, item);

@@ -289,10 +289,10 @@ static enum conclave_code evaluate(struct workflow *workflow, uint8_t verdict)
     struct workflow_run *run = &workflow->run;
     bool objected = run->objections > run->allowed + (MUTANT(extra_objection_allowed) ? 1u : 0u);
     if ((objected || MUTANT(allowed_objection_returns)) && verdict == REVIEW_OBJECT) {
-        return workflow_return(workflow, STUCK_OBJECTIONS);
+        return workflow_leave(workflow, ROUTE_OBJECTED);
     }
     if ((!objected || MUTANT(objections_ignored)) && run->approvals >= run->needed) {
-        return workflow_next(workflow, END_DONE);
+        return workflow_leave(workflow, ROUTE_DONE);
     }
     if (!objected && run->stuck == STUCK_OBJECTIONS) {
         run->stuck = STUCK_NOT;

@@ -39,7 +39,7 @@ enum conclave_code step_count(struct kv_transaction *transaction, const struct p
     if (code == CONCLAVE_OK) {
         code = standing_load(transaction, proposal->id, &standing);
     }
-    if (code == CONCLAVE_OK) {
+    if (code == CONCLAVE_OK && standing_has_decision(&standing)) {
         code = add_tasks(transaction, "decision", slice_of_text(standing.decision), counts);
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;

@@ -11,6 +11,7 @@
  * track_store.c     versions and categories of tracks, and track.put
  * workflow_run.c    the record of where a proposal is on its track
  * workflow.c        moves proposals from step to step
+ * workflow_route.c  takes the route of a step that ends
  * workflow_start.c  starts a track, and takes a revised proposal back
  * workflow_vote.c   opens the poll of a vote step, or lets it wait
  * workflow_enact.c  the step `enact`

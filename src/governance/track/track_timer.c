@@ -6,16 +6,6 @@
 #include "governance/track/workflow_step.h"
 #include "common/schema/track.h"
 
-/* Only steps before `enact` can reject, so the proposal is undecided. */
-static enum conclave_code reject_late(struct workflow *workflow)
-{
-    enum conclave_code code =
-        proposal_put_stage(workflow->context, workflow->run.id, PROPOSAL_REJECTED);
-    return code == CONCLAVE_OK
-               ? workflow_stop(workflow, &(struct departure){.end = END_REJECTED}, RUN_REJECTED)
-               : code;
-}
-
 /* Runs the action (enum step_late) that the track sets for an overdue step. Sets `moved` if the
  * step has ended. */
 static enum conclave_code handle_late(struct workflow *workflow, bool *moved)
@@ -32,23 +22,14 @@ static enum conclave_code handle_late(struct workflow *workflow, bool *moved)
     if (code != CONCLAVE_OK) {
         return code;
     }
-    switch (step->late) {
-    case LATE_REMIND:
-        return CONCLAVE_OK;
-    case LATE_ESCALATE:
-        return workflow_stuck(workflow, STUCK_LATE);
-    case LATE_REJECT:
-        *moved = true;
-        return reject_late(workflow);
-    case LATE_RETURN:
-        code = workflow_return(workflow, STUCK_LATE);
-        *moved = run->state != RUN_ACTIVE;
-        return code;
-    case LATE_NEXT:
-        *moved = !MUTANT(late_step_stays);
-        return *moved ? workflow_next(workflow, END_LATE) : CONCLAVE_OK;
+    if (workflow_target(workflow, ROUTE_LATE) == ROUTE_DEFAULT ||
+        (MUTANT(late_step_stays) && step->late == LATE_NEXT)) {
+        return step->late == LATE_ESCALATE ? workflow_stuck(workflow, STUCK_LATE) : CONCLAVE_OK;
     }
-    UNREACHABLE("late");
+    uint32_t steps = run->steps;
+    code = workflow_leave(workflow, ROUTE_LATE);
+    *moved = run->steps != steps || run->state != RUN_ACTIVE;
+    return code;
 }
 
 enum conclave_code workflow_try_in_time(struct workflow *workflow)

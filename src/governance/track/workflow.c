@@ -27,9 +27,9 @@ enum conclave_code workflow_withdrawn(struct machine_context *context, uint32_t 
     return workflow_with_run(context, proposal, withdrawn);
 }
 
-/* Handles a poll that passed. Any poll about a proposal counts as the vote of its track, even if a
- * chair opened it before the proposal reached that step. On a track without a vote, a returned or
- * rejected proposal repeats its last step. */
+/* Handles a poll that passed without a constitution. Any poll about a proposal counts as the vote
+ * of its track, even if a chair opened it before the proposal reached that step. On a track without
+ * a vote, a returned or rejected proposal repeats its last step. */
 static enum conclave_code passed(struct workflow *workflow)
 {
     const struct workflow_run *run = &workflow->run;
@@ -38,12 +38,7 @@ static enum conclave_code passed(struct workflow *workflow)
     uint32_t next = vote == track->step_count ? run->step : vote + 1;
     bool over = run->state == RUN_DONE || run->state == RUN_WITHDRAWN;
     bool is_there = run->state == RUN_ACTIVE && run->step >= next;
-    enum conclave_code code = CONCLAVE_OK;
-    if (run->constitution == 0) {
-        code = workflow_admit(workflow);
-    } else if (track->steps[next].kind == STEP_ENACT && track->steps[next].at_least_ms == 0) {
-        workflow->context->enactment_due = true;
-    }
+    enum conclave_code code = workflow_admit(workflow);
     if (code != CONCLAVE_OK || over || is_there ||
         (MUTANT(chair_poll_does_not_advance) && run->kind != STEP_VOTE)) {
         return code;
@@ -152,6 +147,24 @@ static enum conclave_code awaits_open_call(struct workflow *workflow)
     return undecided(workflow, STUCK_NO_POLL);
 }
 
+static bool has_route(const struct workflow *workflow, enum tally_outcome outcome)
+{
+    const struct workflow_run *run = &workflow->run;
+    return run->constitution != 0 && run->state == RUN_ACTIVE && run->kind == STEP_VOTE &&
+           workflow_target(workflow, (enum route_end)outcome) != ROUTE_DEFAULT;
+}
+
+static enum conclave_code take_route(struct machine_context *context, uint32_t proposal,
+                                     enum tally_outcome outcome)
+{
+    struct workflow workflow;
+    enum conclave_code code = workflow_open(&workflow, context, proposal);
+    workflow.poll_closes = true;
+    code = code == CONCLAVE_OK ? workflow_leave(&workflow, (enum route_end)outcome) : code;
+    workflow_close(&workflow);
+    return code;
+}
+
 enum conclave_code workflow_poll_ends(struct machine_context *context, uint32_t proposal,
                                       enum tally_outcome outcome, enum workflow_verdict *verdict)
 {
@@ -161,10 +174,10 @@ enum conclave_code workflow_poll_ends(struct machine_context *context, uint32_t 
         return CONCLAVE_OK;
     }
     enum conclave_code code = workflow_open(&workflow, context, proposal);
-    if (code == CONCLAVE_OK && workflow.run.constitution != 0 && outcome == TALLY_PASSED) {
-        *verdict = VERDICT_TO_ENACT;
-    } else if (code == CONCLAVE_OK && earns_call(&workflow, outcome)) {
-        *verdict = VERDICT_TO_CALL;
+    if (code == CONCLAVE_OK && earns_call(&workflow, outcome)) {
+        *verdict = VERDICT_TO_CALL; /* no route may take that away */
+    } else if (code == CONCLAVE_OK && has_route(&workflow, outcome)) {
+        *verdict = VERDICT_BY_ROUTE;
     }
     /* The sweep has skipped a proposal that was under vote when the constitution changed. */
     bool was_skipped =
@@ -172,7 +185,9 @@ enum conclave_code workflow_poll_ends(struct machine_context *context, uint32_t 
         (code == CONCLAVE_OK && workflow.run.constitution != context->head.constitution);
     workflow_close(&workflow);
     if (was_skipped) {
-        return outcome == TALLY_PASSED ? CONCLAVE_OK : workflow_sweep_again(context);
+        return outcome == TALLY_PASSED && *verdict != VERDICT_BY_ROUTE
+                   ? CONCLAVE_OK
+                   : workflow_sweep_again(context);
     }
     return code;
 }
@@ -180,6 +195,9 @@ enum conclave_code workflow_poll_ends(struct machine_context *context, uint32_t 
 enum conclave_code workflow_decided(struct machine_context *context, uint32_t proposal,
                                     enum tally_outcome outcome, enum workflow_verdict verdict)
 {
+    if (verdict == VERDICT_BY_ROUTE) {
+        return take_route(context, proposal, outcome);
+    }
     if (verdict == VERDICT_TO_CALL) {
         return workflow_with_run(context, proposal,
                                  outcome == TALLY_NOT_OPENED ? awaits_open_call : awaits_call);

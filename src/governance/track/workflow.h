@@ -72,7 +72,7 @@ enum conclave_code workflow_transferred(struct machine_context *context, uint32_
 /* What the end of a poll means for its proposal. */
 enum workflow_verdict {
     VERDICT_BY_OUTCOME, /* the outcome gives the stage */
-    VERDICT_TO_ENACT,   /* the proposal stays in the stage `voting` until it is enacted */
+    VERDICT_BY_ROUTE,   /* the route that the vote step has for the outcome gives the stage */
     VERDICT_TO_CALL     /* the amendment is not rejected: its author can ask for a further call */
 };
 

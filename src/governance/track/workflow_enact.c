@@ -1,10 +1,11 @@
 /* The step `enact`, in which a proposal comes into force and its effects run.
  *
- * From the vote that passed until then, the proposal stays in the stage `voting`. The step ends in
- * a timer, so proposals are enacted in order of time, and then of submission. */
+ * From its last vote until then, the proposal stays in the stage `voting`. Without one it stays
+ * `submitted`. The step ends in a timer, so proposals are enacted in order of time, and then of
+ * submission. */
 #include "governance/effect/effect.h"
 #include "governance/poll/enact.h"
-#include "governance/proposal/standing.h"
+#include "governance/poll/supersede.h"
 #include "governance/state/events.h"
 #include "governance/state/share.h"
 #include "governance/track/workflow_step.h"
@@ -94,21 +95,17 @@ static enum conclave_code enact(struct workflow *workflow, const struct proposal
     struct machine_context *context = workflow->context;
     struct proposal_enacted_event event = {.proposal = proposal->id,
                                            .revision = proposal->revision};
-    uint8_t decision[STANDING_ID_BYTES]; /* the question has the id of its proposal */
-    size_t size = proposal->poll.size + 1 + proposal->id.size;
-    ASSERT(proposal->stage == PROPOSAL_VOTING && size <= sizeof decision);
-    memcpy(decision, proposal->poll.data, proposal->poll.size);
-    decision[proposal->poll.size] = '/';
-    memcpy(decision + proposal->poll.size + 1, proposal->id.data, proposal->id.size);
-
-    enum conclave_code code =
-        carry_out(workflow, proposal, slice_of(decision, size), effects_run, &event.effects);
+    struct slice poll = workflow->run.passed;
+    uint8_t bytes[SUPERSEDE_ID_BYTES]; /* the question has the id of its proposal */
+    struct slice decision = poll.size > 0 ? supersede_id(poll, proposal->id, bytes)
+                                          : slice_of("", 0);
+    enum conclave_code code = carry_out(workflow, proposal, decision, effects_run, &event.effects);
     if (code != CONCLAVE_OK) {
         return store_failed(code) ? code : workflow_send_back(workflow, &context->error.refusal);
     }
     code = proposal_put_stage(context, proposal->id, PROPOSAL_ACCEPTED);
     if (code == CONCLAVE_OK) {
-        code = decision_enact(context, proposal->poll);
+        code = decision_enact(context, poll, proposal->id, proposal->revision);
     }
     if (code == CONCLAVE_OK) {
         code = share_release(context, &(struct share_item){.kind = SHARE_TRACK_PROPOSALS,
@@ -118,7 +115,7 @@ static enum conclave_code enact(struct workflow *workflow, const struct proposal
         code = event_emit(context, "proposal.enacted", &event);
     }
     workflow->run.admits = 0;
-    return code == CONCLAVE_OK ? workflow_next(workflow, END_DONE) : code;
+    return code == CONCLAVE_OK ? workflow_leave(workflow, ROUTE_DONE) : code;
 }
 
 enum conclave_code workflow_wait_is_void(const struct workflow *workflow, bool *is_void)
@@ -140,11 +137,16 @@ enum conclave_code workflow_enact(struct workflow *workflow)
     struct buffer copy;
     struct proposal proposal;
     bool is_void = false;
-    enum conclave_code code = workflow_wait_is_void(workflow, &is_void);
-    if (code != CONCLAVE_OK || is_void) {
-        return code == CONCLAVE_OK ? workflow_to(workflow, workflow->run.step,
-                                                 &(struct departure){.end = END_RESTARTED})
-                                   : code;
+    bool moved = false;
+    enum conclave_code code = workflow_follow_constitution(workflow, &moved);
+    if (code == CONCLAVE_OK && !moved) {
+        code = workflow_wait_is_void(workflow, &is_void);
+    }
+    if (code != CONCLAVE_OK || moved) {
+        return code;
+    }
+    if (is_void) {
+        return workflow_repeat(workflow, &(struct departure){.end = END_RESTARTED});
     }
     buffer_init(&copy, KV_VALUE_BYTES);
     code = workflow_proposal_copy(workflow, &copy, &proposal);

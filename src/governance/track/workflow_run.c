@@ -7,6 +7,7 @@
 #define RUN_VERSION_5      2u /* state machine version 5 adds RUN_FIELDS_5 and the refusal */
 #define LEFT_TRACK_VERSION 1u
 #define PAST_STEP_VERSION  1u
+#define PAST_STEP_ROUTED   2u /* adds `cause` and `exhausted` */
 
 #define RUN_FIELDS(FIELD)  \
     FIELD(U32, number)     \
@@ -39,14 +40,19 @@
 RECORD_FUNCTIONS(workflow_run, RUN_FIELDS)
 
 #define RUN_FIELDS_5(FIELD)    \
-    FIELD(U8, reached)         \
+    FIELD(U32, done)           \
+    FIELD(U8, kept_step)       \
     FIELD(U32, kept_round)     \
     FIELD(U32, constitution)   \
     FIELD(U32, recused)        \
     FIELD(U32, policy_version) \
     FIELD(U8, waits)           \
     FIELD(U8, pool)            \
-    FIELD(U8, repeats)         \
+    FIELD(U8, attempts)        \
+    FIELD(BYTES, begun)        \
+    FIELD(U8, came_by)         \
+    FIELD(SLICE, last_poll)    \
+    FIELD(SLICE, passed)       \
     FIELD(U8, call)            \
     FIELD(U8, everybody)       \
     FIELD(U32, restores)
@@ -88,16 +94,17 @@ RECORD_FUNCTIONS(past_step, PAST_STEP_FIELDS)
 
 #define COUNT_OF(array_) (sizeof(array_) / sizeof((array_)[0]))
 
-static const char *const state_names[] = {"active", "returned", "done", "rejected", "withdrawn"};
+static const char *const state_names[] = {"active",   "returned",  "done",
+                                          "rejected", "withdrawn", "postponed"};
 static const char *const stuck_names[] = {NULL,        "no_reviewers", "objections", "no_poll",
                                           "no_quorum", "cancelled",    "late",       "absent"};
-static const char *const end_names[] = {"",        "done",     "late",     "returned",
-                                        "revised", "rejected", "moved",    "withdrawn",
-                                        "decided", "repeated", "restarted"};
+static const char *const end_names[] = {"",        "done",     "late",      "returned",
+                                        "revised", "rejected", "moved",     "withdrawn",
+                                        "decided", "repeated", "restarted", "postponed"};
 
 const char *workflow_run_state_name(uint8_t state)
 {
-    ASSERT(state >= RUN_ACTIVE && state <= RUN_WITHDRAWN);
+    ASSERT(state >= RUN_ACTIVE && state <= RUN_POSTPONED);
     return state_names[state - 1];
 }
 
@@ -107,10 +114,10 @@ const char *workflow_run_stuck_name(uint8_t stuck)
     return stuck_names[stuck];
 }
 
-const char *step_end_name(uint8_t end)
+const char *step_end_name(uint8_t end, uint8_t cause)
 {
-    ASSERT(end < COUNT_OF(end_names));
-    return end_names[end];
+    ASSERT(end < COUNT_OF(end_names) || (end == END_ROUTED && cause != 0));
+    return end == END_ROUTED ? route_end_name((enum route_end)(cause - 1)) : end_names[end];
 }
 
 enum conclave_code workflow_run_load(struct kv_transaction *transaction, uint32_t proposal,
@@ -137,9 +144,9 @@ enum conclave_code workflow_run_load(struct kv_transaction *transaction, uint32_
         decode_5(&decoder, run);
     }
     bool whole = decoder_done(&decoder) && (version == RUN_VERSION || version == RUN_VERSION_5) &&
-                 run->state >= RUN_ACTIVE && run->state <= RUN_WITHDRAWN &&
+                 run->state >= RUN_ACTIVE && run->state <= RUN_POSTPONED &&
                  run->stuck < COUNT_OF(stuck_names) && run->kind >= STEP_REVIEW &&
-                 run->kind <= STEP_ENACT;
+                 run->kind <= STEP_ENACT && run->step < LIMIT_STEPS;
     return whole ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 
@@ -149,7 +156,8 @@ static uint8_t lists_of(const struct workflow_run *run, bool is_5)
     bool open = run->state == RUN_ACTIVE || run->state == RUN_RETURNED;
     unsigned lists = run->state == RUN_RETURNED ? 1u << LIST_AUTHOR : 0u;
     lists |= open ? 1u << LIST_OPEN : 0u;
-    lists |= open && run->admits != 0 ? 1u << LIST_APPLICATIONS : 0u;
+    lists |= (open || run->state == RUN_POSTPONED) && run->admits != 0 ? 1u << LIST_APPLICATIONS
+                                                                       : 0u;
     if (run->state == RUN_ACTIVE) {
         lists |= run->kind == STEP_WORK ? 1u << LIST_AUTHOR : 0u;
         lists |= run->kind == STEP_REVIEW ? 1u << LIST_REVIEWS : 0u;
@@ -228,21 +236,27 @@ enum conclave_code workflow_run_transfer(struct machine_context *context, struct
     return code == CONCLAVE_OK ? workflow_run_save(context, run) : code;
 }
 
+uint32_t workflow_run_attempts_left(const struct workflow_run *run)
+{
+    uint32_t begun = run->begun[run->step];
+    return run->attempts > begun ? run->attempts - begun : 0;
+}
+
 bool workflow_run_author_repeats(const struct workflow_run *run)
 {
     return run->constitution != 0 && run->state == RUN_ACTIVE &&
            (run->stuck == STUCK_ABSENT || run->stuck == STUCK_NO_POLL ||
-            (run->stuck == STUCK_NO_QUORUM && run->repeats < LIMIT_VOTE_REPEATS));
+            (run->stuck == STUCK_NO_QUORUM && workflow_run_attempts_left(run) > 0));
 }
 
 enum conclave_code workflow_run_leave_track(struct machine_context *context,
-                                            const struct workflow_run *run)
+                                            const struct workflow_run *run, uint32_t last)
 {
     struct key key;
     struct buffer *record = record_begin(context, LEFT_TRACK_VERSION);
     encode_slice(record, run->track);
     encode_u32(record, run->version);
-    key_of_u32_u32(&key, KEY_LEFT_TRACK, run->number, run->steps);
+    key_of_u32_u32(&key, KEY_LEFT_TRACK, run->number, last);
     return store_put(context->transaction, &key, record);
 }
 
@@ -279,7 +293,12 @@ enum conclave_code past_step_save(struct machine_context *context, uint32_t prop
                                   uint32_t number, const struct past_step *past)
 {
     struct key key;
-    past_step_encode(record_begin(context, PAST_STEP_VERSION), past);
+    bool routed = past->cause != 0 || past->exhausted;
+    past_step_encode(record_begin(context, routed ? PAST_STEP_ROUTED : PAST_STEP_VERSION), past);
+    if (routed) {
+        encode_u8(&context->record, past->cause);
+        encode_u8(&context->record, past->exhausted ? 1 : 0);
+    }
     key_of_u32_u32(&key, KEY_STEP, proposal, number);
     return store_put(context->transaction, &key, &context->record);
 }
@@ -297,8 +316,12 @@ enum conclave_code past_step_load(struct kv_transaction *transaction, uint32_t p
     struct decoder decoder = decoder_of(value);
     uint8_t version = decode_u8(&decoder);
     past_step_decode(&decoder, past);
-    bool whole = decoder_done(&decoder) && version == PAST_STEP_VERSION &&
-                 past->end < COUNT_OF(end_names);
+    bool routed = version == PAST_STEP_ROUTED;
+    past->cause = routed ? decode_u8(&decoder) : 0;
+    past->exhausted = routed && decode_u8(&decoder) != 0;
+    bool whole = decoder_done(&decoder) && (routed || version == PAST_STEP_VERSION) &&
+                 past->cause <= ROUTE_ENDS &&
+                 (past->end < COUNT_OF(end_names) || (past->end == END_ROUTED && past->cause != 0));
     return whole ? CONCLAVE_OK : CONCLAVE_CORRUPT;
 }
 

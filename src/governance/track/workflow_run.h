@@ -12,9 +12,10 @@
 enum workflow_run_state {
     RUN_ACTIVE = 1,
     RUN_RETURNED, /* waits for a revision */
-    RUN_DONE,     /* this and the following states end the track */
+    RUN_DONE,     /* this and the next two states end the track */
     RUN_REJECTED,
-    RUN_WITHDRAWN
+    RUN_WITHDRAWN,
+    RUN_POSTPONED /* has no deadlines, until a member starts its track again */
 };
 
 /* Why a proposal cannot go forward without a chair, a manager or its author. */
@@ -39,9 +40,11 @@ enum step_end {
     END_REJECTED,
     END_MOVED, /* a chair moved the proposal */
     END_WITHDRAWN,
-    END_DECIDED,  /* a poll passed before the track came to its vote */
-    END_REPEATED, /* by proposal.repeat */
-    END_RESTARTED /* the track starts again, or the wait of `enact` does */
+    END_DECIDED,   /* a poll passed before the track came to its vote */
+    END_REPEATED,  /* by proposal.repeat */
+    END_RESTARTED, /* the track starts again, or a wait that members could not use */
+    END_POSTPONED,
+    END_ROUTED /* the step did not succeed, and its route for that case leads to a step */
 };
 
 /* Further calls are counted up to this one, which discounts any weight of absent members. */
@@ -84,20 +87,25 @@ struct workflow_run {
     struct slice poll; /* id of the poll of a vote step; empty: none */
 
     /* From STATE_VERSION_5 on, for reviews that outlast a revision (`keep_reviews`). */
-    uint8_t reached;     /* index of the furthest step at which the proposal was revised */
-    uint32_t kept_round; /* the round of that step if it keeps reviews, or 0 */
+    uint32_t done;       /* bit i: the proposal has finished step i of this track */
+    uint8_t kept_step;   /* the unfinished review in which the proposal was last revised */
+    uint32_t kept_round; /* the round with which that review goes on; 0: none */
 
     /* Only on the tracks of a constitution. */
-    uint32_t constitution;   /* the version that the proposal follows; 0: another track */
-    uint32_t recused;        /* number of the member who neither reviews nor votes; 0: nobody */
-    uint32_t policy_version; /* of the policy for the proposal's category */
-    uint8_t waits;           /* 1: the vote waits in the queue of `pool` (workflow_vote.c) */
-    uint8_t pool;            /* enum poll_pool */
-    uint8_t repeats;         /* how often the author has repeated a vote that had no quorum */
-    uint8_t call;            /* 0, or from 2 on the number of a further call of an amendment */
-    uint8_t everybody;       /* 1: nobody voted in a further call, so all active members vote */
-    uint8_t open_ballots;    /* 1: a hidden vote on this amendment failed, so the next is open */
-    uint32_t restores;       /* the count of restores when the wait of `enact` began */
+    uint32_t constitution;      /* the version that the proposal follows; 0: another track */
+    uint32_t recused;           /* number of the member who neither reviews nor votes; 0: nobody */
+    uint32_t policy_version;    /* see placement_policy_version */
+    uint8_t waits;              /* 1: the vote waits in the queue of `pool` (workflow_vote.c) */
+    uint8_t pool;               /* enum poll_pool */
+    uint8_t call;               /* 0, or from 2 on the number of a further call of an amendment */
+    uint8_t everybody;          /* 1: nobody voted in a further call, so all active members vote */
+    uint8_t open_ballots;       /* 1: a hidden vote on this amendment failed, so the next is open */
+    uint32_t restores;          /* the count of restores when the wait of `enact` began */
+    uint8_t attempts;           /* how often the present step may begin for one revision */
+    uint8_t begun[LIMIT_STEPS]; /* how often each step has begun for this revision */
+    uint8_t came_by;            /* 1 + the enum route_end that led to the present step; 0: none */
+    struct slice last_poll;     /* id of the latest poll whose outcome took a route; empty: none */
+    struct slice passed;        /* id of the latest poll that this revision passed; empty: none */
     /* The check that returned or withdrew the proposal, or refused its poll. Must be the last
      * field, because workflow_run_load does not clear its details. */
     struct refusal why;
@@ -112,11 +120,15 @@ struct past_step {
     struct slice by;    /* the member who ended the step by hand; empty: none */
     uint64_t why_index; /* log index of the command with that member's reason */
     uint32_t why_position;
+    uint8_t cause;  /* 1 + the enum route_end with which it ended; 0: none, or no constitution */
+    bool exhausted; /* its route led to a step that had no attempt left */
 };
 
 const char *workflow_run_state_name(uint8_t state);
 const char *workflow_run_stuck_name(uint8_t stuck); /* NULL for STUCK_NOT */
-const char *step_end_name(uint8_t end);             /* "" for END_NONE */
+
+/* Returns "" for END_NONE. END_ROUTED has the name of its `cause` (struct past_step). */
+const char *step_end_name(uint8_t end, uint8_t cause);
 
 /* Loads the workflow run of a proposal. Returns NOT_FOUND if the proposal is on the track `direct`.
  * The slices point into the store, or into `copy` if it is not NULL. */
@@ -131,13 +143,16 @@ enum conclave_code workflow_run_save(struct machine_context *context, struct wor
 enum conclave_code workflow_run_transfer(struct machine_context *context, struct workflow_run *run,
                                          uint32_t author) MUST_USE;
 
+/* Returns how often the present step can still begin for this revision. */
+uint32_t workflow_run_attempts_left(const struct workflow_run *run);
+
 /* Returns whether the proposal is stuck, and its author may send proposal.repeat. */
 bool workflow_run_author_repeats(const struct workflow_run *run);
 
-/* Records the version of the track on which the steps so far were taken. Called before the workflow
- * run gets another track or version. */
+/* Records the version of the track on which the steps up to the number `last` in the history were
+ * taken. Called before the workflow run gets another track or version. */
 enum conclave_code workflow_run_leave_track(struct machine_context *context,
-                                            const struct workflow_run *run) MUST_USE;
+                                            const struct workflow_run *run, uint32_t last) MUST_USE;
 
 /* Loads the version of the track on which the step with this number in the history was taken. */
 enum conclave_code workflow_run_track_at(struct kv_transaction *transaction,

@@ -2,6 +2,7 @@
 #include "common/base/mutant.h"
 #include "common/base/state_version.h"
 #include "governance/notice/notice.h"
+#include "governance/state/daily.h"
 #include "governance/state/share.h"
 #include "governance/track/placement.h"
 #include "governance/track/workflow.h"
@@ -43,15 +44,20 @@ static void take_placement(struct workflow *workflow, const struct placement *pl
     run->policy_version = placement->policy_version;
     run->recused = placement->recused;
     run->admits = placement->of_applicant ? 1 : 0;
-    run->repeats = run->call = run->everybody = run->open_ballots = 0;
+    run->call = run->everybody = run->open_ballots = 0;
+    run->last_poll = slice_of("", 0);
+    run->passed = slice_of("", 0);
+    memset(run->begun, 0, sizeof run->begun);
 }
 
-enum conclave_code workflow_start(struct workflow *workflow, const struct placement *placement)
+enum conclave_code workflow_start(struct workflow *workflow, const struct placement *placement,
+                                  struct slice by)
 {
     struct machine_context *context = workflow->context;
     struct workflow_run *run = &workflow->run;
     bool is_new = run->steps == 0;
-    enum conclave_code code = is_new ? CONCLAVE_OK : workflow_run_leave_track(context, run);
+    uint32_t last = run->steps + (by.size > 0 ? 1 : 0); /* the history gets an item for `by` */
+    enum conclave_code code = is_new ? CONCLAVE_OK : workflow_run_leave_track(context, run, last);
     if (code == CONCLAVE_OK) {
         code = workflow_release_share(workflow);
     }
@@ -59,12 +65,12 @@ enum conclave_code workflow_start(struct workflow *workflow, const struct placem
         code = take_track(workflow, slice_of_text(placement->track));
     }
     take_placement(workflow, placement);
-    run->reached = 0;
+    run->done = 0;
     run->kept_round = 0;
     if (code == CONCLAVE_OK) {
         code = hold_share(context, run);
     }
-    const struct departure departure = {.end = is_new ? END_NONE : END_RESTARTED};
+    const struct departure departure = {.end = is_new ? END_NONE : END_RESTARTED, .by = by};
     return code == CONCLAVE_OK ? workflow_to(workflow, 0, &departure) : code;
 }
 
@@ -122,9 +128,38 @@ enum conclave_code workflow_begin_placed(struct machine_context *context,
     workflow_new(&workflow, context, proposal, author);
     enum conclave_code code = announce(context, proposal, placement);
     if (code == CONCLAVE_OK) {
-        code = workflow_start(&workflow, placement);
+        code = workflow_start(&workflow, placement, slice_of("", 0));
     }
     workflow_close(&workflow);
+    return code;
+}
+
+static enum conclave_code resume(struct workflow *workflow, const struct command *command,
+                                 const struct proposal *proposal, struct placement *placement)
+{
+    struct machine_context *context = workflow->context;
+    enum conclave_code code = workflow_place_again(workflow, proposal, true, placement);
+    if (code == CONCLAVE_OK && placement->amends) {
+        code = daily_check(context, command, DAILY_AMENDMENTS, 1);
+        code = code == CONCLAVE_OK ? daily_count(context, command, DAILY_AMENDMENTS, 1) : code;
+    }
+    code = code == CONCLAVE_OK ? announce(context, proposal, placement) : code;
+    return code == CONCLAVE_OK ? workflow_start(workflow, placement, command->envelope->author)
+                               : code;
+}
+
+enum conclave_code workflow_resume(struct workflow *workflow, const struct command *command)
+{
+    struct buffer copy;
+    struct proposal proposal;
+    struct placement placement;
+    ASSERT(workflow->run.state == RUN_POSTPONED);
+    buffer_init(&copy, KV_VALUE_BYTES);
+    placement_open(&placement);
+    enum conclave_code code = workflow_proposal_copy(workflow, &copy, &proposal);
+    code = code == CONCLAVE_OK ? resume(workflow, command, &proposal, &placement) : code;
+    placement_close(&placement);
+    buffer_close(&copy);
     return code;
 }
 
@@ -140,11 +175,13 @@ static bool keeps_reviews(const struct track_step *step)
 static void keep_reviews(struct workflow *workflow)
 {
     struct workflow_run *run = &workflow->run;
-    if (run->state == RUN_DONE) {
-        run->reached = run->of;
-    } else if (run->step >= run->reached) {
-        run->reached = run->step;
-        run->kept_round = keeps_reviews(&workflow->version.track.steps[run->step]) ? run->round : 0;
+    if (run->constitution == 0) { /* such a track is a straight line */
+        run->done |= (1u << (run->state == RUN_DONE ? run->of : run->step)) - 1;
+    }
+    if (keeps_reviews(&workflow->version.track.steps[run->step]) &&
+        !workflow_is_kept(workflow, run->step)) {
+        run->kept_step = run->step;
+        run->kept_round = run->round;
     }
 }
 
@@ -178,20 +215,25 @@ static enum conclave_code revised_4(struct workflow *workflow)
     return CONCLAVE_OK;
 }
 
+/* Returns whether a revision must pass this step again, even if the proposal has finished it. */
+static bool is_repeated(const struct workflow *workflow, uint32_t step)
+{
+    enum step_kind kind = workflow->version.track.steps[step].kind;
+    return kind != STEP_WORK && !workflow_is_kept(workflow, step) &&
+           (kind != STEP_VOTE || workflow->run.constitution != 0);
+}
+
 /* Finds the first step that a revision must pass again. Returns false if there is none. */
 static bool find_first_to_repeat(const struct workflow *workflow, uint32_t *first)
 {
     const struct workflow_run *run = &workflow->run;
-    for (*first = 0; *first <= run->step; (*first)++) {
-        const struct track_step *step = &workflow->version.track.steps[*first];
-        bool is_kept = keeps_reviews(step) && *first < run->reached;
-        if (step->kind == STEP_DISCUSSION || (step->kind == STEP_REVIEW && !is_kept) ||
-            (step->kind == STEP_VOTE && run->constitution != 0)) {
-            return true;
-        }
+    *first = 0;
+    for (uint32_t hops = 0; hops < LIMIT_STEPS && *first != run->step &&
+                            (run->done & 1u << *first) != 0 && !is_repeated(workflow, *first);
+         hops++) {
+        *first = workflow_onward(workflow, *first);
     }
-    *first = run->step;
-    return run->state == RUN_RETURNED;
+    return *first != run->step || is_repeated(workflow, *first) || run->state == RUN_RETURNED;
 }
 
 /* Takes a revised proposal back, so that the text of its vote has been reviewed and discussed. */
@@ -205,6 +247,7 @@ static enum conclave_code revised(struct workflow *workflow)
     keep_reviews(workflow);
     if (!find_first_to_repeat(workflow, &first) ||
         (first == run->step && review_goes_on(workflow))) {
+        run->begun[run->step] = 1;
         return workflow_run_save(workflow->context, run);
     }
     enum conclave_code code = run->state == RUN_DONE ? hold_share(workflow->context, run)
@@ -230,7 +273,7 @@ enum conclave_code workflow_revised_placed(struct machine_context *context,
     }
     /* Another recused member starts the track again, because that member may have reviewed. */
     bool is_same = code == CONCLAVE_OK && !recategorized && run->constitution != 0 &&
-                   slice_is_text(run->track, placement->track) &&
+                   run->state != RUN_POSTPONED && slice_is_text(run->track, placement->track) &&
                    run->version == placement->version &&
                    run->policy_version == placement->policy_version &&
                    run->recused == placement->recused;
@@ -239,7 +282,7 @@ enum conclave_code workflow_revised_placed(struct machine_context *context,
         code = MUTANT(revision_keeps_reviews) && run->state == RUN_ACTIVE ? CONCLAVE_OK
                                                                           : revised(&workflow);
     } else if (code == CONCLAVE_OK) {
-        code = workflow_start(&workflow, placement);
+        code = workflow_start(&workflow, placement, slice_of("", 0));
     }
     workflow_close(&workflow);
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;

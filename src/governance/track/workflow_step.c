@@ -17,6 +17,7 @@ enum conclave_code workflow_open(struct workflow *workflow, struct machine_conte
     /* Not one initializer, because the track is large, and loading it sets all of it. */
     workflow->context = context;
     workflow->vote = (struct workflow_vote){0};
+    workflow->poll_closes = false;
     buffer_init(&workflow->workflow_run_bytes, KV_VALUE_BYTES);
     buffer_init(&workflow->track_bytes, KV_VALUE_BYTES);
     struct workflow_run *run = &workflow->run;
@@ -35,9 +36,8 @@ enum conclave_code workflow_open(struct workflow *workflow, struct machine_conte
 bool workflow_step_is_over(const struct workflow *workflow)
 {
     const struct workflow_run *run = &workflow->run;
-    enum step_late late = workflow->version.track.steps[run->step].late;
     bool ends = run->kind != STEP_VOTE && run->kind != STEP_ENACT &&
-                (late == LATE_RETURN || late == LATE_NEXT || late == LATE_REJECT);
+                workflow_target(workflow, ROUTE_LATE) != ROUTE_DEFAULT;
     return ends && run->constitution != 0 && run->timer_ms != 0 && run->late == 0 &&
            workflow->context->head.time_ms > run->due_ms;
 }
@@ -196,7 +196,9 @@ static enum conclave_code end_step(struct workflow *workflow, const struct depar
                                    .until_ms = context->head.time_ms,
                                    .by = by_hand ? departure->by : slice_of("", 0),
                                    .why_index = by_hand ? context->index : 0,
-                                   .why_position = by_hand ? context->position : 0};
+                                   .why_position = by_hand ? context->position : 0,
+                                   .cause = run->constitution != 0 ? departure->cause : 0,
+                                   .exhausted = departure->exhausted};
     enum conclave_code code = past_step_save(context, run->number, run->steps, &past);
     if (code == CONCLAVE_OK) {
         code = workflow_vote_unqueue(workflow);
@@ -206,7 +208,7 @@ static enum conclave_code end_step(struct workflow *workflow, const struct depar
 
 /* Sends the event that a step ended, began or both. */
 static enum conclave_code emit_step(const struct workflow *workflow, struct slice from,
-                                    enum step_end end)
+                                    const struct departure *departure)
 {
     const struct workflow_run *run = &workflow->run;
     bool active = run->state == RUN_ACTIVE;
@@ -215,7 +217,7 @@ static enum conclave_code emit_step(const struct workflow *workflow, struct slic
         .proposal = run->id,
         .track = run->track,
         .from = from,
-        .end = slice_of_text(step_end_name((uint8_t)end)),
+        .end = slice_of_text(step_end_name((uint8_t)departure->end, departure->cause)),
         .step = active ? run->name : none,
         .kind = active ? slice_of_text(step_kind_name(run->kind)) : none,
         .by = active ? run->by : none,
@@ -249,7 +251,7 @@ enum conclave_code workflow_stop(struct workflow *workflow, const struct departu
     run->report_ms = 0;
     run->asked_ms = 0;
     code = workflow_run_save(workflow->context, run);
-    return code == CONCLAVE_OK ? emit_step(workflow, run->name, departure->end) : code;
+    return code == CONCLAVE_OK ? emit_step(workflow, run->name, departure) : code;
 }
 
 enum conclave_code workflow_emit_stuck(const struct workflow *workflow)
@@ -273,14 +275,6 @@ enum conclave_code workflow_stuck(struct workflow *workflow, enum workflow_run_s
     return code == CONCLAVE_OK && is_new ? workflow_emit_stuck(workflow) : code;
 }
 
-/* Returns whether the proposal is undecided, and not in an open poll. */
-static bool can_return(const struct workflow *workflow, const struct proposal *proposal)
-{
-    bool awaits_enactment = proposal->stage == PROPOSAL_VOTING && workflow->run.constitution != 0 &&
-                            workflow->run.kind != STEP_VOTE;
-    return proposal->stage == PROPOSAL_SUBMITTED || awaits_enactment;
-}
-
 static enum conclave_code hand_back(struct workflow *workflow)
 {
     enum conclave_code code =
@@ -294,20 +288,6 @@ enum conclave_code workflow_send_back(struct workflow *workflow, const struct re
 {
     workflow->run.why = *why;
     return hand_back(workflow);
-}
-
-enum conclave_code workflow_return(struct workflow *workflow, enum workflow_run_stuck stuck)
-{
-    struct proposal proposal;
-    bool moved = false;
-    enum conclave_code code = workflow_follow_constitution(workflow, &moved);
-    if (code == CONCLAVE_OK && !moved) {
-        code = workflow_proposal(workflow, &proposal);
-    }
-    if (code != CONCLAVE_OK || moved) {
-        return code;
-    }
-    return can_return(workflow, &proposal) ? hand_back(workflow) : workflow_stuck(workflow, stuck);
 }
 
 /* --- Beginning a step --- */
@@ -332,8 +312,9 @@ static enum conclave_code begin_step(struct workflow *workflow, uint32_t to)
     run->by = slice_of("", 0);
     run->poll = slice_of("", 0);
     run->why.reason = REFUSAL_NONE;
+    run->done &= ~(1u << to);
     if (step->kind == STEP_REVIEW) {
-        code = review_begin(workflow, to == run->reached ? run->kept_round : 0);
+        code = review_begin(workflow, to == run->kept_step ? run->kept_round : 0);
     } else {
         run->approvals = run->needed = 0;
         run->objections = run->allowed = 0;
@@ -356,37 +337,20 @@ enum conclave_code workflow_resubmit(struct workflow *workflow)
                : code;
 }
 
-/* Returns the first step from `to` on that is not a finished review which outlasts revisions. */
-static uint32_t skip_kept_reviews(const struct workflow *workflow, uint32_t to)
-{
-    const struct track_step *steps = workflow->version.track.steps;
-    while (to < workflow->run.reached && steps[to].kind == STEP_REVIEW && steps[to].keep_reviews) {
-        to++;
-    }
-    return to;
-}
-
-enum conclave_code workflow_to(struct workflow *workflow, uint32_t to,
-                               const struct departure *departure)
+enum conclave_code workflow_enter(struct workflow *workflow, uint32_t to,
+                                  const struct departure *departure)
 {
     const struct track *track = &workflow->version.track;
     struct workflow_run *run = &workflow->run;
     bool by_hand = departure->by.size > 0;
-    bool moved = false;
-    enum conclave_code code = workflow_follow_constitution(workflow, &moved);
-    if (code != CONCLAVE_OK || moved) {
-        return code;
-    }
-    to = skip_kept_reviews(workflow, to);
-    if (to >= track->step_count) {
-        return workflow_stop(workflow, departure, RUN_DONE);
-    }
+    enum conclave_code code = CONCLAVE_OK;
+    ASSERT(to < track->step_count);
     workflow->vote = (struct workflow_vote){.id_size = 0};
     if (track->steps[to].kind == STEP_VOTE) {
         code = workflow_vote_open(workflow, &track->steps[to], by_hand);
     }
-    if (by_hand && to == run->step && to == run->reached) { /* the review begins anew */
-        run->kept_round = 0;
+    if (run->state == RUN_ACTIVE && run->step == run->kept_step && departure->end != END_REVISED) {
+        run->kept_round = 0; /* only a revision interrupts a review without ending its round */
     }
     struct slice from = run->state == RUN_ACTIVE || by_hand ? run->name : slice_of("", 0);
     if (code == CONCLAVE_OK) {
@@ -402,17 +366,12 @@ enum conclave_code workflow_to(struct workflow *workflow, uint32_t to,
         code = workflow_run_save(workflow->context, run);
     }
     if (code == CONCLAVE_OK) {
-        code = emit_step(workflow, from, departure->end);
+        code = emit_step(workflow, from, departure);
     }
     if (code != CONCLAVE_OK) {
         return code;
     }
     return workflow->vote.returns ? hand_back(workflow) : workflow_emit_stuck(workflow);
-}
-
-enum conclave_code workflow_next(struct workflow *workflow, enum step_end end)
-{
-    return workflow_to(workflow, workflow->run.step + 1u, &(struct departure){.end = end});
 }
 
 enum conclave_code workflow_try(struct workflow *workflow, bool *moved)
@@ -440,5 +399,5 @@ enum conclave_code workflow_try(struct workflow *workflow, bool *moved)
                   (counts.unfinished == 0 || MUTANT(unfinished_task_ignored)) &&
                   !MUTANT(work_never_ends);
     *moved = discussed || worked;
-    return *moved ? workflow_next(workflow, END_DONE) : CONCLAVE_OK;
+    return *moved ? workflow_leave(workflow, ROUTE_DONE) : CONCLAVE_OK;
 }

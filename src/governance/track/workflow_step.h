@@ -28,6 +28,7 @@ struct workflow {
     struct workflow_run run;
     struct track_version version;
     struct workflow_vote vote;
+    bool poll_closes; /* the poll of the present step is closing, so no other can open yet */
 };
 
 /* Loads the workflow run of a proposal. Returns NOT_FOUND if it has none. The caller must call
@@ -63,25 +64,24 @@ enum conclave_code workflow_with_run(struct machine_context *context, uint32_t p
 struct departure {
     enum step_end end;
     struct slice by;
+    uint8_t cause;  /* 1 + the enum route_end whose route is taken; 0: none */
+    bool exhausted; /* the route leads to a step that has no attempt left */
 };
 
 /* Ends the present step, and begins the step with the index `to`, or ends the track if there is no
  * such step. If a chair moves the proposal to a vote and the poll is refused, returns the refusal
- * and writes nothing. */
+ * and writes nothing. Under a constitution this uses an attempt of that step, and rejects the
+ * proposal if none is left. */
 enum conclave_code workflow_to(struct workflow *workflow, uint32_t to,
                                const struct departure *departure) MUST_USE;
+
+/* Begins the present step again, which uses no attempt. */
+enum conclave_code workflow_repeat(struct workflow *workflow, const struct departure *departure)
+    MUST_USE;
 
 /* Ends the present step without beginning another one. */
 enum conclave_code workflow_stop(struct workflow *workflow, const struct departure *departure,
                                  enum workflow_run_state state) MUST_USE;
-
-/* Begins the next step. */
-enum conclave_code workflow_next(struct workflow *workflow, enum step_end end) MUST_USE;
-
-/* Returns the proposal to its author for a revision. A proposal in an open poll or an accepted one
- * cannot be revised: it waits for a chair instead, for the reason `stuck`. */
-enum conclave_code workflow_return(struct workflow *workflow, enum workflow_run_stuck stuck)
-    MUST_USE;
 
 /* Returns the proposal to its author, because a check has refused it. */
 enum conclave_code workflow_send_back(struct workflow *workflow, const struct refusal *why)
@@ -118,6 +118,33 @@ enum conclave_code workflow_set_timer(struct workflow *workflow) MUST_USE;
  * tasks of a work step are finished. Sets `moved` to whether it did. */
 enum conclave_code workflow_try(struct workflow *workflow, bool *moved) MUST_USE;
 
+/* --- workflow_route.c --- */
+
+/* Ends the present step, and takes its route for this end. Every step that ends by itself ends
+ * here. The route must not be ROUTE_DEFAULT, with which the proposal stays. If the proposal's stage
+ * no longer allows the route, as after its acceptance, the proposal is stuck instead. */
+enum conclave_code workflow_leave(struct workflow *workflow, enum route_end end) MUST_USE;
+
+/* Ends the present step, and sends the proposal to the target of a route (track.h). If that is no
+ * step, the target decides the end of the step, whatever `departure` says. */
+enum conclave_code workflow_route(struct workflow *workflow, uint32_t target,
+                                  const struct departure *departure) MUST_USE;
+
+/* Returns the target of the present step's route for this end. */
+uint32_t workflow_target(const struct workflow *workflow, enum route_end end);
+
+/* Returns where a step leads if it succeeds: a vote passes, and any other step is done. */
+uint32_t workflow_onward(const struct workflow *workflow, uint32_t step);
+
+/* Returns whether this is a finished review that outlasts revisions. */
+bool workflow_is_kept(const struct workflow *workflow, uint32_t step);
+
+/* --- workflow_step.c, for workflow_route.c --- */
+
+/* Ends the present step and begins the step `to`, without any check. */
+enum conclave_code workflow_enter(struct workflow *workflow, uint32_t to,
+                                  const struct departure *departure) MUST_USE;
+
 /* --- track_timer.c --- */
 
 /* Like workflow_try, after a command. If the step is over, first does what its timer would have
@@ -126,8 +153,14 @@ enum conclave_code workflow_try_in_time(struct workflow *workflow) MUST_USE;
 
 /* --- workflow_start.c --- */
 
-/* Begins the first step of the placement's track. Nothing of an earlier start counts any more. */
-enum conclave_code workflow_start(struct workflow *workflow, const struct placement *placement)
+/* Begins the first step of the placement's track. Nothing of an earlier start counts any more.
+ * `by` is the sender of the current command if that starts it again by hand, or empty. */
+enum conclave_code workflow_start(struct workflow *workflow, const struct placement *placement,
+                                  struct slice by) MUST_USE;
+
+/* Starts the track of a postponed proposal again. Refuses the command if the proposal could not be
+ * submitted now. */
+enum conclave_code workflow_resume(struct workflow *workflow, const struct command *command)
     MUST_USE;
 
 /* --- workflow_vote.c --- */
@@ -162,6 +195,12 @@ enum conclave_code workflow_enact(struct workflow *workflow) MUST_USE;
  * if it was restarted, returned or withdrawn, or is left to the sweep for that. The caller must
  * then leave it alone. */
 enum conclave_code workflow_follow_constitution(struct workflow *workflow, bool *moved) MUST_USE;
+
+/* Places the newest revision under the file in force. Refuses it if its category or its effects
+ * would change. `counted` says that `max_open` applies. */
+enum conclave_code workflow_place_again(const struct workflow *workflow,
+                                        const struct proposal *proposal, bool counted,
+                                        struct placement *placement) MUST_USE;
 
 /* Starts the sweep from its beginning. */
 enum conclave_code workflow_sweep_again(struct machine_context *context) MUST_USE;

@@ -113,27 +113,32 @@ static enum conclave_code check_same_revision(struct machine_context *context,
                : code;
 }
 
-/* Starts the proposal again under the file in force, or returns it if that refuses it. */
-static enum conclave_code restart(struct workflow *workflow, const struct proposal *proposal)
+enum conclave_code workflow_place_again(const struct workflow *workflow,
+                                        const struct proposal *proposal, bool counted,
+                                        struct placement *placement)
 {
     struct machine_context *context = workflow->context;
     struct replaces replaces;
-    struct placement placement;
     const struct placement_request request = {
         .proposal = proposal->id, .author = workflow->run.author, .replaces = &replaces};
-    placement_open(&placement);
     enum conclave_code code =
         replaces_load(context->transaction, proposal->id, proposal->revision, &replaces);
     if (code == CONCLAVE_OK) {
-        code = placement_for_revision(context, proposal, &request, false, &placement);
+        code = placement_for_revision(context, proposal, &request, counted, placement);
     }
+    return code == CONCLAVE_OK ? check_same_revision(context, proposal, placement) : code;
+}
+
+/* Starts the proposal again under the file in force, or returns it if that refuses it. */
+static enum conclave_code restart(struct workflow *workflow, const struct proposal *proposal)
+{
+    struct placement placement;
+    placement_open(&placement);
+    enum conclave_code code = workflow_place_again(workflow, proposal, false, &placement);
     if (code == CONCLAVE_OK) {
-        code = check_same_revision(context, proposal, &placement);
-    }
-    if (code == CONCLAVE_OK) {
-        code = workflow_start(workflow, &placement);
+        code = workflow_start(workflow, &placement, slice_of("", 0));
     } else if (!store_failed(code)) {
-        code = workflow_send_back(workflow, &context->error.refusal);
+        code = workflow_send_back(workflow, &workflow->context->error.refusal);
     }
     placement_close(&placement);
     return code;
@@ -162,8 +167,9 @@ static enum conclave_code follow(struct workflow *workflow, const struct proposa
         *moved = true;
         return withdraw(workflow);
     }
-    if (code != CONCLAVE_OK || proposal->stage == PROPOSAL_REVISION) {
-        return code; /* the revision will be placed by the file in force */
+    if (code != CONCLAVE_OK || proposal->stage == PROPOSAL_REVISION ||
+        run->state == RUN_POSTPONED) {
+        return code; /* the file in force will place it when it goes on */
     }
     code =
         placement_policy_version(transaction, &version.track, proposal->category, &policy_version);
@@ -205,7 +211,7 @@ static enum conclave_code sweep_run(struct workflow *workflow, bool *moved)
 {
     enum conclave_code code = workflow_wait_is_void(workflow, moved);
     if (code == CONCLAVE_OK && *moved) {
-        return workflow_to(workflow, workflow->run.step, &(struct departure){.end = END_RESTARTED});
+        return workflow_repeat(workflow, &(struct departure){.end = END_RESTARTED});
     }
     return code == CONCLAVE_OK ? workflow_follow_constitution(workflow, moved) : code;
 }

@@ -210,8 +210,10 @@ enum conclave_code workflow_vote_open(struct workflow *workflow, const struct tr
         enum conclave_code code = open_plain(workflow, step, by_chair);
         return by_chair || store_failed(code) ? code : CONCLAVE_OK;
     }
-    enum conclave_code code =
-        queue_first(workflow->context->transaction, pool_of(workflow), &first);
+    /* Many polls can close in one entry, and each new one would build a roll. */
+    enum conclave_code code = workflow->poll_closes ? CONCLAVE_OK
+                                                    : queue_first(workflow->context->transaction,
+                                                                  pool_of(workflow), &first);
     workflow->vote.waits = code == CONCLAVE_OK;
     return code == CONCLAVE_NOT_FOUND ? open_bound(workflow, step) : code;
 }

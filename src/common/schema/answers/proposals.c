@@ -58,7 +58,9 @@ const struct shape shapes_of_proposals[] = {
         F("time", TIME, "")),
     SHAPE("standing", "",
         F("state", WORD("in_force or superseded"), ""),
-        F("decision", TEXT, "The `poll/question` that accepted it"),
+        F("decision", TEXT, "The `poll/question` that accepted it; empty if it passed no vote"),
+        MAY("enacted", TIME, "When it was enacted, if it passed no vote"),
+        MAY("enacted_index", NUMBER, "The log entry that enacted it, likewise"),
         F("superseded_by", NULLABLE(ID), "A proposal"),
         F("upheld_by", NULLABLE(TEXT),
           "The latest failed attempt against it: a proposal or `poll/question`"),
@@ -69,7 +71,7 @@ const struct shape shapes_of_proposals[] = {
         F("kind", WORD("review, discussion, vote, work or enact"), ""),
         F("number", NUMBER, ""),
         F("of", NUMBER, "All steps"),
-        F("state", WORD("active, returned, done, rejected or withdrawn"),
+        F("state", WORD("active, returned, done, rejected, withdrawn or postponed"),
           "`returned`: waits for a revision"),
         F("stuck", NULLABLE(WORD("no_reviewers, objections, no_poll, no_quorum, cancelled, "
                                  "late or absent")),
@@ -94,7 +96,7 @@ const struct shape shapes_of_proposals[] = {
         MAY("call", NUMBER, "From 2 on in a further call of an amendment, otherwise 0"),
         MAY("open_ballots", FLAG, "A hidden vote on this amendment failed, so the next is open"),
         MAY("repeats", NUMBER, "How often the author can still repeat a vote without a quorum"),
-        MAY("why", NULLABLE(TEXT), "The check that returned or withdrew it, or refused its poll")),
+        MAY("why", NULLABLE(TEXT), "The check that stopped it, or refused its poll")),
 
     END_OF_SHAPES
 };

@@ -1,0 +1,208 @@
+/* Where a proposal goes when a step ends (docs/reference/ROUTES.md).
+ *
+ * Routes can form loops, which always end, because each step has a limited number of attempts. No
+ * loop runs within one log entry: the command or timer that begins a step never ends it, and a vote
+ * that follows another one waits in the queue. */
+#include "common/base/mutant.h"
+#include "governance/track/workflow_step.h"
+
+uint32_t workflow_target(const struct workflow *workflow, enum route_end end)
+{
+    return track_route(&workflow->version.track, workflow->run.step, end);
+}
+
+uint32_t workflow_onward(const struct workflow *workflow, uint32_t step)
+{
+    const struct track *track = &workflow->version.track;
+    return track_route(track, step,
+                       track->steps[step].kind == STEP_VOTE ? ROUTE_PASSED : ROUTE_DONE);
+}
+
+bool workflow_is_kept(const struct workflow *workflow, uint32_t step)
+{
+    const struct track *track = &workflow->version.track;
+    return step < track->step_count && track->steps[step].kind == STEP_REVIEW &&
+           track->steps[step].keep_reviews && (workflow->run.done & 1u << step) != 0;
+}
+
+/* Returns the first step from `to` on that is not a finished review which outlasts revisions. */
+static uint32_t skip_kept_reviews(const struct workflow *workflow, uint32_t to)
+{
+    for (uint32_t hops = 0; hops < LIMIT_STEPS && workflow_is_kept(workflow, to); hops++) {
+        to = workflow_onward(workflow, to);
+    }
+    return to;
+}
+
+/* --- The stage of the proposal --- */
+
+/* Returns whether a way from this step meets a vote, or attached proposals, before `enact`. */
+static bool can_reach_vote(const struct track *track, uint32_t from)
+{
+    uint32_t reached = 1u << from;
+    for (uint32_t hops = 0; hops < track->step_count; hops++) {
+        for (uint32_t i = 0; i < track->step_count; i++) {
+            const struct track_step *step = &track->steps[i];
+            if ((reached & 1u << i) == 0 || step->kind == STEP_ENACT) {
+                continue;
+            }
+            if (step->kind == STEP_VOTE || step->takes.count > 0) {
+                return true;
+            }
+            for (uint32_t end = 0; end < ROUTE_ENDS; end++) {
+                uint32_t to = track_route(track, i, (enum route_end)end);
+                reached |= to < track->step_count ? 1u << to : 0;
+            }
+        }
+    }
+    return false;
+}
+
+/* Sets the stage of a proposal whose poll is closing, and that goes on to this step. It stays
+ * `voting` only if it has passed a vote and faces no other. Otherwise its author can revise it
+ * again, and an amendment of its track restarts it. */
+static enum conclave_code stage_after_vote(struct workflow *workflow, uint32_t to)
+{
+    const struct track *track = &workflow->version.track;
+    if (track->steps[to].kind == STEP_ENACT && track->steps[to].at_least_ms == 0) {
+        workflow->context->enactment_due = true;
+    }
+    if (workflow->run.passed.size > 0 && !can_reach_vote(track, to)) {
+        return CONCLAVE_OK;
+    }
+    return proposal_put_stage(workflow->context, workflow->run.id, PROPOSAL_SUBMITTED);
+}
+
+/* --- Leaving the track --- */
+
+/* Sets `can` to whether the proposal can still be returned, rejected or postponed. Without a
+ * constitution, a chair may have opened a poll about it in any step. */
+static enum conclave_code can_stop(const struct workflow *workflow, enum proposal_stage *stage,
+                                   bool *can)
+{
+    struct proposal proposal = {0};
+    enum conclave_code code = workflow_proposal(workflow, &proposal);
+    *stage = proposal.stage;
+    *can = proposal.stage == PROPOSAL_SUBMITTED ||
+           (proposal.stage == PROPOSAL_VOTING && workflow->run.constitution != 0);
+    return code;
+}
+
+/* Returns the proposal to its author, rejects it, or postpones it. */
+static enum conclave_code stop_at(struct workflow *workflow, uint32_t target,
+                                  struct departure departure)
+{
+    enum proposal_stage was;
+    bool can;
+    ASSERT(target == ROUTE_AUTHOR || target == ROUTE_REJECT || target == ROUTE_POSTPONE);
+    enum conclave_code code = can_stop(workflow, &was, &can);
+    if (code == CONCLAVE_OK && !can && departure.exhausted) { /* it was enacted */
+        return workflow_stop(workflow, &departure, RUN_DONE);
+    }
+    if (code != CONCLAVE_OK || !can) {
+        bool objected = departure.cause == ROUTE_OBJECTED + 1;
+        return code == CONCLAVE_OK
+                   ? workflow_stuck(workflow, objected ? STUCK_OBJECTIONS : STUCK_LATE)
+                   : code;
+    }
+    enum proposal_stage stage = PROPOSAL_SUBMITTED;
+    enum workflow_run_state state = RUN_POSTPONED;
+    departure.end = END_POSTPONED;
+    if (target == ROUTE_AUTHOR) {
+        stage = PROPOSAL_REVISION;
+        state = RUN_RETURNED;
+        departure.end = END_RETURNED;
+    } else if (target == ROUTE_REJECT) {
+        stage = PROPOSAL_REJECTED;
+        state = RUN_REJECTED;
+        departure.end = END_REJECTED;
+    }
+    if (stage != was) {
+        code = proposal_put_stage(workflow->context, workflow->run.id, stage);
+    }
+    return code == CONCLAVE_OK ? workflow_stop(workflow, &departure, state) : code;
+}
+
+/* --- Going to a step --- */
+
+/* Goes to a step on the track of a constitution, if it has an attempt left. */
+static enum conclave_code attempt(struct workflow *workflow, uint32_t to,
+                                  struct departure departure)
+{
+    struct workflow_run *run = &workflow->run;
+    const struct track_step *step = &workflow->version.track.steps[to];
+    if (run->begun[to] >= step->attempts + (MUTANT(extra_attempt) ? 1u : 0u)) {
+        departure.exhausted = true;
+        refusal_pack(&run->why, REFUSAL_ATTEMPTS_USED,
+                     &(struct refusal_details){.step = step->name, .limit = step->attempts});
+        return stop_at(workflow, ROUTE_REJECT, departure);
+    }
+    run->begun[to]++;
+    run->attempts = (uint8_t)step->attempts;
+    run->came_by = departure.cause;
+    run->call = run->everybody = run->open_ballots = 0; /* each vote has its own calls */
+    enum conclave_code code = workflow->poll_closes ? stage_after_vote(workflow, to) : CONCLAVE_OK;
+    return code == CONCLAVE_OK ? workflow_enter(workflow, to, &departure) : code;
+}
+
+enum conclave_code workflow_to(struct workflow *workflow, uint32_t to,
+                               const struct departure *departure)
+{
+    struct workflow_run *run = &workflow->run;
+    bool moved = false;
+    enum conclave_code code = workflow_follow_constitution(workflow, &moved);
+    if (code != CONCLAVE_OK || moved) {
+        return code;
+    }
+    /* A detour names its step on purpose, so it skips nothing. */
+    bool is_detour = departure->end == END_ROUTED ||
+                     (departure->end == END_MOVED && departure->by.size == 0);
+    bool finishes = departure->end == END_DONE || departure->end == END_LATE ||
+                    departure->end == END_MOVED;
+    if (run->constitution != 0 && ((finishes && to == workflow_onward(workflow, run->step)) ||
+                                   (MUTANT(objected_review_kept) && is_detour))) {
+        run->done |= 1u << run->step;
+    }
+    to = is_detour ? to : skip_kept_reviews(workflow, to);
+    if (to >= workflow->version.track.step_count) {
+        return workflow_stop(workflow, departure, RUN_DONE);
+    }
+    return run->constitution != 0 ? attempt(workflow, to, *departure)
+                                  : workflow_enter(workflow, to, departure);
+}
+
+enum conclave_code workflow_repeat(struct workflow *workflow, const struct departure *departure)
+{
+    bool moved = false;
+    enum conclave_code code = workflow_follow_constitution(workflow, &moved);
+    return code == CONCLAVE_OK && !moved ? workflow_enter(workflow, workflow->run.step, departure)
+                                         : code;
+}
+
+enum conclave_code workflow_route(struct workflow *workflow, uint32_t target,
+                                  const struct departure *departure)
+{
+    bool moved = false;
+    if (target <= workflow->version.track.step_count) {
+        return workflow_to(workflow, target, departure);
+    }
+    enum conclave_code code = workflow_follow_constitution(workflow, &moved);
+    return code == CONCLAVE_OK && !moved ? stop_at(workflow, target, *departure) : code;
+}
+
+enum conclave_code workflow_leave(struct workflow *workflow, enum route_end end)
+{
+    struct workflow_run *run = &workflow->run;
+    const struct departure departure = {.end = end == ROUTE_DONE || end == ROUTE_PASSED ? END_DONE
+                                               : end == ROUTE_LATE                      ? END_LATE
+                                                                   : END_ROUTED,
+                                        .cause = (uint8_t)(end + 1)};
+    if (workflow->poll_closes) {
+        run->last_poll = run->poll;
+        run->passed = end == ROUTE_PASSED ? run->poll : run->passed;
+    }
+    uint32_t target = MUTANT(failed_vote_goes_onward) && end == ROUTE_FAILED
+                          ? workflow_onward(workflow, run->step)
+                          : workflow_target(workflow, end);
+    return workflow_route(workflow, target, &departure);
+}
