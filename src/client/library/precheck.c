@@ -105,17 +105,26 @@ static bool has_options(const msgpack_object *poll)
     return false;
 }
 
-/* Returns whether the question is about a new constitution. */
-static bool is_amendment(const msgpack_object *tally)
+/* Returns whether a question or an option has a new constitution among its effects. */
+static bool amends(const msgpack_object *item)
 {
-    for (uint32_t i = 0; i < peek_count(tally, "effects"); i++) {
-        const msgpack_object *effect = peek_item(tally, "effects", i);
+    for (uint32_t i = 0; i < peek_count(item, "effects"); i++) {
+        const msgpack_object *effect = peek_item(item, "effects", i);
         if (effect->type == MSGPACK_OBJECT_MAP && effect->via.map.size == 1 &&
             peek_is(&effect->via.map.ptr[0].key, "", "constitution.apply")) {
             return true;
         }
     }
     return false;
+}
+
+static bool is_amendment(const msgpack_object *tally)
+{
+    bool found = amends(tally);
+    for (uint32_t i = 0; !found && i < peek_count(tally, "options"); i++) {
+        found = amends(peek_item(tally, "options", i));
+    }
+    return found;
 }
 
 /* Refuses the ballot of a model that lacks `by`, as governance/poll/ballot_by.c does. */

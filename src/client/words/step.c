@@ -5,6 +5,7 @@
 
 #include "client/words/group.h"
 #include "client/words/name.h"
+#include "client/words/option.h"
 #include "client/words/time.h"
 
 /* Returns the groups of a step of a constitution. A file has them in `by`, and an answer in `path`.
@@ -89,6 +90,9 @@ static const char *active_step(struct answer step, uint64_t now_ms)
     struct scope *scope = step.scope;
     struct answer parts = words_list(scope);
     uint64_t due_ms = answer_u64(step, "due");
+    if (answer_has(step, "option.place")) {
+        return words_option_step(step);
+    }
     words_add(parts, words_say(scope, now_ms == 0 ? "step.active" : "step.active_since", "step",
                                words_step_name(step), "day",
                                words_day(scope, answer_u64(step, "since"), now_ms, false)));
@@ -102,6 +106,7 @@ static const char *active_step(struct answer step, uint64_t now_ms)
     if (!answer_is(step, "poll", "")) {
         words_add(parts, words_say(scope, "step.poll", "poll", answer_text(step, "poll")));
     }
+    words_add(parts, words_option_step(step));
     if (answer_u64(step, "call") > 1) {
         words_add(parts, words_say(scope, "step.call", "call", words_number(step, "call")));
     }
@@ -149,6 +154,9 @@ static const char *waits_for_reviews(struct answer step)
 static const char *waits_in_step(struct answer step, const char *author)
 {
     struct scope *scope = step.scope;
+    if (words_option_step(step)[0] != '\0') {
+        return words_option_step(step);
+    }
     if (answer_is(step, "kind", "vote")) {
         return words_say(scope, answer_has(step, "waits") ? "waits.queue" : "waits.votes");
     }

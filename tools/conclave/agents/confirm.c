@@ -69,6 +69,8 @@ static void add_options(struct builder *message, struct answer question)
     answer_foreach (option, question, "shown") {
         builder_add(message, answer_format(option, "\nOption {id}: "));
         confirm_quote(message, answer_text(option, "title"), TITLE_COLUMNS);
+        add_effects(message, option);
+        add_superseded(message, option);
     }
 }
 

@@ -271,6 +271,10 @@ static void add_option(const struct view *view, json_t *shown, const struct show
         add_title(view, option, piece->option);
         add_proposal(view, option, piece->option);
         quote_words(option, piece->option, "member");
+        quote_words(option, piece->option, "replaces");
+        /* A failure is in view->result. */
+        (void)agent_effects_show(view->agent, option, answer_at(piece->option, "effects"),
+                                 is_open(view->poll), view->result);
         quote_texts(option, piece->option, "description", answer_text(view->poll, "author"));
         if (answer_has(piece->option, "withdrawn")) {
             (void)json_object_set_new(option, "withdrawn", json_true());

@@ -74,8 +74,9 @@ static bool complete_question(struct agent *agent, struct answer poll, struct an
                               json_t *texts, struct mcp_result *result)
 {
     uint64_t index = answer_u64(poll, "applied");
+    /* In the vote of a track, the question's own proposal is one of the options. */
     bool good = add_options(agent, answer_text(poll, "id"), question, result) &&
-                add_proposal(agent, question, index, texts, result);
+                (option_question(question) || add_proposal(agent, question, index, texts, result));
     answer_foreach (option, question, "shown") {
         good = good && add_proposal(agent, option, index, texts, result);
     }

@@ -391,13 +391,22 @@ static uint64_t ballot_changed(struct agent *agent, const struct outbox_call *ca
     return answer_u64(ask_ballot(agent, answer_text(call->body, "poll"), result), "time");
 }
 
-/* Adds `plan` to each question that amends the constitution, for the person who confirms. */
+static void add_plan(struct agent *agent, struct answer item, struct mcp_result *result)
+{
+    struct answer plan = agent_effects_plan(agent, answer_at(item, "effects"), result);
+    if (plan.json != NULL && json_object_set(item.json, "plan", plan.json) != 0) {
+        agent_fail(result, "out of memory");
+    }
+}
+
+/* Adds `plan` to each question and option that amends the constitution, for the person who
+ * confirms. */
 static bool add_plans(struct agent *agent, struct answer poll, struct mcp_result *result)
 {
     answer_foreach (question, poll, "questions") {
-        struct answer plan = agent_effects_plan(agent, answer_at(question, "effects"), result);
-        if (plan.json != NULL && json_object_set(question.json, "plan", plan.json) != 0) {
-            agent_fail(result, "out of memory");
+        add_plan(agent, question, result);
+        answer_foreach (option, question, "shown") {
+            add_plan(agent, option, result);
         }
     }
     return result->outcome == MCP_DONE;

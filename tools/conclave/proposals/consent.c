@@ -5,6 +5,7 @@
 
 #include "client/constitution/planner.h"
 #include "client/words/effect.h"
+#include "client/words/option.h"
 #include "frame/session.h"
 #include "terminal/prompt.h"
 
@@ -35,15 +36,20 @@ int consent_print_plan(struct cli *cli, struct answer effects)
     return print_plan(cli, &cli->output, effects);
 }
 
-void consent_print_effects(const struct output *output, const char *heading, struct answer effects)
+static void print_lines(const struct output *output, const char *heading, struct answer lines)
 {
-    answer_foreach (line, words_effects(effects), "") {
+    answer_foreach (line, lines, "") {
         if (line_index == 0) {
             output_print(output, OUTPUT_NOTICE, "%s\n", heading);
         }
         output_print(output, OUTPUT_PLAIN, "  - ");
         output_words(output, 4, answer_text(line, ""));
     }
+}
+
+void consent_print_effects(const struct output *output, const char *heading, struct answer effects)
+{
+    print_lines(output, heading, words_effects(effects));
 }
 
 int consent_print(struct cli *cli, const char *heading, struct answer effects)
@@ -140,6 +146,82 @@ int consent_ask(struct cli *cli, struct answer effects, const char *question, co
                                     .why = "the proposal has effects",
                                     .what = "them"};
     return answer_count(effects, "") == 0 ? 0 : consent_obtain(cli, &consent);
+}
+
+/* --- Ballots --- */
+
+/* Returns the effects of all questions of a poll, without those of their options. */
+static struct answer effects_of(struct answer poll)
+{
+    struct answer effects = words_list(poll.scope);
+    answer_foreach (question, poll, "questions") {
+        if (answer_count(question, "effects") > 0) {
+            words_add_all(effects, answer_at(question, "effects"));
+        }
+    }
+    return effects;
+}
+
+static int print_options(struct cli *cli, const struct output *output, struct answer question)
+{
+    int status = 0;
+    answer_foreach (option, words_acting_options(question), "") {
+        print_lines(output, words_option_heading(option), words_option_effects(option));
+        status = status == 0 ? print_plan(cli, output, answer_at(option, "effects")) : status;
+    }
+    return status;
+}
+
+int consent_print_options(struct cli *cli, struct answer question)
+{
+    return print_options(cli, &cli->output, question);
+}
+
+/* Only the vote of a track has options with effects, and it has one question. */
+static struct answer first_question(struct answer poll)
+{
+    return answer_at(poll, "questions.0");
+}
+
+int consent_print_poll(struct cli *cli, struct answer poll)
+{
+    int status = consent_print(cli, "If this poll passes, its proposal", effects_of(poll));
+    return status == 0 ? consent_print_options(cli, first_question(poll)) : status;
+}
+
+bool consent_is_needed(struct answer poll)
+{
+    return answer_count(effects_of(poll), "") > 0 ||
+           answer_count(words_acting_options(first_question(poll)), "") > 0;
+}
+
+static struct answer option_lines(struct cli *cli, struct answer question)
+{
+    struct answer lines = words_list(question.scope);
+    answer_foreach (option, words_acting_options(question), "") {
+        answer_foreach (line, words_option_effects(option), "") {
+            words_add(lines, scope_join(lines.scope, " ", words_option_heading(option),
+                                        answer_text(line, "")));
+        }
+        if (cli->status == 0) {
+            words_add_all(lines, amendment_lines(cli, answer_at(option, "effects")));
+        }
+    }
+    return lines;
+}
+
+int consent_ask_ballot(struct cli *cli, struct answer poll)
+{
+    const struct consent consent = {.subject = first_question(poll),
+                                    .print = print_options,
+                                    .lines = option_lines,
+                                    .question = "Send this ballot?",
+                                    .flags = "--yes",
+                                    .why = "the options have effects",
+                                    .what = "them"};
+    return answer_count(words_acting_options(consent.subject), "") > 0
+               ? consent_obtain(cli, &consent)
+               : consent_ask(cli, effects_of(poll), consent.question, consent.flags);
 }
 
 int consent_unread(struct cli *cli, enum conclave_code code)

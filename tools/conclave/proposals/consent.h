@@ -46,6 +46,18 @@ int consent_obtain(struct cli *cli, const struct consent *consent) MUST_USE;
 int consent_ask(struct cli *cli, struct answer effects, const char *question, const char *flags)
     MUST_USE;
 
+/* Prints the effects and the plans of all that a poll asks about. Returns 0 or the exit status. */
+int consent_print_poll(struct cli *cli, struct answer poll) MUST_USE;
+
+/* Prints the effects and the plans of a question's options. Returns 0 or the exit status. */
+int consent_print_options(struct cli *cli, struct answer question) MUST_USE;
+
+/* Returns whether a question of the poll, or one of its options, has effects. */
+bool consent_is_needed(struct answer poll);
+
+/* Like consent_ask, for a ballot in the poll. */
+int consent_ask_ballot(struct cli *cli, struct answer poll) MUST_USE;
+
 /* Handles the code of a quiet query for the poll or proposal whose effects are to be shown. Returns
  * 0 if it does not exist or the user may not read it, because the cluster then decides about the
  * command. Reports any other failure, and returns the exit status. */

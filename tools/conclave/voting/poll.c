@@ -207,6 +207,7 @@ static int run_show(struct cli *cli)
         count_print_in(&cli->output, question, poll, final);
         count_wording(&cli->output, question);
         int status = final ? 0 : consent_print_plan(cli, answer_at(question, "effects"));
+        status = status == 0 && !final ? consent_print_options(cli, question) : status;
         if (status != 0) {
             return status;
         }

@@ -114,18 +114,6 @@ static int add_shown(struct cli *cli, struct answer poll)
     return 0;
 }
 
-/* Returns the effects of all questions of a poll. */
-static struct answer effects_of(struct answer poll)
-{
-    struct answer effects = words_list(poll.scope);
-    answer_foreach (question, poll, "questions") {
-        if (answer_count(question, "effects") > 0) {
-            words_add_all(effects, answer_at(question, "effects"));
-        }
-    }
-    return effects;
-}
-
 /* Finds out whether a poll that the voter cannot read takes readable ballots, by casting one
  * without answers. So the answers for a mistyped id do not reach the log. Returns 0, or the exit
  * status after any other refusal. */
@@ -178,7 +166,7 @@ static int confirm(struct cli *cli, struct vote_words *words)
         (void)fflush(cli->output.file);
     }
     bool is_open = answer_is(words->poll, "state", "open"); /* otherwise the cluster refuses it */
-    return is_open ? consent_ask(cli, effects_of(words->poll), "Send this ballot?", "--yes") : 0;
+    return is_open ? consent_ask_ballot(cli, words->poll) : 0;
 }
 
 /* Asks for the ballot at the terminal. Returns 0 if the draft is to be sent, -1 if not, or the exit
@@ -211,8 +199,7 @@ static int ask(struct cli *cli, struct vote_words *words, int *signal_number)
     status = check_revote(cli, poll, voter);
     status = status == 0 ? vote_by_check(words) : status;
     status = status == 0 ? add_shown(cli, poll) : status;
-    status = status == 0 ? consent_print(cli, "If this poll passes, its proposal", effects_of(poll))
-                         : status;
+    status = status == 0 ? consent_print_poll(cli, poll) : status;
     if (status != 0) {
         return status;
     }
@@ -417,8 +404,7 @@ static int cast(struct cli *cli, struct vote_words *words, bool asked)
         ballot_keep_begin(draft);
     }
     if (status == 0 && words->hidden.vote != NULL) {
-        status = submit_hidden(cli, words, asked || answer_count(effects_of(words->poll), "") > 0,
-                               &reply);
+        status = submit_hidden(cli, words, asked || consent_is_needed(words->poll), &reply);
     } else if (status == 0) {
         status = submit(cli, words, asked && !args_given(&cli->args, "yes"), &reply);
     }

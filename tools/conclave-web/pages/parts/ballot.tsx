@@ -24,7 +24,7 @@ import { useConstitution } from '../lib/reader.ts';
 import { prepare } from '../lib/sign.ts';
 import { dateTime } from '../lib/time.tsx';
 import { Answers } from './answer.tsx';
-import { QuestionEffects, useLacksPlan } from './effects.tsx';
+import { QuestionEffects, useLacksPlans } from './effects.tsx';
 import { HiddenAnswers } from './hidden_lazy.tsx';
 import { Icon } from './icon.tsx';
 import { lazy } from './lazy.tsx';
@@ -167,7 +167,7 @@ function Form({
   const [isSaved, setIsSaved] = useState(true);
   const [failedChecks, setFailedChecks] = useState(0);
   const [first] = poll.questions; // the vote on an amendment has no other question
-  const lacksPlan = useLacksPlan(first.proposal ?? '', first.proposal_revision, first.effects);
+  const lacksPlan = useLacksPlans(first);
   const put = (id: string, values: Partial<Entry>) => {
     const next = { ...entries, [id]: { ...entries[id], ...values } };
     const left = problemsOf(poll, next);

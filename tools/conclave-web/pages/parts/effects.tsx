@@ -1,7 +1,9 @@
 // The effects of a proposal in the gateway's words, and the plan of an amendment.
-import { useAnswer } from '../lib/answer.ts';
+import { useAnswer, useLoaded } from '../lib/answer.ts';
 import type * as Api from '../lib/answers.d.ts';
-import { t } from '../lib/language.tsx';
+import { get } from '../lib/api.ts';
+import { t, tx } from '../lib/language.tsx';
+import { own } from '../lib/own.ts';
 import { Loaded } from './parts.tsx';
 
 export const EffectLines = ({ lines }: { lines: string[] }) => (
@@ -28,6 +30,19 @@ const usePlan = (proposal: string, revision: string, isWanted = true) =>
 export function useLacksPlan(proposal: string, revision: string, effects?: Api.Effect[]) {
   const plan = usePlan(proposal, revision, amends(effects));
   return amends(effects) && plan.value === undefined;
+}
+
+/** Like useLacksPlan, for a question and all its options. */
+export function useLacksPlans(question: Api.Tally) {
+  const { proposal, proposal_revision, effects, options = [] } = question;
+  const lacksOwn = useLacksPlan(proposal ?? '', proposal_revision, effects);
+  const wanted = options
+    .filter((option) => amends(option.effects))
+    .map((option) => ({ proposal: option.proposal ?? '', revision: option.proposal_revision }));
+  const plans = useLoaded(wanted.length > 0 ? `plans?${JSON.stringify(wanted)}` : null, () =>
+    Promise.all(wanted.map((params) => get('plan', params))),
+  );
+  return lacksOwn || (wanted.length > 0 && plans.value === undefined);
 }
 
 /** Shows the plan. It is not shortened, because any change can matter to a voter. */
@@ -79,19 +94,45 @@ export const EffectsOf = ({ proposal }: { proposal: Api.Proposal }) => (
   />
 );
 
+/** Shows what each option of a track's vote does if it wins. */
+const OptionEffects = ({ question, showsPlan }: { question: Api.Tally; showsPlan: boolean }) => (
+  <>
+    {question.options?.map(({ id, title, proposal, proposal_revision, effects }) => {
+      const lines = own(question.words?.option_effects, id);
+      return (
+        lines &&
+        proposal && (
+          <div class="note" key={id}>
+            <p>
+              <b>{tx('If “{title}” wins, it:', { title: <bdi>{title}</bdi> })}</b>
+            </p>
+            <EffectLines lines={lines} />
+            {showsPlan && amends(effects) && (
+              <Plan proposal={proposal} revision={proposal_revision} />
+            )}
+          </div>
+        )
+      );
+    })}
+  </>
+);
+
 export const QuestionEffects = ({
   question,
-  showsPlan,
+  showsPlan = true,
 }: {
   question: Api.Tally;
   showsPlan?: boolean;
 }) =>
   question.proposal && (
-    <Effects
-      proposal={question.proposal}
-      revision={question.proposal_revision}
-      effects={question.effects}
-      lines={question.words?.effects}
-      showsPlan={showsPlan}
-    />
+    <>
+      <Effects
+        proposal={question.proposal}
+        revision={question.proposal_revision}
+        effects={question.effects}
+        lines={question.words?.effects}
+        showsPlan={showsPlan}
+      />
+      <OptionEffects question={question} showsPlan={showsPlan} />
+    </>
   );

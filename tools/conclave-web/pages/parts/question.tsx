@@ -65,7 +65,11 @@ function OptionProposal({ id, option }: { id: string; option: Api.Option }) {
   return (
     <details onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>
-        <span>{tx('Read the proposal “{title}”', { title: option.title })}</span>
+        <span>
+          {option.member
+            ? tx('Read the nomination of {name}', { name: <Name id={option.member} /> })
+            : tx('Read the proposal “{title}”', { title: option.title })}
+        </span>
       </summary>
       {open && <ProposalOf id={id} revision={option.proposal_revision} isWhole />}
     </details>
@@ -83,16 +87,16 @@ export function AboutQuestion({
   const { proposal, options = [], supersedes, replaces } = question;
   return (
     <>
-      {proposal && (
+      {proposal && (options.length === 0 || question.chosen) && (
         <ProposalOf id={proposal} revision={question.proposal_revision} isWhole={isWhole} />
       )}
-      <QuestionEffects question={question} />
       {options.map(
         (option) =>
           option.proposal && (
             <OptionProposal key={option.id} id={option.proposal} option={option} />
           ),
       )}
+      <QuestionEffects question={question} />
       {supersedes && (
         <p>
           {tx('If it passes, it replaces the decision {decision}.', {

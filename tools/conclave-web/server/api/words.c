@@ -12,6 +12,7 @@
 #include "client/words/group.h"
 #include "client/words/hidden.h"
 #include "client/words/notice.h"
+#include "client/words/option.h"
 #include "client/words/outcome.h"
 #include "client/words/result.h"
 #include "client/words/rule.h"
@@ -70,6 +71,17 @@ static void set_outcome(struct answer words, struct words_question question)
     set_sentence(words, "reason", words_reason(question));
 }
 
+static void set_option_effects(struct answer words, struct answer tally)
+{
+    struct answer effects = answer_own(tally.scope, json_object());
+    answer_foreach (option, words_acting_options(tally), "") {
+        set(effects, answer_text(option, "id"), words_option_effects(option));
+    }
+    if (json_object_size(effects.json) > 0) {
+        set(words, "option_effects", effects);
+    }
+}
+
 static void add_to_tally(struct words_question question)
 {
     struct answer tally = question.tally;
@@ -95,6 +107,7 @@ static void add_to_tally(struct words_question question)
     set_sentence(words, "vetoes", words_vetoes(tally));
     set_sentence(words, "experts", words_experts(tally));
     set(words, "effects", words_effects(answer_at(tally, "effects")));
+    set_option_effects(words, tally);
 }
 
 /* Adds the words that a poll and its decisions have in common, and returns them. */

@@ -1,0 +1,74 @@
+/* See option.h. */
+#include "client/words/option.h"
+
+#include "client/words/effect.h"
+#include "client/words/name.h"
+
+struct answer words_acting_options(struct answer question)
+{
+    struct answer options = words_list(question.scope);
+    answer_foreach (option, question, "options") {
+        bool acts = answer_count(option, "effects") + answer_count(option, "replaces") > 0;
+        if (acts && !answer_has(question, "chosen") &&
+            json_array_append(options.json, option.json) != 0) {
+            scope_fail(question.scope);
+        }
+    }
+    return options;
+}
+
+struct answer words_option_effects(struct answer option)
+{
+    struct answer lines = words_effects(answer_at(option, "effects"));
+    answer_foreach (replaced, option, "replaces") {
+        words_add(lines, words_say(option.scope, "option.replaces", "proposal",
+                                   words_label(answer_text(replaced, ""))));
+    }
+    return lines;
+}
+
+const char *words_option_heading(struct answer option)
+{
+    return words_say(option.scope, "option.if_wins", "option",
+                     words_label(answer_text(option, "id")));
+}
+
+/* Returns the names of the options in a list of a casting vote. */
+static const char *name_all(struct answer casting, const char *path)
+{
+    struct answer names = words_list(casting.scope);
+    answer_foreach (option, casting, path) {
+        words_add(names,
+                  answer_has(option, "member")
+                      ? words_name(casting.scope, WORDS_MEMBER, answer_text(option, "member"))
+                      : words_name(casting.scope, WORDS_PROPOSAL, answer_text(option, "proposal")));
+    }
+    return words_and_all(names);
+}
+
+static const char *casting_vote(struct answer casting)
+{
+    struct scope *scope = casting.scope;
+    const char *tie = words_say(scope, "option.casting", "options", name_all(casting, "tied"));
+    return answer_count(casting, "won") == 0
+               ? tie
+               : words_note(
+                     scope, tie,
+                     words_say(scope, "option.have_won", "options", name_all(casting, "won")));
+}
+
+const char *words_option_step(struct answer step)
+{
+    struct scope *scope = step.scope;
+    if (answer_has(step, "casting")) {
+        return casting_vote(answer_at(step, "casting"));
+    }
+    if (!answer_has(step, "option.place")) {
+        return "";
+    }
+    const char *id = words_id(scope, "option.place.", answer_text(step, "option.place"));
+    return id == NULL ? ""
+                      : words_note(scope, words_say(scope, id),
+                                   words_say(scope, "option.sponsors", "count",
+                                             words_number(step, "option.sponsors")));
+}
