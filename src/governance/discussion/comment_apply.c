@@ -159,6 +159,10 @@ enum conclave_code comment_apply_add(struct machine_context *context, const stru
     if (code == CONCLAVE_OK && subject.kind == SUBJECT_PROPOSAL) {
         code = workflow_commented(context, subject.id, command->author);
     }
+    if (code == CONCLAVE_OK && subject.kind == SUBJECT_PROPOSAL &&
+        comment.kind == COMMENT_CONCERN) {
+        code = workflow_concern_raised(context, subject.id, comment.number, command->author);
+    }
     if (code != CONCLAVE_OK) {
         return code;
     }

@@ -101,12 +101,35 @@ static void set_state(const struct machine_context *context, const struct comman
     UNREACHABLE("change");
 }
 
+/* Tells the track of a proposal about a change of a concern. */
+static enum conclave_code report_concern(struct machine_context *context,
+                                         const struct comment *comment, bool was_open)
+{
+    struct slice proposal = comment_subject(comment).id;
+    enum conclave_code code = CONCLAVE_OK;
+    if (!comment_is_open(comment)) {
+        code = was_open ? workflow_concern_resolved(context, proposal, comment->number) : code;
+        return code == CONCLAVE_OK ? workflow_concern_ended(context, proposal) : code;
+    }
+    if (was_open) {
+        return CONCLAVE_OK;
+    }
+    uint32_t author;
+    bool key_ended;
+    code = member_find(context->transaction, comment->author, &author, &key_ended);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+    }
+    return workflow_concern_raised(context, proposal, comment->number, author);
+}
+
 static enum conclave_code save_change(struct machine_context *context,
                                       const struct command *command, enum change change,
                                       struct comment *comment)
 {
     static const char *const names[] = {"hidden", "unhidden", "resolved", "reopened"};
     const struct subject subject = comment_subject(comment);
+    const bool was_open = comment_is_open(comment);
     struct discussion_counts counts;
     enum conclave_code code = discussion_count(context->transaction, &subject, &counts);
     if (code == CONCLAVE_OK) {
@@ -130,9 +153,9 @@ static enum conclave_code save_change(struct machine_context *context,
     if (code == CONCLAVE_OK) {
         code = comment_send_changed(context, command, comment, names[change]);
     }
-    bool ended = comment->kind == COMMENT_CONCERN && !comment_is_open(comment);
-    return code == CONCLAVE_OK && ended && subject.kind == SUBJECT_PROPOSAL
-               ? workflow_concern_ended(context, subject.id)
+    return code == CONCLAVE_OK && comment->kind == COMMENT_CONCERN &&
+                   subject.kind == SUBJECT_PROPOSAL
+               ? report_concern(context, comment, was_open)
                : code;
 }
 

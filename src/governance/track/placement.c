@@ -53,6 +53,7 @@ enum conclave_code placement_may_submit(struct kv_transaction *transaction,
                                         uint64_t now_ms, bool *may)
 {
     enum conclave_code code = groups_include(transaction, &track->from, member, now_ms, may);
+    *may = *may && (member->weight >= track->min_weight || MUTANT(light_author_submits));
     if (code != CONCLAVE_OK || *may || !track->amends || member->status != MEMBER_ACTIVE) {
         return code;
     }
@@ -253,6 +254,11 @@ static enum conclave_code check_author(struct search *search)
                                                    context->head.time_ms, &may);
     if (code != CONCLAVE_OK || may) {
         return code;
+    }
+    if (search->author.weight < track->min_weight) {
+        return refuse(context, REFUSAL_AUTHOR_WEIGHT, .member = search->author.id,
+                      .got = search->author.weight, .least = track->min_weight,
+                      .track = slice_of_text(search->placement->track));
     }
     buffer_init(&names, KV_VALUE_BYTES);
     for (uint32_t i = 0; i < track->from.count; i++) {

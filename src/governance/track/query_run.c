@@ -1,6 +1,8 @@
 /* The track and step of a proposal in the answers of proposal.get and proposal.list. */
 #include "governance/group/group.h"
+#include "governance/policy/condition_map.h"
 #include "governance/state/query.h"
+#include "governance/track/review.h"
 #include "governance/track/reviewers.h"
 #include "governance/track/step_counts.h"
 #include "governance/track/workflow.h"
@@ -27,15 +29,53 @@ static enum conclave_code write_why(struct buffer *buffer, const struct refusal 
     return code == CONCLAVE_BAD_REQUEST ? CONCLAVE_CORRUPT : code;
 }
 
-static enum conclave_code write_bound(struct kv_transaction *transaction, struct buffer *buffer,
-                                      const struct workflow_run *run)
+/* Returns the time before which `at_least` of a review or `quiet` of a discussion holds the step,
+ * or 0. */
+static uint64_t earliest_ms(const struct workflow_run *run, const struct track_step *step)
 {
-    struct track_version version;
-    enum conclave_code code = track_load(transaction, run->track, run->version, NULL, &version);
-    if (code != CONCLAVE_OK) {
-        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+    uint64_t least_ms = run->since_ms + step->at_least_ms;
+    if (run->state != RUN_ACTIVE || run->due_ms == 0 || run->least_ms == LEAST_UNKNOWN ||
+        (run->kind == STEP_REVIEW ? step->at_least_ms : step->quiet_ms) == 0) {
+        return 0;
     }
-    const struct track_step *step = &version.track.steps[run->step];
+    return run->least_ms > least_ms ? run->least_ms : least_ms;
+}
+
+static uint32_t count_demands(const struct workflow_run *run, const struct track_step *step)
+{
+    return (earliest_ms(run, step) != 0 ? 1u : 0u) + (step->self_review ? 1u : 0u) +
+           (step->condition_count > 0 ? 1u : 0u);
+}
+
+/* Writes the pairs that count_demands counts. */
+static enum conclave_code write_demands(struct kv_transaction *transaction, struct buffer *buffer,
+                                        const struct workflow_run *run,
+                                        const struct track_step *step)
+{
+    struct review_rule rule;
+    struct review_result result;
+    if (earliest_ms(run, step) != 0) {
+        pair_u64(buffer, "earliest", earliest_ms(run, step));
+    }
+    if (step->self_review) {
+        pair_bool(buffer, "self_review", true);
+    }
+    if (step->condition_count == 0) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = review_test(transaction, run, step, &rule, &result);
+    codec_write_text(buffer, "conditions");
+    codec_write_array(buffer, step->condition_count);
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < rule.count; i++) {
+        condition_write(buffer, &rule.conditions[i], &result.figures[i]);
+    }
+    return code;
+}
+
+static enum conclave_code write_bound(struct kv_transaction *transaction, struct buffer *buffer,
+                                      const struct workflow_run *run, const struct track *track)
+{
+    const struct track_step *step = &track->steps[run->step];
     bool is_everybody = step->kind == STEP_VOTE ? run->everybody != 0
                                                 : slice_is_text(run->by, GROUP_MEMBERS);
     struct labels groups = step->classes;
@@ -44,7 +84,7 @@ static enum conclave_code write_bound(struct kv_transaction *transaction, struct
         groups.items[groups.count++] = slice_of_text(GROUP_MEMBERS);
     }
     codec_write_text(buffer, "managers");
-    labels_write(buffer, &version.track.managers);
+    labels_write(buffer, &track->managers);
     codec_write_text(buffer, "groups");
     labels_write(buffer, &groups);
     pair_bool(buffer, "sponsors", step->sponsors);
@@ -54,7 +94,7 @@ static enum conclave_code write_bound(struct kv_transaction *transaction, struct
         pair_bool(buffer, "open_ballots", true);
     }
     pair_u64(buffer, "repeats", workflow_run_attempts_left(run));
-    return CONCLAVE_OK;
+    return write_demands(transaction, buffer, run, step);
 }
 
 /* Writes the managers of a proposal from before the first constitution. They are those of its track
@@ -132,7 +172,9 @@ enum conclave_code workflow_write(const struct query *query, struct reviewers_kn
     struct kv_transaction *transaction = query->transaction;
     struct workflow_run run;
     struct step_counts counts;
-    bool is_older = false; /* than the first constitution */
+    struct track_version version;
+    const struct track_step *step = NULL; /* only on the track of a constitution */
+    bool is_older = false;                /* than the first constitution */
     enum conclave_code code = workflow_run_load(transaction, proposal->number, NULL, &run);
     if (code == CONCLAVE_NOT_FOUND) {
         pair_text(buffer, "track", TRACK_DIRECT);
@@ -142,8 +184,13 @@ enum conclave_code workflow_write(const struct query *query, struct reviewers_kn
         codec_write_nil(buffer);
         return CONCLAVE_OK;
     }
+    if (code == CONCLAVE_OK && run.constitution != 0) {
+        code = track_load(transaction, run.track, run.version, NULL, &version);
+        code = code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+        step = &version.track.steps[run.step];
+    }
     if (code == CONCLAVE_OK) {
-        code = step_count(transaction, proposal, &counts);
+        code = step_count(transaction, proposal, step, &counts);
     }
     if (code == CONCLAVE_OK) {
         code = confirm_stuck(query, known, &run);
@@ -160,9 +207,12 @@ enum conclave_code workflow_write(const struct query *query, struct reviewers_kn
     }
     pair_string(buffer, "track", run.track);
     codec_write_text(buffer, "step");
-    write_step(buffer, &run, &counts, run.constitution != 0 ? STEP_BOUND_PAIRS : is_older ? 1 : 0);
-    if (run.constitution != 0) {
-        code = write_bound(transaction, buffer, &run);
+    write_step(buffer, &run, &counts,
+               step != NULL ? STEP_BOUND_PAIRS + count_demands(&run, step)
+               : is_older   ? 1
+                            : 0);
+    if (step != NULL) {
+        code = write_bound(transaction, buffer, &run, &version.track);
     } else if (is_older) {
         code = write_new_managers(transaction, buffer, &run);
     }

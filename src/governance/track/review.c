@@ -6,6 +6,7 @@
 #include "governance/group/group.h"
 #include "governance/state/body.h"
 #include "governance/state/events.h"
+#include "governance/state/timer.h"
 #include "governance/track/authors.h"
 #include "governance/track/review_sweep.h"
 #include "governance/track/reviewers.h"
@@ -78,6 +79,65 @@ static enum conclave_code find_reviewers(const struct workflow *workflow,
                           &workflow->run, &workflow->version.track, reviewers);
 }
 
+/* --- Counting --- */
+
+enum conclave_code review_test(struct kv_transaction *transaction, const struct workflow_run *run,
+                               const struct track_step *step, struct review_rule *rule,
+                               struct review_result *result)
+{
+    struct review_roll roll;
+    struct review_counts counts = {.approvals = run->approvals, .objections = run->objections};
+    enum conclave_code code = CONCLAVE_OK;
+    if (step->condition_count == 0) {
+        review_rule_of_numbers(run->needed, run->allowed + MUTANT(extra_objection_allowed), rule);
+    } else {
+        code = review_rule_of_step(step, rule);
+    }
+    if (code == CONCLAVE_OK && rule->has_roll) {
+        code = review_roll_load(transaction, run->number, run->step, &roll);
+        counts.roll = &roll;
+    }
+    if (code == CONCLAVE_OK) {
+        review_rule_test(rule, &counts, result);
+    }
+    return code;
+}
+
+static const struct track_step *step_of(const struct workflow *workflow)
+{
+    return &workflow->version.track.steps[workflow->run.step];
+}
+
+static enum conclave_code test(const struct workflow *workflow, struct review_result *result)
+{
+    struct review_rule rule;
+    return review_test(workflow->context->transaction, &workflow->run, step_of(workflow), &rule,
+                       result);
+}
+
+/* Takes the reviews of revoked members off the roll. These members count as missing. */
+static enum conclave_code forget_revoked(const struct workflow *workflow)
+{
+    struct machine_context *context = workflow->context;
+    const struct workflow_run *run = &workflow->run;
+    struct review_roll roll;
+    bool changed = false;
+    enum conclave_code code = review_roll_load(context->transaction, run->number, run->step, &roll);
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < roll.count; i++) {
+        struct member member = {.status = MEMBER_ACTIVE};
+        if (roll.rows[i].verdict != 0) {
+            code = member_load(context->transaction, roll.rows[i].member, &member);
+        }
+        if (member.status == MEMBER_REVOKED) {
+            roll.rows[i].verdict = 0;
+            changed = true;
+        }
+    }
+    timer_add_load(context, code == CONCLAVE_OK ? roll.count : 0);
+    return code == CONCLAVE_OK && changed ? review_roll_save(context, run->number, run->step, &roll)
+                                          : code;
+}
+
 /* Sets the counts of the run from its reviews, and from the members as they are now. */
 static enum conclave_code count(struct workflow *workflow, bool *can_end)
 {
@@ -85,6 +145,9 @@ static enum conclave_code count(struct workflow *workflow, bool *can_end)
     struct reviewers reviewers;
     struct review_tally tally;
     enum conclave_code code = find_reviewers(workflow, &reviewers);
+    if (code == CONCLAVE_OK && reviewers.rule.has_roll) {
+        code = forget_revoked(workflow);
+    }
     if (code == CONCLAVE_OK) {
         code =
             reviewers_tally(&reviewers, workflow->context->head.state_version, run, NULL, &tally);
@@ -99,16 +162,53 @@ static enum conclave_code count(struct workflow *workflow, bool *can_end)
     return code;
 }
 
+/* Writes the roll of a new round, if the step has one. With too many reviewers it stays empty, so
+ * the step is stuck. */
+static enum conclave_code begin_roll(struct workflow *workflow)
+{
+    struct workflow_run *run = &workflow->run;
+    struct reviewers reviewers;
+    struct review_roll roll;
+    enum conclave_code code = find_reviewers(workflow, &reviewers);
+    if (code != CONCLAVE_OK || !reviewers.rule.has_roll) {
+        return code;
+    }
+    code = reviewers_enrol(workflow->context, &reviewers, run, &roll);
+    if (code == CONCLAVE_LIMIT_REACHED) {
+        timer_add_load(workflow->context, REVIEW_ROLL_ROWS);
+        refusal_pack(&run->why, REFUSAL_REVIEW_ROLL_FULL,
+                     &(struct refusal_details){.limit = REVIEW_ROLL_ROWS, .step = run->name});
+        code = CONCLAVE_OK;
+    }
+    return code == CONCLAVE_OK ? review_roll_save(workflow->context, run->number, run->step, &roll)
+                               : code;
+}
+
 enum conclave_code review_begin(struct workflow *workflow, uint32_t round)
 {
     struct workflow_run *run = &workflow->run;
-    const struct track_step *step = &workflow->version.track.steps[run->step];
+    const struct track_step *step = step_of(workflow);
+    struct review_result result = {.met = false};
     bool can_end = false;
     run->round = round == 0 ? run->steps : round;
     run->by = MUTANT(wrong_reviewers_asked) && step->keep_reviews ? step[1].by : step->by;
     run->needed = step->approvals;
     run->allowed = step->objections;
-    enum conclave_code code = count(workflow, &can_end);
+    enum conclave_code code = round == 0 && step->condition_count > 0 ? begin_roll(workflow)
+                                                                      : CONCLAVE_OK;
+    if (code == CONCLAVE_OK) {
+        code = count(workflow, &can_end);
+    }
+    if (code == CONCLAVE_OK && workflow->context->head.state_version >= STATE_VERSION_5) {
+        code = test(workflow, &result);
+    }
+    /* The command that begins a review never ends it. So a timer ends one that is met already. */
+    if (result.met || step->at_least_ms > 0) {
+        run->least_ms = run->since_ms + (MUTANT(silence_counts_at_once) ? 0 : step->at_least_ms);
+    }
+    if (!can_end && step->at_least_ms > 0) {
+        run->least_ms = LEAST_UNKNOWN;
+    }
     run->stuck = can_end ? STUCK_NOT : STUCK_NO_REVIEWERS;
     return code;
 }
@@ -130,6 +230,14 @@ static enum conclave_code check_group(const struct workflow *workflow,
     }
     if (code == CONCLAVE_OK) {
         code = reviewers_include(&reviewers, &member, &included);
+    }
+    if (code == CONCLAVE_OK && included && reviewers.rule.freezes) {
+        code = reviewers_admit(&reviewers, run, &member, &included);
+        if (code == CONCLAVE_OK && !included && !MUTANT(newcomer_reviews)) {
+            return refuse(context, REFUSAL_REVIEW_NOT_ON_ROLL, .member = member.id,
+                          .step = run->name);
+        }
+        return code;
     }
     if (code != CONCLAVE_OK || included || MUTANT(anybody_reviews)) {
         return code;
@@ -168,13 +276,14 @@ static enum conclave_code check_reviewer(const struct workflow *workflow,
             .state = slice_of_text(run->state == RUN_ACTIVE ? step_kind_name(run->kind)
                                                             : workflow_run_state_name(run->state)));
     }
-    if (slice_equal(proposal->author, command->envelope->author)) {
+    bool excludes_authors = !step_of(workflow)->self_review;
+    if (excludes_authors && slice_equal(proposal->author, command->envelope->author)) {
         return refuse(context, REFUSAL_REVIEW_OWN, .proposal = run->id);
     }
     bool was_author = false;
     enum conclave_code code =
         former_author_is(context->transaction, proposal->number, command->author, &was_author);
-    if (code == CONCLAVE_OK && was_author) {
+    if (code == CONCLAVE_OK && excludes_authors && was_author) {
         return refuse(context, REFUSAL_REVIEW_FORMER, .proposal = run->id);
     }
     if (code == CONCLAVE_OK && command->author == run->recused) {
@@ -209,7 +318,7 @@ static enum conclave_code check_review(struct machine_context *context,
 /* Returns whether the present step counts reviews with this verdict. */
 static bool is_counted(const struct workflow *workflow, uint8_t verdict)
 {
-    return verdict == REVIEW_APPROVE || !workflow->version.track.steps[workflow->run.step].sponsors;
+    return verdict == REVIEW_APPROVE || !step_of(workflow)->sponsors;
 }
 
 /* Subtracts the review with this key from the counts. Returns NOT_FOUND if there is no such
@@ -244,6 +353,40 @@ enum conclave_code review_drop(struct workflow *workflow, uint32_t member)
         return CONCLAVE_OK;
     }
     return code == CONCLAVE_OK ? store_remove(workflow->context->transaction, &key) : code;
+}
+
+/* Writes the member's verdict into the roll, if the step has one. Refuses if the roll is full. */
+static enum conclave_code mark_on_roll(const struct workflow *workflow, uint32_t number,
+                                       uint8_t verdict)
+{
+    struct machine_context *context = workflow->context;
+    const struct workflow_run *run = &workflow->run;
+    struct review_rule rule;
+    struct review_roll roll;
+    struct member member;
+    enum conclave_code code = review_rule_of_step(step_of(workflow), &rule);
+    if (code != CONCLAVE_OK || !rule.has_roll) {
+        return code;
+    }
+    verdict = is_counted(workflow, verdict) ? verdict : 0;
+    code = review_roll_load(context->transaction, run->number, run->step, &roll);
+    if (code == CONCLAVE_OK && review_roll_find(&roll, number) == NULL) {
+        if (verdict == 0) {
+            return CONCLAVE_OK;
+        }
+        code = member_load(context->transaction, number, &member);
+        if (code == CONCLAVE_OK) {
+            code =
+                review_roll_add(context->transaction, context->head.time_ms, &rule, &member, &roll);
+        }
+    }
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_LIMIT_REACHED ? refuse(context, REFUSAL_REVIEW_ROLL_FULL,
+                                                       .limit = REVIEW_ROLL_ROWS, .step = run->name)
+                                              : code;
+    }
+    review_roll_find(&roll, number)->verdict = verdict;
+    return review_roll_save(context, run->number, run->step, &roll);
 }
 
 /* Stores the review, and updates the counts. The review replaces an earlier one by the same member
@@ -281,26 +424,38 @@ static enum conclave_code emit_review(const struct workflow *workflow, struct sl
     return event_emit(workflow->context, "proposal.reviewed", &event);
 }
 
-/* Sends the proposal back to its author if there are too many objections, or ends the review step
- * if there are enough approvals. Otherwise only saves the workflow run. `verdict` is that of the
- * latest review, because only a new objection returns a proposal. */
+/* Returns whether the step has `at_least`, and the timer for that time has not run. */
+static bool is_held(const struct workflow *workflow)
+{
+    return step_of(workflow)->at_least_ms > 0 && workflow->run.least_ms != 0;
+}
+
+/* Ends the step if it is objected or done. Otherwise only saves the workflow run. `verdict` is that
+ * of the latest review, because only a new objection ends a step as `objected`. */
 static enum conclave_code evaluate(struct workflow *workflow, uint8_t verdict)
 {
     struct workflow_run *run = &workflow->run;
-    bool objected = run->objections > run->allowed + (MUTANT(extra_objection_allowed) ? 1u : 0u);
-    if ((objected || MUTANT(allowed_objection_returns)) && verdict == REVIEW_OBJECT) {
+    struct review_result result;
+    enum conclave_code code = test(workflow, &result);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    bool objects = verdict == REVIEW_OBJECT && is_counted(workflow, verdict);
+    if ((result.objected || MUTANT(allowed_objection_returns)) && objects) {
         return workflow_leave(workflow, ROUTE_OBJECTED);
     }
-    if ((!objected || MUTANT(objections_ignored)) && run->approvals >= run->needed) {
+    if ((result.met || (MUTANT(objections_ignored) && result.figures[0].met)) &&
+        !is_held(workflow)) {
         return workflow_leave(workflow, ROUTE_DONE);
     }
-    if (!objected && run->stuck == STUCK_OBJECTIONS) {
+    if (!result.objected && run->stuck == STUCK_OBJECTIONS) {
         run->stuck = STUCK_NOT;
     }
     return workflow_run_save(workflow->context, run);
 }
 
-/* Evaluates the reviews. If the step goes on, records whether it can end. */
+/* Evaluates the reviews. If the step goes on, records whether it can end. Silence counts only while
+ * there are reviewers, so a step with `at_least` that has lacked them starts again. */
 static enum conclave_code settle(struct workflow *workflow, uint8_t verdict, bool can_end)
 {
     struct workflow_run *run = &workflow->run;
@@ -309,10 +464,18 @@ static enum conclave_code settle(struct workflow *workflow, uint8_t verdict, boo
         workflow->context->head.state_version >= STATE_VERSION_5) {
         run->stuck = STUCK_NOT;
     }
+    if (!can_end && step_of(workflow)->at_least_ms > 0) {
+        run->least_ms = LEAST_UNKNOWN;
+    }
     enum conclave_code code = evaluate(workflow, verdict);
-    bool goes_on = run->steps == step && run->state == RUN_ACTIVE && run->stuck == STUCK_NOT;
-    return code == CONCLAVE_OK && goes_on && !can_end ? workflow_stuck(workflow, STUCK_NO_REVIEWERS)
-                                                      : code;
+    if (code != CONCLAVE_OK || run->steps != step || run->state != RUN_ACTIVE) {
+        return code;
+    }
+    if (can_end && run->least_ms == LEAST_UNKNOWN) {
+        return workflow_repeat(workflow, &(struct departure){.end = END_RESTARTED});
+    }
+    return run->stuck == STUCK_NOT && !can_end ? workflow_stuck(workflow, STUCK_NO_REVIEWERS)
+                                               : CONCLAVE_OK;
 }
 
 enum conclave_code review_recount(struct workflow *workflow)
@@ -321,6 +484,23 @@ enum conclave_code review_recount(struct workflow *workflow)
     ASSERT(workflow->run.state == RUN_ACTIVE && workflow->run.kind == STEP_REVIEW);
     enum conclave_code code = count(workflow, &can_end);
     return code == CONCLAVE_OK ? settle(workflow, REVIEW_APPROVE, can_end) : code;
+}
+
+enum conclave_code review_timer(struct workflow *workflow)
+{
+    struct workflow_run *run = &workflow->run;
+    bool is_void = false;
+    if (run->least_ms == 0 || workflow->context->head.time_ms <= run->least_ms) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = workflow_wait_is_void(workflow, &is_void);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    run->least_ms = 0;
+    return is_void && !MUTANT(silence_counts_in_outage)
+               ? workflow_repeat(workflow, &(struct departure){.end = END_RESTARTED})
+               : review_recount(workflow);
 }
 
 static void write_result(struct workflow *workflow, const struct workflow_run *counted)
@@ -354,7 +534,7 @@ static enum conclave_code is_count_outdated(const struct workflow *workflow, boo
     const struct workflow_run *run = &workflow->run;
     const struct track *track = &workflow->version.track;
     *outdated = run->stuck == STUCK_NO_REVIEWERS || run->stuck == STUCK_OBJECTIONS ||
-                (run->constitution != 0 && track->amends);
+                run->least_ms == LEAST_UNKNOWN || (run->constitution != 0 && track->amends);
     enum conclave_code code = *outdated ? CONCLAVE_OK
                                         : reviews_pending(context->transaction, outdated);
     if (code == CONCLAVE_OK && !*outdated && run->constitution != 0) {
@@ -410,6 +590,9 @@ enum conclave_code proposal_apply_review(struct machine_context *context,
     }
     if (code == CONCLAVE_OK) {
         code = check_review(context, &body, &proposal, &review);
+    }
+    if (code == CONCLAVE_OK) {
+        code = mark_on_roll(&workflow, command->author, review.verdict);
     }
     if (code == CONCLAVE_OK) {
         code = apply_review(&workflow, command, &review);

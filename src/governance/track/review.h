@@ -4,9 +4,10 @@
 #ifndef GOVERNANCE_REVIEW_H
 #define GOVERNANCE_REVIEW_H
 
-#include "governance/state/context.h"
+#include "governance/track/review_rule.h"
 
 struct workflow;
+struct workflow_run;
 
 enum review_verdict {
     REVIEW_APPROVE = 1,
@@ -29,6 +30,12 @@ void review_key(struct key *key, uint32_t proposal, uint32_t round, uint32_t mem
 /* Decodes the value of a REVIEW key. */
 enum conclave_code review_read(struct slice value, struct review *review) MUST_USE;
 
+/* Finds the rule of a run's review step, and tests it with the reviews as they were last counted.
+ */
+enum conclave_code review_test(struct kv_transaction *transaction, const struct workflow_run *run,
+                               const struct track_step *step, struct review_rule *rule,
+                               struct review_result *result) MUST_USE;
+
 /* Sets up the review step that is beginning. Starts a new round if `round` is 0, and otherwise
  * continues that one. The caller saves the workflow run. */
 enum conclave_code review_begin(struct workflow *workflow, uint32_t round) MUST_USE;
@@ -38,9 +45,13 @@ enum conclave_code review_begin(struct workflow *workflow, uint32_t round) MUST_
 enum conclave_code review_drop(struct workflow *workflow, uint32_t member) MUST_USE;
 
 /* Counts the reviews and the reviewers of an active review step again, because members have
- * changed. Ends the step if it has enough approvals now. Otherwise saves the workflow run, which is
+ * changed. Ends the step if it is done now. Otherwise saves the workflow run, which is
  * stuck if the step cannot end. */
 enum conclave_code review_recount(struct workflow *workflow) MUST_USE;
+
+/* Handles a timer of an active review step. If the step's least time is over, counts it again, or
+ * starts it again if the cluster was restored or down. */
+enum conclave_code review_timer(struct workflow *workflow) MUST_USE;
 
 /* Sets `given` to whether the member has reviewed the proposal in any round. */
 enum conclave_code review_given(struct kv_transaction *transaction, uint32_t proposal,

@@ -1,8 +1,10 @@
 /* See reviewers.h. */
 #include "governance/track/reviewers.h"
 
+#include "common/base/mutant.h"
 #include "common/base/state_version.h"
 #include "governance/group/group.h"
+#include "governance/group/group_record.h"
 #include "governance/member/member_table.h"
 #include "governance/track/authors.h"
 #include "governance/track/review.h"
@@ -32,12 +34,17 @@ static enum conclave_code are_voters_replaced(const struct reviewers *reviewers,
 static enum conclave_code find_groups(const struct track *track, const struct track_step *step,
                                       struct reviewers *reviewers)
 {
-    bool replaced;
+    bool replaced = false;
     reviewers->by = step->by;
     reviewers->approvals = step->approvals;
     reviewers->sponsors = step->sponsors;
-    reviewers->capped = track->amends && step->sponsors;
-    enum conclave_code code = are_voters_replaced(reviewers, track, &replaced);
+    reviewers->self_review = step->self_review;
+    reviewers->timed = step->at_least_ms > 0;
+    reviewers->capped = track->amends && step->sponsors && step->condition_count == 0;
+    enum conclave_code code = review_rule_of_step(step, &reviewers->rule);
+    if (code == CONCLAVE_OK) {
+        code = are_voters_replaced(reviewers, track, &replaced);
+    }
     if (code == CONCLAVE_OK && step->classes.count > 0 && !replaced) {
         return groups_voting(reviewers->transaction, &step->classes, reviewers->now_ms,
                              &reviewers->groups);
@@ -58,6 +65,7 @@ enum conclave_code reviewers_find(struct kv_transaction *transaction, uint64_t n
                                     .by = run->by,
                                     .approvals = run->needed};
     if (!reviewers->of_constitution) {
+        review_rule_of_numbers(run->needed, run->allowed, &reviewers->rule);
         return CONCLAVE_OK;
     }
     if (track == NULL) {
@@ -81,6 +89,130 @@ enum conclave_code reviewers_include(const struct reviewers *reviewers, const st
     *included = member->status == MEMBER_ACTIVE && (labels_have(&member->classes, reviewers->by) ||
                                                     labels_have(&member->roles, reviewers->by));
     return CONCLAVE_OK;
+}
+
+/* Like reviewers_admit, without asking the roll. */
+static enum conclave_code is_eligible(const struct reviewers *reviewers,
+                                      const struct workflow_run *run, const struct member *member,
+                                      bool *eligible)
+{
+    bool was_author = member->number == run->author;
+    enum conclave_code code = reviewers_include(reviewers, member, eligible);
+    if (code == CONCLAVE_OK && *eligible && !was_author) {
+        code = former_author_is(reviewers->transaction, run->number, member->number, &was_author);
+    }
+    *eligible = *eligible && member->number != run->recused &&
+                (!was_author || reviewers->self_review);
+    return code;
+}
+
+enum conclave_code reviewers_admit(const struct reviewers *reviewers,
+                                   const struct workflow_run *run, const struct member *member,
+                                   bool *admitted)
+{
+    struct review_roll roll;
+    enum conclave_code code = is_eligible(reviewers, run, member, admitted);
+    if (code != CONCLAVE_OK || !*admitted || !reviewers->rule.freezes) {
+        return code;
+    }
+    code = review_roll_load(reviewers->transaction, run->number, run->step, &roll);
+    *admitted = code == CONCLAVE_OK && review_roll_find(&roll, member->number) != NULL;
+    return code;
+}
+
+/* --- Freezing a roll --- */
+
+struct enrolment {
+    const struct reviewers *reviewers;
+    const struct workflow_run *run;
+    struct review_roll *roll;
+};
+
+static enum conclave_code enrol(const struct enrolment *enrolment, uint32_t number)
+{
+    const struct reviewers *reviewers = enrolment->reviewers;
+    struct member member;
+    bool eligible = false;
+    if (review_roll_find(enrolment->roll, number) != NULL) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = member_load(reviewers->transaction, number, &member);
+    if (code == CONCLAVE_OK) {
+        code = is_eligible(reviewers, enrolment->run, &member, &eligible);
+    }
+    return code == CONCLAVE_OK && eligible
+               ? review_roll_add(reviewers->transaction, reviewers->now_ms, &reviewers->rule,
+                                 &member, enrolment->roll)
+               : code;
+}
+
+static enum conclave_code enrol_members(const struct enrolment *enrolment)
+{
+    struct member_rows rows;
+    enum conclave_code code = CONCLAVE_OK;
+    for (uint32_t place = 0; code == CONCLAVE_OK; place++) {
+        code = member_table_read(enrolment->reviewers->transaction, place, &rows);
+        for (uint32_t i = 0; code == CONCLAVE_OK && i < rows.count; i++) {
+            code = rows.rows[i].active ? enrol(enrolment, rows.rows[i].member) : CONCLAVE_OK;
+        }
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+static enum conclave_code enrol_group(const struct enrolment *enrolment, struct slice name)
+{
+    struct kv_transaction *transaction = enrolment->reviewers->transaction;
+    struct group group;
+    uint32_t number = 0;
+    if (slice_is_text(name, GROUP_MEMBERS)) {
+        return enrol_members(enrolment);
+    }
+    enum conclave_code code = group_load(transaction, name, &group);
+    while (code == CONCLAVE_OK &&
+           (code = group_next_member(transaction, &group, &number)) == CONCLAVE_OK) {
+        code = enrol(enrolment, number);
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+/* Sums the seats of these groups. The sum is 0 unless all of them have seats. */
+static enum conclave_code count_seats(const struct reviewers *reviewers, const struct slice *names,
+                                      uint32_t count, uint32_t *seats)
+{
+    *seats = 0;
+    for (uint32_t i = 0; i < count; i++) {
+        struct group_size size;
+        enum conclave_code code =
+            group_size(reviewers->transaction, names[i], reviewers->now_ms, &size);
+        if (code != CONCLAVE_OK || size.seats == 0) {
+            *seats = 0;
+            return code;
+        }
+        *seats += size.seats;
+    }
+    return CONCLAVE_OK;
+}
+
+enum conclave_code reviewers_enrol(const struct machine_context *context,
+                                   const struct reviewers *reviewers,
+                                   const struct workflow_run *run, struct review_roll *roll)
+{
+    const struct review_rule *rule = &reviewers->rule;
+    const struct labels *groups = &reviewers->groups;
+    review_roll_begin(context, roll);
+    if (!rule->freezes) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code =
+        count_seats(reviewers, groups->items, groups->count, &roll->seats[REVIEW_ROLL_WHOLE]);
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < rule->group_count; i++) {
+        code = count_seats(reviewers, &rule->groups[i], 1, &roll->seats[i]);
+    }
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < groups->count; i++) {
+        code = enrol_group(&(struct enrolment){reviewers, run, roll}, groups->items[i]);
+    }
+    roll->count = code == CONCLAVE_OK ? roll->count : 0;
+    return code;
 }
 
 /* --- How many reviewers there are --- */
@@ -135,12 +267,18 @@ static enum conclave_code count_members(struct kv_transaction *transaction, stru
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
+/* Returns whether invitees who have not joined are left out of the number of reviewers. */
+static bool counts_joined(const struct reviewers *reviewers)
+{
+    return reviewers->capped || reviewers->timed;
+}
+
 /* Counts the reviewers. May stop when it has found `most`. */
 static enum conclave_code count_reviewers(const struct reviewers *reviewers,
                                           struct reviewers_known *known, uint32_t most,
                                           uint32_t *members)
 {
-    if (reviewers->capped) {
+    if (counts_joined(reviewers)) {
         return groups_count_joined(reviewers->transaction, &reviewers->groups, reviewers->now_ms,
                                    most, members);
     }
@@ -172,7 +310,7 @@ static enum conclave_code count_one(const struct reviewers *reviewers, uint32_t 
     struct member member;
     bool included = false;
     enum conclave_code code = member_load(reviewers->transaction, number, &member);
-    if (code == CONCLAVE_OK && (!reviewers->capped || member_has_joined(&member))) {
+    if (code == CONCLAVE_OK && (!counts_joined(reviewers) || member_has_joined(&member))) {
         code = reviewers_include(reviewers, &member, &included);
     }
     *count += included ? 1 : 0;
@@ -186,6 +324,9 @@ static enum conclave_code count_excluded(const struct reviewers *reviewers,
     struct scan scan;
     uint32_t former;
     *count = 0;
+    if (reviewers->self_review) {
+        return run->recused == 0 ? CONCLAVE_OK : count_one(reviewers, run->recused, count);
+    }
     enum conclave_code code = count_one(reviewers, run->author, count);
     if (code == CONCLAVE_OK && run->recused != 0 && run->recused != run->author) {
         code = count_one(reviewers, run->recused, count);
@@ -254,30 +395,81 @@ static enum conclave_code count_round(const struct reviewers *reviewers, uint32_
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
+/* Sets `can_end` to whether the conditions are met if all on the frozen roll who can still review
+ * approve. */
+static enum conclave_code try_roll(const struct reviewers *reviewers,
+                                   const struct workflow_run *run, bool *can_end)
+{
+    struct review_roll roll;
+    struct review_counts best = {.roll = &roll};
+    struct review_result result;
+    bool anybody = false;
+    enum conclave_code code =
+        review_roll_load(reviewers->transaction, run->number, run->step, &roll);
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < roll.count; i++) {
+        struct review_row *row = &roll.rows[i];
+        struct member member;
+        bool eligible = false;
+        code = member_load(reviewers->transaction, row->member, &member);
+        if (code == CONCLAVE_OK) {
+            code = is_eligible(reviewers, run, &member, &eligible);
+            row->verdict = member.status == MEMBER_REVOKED ? 0 : row->verdict;
+        }
+        row->verdict = eligible ? REVIEW_APPROVE : row->verdict;
+        best.approvals += row->verdict == REVIEW_APPROVE;
+        anybody = anybody || (eligible && member_has_joined(&member));
+    }
+    if (code == CONCLAVE_OK) {
+        review_rule_test(&reviewers->rule, &best, &result);
+        *can_end = result.met && (anybody || !reviewers->timed);
+    }
+    return code;
+}
+
+/* Sets `needed` and `can_end` from the number of reviewers, without reading a roll. `final` are the
+ * reviews of members who cannot change them. */
+static enum conclave_code try_counts(const struct reviewers *reviewers,
+                                     const struct workflow_run *run, struct reviewers_known *known,
+                                     const struct verdicts *final, struct review_tally *tally)
+{
+    const struct review_rule *rule = &reviewers->rule;
+    uint32_t enough = rule->written              ? LIMIT_APPROVALS
+                      : reviewers->approvals > 0 ? reviewers->approvals
+                                                 : (reviewers->timed ? 1u : 0u);
+    uint32_t excluded = 0;
+    uint32_t members = 0;
+    struct review_result result;
+    enum conclave_code code = count_excluded(reviewers, run, &excluded);
+    if (code == CONCLAVE_OK) {
+        code = count_reviewers(reviewers, known, enough + excluded, &members);
+    }
+    uint32_t eligible = members > excluded ? members - excluded : 0;
+    const struct review_counts best = {
+        .approvals = rule->written && eligible >= enough ? UINT32_MAX : eligible + final->approvals,
+        .objections = final->objections};
+    if (reviewers->capped && best.approvals < tally->needed) {
+        tally->needed = best.approvals;
+    }
+    review_rule_test(rule, &best, &result);
+    bool lacks_audience = reviewers->timed && eligible == 0 && !MUTANT(empty_roll_consents);
+    tally->can_end = reviewers->capped || (result.met && !lacks_audience);
+    return code;
+}
+
 enum conclave_code reviewers_tally(const struct reviewers *reviewers, uint32_t state_version,
                                    const struct workflow_run *run, struct reviewers_known *known,
                                    struct review_tally *tally)
 {
     struct verdicts all = {0};
     struct verdicts final = {0};
-    uint32_t excluded = 0;
-    uint32_t members = 0;
     enum conclave_code code = count_round(reviewers, state_version, run, &all, &final);
-    if (code == CONCLAVE_OK) {
-        code = count_excluded(reviewers, run, &excluded);
+    *tally = (struct review_tally){
+        .approvals = all.approvals, .objections = all.objections, .needed = reviewers->approvals};
+    if (code != CONCLAVE_OK) {
+        return code;
     }
-    if (code == CONCLAVE_OK) {
-        code = count_reviewers(reviewers, known, reviewers->approvals + excluded, &members);
-    }
-    uint32_t possible = (members > excluded ? members - excluded : 0) + final.approvals;
-    uint32_t needed = reviewers->capped && possible < reviewers->approvals ? possible
-                                                                           : reviewers->approvals;
-    *tally =
-        (struct review_tally){.approvals = all.approvals,
-                              .objections = all.objections,
-                              .needed = needed,
-                              .can_end = possible >= needed && final.objections <= run->allowed};
-    return code;
+    return reviewers->rule.freezes ? try_roll(reviewers, run, &tally->can_end)
+                                   : try_counts(reviewers, run, known, &final, tally);
 }
 
 enum conclave_code reviewers_confirm_stuck(struct kv_transaction *transaction, uint64_t now_ms,
@@ -294,6 +486,6 @@ enum conclave_code reviewers_confirm_stuck(struct kv_transaction *transaction, u
     if (code == CONCLAVE_OK) {
         code = reviewers_tally(&reviewers, state_version, run, known, &tally);
     }
-    *stuck = !tally.can_end;
+    *stuck = !tally.can_end || reviewers.timed;
     return code;
 }

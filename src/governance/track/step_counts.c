@@ -3,11 +3,13 @@
 
 #include <stdio.h>
 
+#include "common/base/mutant.h"
 #include "governance/discussion/discussion.h"
 #include "governance/proposal/proposal.h"
 #include "governance/proposal/standing.h"
 #include "governance/state/subject.h"
 #include "governance/task/task.h"
+#include "governance/track/concerns.h"
 
 /* Adds the tasks of the subject "KIND/ID". */
 static enum conclave_code add_tasks(struct kv_transaction *transaction, const char *kind,
@@ -26,13 +28,17 @@ static enum conclave_code add_tasks(struct kv_transaction *transaction, const ch
 }
 
 enum conclave_code step_count(struct kv_transaction *transaction, const struct proposal *proposal,
-                              struct step_counts *counts)
+                              const struct track_step *step, struct step_counts *counts)
 {
     const struct subject subject = {.kind = SUBJECT_PROPOSAL, .id = proposal->id};
     struct discussion_counts discussion;
     struct standing standing;
     enum conclave_code code = discussion_count(transaction, &subject, &discussion);
     *counts = (struct step_counts){.concerns = code == CONCLAVE_OK ? discussion.concerns : 0};
+    if (code == CONCLAVE_OK && step != NULL && step->concerns.count > 0 &&
+        !MUTANT(outsiders_block)) {
+        code = concerns_count(transaction, proposal->number, &step->concerns, &counts->concerns);
+    }
     if (code == CONCLAVE_OK) {
         code = add_tasks(transaction, "proposal", proposal->id, counts);
     }

@@ -6,14 +6,15 @@
 #include "governance/track/workflow_run.h"
 
 struct step_counts {
-    uint64_t concerns;   /* open concerns about the proposal */
+    uint64_t concerns;   /* open concerns about the proposal that count in the step */
     uint64_t tasks;      /* planned tasks on the proposal, and on the decision that accepted it */
     uint64_t unfinished; /* how many of `tasks` are unfinished */
 };
 
-/* Counts the concerns and tasks of a proposal, without a scan. */
+/* Counts the concerns and tasks of a proposal, without reading them. If `step` is NULL, all
+ * concerns count. */
 enum conclave_code step_count(struct kv_transaction *transaction, const struct proposal *proposal,
-                              struct step_counts *counts) MUST_USE;
+                              const struct track_step *step, struct step_counts *counts) MUST_USE;
 
 /* Returns true if a chair has opened another poll, proposal->poll, because the poll of the vote
  * step could not be opened or ended without a result. */

@@ -8,7 +8,6 @@
 #include "governance/proposal/proposal.h"
 #include "governance/state/subject.h"
 #include "governance/state/todo.h"
-#include "governance/track/authors.h"
 #include "governance/track/discussed.h"
 #include "governance/track/manager.h"
 #include "governance/track/review.h"
@@ -79,34 +78,38 @@ static enum conclave_code is_asked(const struct todo *todo, const struct workflo
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
+/* Adds a proposal that the member may review. If it would pass by silence, the item says so, and is
+ * due at that time. */
 static enum conclave_code add_review(const struct todo *todo, const struct workflow_run *run)
 {
-    struct kv_transaction *transaction = todo->query->transaction;
     struct reviewers reviewers;
     struct proposal proposal;
-    const char *detail = NULL;
-    bool included = false;
-    bool was_author = false;
+    bool waits = run->least_ms > run->since_ms && run->least_ms != LEAST_UNKNOWN;
+    uint64_t due_ms = waits ? run->least_ms : run->due_ms;
+    bool admitted = false;
     bool asked = false;
-    if (run->author == todo->member->number || run->recused == todo->member->number ||
-        !todo_has_room(todo, run->author, run->due_ms, run->since_ms)) {
+    if (!todo_has_room(todo, run->author, due_ms, run->since_ms)) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = reviewers_find(transaction, todo->now_ms, run, NULL, &reviewers);
+    enum conclave_code code =
+        reviewers_find(todo->query->transaction, todo->now_ms, run, NULL, &reviewers);
     if (code == CONCLAVE_OK) {
-        code = reviewers_include(&reviewers, todo->member, &included);
+        code = reviewers_admit(&reviewers, run, todo->member, &admitted);
     }
-    if (code == CONCLAVE_OK && included) {
-        code = former_author_is(transaction, run->number, todo->member->number, &was_author);
-    }
-    if (code != CONCLAVE_OK || !included || was_author) {
+    if (code != CONCLAVE_OK || !admitted) {
         return code;
     }
+    const char *detail = waits && !reviewers.sponsors && !reviewers.rule.written &&
+                                 run->approvals >= run->needed
+                             ? "passes unless somebody objects"
+                             : NULL;
     code = load_proposal(todo, run, &proposal);
     if (code == CONCLAVE_OK) {
         code = is_asked(todo, run, &proposal, reviewers.sponsors, &asked, &detail);
     }
-    return code == CONCLAVE_OK && asked ? add(todo, "review", run, proposal.title, detail) : code;
+    return code == CONCLAVE_OK && asked
+               ? add_due(todo, "review", run, proposal.title, detail, run->since_ms, due_ms)
+               : code;
 }
 
 enum conclave_code todo_reviews(const struct todo *todo)
@@ -225,7 +228,7 @@ static enum conclave_code add_plan(const struct todo *todo, const struct workflo
     char detail[DETAIL_BYTES];
     enum conclave_code code = load_proposal(todo, run, &proposal);
     if (code == CONCLAVE_OK) {
-        code = step_count(todo->query->transaction, &proposal, &counts);
+        code = step_count(todo->query->transaction, &proposal, NULL, &counts);
     }
     if (code != CONCLAVE_OK || counts.unfinished > 0) {
         return code;

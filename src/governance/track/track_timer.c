@@ -70,9 +70,9 @@ static enum conclave_code handle(struct workflow *workflow)
     if (code == CONCLAVE_OK && !moved && run->kind == STEP_DISCUSSION) {
         code = workflow_try(workflow, &moved);
     }
-    if (code == CONCLAVE_OK && !moved && workflow_review_is_complete(workflow)) {
+    if (code == CONCLAVE_OK && !moved && run->kind == STEP_REVIEW) {
         uint32_t steps = run->steps;
-        code = review_recount(workflow);
+        code = review_timer(workflow);
         moved = run->steps != steps || run->state != RUN_ACTIVE;
     }
     if (code == CONCLAVE_OK && !moved && run->report_ms != 0 && now_ms > run->report_ms) {

@@ -90,6 +90,13 @@ enum conclave_code workflow_decided(struct machine_context *context, uint32_t pr
                                     enum tally_outcome outcome, enum workflow_verdict verdict)
     MUST_USE;
 
+/* Report that a concern about the proposal with this id was raised or reopened by the member with
+ * the number `author`, or that an open one was resolved. Do nothing without a constitution. */
+enum conclave_code workflow_concern_raised(struct machine_context *context, struct slice id,
+                                           uint64_t comment, uint32_t author) MUST_USE;
+enum conclave_code workflow_concern_resolved(struct machine_context *context, struct slice id,
+                                             uint64_t comment) MUST_USE;
+
 /* Report that a concern about a proposal is no longer open, or that a task was finished on the
  * proposal or on a decision about it. `proposal` is its id. */
 enum conclave_code workflow_concern_ended(struct machine_context *context, struct slice proposal)

@@ -123,12 +123,15 @@ enum conclave_code workflow_wait_is_void(const struct workflow *workflow, bool *
     const struct workflow_run *run = &workflow->run;
     uint32_t restores = 0;
     *is_void = false;
-    if (run->state != RUN_ACTIVE || run->kind != STEP_ENACT || run->due_ms == run->since_ms) {
+    uint64_t end_ms = run->kind == STEP_ENACT    ? run->due_ms
+                      : run->kind == STEP_REVIEW ? run->least_ms
+                                                 : 0;
+    if (run->state != RUN_ACTIVE || end_ms <= run->since_ms || end_ms == LEAST_UNKNOWN) {
         return CONCLAVE_OK;
     }
     enum conclave_code code = workflow_count_restores(workflow->context->transaction, &restores);
     *is_void = run->restores != restores ||
-               workflow->context->head.time_ms > run->due_ms + ENACT_LATE_MS;
+               workflow->context->head.time_ms > end_ms + ENACT_LATE_MS;
     return code;
 }
 

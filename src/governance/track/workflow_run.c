@@ -55,6 +55,7 @@ RECORD_FUNCTIONS(workflow_run, RUN_FIELDS)
     FIELD(SLICE, passed)       \
     FIELD(U8, call)            \
     FIELD(U8, everybody)       \
+    FIELD(U64, least_ms)       \
     FIELD(U32, restores)
 
 static void encode_5(struct buffer *buffer, const struct workflow_run *record)

@@ -47,6 +47,9 @@ enum step_end {
     END_ROUTED /* the step did not succeed, and its route for that case leads to a step */
 };
 
+/* The `least_ms` of a review whose time does not count, because it lacks reviewers. */
+#define LEAST_UNKNOWN UINT64_MAX
+
 /* Further calls are counted up to this one, which discounts any weight of absent members. */
 #define CALLS_COUNTED 64u
 
@@ -92,15 +95,18 @@ struct workflow_run {
     uint32_t kept_round; /* the round with which that review goes on; 0: none */
 
     /* Only on the tracks of a constitution. */
-    uint32_t constitution;      /* the version that the proposal follows; 0: another track */
-    uint32_t recused;           /* number of the member who neither reviews nor votes; 0: nobody */
-    uint32_t policy_version;    /* see placement_policy_version */
-    uint8_t waits;              /* 1: the vote waits in the queue of `pool` (workflow_vote.c) */
-    uint8_t pool;               /* enum poll_pool */
-    uint8_t call;               /* 0, or from 2 on the number of a further call of an amendment */
-    uint8_t everybody;          /* 1: nobody voted in a further call, so all active members vote */
-    uint8_t open_ballots;       /* 1: a hidden vote on this amendment failed, so the next is open */
-    uint32_t restores;          /* the count of restores when the wait of `enact` began */
+    uint32_t constitution;   /* the version that the proposal follows; 0: another track */
+    uint32_t recused;        /* number of the member who neither reviews nor votes; 0: nobody */
+    uint32_t policy_version; /* see placement_policy_version */
+    uint8_t waits;           /* 1: the vote waits in the queue of `pool` (workflow_vote.c) */
+    uint8_t pool;            /* enum poll_pool */
+    uint8_t call;            /* 0, or from 2 on the number of a further call of an amendment */
+    uint8_t everybody;       /* 1: nobody voted in a further call, so all active members vote */
+    uint8_t open_ballots;    /* 1: a hidden vote on this amendment failed, so the next is open */
+    uint32_t restores;       /* the count of restores when the step began */
+    /* In a review: when a timer ends its least time, or 0 after that, or LEAST_UNKNOWN. In a
+     * discussion: the end of its latest quiet time, or 0. */
+    uint64_t least_ms;
     uint8_t attempts;           /* how often the present step may begin for one revision */
     uint8_t begun[LIMIT_STEPS]; /* how often each step has begun for this revision */
     uint8_t came_by;            /* 1 + the enum route_end that led to the present step; 0: none */

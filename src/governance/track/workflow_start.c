@@ -186,13 +186,16 @@ static void keep_reviews(struct workflow *workflow)
 }
 
 /* Returns whether the present step is a review that a revision need not restart. So an author
- * cannot put off its deadline. */
+ * cannot put off its deadline. Silence about one text says nothing about the next, so a review with
+ * `at_least` always restarts. */
 static bool review_goes_on(const struct workflow *workflow)
 {
     const struct workflow_run *run = &workflow->run;
+    const struct track_step *step = &workflow->version.track.steps[run->step];
+    bool needs_new_roll = step->condition_count > 0 && run->stuck == STUCK_NO_REVIEWERS;
     return run->state == RUN_ACTIVE && run->kind == STEP_REVIEW &&
-           (workflow->version.track.steps[run->step].keep_reviews ||
-            run->approvals + run->objections == 0);
+           (step->at_least_ms == 0 || MUTANT(revision_keeps_silence)) &&
+           (step->keep_reviews || (run->approvals + run->objections == 0 && !needs_new_roll));
 }
 
 /* Handles a revision under state machine version 4.
@@ -246,9 +249,10 @@ static enum conclave_code revised(struct workflow *workflow)
     }
     keep_reviews(workflow);
     if (!find_first_to_repeat(workflow, &first) ||
-        (first == run->step && review_goes_on(workflow))) {
+        (first == run->step &&
+         (review_goes_on(workflow) || workflow_discussion_has_quiet(workflow)))) {
         run->begun[run->step] = 1;
-        return workflow_run_save(workflow->context, run);
+        return workflow_discussion_stirred(workflow);
     }
     enum conclave_code code = run->state == RUN_DONE ? hold_share(workflow->context, run)
                                                      : CONCLAVE_OK;

@@ -132,14 +132,6 @@ static enum conclave_code clear_timer(struct workflow *workflow)
                        : timer_clear(workflow->context, due_ms, TIMER_STEP, run->number);
 }
 
-bool workflow_review_is_complete(const struct workflow *workflow)
-{
-    const struct workflow_run *run = &workflow->run;
-    bool sponsors = workflow->version.track.steps[run->step].sponsors;
-    return run->kind == STEP_REVIEW && workflow->context->head.state_version >= STATE_VERSION_5 &&
-           run->approvals >= run->needed && (sponsors || run->objections <= run->allowed);
-}
-
 enum conclave_code workflow_set_timer(struct workflow *workflow)
 {
     struct workflow_run *run = &workflow->run;
@@ -153,14 +145,14 @@ enum conclave_code workflow_set_timer(struct workflow *workflow)
         run->timer_ms = (MUTANT(enactment_does_not_wait) ? run->since_ms : run->due_ms) - 1;
         return timer_set(workflow->context, run->timer_ms, TIMER_STEP, run->number);
     }
-    if (workflow->context->head.time_ms == run->since_ms && workflow_review_is_complete(workflow)) {
-        keep_sooner(&soonest_ms, run->since_ms);
+    if (step->kind == STEP_REVIEW && run->least_ms != 0 && run->least_ms != LEAST_UNKNOWN) {
+        keep_sooner(&soonest_ms, run->least_ms);
     }
     /* A discussion never ends in the command that begins it, so it needs a timer even if at_least
      * is 0. */
     if (step->kind == STEP_DISCUSSION &&
-        workflow->context->head.time_ms <= run->since_ms + step->at_least_ms) {
-        keep_sooner(&soonest_ms, run->since_ms + step->at_least_ms);
+        workflow->context->head.time_ms <= workflow_discussion_least_ms(workflow)) {
+        keep_sooner(&soonest_ms, workflow_discussion_least_ms(workflow));
     }
     if (run->late == 0) {
         keep_sooner(&soonest_ms, run->due_ms);
@@ -309,6 +301,7 @@ static enum conclave_code begin_step(struct workflow *workflow, uint32_t to)
     run->due_ms = now_ms + (step->kind == STEP_ENACT ? step->at_least_ms : step->within_ms);
     run->report_ms = step->report_ms == 0 ? 0 : now_ms + step->report_ms;
     run->asked_ms = 0;
+    run->least_ms = 0;
     run->by = slice_of("", 0);
     run->poll = slice_of("", 0);
     run->why.reason = REFUSAL_NONE;
@@ -322,7 +315,7 @@ static enum conclave_code begin_step(struct workflow *workflow, uint32_t to)
     if (step->kind == STEP_VOTE) {
         code = workflow_vote_begin(workflow);
     }
-    if (step->kind == STEP_ENACT) {
+    if (code == CONCLAVE_OK && run->constitution != 0) {
         code = workflow_count_restores(workflow->context->transaction, &run->restores);
     }
     return code == CONCLAVE_OK ? workflow_set_timer(workflow) : code;
@@ -385,16 +378,16 @@ enum conclave_code workflow_try(struct workflow *workflow, bool *moved)
     }
     enum conclave_code code = workflow_proposal(workflow, &proposal);
     if (code == CONCLAVE_OK) {
-        code = step_count(workflow->context->transaction, &proposal, &counts);
+        code = step_count(workflow->context->transaction, &proposal,
+                          &workflow->version.track.steps[run->step], &counts);
     }
     if (code != CONCLAVE_OK) {
         return code;
     }
-    uint64_t at_least_ms =
-        MUTANT(discussion_too_short) ? 0 : workflow->version.track.steps[run->step].at_least_ms;
+    uint64_t least_ms = MUTANT(discussion_too_short) ? 0 : workflow_discussion_least_ms(workflow);
     bool discussed = run->kind == STEP_DISCUSSION &&
                      (counts.concerns == 0 || MUTANT(open_concern_ignored)) &&
-                     workflow->context->head.time_ms >= run->since_ms + at_least_ms;
+                     workflow->context->head.time_ms >= least_ms;
     bool worked = run->kind == STEP_WORK && counts.tasks > 0 &&
                   (counts.unfinished == 0 || MUTANT(unfinished_task_ignored)) &&
                   !MUTANT(work_never_ends);

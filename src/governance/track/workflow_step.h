@@ -107,10 +107,6 @@ enum conclave_code workflow_stuck(struct workflow *workflow, enum workflow_run_s
 /* Sends the event that the proposal is stuck, if it is. */
 enum conclave_code workflow_emit_stuck(const struct workflow *workflow) MUST_USE;
 
-/* Returns whether the present step is a review that could end now. A review can begin so, if it
- * needs no approvals or has kept them. It then ends in a timer. */
-bool workflow_review_is_complete(const struct workflow *workflow);
-
 /* Sets the timer for the next deadline of the present step. The caller saves the workflow run. */
 enum conclave_code workflow_set_timer(struct workflow *workflow) MUST_USE;
 
@@ -144,6 +140,18 @@ bool workflow_is_kept(const struct workflow *workflow, uint32_t step);
 /* Ends the present step and begins the step `to`, without any check. */
 enum conclave_code workflow_enter(struct workflow *workflow, uint32_t to,
                                   const struct departure *departure) MUST_USE;
+
+/* --- workflow_discussion.c --- */
+
+/* Returns the time before which the present discussion cannot end as done. */
+uint64_t workflow_discussion_least_ms(const struct workflow *workflow);
+
+/* Returns whether the present step is a discussion with `quiet`, whose deadline is still ahead. */
+bool workflow_discussion_has_quiet(const struct workflow *workflow);
+
+/* Reports a revision, a new option or a resolved concern. Keeps such a discussion open for its
+ * quiet time from now, but not past its deadline. Saves the workflow run. */
+enum conclave_code workflow_discussion_stirred(struct workflow *workflow) MUST_USE;
 
 /* --- track_timer.c --- */
 
@@ -182,8 +190,8 @@ enum conclave_code workflow_vote_unqueue(struct workflow *workflow) MUST_USE;
 enum conclave_code workflow_check_enact(struct workflow *workflow, const struct proposal *proposal)
     MUST_USE;
 
-/* Sets `is_void` to whether the proposal is in the wait of `enact`, and this wait must start again
- * because the cluster was restored or down. */
+/* Sets `is_void` to whether the proposal is in the wait of `enact` or in the least time of a
+ * review, and this time must start again because the cluster was restored or down. */
 enum conclave_code workflow_wait_is_void(const struct workflow *workflow, bool *is_void) MUST_USE;
 
 /* Handles the timer of an `enact` step. */

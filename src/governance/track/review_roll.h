@@ -1,0 +1,55 @@
+/* The roll of a review: the reviewers whom its conditions count, with the weight and the groups
+ * that each had on entering it.
+ *
+ * Most reviews only count the heads of approvals and objections, and have no roll. If a condition
+ * counts members who have not reviewed, all reviewers enter the roll when the round begins, and
+ * nobody enters or leaves it later. Otherwise each enters it with their first review, so that
+ * beginning the step reads no member.
+ *
+ * A roll is one record, which the next round of the same step replaces. */
+#ifndef GOVERNANCE_REVIEW_ROLL_H
+#define GOVERNANCE_REVIEW_ROLL_H
+
+#include "governance/member/member.h"
+#include "governance/track/review_rule.h"
+
+#define REVIEW_ROLL_ROWS  LIMIT_APPROVALS
+#define REVIEW_ROLL_WHOLE REVIEW_RULE_GROUPS /* in place of the index of a group */
+
+struct review_row {
+    uint32_t member;
+    uint32_t weight;
+    uint32_t affiliation; /* its number; 0: none */
+    uint64_t groups;      /* bit i: holds review_rule.groups[i] */
+    uint8_t verdict;      /* enum review_verdict; 0: the member has no review that counts */
+};
+
+struct review_roll {
+    uint64_t moment; /* affiliations count as they were when the round began */
+    uint32_t seats[REVIEW_RULE_GROUPS + 1]; /* by the index of a group; 0: it has no seats */
+    uint32_t count;
+    struct review_row rows[REVIEW_ROLL_ROWS]; /* ordered by affiliation, and then by member */
+};
+
+/* Makes the empty roll of a round that begins now. */
+void review_roll_begin(const struct machine_context *context, struct review_roll *roll);
+
+/* Load and save the roll of the latest round of a step. It must exist to be loaded. */
+enum conclave_code review_roll_load(struct kv_transaction *transaction, uint32_t proposal,
+                                    uint8_t step, struct review_roll *roll) MUST_USE;
+enum conclave_code review_roll_save(struct machine_context *context, uint32_t proposal,
+                                    uint8_t step, const struct review_roll *roll) MUST_USE;
+
+/* Returns the row of a member, or NULL. */
+struct review_row *review_roll_find(struct review_roll *roll, uint32_t member);
+
+/* Adds a member who is not on the roll. Returns LIMIT_REACHED if the roll is full. */
+enum conclave_code review_roll_add(struct kv_transaction *transaction, uint64_t now_ms,
+                                   const struct review_rule *rule, const struct member *member,
+                                   struct review_roll *roll) MUST_USE;
+
+/* Returns a measure of the whole roll, or of those who hold the group with this index. */
+uint64_t review_roll_measure(const struct review_roll *roll, enum condition_measure measure,
+                             uint32_t group, enum condition_unit unit);
+
+#endif
