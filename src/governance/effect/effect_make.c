@@ -285,6 +285,26 @@ static enum conclave_code check_fields(struct machine_context *context, const st
     return code == CONCLAVE_OK && group.size > 0 ? check_group(context, effect, group) : code;
 }
 
+/* Refuses a malformed option.add, proposal.amend or proposal.move. `count` is the number of the
+ * track's effects. */
+static enum conclave_code check_attaching(struct machine_context *context,
+                                          const struct effect *effect, uint32_t count)
+{
+    uint32_t fields = effect->body->via.map.size;
+    const char *form = "{}";
+    bool fits = fields == 0;
+    if (slice_is_text(effect->name, "option.add")) {
+        form = "{} or {member: $member}";
+        fits = fits || (fields == 1 && slice_equal(effect_text(effect, "member"), VARIABLE_MEMBER));
+    } else if (slice_is_text(effect->name, "proposal.move")) {
+        form = "{to: STEP}, {to: postpone} or {to: reject}";
+        fits = fields == 1 && envelope_id_valid(effect_text(effect, "to"));
+    }
+    return fits && count == 1 ? CONCLAVE_OK
+                              : refuse(context, REFUSAL_ATTACHED_EFFECT_FORM, .kind = effect->name,
+                                       .value = slice_of_text(form));
+}
+
 /* Refuses a text that looks like a variable, but is none. */
 static enum conclave_code check_variables(struct machine_context *context,
                                           const msgpack_object *value)
@@ -312,7 +332,9 @@ enum conclave_code effects_check_fixed(struct machine_context *context, const ms
         *refused = i;
         code = check_variables(context, effects[i].body);
         if (code == CONCLAVE_OK) {
-            code = check_fields(context, &effects[i], check_zone);
+            code = (effects[i].kind->flags & EFFECT_ATTACHES) != 0
+                       ? check_attaching(context, &effects[i], count)
+                       : check_fields(context, &effects[i], check_zone);
         }
     }
     return code;

@@ -5,7 +5,7 @@
 #include "governance/group/group.h"
 #include "governance/state/query.h"
 
-static const char *const MEMBER_FIELDS[] = {"members", "owner"};
+static const char *const MEMBER_FIELDS[] = {"members", "owner", "member"};
 static const char *const GROUP_FIELDS[] = {"group", "classes",   "add_classes", "remove_classes",
                                            "roles", "add_roles", "remove_roles"};
 

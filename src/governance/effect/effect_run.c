@@ -98,8 +98,9 @@ static enum conclave_code run_effect(struct machine_context *context, const stru
 {
     const struct enactment *enactment = series->enactment;
     uint32_t count;
-    if (!enactment->fixed &&
-        (!effect_may_be_written(effect->name) || !effect_within(effect, enactment->may))) {
+    if ((effect->kind->flags & EFFECT_ATTACHES) != 0 ||
+        (!enactment->fixed &&
+         (!effect_may_be_written(effect->name) || !effect_within(effect, enactment->may)))) {
         return refuse(context, REFUSAL_EFFECT_NOT_ALLOWED, .kind = effect->name,
                       .track = enactment->track);
     }

@@ -83,6 +83,13 @@ bool proposal_may_be_put(const struct proposal *proposal, bool supersedes);
 enum conclave_code proposal_put_stage(struct machine_context *context, struct slice id,
                                       enum proposal_stage stage) MUST_USE;
 
+/* Makes the text of an attached amendment the next revision of the proposal, with the effects of
+ * `placement`. No argument may point into the store. */
+struct placement;
+enum conclave_code proposal_amend(struct machine_context *context, struct proposal *proposal,
+                                  const struct proposal *amendment,
+                                  const struct placement *placement) MUST_USE;
+
 /* Move the proposal to VOTING when a poll about it opens, and to the stage of the outcome when the
  * poll has decided it. `poll` must not point into the store. `corrects` is true if the outcome
  * replaces an earlier decision even if the vote did not pass, as in imported minutes. */

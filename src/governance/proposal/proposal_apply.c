@@ -10,6 +10,7 @@
 #include "governance/state/body.h"
 #include "governance/state/daily.h"
 #include "governance/state/events.h"
+#include "governance/track/attached.h"
 #include "governance/track/placement.h"
 #include "governance/track/workflow.h"
 #include "common/schema/proposal.h"
@@ -23,22 +24,25 @@ struct proposal_body {
     struct slice track;             /* from STATE_VERSION_4 on */
     const msgpack_object *effects;  /* from STATE_VERSION_5 on */
     struct slice member;            /* from STATE_VERSION_5 on */
+    struct slice main;              /* from STATE_VERSION_5 on */
 };
 
-/* Decodes a body by the fields of the current state machine version. The last two fields are new in
- * version 5, and the `since_4` fields before them in version 4. */
+/* Decodes a body by the fields of the current state machine version. The last `since_5` fields are
+ * new in version 5, and the `since_4` fields before them in version 4. */
 static enum conclave_code decode(struct machine_context *context, const struct command *command,
                                  const struct codec_field *fields, size_t count, size_t since_4,
-                                 struct proposal_body *body)
+                                 size_t since_5, struct proposal_body *body)
 {
-    count -= context->head.state_version < STATE_VERSION_5 ? 2 : 0;
+    count -= context->head.state_version < STATE_VERSION_5 ? since_5 : 0;
     count -= context->head.state_version < STATE_VERSION_4 ? since_4 : 0;
     enum conclave_code code =
         codec_decode_map(command->envelope->body, fields, count, true, body, &context->error);
     if (code == CONCLAVE_OK && !has_constitution(context) &&
-        (body->effects != NULL || body->member.data != NULL)) {
-        return refuse(context, REFUSAL_EFFECTS_NEED_CONSTITUTION,
-                      .field = slice_of_text(body->effects != NULL ? "effects" : "member"));
+        (body->effects != NULL || body->member.data != NULL || body->main.data != NULL)) {
+        const char *field = body->effects != NULL       ? "effects"
+                            : body->member.data != NULL ? "member"
+                                                        : "main";
+        return refuse(context, REFUSAL_EFFECTS_NEED_CONSTITUTION, .field = slice_of_text(field));
     }
     return code;
 }
@@ -70,7 +74,8 @@ static struct placement_request request_of(const struct command *command,
                                       .track = body->track,
                                       .effects = body->effects,
                                       .member = body->member,
-                                      .replaces = replaces};
+                                      .replaces = replaces,
+                                      .main = body->main};
 }
 
 /* Sets the hash of a revision from that of its body. No body has the same hash as a revision with
@@ -91,28 +96,20 @@ static void hash_revision(struct proposal_revision *revision, struct slice effec
     crypto_hash_sha256_final(&state, revision->sha256);
 }
 
-/* Writes the newest revision of a proposal, and sets the proposal's hash. If the command has no
- * body, `revision` has that of the revision before. `placement` is empty without a constitution. */
-static enum conclave_code write_revision(struct machine_context *context,
-                                         const struct command *command,
-                                         const struct proposal_body *body,
-                                         const struct replaces *replaces,
-                                         const struct placement *placement,
-                                         struct proposal *proposal,
-                                         struct proposal_revision *revision)
+/* Writes the newest revision of a proposal, and sets the proposal's hash. `revision` has its body
+ * and its author. `placement` is empty without a constitution. */
+static enum conclave_code save_revision(struct machine_context *context,
+                                        const struct replaces *replaces,
+                                        const struct placement *placement,
+                                        struct proposal *proposal,
+                                        struct proposal_revision *revision)
 {
     struct slice effects = buffer_slice(&placement->effects);
-    if (body->body.data != NULL) {
-        crypto_hash_sha256(revision->body_sha256, body->body.data, body->body.size);
-        revision->body_index = context->index;
-        revision->body_position = context->position;
-    }
     if (has_constitution(context)) {
         proposal->category = slice_of_text(placement->category);
     }
     revision->title = proposal->title;
     revision->category = proposal->category;
-    revision->author = command->envelope->author;
     revision->member = slice_of_text(placement->member);
     revision->index = context->index;
     revision->time_ms = context->head.time_ms;
@@ -123,11 +120,29 @@ static enum conclave_code write_revision(struct machine_context *context,
     if (code == CONCLAVE_OK) {
         code = replaces_save(context, proposal->id, proposal->revision, replaces);
     }
-    if (code == CONCLAVE_OK && placement->amends) {
-        code = daily_count(context, command, DAILY_AMENDMENTS, 1);
-    }
     return code == CONCLAVE_OK && has_constitution(context)
                ? effects_save(context, proposal->id, proposal->revision, effects)
+               : code;
+}
+
+/* Like save_revision, for a command. If that has no body, `revision` has the one before. */
+static enum conclave_code write_revision(struct machine_context *context,
+                                         const struct command *command,
+                                         const struct proposal_body *body,
+                                         const struct replaces *replaces,
+                                         const struct placement *placement,
+                                         struct proposal *proposal,
+                                         struct proposal_revision *revision)
+{
+    if (body->body.data != NULL) {
+        crypto_hash_sha256(revision->body_sha256, body->body.data, body->body.size);
+        revision->body_index = context->index;
+        revision->body_position = context->position;
+    }
+    revision->author = command->envelope->author;
+    enum conclave_code code = save_revision(context, replaces, placement, proposal, revision);
+    return code == CONCLAVE_OK && placement->is_heavy
+               ? daily_count(context, command, DAILY_AMENDMENTS, 1)
                : code;
 }
 
@@ -184,10 +199,11 @@ enum conclave_code proposal_apply_submit(struct machine_context *context,
         {"track", CODEC_STRING, false, offsetof(struct proposal_body, track), 0, 0},
         {"effects", CODEC_ARRAY, false, offsetof(struct proposal_body, effects), 0, 0},
         {"member", CODEC_STRING, false, offsetof(struct proposal_body, member), 0, 0},
+        {"main", CODEC_STRING, false, offsetof(struct proposal_body, main), 0, 0},
     };
     struct proposal_body body = {0};
     enum conclave_code code =
-        decode(context, command, fields, sizeof fields / sizeof fields[0], 2, &body);
+        decode(context, command, fields, sizeof fields / sizeof fields[0], 2, 3, &body);
     if (code == CONCLAVE_OK) {
         code = check_id(context, "id", body.id);
     }
@@ -224,7 +240,7 @@ enum conclave_code proposal_apply_submit(struct machine_context *context,
         code =
             workflow_check_submit(context, command, body.category, body.track, replaces.count > 0);
     }
-    if (code == CONCLAVE_OK && placement.amends) {
+    if (code == CONCLAVE_OK && placement.is_heavy) {
         code = daily_check(context, command, DAILY_AMENDMENTS, 1);
     }
     if (code == CONCLAVE_OK) {
@@ -280,6 +296,9 @@ static enum conclave_code revise(struct machine_context *context, const struct c
     if (code == CONCLAVE_OK && has_constitution(context)) {
         code = workflow_check_in_time(context, proposal->number);
     }
+    if (code == CONCLAVE_OK && has_constitution(context)) {
+        code = attached_check_unlocked(context, proposal->number);
+    }
     bool categorized = body->category.data != NULL &&
                        !slice_equal(body->category, proposal->category);
     if (code == CONCLAVE_OK && has_constitution(context)) {
@@ -289,7 +308,7 @@ static enum conclave_code revise(struct machine_context *context, const struct c
     } else if (code == CONCLAVE_OK && categorized && (command->author_roles & ROLES_CHAIRS) == 0) {
         code = workflow_check_category(context, proposal);
     }
-    if (code == CONCLAVE_OK && placement->amends) {
+    if (code == CONCLAVE_OK && placement->is_heavy) {
         code = daily_check(context, command, DAILY_AMENDMENTS, 1);
     }
     if (code != CONCLAVE_OK) {
@@ -334,7 +353,7 @@ enum conclave_code proposal_apply_revise(struct machine_context *context,
     };
     struct proposal_body body = {0};
     enum conclave_code code =
-        decode(context, command, fields, sizeof fields / sizeof fields[0], 1, &body);
+        decode(context, command, fields, sizeof fields / sizeof fields[0], 1, 2, &body);
     if (code == CONCLAVE_OK && body.title.data == NULL && body.category.data == NULL &&
         body.body.data == NULL && body.replaces == NULL && body.effects == NULL &&
         body.member.data == NULL) {
@@ -366,6 +385,31 @@ enum conclave_code proposal_apply_revise(struct machine_context *context,
     return code;
 }
 
+enum conclave_code proposal_amend(struct machine_context *context, struct proposal *proposal,
+                                  const struct proposal *amendment,
+                                  const struct placement *placement)
+{
+    struct proposal_revision revision;
+    struct replaces replaces;
+    enum conclave_code code =
+        replaces_load(context->transaction, proposal->id, proposal->revision, &replaces);
+    if (code == CONCLAVE_OK) {
+        code = proposal_revision_load(context->transaction, amendment->number, amendment->revision,
+                                      &revision);
+    }
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+    }
+    revision.author = amendment->author;
+    proposal->revision++;
+    code = save_revision(context, &replaces, placement, proposal, &revision);
+    if (code == CONCLAVE_OK) {
+        code = proposal_save(context, proposal, proposal->stage);
+    }
+    return code == CONCLAVE_OK ? workflow_revised_placed(context, proposal, placement, false)
+                               : code;
+}
+
 enum conclave_code proposal_apply_withdraw(struct machine_context *context,
                                            const struct command *command)
 {
@@ -378,6 +422,9 @@ enum conclave_code proposal_apply_withdraw(struct machine_context *context,
     buffer_init(&copy, KV_VALUE_BYTES);
     struct proposal proposal;
     code = proposal_load_editable(context, command, body.id, &copy, &proposal);
+    if (code == CONCLAVE_OK && has_constitution(context)) {
+        code = attached_check_unlocked(context, proposal.number);
+    }
     if (code == CONCLAVE_OK) {
         enum proposal_stage was = proposal.stage;
         ASSERT(proposal_may_move(was, PROPOSAL_WITHDRAWN));

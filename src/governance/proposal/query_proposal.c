@@ -6,10 +6,11 @@
 #include "governance/state/query.h"
 #include "governance/state/recent.h"
 #include "governance/text/withheld.h"
+#include "governance/track/query_attached.h"
 #include "governance/track/workflow.h"
 #include "common/schema/proposal.h"
 
-#define PROPOSAL_PAIRS (14u + STANDING_PAIRS + WORKFLOW_PAIRS)
+#define PROPOSAL_PAIRS (14u + STANDING_PAIRS + ATTACHED_PAIRS + WORKFLOW_PAIRS)
 
 static enum conclave_code load_revision(const struct query *query, const struct proposal *proposal,
                                         uint32_t number, struct proposal_revision *revision)
@@ -47,6 +48,7 @@ static enum conclave_code write_pairs(const struct query *query, struct reviewer
     effects_write(buffer, effects);
     pair_string_or_nil(buffer, "member", revision.member);
     code = query_write_standing(query, buffer, proposal);
+    code = code == CONCLAVE_OK ? attached_write(query, proposal, buffer) : code;
     return code == CONCLAVE_OK ? workflow_write(query, known, proposal, buffer) : code;
 }
 
@@ -160,6 +162,7 @@ enum conclave_code query_proposal_get(const struct query *query)
 struct proposal_items {
     struct buffer seen;  /* id of the current proposal */
     struct slice search; /* only proposals with this text; empty: all */
+    int stage;           /* only proposals in this stage; 0: all */
     bool underway;       /* only proposals that are underway */
     uint64_t since_ms;   /* only proposals that were submitted at this time or later */
     uint64_t until_ms;   /* only proposals that were submitted before this time */
@@ -203,12 +206,12 @@ static enum conclave_code write_proposal(const struct query *query, void *contex
 {
     struct proposal_items *items = context;
     struct proposal proposal;
-    bool wanted = true;
     (void)value;
     buffer_clear(&items->seen);
     buffer_append(&items->seen, id.data, id.size);
     enum conclave_code code = proposal_load(query->transaction, id, &proposal);
-    if (code == CONCLAVE_OK && items->underway) {
+    bool wanted = code == CONCLAVE_OK && (items->stage == 0 || items->stage == (int)proposal.stage);
+    if (wanted && items->underway) {
         code = underway_is(query->transaction, &proposal, &wanted);
     }
     if (code == CONCLAVE_OK && wanted && items->search.size > 0) {
@@ -259,13 +262,17 @@ enum conclave_code query_proposal_list(const struct query *query)
                             TEXT_ARGUMENTS(params.stage));
     }
     struct proposal_items items = {.search = params.search,
+                                   .stage = stage,
                                    .underway = params.underway,
                                    .since_ms = params.since == SCHEMA_ABSENT ? 0 : params.since,
                                    .until_ms = params.until};
     const struct recent_range range = {RECENT_PROPOSALS, (uint32_t)stage, items.since_ms,
                                        items.until_ms,   params.after,    params.limit};
     buffer_init(&items.seen, LIMIT_ID_BYTES);
-    if (recent) {
+    if (params.main.data != NULL) {
+        code = attached_answer(query, params.main, params.after, params.limit, write_proposal,
+                               &items, &items.seen);
+    } else if (recent) {
         code = recent_answer(query, &range, write_proposal, &items);
     } else if (params.underway && stage == 0) {
         code = underway_answer(query, params.after, params.limit, write_proposal, &items);

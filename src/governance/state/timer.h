@@ -16,6 +16,7 @@ enum timer_kind {
     /* Timers with the same deadline run in this order. */
     TIMER_TERM = 0, /* the earliest end of a term in the group with this number */
     TIMER_STEP = 1, /* a step of a proposal's track; `number` is chosen by governance/track */
+    TIMER_ATTACHED, /* what is attached to the proposal with this number has changed */
     TIMER_SWEEP,    /* proposals must be brought under a new constitution; `number` is 0 */
     TIMER_VOTES,    /* votes that wait may be able to open; `number` is 0 */
     TIMER_REVIEWS,  /* open reviews must be counted again; `number` is 0 */
@@ -34,14 +35,15 @@ enum timer_kind {
  *
  * If many timers are due, or the cluster had no leader, a timer runs some time after its deadline.
  * Commands may be decided in between, so they must compare the deadline with log time. */
-#define TIMER_HANDLERS(H)                 \
-    H(TIMER_TERM, group_timer_term)       \
-    H(TIMER_STEP, track_timer_step)       \
-    H(TIMER_SWEEP, track_timer_sweep)     \
-    H(TIMER_VOTES, track_timer_votes)     \
-    H(TIMER_REVIEWS, track_timer_reviews) \
-    H(TIMER_RECOVERY, recovery_timer)     \
-    H(TIMER_CEREMONY, ceremony_timer)     \
+#define TIMER_HANDLERS(H)                   \
+    H(TIMER_TERM, group_timer_term)         \
+    H(TIMER_STEP, track_timer_step)         \
+    H(TIMER_ATTACHED, track_timer_attached) \
+    H(TIMER_SWEEP, track_timer_sweep)       \
+    H(TIMER_VOTES, track_timer_votes)       \
+    H(TIMER_REVIEWS, track_timer_reviews)   \
+    H(TIMER_RECOVERY, recovery_timer)       \
+    H(TIMER_CEREMONY, ceremony_timer)       \
     H(TIMER_UNSEAL, unseal_timer)
 
 /* Sets a timer. It is due as soon as log time is past `due_ms`. As with the deadline of a poll, a

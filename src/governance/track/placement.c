@@ -7,6 +7,7 @@
 #include "governance/group/group.h"
 #include "governance/policy/policy_store.h"
 #include "governance/state/share.h"
+#include "governance/track/attached.h"
 #include "governance/track/track_store.h"
 #include "governance/track/workflow_run.h"
 
@@ -149,6 +150,12 @@ static enum conclave_code make_effects(struct search *search)
                                         .fixed = track->effects.size > 0,
                                         .may = &track->may};
     buffer_clear(effects);
+    if (track->attaches != ATTACHES_NONE) {
+        return search->placement->main == 0
+                   ? refuse(search->context, REFUSAL_ATTACHED_NEEDS_MAIN, .track = enactment.track)
+                   : attached_make_effects(search->context, search->request, track,
+                                           search->author.id, search->placement);
+    }
     enum conclave_code code = effects_make(search->context, enactment.track, track,
                                            search->author.id, search->request->member,
                                            search->written, effects);
@@ -230,9 +237,23 @@ static enum conclave_code choose_by_effects(struct search *search)
     return code != CONCLAVE_OK || takes ? code : choose_by_default(search);
 }
 
+static enum conclave_code choose_attached(struct search *search)
+{
+    struct placement *placement = search->placement;
+    enum conclave_code code = attached_choose_track(search->context, search->request, placement);
+    if (code == CONCLAVE_OK) {
+        code = track_load(search->context->transaction, slice_of_text(placement->track), 0,
+                          &search->track_bytes, &search->version);
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+}
+
 static enum conclave_code choose_track(struct search *search)
 {
     const struct placement_request *request = search->request;
+    if (request->main.data != NULL) {
+        return choose_attached(search);
+    }
     if (request->category.size > 0) {
         return choose_by_category(search, request->category);
     }
@@ -306,10 +327,11 @@ static enum conclave_code finish(struct search *search)
     bool key_ended;
     placement->version = search->version.version;
     placement->amends = track->amends;
+    placement->is_heavy |= track->amends;
     COPY_TEXT(placement->member, member);
     enum conclave_code code = placement_policy_version(
         transaction, track, slice_of_text(placement->category), &placement->policy_version);
-    if (code == CONCLAVE_OK && track->recuse && member.size > 0) {
+    if (code == CONCLAVE_OK && track->recuse && member.size > 0 && placement->recused == 0) {
         code = member_find(transaction, member, &placement->recused, &key_ended);
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code; /* the effects admit the member */
@@ -407,12 +429,30 @@ enum conclave_code placement_for_submit(struct machine_context *context,
 
 /* Copies of what the newest revision of a proposal has. */
 struct kept {
+    char main[LIMIT_ID_BYTES + 1];
     char track[LIMIT_ID_BYTES + 1];
     char member[LIMIT_ID_BYTES + 1];
     struct buffer effects; /* only if the author has written them */
     struct codec_tree tree;
     bool postponed;
 };
+
+static enum conclave_code keep_attached(struct kv_transaction *transaction, uint32_t main_number,
+                                        struct slice effects, struct kept *kept)
+{
+    struct workflow_run run;
+    enum conclave_code code = workflow_run_load(transaction, main_number, NULL, &run);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+    }
+    COPY_TEXT(kept->main, run.id);
+    code = attached_carried(effects, &kept->effects);
+    if (kept->effects.size == 0) {
+        codec_write_array(&kept->effects, 0);
+    }
+    code = code == CONCLAVE_OK ? kept->effects.status : code;
+    return code == CONCLAVE_OK ? codec_parse(&kept->tree, buffer_slice(&kept->effects)) : code;
+}
 
 static enum conclave_code load_kept(struct machine_context *context,
                                     const struct proposal *proposal, struct kept *kept)
@@ -441,6 +481,9 @@ static enum conclave_code load_kept(struct machine_context *context,
     kept->postponed = run.state == RUN_POSTPONED;
     COPY_TEXT(kept->track, run.track);
     COPY_TEXT(kept->member, revision.member);
+    if (run.main != 0) {
+        return keep_attached(transaction, run.main, effects, kept);
+    }
     if (effects.size == 0 || version.track.effects.size > 0) {
         return CONCLAVE_OK;
     }
@@ -464,6 +507,9 @@ enum conclave_code placement_for_revision(struct machine_context *context,
     }
     if (request.member.data == NULL && track_category_equal(request.category, proposal->category)) {
         request.member = slice_of_text(kept.member);
+    }
+    if (kept.main[0] != '\0') {
+        request.main = slice_of_text(kept.main);
     }
     if (request.effects == NULL && kept.effects.size > 0) {
         request.effects = &kept.tree.root;

@@ -18,6 +18,7 @@ struct placement_request {
     const msgpack_object *effects;
     struct slice member; /* for `$member` */
     const struct replaces *replaces;
+    struct slice main; /* the proposal to which it is attached */
 };
 
 /* The texts are copies, so they stay valid after writes. */
@@ -30,7 +31,11 @@ struct placement {
     uint32_t recused;        /* member number, or 0 */
     bool amends;             /* the track is the amending track */
     bool of_applicant;
-    struct buffer effects; /* packed; empty: none */
+    bool by_amendment;      /* an attached amendment makes this revision */
+    bool is_heavy;          /* it counts towards its author's amendments of the day */
+    uint32_t main;          /* the number of the proposal to which it is attached, or 0 */
+    uint32_t main_revision; /* the newest revision of that proposal */
+    struct buffer effects;  /* packed; empty: none */
 };
 
 void placement_open(struct placement *placement);

@@ -2,6 +2,7 @@
 #include "common/base/mutant.h"
 #include "governance/state/events.h"
 #include "governance/state/timer.h"
+#include "governance/track/attached.h"
 #include "governance/track/review.h"
 #include "governance/track/workflow_step.h"
 #include "common/schema/track.h"
@@ -25,6 +26,11 @@ static enum conclave_code handle_late(struct workflow *workflow, bool *moved)
     if (workflow_target(workflow, ROUTE_LATE) == ROUTE_DEFAULT ||
         (MUTANT(late_step_stays) && step->late == LATE_NEXT)) {
         return step->late == LATE_ESCALATE ? workflow_stuck(workflow, STUCK_LATE) : CONCLAVE_OK;
+    }
+    bool is_held = false;
+    code = attached_hold_discussion(workflow, true, &is_held);
+    if (code != CONCLAVE_OK || is_held) {
+        return code == CONCLAVE_OK ? workflow_run_save(workflow->context, run) : code;
     }
     uint32_t steps = run->steps;
     code = workflow_leave(workflow, ROUTE_LATE);

@@ -8,6 +8,7 @@
 #include "governance/poll/supersede.h"
 #include "governance/state/events.h"
 #include "governance/state/share.h"
+#include "governance/track/attached.h"
 #include "governance/track/workflow_step.h"
 #include "common/schema/proposal.h"
 
@@ -87,7 +88,9 @@ static enum conclave_code carry_out(struct workflow *workflow, const struct prop
 enum conclave_code workflow_check_enact(struct workflow *workflow, const struct proposal *proposal)
 {
     uint64_t count;
-    return carry_out(workflow, proposal, slice_of("", 0), effects_check, &count);
+    return workflow->run.main != 0
+               ? attached_check_enact(workflow, proposal)
+               : carry_out(workflow, proposal, slice_of("", 0), effects_check, &count);
 }
 
 static enum conclave_code enact(struct workflow *workflow, const struct proposal *proposal)
@@ -99,12 +102,17 @@ static enum conclave_code enact(struct workflow *workflow, const struct proposal
     uint8_t bytes[SUPERSEDE_ID_BYTES]; /* the question has the id of its proposal */
     struct slice decision = poll.size > 0 ? supersede_id(poll, proposal->id, bytes)
                                           : slice_of("", 0);
-    enum conclave_code code = carry_out(workflow, proposal, decision, effects_run, &event.effects);
+    /* An attached proposal is never in force, because it only changes an undecided one. */
+    bool is_attached = workflow->run.main != 0;
+    event.effects = 1;
+    enum conclave_code code =
+        is_attached ? attached_check_enact(workflow, proposal)
+                    : carry_out(workflow, proposal, decision, effects_run, &event.effects);
     if (code != CONCLAVE_OK) {
         return store_failed(code) ? code : workflow_send_back(workflow, &context->error.refusal);
     }
     code = proposal_put_stage(context, proposal->id, PROPOSAL_ACCEPTED);
-    if (code == CONCLAVE_OK) {
+    if (code == CONCLAVE_OK && !is_attached) {
         code = decision_enact(context, poll, proposal->id, proposal->revision);
     }
     if (code == CONCLAVE_OK) {
@@ -114,7 +122,11 @@ static enum conclave_code enact(struct workflow *workflow, const struct proposal
     if (code == CONCLAVE_OK) {
         code = event_emit(context, "proposal.enacted", &event);
     }
+    if (code == CONCLAVE_OK && is_attached) {
+        code = attached_enact(workflow, proposal);
+    }
     workflow->run.admits = 0;
+    workflow->run.attaches = ATTACHES_NONE;
     return code == CONCLAVE_OK ? workflow_leave(workflow, ROUTE_DONE) : code;
 }
 
@@ -140,6 +152,9 @@ enum conclave_code workflow_enact(struct workflow *workflow)
     struct buffer copy;
     struct proposal proposal;
     bool is_void = false;
+    if (workflow->run.attaches == ATTACHES_OPTION) { /* it waits here for the ballot */
+        return workflow_run_save(workflow->context, &workflow->run);
+    }
     bool moved = false;
     enum conclave_code code = workflow_follow_constitution(workflow, &moved);
     if (code == CONCLAVE_OK && !moved) {

@@ -2,6 +2,7 @@
 #include "governance/track/workflow_run.h"
 
 #include "common/base/state_version.h"
+#include "governance/track/attached.h"
 
 #define RUN_VERSION        1u
 #define RUN_VERSION_5      2u /* state machine version 5 adds RUN_FIELDS_5 and the refusal */
@@ -44,6 +45,11 @@ RECORD_FUNCTIONS(workflow_run, RUN_FIELDS)
     FIELD(U8, kept_step)       \
     FIELD(U32, kept_round)     \
     FIELD(U32, constitution)   \
+    FIELD(U32, main)           \
+    FIELD(U32, main_revision)  \
+    FIELD(U8, attaches)        \
+    FIELD(U8, has_turn)        \
+    FIELD(U8, attached_lists)  \
     FIELD(U32, recused)        \
     FIELD(U32, policy_version) \
     FIELD(U8, waits)           \
@@ -217,6 +223,9 @@ enum conclave_code workflow_run_save(struct machine_context *context, struct wor
 {
     bool is_5 = context->head.state_version >= STATE_VERSION_5;
     enum conclave_code code = update_lists(context, run, lists_of(run, is_5));
+    if (code == CONCLAVE_OK && run->main != 0) {
+        code = attached_index(context, run);
+    }
     if (code != CONCLAVE_OK) {
         return code;
     }

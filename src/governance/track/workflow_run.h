@@ -112,6 +112,14 @@ struct workflow_run {
     uint8_t came_by;            /* 1 + the enum route_end that led to the present step; 0: none */
     struct slice last_poll;     /* id of the latest poll whose outcome took a route; empty: none */
     struct slice passed;        /* id of the latest poll that this revision passed; empty: none */
+
+    /* Only for an attached proposal (attached.h). */
+    uint32_t main;          /* the number of its main proposal; 0: it is not attached */
+    uint32_t main_revision; /* the newest revision of that when this one was last placed */
+    uint8_t attaches;       /* enum track_attaches; ATTACHES_NONE once it is enacted */
+    uint8_t has_turn;       /* 1: its vote may open */
+    uint8_t attached_lists; /* bit i: it is in the list i (enum attached_list) */
+
     /* The check that returned or withdrew the proposal, or refused its poll. Must be the last
      * field, because workflow_run_load does not clear its details. */
     struct refusal why;

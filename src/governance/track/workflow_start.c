@@ -4,6 +4,7 @@
 #include "governance/notice/notice.h"
 #include "governance/state/daily.h"
 #include "governance/state/share.h"
+#include "governance/track/attached.h"
 #include "governance/track/placement.h"
 #include "governance/track/workflow.h"
 #include "governance/track/workflow_step.h"
@@ -37,7 +38,8 @@ static enum conclave_code take_track(struct workflow *workflow, struct slice id)
 }
 
 /* Sets what follows from the placement of a revision, and forgets the votes on earlier ones. */
-static void take_placement(struct workflow *workflow, const struct placement *placement)
+static enum conclave_code take_placement(struct workflow *workflow,
+                                         const struct placement *placement)
 {
     struct workflow_run *run = &workflow->run;
     run->constitution = workflow->context->head.constitution;
@@ -48,6 +50,11 @@ static void take_placement(struct workflow *workflow, const struct placement *pl
     run->last_poll = slice_of("", 0);
     run->passed = slice_of("", 0);
     memset(run->begun, 0, sizeof run->begun);
+    enum conclave_code code = attached_unindex(workflow->context, run);
+    run->main = placement->main;
+    run->main_revision = placement->main_revision;
+    run->attaches = (uint8_t)workflow->version.track.attaches;
+    return code;
 }
 
 enum conclave_code workflow_start(struct workflow *workflow, const struct placement *placement,
@@ -64,7 +71,9 @@ enum conclave_code workflow_start(struct workflow *workflow, const struct placem
     if (code == CONCLAVE_OK) {
         code = take_track(workflow, slice_of_text(placement->track));
     }
-    take_placement(workflow, placement);
+    if (code == CONCLAVE_OK) {
+        code = take_placement(workflow, placement);
+    }
     run->done = 0;
     run->kept_round = 0;
     if (code == CONCLAVE_OK) {
@@ -260,6 +269,20 @@ static enum conclave_code revised(struct workflow *workflow)
     return code == CONCLAVE_OK ? workflow_to(workflow, first, &departure) : code;
 }
 
+/* Like `revised`, after an attached amendment. If no earlier step must be repeated, the discussion
+ * goes on, so that amendments cannot put off its deadline. */
+static enum conclave_code amended(struct workflow *workflow)
+{
+    struct workflow_run *run = &workflow->run;
+    uint32_t first;
+    if (!find_first_to_repeat(workflow, &first) || first != run->step ||
+        MUTANT(amendment_restarts_debate)) {
+        return revised(workflow);
+    }
+    run->begun[run->step] = 1;
+    return workflow_run_save(workflow->context, run);
+}
+
 enum conclave_code workflow_revised(struct machine_context *context, uint32_t proposal)
 {
     return workflow_with_run(context, proposal, revised);
@@ -282,9 +305,11 @@ enum conclave_code workflow_revised_placed(struct machine_context *context,
                    run->policy_version == placement->policy_version &&
                    run->recused == placement->recused;
     if (is_same) {
-        take_placement(&workflow, placement);
-        code = MUTANT(revision_keeps_reviews) && run->state == RUN_ACTIVE ? CONCLAVE_OK
-                                                                          : revised(&workflow);
+        code = take_placement(&workflow, placement);
+        if (code == CONCLAVE_OK && !(MUTANT(revision_keeps_reviews) && run->state == RUN_ACTIVE)) {
+            code = placement->by_amendment ? amended(&workflow) : revised(&workflow);
+        }
+        code = code == CONCLAVE_OK ? attached_revised(context, proposal->number) : code;
     } else if (code == CONCLAVE_OK) {
         code = workflow_start(&workflow, placement, slice_of("", 0));
     }

@@ -6,6 +6,7 @@
 #include "governance/state/events.h"
 #include "governance/state/share.h"
 #include "governance/state/timer.h"
+#include "governance/track/attached.h"
 #include "governance/track/review.h"
 #include "governance/track/step_counts.h"
 #include "governance/track/workflow.h"
@@ -231,6 +232,9 @@ enum conclave_code workflow_stop(struct workflow *workflow, const struct departu
 {
     struct workflow_run *run = &workflow->run;
     enum conclave_code code = end_step(workflow, departure);
+    if (code == CONCLAVE_OK && run->constitution != 0) {
+        code = attached_close(workflow->context, run->number, 0);
+    }
     if (code == CONCLAVE_OK && state != RUN_RETURNED) {
         code = workflow_release_share(workflow);
     }
@@ -349,6 +353,10 @@ enum conclave_code workflow_enter(struct workflow *workflow, uint32_t to,
     if (code == CONCLAVE_OK) {
         code = end_step(workflow, departure);
     }
+    bool stays = departure->end == END_REVISED && to == run->step;
+    if (code == CONCLAVE_OK && run->constitution != 0 && !stays) {
+        code = attached_close(workflow->context, run->number, 0);
+    }
     if (code == CONCLAVE_OK) {
         code = workflow_resubmit(workflow);
     }
@@ -391,6 +399,8 @@ enum conclave_code workflow_try(struct workflow *workflow, bool *moved)
     bool worked = run->kind == STEP_WORK && counts.tasks > 0 &&
                   (counts.unfinished == 0 || MUTANT(unfinished_task_ignored)) &&
                   !MUTANT(work_never_ends);
-    *moved = discussed || worked;
-    return *moved ? workflow_leave(workflow, ROUTE_DONE) : CONCLAVE_OK;
+    bool is_held = false;
+    code = discussed ? attached_hold_discussion(workflow, false, &is_held) : CONCLAVE_OK;
+    *moved = code == CONCLAVE_OK && (discussed || worked) && !is_held;
+    return *moved ? workflow_leave(workflow, ROUTE_DONE) : code;
 }

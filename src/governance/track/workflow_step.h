@@ -14,8 +14,9 @@ struct workflow_vote {
     size_t id_size;     /* 0: the step has no poll */
     uint64_t closes_ms; /* the poll's deadline; 0: unknown, because a chair opened the poll */
     /* Only on the tracks of a constitution, if the step has no poll. */
-    bool waits;   /* it must wait for one */
-    bool returns; /* the proposal could not be enacted, so it returns to its author */
+    bool waits;      /* it must wait for one */
+    bool waits_turn; /* it is attached, and must wait for its turn */
+    bool returns;    /* the proposal could not be enacted, so it returns to its author */
     struct refusal why;
 };
 
@@ -180,6 +181,9 @@ enum conclave_code workflow_vote_open(struct workflow *workflow, const struct tr
 
 /* Copies workflow->vote to the workflow run, and puts a vote that waits into its queue. */
 enum conclave_code workflow_vote_begin(struct workflow *workflow) MUST_USE;
+
+/* Puts the vote of an attached proposal into the queue, because its turn has come. */
+enum conclave_code workflow_vote_take_turn(struct workflow *workflow) MUST_USE;
 
 /* Takes the vote out of its queue, if it waits. The caller saves the workflow run. */
 enum conclave_code workflow_vote_unqueue(struct workflow *workflow) MUST_USE;

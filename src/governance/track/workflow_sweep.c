@@ -5,6 +5,7 @@
  * reached calls workflow_follow_constitution or workflow_wait_is_void first. */
 #include "governance/effect/effect_store.h"
 #include "governance/state/timer.h"
+#include "governance/track/attached.h"
 #include "governance/track/manager.h"
 #include "governance/track/placement.h"
 #include "governance/track/review_sweep.h"
@@ -191,12 +192,13 @@ enum conclave_code workflow_follow_constitution(struct workflow *workflow, bool 
 {
     struct buffer copy;
     struct proposal proposal;
-    *moved = false;
-    if (workflow->run.constitution == workflow->context->head.constitution) {
-        return CONCLAVE_OK;
+    enum conclave_code code = attached_follow_main(workflow, moved);
+    if (code != CONCLAVE_OK || *moved ||
+        workflow->run.constitution == workflow->context->head.constitution) {
+        return code;
     }
     buffer_init(&copy, KV_VALUE_BYTES);
-    enum conclave_code code = workflow_proposal_copy(workflow, &copy, &proposal);
+    code = workflow_proposal_copy(workflow, &copy, &proposal);
     if (code == CONCLAVE_OK &&
         (proposal.stage == PROPOSAL_SUBMITTED || proposal.stage == PROPOSAL_REVISION)) {
         code = follow(workflow, &proposal, moved);

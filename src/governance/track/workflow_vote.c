@@ -145,6 +145,13 @@ static enum conclave_code queue_enter(struct workflow *workflow)
     return code == CONCLAVE_OK ? look_at_queue_soon(workflow->context) : code;
 }
 
+enum conclave_code workflow_vote_take_turn(struct workflow *workflow)
+{
+    workflow->run.has_turn = 1;
+    enum conclave_code code = queue_enter(workflow);
+    return code == CONCLAVE_OK ? workflow_run_save(workflow->context, &workflow->run) : code;
+}
+
 enum conclave_code workflow_vote_unqueue(struct workflow *workflow)
 {
     struct key key;
@@ -210,6 +217,10 @@ enum conclave_code workflow_vote_open(struct workflow *workflow, const struct tr
         enum conclave_code code = open_plain(workflow, step, by_chair);
         return by_chair || store_failed(code) ? code : CONCLAVE_OK;
     }
+    if (workflow->run.main != 0 && workflow->run.has_turn == 0) {
+        workflow->vote.waits_turn = true;
+        return CONCLAVE_OK;
+    }
     /* Many polls can close in one entry, and each new one would build a roll. */
     enum conclave_code code = workflow->poll_closes ? CONCLAVE_OK
                                                     : queue_first(workflow->context->transaction,
@@ -231,7 +242,9 @@ enum conclave_code workflow_vote_begin(struct workflow *workflow)
     struct workflow_run *run = &workflow->run;
     run->poll = slice_of(vote->id, vote->id_size);
     run->due_ms = vote->closes_ms;
-    run->stuck = vote->id_size > 0 || vote->waits || vote->returns ? STUCK_NOT : STUCK_NO_POLL;
+    run->stuck = vote->id_size > 0 || vote->waits || vote->waits_turn || vote->returns
+                     ? STUCK_NOT
+                     : STUCK_NO_POLL;
     run->why = vote->why;
     if (run->stuck == STUCK_NO_POLL && workflow->version.track.amends &&
         is_about_hiding(&run->why)) {

@@ -1,0 +1,139 @@
+/* Attached proposals: amendments, motions to move, and options (docs/reference/CONSTITUTION.md).
+ *
+ * An attached proposal travels on a track of its own, and belongs to a discussion of its main
+ * proposal. Its first effect names the main proposal, and says what happens to it. Any further
+ * effects are only carried: they run if the amended proposal or the option is enacted.
+ *
+ * Each main proposal has an index of its attached ones, which follows from their workflow runs. A
+ * change of the index sets a timer of the main proposal. That timer draws all consequences, a few
+ * in each log entry, so no command moves two proposals. The rules do not depend on its speed,
+ * because whatever would move an attached proposal calls attached_follow_main first.
+ *
+ * attached.c         the index, and the end of a discussion
+ * attached_place.c   checks and completes a proposal that is being attached
+ * attached_effect.c  amends or moves the main proposal
+ * attached_timer.c   withdraws, returns, and lets votes open one at a time
+ */
+#ifndef GOVERNANCE_ATTACHED_H
+#define GOVERNANCE_ATTACHED_H
+
+#include "governance/proposal/proposal.h"
+#include "governance/track/workflow_run.h"
+
+struct placement;
+struct placement_request;
+struct workflow;
+
+/* The lists of the index. Each is sorted by its group, if it has groups, and then oldest first. */
+enum attached_list {
+    ATTACHED_ALL,
+    ATTACHED_OPEN,       /* undecided, except those in an open poll or in ATTACHED_OPTIONS */
+    ATTACHED_OF_AUTHOR,  /* undecided amendments and motions; grouped by author */
+    ATTACHED_PENDING,    /* they have their sponsors, so the discussion waits for them */
+    ATTACHED_QUEUE,      /* their votes wait for their turn; motions are the first group */
+    ATTACHED_TURN,       /* the one whose turn it is, from its vote until it is enacted */
+    ATTACHED_AMENDMENTS, /* those that can return; grouped by the revision that they amend */
+    ATTACHED_OPTIONS,    /* options that have reached `enact`, and wait there for the ballot */
+    ATTACHED_LISTS
+};
+
+/* --- attached.c --- */
+
+/* Starts a scan of a list of the proposal with the number `main_number`. workflow_run_next reads
+ * it. */
+void attached_scan(struct scan *scan, uint32_t main_number, enum attached_list list);
+
+/* Reads the first workflow run of a list, or returns NOT_FOUND. The slices point into the store. */
+enum conclave_code attached_first(struct kv_transaction *transaction, uint32_t main_number,
+                                  enum attached_list list, struct workflow_run *run) MUST_USE;
+
+/* Sets `any` to whether the list has a proposal. */
+enum conclave_code attached_any(struct kv_transaction *transaction, uint32_t main_number,
+                                enum attached_list list, bool *any) MUST_USE;
+
+/* Returns whether the workflow run was in the list when it was last saved. */
+static inline bool attached_is_in(const struct workflow_run *run, enum attached_list list)
+{
+    return (run->attached_lists & 1u << list) != 0;
+}
+
+/* Updates the index for an attached proposal whose workflow run is being saved. */
+enum conclave_code attached_index(struct machine_context *context, struct workflow_run *run)
+    MUST_USE;
+
+/* Takes an attached proposal out of the index, before a field changes by which it is grouped. */
+enum conclave_code attached_unindex(struct machine_context *context, struct workflow_run *run)
+    MUST_USE;
+
+/* Sets the timer of the main proposal to now. */
+enum conclave_code attached_look_soon(struct machine_context *context, uint32_t main_number)
+    MUST_USE;
+
+/* Ends the debate on a proposal: all that is attached to it now will be withdrawn, except qualified
+ * options and the proposal with the number `spared` (0: none). Options are withdrawn when the main
+ * proposal is decided or withdrawn. */
+enum conclave_code attached_close(struct machine_context *context, uint32_t main_number,
+                                  uint32_t spared) MUST_USE;
+
+/* Reports a revision after which the discussion goes on. Amendments to the earlier one return. */
+enum conclave_code attached_revised(struct machine_context *context, uint32_t main_number) MUST_USE;
+
+/* Sets `closed` to whether attached_close has ended the debate in which the run was attached. */
+enum conclave_code attached_is_closed(struct kv_transaction *transaction,
+                                      const struct workflow_run *run, bool *closed) MUST_USE;
+
+/* Refuses to revise or withdraw a proposal in a discussion, if something that is attached to it has
+ * its sponsors. */
+enum conclave_code attached_check_unlocked(struct machine_context *context, uint32_t main_number)
+    MUST_USE;
+
+/* --- attached_place.c --- */
+
+/* Returns whether proposals can be attached now to the one with this workflow run and track. */
+bool attached_are_taken(const struct workflow_run *run, const struct track *track, uint64_t now_ms);
+
+/* Finds the main proposal and the track of a request that has `main`, and notes them in the
+ * placement. Refuses what the main proposal does not take now. */
+enum conclave_code attached_choose_track(struct machine_context *context,
+                                         const struct placement_request *request,
+                                         struct placement *placement) MUST_USE;
+
+/* Makes and checks the effects of a request that has passed attached_choose_track. `track` is the
+ * chosen one, and `author` the id of the request's author. Neither may point into the store. */
+enum conclave_code attached_make_effects(struct machine_context *context,
+                                         const struct placement_request *request,
+                                         const struct track *track, struct slice author,
+                                         struct placement *placement) MUST_USE;
+
+/* Appends the effects that an attached proposal carries to `carried`, as a packed array. Appends
+ * nothing if there are none. `packed` has all its effects. */
+enum conclave_code attached_carried(struct slice packed, struct buffer *carried) MUST_USE;
+
+/* Refuses carried effects unless the main proposal could have them now. `carried` is packed, and
+ * must not point into the store. */
+enum conclave_code attached_check_carried(struct machine_context *context, uint32_t main_number,
+                                          struct slice carried) MUST_USE;
+
+/* --- attached_effect.c --- */
+
+/* Refuses an attached proposal that could not have its effect on the main proposal now. */
+enum conclave_code attached_check_enact(struct workflow *workflow, const struct proposal *proposal)
+    MUST_USE;
+
+/* Amends or moves the main proposal, after attached_check_enact. `proposal` must not point into the
+ * store. */
+enum conclave_code attached_enact(struct workflow *workflow, const struct proposal *proposal)
+    MUST_USE;
+
+/* --- attached_timer.c --- */
+
+/* Withdraws an attached proposal whose debate has ended, and returns an amendment to an earlier
+ * revision. Sets `moved` if it did. Does nothing for other proposals. */
+enum conclave_code attached_follow_main(struct workflow *workflow, bool *moved) MUST_USE;
+
+/* Sets `holds` to whether a discussion must go on, because of what is attached. If `is_late`, only
+ * a vote that has opened holds it, and all else is withdrawn. The timer ends it later. */
+enum conclave_code attached_hold_discussion(struct workflow *workflow, bool is_late, bool *holds)
+    MUST_USE;
+
+#endif

@@ -1,0 +1,294 @@
+/* Checks a proposal that is being attached, and makes its effects. See attached.h. */
+#include "common/base/mutant.h"
+#include "common/codec/object.h"
+#include "governance/effect/effect.h"
+#include "governance/track/attached.h"
+#include "governance/track/placement.h"
+#include "governance/track/workflow_step.h"
+
+/* Checks and packs with copies of the main proposal's records, because a trial of effects writes.
+ */
+struct main_proposal {
+    struct workflow workflow;
+    struct buffer bytes;
+    struct proposal proposal;
+};
+
+static enum conclave_code main_open(struct main_proposal *opened, struct machine_context *context,
+                                    uint32_t number)
+{
+    buffer_init(&opened->bytes, KV_VALUE_BYTES);
+    enum conclave_code code = workflow_open(&opened->workflow, context, number);
+    if (code == CONCLAVE_OK) {
+        code = workflow_proposal_copy(&opened->workflow, &opened->bytes, &opened->proposal);
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+}
+
+static void main_close(struct main_proposal *opened)
+{
+    workflow_close(&opened->workflow);
+    buffer_close(&opened->bytes);
+}
+
+/* --- The track --- */
+
+bool attached_are_taken(const struct workflow_run *run, const struct track *track, uint64_t now_ms)
+{
+    if (run->state != RUN_ACTIVE || track->steps[run->step].takes.count == 0) {
+        return false;
+    }
+    bool is_late = run->late != 0 || now_ms > run->due_ms;
+    return !is_late || track_route(track, run->step, ROUTE_LATE) == ROUTE_DEFAULT;
+}
+
+static enum conclave_code refuse_track(struct machine_context *context, struct slice main_id,
+                                       const struct labels *takes)
+{
+    struct buffer names;
+    buffer_init(&names, KV_VALUE_BYTES);
+    for (uint32_t i = 0; i < takes->count; i++) {
+        buffer_append(&names, ", ", i == 0 ? 0 : 2);
+        buffer_append(&names, takes->items[i].data, takes->items[i].size);
+    }
+    enum conclave_code code = names.status != CONCLAVE_OK
+                                  ? store_buffer_failure(&names)
+                                  : refuse(context, REFUSAL_ATTACHED_TRACK, .proposal = main_id,
+                                           .value = buffer_slice(&names));
+    buffer_close(&names);
+    return code;
+}
+
+enum conclave_code attached_choose_track(struct machine_context *context,
+                                         const struct placement_request *request,
+                                         struct placement *placement)
+{
+    struct kv_transaction *transaction = context->transaction;
+    struct proposal proposal;
+    struct workflow_run run;
+    struct track_version version;
+    enum conclave_code code = proposal_load(transaction, request->main, &proposal);
+    if (code == CONCLAVE_NOT_FOUND) {
+        return refuse(context, REFUSAL_PROPOSAL_UNKNOWN, .proposal = request->main);
+    }
+    code = code == CONCLAVE_OK ? workflow_run_load(transaction, proposal.number, NULL, &run) : code;
+    /* If the track has a newer version, the proposal is about to start again. */
+    code = code == CONCLAVE_OK ? track_load(transaction, run.track, 0, NULL, &version) : code;
+    if (store_failed(code)) {
+        return code;
+    }
+    if (code != CONCLAVE_OK || run.version != version.version ||
+        !attached_are_taken(&run, &version.track, context->head.time_ms)) {
+        return refuse(context, REFUSAL_ATTACHED_NOT_NOW, .proposal = request->main);
+    }
+    const struct labels *takes = &version.track.steps[run.step].takes;
+    struct slice id = request->track.size == 0 && takes->count == 1 ? takes->items[0]
+                                                                    : request->track;
+    if (!labels_have(takes, id) || request->category.size > 0) {
+        return refuse_track(context, request->main, takes);
+    }
+    ASSERT(id.size < sizeof placement->track);
+    memcpy(placement->track, id.data, id.size);
+    placement->track[id.size] = '\0';
+    placement->main = proposal.number;
+    placement->main_revision = proposal.revision;
+    placement->recused = MUTANT(attached_forgets_recusal) ? 0 : run.recused;
+    placement->is_heavy = version.track.amends;
+    return CONCLAVE_OK;
+}
+
+/* Refuses a second undecided amendment or motion of the author. */
+static enum conclave_code check_only_one(struct machine_context *context,
+                                         const struct placement_request *request,
+                                         uint32_t main_number)
+{
+    struct scan scan;
+    struct workflow_run other;
+    attached_scan(&scan, main_number, ATTACHED_OF_AUTHOR);
+    struct key prefix = scan.prefix;
+    key_u32(&prefix, request->author);
+    scan_begin(&scan, &prefix);
+    enum conclave_code code = workflow_run_next(context->transaction, &scan, &other);
+    if (code == CONCLAVE_OK && !slice_equal(other.id, request->proposal)) {
+        return refuse(context, REFUSAL_ATTACHED_ALREADY, .proposal = request->main,
+                      .other = other.id);
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+/* --- Carried effects --- */
+
+enum conclave_code attached_carried(struct slice packed, struct buffer *carried)
+{
+    struct codec_tree tree;
+    enum conclave_code code = codec_parse(&tree, packed);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NO_MEMORY ? code : CONCLAVE_CORRUPT;
+    }
+    msgpack_object rest = tree.root;
+    if (rest.type == MSGPACK_OBJECT_ARRAY && rest.via.array.size > 1) {
+        rest.via.array.ptr++;
+        rest.via.array.size--;
+        codec_write_object(carried, &rest);
+    }
+    codec_tree_close(&tree);
+    return carried->status == CONCLAVE_OK ? CONCLAVE_OK : store_buffer_failure(carried);
+}
+
+static enum conclave_code check_carried(const struct main_proposal *opened, struct slice carried)
+{
+    struct machine_context *context = opened->workflow.context;
+    const struct track *track = &opened->workflow.version.track;
+    const struct enactment enactment = {
+        .proposal = opened->proposal.id, .track = opened->workflow.run.track, .may = &track->may};
+    return effects_check(context, &enactment, opened->proposal.author, carried);
+}
+
+enum conclave_code attached_check_carried(struct machine_context *context, uint32_t main_number,
+                                          struct slice carried)
+{
+    struct main_proposal opened;
+    enum conclave_code code = main_open(&opened, context, main_number);
+    if (code == CONCLAVE_OK) {
+        code = check_carried(&opened, carried);
+    }
+    main_close(&opened);
+    return code;
+}
+
+/* Packs the effects that the request carries. An amendment that names none keeps those of the main
+ * proposal, so that a change of words never drops them by mistake. */
+static enum conclave_code make_carried(const struct main_proposal *opened,
+                                       const struct placement_request *request,
+                                       enum track_attaches attaches, struct buffer *carried)
+{
+    struct machine_context *context = opened->workflow.context;
+    const struct proposal *proposal = &opened->proposal;
+    const struct track *track = &opened->workflow.version.track;
+    const struct slice none = slice_of("", 0);
+    struct slice kept = none;
+    enum conclave_code code = CONCLAVE_OK;
+    if (request->effects != NULL && request->effects->via.array.size > 0) {
+        code = effects_make(context, opened->workflow.run.track, track, proposal->author, none,
+                            request->effects, carried);
+    } else if (request->effects == NULL && attaches == ATTACHES_AMEND && track->may.count > 0) {
+        code = effects_load(context->transaction, proposal->id, proposal->revision, &kept);
+        buffer_append(carried, kept.data, kept.size);
+    }
+    code = code == CONCLAVE_OK ? carried->status : code;
+    return code == CONCLAVE_OK ? check_carried(opened, buffer_slice(carried)) : code;
+}
+
+/* Refuses an amendment that would leave a proposal without a category empty. */
+static enum conclave_code check_amendable(const struct main_proposal *opened, struct slice carried)
+{
+    struct machine_context *context = opened->workflow.context;
+    const struct proposal *proposal = &opened->proposal;
+    const struct track *track = &opened->workflow.version.track;
+    struct replaces replaces;
+    if (track->elects_group.size > 0) {
+        return refuse(context, REFUSAL_ATTACHED_NO_TEXT, .proposal = proposal->id);
+    }
+    enum conclave_code code =
+        replaces_load(context->transaction, proposal->id, proposal->revision, &replaces);
+    bool is_empty = code == CONCLAVE_OK && track->category_count == 0 && track->effects.size == 0 &&
+                    carried.size == 0 && replaces.count == 0;
+    return is_empty
+               ? refuse(context, REFUSAL_TRACK_NEEDS_EFFECTS, .track = opened->workflow.run.track)
+               : code;
+}
+
+/* --- All effects --- */
+
+/* Writes the track's fixed effect, with the main proposal among its fields. */
+static void write_attaching(struct buffer *packed, const msgpack_object *fixed,
+                            const struct proposal *proposal, bool amends)
+{
+    const msgpack_object_kv *effect = &fixed->via.map.ptr[0];
+    const msgpack_object_map *fields = &effect->val.via.map;
+    codec_write_map(packed, 1);
+    codec_write_object(packed, &effect->key);
+    codec_write_map(packed, fields->size + (amends ? 2u : 1u));
+    codec_write_text(packed, "id");
+    codec_write_string(packed, proposal->id);
+    if (amends) {
+        codec_write_text(packed, "revision");
+        codec_write_u64(packed, proposal->revision);
+    }
+    for (uint32_t i = 0; i < fields->size; i++) {
+        codec_write_object(packed, &fields->ptr[i].key);
+        codec_write_object(packed, &fields->ptr[i].val);
+    }
+}
+
+static enum conclave_code join(struct slice fixed, struct slice carried,
+                               const struct proposal *proposal, bool amends, struct buffer *packed)
+{
+    struct codec_tree first = {0};
+    struct codec_tree rest = {.root.type = MSGPACK_OBJECT_ARRAY};
+    enum conclave_code code = codec_parse(&first, fixed);
+    if (code == CONCLAVE_OK && carried.size > 0) {
+        code = codec_parse(&rest, carried);
+    }
+    if (code == CONCLAVE_OK) {
+        codec_write_array(packed, 1 + rest.root.via.array.size);
+        write_attaching(packed, &first.root.via.array.ptr[0], proposal, amends);
+        for (uint32_t i = 0; i < rest.root.via.array.size; i++) {
+            codec_write_object(packed, &rest.root.via.array.ptr[i]);
+        }
+        code = packed->status == CONCLAVE_OK ? CONCLAVE_OK : store_buffer_failure(packed);
+    }
+    codec_tree_close(&first);
+    codec_tree_close(&rest);
+    return code;
+}
+
+static enum conclave_code check_request(struct machine_context *context,
+                                        const struct placement_request *request,
+                                        const struct track *track,
+                                        const struct placement *placement)
+{
+    bool carries = request->effects != NULL && request->effects->via.array.size > 0;
+    if (carries && (track->attaches == ATTACHES_MOVE || request->member.size > 0)) {
+        return refuse(context, REFUSAL_ATTACHED_CARRIES_NOTHING,
+                      .track = slice_of_text(placement->track));
+    }
+    return track->attaches == ATTACHES_OPTION ? CONCLAVE_OK
+                                              : check_only_one(context, request, placement->main);
+}
+
+enum conclave_code attached_make_effects(struct machine_context *context,
+                                         const struct placement_request *request,
+                                         const struct track *track, struct slice author,
+                                         struct placement *placement)
+{
+    struct main_proposal opened;
+    struct buffer fixed;
+    struct buffer carried;
+    bool amends = track->attaches == ATTACHES_AMEND;
+    buffer_init(&fixed, KV_VALUE_BYTES);
+    buffer_init(&carried, KV_VALUE_BYTES);
+    enum conclave_code code = main_open(&opened, context, placement->main);
+    if (code == CONCLAVE_OK) {
+        code = effects_make(context, slice_of_text(placement->track), track, author,
+                            request->member, NULL, &fixed);
+    }
+    if (code == CONCLAVE_OK) {
+        code = check_request(context, request, track, placement);
+    }
+    if (code == CONCLAVE_OK) {
+        code = make_carried(&opened, request, track->attaches, &carried);
+    }
+    if (code == CONCLAVE_OK && amends) {
+        code = check_amendable(&opened, buffer_slice(&carried));
+    }
+    if (code == CONCLAVE_OK) {
+        code = join(buffer_slice(&fixed), buffer_slice(&carried), &opened.proposal, amends,
+                    &placement->effects);
+    }
+    placement->is_heavy = placement->is_heavy && carried.size > 0;
+    buffer_close(&fixed);
+    buffer_close(&carried);
+    main_close(&opened);
+    return code;
+}
