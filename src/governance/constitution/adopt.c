@@ -8,7 +8,7 @@
 #include "common/codec/object.h"
 #include "common/schema/constitution.h"
 #include "governance/cluster/cluster.h"
-#include "governance/constitution/amendable.h"
+#include "governance/constitution/file_links.h"
 #include "governance/constitution/file_track.h"
 #include "governance/group/group.h"
 #include "governance/group/power.h"
@@ -131,7 +131,6 @@ static enum conclave_code adopt_track(struct machine_context *context, struct ad
     }
     if (track.amends) {
         *amending = id;
-        code = amendable_check(context, file, id, &track);
     }
     for (uint32_t i = 0; code == CONCLAVE_OK && i < track.may.count; i++) {
         code = power_note_track(context, track.may.items[i], id);
@@ -173,6 +172,9 @@ static enum conclave_code adopt_tracks(struct machine_context *context, struct a
     if (code == CONCLAVE_OK && adoption->constitution.amending_track.size == 0) {
         place_text(&file->place, 0, "tracks");
         return refuse(context, REFUSAL_AMENDING_MISSING);
+    }
+    if (code == CONCLAVE_OK) {
+        code = file_links_check(context, file);
     }
     return code == CONCLAVE_OK ? check_default_category(context, file) : code;
 }

@@ -2,9 +2,12 @@
 #include "governance/constitution/amendable.h"
 
 #include "common/base/mutant.h"
+#include "governance/constitution/file_step.h"
 #include "governance/constitution/file_track.h"
+#include "governance/constitution/ways.h"
 #include "governance/group/group.h"
 #include "governance/group/power.h"
+#include "governance/policy/condition_map.h"
 #include "governance/policy/policy_store.h"
 
 /* A review that ends an amendment when it is late must leave the sponsors this much time. */
@@ -41,6 +44,10 @@ static enum conclave_code check_authors(struct machine_context *context, struct 
         place_text(&file->place, 2, "managers");
         return refuse(context, REFUSAL_AMENDING_MANAGERS, .track = id);
     }
+    if (track->min_weight > 1) {
+        place_text(&file->place, 2, "min_weight");
+        return refuse(context, REFUSAL_AMENDING_KEY, .field = slice_of_text("min_weight"));
+    }
     struct slice missing = first_missing(voters, &track->from);
     place_text(&file->place, 2, "from");
     if (missing.size > 0) {
@@ -52,20 +59,47 @@ static enum conclave_code check_authors(struct machine_context *context, struct 
                : CONCLAVE_OK;
 }
 
-static enum conclave_code check_review(struct machine_context *context, struct file *file,
-                                       const struct track_step *step, const struct labels *voters)
+/* Returns whether an end leads to a later step. Ways of such routes have no loops, so they reach
+ * `enact` without using up any attempts. */
+static bool leads_on(const struct track *track, uint32_t index, enum route_end end)
 {
-    const struct labels sponsors = groups_of(step);
-    if (!step->sponsors) {
+    uint32_t target = track_route(track, index, end);
+    return target > index && target < track->step_count;
+}
+
+static enum conclave_code require_way_on(struct machine_context *context, struct file *file,
+                                         const struct track *track, uint32_t index,
+                                         enum route_end end)
+{
+    const struct track_step *step = &track->steps[index];
+    if (leads_on(track, index, end)) {
+        return CONCLAVE_OK;
+    }
+    ways_place_end(file, step, end);
+    return refuse(context, REFUSAL_AMENDING_ROUTE, .step = step->name,
+                  .state = slice_of_text(route_end_name(end)));
+}
+
+/* A review that only counts its sponsors also ends when all reviewers have approved. Any other
+ * review must hand the amendment on, whatever its reviewers do. */
+static enum conclave_code check_review(struct machine_context *context, struct file *file,
+                                       const struct track *track, uint32_t index)
+{
+    const struct track_step *step = &track->steps[index];
+    const struct track_step *vote = &track->steps[track_find_vote(track)];
+    if (ways_has_end(step, ROUTE_OBJECTED) && !leads_on(track, index, ROUTE_OBJECTED)) {
         file_place_step(file, step, "objections");
         return refuse(context, REFUSAL_AMENDING_OBJECTIONS, .step = step->name);
     }
-    if (first_missing(&sponsors, voters).size > 0 || first_missing(voters, &sponsors).size > 0) {
+    if (file_step_lacks(step, vote).size > 0 || file_step_lacks(vote, step).size > 0) {
         file_place_step(file, step, "by");
         return refuse(context, REFUSAL_AMENDING_SPONSORS, .step = step->name);
     }
-    if ((step->late == LATE_REJECT || step->late == LATE_RETURN) &&
-        step->within_ms < SPONSOR_LEAST_MS) {
+    if (!step->sponsors || step->condition_count > 0) {
+        return require_way_on(context, file, track, index, ROUTE_LATE);
+    }
+    if (track_route(track, index, ROUTE_LATE) != ROUTE_DEFAULT &&
+        !leads_on(track, index, ROUTE_LATE) && step->within_ms < SPONSOR_LEAST_MS) {
         file_place_step(file, step, "within");
         return refuse(context, REFUSAL_AMENDING_REVIEW_SHORT, .step = step->name,
                       .limit_ms = SPONSOR_LEAST_MS);
@@ -73,25 +107,162 @@ static enum conclave_code check_review(struct machine_context *context, struct f
     return CONCLAVE_OK;
 }
 
-static enum conclave_code check_step(struct machine_context *context, struct file *file,
-                                     const struct track_step *step, const struct labels *voters)
+/* Returns whether only a tie leads to the vote. */
+static bool is_casting_vote(const struct track *track, uint32_t index)
 {
+    for (uint32_t i = 0; i < track->step_count; i++) {
+        for (enum route_end end = 0; end < ROUTE_ENDS; end++) {
+            if (i != index && end != ROUTE_TIED && ways_has_end(&track->steps[i], end) &&
+                track_route(track, i, end) == index) {
+                return false;
+            }
+        }
+    }
+    return true;
+}
+
+static enum conclave_code check_vote(struct machine_context *context, struct file *file,
+                                     const struct track *track, uint32_t index)
+{
+    static const enum route_end undecided[] = {ROUTE_NO_QUORUM, ROUTE_NOT_OPENED};
+    const struct track_step *step = &track->steps[index];
+    const struct track_step *first = &track->steps[track_find_vote(track)];
+    for (size_t i = 0; i < sizeof undecided / sizeof undecided[0]; i++) {
+        if (step_route_written(step, undecided[i]) != ROUTE_DEFAULT) {
+            ways_place_end(file, step, undecided[i]);
+            return refuse(context, REFUSAL_AMENDING_ROUTE_CALL, .step = step->name,
+                          .state = slice_of_text(route_end_name(undecided[i])));
+        }
+    }
+    if (file_step_lacks(first, step).size + file_step_lacks(step, first).size > 0 &&
+        file_seats(file, &step->classes) == 1 && !is_casting_vote(track, index)) {
+        file_place_step(file, step, "by");
+        return refuse(context, REFUSAL_AMENDING_VOTERS, .step = step->name, .other = first->name);
+    }
+    return step_route_written(step, ROUTE_UNOPPOSED) == ROUTE_DEFAULT
+               ? CONCLAVE_OK
+               : require_way_on(context, file, track, index, ROUTE_UNOPPOSED);
+}
+
+static enum conclave_code check_step(struct machine_context *context, struct file *file,
+                                     const struct track *track, uint32_t index)
+{
+    const struct track_step *step = &track->steps[index];
+    if (step->at_meeting || step->attempts < DEFAULT_ATTEMPTS) {
+        const char *key = step->at_meeting ? "meeting" : "attempts";
+        file_place_step(file, step, NULL);
+        return refuse(context, REFUSAL_AMENDING_KEY, .field = slice_of_text(key));
+    }
+    enum conclave_code code = require_way_on(context, file, track, index,
+                                             step->kind == STEP_VOTE ? ROUTE_PASSED : ROUTE_DONE);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
     switch (step->kind) {
     case STEP_REVIEW:
-        return check_review(context, file, step, voters);
+        return check_review(context, file, track, index);
     case STEP_DISCUSSION:
-        file_place_step(file, step, "late");
-        return step->late == LATE_NEXT
+        ways_place_end(file, step, ROUTE_LATE);
+        return leads_on(track, index, ROUTE_LATE)
                    ? CONCLAVE_OK
                    : refuse(context, REFUSAL_AMENDING_DISCUSSION, .step = step->name);
     case STEP_WORK:
         file_place_step(file, step, NULL);
         return refuse(context, REFUSAL_AMENDING_WORK, .step = step->name);
     case STEP_VOTE:
+        return check_vote(context, file, track, index);
     case STEP_ENACT:
-        return CONCLAVE_OK;
+        break;
     }
     UNREACHABLE("kind of step");
+}
+
+/* --- Attached proposals --- */
+
+/* The measures of a large vote in which everybody takes part, and just under half say yes. */
+static uint64_t measure_narrow_loss(const void *context, const struct condition_term *term,
+                                    enum condition_unit unit)
+{
+    (void)context;
+    (void)unit;
+    switch (term->measure) {
+    case MEASURE_YES:
+        return LIMIT_MEMBERS / 2 - 1;
+    case MEASURE_NO:
+        return LIMIT_MEMBERS / 2 + 1;
+    case MEASURE_PRESENT:
+    case MEASURE_ROLL:
+    case MEASURE_SEATS:
+        return LIMIT_MEMBERS;
+    default:
+        return 0;
+    }
+}
+
+static bool needs_majority(const struct tally_rule *rule, const msgpack_object *conditions)
+{
+    bool needs = rule->pass.numerator > 0 &&
+                 2 * (uint64_t)rule->pass.numerator >= rule->pass.denominator;
+    for (uint32_t i = 0; conditions != NULL && i < conditions->via.array.size; i++) {
+        const msgpack_object_str *text = &conditions->via.array.ptr[i].via.str;
+        const struct condition condition =
+            condition_of(slice_of(text->ptr, text->size), CONDITION_OF_VOTE);
+        struct condition_figures figures;
+        const struct condition_term *term;
+        bool is_of_all = condition.unit != CONDITION_AFFILIATIONS;
+        for (uint32_t j = 0; (term = condition_term_at(&condition, j)) != NULL; j++) {
+            is_of_all &= term->group.size == 0;
+        }
+        condition_test(&condition, measure_narrow_loss, NULL, &figures);
+        needs |= is_of_all && !figures.met;
+    }
+    return needs && rule->method == TALLY_YESNO;
+}
+
+/* Sets `decides` to whether each proposal of `taken` needs a majority of the voters of `vote`. */
+static enum conclave_code majority_decides(struct machine_context *context, const struct file *file,
+                                           const struct track_step *vote, const struct track *taken,
+                                           bool *decides)
+{
+    uint32_t first = track_find_vote(taken);
+    *decides = first < taken->step_count && file_step_lacks(vote, &taken->steps[first]).size == 0;
+    for (uint32_t i = 0; *decides && i <= first; i++) {
+        for (enum route_end end = 0; end < ROUTE_ENDS; end++) {
+            *decides &= step_route_written(&taken->steps[i], end) == ROUTE_DEFAULT;
+        }
+    }
+    if (!*decides) {
+        return CONCLAVE_OK;
+    }
+    struct policy_version found;
+    const struct slice policy = taken->steps[first].policy;
+    const msgpack_object *conditions =
+        file_find(file_find(file->policies, policy), slice_of_text("conditions"));
+    enum conclave_code code = policy_load(context->transaction, policy, 0, &found);
+    *decides = code == CONCLAVE_OK && needs_majority(&found.policy.rule, conditions);
+    return code;
+}
+
+enum conclave_code amendable_check_taken(struct machine_context *context, const struct file *file,
+                                         const struct track *track, uint32_t from, struct slice id,
+                                         const struct track *taken)
+{
+    const struct slice step = track->steps[from].name;
+    uint32_t vote = track_find_vote(track);
+    if (taken->attaches == ATTACHES_MOVE) {
+        uint32_t target = route_find_target(track, taken->move_to);
+        return target > from && target < track->step_count
+                   ? CONCLAVE_OK
+                   : refuse(context, REFUSAL_AMENDING_MOVE, .step = step, .value = id);
+    }
+    if (taken->attaches != ATTACHES_AMEND || vote == track->step_count) {
+        return CONCLAVE_OK;
+    }
+    bool decides;
+    enum conclave_code code = majority_decides(context, file, &track->steps[vote], taken, &decides);
+    return code == CONCLAVE_OK && !decides
+               ? refuse(context, REFUSAL_AMENDING_REWRITTEN, .step = step, .value = id)
+               : code;
 }
 
 /* --- The powers --- */
@@ -184,15 +355,20 @@ enum conclave_code amendable_check(struct machine_context *context, struct file 
                                    struct slice id, const struct track *track)
 {
     ASSERT(track->amends);
+    place_entry(&file->place, "tracks", id);
     if (track_find_vote(track) == track->step_count) {
+        place_text(&file->place, 2, "steps");
         return refuse(context, REFUSAL_AMENDING_NO_VOTE, .track = id);
     }
-    const struct track_step *vote = &track->steps[track_find_vote(track)];
-    const struct labels voters = groups_of(vote);
-    place_entry(&file->place, "tracks", id);
+    const struct labels voters = groups_of(&track->steps[track_find_vote(track)]);
     enum conclave_code code = check_authors(context, file, id, track, &voters);
     for (uint32_t i = 0; code == CONCLAVE_OK && track->steps[i].kind != STEP_ENACT; i++) {
-        code = check_step(context, file, &track->steps[i], &voters);
+        code = check_step(context, file, track, i);
     }
-    return code == CONCLAVE_OK ? check_powers(context, file, vote) : code;
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < track->step_count; i++) {
+        if (track->steps[i].kind == STEP_VOTE) {
+            code = check_powers(context, file, &track->steps[i]);
+        }
+    }
+    return code;
 }

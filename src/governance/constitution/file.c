@@ -54,8 +54,7 @@ struct slice file_name(const msgpack_object *section, uint32_t index)
                                            : slice_of_text("");
 }
 
-/* Returns the position of the first pair with this key, or the number of pairs. */
-static uint32_t find_key(const msgpack_object *map, struct slice key)
+uint32_t file_position(const msgpack_object *map, struct slice key)
 {
     uint32_t i = 0;
     while (i < file_count(map) && !slice_equal(file_name(map, i), key)) {
@@ -66,7 +65,7 @@ static uint32_t find_key(const msgpack_object *map, struct slice key)
 
 const msgpack_object *file_find(const msgpack_object *map, struct slice key)
 {
-    uint32_t i = find_key(map, key);
+    uint32_t i = file_position(map, key);
     return i < file_count(map) ? &map->via.map.ptr[i].val : NULL;
 }
 
@@ -100,7 +99,7 @@ static enum conclave_code check_section(struct machine_context *context, struct 
         if (codec_get_string(&section->via.map.ptr[i].key, &key) != CONCLAVE_OK) {
             return refuse(context, REFUSAL_FIELD_NAME_FORM);
         }
-        if (find_key(section, key) < i) {
+        if (file_position(section, key) < i) {
             place_key(&file->place, 1, key);
             return refuse(context, REFUSAL_FILE_NAME_TWICE, .kind = slice_of_text(name),
                           .value = key);
@@ -239,7 +238,7 @@ static void enter_key(struct file *file, struct slice key)
         return;
     }
     if (file_find(map, key) != NULL) {
-        place_key(place, place->depth, file_name(map, find_key(map, key)));
+        place_key(place, place->depth, file_name(map, file_position(map, key)));
         return;
     }
     /* The keys of a section are names, and not fields. */
@@ -247,7 +246,7 @@ static void enter_key(struct file *file, struct slice key)
         const msgpack_object *inner = &map->via.map.ptr[i].val;
         if (file_find(inner, key) != NULL) {
             place_key(place, place->depth, file_name(map, i));
-            place_key(place, place->depth, file_name(inner, find_key(inner, key)));
+            place_key(place, place->depth, file_name(inner, file_position(inner, key)));
             return;
         }
     }

@@ -49,6 +49,9 @@ enum conclave_code file_read(struct machine_context *context, const msgpack_obje
 uint32_t file_count(const msgpack_object *section);
 struct slice file_name(const msgpack_object *section, uint32_t index);
 
+/* Returns the position of the first pair with this key, or the number of pairs. */
+uint32_t file_position(const msgpack_object *map, struct slice key);
+
 /* Returns the value of a key, or NULL if it is missing or `map` is NULL or no map. */
 const msgpack_object *file_find(const msgpack_object *map, struct slice key);
 

@@ -2,7 +2,9 @@
 #include "governance/constitution/file_step.h"
 
 #include "governance/constitution/file_track.h"
+#include "governance/constitution/ways.h"
 #include "governance/group/group.h"
+#include "governance/policy/condition_map.h"
 
 #define COUNT_OF(array_) (sizeof(array_) / sizeof((array_)[0]))
 
@@ -29,26 +31,12 @@ struct reading {
 
 /* --- Routes --- */
 
-static bool kind_has_end(enum step_kind kind, enum route_end end)
-{
-    switch (end) {
-    case ROUTE_DONE:
-    case ROUTE_LATE:
-        return kind != STEP_VOTE;
-    case ROUTE_OBJECTED:
-        return kind == STEP_REVIEW;
-    case ROUTE_CANCELLED: /* whoever cancels the poll must not choose the next step */
-        return false;
-    default:
-        return kind == STEP_VOTE;
-    }
-}
-
 static enum conclave_code read_end(struct reading *reading, struct slice name, enum route_end *end)
 {
     const struct track_step *step = reading->step;
+    const struct track_step of_kind = {.kind = step->kind};
     for (*end = 0; *end < ROUTE_ENDS; (*end)++) {
-        if (slice_is_text(name, route_end_name(*end)) && kind_has_end(step->kind, *end)) {
+        if (slice_is_text(name, route_end_name(*end)) && ways_has_end(&of_kind, *end)) {
             return CONCLAVE_OK;
         }
     }
@@ -91,25 +79,42 @@ static enum conclave_code read_route(struct reading *reading, uint32_t index)
 
 /* --- Reviews --- */
 
+/* An option is tested by its own counters, which know no groups and no affiliations. */
+static enum conclave_code check_terms(struct machine_context *context, const struct file *file,
+                                      const struct condition *condition, bool is_of_option)
+{
+    const struct condition_term *term;
+    bool narrows = condition->unit == CONDITION_AFFILIATIONS;
+    for (uint32_t i = 0; (term = condition_term_at(condition, i)) != NULL; i++) {
+        if (term->group.size > 0 && file_find(file->groups, term->group) == NULL) {
+            return refuse(context, REFUSAL_FILE_GROUP_UNKNOWN, .group = term->group);
+        }
+        narrows |= term->group.size > 0;
+    }
+    return narrows && is_of_option
+               ? refuse(context, REFUSAL_CONDITION_OF_OPTION, .value = condition->text)
+               : CONCLAVE_OK;
+}
+
 enum conclave_code file_conditions_read(struct machine_context *context, struct file *file,
-                                        const msgpack_object *array, enum step_kind scope,
+                                        const msgpack_object *array, enum condition_scope scope,
                                         struct slice texts[LIMIT_TRACK_CONDITIONS], uint32_t *count)
 {
     const uint32_t depth = file->place.depth;
-    (void)scope;
+    enum conclave_code code = CONCLAVE_OK;
     ASSERT(array->via.array.size <= LIMIT_TRACK_CONDITIONS);
-    for (*count = 0; *count < array->via.array.size; (*count)++) {
+    for (*count = 0; code == CONCLAVE_OK && *count < array->via.array.size; (*count)++) {
+        struct condition condition;
         place_index(&file->place, depth, *count);
         if (codec_get_string(&array->via.array.ptr[*count], &texts[*count]) != CONCLAVE_OK) {
             return refuse(context, REFUSAL_FIELD_NOT_TEXTS, .field = slice_of_text("conditions"));
         }
-        enum conclave_code code =
-            check_text(context, "conditions", texts[*count], 1, LIMIT_TITLE_BYTES);
-        if (code != CONCLAVE_OK) {
-            return code;
+        code = condition_read(context, "conditions", texts[*count], scope, &condition);
+        if (code == CONCLAVE_OK) {
+            code = check_terms(context, file, &condition, scope == CONDITION_OF_VOTE);
         }
     }
-    return CONCLAVE_OK;
+    return code;
 }
 
 static enum conclave_code read_review_conditions(struct reading *reading)
@@ -121,8 +126,8 @@ static enum conclave_code read_review_conditions(struct reading *reading)
                       .field = slice_of_text(keys->approvals != NULL ? "approvals" : "objections"));
     }
     file_place_step(reading->file, step, "conditions");
-    return file_conditions_read(reading->context, reading->file, keys->conditions, STEP_REVIEW,
-                                step->conditions, &step->condition_count);
+    return file_conditions_read(reading->context, reading->file, keys->conditions,
+                                CONDITION_OF_REVIEW, step->conditions, &step->condition_count);
 }
 
 static enum conclave_code read_review(struct reading *reading)
@@ -134,6 +139,10 @@ static enum conclave_code read_review(struct reading *reading)
         return refuse(context, REFUSAL_FILE_STEP_LONGER, .step = step->name,
                       .field = slice_of_text("at_least"), .got_ms = step->at_least_ms,
                       .limit_ms = step->within_ms);
+    }
+    if (step->at_least_ms > 0 && step->keep_reviews) {
+        file_place_step(reading->file, step, "keep_reviews");
+        return refuse(context, REFUSAL_FILE_LAZY_KEPT, .step = step->name);
     }
     if (reading->keys.conditions != NULL) {
         return read_review_conditions(reading);
@@ -240,6 +249,10 @@ enum conclave_code file_step_read(struct machine_context *context, struct file *
                               .step = step,
                               .keys = {.attempts = DEFAULT_ATTEMPTS}};
     file_place_step(file, step, NULL);
+    if (route_find_target(track, step->name) != index) {
+        file_place_step(file, step, "name");
+        return refuse(context, REFUSAL_FILE_STEP_RESERVED, .step = step->name);
+    }
     enum conclave_code code = map == NULL ? CONCLAVE_OK
                                           : codec_decode_map(map, fields, COUNT_OF(fields), false,
                                                              &reading.keys, &context->error);
@@ -257,4 +270,17 @@ enum conclave_code file_step_read(struct machine_context *context, struct file *
         code = read_route(&reading, i);
     }
     return code;
+}
+
+struct slice file_step_lacks(const struct track_step *step, const struct track_step *other)
+{
+    if (step->classes.count > 0 && other->classes.count == 0) {
+        return slice_of_text(GROUP_MEMBERS);
+    }
+    for (uint32_t i = 0; step->classes.count > 0 && i < other->classes.count; i++) {
+        if (!labels_have(&step->classes, other->classes.items[i])) {
+            return other->classes.items[i];
+        }
+    }
+    return slice_of_text("");
 }

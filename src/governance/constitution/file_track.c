@@ -3,6 +3,7 @@
 
 #include "common/codec/object.h"
 #include "governance/constitution/file_step.h"
+#include "governance/constitution/ways.h"
 #include "governance/effect/effect.h"
 #include "governance/group/group.h"
 #include "governance/group/power.h"
@@ -411,6 +412,9 @@ static enum conclave_code read_steps(struct reading *reading, const msgpack_obje
         code = file_step_read(reading->context, reading->file,
                               has_map ? &steps->via.array.ptr[written++] : NULL, track, i);
     }
+    if (code == CONCLAVE_OK) {
+        code = ways_check_routes(reading->context, reading->file, track);
+    }
     return code == CONCLAVE_OK ? check_after_enact(reading) : code;
 }
 
@@ -509,7 +513,7 @@ enum conclave_code file_track_read(struct machine_context *context, struct file 
     }
     if (code == CONCLAVE_OK && reading.map.conditions != NULL) {
         enter(&reading, "conditions");
-        code = file_conditions_read(context, file, reading.map.conditions, STEP_VOTE,
+        code = file_conditions_read(context, file, reading.map.conditions, CONDITION_OF_VOTE,
                                     track->conditions, &track->condition_count);
     }
     track->attaches = file_track_attaches(map, &track->move_to);

@@ -1,0 +1,12 @@
+/* Checks a track with the key `elects`. */
+#ifndef GOVERNANCE_FILE_ELECTION_H
+#define GOVERNANCE_FILE_ELECTION_H
+
+#include "governance/constitution/file.h"
+
+/* Refuses keys that need an author, a group that cannot be elected in this way, and a policy that
+ * cannot fill its seats. The place must be that of the track. */
+enum conclave_code file_election_check(struct machine_context *context, struct file *file,
+                                       struct slice id, const struct track *track) MUST_USE;
+
+#endif

@@ -1,0 +1,244 @@
+/* See file_links.h. */
+#include "governance/constitution/file_links.h"
+
+#include "governance/constitution/amendable.h"
+#include "governance/constitution/file_election.h"
+#include "governance/constitution/file_step.h"
+#include "governance/constitution/file_track.h"
+#include "governance/constitution/ways.h"
+#include "governance/track/track_store.h"
+
+struct linking {
+    struct machine_context *context;
+    struct file *file;
+    bool is_taken[LIMIT_CONSTITUTION_ITEMS]; /* by the position of a track in the file */
+    struct slice id;                         /* of the track that is being checked */
+    struct ways ways;
+};
+
+static enum conclave_code load(struct machine_context *context, struct slice id,
+                               struct track_version *found)
+{
+    enum conclave_code code = track_load(context->transaction, id, 0, NULL, found);
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+}
+
+/* --- The track of attached proposals --- */
+
+static enum conclave_code check_attached(struct linking *linking)
+{
+    static const char *const keys[] = {"categories", "admits", "recuse", "repeal", "elects"};
+    struct machine_context *context = linking->context;
+    struct file *file = linking->file;
+    const struct track *track = linking->ways.track;
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
+        if (file_find(file_find(file->tracks, linking->id), slice_of_text(keys[i])) != NULL) {
+            return refuse(context, REFUSAL_FILE_ATTACHED_KEY, .track = linking->id,
+                          .field = slice_of_text(keys[i]));
+        }
+    }
+    for (uint32_t i = 0; i < track->step_count; i++) {
+        const struct track_step *step = &track->steps[i];
+        bool is_odd = step->kind == STEP_VOTE || step->kind == STEP_WORK ||
+                      i > linking->ways.enact ||
+                      (step->kind == STEP_ENACT && step->at_least_ms > 0);
+        file_place_step(file, step, NULL);
+        if (step->takes.count > 0) {
+            return refuse(context, REFUSAL_FILE_ATTACHED_KEY, .track = linking->id,
+                          .field = slice_of_text("takes"));
+        }
+        if (track->attaches == ATTACHES_OPTION && is_odd) {
+            return refuse(context, REFUSAL_TRACK_OPTION_STEP, .step = step->name);
+        }
+    }
+    return CONCLAVE_OK;
+}
+
+/* --- What a discussion takes --- */
+
+/* Refuses a move that avoids a review or vote which all routes from the discussion lead through. */
+static enum conclave_code add_move(struct linking *linking, uint32_t from, struct slice id,
+                                   struct slice to)
+{
+    struct ways *ways = &linking->ways;
+    const struct track *track = ways->track;
+    uint32_t target = route_find_target(track, to);
+    if (target == ROUTE_REJECT || target == ROUTE_POSTPONE) {
+        return CONCLAVE_OK;
+    }
+    if (target > ways->enact) {
+        return refuse(linking->context, REFUSAL_FILE_MOVE_TARGET, .step = track->steps[from].name,
+                      .value = id, .other = to);
+    }
+    bool is_new = (ways->moved[from] & WAYS_STEP(target)) == 0;
+    for (uint32_t i = 0; is_new && i < ways->enact; i++) {
+        const struct track_step *step = &track->steps[i];
+        uint32_t only_by_move = ways_reach(ways, WAYS_STEP(target), WAYS_STEP(i)) &
+                                ~ways_reach(ways, WAYS_STEP(from), WAYS_STEP(i));
+        if ((step->kind == STEP_REVIEW || step->kind == STEP_VOTE) &&
+            (only_by_move & WAYS_STEP(ways->enact)) != 0) {
+            return refuse(linking->context, REFUSAL_FILE_MOVE_SKIPS,
+                          .step = track->steps[from].name, .value = id, .other = step->name);
+        }
+    }
+    ways->moved[from] |= WAYS_STEP(target);
+    return CONCLAVE_OK;
+}
+
+/* Refuses a vote on attached proposals that leaves out voters of the main proposal. These are the
+ * voters of the first vote after the discussion. */
+static enum conclave_code check_voters(struct linking *linking, uint32_t from, struct slice id,
+                                       const struct track *taken)
+{
+    const struct track *track = linking->ways.track;
+    uint32_t vote = from;
+    while (vote < track->step_count && track->steps[vote].kind != STEP_VOTE) {
+        vote++;
+    }
+    vote = vote < track->step_count ? vote : track_find_vote(track);
+    for (uint32_t i = 0; vote < track->step_count && i < taken->step_count; i++) {
+        struct slice missing = taken->steps[i].kind == STEP_VOTE
+                                   ? file_step_lacks(&taken->steps[i], &track->steps[vote])
+                                   : slice_of_text("");
+        if (missing.size > 0) {
+            return refuse(linking->context, REFUSAL_FILE_ATTACHED_VOTERS,
+                          .step = track->steps[from].name, .value = id, .group = missing);
+        }
+    }
+    return CONCLAVE_OK;
+}
+
+static bool adds_candidates(const msgpack_object *track)
+{
+    const msgpack_object *effects = file_find(track, slice_of_text("effects"));
+    const msgpack_object *body = file_find(&effects->via.array.ptr[0], slice_of_text("option.add"));
+    return file_find(body, slice_of_text("member")) != NULL;
+}
+
+static enum conclave_code check_taken(struct linking *linking, uint32_t from, struct slice id)
+{
+    struct machine_context *context = linking->context;
+    const struct track *track = linking->ways.track;
+    const struct track_step *step = &track->steps[from];
+    const uint32_t position = file_position(linking->file->tracks, id);
+    struct track_version found;
+    const struct track *taken = &found.track;
+    enum conclave_code code = load(context, id, &found);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    linking->is_taken[position] = true;
+    if (taken->attaches == ATTACHES_NONE) {
+        return refuse(context, REFUSAL_FILE_TAKES_PLAIN, .step = step->name, .value = id);
+    }
+    bool is_election = track->elects_group.size > 0;
+    if (adds_candidates(&linking->file->tracks->via.map.ptr[position].val) != is_election) {
+        return refuse(context, REFUSAL_FILE_TAKES_KIND, .step = step->name, .value = id,
+                      .state = slice_of_text(is_election ? "an election takes only candidates"
+                                                         : "only an election takes candidates"));
+    }
+    linking->ways.optioned |= taken->attaches == ATTACHES_OPTION ? WAYS_STEP(from) : 0;
+    if (taken->attaches == ATTACHES_MOVE) {
+        code = add_move(linking, from, id, taken->move_to);
+    }
+    if (code == CONCLAVE_OK) {
+        code = check_voters(linking, from, id, taken);
+    }
+    return code == CONCLAVE_OK && track->amends
+               ? amendable_check_taken(context, linking->file, track, from, id, taken)
+               : code;
+}
+
+static enum conclave_code check_takes(struct linking *linking, uint32_t from)
+{
+    const struct track_step *step = &linking->ways.track->steps[from];
+    struct place *place = &linking->file->place;
+    file_place_step(linking->file, step, "takes");
+    if (from > linking->ways.enact) {
+        return refuse(linking->context, REFUSAL_FILE_TAKES_ENACTED, .step = step->name);
+    }
+    const uint32_t depth = place->depth;
+    enum conclave_code code = CONCLAVE_OK;
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < step->takes.count; i++) {
+        place_index(place, depth, i);
+        code = check_taken(linking, from, step->takes.items[i]);
+    }
+    return code;
+}
+
+/* --- All tracks --- */
+
+/* Returns whether members submit the proposals of a track on their own. */
+static bool stands_alone(const msgpack_object *track)
+{
+    struct slice move_to;
+    return file_track_attaches(track, &move_to) == ATTACHES_NONE &&
+           file_find(track, slice_of_text("elects")) == NULL;
+}
+
+static enum conclave_code check_own_keys(struct linking *linking)
+{
+    struct file *file = linking->file;
+    const struct track *track = linking->ways.track;
+    for (uint32_t i = 0; i < track->repeal.count; i++) {
+        if (!stands_alone(file_find(file->tracks, track->repeal.items[i]))) {
+            place_text(&file->place, 2, "repeal");
+            return refuse(linking->context, REFUSAL_FILE_ATTACHED_REPEAL,
+                          .value = track->repeal.items[i]);
+        }
+    }
+    if (track->condition_count > 0 && track->attaches != ATTACHES_OPTION) {
+        place_text(&file->place, 2, "conditions");
+        return refuse(linking->context, REFUSAL_FILE_OPTION_CONDITIONS, .track = linking->id);
+    }
+    if (track->attaches != ATTACHES_NONE) {
+        return check_attached(linking);
+    }
+    return track->elects_group.size > 0
+               ? file_election_check(linking->context, file, linking->id, track)
+               : CONCLAVE_OK;
+}
+
+static enum conclave_code check_track(struct linking *linking, const struct track *track)
+{
+    struct machine_context *context = linking->context;
+    struct file *file = linking->file;
+    ways_init(&linking->ways, track);
+    place_entry(&file->place, "tracks", linking->id);
+    enum conclave_code code = check_own_keys(linking);
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < track->step_count; i++) {
+        code = track->steps[i].takes.count > 0 ? check_takes(linking, i) : CONCLAVE_OK;
+    }
+    if (code == CONCLAVE_OK && track->elects_group.size > 0 && linking->ways.optioned == 0) {
+        place_text(&file->place, 2, "steps");
+        return refuse(context, REFUSAL_FILE_ELECTION_CANDIDATES, .track = linking->id);
+    }
+    if (code == CONCLAVE_OK) {
+        code = ways_check(context, file, &linking->ways);
+    }
+    return code == CONCLAVE_OK && track->amends ? amendable_check(context, file, linking->id, track)
+                                                : code;
+}
+
+enum conclave_code file_links_check(struct machine_context *context, struct file *file)
+{
+    struct linking linking = {.context = context, .file = file};
+    enum conclave_code code = CONCLAVE_OK;
+    ASSERT(file_count(file->tracks) <= LIMIT_CONSTITUTION_ITEMS);
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < file_count(file->tracks); i++) {
+        struct track_version found;
+        linking.id = file_name(file->tracks, i);
+        code = load(context, linking.id, &found);
+        code = code == CONCLAVE_OK ? check_track(&linking, &found.track) : code;
+    }
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < file_count(file->tracks); i++) {
+        struct slice move_to;
+        if (!linking.is_taken[i] &&
+            file_track_attaches(&file->tracks->via.map.ptr[i].val, &move_to) != ATTACHES_NONE) {
+            place_entry(&file->place, "tracks", file_name(file->tracks, i));
+            return refuse(context, REFUSAL_FILE_ATTACHED_UNTAKEN,
+                          .track = file_name(file->tracks, i));
+        }
+    }
+    return code;
+}

@@ -1,0 +1,41 @@
+/* The ways that a proposal can take through a track: a graph whose nodes are the steps, and whose
+ * edges are the routes and the moves by attached proposals. A set of steps is a bitmap. */
+#ifndef GOVERNANCE_WAYS_H
+#define GOVERNANCE_WAYS_H
+
+#include "governance/constitution/file.h"
+
+#define WAYS_STEP(index_) (1u << (index_))
+
+struct ways {
+    const struct track *track;
+    uint32_t enact;
+    uint32_t routed[LIMIT_STEPS]; /* for each step, the set to which its routes lead */
+    uint32_t moved[LIMIT_STEPS];  /* likewise, by the proposals that it takes */
+    uint32_t optioned;            /* the discussions that take options or candidates */
+};
+
+/* Finds the routes. The caller adds `moved` and `optioned`. */
+void ways_init(struct ways *ways, const struct track *track);
+
+/* Returns whether a step can end in this way, judged by its kind and its own keys. */
+bool ways_has_end(const struct track_step *step, enum route_end end);
+
+/* Returns the steps that routes reach from the set `from`, including these. No way enters the set
+ * `avoided`. */
+uint32_t ways_reach(const struct ways *ways, uint32_t from, uint32_t avoided);
+
+/* Refuses a route that crosses the step `enact`, or that leads back after it. The other functions
+ * rely on this. The place must be within the track. */
+enum conclave_code ways_check_routes(struct machine_context *context, struct file *file,
+                                     const struct track *track) MUST_USE;
+
+/* Refuses a way to `enact` on which nobody agrees to the proposal, a step that no way reaches, and
+ * a vote whose policies or routes do not fit the options that it can have. */
+enum conclave_code ways_check(struct machine_context *context, struct file *file,
+                              const struct ways *ways) MUST_USE;
+
+/* Sets the place to the route of this end, or to the nearest key that the step has. */
+void ways_place_end(struct file *file, const struct track_step *step, enum route_end end);
+
+#endif
