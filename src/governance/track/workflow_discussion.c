@@ -19,16 +19,33 @@ bool workflow_discussion_has_quiet(const struct workflow *workflow)
            workflow->context->head.time_ms <= run->due_ms;
 }
 
+/* Keeps the discussion open for this long from now, but not beyond its deadline. */
+static enum conclave_code keep_open(struct workflow *workflow, uint64_t for_ms)
+{
+    struct workflow_run *run = &workflow->run;
+    uint64_t until_ms = workflow->context->head.time_ms + for_ms;
+    until_ms = until_ms < run->due_ms ? until_ms : run->due_ms;
+    run->least_ms = until_ms > run->least_ms ? until_ms : run->least_ms;
+    return workflow_set_timer(workflow);
+}
+
 enum conclave_code workflow_discussion_stirred(struct workflow *workflow)
 {
     struct workflow_run *run = &workflow->run;
     enum conclave_code code = CONCLAVE_OK;
     if (workflow_discussion_has_quiet(workflow) && !MUTANT(quiet_time_skipped)) {
-        uint64_t quiet_ms = workflow->context->head.time_ms +
-                            workflow->version.track.steps[run->step].quiet_ms;
-        quiet_ms = quiet_ms < run->due_ms ? quiet_ms : run->due_ms;
-        run->least_ms = quiet_ms > run->least_ms ? quiet_ms : run->least_ms;
-        code = workflow_set_timer(workflow);
+        code = keep_open(workflow, workflow->version.track.steps[run->step].quiet_ms);
+    }
+    return code == CONCLAVE_OK ? workflow_run_save(workflow->context, run) : code;
+}
+
+enum conclave_code workflow_discussion_amended(struct workflow *workflow)
+{
+    struct workflow_run *run = &workflow->run;
+    const struct track_step *step = &workflow->version.track.steps[run->step];
+    enum conclave_code code = CONCLAVE_OK;
+    if (workflow->context->head.time_ms <= run->due_ms) {
+        code = keep_open(workflow, step->quiet_ms > 0 ? step->quiet_ms : step->at_least_ms);
     }
     return code == CONCLAVE_OK ? workflow_run_save(workflow->context, run) : code;
 }

@@ -280,7 +280,7 @@ static enum conclave_code amended(struct workflow *workflow)
         return revised(workflow);
     }
     run->begun[run->step] = 1;
-    return workflow_run_save(workflow->context, run);
+    return workflow_discussion_amended(workflow);
 }
 
 enum conclave_code workflow_revised(struct machine_context *context, uint32_t proposal)

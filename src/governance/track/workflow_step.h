@@ -154,6 +154,10 @@ bool workflow_discussion_has_quiet(const struct workflow *workflow);
  * quiet time from now, but not past its deadline. Saves the workflow run. */
 enum conclave_code workflow_discussion_stirred(struct workflow *workflow) MUST_USE;
 
+/* Likewise after an attached amendment. Without `quiet`, the new text is discussed for `at_least`.
+ */
+enum conclave_code workflow_discussion_amended(struct workflow *workflow) MUST_USE;
+
 /* --- track_timer.c --- */
 
 /* Like workflow_try, after a command. If the step is over, first does what its timer would have
