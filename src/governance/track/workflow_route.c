@@ -51,7 +51,7 @@ static bool can_reach_vote(const struct track *track, uint32_t from)
             }
             for (uint32_t end = 0; end < ROUTE_ENDS; end++) {
                 uint32_t to = track_route(track, i, (enum route_end)end);
-                reached |= to < track->step_count ? 1u << to : 0;
+                reached |= to < track->step_count && end != ROUTE_PASSED ? 1u << to : 0;
             }
         }
     }

@@ -300,8 +300,22 @@ enum conclave_code audit_links_settle(struct audit_links *links, const struct au
     return code;
 }
 
-enum conclave_code audit_links_enact(struct audit_links *links, struct audit_matter *matter)
+enum conclave_code audit_links_enact(struct audit_links *links, const char *proposal,
+                                     struct audit_matter **matter)
 {
-    ASSERT(links != NULL && matter != NULL && matter->passed);
-    return settle_matter(links, matter, "passed");
+    struct audit_matter *enacted = *matter;
+    ASSERT(links != NULL && (enacted == NULL || enacted->passed));
+    if (enacted == NULL) {
+        enacted = *matter = paged_allocate(links->heap, 1, sizeof *enacted);
+        if (enacted == NULL) {
+            return CONCLAVE_NO_MEMORY;
+        }
+        *enacted = (struct audit_matter){.question = enacted, .next = links->first};
+        links->first = enacted;
+        (void)snprintf(enacted->proposal, sizeof enacted->proposal, "%s", proposal);
+    }
+    /* A later vote may have failed, and led on to the enactment. */
+    enum conclave_code code = audit_index_put(&links->by_proposal, links->heap, enacted,
+                                              slice_of_text(enacted->proposal));
+    return code == CONCLAVE_OK ? settle_matter(links, enacted, "passed") : code;
 }

@@ -89,9 +89,10 @@ enum conclave_code audit_links_begin(struct audit_links *links, const msgpack_ob
 enum conclave_code audit_links_settle(struct audit_links *links, const struct audit_poll *poll)
     MUST_USE;
 
-/* Puts a question in force that has passed under a constitution. Errors: NO_MEMORY. */
-enum conclave_code audit_links_enact(struct audit_links *links, struct audit_matter *matter)
-    MUST_USE;
+/* Puts a proposal in force under a constitution, with the question that it has passed. If `matter`
+ * points to NULL, it has passed none, and gets a record without an id. Errors: NO_MEMORY. */
+enum conclave_code audit_links_enact(struct audit_links *links, const char *proposal,
+                                     struct audit_matter **matter) MUST_USE;
 
 /* Adds a vote that upheld the decision, up to AUDIT_UPHELD_MAX. Errors: NO_MEMORY. */
 enum conclave_code audit_links_uphold(const struct audit_links *links, struct audit_matter *matter,

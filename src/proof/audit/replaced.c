@@ -93,7 +93,7 @@ static enum conclave_code settle_one(struct audit_links *links, struct audit_pro
     }
     old->replaced_by = passed ? by : NULL;
     bool ends = passed && !has_other_winner(links, decision, old);
-    decision->superseded_by = ends ? matter->question : NULL;
+    decision->superseded_by = ends && matter->question->id[0] != '\0' ? matter->question : NULL;
     decision->replaced_by = ends && decision->proposal[0] != '\0' ? by->id : NULL;
     return passed ? CONCLAVE_OK : audit_links_uphold(links, decision, matter->question);
 }

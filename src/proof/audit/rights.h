@@ -26,6 +26,7 @@ enum audit_workflow_run_state {
     AUDIT_RUN_ACTIVE,
     AUDIT_RUN_RETURNED,
     AUDIT_RUN_REJECTED,
+    AUDIT_RUN_POSTPONED,
     AUDIT_RUN_OVER /* done or withdrawn */
 };
 
@@ -36,8 +37,10 @@ enum audit_turn {
     AUDIT_TURN_GO_BACK,    /* to the first step that a revision must pass again */
     AUDIT_TURN_VOTE_AGAIN, /* by its author */
     AUDIT_TURN_REPEAT,     /* by a manager */
-    AUDIT_TURN_PASS,       /* on from the vote, or from `enact` */
-    AUDIT_TURN_GO_ON,
+    AUDIT_TURN_PASS,       /* on from a poll that opened before the constitution */
+    AUDIT_TURN_GO_ON,      /* a manager ends a work step */
+    AUDIT_TURN_LEAVE,      /* by the step's route for the end in `turn_word` */
+    AUDIT_TURN_SEND,       /* by an effect, to the target in `turn_word` */
     AUDIT_TURN_RETURN,
     AUDIT_TURN_REJECT,
     AUDIT_TURN_WITHDRAW
@@ -66,20 +69,23 @@ struct audit_workflow_run {
     uint64_t since_ms;
     uint64_t report_ms;          /* when the next report on the work is due; 0: never */
     struct audit_deadline timer; /* the next deadline of the step; its owner is the proposal */
-    /* The furthest step before a revision, and its round if it keeps reviews, or 0. */
-    uint32_t reached, kept_round;
+    uint32_t done;               /* bit i: it has finished step i */
+    /* The unfinished review that keeps its reviews after a revision, and its round, or 0. */
+    uint32_t kept_place, kept_round;
 
     /* Only under a constitution: */
     const struct audit_file *file; /* the version under which it began its track, or NULL */
     bool followed;                 /* constitution/steps.c has checked a change of its step */
     enum audit_turn turn;
+    char turn_word[LIMIT_ID_BYTES + 1];
     bool stuck;
     struct audit_poll *poll;     /* the open poll of its vote, or NULL */
-    struct audit_matter *passed; /* the question that its newest revision passed, or NULL */
+    struct audit_matter *passed; /* the latest that its newest revision passed, or NULL */
+    bool voted; /* it has passed a vote and faces no other, or its poll is closing */
+    uint32_t begun[LIMIT_STEPS + 1]; /* how often each step has begun for this revision */
     enum audit_lack lack;
-    uint32_t repeats; /* by its author, after votes without a quorum */
-    uint32_t call;    /* from 1 */
-    bool everybody;   /* all members vote, because nobody voted in a further call */
+    uint32_t call;  /* from 1 */
+    bool everybody; /* all members vote, because nobody voted in a further call */
     /* The amendment's ballots may be public, because a hidden vote could not decide it. */
     bool open_ballots;
 };

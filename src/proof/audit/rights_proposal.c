@@ -275,7 +275,7 @@ enum conclave_code audit_proposal_apply(const struct audit_action *action)
     }
     /* The proposal's stage must be `submitted` or `revision`. */
     const struct audit_matter *latest = audit_links_latest(action->rights->links, id);
-    bool under_vote = (latest != NULL && !latest->decided) || proposal->run.passed != NULL;
+    bool under_vote = (latest != NULL && !latest->decided) || proposal->run.voted;
     if (under_vote || !audit_is_undecided(action->rights, proposal)) {
         return audit_action_wrong(action, "proposal \"%s\" was %s", proposal->id,
                                   proposal->withdrawn ? "withdrawn"

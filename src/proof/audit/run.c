@@ -3,6 +3,7 @@
 
 #include "proof/audit/core.h"
 #include "proof/audit/kinds.h"
+#include "proof/audit/route.h"
 
 /* --- Deadlines --- */
 
@@ -64,7 +65,10 @@ enum conclave_code audit_run_begin(struct audit *audit, struct audit_authorship 
 {
     struct audit_workflow_run *run = &proposal->run;
     uint32_t vote = audit_steps_find(track, AUDIT_STEP_VOTE);
-    bool resumes = place == run->reached && run->kept_round != 0;
+    bool resumes = place == run->kept_place && run->kept_round != 0;
+    uint32_t kept_round = run->kept_round;
+    run->kept_round = resumes ? 0 : kept_round;
+    run->done &= ~(1u << place);
     run->place = place;
     run->vote = vote < track->count ? vote : UINT32_MAX;
     run->state = AUDIT_RUN_ACTIVE;
@@ -73,9 +77,8 @@ enum conclave_code audit_run_begin(struct audit *audit, struct audit_authorship 
     run->since_ms = audit->times.now_ms;
     run->restores = audit->constitution.restores;
     run->report_ms = run->step.report_ms == 0 ? 0 : run->since_ms + run->step.report_ms;
-    run->reviews =
-        (struct audit_reviews){.round = resumes ? run->kept_round : ++audit->rights.rounds,
-                               .revocations = audit->people.revocations};
+    run->reviews = (struct audit_reviews){.round = resumes ? kept_round : ++audit->rights.rounds,
+                                          .revocations = audit->people.revocations};
     audit_run_set_timer(audit, proposal);
     return resumes ? audit_reviews_count(audit, run) : CONCLAVE_OK;
 }
@@ -162,7 +165,7 @@ bool audit_run_is_objected(const struct audit_workflow_run *run)
 static bool is_kept(const struct audit_workflow_run *run, const struct audit_track_steps *track,
                     uint32_t place)
 {
-    return place < run->reached && track->all[place].keeps_reviews;
+    return place < track->count && (run->done >> place & 1) != 0 && track->all[place].keeps_reviews;
 }
 
 /* Returns true if a revision must pass this step again. */
@@ -170,7 +173,8 @@ static bool is_repeated(const struct audit_workflow_run *run, const struct audit
                         uint32_t place)
 {
     enum audit_step_kind kind = track->all[place].kind;
-    return kind == AUDIT_STEP_DISCUSSION || (kind == AUDIT_STEP_VOTE && run->file != NULL) ||
+    return kind == AUDIT_STEP_DISCUSSION || kind == AUDIT_STEP_ENACT ||
+           (kind == AUDIT_STEP_VOTE && run->file != NULL) ||
            (kind == AUDIT_STEP_REVIEW && !is_kept(run, track, place));
 }
 
@@ -178,8 +182,10 @@ uint32_t audit_run_first_to_repeat(const struct audit_workflow_run *run,
                                    const struct audit_track_steps *track)
 {
     uint32_t place = 0;
-    while (place < run->place && !is_repeated(run, track, place)) {
-        place++;
+    for (uint32_t hops = 0; hops < LIMIT_STEPS && place < track->count && place != run->place &&
+                            (run->done >> place & 1) != 0 && !is_repeated(run, track, place);
+         hops++) {
+        place = audit_route_onward(track, place);
     }
     return place;
 }
@@ -187,8 +193,8 @@ uint32_t audit_run_first_to_repeat(const struct audit_workflow_run *run,
 uint32_t audit_run_skip_kept(const struct audit_workflow_run *run,
                              const struct audit_track_steps *track, uint32_t place)
 {
-    while (is_kept(run, track, place)) {
-        place++;
+    for (uint32_t hops = 0; hops < LIMIT_STEPS && is_kept(run, track, place); hops++) {
+        place = audit_route_onward(track, place);
     }
     return place;
 }
@@ -197,11 +203,8 @@ enum conclave_code audit_run_revise(struct audit *audit, struct audit_authorship
                                     const struct audit_track_steps *track, bool *goes_back)
 {
     struct audit_workflow_run *run = &proposal->run;
-    if (run->state == AUDIT_RUN_OVER) {
-        run->reached = track->count;
-    } else if (run->place >= run->reached) {
-        run->reached = run->place;
-        run->kept_round = run->step.keeps_reviews ? run->reviews.round : 0;
+    if (run->file == NULL) { /* such a track is a straight line */
+        run->done |= (1u << (run->state == AUDIT_RUN_OVER ? track->count : run->place)) - 1;
     }
     enum conclave_code code = audit_reviews_refresh(audit, run);
     uint32_t first = audit_run_first_to_repeat(run, track);
@@ -210,6 +213,11 @@ enum conclave_code audit_run_revise(struct audit *audit, struct audit_authorship
         run->state == AUDIT_RUN_ACTIVE && run->step.kind == AUDIT_STEP_REVIEW &&
         first == run->place &&
         (run->step.keeps_reviews || run->reviews.approvals + run->reviews.objections == 0);
-    *goes_back = run->state == AUDIT_RUN_RETURNED || (is_repeated(run, track, first) && !goes_on);
+    *goes_back = run->state == AUDIT_RUN_RETURNED || first != run->place ||
+                 (is_repeated(run, track, first) && !goes_on);
+    if (*goes_back && run->step.keeps_reviews && !is_kept(run, track, run->place)) {
+        run->kept_place = run->place;
+        run->kept_round = run->reviews.round;
+    }
     return code;
 }

@@ -83,7 +83,7 @@ static enum conclave_code follow(struct audit *audit, struct audit_authorship *p
     struct audit_workflows *workflows = &audit->replay.workflows;
     const struct audit_ended_step *report = &workflows->steps[workflows->taken++];
     if (strcmp(report->end, "moved") == 0) { /* after a chair's move, every review begins anew */
-        proposal->run.reached = 0;
+        proposal->run.done = 0;
         proposal->run.kept_round = 0;
     }
     if (report->step[0] != '\0') {

@@ -178,6 +178,15 @@ const msgpack_object *audit_steps_track(const struct audit_authorship *proposal)
 /* Records that the current part has a cause to move the proposal, and must do so. */
 void audit_steps_turn(struct audit *audit, struct audit_authorship *proposal, enum audit_turn turn);
 
+/* Like audit_steps_turn, for a step that ends in this way and takes its route: "objected",
+ * "unopposed", or the outcome of a poll. Returns the target (../route.h). If that is
+ * AUDIT_TO_NOWHERE, the proposal gets no turn. */
+uint32_t audit_steps_leave(struct audit *audit, struct audit_authorship *proposal, const char *end);
+
+/* Like audit_steps_turn, for an effect that moves the proposal to a step, `reject` or `postpone`.
+ */
+void audit_steps_send(struct audit *audit, struct audit_authorship *proposal, struct slice target);
+
 /* Returns the member who neither reviews the proposal nor votes on it, or NULL. */
 const struct audit_person *audit_steps_recused(const struct audit *audit,
                                                const struct audit_authorship *proposal);

@@ -42,11 +42,17 @@ static enum conclave_code check(struct audit *audit, const struct audit_authorsh
                            proposal->id);
     }
     if (run->state != AUDIT_RUN_ACTIVE || run->step.kind != AUDIT_STEP_ENACT ||
-        run->passed == NULL || event->number != proposal->revision) {
+        event->number != proposal->revision) {
         return audit_break(audit, AUDIT_INVARIANT_STEPS,
                            "revision %llu of proposal \"%s\" was enacted without having passed its "
                            "steps",
                            (unsigned long long)event->number, proposal->id);
+    }
+    if (!run->voted && audit_place_is_outdated(&audit->constitution, proposal)) {
+        return audit_break(
+            audit, AUDIT_INVARIANT_STEPS,
+            "proposal \"%s\" was enacted, although an amendment had changed its track",
+            proposal->id);
     }
     if (audit->times.now_ms < run->since_ms + run->step.at_least_ms ||
         audit_enact_is_void(audit, run)) {
@@ -79,7 +85,9 @@ enum conclave_code audit_enact(struct audit *audit, const struct audit_event *ev
     }
     audit->summary.enacted++;
     audit->constitution.enacted_index = audit->summary.last_index;
-    proposal->accepted_by = proposal->run.passed;
-    audit_steps_turn(audit, proposal, AUDIT_TURN_PASS);
-    return audit_links_enact(&audit->links, proposal->run.passed);
+    struct audit_matter *matter = proposal->run.passed;
+    code = audit_links_enact(&audit->links, proposal->id, &matter);
+    proposal->accepted_by = matter;
+    (void)audit_steps_leave(audit, proposal, "done");
+    return code;
 }

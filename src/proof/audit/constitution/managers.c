@@ -1,6 +1,7 @@
 /* Who manages a proposal, and the commands by which managers and authors move one. See
  * constitution.h. */
 #include "proof/audit/core.h"
+#include "proof/audit/route.h"
 
 /* --- Managers --- */
 
@@ -102,7 +103,22 @@ static bool author_repeats(const struct audit_workflow_run *run)
 {
     return run->file != NULL && run->step.kind == AUDIT_STEP_VOTE &&
            (run->lack == AUDIT_LACK_POLL || run->lack == AUDIT_LACK_VOTERS ||
-            (run->lack == AUDIT_LACK_QUORUM && run->repeats < LIMIT_VOTE_REPEATS));
+            (run->lack == AUDIT_LACK_QUORUM &&
+             run->begun[run->place] < audit_route_attempts(&run->step)));
+}
+
+/* Gives a postponed proposal its turn to start again. */
+static enum conclave_code resume(struct audit *audit, struct audit_authorship *proposal)
+{
+    const struct audit_event *event = audit_part_find(audit, AUDIT_EVENT_STEP, proposal->id);
+    const struct audit_notice notice = {.kind = "amendment",
+                                        .by = audit->people.all[proposal->author]->id,
+                                        .proposal = proposal->id};
+    audit_steps_turn(audit, proposal, AUDIT_TURN_START);
+    return event != NULL && audit_file_amends(audit_file_track(audit->constitution.file,
+                                                               slice_of_text(event->track)))
+               ? audit_expect_notice(audit, notice)
+               : CONCLAVE_OK;
 }
 
 enum conclave_code audit_managers_apply(struct audit_case *command,
@@ -112,6 +128,10 @@ enum conclave_code audit_managers_apply(struct audit_case *command,
     const struct audit_workflow_run *run = &proposal->run;
     const struct envelope *envelope = command->envelope;
     bool repeats = slice_is_text(envelope->kind, "proposal.repeat");
+    bool resumes = repeats && run->state == AUDIT_RUN_POSTPONED;
+    if (resumes && proposal->author == command->author->number) {
+        return resume(audit, proposal);
+    }
     if (repeats && proposal->author == command->author->number && is_stuck(run) &&
         author_repeats(run)) {
         audit_steps_turn(audit, proposal, AUDIT_TURN_VOTE_AGAIN);
@@ -123,6 +143,9 @@ enum conclave_code audit_managers_apply(struct audit_case *command,
     audit->rights.managed = proposal;
     if (slice_is_text(envelope->kind, "proposal.reject")) {
         return reject(command, proposal);
+    }
+    if (resumes) {
+        return resume(audit, proposal);
     }
     repeats = repeats || value_is(value_get(envelope->body, "to"), run->step.name);
     if (repeats ? !is_stuck(run)

@@ -2,6 +2,7 @@
  * constitution.h. */
 #include "proof/audit/constitution/copy.h"
 #include "proof/audit/core.h"
+#include "proof/audit/route.h"
 #include "proof/audit/replaced.h"
 #include "common/codec/writer.h"
 
@@ -45,10 +46,9 @@ static bool same_delegation(const msgpack_object *one, const msgpack_object *oth
 static bool same_step(const struct audit_step *one, const struct audit_step *other)
 {
     return one->kind == other->kind && one->at_least_ms == other->at_least_ms &&
-           one->within_ms == other->within_ms && one->late == other->late &&
-           one->approvals == other->approvals && one->objections == other->objections &&
-           one->keeps_reviews == other->keeps_reviews && one->sponsors == other->sponsors &&
-           strcmp(one->name, other->name) == 0 &&
+           one->within_ms == other->within_ms && one->approvals == other->approvals &&
+           one->objections == other->objections && one->keeps_reviews == other->keeps_reviews &&
+           one->sponsors == other->sponsors && strcmp(one->name, other->name) == 0 &&
            value_u64(value_get(one->map, "open_for"), 0) ==
                value_u64(value_get(other->map, "open_for"), 0) &&
            value_u64(value_get(one->map, "extend"), 0) ==
@@ -85,7 +85,7 @@ bool audit_place_is_outdated(const struct audit_constitution *constitution,
                 value_true(value_get(own, "recuse")) == value_true(value_get(current, "recuse")) &&
                 fits_category(constitution->file, proposal, run->track);
     for (uint32_t i = 0; same && i < before.count; i++) {
-        same = same_step(&before.all[i], &after.all[i]) &&
+        same = same_step(&before.all[i], &after.all[i]) && audit_routes_equal(&before, &after, i) &&
                (before.all[i].kind != AUDIT_STEP_VOTE ||
                 audit_rule_equal(rule_of(run->file, &before.all[i], proposal),
                                  rule_of(constitution->file, &after.all[i], proposal)));

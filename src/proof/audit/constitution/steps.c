@@ -2,6 +2,7 @@
  * a cause: a turn that a command or a vote has given the proposal in the same part of the entry, a
  * condition or a deadline of the step, or an amendment. See constitution.h. */
 #include "proof/audit/core.h"
+#include "proof/audit/route.h"
 #include "proof/audit/run.h"
 
 /* One event about a proposal. */
@@ -47,6 +48,32 @@ static enum conclave_code read_track(const struct audit *audit,
                                                                 : CONCLAVE_BAD_REQUEST;
 }
 
+/* Returns where the present step leads if it ends in this way. */
+static uint32_t target_of(const struct audit *audit, const struct audit_authorship *proposal,
+                          const char *end)
+{
+    struct audit_track_steps track;
+    return read_track(audit, proposal, &track) == CONCLAVE_OK && proposal->run.place < track.count
+               ? audit_route(&track, proposal->run.place, end)
+               : AUDIT_TO_NOWHERE;
+}
+
+uint32_t audit_steps_leave(struct audit *audit, struct audit_authorship *proposal, const char *end)
+{
+    uint32_t target = target_of(audit, proposal, end);
+    if (target != AUDIT_TO_NOWHERE && value_copy_id(proposal->run.turn_word, slice_of_text(end))) {
+        audit_steps_turn(audit, proposal, AUDIT_TURN_LEAVE);
+    }
+    return target;
+}
+
+void audit_steps_send(struct audit *audit, struct audit_authorship *proposal, struct slice target)
+{
+    if (value_copy_id(proposal->run.turn_word, target)) {
+        audit_steps_turn(audit, proposal, AUDIT_TURN_SEND);
+    }
+}
+
 static enum conclave_code wrong(struct audit *audit, const struct audit_authorship *proposal,
                                 enum audit_invariant invariant, const char *text)
 {
@@ -65,7 +92,8 @@ static enum conclave_code unfounded(const struct change *change, const char *tex
 static void forget_votes(struct audit_workflow_run *run)
 {
     run->passed = NULL;
-    run->repeats = 0;
+    run->voted = false;
+    memset(run->begun, 0, sizeof run->begun);
     run->call = 1;
     run->everybody = false;
     run->open_ballots = false;
@@ -77,7 +105,7 @@ enum conclave_code audit_steps_revised(struct audit *audit, struct audit_authors
     struct audit_track_steps track;
     forget_votes(&proposal->run);
     audit_touch_proposal(audit, proposal);
-    if (starts) {
+    if (starts || proposal->run.state == AUDIT_RUN_POSTPONED) {
         audit_steps_turn(audit, proposal, AUDIT_TURN_START);
         return CONCLAVE_OK;
     }
@@ -87,6 +115,8 @@ enum conclave_code audit_steps_revised(struct audit *audit, struct audit_authors
     /* The cluster may also go back if the auditor sees no need, because that shortens nothing. */
     if (goes_back || audit_part_find(audit, AUDIT_EVENT_STEP, proposal->id) != NULL) {
         audit_steps_turn(audit, proposal, AUDIT_TURN_GO_BACK);
+    } else {
+        proposal->run.begun[proposal->run.place] = 1;
     }
     return code;
 }
@@ -97,7 +127,6 @@ enum conclave_code audit_steps_revised(struct audit *audit, struct audit_authors
 static enum conclave_code go_to(struct change *change, uint32_t place)
 {
     struct audit_workflow_run *run = change->run;
-    place = audit_run_skip_kept(run, &change->track, place);
     const char *name = place < change->track.count ? change->track.all[place].name : "";
     if (strcmp(name, change->event->name) != 0) {
         return audit_break(change->audit, AUDIT_INVARIANT_STEPS,
@@ -119,10 +148,52 @@ static enum conclave_code stop(struct change *change, enum audit_workflow_run_st
         return unfounded(change, "ended the track, and was followed by another one");
     }
     change->run->passed = NULL;
+    change->run->voted = false;
     change->proposal->withdrawn = state == AUDIT_RUN_OVER;
     change->proposal->rejected = state == AUDIT_RUN_REJECTED;
     audit_run_stop(change->audit, change->proposal, state);
     return CONCLAVE_OK;
+}
+
+static bool ends_as(const struct change *change, const char *end)
+{
+    return strcmp(change->event->word, end) == 0;
+}
+
+/* Like stop, if the event names the end with this word. */
+static enum conclave_code stop_as(struct change *change, const char *word,
+                                  enum audit_workflow_run_state state)
+{
+    return ends_as(change, word)
+               ? stop(change, state)
+               : audit_break(change->audit, AUDIT_INVARIANT_STEPS,
+                             "step \"%s\" of proposal \"%s\" should have ended as \"%s\"",
+                             change->run->step.name, change->proposal->id, word);
+}
+
+static bool is_exhausted(const struct change *change, uint32_t place)
+{
+    return change->run->file != NULL && place < change->track.count &&
+           change->run->begun[place] >= audit_route_attempts(&change->track.all[place]);
+}
+
+/* Like go_to, and uses an attempt of the step. Without one the proposal is rejected, or its track
+ * ends if it was enacted. */
+static enum conclave_code attempt(struct change *change, uint32_t place)
+{
+    struct audit_workflow_run *run = change->run;
+    if (is_exhausted(change, place)) {
+        return change->proposal->accepted_by != NULL
+                   ? go_to(change, change->track.count)
+                   : stop_as(change, "rejected", AUDIT_RUN_REJECTED);
+    }
+    if (place < change->track.count) {
+        run->begun[place]++;
+    }
+    run->call = 1;
+    run->everybody = false;
+    run->open_ballots = false;
+    return go_to(change, place);
 }
 
 /* Starts the proposal at the first step of a track of the file in force. */
@@ -136,21 +207,56 @@ static enum conclave_code start(struct change *change)
     }
     run->file = change->audit->constitution.file;
     memcpy(run->track, change->event->track, sizeof run->track);
-    run->reached = 0;
+    run->done = 0;
     run->kept_round = 0;
     change->proposal->admits = false; /* from now on only an effect admits its author */
     struct audit_person *author = change->audit->people.all[change->proposal->author];
     author->application = author->applies ? change->proposal : author->application;
     forget_votes(run);
     code = read_track(change->audit, change->proposal, &change->track);
-    return code == CONCLAVE_OK ? go_to(change, 0) : code;
+    return code == CONCLAVE_OK ? attempt(change, 0) : code;
 }
 
 /* --- Ending a step --- */
 
-static bool ends_as(const struct change *change, const char *end)
+/* Returns how the event names the end of a step that leads to this target. */
+static const char *word_for(uint32_t target, const char *end)
 {
-    return strcmp(change->event->word, end) == 0;
+    return target == AUDIT_TO_AUTHOR     ? "returned"
+           : target == AUDIT_TO_REJECT   ? "rejected"
+           : target == AUDIT_TO_POSTPONE ? "postponed"
+           : strcmp(end, "passed") == 0  ? "done"
+                                         : end;
+}
+
+/* Follows a step that ends in this way, and leads to the target. */
+static enum conclave_code take_route(struct change *change, uint32_t target, const char *end)
+{
+    struct audit_workflow_run *run = change->run;
+    const char *word = word_for(target, end);
+    if (target > change->track.count) {
+        return target == AUDIT_TO_NOWHERE  ? unfounded(change, "ended, although it has no route")
+               : target == AUDIT_TO_AUTHOR ? stop_as(change, word, AUDIT_RUN_RETURNED)
+               : target == AUDIT_TO_REJECT ? stop_as(change, word, AUDIT_RUN_REJECTED)
+                                           : stop_as(change, word, AUDIT_RUN_POSTPONED);
+    }
+    /* Only a step that has run its course counts as finished, and skips the kept reviews. */
+    bool finishes = strcmp(word, "done") == 0 || strcmp(word, "late") == 0 ||
+                    change->turn == AUDIT_TURN_GO_ON;
+    if (finishes && run->file != NULL && target == audit_route_onward(&change->track, run->place)) {
+        run->done |= 1u << run->place;
+    }
+    target = finishes ? audit_run_skip_kept(run, &change->track, target) : target;
+    run->voted = run->voted && run->passed != NULL &&
+                 !audit_route_meets_vote(&change->track, target);
+    return ends_as(change, word) || is_exhausted(change, target)
+               ? attempt(change, target)
+               : unfounded(change, "ended in another way than its event says");
+}
+
+static enum conclave_code leave(struct change *change, const char *end)
+{
+    return take_route(change, audit_route(&change->track, change->run->place, end), end);
 }
 
 /* Returns true if an amendment can still restart, return or withdraw the proposal. */
@@ -159,8 +265,8 @@ static bool is_exposed(const struct change *change)
     const struct audit_matter *latest =
         audit_links_latest(&change->audit->links, slice_of_text(change->proposal->id));
     return change->run->file != change->audit->constitution.file &&
-           audit_is_undecided(&change->audit->rights, change->proposal) &&
-           change->run->passed == NULL && (latest == NULL || latest->decided);
+           audit_is_undecided(&change->audit->rights, change->proposal) && !change->run->voted &&
+           (latest == NULL || latest->decided);
 }
 
 /* Follows a turn that a command, a vote or an enactment has given the proposal. */
@@ -172,9 +278,10 @@ static enum conclave_code take_turn(struct change *change)
     case AUDIT_TURN_START:
         return start(change);
     case AUDIT_TURN_GO_BACK:
-        return go_to(change, audit_run_first_to_repeat(run, &change->track));
+        return attempt(change, audit_run_skip_kept(run, &change->track,
+                                                   audit_run_first_to_repeat(run, &change->track)));
     case AUDIT_TURN_VOTE_AGAIN:
-        run->repeats += run->lack == AUDIT_LACK_QUORUM;
+        run->begun[run->place] += run->lack == AUDIT_LACK_QUORUM;
         run->call += run->lack == AUDIT_LACK_VOTERS;
         if (run->call > 1) {
             const struct audit_notice notice = {.kind = "call", .proposal = change->proposal->id};
@@ -183,25 +290,25 @@ static enum conclave_code take_turn(struct change *change)
         }
         return go_to(change, run->place);
     case AUDIT_TURN_REPEAT:
-        run->kept_round = run->place == run->reached ? 0 : run->kept_round;
         return go_to(change, run->place);
     case AUDIT_TURN_PASS:
         /* A poll from before the constitution counts as the vote at whatever step it ends. */
-        return go_to(change, run->file != NULL            ? run->place + 1
-                             : vote < change->track.count ? vote + 1
-                                                          : run->place);
+        return go_to(change,
+                     audit_run_skip_kept(run, &change->track,
+                                         vote < change->track.count ? vote + 1 : run->place));
     case AUDIT_TURN_GO_ON:
-        return go_to(change, run->place + 1);
+        return take_route(change, audit_route_onward(&change->track, run->place), "moved");
+    case AUDIT_TURN_LEAVE:
+        return leave(change, run->turn_word);
+    case AUDIT_TURN_SEND:
+        return take_route(change, audit_route_named(&change->track, slice_of_text(run->turn_word)),
+                          "moved");
     case AUDIT_TURN_RETURN:
-        return ends_as(change, "returned") ? stop(change, AUDIT_RUN_RETURNED)
-                                           : unfounded(change, "should have ended as \"returned\"");
+        return stop_as(change, "returned", AUDIT_RUN_RETURNED);
     case AUDIT_TURN_REJECT:
-        return ends_as(change, "rejected") ? stop(change, AUDIT_RUN_REJECTED)
-                                           : unfounded(change, "should have ended as \"rejected\"");
+        return stop_as(change, "rejected", AUDIT_RUN_REJECTED);
     case AUDIT_TURN_WITHDRAW:
-        return ends_as(change, "withdrawn")
-                   ? stop(change, AUDIT_RUN_OVER)
-                   : unfounded(change, "should have ended as \"withdrawn\"");
+        return stop_as(change, "withdrawn", AUDIT_RUN_OVER);
     case AUDIT_TURN_NONE:
         break;
     }
@@ -250,7 +357,7 @@ static enum conclave_code finish(struct change *change)
         code = audit_reviews_all_approve(change->audit, change->proposal, &can_end);
     }
     if (code != CONCLAVE_OK || can_end) {
-        return code == CONCLAVE_OK ? go_to(change, run->place + 1) : code;
+        return code == CONCLAVE_OK ? leave(change, "done") : code;
     }
     bool is_early = change->audit->times.now_ms < run->since_ms + run->step.at_least_ms;
     return wrong(change->audit, change->proposal,
@@ -265,19 +372,10 @@ static enum conclave_code end_by_itself(struct change *change)
     if (run->state != AUDIT_RUN_ACTIVE) {
         return unfounded(change, "had ended already");
     }
-    if (ends_as(change, "done")) {
-        return finish(change);
-    }
-    if (ends_as(change, "late") && run->late && run->step.late == AUDIT_LATE_GOES_ON) {
-        return go_to(change, run->place + 1);
-    }
-    if (ends_as(change, "rejected") && undecided && run->late &&
-        run->step.late == AUDIT_LATE_REJECTS) {
-        return stop(change, AUDIT_RUN_REJECTED);
-    }
-    if (ends_as(change, "returned") && undecided &&
-        ((run->late && run->step.late == AUDIT_LATE_RETURNS) || audit_run_is_objected(run))) {
-        return stop(change, AUDIT_RUN_RETURNED);
+    uint32_t objected = audit_route(&change->track, run->place, "objected");
+    if (!ends_as(change, "done") && !ends_as(change, "restarted") && audit_run_is_objected(run) &&
+        (undecided || objected <= change->track.count)) {
+        return leave(change, "objected");
     }
     if (ends_as(change, "returned") && undecided && is_tried(change)) {
         return fail_trial(change);
@@ -286,7 +384,11 @@ static enum conclave_code end_by_itself(struct change *change)
         audit_enact_is_void(change->audit, run)) {
         return go_to(change, run->place);
     }
-    return unfounded(change, "ended without a reason");
+    uint32_t onward =
+        audit_run_skip_kept(run, &change->track, audit_route(&change->track, run->place, "done"));
+    return ends_as(change, word_for(onward, "done")) || is_exhausted(change, onward)
+               ? finish(change)
+               : unfounded(change, "ended without a reason");
 }
 
 static enum conclave_code follow_step(struct change *change)
@@ -295,7 +397,12 @@ static enum conclave_code follow_step(struct change *change)
     bool is_revised = change->turn == AUDIT_TURN_START || change->turn == AUDIT_TURN_GO_BACK;
     bool is_exposed_now = is_exposed(change) && change->turn != AUDIT_TURN_WITHDRAW &&
                           change->turn != AUDIT_TURN_REJECT;
-    if ((is_revised || is_exposed_now) && ends_as(change, "restarted")) {
+    /* A wait that starts again has the same word, but keeps its step. */
+    bool may_restart = is_exposed_now && change->run->state != AUDIT_RUN_POSTPONED &&
+                       (change->run->place == 0 ||
+                        strcmp(change->event->name, change->run->step.name) != 0 ||
+                        audit_place_is_outdated(constitution, change->proposal));
+    if ((is_revised || may_restart) && ends_as(change, "restarted")) {
         return start(change);
     }
     if (is_exposed_now && !is_revised && ends_as(change, "returned")) {
@@ -327,8 +434,10 @@ static enum conclave_code follow_late(struct change *change)
     }
     run->late = true;
     audit_run_set_timer(change->audit, change->proposal);
-    if (run->step.late == AUDIT_LATE_GOES_ON) {
-        audit_steps_turn(change->audit, change->proposal, AUDIT_TURN_GO_ON);
+    /* A proposal that was accepted, or is in a poll of a chair, can only go to a step. */
+    if (target_of(change->audit, change->proposal, "late") < AUDIT_TO_AUTHOR ||
+        (run->file != NULL && audit_is_undecided(&change->audit->rights, change->proposal))) {
+        (void)audit_steps_leave(change->audit, change->proposal, "late");
     }
     return CONCLAVE_OK;
 }

@@ -2,6 +2,7 @@
 #include "proof/audit/core.h"
 #include "proof/audit/poll_change.h"
 #include "proof/audit/roll.h"
+#include "proof/audit/route.h"
 
 /* --- Rolls --- */
 
@@ -265,12 +266,12 @@ static void settle_failed(struct audit *audit, struct audit_authorship *proposal
         run->open_ballots = run->open_ballots || (poll->hidden != NULL && poll->cast_count > 0 &&
                                                   poll->cast_count < poll->hidden->settings.least);
         matter->in_force = false;
-    } else if (!audit_links_decides(outcome)) {
-        bool is_absent = strcmp(outcome, "no_quorum") == 0 || strcmp(outcome, "not_opened") == 0;
-        run->lack = is_absent ? AUDIT_LACK_QUORUM : AUDIT_LACK_RESULT;
     } else {
-        run->lack = AUDIT_LACK_RESULT;
-        audit_steps_turn(audit, proposal, matter->in_force ? AUDIT_TURN_REJECT : AUDIT_TURN_RETURN);
+        bool is_absent = strcmp(outcome, "no_quorum") == 0 || strcmp(outcome, "not_opened") == 0;
+        uint32_t target = audit_steps_leave(audit, proposal, outcome);
+        run->lack = is_absent ? AUDIT_LACK_QUORUM : AUDIT_LACK_RESULT;
+        run->voted = target != AUDIT_TO_NOWHERE;
+        matter->in_force = matter->in_force && target == AUDIT_TO_REJECT;
     }
 }
 
@@ -290,7 +291,8 @@ void audit_votes_settle(struct audit *audit, const struct audit_poll *poll)
     audit_touch_proposal(audit, proposal);
     if (matter->passed) {
         proposal->run.passed = matter;
-        audit_steps_turn(audit, proposal, AUDIT_TURN_PASS);
+        proposal->run.voted = true;
+        (void)audit_steps_leave(audit, proposal, "passed");
     } else {
         settle_failed(audit, proposal, poll, matter);
     }
