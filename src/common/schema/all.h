@@ -23,6 +23,7 @@
 #include "common/schema/recovery.h"
 #include "common/schema/search.h"
 #include "common/schema/session.h"
+#include "common/schema/sitting.h"
 #include "common/schema/task.h"
 #include "common/schema/todo.h"
 #include "common/schema/track.h"
@@ -37,6 +38,7 @@
     DELEGATION_COMMANDS(C) \
     GROUP_COMMANDS(C) \
     MEETING_COMMANDS(C) \
+    SITTING_COMMANDS(C) \
     MEMBER_COMMANDS(C) \
     INVITATION_COMMANDS(C) \
     NODE_COMMANDS(C) \
@@ -62,6 +64,7 @@
     EVENT_QUERIES(Q) \
     GROUP_QUERIES(Q) \
     MEETING_QUERIES(Q) \
+    SITTING_QUERIES(Q) \
     MEMBER_QUERIES(Q) \
     NODE_QUERIES(Q) \
     NOTICE_QUERIES(Q) \
@@ -82,6 +85,7 @@
 #define SCHEMA_ITEMS(I) \
     COMMENT_ITEMS(I) \
     POLL_ITEMS(I) \
+    SITTING_ITEMS(I) \
     TODO_ITEMS(I) \
     WITHHOLDING_ITEMS(I) \
     TRACK_ITEMS(I)
@@ -94,6 +98,7 @@
     DELEGATION_EVENTS(E) \
     GROUP_EVENTS(E) \
     MEETING_EVENTS(E) \
+    SITTING_EVENTS(E) \
     MEMBER_EVENTS(E) \
     INVITATION_EVENTS(E) \
     NODE_EVENTS(E) \

@@ -152,7 +152,7 @@
     F(end, TEXT, REQUIRED, 0, 0, \
       "Why it ended: done, late, returned, revised, rejected, decided, moved, withdrawn, " \
       "repeated, restarted, postponed; objected, unopposed or the outcome of a poll if a route " \
-      "for that led to a step; or empty") \
+      "for that led to a step; convened if a discussion had waited for a meeting; or empty") \
     F(step, ID, REQUIRED, 0, 0, "The step that began; empty: none") \
     F(kind, TEXT, REQUIRED, 0, 0, "Its kind: review, discussion, vote, work, enact; or empty") \
     F(by, TEXT, REQUIRED, 0, 0, "The group that reviews, or empty") \

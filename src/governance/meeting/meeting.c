@@ -3,10 +3,11 @@
 
 #include "common/base/mutant.h"
 #include "common/base/state_version.h"
+#include "governance/meeting/meeting_queue.h"
 #include "governance/state/recent.h"
 
 /* Versions of the stored records. The _LOCAL ones are written only for meetings that have a time
- * zone or exceptions, and _FULL only for those with an origin, a group or `missed_ms`. */
+ * zone or exceptions, and _FULL only for those with an origin, a group, `missed_ms` or `set_ms`. */
 #define MEETING_VERSION              1u
 #define MEETING_VERSION_LOCAL        2u
 #define MEETING_VERSION_FULL         3u
@@ -30,7 +31,7 @@
 RECORD_FUNCTIONS(meeting, MEETING_FIELDS)
 
 /* The additional fields in a record of MEETING_VERSION_LOCAL. MEETING_VERSION_FULL has them too,
- * and then the origin, the group and `missed_ms`. */
+ * and then the origin, the group, `missed_ms` and `set_ms`. */
 struct local_times {
     struct meeting_zone zone;
     uint64_t local_ms;
@@ -98,7 +99,8 @@ static bool is_local(const struct meeting_times *times)
 
 static uint8_t version_of(const struct meeting *meeting)
 {
-    if (meeting->origin != MEETING_BY_HAND || meeting->group.size > 0 || meeting->missed_ms != 0) {
+    if (meeting->origin != MEETING_BY_HAND || meeting->group.size > 0 || meeting->missed_ms != 0 ||
+        meeting->set_ms != meeting->changed_ms) {
         return MEETING_VERSION_FULL;
     }
     return is_local(&meeting->times) ? MEETING_VERSION_LOCAL : MEETING_VERSION;
@@ -116,6 +118,7 @@ static enum conclave_code decode(struct slice value, struct slice id, struct mee
     meeting->origin = version == MEETING_VERSION_FULL ? decode_u8(&decoder) : MEETING_BY_HAND;
     meeting->group = version == MEETING_VERSION_FULL ? decode_slice(&decoder) : (struct slice){0};
     meeting->missed_ms = version == MEETING_VERSION_FULL ? decode_u64(&decoder) : 0;
+    meeting->set_ms = version == MEETING_VERSION_FULL ? decode_u64(&decoder) : meeting->changed_ms;
     meeting->id = id;
     meeting->times.zone = local.zone;
     meeting->times.local_ms = local.local_ms;
@@ -140,6 +143,7 @@ static struct buffer *encode(struct machine_context *context, const struct meeti
         encode_u8(record, meeting->origin);
         encode_slice(record, meeting->group);
         encode_u64(record, meeting->missed_ms);
+        encode_u64(record, meeting->set_ms);
     }
     return record;
 }
@@ -254,6 +258,7 @@ enum conclave_code meeting_save(struct machine_context *context, const struct me
     struct key key;
     ASSERT(was == NULL || slice_equal(was->id, meeting->id));
     meeting->missed_ms = find_missed(context, was, meeting);
+    meeting->set_ms = has_constitution(context) ? meeting->set_ms : meeting->changed_ms;
     const struct buffer *record = encode(context, meeting);
     key_of_id(&key, KEY_MEETING, meeting->id);
     enum conclave_code code = store_put(context->transaction, &key, record);
@@ -268,6 +273,10 @@ enum conclave_code meeting_save(struct machine_context *context, const struct me
         const struct recent_item before = recent_item_of(was == NULL ? meeting : was);
         const struct recent_item item = recent_item_of(meeting);
         code = recent_put(context, was == NULL ? NULL : &before, &item);
+    }
+    if (code == CONCLAVE_OK && has_constitution(context)) {
+        code = was == NULL ? CONCLAVE_OK : sitting_follow(context, was, meeting);
+        code = code == CONCLAVE_OK ? meeting_queue_look_at(context, context->head.time_ms) : code;
     }
     return code == CONCLAVE_OK && meeting->status == MEETING_CALLED ? put_coming(context, meeting)
                                                                     : code;

@@ -14,6 +14,11 @@
  * occurrence_apply.c   the command about one occurrence
  * query_meeting.c      the queries
  * todo_meetings.c      the meetings in a member's to-do list
+ * meeting_notice.c     how long before an occurrence its time was set
+ * meeting_queue.c      the proposals that wait for a meeting
+ * sitting.c            the record of one occurrence
+ * attendance.c         meeting.attend, and who is present in a vote
+ * query_sitting.c      the queries about one occurrence
  */
 #ifndef GOVERNANCE_MEETING_H
 #define GOVERNANCE_MEETING_H
@@ -56,6 +61,7 @@ struct meeting {
     /* Only under a constitution: */
     uint8_t origin;     /* enum meeting_origin */
     struct slice group; /* the group that meets; empty: all members */
+    uint64_t set_ms;    /* when its regular times were last set; otherwise `changed_ms` */
 };
 
 /* Convert between an enum meeting_repeat and its name, such as "weekly" or "never". An unknown name
@@ -72,6 +78,11 @@ enum conclave_code meeting_load(struct kv_transaction *transaction, struct slice
                                 struct meeting *meeting) MUST_USE;
 enum conclave_code meeting_load_copy(struct kv_transaction *transaction, struct slice id,
                                      struct buffer *copy, struct meeting *meeting) MUST_USE;
+
+/* Loads the meeting that a query names, and refuses an unknown id. */
+struct query;
+enum conclave_code meeting_load_named(const struct query *query, struct slice id,
+                                      struct meeting *meeting) MUST_USE;
 
 /* Writes a meeting and its place in the index. `was` is the meeting before the change, or NULL if
  * it is new. No slice may point into the store. */

@@ -3,6 +3,7 @@
 #include "common/codec/reader.h"
 #include "governance/group/group.h"
 #include "governance/meeting/meeting_change.h"
+#include "governance/meeting/meeting_notice.h"
 #include "governance/state/body.h"
 #include "governance/state/events.h"
 #include "governance/state/subject.h"
@@ -202,6 +203,7 @@ enum conclave_code meeting_call(struct machine_context *context, const struct me
         meeting->sequence = was->sequence + 1u;
         meeting->author = was->author; /* its open comments are indexed under this member */
     }
+    meeting->set_ms = meeting_notice_set_at(was, meeting);
     enum conclave_code code = meeting_save(context, was, meeting);
     if (code == CONCLAVE_OK && was != NULL && was->status == MEETING_CALLED) {
         return emit_changed(context, author, meeting);
@@ -458,6 +460,7 @@ static enum conclave_code update(struct machine_context *context, const struct c
         meeting.agenda = buffer_slice(&draft->agenda);
     }
     if (code == CONCLAVE_OK) {
+        meeting.set_ms = meeting_notice_set_at(&was, &meeting);
         code = meeting_save(context, &was, &meeting);
     }
     return code == CONCLAVE_OK ? emit_changed(context, command->envelope->author, &meeting) : code;

@@ -198,8 +198,7 @@ struct meeting_occurrence meeting_coming_from(const struct meeting_times *times,
 
 uint64_t meeting_end(const struct meeting_times *times)
 {
-    bool ends = times->repeat == MEETING_ONCE && times->at_ms < UINT64_MAX - times->for_ms;
-    return ends ? times->at_ms + times->for_ms : UINT64_MAX;
+    return times->repeat == MEETING_ONCE ? meeting_until(times, times->at_ms) : UINT64_MAX;
 }
 
 bool meeting_times_valid(const struct meeting_times *times)

@@ -68,6 +68,12 @@ uint64_t meeting_regular(const struct meeting_times *times, uint64_t day);
 /* Returns the occurrence that is scheduled for `day`, which must be one of the meeting's days. */
 struct meeting_occurrence meeting_occurrence_on(const struct meeting_times *times, uint64_t day);
 
+/* Returns when the occurrence that begins at `begin_ms` ends, or UINT64_MAX if it never does. */
+static inline uint64_t meeting_until(const struct meeting_times *times, uint64_t begin_ms)
+{
+    return begin_ms < UINT64_MAX - times->for_ms ? begin_ms + times->for_ms : UINT64_MAX;
+}
+
 /* Returns whether an occurrence that begins at `begin_ms` has ended. */
 bool meeting_has_ended(const struct meeting_times *times, uint64_t begin_ms, uint64_t now_ms);
 

@@ -1,5 +1,6 @@
 /* meeting.set-occurrence: cancels, moves or restores one occurrence of a meeting that repeats. */
 #include "governance/meeting/meeting_change.h"
+#include "governance/meeting/meeting_notice.h"
 #include "governance/state/body.h"
 #include "governance/state/events.h"
 
@@ -130,6 +131,9 @@ static enum conclave_code set(struct machine_context *context, const struct comm
     meeting.sequence++;
     meeting.changed_ms = context->head.time_ms;
     code = packed->status == CONCLAVE_OK ? meeting_save(context, &was, &meeting) : packed->status;
+    if (code == CONCLAVE_OK && wanted.status != OCCURRENCE_CANCELLED) {
+        code = meeting_notice_reset(context, meeting.id, wanted.at_ms);
+    }
     const struct meeting_occurrence_set_event event = {.meeting = meeting.id,
                                                        .title = meeting.title,
                                                        .day = body->day,

@@ -74,8 +74,8 @@ static void write_meeting(struct buffer *buffer, const struct meeting *meeting, 
     pair_text(buffer, "origin", origin_names[meeting->origin]);
 }
 
-static enum conclave_code load_named(const struct query *query, struct slice id,
-                                     struct meeting *meeting)
+enum conclave_code meeting_load_named(const struct query *query, struct slice id,
+                                      struct meeting *meeting)
 {
     enum conclave_code code = envelope_id_valid(id) ? meeting_load(query->transaction, id, meeting)
                                                     : CONCLAVE_NOT_FOUND;
@@ -91,7 +91,7 @@ enum conclave_code query_meeting_get(const struct query *query)
     uint64_t now_ms;
     enum conclave_code code = query_decode(query, &params);
     if (code == CONCLAVE_OK) {
-        code = load_named(query, params.id, &meeting);
+        code = meeting_load_named(query, params.id, &meeting);
     }
     if (code == CONCLAVE_OK) {
         code = query_now(query, &now_ms);
@@ -131,7 +131,7 @@ enum conclave_code query_meeting_occurrences(const struct query *query)
         code = query_refuse(query, CONCLAVE_BAD_REQUEST, "after is not a date such as 2027-01-14");
     }
     if (code == CONCLAVE_OK) {
-        code = load_named(query, params.id, &meeting);
+        code = meeting_load_named(query, params.id, &meeting);
     }
     if (code == CONCLAVE_OK) {
         code = query_now(query, &now_ms);
@@ -198,7 +198,7 @@ static enum conclave_code find_after(const struct query *query, struct slice id,
     if (id.size == 0) {
         return CONCLAVE_OK;
     }
-    enum conclave_code code = load_named(query, id, &meeting);
+    enum conclave_code code = meeting_load_named(query, id, &meeting);
     if (code == CONCLAVE_OK) {
         (void)meeting_next(&meeting.times, now_ms, &after->next_ms);
     }

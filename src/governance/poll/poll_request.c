@@ -6,6 +6,7 @@
 #include "common/base/mutant.h"
 #include "common/base/state_version.h"
 #include "governance/hidden/hidden.h"
+#include "governance/meeting/attendance.h"
 #include "governance/policy/policy_store.h"
 #include "governance/poll/poll_draft.h"
 #include "governance/poll/poll_note.h"
@@ -111,6 +112,9 @@ static enum conclave_code open_current(struct machine_context *context,
         code = note_candidates(context, request->choice);
     }
     roll_draft_close(&roll);
+    if (code == CONCLAVE_OK && request->sitting != NULL) {
+        code = attendance_count(context, request->sitting, context->poll);
+    }
     return code == CONCLAVE_OK ? poll_flush(context) : code;
 }
 

@@ -16,6 +16,8 @@ struct poll_choice {
     struct slice candidates[LIMIT_OPTIONS]; /* member ids outside the store; empty for a text */
 };
 
+struct sitting_id;
+
 struct poll_request {
     struct slice proposal; /* the poll has one question, about this proposal */
     struct slice policy;
@@ -27,11 +29,12 @@ struct poll_request {
     bool by_chair; /* requested by a chair: may use a poll slot that is reserved for chairs */
     /* Only under a constitution, where `classes` are groups (roll_voting.h): */
     enum poll_pool pool;
-    uint32_t recused;     /* number of a member who may not vote; 0: none */
-    uint64_t extend_ms;   /* how much later a manager may set the deadline; 0: not at all */
-    uint32_t call;        /* 2 or more for a further call (call.h) */
-    bool open_ballots;    /* the poll is not hidden, whatever its policy says */
-    struct hiding hiding; /* the policy can make it stricter */
+    uint32_t recused;   /* number of a member who may not vote; 0: none */
+    uint64_t extend_ms; /* how much later a manager may set the deadline; 0: not at all */
+    const struct sitting_id *sitting; /* whose attendance counts in the poll, or NULL */
+    uint32_t call;                    /* 2 or more for a further call (call.h) */
+    bool open_ballots;                /* the poll is not hidden, whatever its policy says */
+    struct hiding hiding;             /* the policy can make it stricter */
     const struct poll_choice *choice; /* NULL: the question has no options */
 };
 

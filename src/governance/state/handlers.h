@@ -40,6 +40,7 @@ struct query;
     H("group.return", group_apply_return)                     \
     H("link.close", link_apply_close)                         \
     H("link.open", link_apply_open)                           \
+    H("meeting.attend", meeting_apply_attend)                 \
     H("meeting.call", meeting_apply_call)                     \
     H("meeting.cancel", meeting_apply_cancel)                 \
     H("meeting.set-occurrence", meeting_apply_set_occurrence) \
@@ -120,9 +121,13 @@ struct query;
     H("group.list", query_group_list)                   \
     H("key.whose", query_key_whose)                     \
     H("link.list", query_link_list)                     \
+    H("meeting.attendance", query_meeting_attendance)   \
+    H("meeting.business", query_meeting_business)       \
     H("meeting.get", query_meeting_get)                 \
     H("meeting.list", query_meeting_list)               \
     H("meeting.occurrences", query_meeting_occurrences) \
+    H("meeting.sitting", query_meeting_sitting)         \
+    H("meeting.sittings", query_meeting_sittings)       \
     H("member.get", query_member_get)                   \
     H("member.list", query_member_list)                 \
     H("node.list", query_node_list)                     \

@@ -22,7 +22,8 @@ enum timer_kind {
     TIMER_REVIEWS,  /* open reviews must be counted again; `number` is 0 */
     TIMER_RECOVERY, /* the wait of the recovery of the member with this number */
     TIMER_CEREMONY, /* a stage in the making of the key of the poll with this number */
-    TIMER_UNSEAL    /* the next sealed ballots of the poll with this number can be opened */
+    TIMER_UNSEAL,   /* the next sealed ballots of the poll with this number can be opened */
+    TIMER_MEETINGS  /* steps that wait for a meeting may be able to begin; `number` is 0 */
 };
 
 /* The handlers, which the state machine calls when a timer is due:
@@ -42,6 +43,7 @@ enum timer_kind {
     H(TIMER_SWEEP, track_timer_sweep)       \
     H(TIMER_VOTES, track_timer_votes)       \
     H(TIMER_REVIEWS, track_timer_reviews)   \
+    H(TIMER_MEETINGS, track_timer_meetings) \
     H(TIMER_RECOVERY, recovery_timer)       \
     H(TIMER_CEREMONY, ceremony_timer)       \
     H(TIMER_UNSEAL, unseal_timer)

@@ -3,6 +3,7 @@
 #include "governance/policy/condition_map.h"
 #include "governance/state/query.h"
 #include "governance/track/review.h"
+#include "governance/track/query_meeting_steps.h"
 #include "governance/track/reviewers.h"
 #include "governance/track/step_counts.h"
 #include "governance/track/workflow.h"
@@ -121,7 +122,8 @@ static void write_step(struct buffer *buffer, const struct workflow_run *run,
 {
     const char *stuck = workflow_run_stuck_name(run->stuck);
     codec_write_map(buffer, STEP_PAIRS + more_pairs + (has_why(run) ? 1u : 0u) +
-                                (run->open_ballots != 0 ? 1u : 0u));
+                                (run->open_ballots != 0 ? 1u : 0u) +
+                                (run->awaits_meeting != 0 ? 1u : 0u));
     pair_u64(buffer, "version", run->version);
     pair_string(buffer, "name", run->name);
     pair_text(buffer, "kind", step_kind_name(run->kind));
@@ -215,6 +217,9 @@ enum conclave_code workflow_write(const struct query *query, struct reviewers_kn
         code = write_bound(transaction, buffer, &run, &version.track);
     } else if (is_older) {
         code = write_new_managers(transaction, buffer, &run);
+    }
+    if (code == CONCLAVE_OK && run.awaits_meeting != 0) {
+        code = meeting_steps_write_awaited(query, &version.track, run.step, known == NULL, buffer);
     }
     if (code == CONCLAVE_OK && has_why(&run)) {
         code = write_why(buffer, &run.why);

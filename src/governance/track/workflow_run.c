@@ -53,6 +53,7 @@ RECORD_FUNCTIONS(workflow_run, RUN_FIELDS)
     FIELD(U32, recused)        \
     FIELD(U32, policy_version) \
     FIELD(U8, waits)           \
+    FIELD(U8, awaits_meeting)  \
     FIELD(U8, pool)            \
     FIELD(U8, attempts)        \
     FIELD(BYTES, begun)        \
@@ -105,9 +106,9 @@ static const char *const state_names[] = {"active",   "returned",  "done",
                                           "rejected", "withdrawn", "postponed"};
 static const char *const stuck_names[] = {NULL,        "no_reviewers", "objections", "no_poll",
                                           "no_quorum", "cancelled",    "late",       "absent"};
-static const char *const end_names[] = {"",        "done",     "late",      "returned",
-                                        "revised", "rejected", "moved",     "withdrawn",
-                                        "decided", "repeated", "restarted", "postponed"};
+static const char *const end_names[] = {
+    "",          "done",    "late",     "returned",  "revised",   "rejected", "moved",
+    "withdrawn", "decided", "repeated", "restarted", "postponed", "convened"};
 
 const char *workflow_run_state_name(uint8_t state)
 {
@@ -168,7 +169,9 @@ static uint8_t lists_of(const struct workflow_run *run, bool is_5)
     if (run->state == RUN_ACTIVE) {
         lists |= run->kind == STEP_WORK ? 1u << LIST_AUTHOR : 0u;
         lists |= run->kind == STEP_REVIEW ? 1u << LIST_REVIEWS : 0u;
-        lists |= run->kind == STEP_DISCUSSION && is_5 ? 1u << LIST_DISCUSSIONS : 0u;
+        lists |= run->kind == STEP_DISCUSSION && is_5 && run->awaits_meeting == 0
+                     ? 1u << LIST_DISCUSSIONS
+                     : 0u;
         lists |= run->stuck != STUCK_NOT ? 1u << LIST_STUCK : 0u;
         lists |= run->stuck != STUCK_NOT && run->constitution != 0 ? 1u << LIST_AUTHOR : 0u;
     }

@@ -44,7 +44,8 @@ enum step_end {
     END_REPEATED,  /* by proposal.repeat */
     END_RESTARTED, /* the track starts again, or a wait that members could not use */
     END_POSTPONED,
-    END_ROUTED /* the step did not succeed, and its route for that case leads to a step */
+    END_CONVENED, /* only in events: a discussion has stopped waiting for its meeting */
+    END_ROUTED    /* the step did not succeed, and its route for that case leads to a step */
 };
 
 /* The `least_ms` of a review whose time does not count, because it lacks reviewers. */
@@ -99,6 +100,7 @@ struct workflow_run {
     uint32_t recused;        /* number of the member who neither reviews nor votes; 0: nobody */
     uint32_t policy_version; /* see placement_policy_version */
     uint8_t waits;           /* 1: the vote waits in the queue of `pool` (workflow_vote.c) */
+    uint8_t awaits_meeting;  /* 1: the step begins at a meeting (workflow_meeting.h) */
     uint8_t pool;            /* enum poll_pool */
     uint8_t call;            /* 0, or from 2 on the number of a further call of an amendment */
     uint8_t everybody;       /* 1: nobody voted in a further call, so all active members vote */

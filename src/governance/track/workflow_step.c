@@ -10,6 +10,7 @@
 #include "governance/track/review.h"
 #include "governance/track/step_counts.h"
 #include "governance/track/workflow.h"
+#include "governance/track/workflow_meeting.h"
 #include "common/schema/track.h"
 
 enum conclave_code workflow_open(struct workflow *workflow, struct machine_context *context,
@@ -139,7 +140,8 @@ enum conclave_code workflow_set_timer(struct workflow *workflow)
     const struct track_step *step = &workflow->version.track.steps[run->step];
     uint64_t soonest_ms = 0;
     enum conclave_code code = clear_timer(workflow);
-    if (code != CONCLAVE_OK || step->kind == STEP_VOTE) { /* a vote uses its poll's deadline */
+    /* A vote uses its poll's deadline. */
+    if (code != CONCLAVE_OK || step->kind == STEP_VOTE || run->awaits_meeting != 0) {
         return code;
     }
     if (step->kind == STEP_ENACT) { /* a timer runs after its time, but this one at `due_ms` */
@@ -195,6 +197,9 @@ static enum conclave_code end_step(struct workflow *workflow, const struct depar
     enum conclave_code code = past_step_save(context, run->number, run->steps, &past);
     if (code == CONCLAVE_OK) {
         code = workflow_vote_unqueue(workflow);
+    }
+    if (code == CONCLAVE_OK) {
+        code = workflow_meeting_unqueue(workflow);
     }
     return code == CONCLAVE_OK ? clear_timer(workflow) : code;
 }
@@ -322,7 +327,25 @@ static enum conclave_code begin_step(struct workflow *workflow, uint32_t to)
     if (code == CONCLAVE_OK && run->constitution != 0) {
         code = workflow_count_restores(workflow->context->transaction, &run->restores);
     }
+    code = code == CONCLAVE_OK ? workflow_meeting_discuss(workflow) : code;
     return code == CONCLAVE_OK ? workflow_set_timer(workflow) : code;
+}
+
+enum conclave_code workflow_discussion_convene(struct workflow *workflow)
+{
+    struct workflow_run *run = &workflow->run;
+    run->since_ms = workflow->context->head.time_ms;
+    run->due_ms = run->since_ms + workflow->version.track.steps[run->step].within_ms;
+    enum conclave_code code = workflow_meeting_discuss(workflow);
+    if (code == CONCLAVE_OK) {
+        code = workflow_set_timer(workflow);
+    }
+    if (code == CONCLAVE_OK) {
+        code = workflow_run_save(workflow->context, run);
+    }
+    return code == CONCLAVE_OK
+               ? emit_step(workflow, slice_of("", 0), &(struct departure){.end = END_CONVENED})
+               : code;
 }
 
 enum conclave_code workflow_resubmit(struct workflow *workflow)
@@ -381,7 +404,7 @@ enum conclave_code workflow_try(struct workflow *workflow, bool *moved)
     struct step_counts counts;
     struct proposal proposal;
     *moved = false;
-    if (run->state != RUN_ACTIVE) {
+    if (run->state != RUN_ACTIVE || run->awaits_meeting != 0) {
         return CONCLAVE_OK;
     }
     enum conclave_code code = workflow_proposal(workflow, &proposal);

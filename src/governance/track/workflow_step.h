@@ -2,6 +2,7 @@
 #ifndef GOVERNANCE_WORKFLOW_STEP_H
 #define GOVERNANCE_WORKFLOW_STEP_H
 
+#include "governance/meeting/sitting.h"
 #include "governance/proposal/proposal.h"
 #include "governance/track/workflow_run.h"
 #include "governance/track/track_store.h"
@@ -14,10 +15,12 @@ struct workflow_vote {
     size_t id_size;     /* 0: the step has no poll */
     uint64_t closes_ms; /* the poll's deadline; 0: unknown, because a chair opened the poll */
     /* Only on the tracks of a constitution, if the step has no poll. */
-    bool waits;      /* it must wait for one */
-    bool waits_turn; /* it is attached, and must wait for its turn */
-    bool returns;    /* the proposal could not be enacted, so it returns to its author */
+    bool waits;         /* it must wait for one */
+    bool waits_turn;    /* it is attached, and must wait for its turn */
+    bool returns;       /* the proposal could not be enacted, so it returns to its author */
+    bool lacks_meeting; /* it must wait for a meeting */
     struct refusal why;
+    struct sitting_id sitting; /* only for a step with `meeting` (workflow_meeting_find) */
 };
 
 /* A workflow run with its track. Both have their own copies of the records, so their slices stay
@@ -115,6 +118,9 @@ enum conclave_code workflow_set_timer(struct workflow *workflow) MUST_USE;
  * tasks of a work step are finished. Sets `moved` to whether it did. */
 enum conclave_code workflow_try(struct workflow *workflow, bool *moved) MUST_USE;
 
+/* Starts the time of a discussion that has waited for its meeting. */
+enum conclave_code workflow_discussion_convene(struct workflow *workflow) MUST_USE;
+
 /* --- workflow_route.c --- */
 
 /* Ends the present step, and takes its route for this end. Every step that ends by itself ends
@@ -188,6 +194,9 @@ enum conclave_code workflow_vote_begin(struct workflow *workflow) MUST_USE;
 
 /* Puts the vote of an attached proposal into the queue, because its turn has come. */
 enum conclave_code workflow_vote_take_turn(struct workflow *workflow) MUST_USE;
+
+/* Puts a vote that has waited for its meeting into the queue for polls. */
+enum conclave_code workflow_vote_convene(struct workflow *workflow) MUST_USE;
 
 /* Takes the vote out of its queue, if it waits. The caller saves the workflow run. */
 enum conclave_code workflow_vote_unqueue(struct workflow *workflow) MUST_USE;

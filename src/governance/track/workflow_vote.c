@@ -5,6 +5,7 @@
 #include "governance/state/timer.h"
 #include "governance/track/manager.h"
 #include "governance/track/placement.h"
+#include "governance/track/workflow_meeting.h"
 #include "governance/track/workflow_step.h"
 
 /* Each pool of polls has its own queue, so that other votes never delay an amendment. */
@@ -43,6 +44,7 @@ static enum conclave_code make_request(const struct workflow *workflow,
         .recused = run->recused,
         .extend_ms = step->extend_ms,
         .call = run->call,
+        .sitting = step->at_meeting ? &workflow->vote.sitting : NULL,
         .open_ballots = run->open_ballots != 0};
     if (!request->open_ballots) {
         request->hiding = step->hiding;
@@ -145,11 +147,16 @@ static enum conclave_code queue_enter(struct workflow *workflow)
     return code == CONCLAVE_OK ? look_at_queue_soon(workflow->context) : code;
 }
 
+enum conclave_code workflow_vote_convene(struct workflow *workflow)
+{
+    enum conclave_code code = queue_enter(workflow);
+    return code == CONCLAVE_OK ? workflow_run_save(workflow->context, &workflow->run) : code;
+}
+
 enum conclave_code workflow_vote_take_turn(struct workflow *workflow)
 {
     workflow->run.has_turn = 1;
-    enum conclave_code code = queue_enter(workflow);
-    return code == CONCLAVE_OK ? workflow_run_save(workflow->context, &workflow->run) : code;
+    return workflow_vote_convene(workflow);
 }
 
 enum conclave_code workflow_vote_unqueue(struct workflow *workflow)
@@ -188,8 +195,14 @@ static enum conclave_code open_bound(struct workflow *workflow, const struct tra
     struct buffer copy;
     struct proposal proposal;
     struct poll_request request;
+    enum conclave_code code =
+        step->at_meeting ? workflow_meeting_find(workflow, step, &vote->sitting) : CONCLAVE_OK;
+    vote->lacks_meeting = step->at_meeting && vote->sitting.meeting_size == 0;
+    if (code != CONCLAVE_OK || vote->lacks_meeting) {
+        return code;
+    }
     buffer_init(&copy, KV_VALUE_BYTES);
-    enum conclave_code code = workflow_proposal_copy(workflow, &copy, &proposal);
+    code = workflow_proposal_copy(workflow, &copy, &proposal);
     if (code == CONCLAVE_OK) {
         code = make_request(workflow, step, &proposal, &request);
     }
@@ -242,13 +255,17 @@ enum conclave_code workflow_vote_begin(struct workflow *workflow)
     struct workflow_run *run = &workflow->run;
     run->poll = slice_of(vote->id, vote->id_size);
     run->due_ms = vote->closes_ms;
-    run->stuck = vote->id_size > 0 || vote->waits || vote->waits_turn || vote->returns
+    run->stuck = vote->id_size > 0 || vote->waits || vote->waits_turn || vote->lacks_meeting ||
+                         vote->returns
                      ? STUCK_NOT
                      : STUCK_NO_POLL;
     run->why = vote->why;
     if (run->stuck == STUCK_NO_POLL && workflow->version.track.amends &&
         is_about_hiding(&run->why)) {
         run->open_ballots = 1;
+    }
+    if (vote->lacks_meeting || (vote->id_size > 0 && vote->sitting.meeting_size > 0)) {
+        return workflow_meeting_begin(workflow, &vote->sitting);
     }
     return vote->waits ? queue_enter(workflow) : CONCLAVE_OK;
 }

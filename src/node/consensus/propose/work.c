@@ -9,6 +9,7 @@
 #define ROLL_CHANGE_US 5u  /* time to record a change of a member in one roll */
 #define PROOF_US       80u /* time to check the proof of a new key, and to add it */
 #define OPEN_US        50u
+#define PRESENCE_US    20u /* time to load one poll, count an arrival in it, and save it */
 #define CLOSE_US       400u
 /* Time of meeting.call, which counts up to LIMIT_MEETINGS meetings, and of delegation.set. The
  * latter reads up to LIMIT_DELEGATIONS delegations, and reads them again if it removes some. */
@@ -53,7 +54,7 @@ enum work_kind work_kind(struct slice kind)
         {"link.close", WORK_CLOSES},         {"trustee.result", WORK_CEREMONY},
         {"trustee.share", WORK_CEREMONY},    {"trustee.join", WORK_CEREMONY},
         {"trustee.deal", WORK_CEREMONY},     {"trustee.confirm", WORK_CEREMONY},
-        {"trustee.complain", WORK_CEREMONY},
+        {"trustee.complain", WORK_CEREMONY}, {"meeting.attend", WORK_ATTENDS},
     };
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
         if (slice_is_text(kind, kinds[i].kind)) {
@@ -116,6 +117,8 @@ uint32_t work_us(enum work_kind kind, size_t bytes, const struct machine_times *
             times->members < LIMIT_NAMED_MEMBERS ? times->members : LIMIT_NAMED_MEMBERS, times);
     case WORK_ENTERS:
         return PROOF_US + times->open_polls * ROLL_CHANGE_US;
+    case WORK_ATTENDS:
+        return SMALL_US + times->open_polls * PRESENCE_US;
     case WORK_MEMBER:
         return SMALL_US + times->open_polls * ROLL_CHANGE_US;
     }

@@ -25,6 +25,7 @@ enum work_kind {
     WORK_CLOSES,   /* poll.close, poll.cancel */
     WORK_ENTERS,   /* adds a key, perhaps the first of a member on the rolls of open polls */
     WORK_MEMBER,   /* changes a member */
+    WORK_ATTENDS,  /* changes who is present in open polls */
     WORK_GROUP,    /* changes the members that it names */
     WORK_EMPTIES,  /* removes all holders of a group */
     WORK_CEREMONY, /* verifies a trustee's step towards a poll's key, its share or its result */

@@ -1,0 +1,99 @@
+/* Sittings, which are the records of single occurrences of meetings: the command, the queries and
+ * the event. See schema.h. */
+#ifndef SCHEMA_SITTING_H
+#define SCHEMA_SITTING_H
+
+#include "common/schema/schema.h"
+
+#define MEETING_ATTEND(F) \
+    F(id, ID, REQUIRED, 0, 0, "The meeting") \
+    F(leave, FLAG, OPTIONAL, 0, 0, "You leave the meeting")
+
+#define SITTING_COMMANDS(C) \
+    C(meeting_attend, MEETING_ATTEND, "meeting.attend", STATE_VERSION_5, MEMBERS, \
+      .summary = "Say that you are at a meeting, or that you leave it", \
+      .details = "Only under a constitution, for the occurrence that is running or begins " \
+                 "within 30 minutes. Until you leave, you count as `present` in its votes. A " \
+                 "member can arrive 32 times in 24 hours. Saying the same again changes nothing.", \
+      .example = "{'id': 'weekly'}")
+
+#define SITTING_NAMED(F) \
+    F(id, ID, REQUIRED, 0, 0, "The meeting") \
+    F(at, TIME, OPTIONAL, 0, 0, "When the occurrence begins (default: the current or last one)")
+
+#define MEETING_ATTENDANCE(F) \
+    SITTING_NAMED(F) \
+    F(member, ID, OPTIONAL, 0, 0, "Only this member") \
+    F(after, ID, OPTIONAL, 0, 0, "Start after this member") \
+    F(limit, NUMBER, OPTIONAL, 1, LIMIT_PAGE_ITEMS, "The maximum number of items")
+
+#define MEETING_ATTENDANCE_ITEM(F) \
+    F(id, ID, REQUIRED, 0, 0, "The member") \
+    F(name, TEXT, REQUIRED, 0, 0, "The member's name") \
+    F(arrived, TIME, REQUIRED, 0, 0, "When the member first arrived") \
+    F(left, TIME, REQUIRED, 0, 0, "When the member left, or 0")
+
+#define MEETING_BUSINESS(F) \
+    SITTING_NAMED(F) \
+    F(after, TEXT, OPTIONAL, 0, 0, "Start after the item with this number") \
+    F(limit, NUMBER, OPTIONAL, 1, LIMIT_PAGE_ITEMS, "The maximum number of items")
+
+#define MEETING_BUSINESS_ITEM(F) \
+    F(id, TEXT, REQUIRED, 0, 0, "The number of the item, from 1") \
+    F(time, TIME, REQUIRED, 0, 0, "When the discussion began, or the poll opened") \
+    F(proposal, ID, REQUIRED, 0, 0, "The proposal") \
+    F(revision, NUMBER, REQUIRED, 0, 0, "Its revision then") \
+    F(step, NUMBER, REQUIRED, 0, 0, "The number of the step in proposal.steps") \
+    F(poll, ID, REQUIRED, 0, 0, "The poll of a vote; empty for a discussion") \
+    F(title, TEXT, REQUIRED, 0, 0, "The title of that revision")
+
+#define MEETING_SITTINGS(F) \
+    F(id, ID, REQUIRED, 0, 0, "The meeting") \
+    F(after, TEXT, OPTIONAL, 0, 0, "Start after the item with this id") \
+    F(limit, NUMBER, OPTIONAL, 1, LIMIT_PAGE_ITEMS, "The maximum number of items")
+
+#define MEETING_SITTINGS_ITEM(F) \
+    F(id, TEXT, REQUIRED, 0, 0, "`at` in digits") \
+    F(at, TIME, REQUIRED, 0, 0, "When the occurrence began") \
+    F(attended, NUMBER, REQUIRED, 0, 0, "How many members came") \
+    F(business, NUMBER, REQUIRED, 0, 0, "How many discussions and votes began")
+
+#define SITTING_QUERIES(Q) \
+    Q(meeting_attendance, MEETING_ATTENDANCE, "meeting.attendance", \
+      .path = "meetings/{id}/attendance", .summary = "List who has come to a meeting", \
+      .details = "In the order of their admission.", .items = fields_of_meeting_attendance_item, \
+      .example = "{'id': 'weekly'}") \
+    Q(meeting_business, MEETING_BUSINESS, "meeting.business", .path = "meetings/{id}/business", \
+      .summary = "List the discussions and votes that began in a meeting", \
+      .items = fields_of_meeting_business_item, .example = "{'id': 'weekly'}") \
+    Q(meeting_sitting, SITTING_NAMED, "meeting.sitting", .path = "meetings/{id}/sitting", \
+      .details = "One occurrence, with its attendance in numbers and the proposals that wait for " \
+                 "it. An earlier one is known only if `meeting.sittings` lists it.", \
+      .example = "{'id': 'weekly'}") \
+    Q(meeting_sittings, MEETING_SITTINGS, "meeting.sittings", .path = "meetings/{id}/sittings", \
+      .summary = "List the occurrences of a meeting that have minutes", \
+      .details = "The latest comes first.", .items = fields_of_meeting_sittings_item, \
+      .example = "{'id': 'weekly'}")
+
+#define SITTING_ITEMS(I) \
+    I(meeting_attendance, MEETING_ATTENDANCE_ITEM) \
+    I(meeting_business, MEETING_BUSINESS_ITEM) \
+    I(meeting_sittings, MEETING_SITTINGS_ITEM)
+
+#define MEETING_ATTENDANCE_EVENT(F) \
+    F(meeting, ID, REQUIRED, 0, 0, "The meeting") \
+    F(at, TIME, REQUIRED, 0, 0, "When the occurrence begins") \
+    F(member, ID, REQUIRED, 0, 0, "The member") \
+    F(left, FLAG, REQUIRED, 0, 0, "Whether the member has left") \
+    F(present, NUMBER, REQUIRED, 0, 0, "How many members are present now")
+
+#define SITTING_EVENTS(E) \
+    E(meeting_attendance, MEETING_ATTENDANCE_EVENT, "meeting.attendance", \
+      "a member arrived at a meeting, or left it")
+
+SITTING_COMMANDS(SCHEMA_BODY)
+SITTING_QUERIES(SCHEMA_PARAMS)
+SITTING_ITEMS(SCHEMA_ITEM)
+SITTING_EVENTS(SCHEMA_EVENT)
+
+#endif

@@ -1,0 +1,186 @@
+/* The command meeting.attend, and what it does to open polls. See attendance.h. */
+#include "governance/meeting/attendance.h"
+
+#include "common/base/mutant.h"
+#include "common/schema/sitting.h"
+#include "governance/group/group.h"
+#include "governance/meeting/meeting_change.h"
+#include "governance/poll/poll.h"
+#include "governance/state/body.h"
+#include "governance/state/daily.h"
+#include "governance/state/events.h"
+#include "governance/state/query.h"
+
+/* --- Polls --- */
+
+static enum conclave_code poll_meter_attend(struct machine_context *context, struct poll *poll,
+                                            uint32_t member, bool attends)
+{
+    (void)context, (void)poll, (void)member, (void)attends;
+    return CONCLAVE_OK;
+}
+
+static void poll_key(struct key *key, const struct sitting_id *id, uint32_t poll)
+{
+    sitting_key(key, SITTING_POLL, id);
+    key_u32(key, poll);
+}
+
+enum conclave_code attendance_count(struct machine_context *context, const struct sitting_id *id,
+                                    struct poll *poll)
+{
+    struct key key;
+    struct scan scan;
+    struct slice rest;
+    struct slice value;
+    struct sitting_member member;
+    poll_key(&key, id, poll->number);
+    enum conclave_code code = store_put_empty(context->transaction, &key);
+    sitting_key(&key, SITTING_MEMBER, id);
+    scan_begin(&scan, &key);
+    while (code == CONCLAVE_OK &&
+           (code = scan_next(context->transaction, &scan, &rest, &value)) == CONCLAVE_OK) {
+        code = rest.size == 4 ? sitting_read_member(value, &member) : CONCLAVE_CORRUPT;
+        if (code == CONCLAVE_OK && (member.left_ms == 0 || MUTANT(departed_member_present))) {
+            code = poll_meter_attend(context, poll, load_be32(rest.data), true);
+        }
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+/* A second round has only the voters of the first. */
+static bool takes_attendance(const struct poll *poll, uint64_t now_ms)
+{
+    return poll->state == POLL_STATE_OPEN && now_ms <= poll->closes_at_ms &&
+           poll->hidden.round <= 1 && !poll_awaits_trustees(poll);
+}
+
+/* Counts an arrival or a departure in the polls of the sitting, and forgets those that have closed.
+ */
+static enum conclave_code count_in_polls(struct machine_context *context,
+                                         const struct sitting_id *id, uint32_t member, bool arrives)
+{
+    struct key key;
+    struct scan scan;
+    struct slice rest;
+    struct poll *poll;
+    enum conclave_code code;
+    sitting_key(&key, SITTING_POLL, id);
+    scan_begin(&scan, &key);
+    while ((code = scan_next(context->transaction, &scan, &rest, NULL)) == CONCLAVE_OK) {
+        code = rest.size == 4 ? poll_hold_number(context, load_be32(rest.data), &poll)
+                              : CONCLAVE_CORRUPT;
+        if (code != CONCLAVE_OK) {
+            return code;
+        }
+        poll_key(&key, id, poll->number);
+        code = takes_attendance(poll, context->head.time_ms)
+                   ? poll_meter_attend(context, poll, member, arrives)
+                   : store_remove(context->transaction, &key);
+        if (code != CONCLAVE_OK) {
+            return code;
+        }
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+/* --- meeting.attend --- */
+
+/* Finds the occurrence that is running or about to begin. */
+static enum conclave_code find_sitting(struct machine_context *context,
+                                       const struct meeting *meeting, struct sitting_id *id)
+{
+    uint64_t now_ms = context->head.time_ms;
+    uint64_t at_ms = 0;
+    (void)meeting_next(&meeting->times, now_ms, &at_ms);
+    *id = sitting_id_of(meeting->id, at_ms);
+    return at_ms > now_ms + LIMIT_ARRIVAL_EARLY_MS
+               ? refuse(context, REFUSAL_ATTEND_EARLY, .meeting = meeting->id,
+                        .time = at_ms - LIMIT_ARRIVAL_EARLY_MS)
+               : CONCLAVE_OK;
+}
+
+/* The last check of an arrival, and its first write. A departure needs neither, because it follows
+ * an arrival. */
+static enum conclave_code admit(struct machine_context *context, const struct command *command,
+                                const struct meeting *meeting)
+{
+    const struct labels groups = {.count = 1, .items = {meeting->group}};
+    struct member member;
+    bool invited = meeting->group.size == 0;
+    enum conclave_code code = member_load(context->transaction, command->author, &member);
+    if (code == CONCLAVE_OK && !invited) {
+        code =
+            groups_include(context->transaction, &groups, &member, context->head.time_ms, &invited);
+    }
+    if (code == CONCLAVE_OK && !invited) {
+        return refuse(context, REFUSAL_ATTEND_UNINVITED, .meeting = meeting->id,
+                      .group = meeting->group);
+    }
+    return code == CONCLAVE_OK ? daily_take(context, command, DAILY_ARRIVALS, 1) : code;
+}
+
+static enum conclave_code change(struct machine_context *context, const struct command *command,
+                                 const struct meeting *meeting, const struct sitting_id *id,
+                                 bool arrives)
+{
+    uint32_t present = 0;
+    enum conclave_code code = arrives ? admit(context, command, meeting) : CONCLAVE_OK;
+    if (code == CONCLAVE_OK) {
+        code = sitting_note_member(context, id, command->author, arrives, &present);
+    }
+    if (code == CONCLAVE_OK) {
+        code = count_in_polls(context, id, command->author, arrives);
+    }
+    const struct meeting_attendance_event event = {.meeting = meeting->id,
+                                                   .at = id->at_ms,
+                                                   .member = command->envelope->author,
+                                                   .left = !arrives,
+                                                   .present = present};
+    return code == CONCLAVE_OK ? event_emit(context, "meeting.attendance", &event) : code;
+}
+
+static enum conclave_code attend(struct machine_context *context, const struct command *command,
+                                 const struct meeting_attend_body *body, struct buffer *copy)
+{
+    struct meeting meeting;
+    struct sitting_id id;
+    struct sitting_member member = {0};
+    enum conclave_code code = meeting_load_coming(context, body->id, copy, &meeting);
+    if (code == CONCLAVE_OK) {
+        code = find_sitting(context, &meeting, &id);
+    }
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    code = sitting_load_member(context->transaction, &id, command->author, &member);
+    if (store_failed(code)) {
+        return code;
+    }
+    bool is_present = code == CONCLAVE_OK && member.left_ms == 0;
+    code = is_present == body->leave ? change(context, command, &meeting, &id, !body->leave)
+                                     : CONCLAVE_OK;
+    if (code == CONCLAVE_OK) {
+        codec_write_map(&context->result, 1);
+        pair_u64(&context->result, "at", id.at_ms);
+    }
+    return code;
+}
+
+enum conclave_code meeting_apply_attend(struct machine_context *context,
+                                        const struct command *command)
+{
+    struct meeting_attend_body body = {0};
+    struct buffer copy;
+    enum conclave_code code = body_decode(context, command, &body);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    if (!has_constitution(context)) {
+        return refuse(context, REFUSAL_ATTEND_UNBOUND);
+    }
+    buffer_init(&copy, KV_VALUE_BYTES);
+    code = attend(context, command, &body, &copy);
+    buffer_close(&copy);
+    return code;
+}

@@ -1,0 +1,54 @@
+/* The notice of a meeting: how long before an occurrence its time was set. A step with `meeting`
+ * begins only during an occurrence that has enough notice, so that nobody can pass a motion at a
+ * sudden meeting.
+ *
+ * A meeting stores when its regular times were last set. An occurrence that is moved or restored
+ * has a record of its own, so that the other occurrences keep their notice. */
+#ifndef GOVERNANCE_MEETING_NOTICE_H
+#define GOVERNANCE_MEETING_NOTICE_H
+
+#include "governance/meeting/sitting.h"
+
+/* What a step asks of a meeting. */
+struct meeting_need {
+    struct slice group; /* empty: all members */
+    uint64_t notice_ms;
+};
+
+/* Returns `set_ms` for a meeting that is called or changed now. `was` is NULL for a new one. */
+uint64_t meeting_notice_set_at(const struct meeting *was, const struct meeting *meeting);
+
+/* Records that one occurrence has been moved to `at_ms`, or restored to it. */
+enum conclave_code meeting_notice_reset(struct machine_context *context, struct slice meeting,
+                                        uint64_t at_ms) MUST_USE;
+
+/* Sets `notice_ms` to the notice of the occurrence that begins at `at_ms`. Returns NOT_FOUND if its
+ * time was set after its beginning, or if it has no end. */
+enum conclave_code meeting_notice_of(struct kv_transaction *transaction,
+                                     const struct meeting *meeting, uint64_t at_ms,
+                                     uint64_t *notice_ms) MUST_USE;
+
+/* A scan of the occurrences that are running and have a notice. */
+struct meeting_running {
+    struct meeting_scan scan;
+    uint32_t read;      /* meetings so far */
+    uint64_t change_ms; /* when the first of them next begins or ends; UINT64_MAX: never */
+    /* The current occurrence, and the most that a step can ask of it. The group points into the
+     * store. */
+    struct sitting_id id;
+    struct meeting_need given;
+};
+
+/* meeting_running_next returns NOT_FOUND at the end. */
+void meeting_running_begin(struct meeting_running *running, struct kv_transaction *transaction,
+                           uint64_t now_ms);
+enum conclave_code meeting_running_next(struct meeting_running *running) MUST_USE;
+
+/* Finds the earliest occurrence that meets the need and has not ended. Of several that begin
+ * together, it takes the meeting with the first id. Sets no id if there is none. If `only_running`
+ * is set, the search is cheaper and ignores later occurrences. */
+enum conclave_code meeting_find_noticed(struct meeting_running *running,
+                                        const struct meeting_need *need, bool only_running,
+                                        struct sitting_id *id) MUST_USE;
+
+#endif

@@ -1,0 +1,218 @@
+/* See sitting.h. */
+#include "governance/meeting/sitting.h"
+
+#include "governance/group/group.h"
+
+#define SITTING_VERSION 1u
+
+#define SITTING_FIELDS(FIELD) \
+    FIELD(SLICE, title)       \
+    FIELD(SLICE, place)       \
+    FIELD(SLICE, agenda)      \
+    FIELD(SLICE, group)       \
+    FIELD(U64, until_ms)      \
+    FIELD(U32, invited)       \
+    FIELD(U32, attended)      \
+    FIELD(U32, present)       \
+    FIELD(U32, items)
+RECORD_FUNCTIONS(sitting, SITTING_FIELDS)
+
+#define MEMBER_FIELDS(FIELD) \
+    FIELD(U64, arrived_ms)   \
+    FIELD(U64, left_ms)
+RECORD_FUNCTIONS(sitting_member, MEMBER_FIELDS)
+
+#define ITEM_FIELDS(FIELD) \
+    FIELD(SLICE, proposal) \
+    FIELD(U32, revision)   \
+    FIELD(U32, step)       \
+    FIELD(SLICE, poll)     \
+    FIELD(U64, time_ms)
+RECORD_FUNCTIONS(sitting_item, ITEM_FIELDS)
+
+struct sitting_id sitting_id_of(struct slice meeting, uint64_t at_ms)
+{
+    struct sitting_id id = {.meeting_size = meeting.size, .at_ms = at_ms};
+    ASSERT(meeting.size > 0 && meeting.size <= sizeof id.meeting);
+    memcpy(id.meeting, meeting.data, meeting.size);
+    return id;
+}
+
+void sitting_prefix(struct key *key, enum sitting_part part, struct slice meeting)
+{
+    key_begin(key, KEY_SITTING);
+    key_u8(key, (uint8_t)part);
+    key_bytes(key, meeting);
+    key_u8(key, 0);
+}
+
+void sitting_key(struct key *key, enum sitting_part part, const struct sitting_id *id)
+{
+    sitting_prefix(key, part, sitting_meeting(id));
+    key_u64(key, id->at_ms);
+}
+
+/* --- Reading --- */
+
+static enum conclave_code check_whole(const struct decoder *decoder, uint8_t version)
+{
+    return decoder_done(decoder) && version == SITTING_VERSION ? CONCLAVE_OK : CONCLAVE_CORRUPT;
+}
+
+enum conclave_code sitting_read(struct slice value, struct sitting *sitting)
+{
+    struct decoder decoder = decoder_of(value);
+    uint8_t version = decode_u8(&decoder);
+    sitting_decode(&decoder, sitting);
+    return check_whole(&decoder, version);
+}
+
+enum conclave_code sitting_read_member(struct slice value, struct sitting_member *member)
+{
+    struct decoder decoder = decoder_of(value);
+    uint8_t version = decode_u8(&decoder);
+    sitting_member_decode(&decoder, member);
+    return check_whole(&decoder, version);
+}
+
+enum conclave_code sitting_read_item(struct slice value, struct sitting_item *item)
+{
+    struct decoder decoder = decoder_of(value);
+    uint8_t version = decode_u8(&decoder);
+    sitting_item_decode(&decoder, item);
+    return check_whole(&decoder, version);
+}
+
+enum conclave_code sitting_load(struct kv_transaction *transaction, const struct sitting_id *id,
+                                struct sitting *sitting)
+{
+    struct key key;
+    struct slice value;
+    sitting_key(&key, SITTING_HEAD, id);
+    enum conclave_code code = store_get(transaction, &key, &value);
+    return code == CONCLAVE_OK ? sitting_read(value, sitting) : code;
+}
+
+enum conclave_code sitting_load_current(struct kv_transaction *transaction,
+                                        const struct meeting *meeting, uint64_t at_ms,
+                                        uint64_t now_ms, struct sitting *sitting)
+{
+    const struct sitting_id id = sitting_id_of(meeting->id, at_ms);
+    struct slice group = meeting->group.size > 0 ? meeting->group : slice_of_text(GROUP_MEMBERS);
+    struct group_size size = {0};
+    *sitting = (struct sitting){0};
+    enum conclave_code code = sitting_load(transaction, &id, sitting);
+    if (!store_failed(code)) {
+        code = group_size(transaction, group, now_ms, &size);
+    }
+    sitting->title = meeting->title;
+    sitting->place = meeting->place;
+    sitting->agenda = meeting->agenda;
+    sitting->group = meeting->group;
+    sitting->until_ms = meeting_until(&meeting->times, at_ms);
+    sitting->invited = size.holders;
+    return code;
+}
+
+enum conclave_code sitting_load_member(struct kv_transaction *transaction,
+                                       const struct sitting_id *id, uint32_t number,
+                                       struct sitting_member *member)
+{
+    struct key key;
+    struct slice value;
+    sitting_key(&key, SITTING_MEMBER, id);
+    key_u32(&key, number);
+    enum conclave_code code = store_get(transaction, &key, &value);
+    return code == CONCLAVE_OK ? sitting_read_member(value, member) : code;
+}
+
+/* --- Writing --- */
+
+/* The record is encoded before the write, so its slices may point into the store. */
+static enum conclave_code save(struct machine_context *context, const struct sitting_id *id,
+                               const struct sitting *sitting)
+{
+    struct key key;
+    sitting_encode(record_begin(context, SITTING_VERSION), sitting);
+    sitting_key(&key, SITTING_HEAD, id);
+    return store_put(context->transaction, &key, &context->record);
+}
+
+static enum conclave_code load_to_change(struct machine_context *context,
+                                         const struct sitting_id *id, struct sitting *sitting)
+{
+    struct meeting meeting;
+    enum conclave_code code = meeting_load(context->transaction, sitting_meeting(id), &meeting);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+    }
+    return sitting_load_current(context->transaction, &meeting, id->at_ms, context->head.time_ms,
+                                sitting);
+}
+
+enum conclave_code sitting_note_member(struct machine_context *context, const struct sitting_id *id,
+                                       uint32_t number, bool arrives, uint32_t *present)
+{
+    struct key key;
+    struct sitting sitting = {0};
+    struct sitting_member member = {.arrived_ms = context->head.time_ms};
+    enum conclave_code code = sitting_load_member(context->transaction, id, number, &member);
+    bool is_new = code == CONCLAVE_NOT_FOUND;
+    if (!store_failed(code)) {
+        code = load_to_change(context, id, &sitting);
+    }
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    ASSERT(arrives == (is_new || member.left_ms != 0));
+    sitting.attended += is_new ? 1u : 0u;
+    sitting.present = arrives ? sitting.present + 1u : sitting.present - 1u;
+    *present = sitting.present;
+    code = save(context, id, &sitting);
+    member.left_ms = arrives ? 0 : context->head.time_ms;
+    sitting_member_encode(record_begin(context, SITTING_VERSION), &member);
+    sitting_key(&key, SITTING_MEMBER, id);
+    key_u32(&key, number);
+    return code == CONCLAVE_OK ? store_put(context->transaction, &key, &context->record) : code;
+}
+
+enum conclave_code sitting_add_item(struct machine_context *context, const struct sitting_id *id,
+                                    const struct sitting_item *item)
+{
+    struct key key;
+    struct sitting sitting = {0};
+    enum conclave_code code = load_to_change(context, id, &sitting);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    sitting.items++;
+    code = save(context, id, &sitting);
+    sitting_item_encode(record_begin(context, SITTING_VERSION), item);
+    sitting_key(&key, SITTING_ITEM, id);
+    key_u32(&key, sitting.items);
+    return code == CONCLAVE_OK ? store_put(context->transaction, &key, &context->record) : code;
+}
+
+enum conclave_code sitting_follow(struct machine_context *context, const struct meeting *was,
+                                  const struct meeting *meeting)
+{
+    uint64_t now_ms = context->head.time_ms;
+    uint64_t at_ms = 0;
+    uint64_t next_ms = 0;
+    struct sitting sitting;
+    if (was->status != MEETING_CALLED || !meeting_next(&was->times, now_ms, &at_ms)) {
+        return CONCLAVE_OK;
+    }
+    const struct sitting_id id = sitting_id_of(was->id, at_ms);
+    enum conclave_code code = sitting_load(context->transaction, &id, &sitting);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    if (meeting->status == MEETING_CALLED && meeting_next(&meeting->times, now_ms, &next_ms) &&
+        next_ms == at_ms) {
+        code = sitting_load_current(context->transaction, meeting, at_ms, now_ms, &sitting);
+    } else {
+        sitting.until_ms = now_ms;
+    }
+    return code == CONCLAVE_OK ? save(context, &id, &sitting) : code;
+}

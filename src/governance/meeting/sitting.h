@@ -1,0 +1,100 @@
+/* Sittings: the record of one occurrence of a meeting, from which its minutes are made. A sitting
+ * exists only under a constitution, from the first arrival of a member or the first step of a
+ * proposal that begins in it.
+ *
+ * A key in the space SITTING has a part (enum sitting_part), the meeting's id, a zero byte, the
+ * beginning of the occurrence u64, and then what the part names. So an occurrence that gets another
+ * time is another sitting.
+ */
+#ifndef GOVERNANCE_SITTING_H
+#define GOVERNANCE_SITTING_H
+
+#include "governance/meeting/meeting.h"
+
+enum sitting_part {
+    SITTING_HEAD = 1, /* a struct sitting */
+    SITTING_MEMBER,   /* member u32: a struct sitting_member */
+    SITTING_ITEM,     /* number u32, from 1: a struct sitting_item */
+    SITTING_POLL,     /* poll u32: empty; the poll may still count attendance */
+    SITTING_SET       /* the time u64 at which the occurrence alone was moved or restored */
+};
+
+struct sitting_id {
+    uint8_t meeting[LIMIT_ID_BYTES];
+    size_t meeting_size; /* 0: no sitting */
+    uint64_t at_ms;
+};
+
+/* The slices are those that the meeting had at the end of the sitting, or has now. */
+struct sitting {
+    struct slice title;
+    struct slice place;
+    struct slice agenda;
+    struct slice group;
+    uint64_t until_ms;
+    uint32_t invited;  /* holders of the group at the sitting's latest change */
+    uint32_t attended; /* members who have arrived */
+    uint32_t present;  /* those of them who have not left */
+    uint32_t items;
+};
+
+struct sitting_member {
+    uint64_t arrived_ms; /* the first arrival */
+    uint64_t left_ms;    /* 0: the member is present */
+};
+
+/* A discussion that began in the sitting, or a vote whose poll opened in it. */
+struct sitting_item {
+    struct slice proposal;
+    uint32_t revision;
+    uint32_t step;     /* its number in the proposal's history */
+    struct slice poll; /* empty for a discussion */
+    uint64_t time_ms;
+};
+
+struct sitting_id sitting_id_of(struct slice meeting, uint64_t at_ms);
+
+static inline struct slice sitting_meeting(const struct sitting_id *id)
+{
+    return slice_of(id->meeting, id->meeting_size);
+}
+
+/* Begin a key with the part and the meeting, and with the part and the whole id. */
+void sitting_prefix(struct key *key, enum sitting_part part, struct slice meeting);
+void sitting_key(struct key *key, enum sitting_part part, const struct sitting_id *id);
+
+/* Decode a stored value. The slices point into it. */
+enum conclave_code sitting_read(struct slice value, struct sitting *sitting) MUST_USE;
+enum conclave_code sitting_read_member(struct slice value, struct sitting_member *member) MUST_USE;
+enum conclave_code sitting_read_item(struct slice value, struct sitting_item *item) MUST_USE;
+
+/* Loads a sitting, or returns NOT_FOUND. The slices point into the store. */
+enum conclave_code sitting_load(struct kv_transaction *transaction, const struct sitting_id *id,
+                                struct sitting *sitting) MUST_USE;
+
+/* Loads the sitting of an occurrence that has not ended, with what the meeting has now. Its counts
+ * are 0 if nothing is stored yet. The slices are those of `meeting`. */
+enum conclave_code sitting_load_current(struct kv_transaction *transaction,
+                                        const struct meeting *meeting, uint64_t at_ms,
+                                        uint64_t now_ms, struct sitting *sitting) MUST_USE;
+
+/* Loads a member's attendance, or returns NOT_FOUND if the member has never arrived. */
+enum conclave_code sitting_load_member(struct kv_transaction *transaction,
+                                       const struct sitting_id *id, uint32_t number,
+                                       struct sitting_member *member) MUST_USE;
+
+/* Records that an absent member arrives, or that a present one leaves. Sets `present` to the number
+ * of members who are present then. */
+enum conclave_code sitting_note_member(struct machine_context *context, const struct sitting_id *id,
+                                       uint32_t number, bool arrives, uint32_t *present) MUST_USE;
+
+/* Appends an item to the business of a running sitting. No slice may point into the store. */
+enum conclave_code sitting_add_item(struct machine_context *context, const struct sitting_id *id,
+                                    const struct sitting_item *item) MUST_USE;
+
+/* Keeps the current sitting in step with a meeting that changes. No slice may point into the
+ * store. */
+enum conclave_code sitting_follow(struct machine_context *context, const struct meeting *was,
+                                  const struct meeting *meeting) MUST_USE;
+
+#endif

@@ -1,0 +1,28 @@
+/* What answers say about steps with `meeting`. */
+#ifndef GOVERNANCE_QUERY_MEETING_STEPS_H
+#define GOVERNANCE_QUERY_MEETING_STEPS_H
+
+#include "governance/meeting/sitting.h"
+#include "governance/state/query.h"
+
+struct track;
+
+struct meeting_steps_asked {
+    const struct sitting *sitting; /* NULL: it is over, or there is no constitution */
+    bool has_notice;
+    uint64_t notice_ms;
+    uint64_t now_ms;
+};
+
+/* Writes the pairs `waiting`, `more_waiting` and `quorum` of meeting.sitting. */
+#define MEETING_STEPS_PAIRS 3u
+enum conclave_code meeting_steps_write(const struct query *query,
+                                       const struct meeting_steps_asked *asked) MUST_USE;
+
+/* Writes the pair `meeting` of a step that waits for one. The search for its time reads all
+ * meetings, so lists of proposals leave `finds_time` unset. */
+enum conclave_code meeting_steps_write_awaited(const struct query *query, const struct track *track,
+                                               uint32_t step, bool finds_time,
+                                               struct buffer *buffer) MUST_USE;
+
+#endif
