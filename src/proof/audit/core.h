@@ -201,6 +201,14 @@ enum conclave_code audit_reviews_count(const struct audit *audit, struct audit_w
 enum conclave_code audit_reviews_refresh(const struct audit *audit, struct audit_workflow_run *run)
     MUST_USE;
 
+/* Returns true if the present step lets the person review now, apart from a frozen roll. */
+bool audit_reviews_ask(const struct audit *audit, const struct audit_authorship *proposal,
+                       const struct audit_person *person);
+
+/* Returns why the time of a review with `at_least` does not let it end now, or NULL. */
+const char *audit_reviews_object_to_time(const struct audit *audit,
+                                         const struct audit_authorship *proposal);
+
 /* Sets `approve` to whether everybody who has joined and may review the proposal now has approved
  * it. */
 enum conclave_code audit_reviews_all_approve(const struct audit *audit,

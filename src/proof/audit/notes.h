@@ -16,6 +16,7 @@
  *   FIRST       poll, question          as COUNT, of the first round        poll.c
  *   REVIEW      round, member           verdict                             reviews.c
  *   REVIEWER    proposal, member        empty; has reviewed in any round    reviews.c
+ *   REVIEW_ROLL round, member           weight, affiliation, groups         review_roll.c
  *   WITHHELD    withholding             its digests                         rights_text.c
  *   RESTORED    digest                  empty; a vote restored the text     rights_text.c
  *   PUBLISHED   SHA-256 of the id       empty; only without second opinion  published.c
@@ -37,6 +38,7 @@ enum audit_space {
     AUDIT_SPACE_COUNT,
     AUDIT_SPACE_REVIEW,
     AUDIT_SPACE_REVIEWER,
+    AUDIT_SPACE_REVIEW_ROLL,
     AUDIT_SPACE_PUBLISHED,
     AUDIT_SPACE_COMPARED,
     AUDIT_SPACE_WITHHELD,

@@ -1,5 +1,6 @@
 /* Checks who reviews a proposal, and counts the approvals and objections of its present step
  * (docs/guides/TRACKS.md, "Reviews"). run.c compares the counts with what the step needs. */
+#include "proof/audit/constitution/review_roll.h"
 #include "proof/audit/core.h"
 #include "proof/audit/notes.h"
 
@@ -52,8 +53,12 @@ enum conclave_code audit_reviews_count(const struct audit *audit, struct audit_w
     run->reviews.objections = 0;
     run->reviews.revocations =
         audit->links.rules < AUDIT_RULES_CORRECTED ? 0 : audit->people.revocations;
-    return audit_notes_each(audit->replay.kv, AUDIT_SPACE_REVIEW, run->reviews.round, count_note,
-                            &counting);
+    run->reviews.changed_ms = audit->times.now_ms;
+    enum conclave_code code = audit_notes_each(audit->replay.kv, AUDIT_SPACE_REVIEW,
+                                               run->reviews.round, count_note, &counting);
+    return code == CONCLAVE_OK && audit_review_has_conditions(run)
+               ? audit_review_roll_test(audit, run)
+               : code;
 }
 
 enum conclave_code audit_reviews_refresh(const struct audit *audit, struct audit_workflow_run *run)
@@ -78,6 +83,7 @@ static enum conclave_code set_review(struct audit *audit, struct audit_authorshi
     count(run, before, -1);
     count(run, verdict, 1);
     run->reviews.last_objects = verdict == VERDICT_OBJECT;
+    run->reviews.changed_ms = audit->times.now_ms;
     /* An ignored objection changes nothing, so the cluster does not count again. */
     audit->rights.relieved = run->step.sponsors && verdict == VERDICT_OBJECT ? NULL : proposal;
     return audit_note_write(audit->replay.kv,
@@ -126,18 +132,59 @@ static bool is_asked(const struct audit *audit, const struct audit_authorship *p
            audit_labels_have(&person->classes, "", by) || audit_labels_have(&person->roles, "", by);
 }
 
+bool audit_reviews_ask(const struct audit *audit, const struct audit_authorship *proposal,
+                       const struct audit_person *person)
+{
+    return person->active && is_asked(audit, proposal, person, is_taken_over(audit, proposal)) &&
+           person != audit_steps_recused(audit, proposal) &&
+           (proposal->run.step.self_review || !audit_was_author(proposal, person));
+}
+
+static bool has_reviewer(const struct audit *audit, const struct audit_authorship *proposal)
+{
+    for (size_t i = 0; i < audit->people.count; i++) {
+        const struct audit_person *person = audit->people.all[i];
+        paged_enforce_limit(audit->people.heap);
+        if (person->key_count > 0 && audit_reviews_ask(audit, proposal, person)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+const char *audit_reviews_object_to_time(const struct audit *audit,
+                                         const struct audit_authorship *proposal)
+{
+    const struct audit_workflow_run *run = &proposal->run;
+    uint64_t least_ms = run->since_ms + run->step.at_least_ms;
+    if (run->step.at_least_ms == 0 || audit->times.was_set) {
+        return NULL;
+    }
+    if (audit->times.now_ms < least_ms) {
+        return "ended before its least time was over";
+    }
+    if (run->step.sponsors) { /* nobody could have stopped it */
+        return NULL;
+    }
+    if (run->reviews.deserted || !has_reviewer(audit, proposal)) {
+        return "ended by silence, although nobody could review it";
+    }
+    /* Without a later change, only the timer of its least time can have ended it. */
+    return run->reviews.changed_ms <= least_ms && audit_enact_is_void(audit, run)
+               ? "ended by silence, although the cluster was restored or down"
+               : NULL;
+}
+
 enum conclave_code audit_reviews_all_approve(const struct audit *audit,
                                              const struct audit_authorship *proposal, bool *approve)
 {
-    bool all = is_taken_over(audit, proposal);
     uint8_t verdict = VERDICT_APPROVE;
     enum conclave_code code = CONCLAVE_OK;
     for (size_t i = 0; code == CONCLAVE_OK && verdict == VERDICT_APPROVE && i < audit->people.count;
          i++) {
         const struct audit_person *person = audit->people.all[i];
         paged_enforce_limit(audit->people.heap);
-        if (person->key_count > 0 && is_asked(audit, proposal, person, all) &&
-            !audit_was_author(proposal, person)) {
+        if (person->key_count > 0 && audit_reviews_ask(audit, proposal, person)) {
             code = read_verdict(audit, &proposal->run, person->number, &verdict);
         }
     }
@@ -216,6 +263,17 @@ enum conclave_code audit_reviews_apply(struct audit_case *command)
     bool approves = value_is(value_get(body, "verdict"), "approve");
     enum conclave_code code =
         set_review(audit, proposal, member, approves ? VERDICT_APPROVE : VERDICT_OBJECT);
+    if (code == CONCLAVE_OK && audit_review_has_conditions(&proposal->run)) {
+        code = audit_review_roll_mark(audit, &proposal->run, command->author, approves);
+        code = code == CONCLAVE_OK ? audit_review_roll_test(audit, &proposal->run) : code;
+    }
+    if (code == CONCLAVE_NOT_FOUND) {
+        codec_error_set(
+            &command->error,
+            "a review of \"%s\" by \"%s\" was accepted, but this member was not on its roll",
+            proposal->id, command->author->id);
+        return CONCLAVE_BAD_REQUEST;
+    }
     /* A transfer under version 4 removes a review, so only later reviews prevent one. */
     return code != CONCLAVE_OK || audit->links.rules < AUDIT_RULES_CORRECTED
                ? code

@@ -36,6 +36,9 @@ void audit_rights_close(struct audit_rights *rights)
         rights->first_meeting = next;
     }
     audit_deadlines_close(&rights->deadlines, rights->heap);
+    for (size_t i = 0; i < rights->comment_count; i++) {
+        paged_free(rights->heap, rights->comments[i].groups.items);
+    }
     paged_free(rights->heap, rights->comments);
     paged_free(rights->heap, rights->tasks);
     paged_free(rights->heap, rights->withholdings);

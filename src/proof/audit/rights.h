@@ -19,6 +19,12 @@ struct audit_reviews {
     uint32_t revocations; /* audit_people.revocations when they were counted */
     uint32_t approvals, objections;
     bool last_objects; /* the latest review is an objection */
+    /* Only if the step has `conditions` (constitution/review_roll.h): */
+    bool met;      /* all of them */
+    bool objected; /* one with the measure `object` is not met */
+    /* Only if the step has `at_least`: */
+    bool deserted;       /* it has lacked reviewers */
+    uint64_t changed_ms; /* when the counts last changed */
 };
 
 enum audit_workflow_run_state {
@@ -79,7 +85,9 @@ struct audit_workflow_run {
     enum audit_turn turn;
     char turn_word[LIMIT_ID_BYTES + 1];
     bool stuck;
-    struct audit_poll *poll;     /* the open poll of its vote, or NULL */
+    uint64_t quiet_ms;       /* the end of the latest quiet time of its discussion, or 0 */
+    uint64_t review_moment;  /* audit_people.declarations when its latest round of reviews began */
+    struct audit_poll *poll; /* the open poll of its vote, or NULL */
     struct audit_matter *passed; /* the latest that its newest revision passed, or NULL */
     bool voted; /* it has passed a vote and faces no other, or its poll is closing */
     uint32_t begun[LIMIT_STEPS + 1]; /* how often each step has begun for this revision */
@@ -112,8 +120,9 @@ struct audit_authorship {
     struct audit_authorship *next_application;
     uint64_t moves; /* how often chairs have moved the proposal to another step */
     struct audit_workflow_run run;
-    uint64_t concerns;                      /* number of open concerns about the proposal */
-    struct audit_work work;                 /* tasks on the proposal itself */
+    uint64_t concerns;      /* number of open concerns about the proposal */
+    size_t last_concern;    /* the number of the latest comment that is a concern about it, or 0 */
+    struct audit_work work; /* tasks on the proposal itself */
     const struct audit_matter *accepted_by; /* the decision that accepted it, or NULL */
     uint32_t number;                        /* number in the order of submission */
     bool touched; /* in the list audit_constitution.first_touched_proposal */
@@ -135,7 +144,15 @@ struct audit_comment {
     uint8_t texts; /* number of versions of the comment's text */
     bool hidden;
     bool stays_open; /* it was hidden under a constitution, which resolves no concern */
+    /* Only for a concern about a proposal: */
+    size_t earlier_concern;     /* the number of the one before it, or 0 */
+    struct audit_labels groups; /* owned; its author's, when it was last raised */
 };
+
+static inline bool audit_comment_is_open(const struct audit_comment *comment)
+{
+    return comment->state == AUDIT_COMMENT_OPEN && (!comment->hidden || comment->stays_open);
+}
 
 struct audit_task {
     struct audit_authorship *proposal;   /* the proposal whose author manages the task, or NULL */

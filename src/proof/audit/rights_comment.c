@@ -1,5 +1,6 @@
 /* Checks commands about comments. */
 #include "proof/audit/rights.h"
+#include "proof/audit/constitution/discussion.h"
 #include "proof/audit/hidden/hidden.h"
 #include "proof/audit/roll.h"
 
@@ -29,8 +30,7 @@ static enum conclave_code append(struct audit_rights *rights, const struct audit
  * open concerns. */
 static void count_concern(const struct audit_comment *comment, int by)
 {
-    if (comment->concerned != NULL && comment->state == AUDIT_COMMENT_OPEN &&
-        (!comment->hidden || comment->stays_open)) {
+    if (comment->concerned != NULL && audit_comment_is_open(comment)) {
         comment->concerned->concerns += (uint64_t)by;
     }
 }
@@ -87,9 +87,15 @@ static enum conclave_code add(const struct audit_action *action)
         .state = value_is(kind, "question") || value_is(kind, "concern") ? AUDIT_COMMENT_OPEN
                                                                          : AUDIT_COMMENT_PLAIN,
         .texts = 1,
+        .earlier_concern = concerns ? subject.proposal->last_concern : 0,
     };
     count_concern(&comment, 1);
-    return append(rights, &comment);
+    code = append(rights, &comment);
+    if (code != CONCLAVE_OK || !concerns) {
+        return code;
+    }
+    subject.proposal->last_concern = rights->comment_count;
+    return audit_concern_raise(action, &rights->comments[rights->comment_count - 1]);
 }
 
 static enum conclave_code edit(const struct audit_action *action, struct audit_comment *comment)
@@ -173,6 +179,9 @@ enum conclave_code audit_comment_apply(const struct audit_action *action)
     count_concern(comment, 1);
     if (concerned != NULL && concerned->concerns < before) {
         action->rights->relieved = concerned;
+        audit_concern_resolve(action, comment);
     }
-    return code;
+    return code == CONCLAVE_OK && concerned != NULL && concerned->concerns > before
+               ? audit_concern_raise(action, comment)
+               : code;
 }

@@ -252,7 +252,7 @@ enum conclave_code audit_proposal_apply(const struct audit_action *action)
         return audit_action_wrong(action, "there was no such proposal");
     }
     if (audit_action_is(action, "proposal.review")) {
-        return audit_was_author(proposal, action->author)
+        return audit_was_author(proposal, action->author) && !proposal->run.step.self_review
                    ? audit_action_wrong(action, "the proposal is or was the author's own")
                    : CONCLAVE_OK;
     }

@@ -1,6 +1,8 @@
 /* See run.h. */
 #include "proof/audit/run.h"
 
+#include "proof/audit/constitution/discussion.h"
+#include "proof/audit/constitution/review_roll.h"
 #include "proof/audit/core.h"
 #include "proof/audit/kinds.h"
 #include "proof/audit/route.h"
@@ -23,7 +25,7 @@ static uint64_t end_of(const struct audit_workflow_run *run)
 void audit_run_set_timer(struct audit *audit, struct audit_authorship *proposal)
 {
     struct audit_workflow_run *run = &proposal->run;
-    uint64_t least_ms = run->since_ms + run->step.at_least_ms;
+    uint64_t least_ms = audit_step_least_ms(run);
     uint64_t timer_ms = end_of(run);
     if (run->step.kind == AUDIT_STEP_DISCUSSION && audit->times.now_ms <= least_ms) {
         timer_ms = sooner(timer_ms, least_ms);
@@ -44,7 +46,8 @@ struct audit_authorship *audit_run_find_forgotten(struct audit *audit)
         struct audit_authorship *proposal = first->owner;
         const struct audit_workflow_run *run = &proposal->run;
         /* No event tells of a timer that finds an open concern, and reports are not followed. */
-        bool had_to_end = run->step.kind == AUDIT_STEP_DISCUSSION && proposal->concerns == 0 &&
+        bool had_to_end = run->step.kind == AUDIT_STEP_DISCUSSION &&
+                          !audit_discussion_is_blocked(&audit->rights, proposal) &&
                           !audit->times.was_set;
         /* Under a constitution, a step whose timer is set aside becomes stuck. */
         if (audit->times.timers_lost && (run->file == NULL || run->stuck)) {
@@ -74,13 +77,16 @@ enum conclave_code audit_run_begin(struct audit *audit, struct audit_authorship 
     run->state = AUDIT_RUN_ACTIVE;
     run->step = track->all[place];
     run->late = false;
+    run->quiet_ms = 0;
     run->since_ms = audit->times.now_ms;
     run->restores = audit->constitution.restores;
     run->report_ms = run->step.report_ms == 0 ? 0 : run->since_ms + run->step.report_ms;
     run->reviews = (struct audit_reviews){.round = resumes ? kept_round : ++audit->rights.rounds,
                                           .revocations = audit->people.revocations};
     audit_run_set_timer(audit, proposal);
-    return resumes ? audit_reviews_count(audit, run) : CONCLAVE_OK;
+    return resumes                            ? audit_reviews_count(audit, run)
+           : audit_review_has_conditions(run) ? audit_review_roll_begin(audit, proposal)
+                                              : CONCLAVE_OK;
 }
 
 void audit_run_stop(struct audit *audit, struct audit_authorship *proposal,
@@ -98,11 +104,15 @@ static enum conclave_code find_review_obstacle(struct audit *audit,
 {
     struct audit_workflow_run *run = &proposal->run;
     enum conclave_code code = audit_reviews_refresh(audit, run);
-    bool approved = run->reviews.approvals >= run->step.approvals;
-    *obstacle = !approved ? "ended without its approvals"
-                : run->reviews.objections > run->step.objections
-                    ? "ended despite too many objections"
-                    : NULL;
+    if (audit_review_has_conditions(run)) {
+        *obstacle = run->reviews.met ? NULL : "ended without meeting its conditions";
+    } else {
+        *obstacle = run->reviews.approvals < run->step.approvals ? "ended without its approvals"
+                    : run->reviews.objections > run->step.objections
+                        ? "ended despite too many objections"
+                        : NULL;
+    }
+    *obstacle = *obstacle == NULL ? audit_reviews_object_to_time(audit, proposal) : *obstacle;
     return code;
 }
 
@@ -116,10 +126,11 @@ enum conclave_code audit_run_find_obstacle(struct audit *audit, struct audit_aut
                           (decision == NULL ? 0 : decision->work.unfinished);
     switch (run->step.kind) {
     case AUDIT_STEP_DISCUSSION:
-        *obstacle = audit->times.now_ms < run->since_ms + run->step.at_least_ms
+        *obstacle = audit->times.now_ms < audit_step_least_ms(run)
                         ? "ended before its least time was over"
-                    : proposal->concerns > 0 ? "ended while a concern was open"
-                                             : NULL;
+                    : audit_discussion_is_blocked(&audit->rights, proposal)
+                        ? "ended while a concern was open"
+                        : NULL;
         return CONCLAVE_OK;
     case AUDIT_STEP_WORK:
         *obstacle = tasks == 0       ? "ended without a task"
@@ -157,7 +168,8 @@ bool audit_run_can_finish(const struct audit_workflow_run *run, struct slice kin
 bool audit_run_is_objected(const struct audit_workflow_run *run)
 {
     return run->state == AUDIT_RUN_ACTIVE && run->reviews.last_objects &&
-           run->reviews.objections > run->step.objections;
+           (audit_review_has_conditions(run) ? run->reviews.objected && !run->step.sponsors
+                                             : run->reviews.objections > run->step.objections);
 }
 
 /* --- Revisions --- */
@@ -211,8 +223,10 @@ enum conclave_code audit_run_revise(struct audit *audit, struct audit_authorship
     /* A review that has nothing to lose goes on, so that an author cannot put off its deadline. */
     bool goes_on =
         run->state == AUDIT_RUN_ACTIVE && run->step.kind == AUDIT_STEP_REVIEW &&
-        first == run->place &&
+        first == run->place && run->step.at_least_ms == 0 &&
         (run->step.keeps_reviews || run->reviews.approvals + run->reviews.objections == 0);
+    goes_on = goes_on || (first == run->place &&
+                          audit_discussion_stir(&audit->rights, proposal, audit->times.now_ms));
     *goes_back = run->state == AUDIT_RUN_RETURNED || first != run->place ||
                  (is_repeated(run, track, first) && !goes_on);
     if (*goes_back && run->step.keeps_reviews && !is_kept(run, track, run->place)) {

@@ -169,8 +169,10 @@ static void read_times(const msgpack_object *item, struct audit_step *step)
                  : value_is(kind, "work")  ? AUDIT_STEP_WORK
                  : value_is(kind, "enact") ? AUDIT_STEP_ENACT
                                            : AUDIT_STEP_REVIEW;
-    step->at_least_ms = value_u64(value_get(item, discusses ? "at_least" : "after"), 0);
-    step->within_ms = value_u64(value_get(item, discusses ? "at_most" : "within"), 0);
+    step->at_least_ms =
+        value_u64(value_get(item, step->kind == AUDIT_STEP_ENACT ? "after" : "at_least"), 0);
+    step->within_ms = value_u64(value_get(item, discusses ? "at_most" : "within"),
+                                step->kind == AUDIT_STEP_REVIEW ? step->at_least_ms : 0);
     step->report_ms = value_u64(value_get(item, "report_every"), 0);
     step->late = value_is(late, "next")     ? AUDIT_LATE_GOES_ON
                  : value_is(late, "return") ? AUDIT_LATE_RETURNS
@@ -189,6 +191,7 @@ enum conclave_code audit_steps_read(const msgpack_object *items, struct audit_tr
         step->approvals = value_u64(value_get(item, "approvals"), 0);
         step->objections = value_u64(value_get(item, "objections"), 0);
         step->keeps_reviews = value_true(value_get(item, "keep_reviews"));
+        step->self_review = value_true(value_get(item, "self_review"));
         step->sponsors = value_is(value_get(item, "objections"), "ignore");
         step->map = item;
         read_times(item, step);

@@ -43,7 +43,7 @@ enum audit_late {
 struct audit_step {
     char name[LIMIT_ID_BYTES + 1];
     enum audit_step_kind kind;
-    uint64_t at_least_ms; /* minimum duration of a discussion, or the wait of `enact`; else 0 */
+    uint64_t at_least_ms; /* least time of a discussion or review, or the wait of `enact` */
     uint64_t within_ms;   /* time limit: `within`, or `at_most` of a discussion; 0 for a vote */
     uint64_t report_ms;   /* time between reports on the work; 0: none */
     enum audit_late late;
@@ -51,6 +51,7 @@ struct audit_step {
     uint64_t approvals;             /* approvals that a review step needs */
     uint64_t objections;            /* objections that a review step allows */
     bool keeps_reviews;
+    bool self_review;
     bool sponsors;             /* the review ignores objections */
     const msgpack_object *map; /* the step in a file (constitution/file.h); otherwise NULL */
 };

@@ -48,6 +48,11 @@ static bool same_step(const struct audit_step *one, const struct audit_step *oth
     return one->kind == other->kind && one->at_least_ms == other->at_least_ms &&
            one->within_ms == other->within_ms && one->approvals == other->approvals &&
            one->objections == other->objections && one->keeps_reviews == other->keeps_reviews &&
+           one->self_review == other->self_review &&
+           value_u64(value_get(one->map, "quiet"), 0) ==
+               value_u64(value_get(other->map, "quiet"), 0) &&
+           same_names(value_get(one->map, "concerns"), value_get(other->map, "concerns")) &&
+           same_names(value_get(one->map, "conditions"), value_get(other->map, "conditions")) &&
            one->sponsors == other->sponsors && strcmp(one->name, other->name) == 0 &&
            value_u64(value_get(one->map, "open_for"), 0) ==
                value_u64(value_get(other->map, "open_for"), 0) &&
@@ -247,6 +252,9 @@ static const char *object_to_track(const struct audit *audit,
     if (!audit_groups_include_any(&constitution->groups, audit_file_from(track), author, now_ms) &&
         !(author->active && audit_place_is_taken_over(constitution, track, now_ms))) {
         return "its author may not submit there";
+    }
+    if (author->weight < value_u64(value_get(track, "min_weight"), 0)) {
+        return "its author has too little weight";
     }
     if (replaces && (author->applies || audit_file_fixes_effects(track))) {
         return "an application or a proposal with fixed effects replaces nothing";

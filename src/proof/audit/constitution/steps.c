@@ -1,6 +1,8 @@
 /* Checks how proposals move along their tracks under a constitution. Each event about a step needs
  * a cause: a turn that a command or a vote has given the proposal in the same part of the entry, a
  * condition or a deadline of the step, or an amendment. See constitution.h. */
+#include "proof/audit/constitution/discussion.h"
+#include "proof/audit/constitution/review_roll.h"
 #include "proof/audit/core.h"
 #include "proof/audit/route.h"
 #include "proof/audit/run.h"
@@ -353,13 +355,15 @@ static enum conclave_code finish(struct change *change)
     bool can_end = code == CONCLAVE_OK && obstacle == NULL;
     /* An amendment needs no more sponsors than there are. */
     if (code == CONCLAVE_OK && !can_end && run->step.sponsors &&
+        !audit_review_has_conditions(run) &&
+        audit_reviews_object_to_time(change->audit, change->proposal) == NULL &&
         audit_file_amends(audit_steps_track(change->proposal))) {
         code = audit_reviews_all_approve(change->audit, change->proposal, &can_end);
     }
     if (code != CONCLAVE_OK || can_end) {
         return code == CONCLAVE_OK ? leave(change, "done") : code;
     }
-    bool is_early = change->audit->times.now_ms < run->since_ms + run->step.at_least_ms;
+    bool is_early = change->audit->times.now_ms < audit_step_least_ms(run);
     return wrong(change->audit, change->proposal,
                  is_early ? AUDIT_INVARIANT_LEAST_TIME : AUDIT_INVARIANT_STEPS, obstacle);
 }
@@ -380,8 +384,9 @@ static enum conclave_code end_by_itself(struct change *change)
     if (ends_as(change, "returned") && undecided && is_tried(change)) {
         return fail_trial(change);
     }
-    if (ends_as(change, "restarted") && run->step.kind == AUDIT_STEP_ENACT &&
-        audit_enact_is_void(change->audit, run)) {
+    bool is_timed = run->step.kind == AUDIT_STEP_REVIEW && run->step.at_least_ms > 0;
+    if (ends_as(change, "restarted") && (is_timed || run->step.kind == AUDIT_STEP_ENACT) &&
+        (audit_enact_is_void(change->audit, run) || (is_timed && run->stuck))) {
         return go_to(change, run->place);
     }
     uint32_t onward =
@@ -455,6 +460,9 @@ enum conclave_code audit_steps_follow(struct audit *audit, const struct audit_ev
         .audit = audit, .proposal = proposal, .run = run, .event = event, .turn = run->turn};
     audit_touch_proposal(audit, proposal);
     run->stuck = run->stuck || event->type == AUDIT_EVENT_STUCK;
+    if (event->type == AUDIT_EVENT_STUCK && strcmp(event->word, "no_reviewers") == 0) {
+        run->reviews.deserted = true;
+    }
     if (event->type == AUDIT_EVENT_STUCK && strcmp(event->word, "no_poll") == 0) {
         run->open_ballots = run->open_ballots || audit_votes_cannot_hide(audit, proposal);
     }
@@ -495,7 +503,10 @@ enum conclave_code audit_steps_relieve(struct audit *audit, struct audit_authors
         proposal->run.file != NULL && audit_run_is_objected(&proposal->run)) {
         return wrong(audit, proposal, AUDIT_INVARIANT_STEPS, "went on despite too many objections");
     }
-    return code != CONCLAVE_OK || obstacle != NULL
+    /* A review with `at_least` waits for its timer, which can be late. */
+    bool is_timed = proposal->run.step.kind == AUDIT_STEP_REVIEW &&
+                    proposal->run.step.at_least_ms > 0;
+    return code != CONCLAVE_OK || obstacle != NULL || is_timed
                ? code
                : wrong(audit, proposal, AUDIT_INVARIANT_PROGRESS, "should have ended here");
 }

@@ -1,0 +1,86 @@
+/* See discussion.h. */
+#include "proof/audit/constitution/discussion.h"
+
+#include "proof/audit/constitution/constitution.h"
+
+enum conclave_code audit_concern_raise(const struct audit_action *action,
+                                       struct audit_comment *concern)
+{
+    struct audit_rights *rights = action->rights;
+    const struct audit_person *author = rights->people->all[concern->author];
+    struct audit_labels *held = &concern->groups;
+    if (rights->constitution == NULL) {
+        return CONCLAVE_OK;
+    }
+    paged_free(rights->heap, held->items);
+    *held = (struct audit_labels){
+        .items = paged_allocate(rights->heap, author->groups.count + 1u, sizeof *held->items)};
+    if (held->items == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    for (uint32_t i = 0; i <= author->groups.count; i++) {
+        const char *name = i < author->groups.count ? author->groups.items[i] : AUDIT_MEMBERS;
+        if (audit_groups_include(&rights->constitution->groups, slice_of_text(name), author,
+                                 action->time_ms)) {
+            memcpy(held->items[held->count++], name, strlen(name) + 1);
+        }
+    }
+    return CONCLAVE_OK;
+}
+
+static const msgpack_object *groups_that_block(const struct audit_workflow_run *run)
+{
+    return run->file == NULL ? NULL : value_get(run->step.map, "concerns");
+}
+
+static bool belongs_to(const struct audit_comment *concern, const msgpack_object *groups)
+{
+    for (uint32_t i = 0; i < value_names(groups); i++) {
+        if (audit_labels_have(&concern->groups, "", value_name(groups, i))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void audit_concern_resolve(const struct audit_action *action, const struct audit_comment *concern)
+{
+    const msgpack_object *groups = groups_that_block(&concern->concerned->run);
+    if (value_names(groups) == 0 || belongs_to(concern, groups)) {
+        (void)audit_discussion_stir(action->rights, concern->concerned, action->time_ms);
+    }
+}
+
+bool audit_discussion_is_blocked(const struct audit_rights *rights,
+                                 const struct audit_authorship *proposal)
+{
+    const msgpack_object *groups = groups_that_block(&proposal->run);
+    if (value_names(groups) == 0 || proposal->concerns == 0) {
+        return proposal->concerns > 0;
+    }
+    for (size_t number = proposal->last_concern; number > 0;) {
+        const struct audit_comment *concern = &rights->comments[number - 1];
+        if (audit_comment_is_open(concern) && belongs_to(concern, groups)) {
+            return true;
+        }
+        number = concern->earlier_concern;
+    }
+    return false;
+}
+
+bool audit_discussion_stir(struct audit_rights *rights, struct audit_authorship *proposal,
+                           uint64_t now_ms)
+{
+    struct audit_workflow_run *run = &proposal->run;
+    uint64_t deadline_ms = run->since_ms + run->step.within_ms;
+    uint64_t quiet_ms = run->file == NULL ? 0 : value_u64(value_get(run->step.map, "quiet"), 0);
+    if (run->state != AUDIT_RUN_ACTIVE || quiet_ms == 0 || now_ms > deadline_ms) {
+        return false;
+    }
+    uint64_t until_ms = quiet_ms < deadline_ms - now_ms ? now_ms + quiet_ms : deadline_ms;
+    if (until_ms > audit_step_least_ms(run)) {
+        run->quiet_ms = until_ms;
+        audit_deadlines_set(&rights->deadlines, &run->timer, until_ms);
+    }
+    return true;
+}

@@ -1,0 +1,31 @@
+/* The concerns that count in a discussion, and its quiet time (docs/reference/CONSTITUTION.md,
+ * "Discussions"). */
+#ifndef AUDIT_DISCUSSION_H
+#define AUDIT_DISCUSSION_H
+
+#include "proof/audit/rights.h"
+
+/* Records the groups of the member who raises or reopens a concern. Errors: NO_MEMORY. */
+enum conclave_code audit_concern_raise(const struct audit_action *action,
+                                       struct audit_comment *concern) MUST_USE;
+
+/* Keeps the discussion open for its quiet time, if the resolved concern counted in it. */
+void audit_concern_resolve(const struct audit_action *action, const struct audit_comment *concern);
+
+/* Returns true if the proposal has an open concern that counts in its present step. */
+bool audit_discussion_is_blocked(const struct audit_rights *rights,
+                                 const struct audit_authorship *proposal);
+
+/* Handles a revision, a new option or a resolved concern. Returns true if the present step is a
+ * discussion with `quiet` whose deadline is still ahead. It then stays open for that time. */
+bool audit_discussion_stir(struct audit_rights *rights, struct audit_authorship *proposal,
+                           uint64_t now_ms);
+
+/* Returns the time before which the present step cannot be done. */
+static inline uint64_t audit_step_least_ms(const struct audit_workflow_run *run)
+{
+    uint64_t least_ms = run->since_ms + run->step.at_least_ms;
+    return run->quiet_ms > least_ms ? run->quiet_ms : least_ms;
+}
+
+#endif

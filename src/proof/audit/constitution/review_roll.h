@@ -1,0 +1,29 @@
+/* Tests the `conditions` of a review step (docs/reference/CONSTITUTION.md, "Reviews"). Each
+ * reviewer whom they count has a note. Functions that return a code can return NO_MEMORY and the
+ * errors of the store. */
+#ifndef AUDIT_REVIEW_ROLL_H
+#define AUDIT_REVIEW_ROLL_H
+
+#include "proof/audit/rights.h"
+
+struct audit;
+
+/* Returns true if the present step is a review with `conditions` in place of `approvals` and
+ * `objections`. */
+bool audit_review_has_conditions(const struct audit_workflow_run *run);
+
+/* Begins a new round. If a condition counts members who have not reviewed, notes all reviewers. */
+enum conclave_code audit_review_roll_begin(struct audit *audit, struct audit_authorship *proposal)
+    MUST_USE;
+
+/* Records whether a reviewer approves or objects. Returns NOT_FOUND if the roll was frozen without
+ * that member. */
+enum conclave_code audit_review_roll_mark(struct audit *audit, const struct audit_workflow_run *run,
+                                          const struct audit_person *person, bool approves)
+    MUST_USE;
+
+/* Sets `met` and `objected` of the run's reviews, whose heads have been counted. */
+enum conclave_code audit_review_roll_test(const struct audit *audit, struct audit_workflow_run *run)
+    MUST_USE;
+
+#endif
