@@ -35,7 +35,8 @@ static void main_close(struct main_proposal *opened)
 
 bool attached_are_taken(const struct workflow_run *run, const struct track *track, uint64_t now_ms)
 {
-    if (run->state != RUN_ACTIVE || track->steps[run->step].takes.count == 0) {
+    if (run->state != RUN_ACTIVE || run->awaits_meeting != 0 ||
+        track->steps[run->step].takes.count == 0) {
         return false;
     }
     bool is_late = run->late != 0 || now_ms > run->due_ms;

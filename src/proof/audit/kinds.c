@@ -31,6 +31,7 @@ static const struct {
     {"group.return", AUDIT_SENDERS_MEMBERS},
     {"link.close", AUDIT_SENDERS_CHAIRS},
     {"link.open", AUDIT_SENDERS_CHAIRS},
+    {"meeting.attend", AUDIT_SENDERS_MEMBERS},
     {"meeting.call", AUDIT_SENDERS_CHAIRS},
     {"meeting.cancel", AUDIT_SENDERS_CHAIRS},
     {"meeting.set-occurrence", AUDIT_SENDERS_CHAIRS},

@@ -93,6 +93,11 @@ struct audit_poll {
     uint64_t roll_heads, roll_weight;        /* of the electors */
     uint32_t call;                           /* from 2 on, a further call of an amendment */
     enum audit_absence absence;              /* set when a vote closes */
+
+    /* Only for a vote that opened during a meeting (attendance.h): */
+    const struct audit_sitting *sitting;
+    uint64_t sitting_changes; /* the arrivals and departures that count in it */
+    struct audit_poll *next_of_sitting;
 };
 
 /* Returns how many times a further call halves the absent members in its quorum (count.h). */

@@ -29,6 +29,7 @@ void audit_rights_close(struct audit_rights *rights)
         paged_free(rights->heap, rights->first_proposal);
         rights->first_proposal = next;
     }
+    audit_sittings_close(&rights->sittings, rights->heap);
     audit_index_close(&rights->meetings, rights->heap);
     while (rights->first_meeting != NULL) {
         struct audit_meeting *next = rights->first_meeting->next;

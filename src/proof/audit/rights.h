@@ -8,6 +8,7 @@
 #ifndef AUDIT_RIGHTS_H
 #define AUDIT_RIGHTS_H
 
+#include "proof/audit/attendance.h"
 #include "proof/audit/deadlines.h"
 #include "proof/audit/meeting_series.h"
 #include "proof/audit/links.h"
@@ -85,6 +86,7 @@ struct audit_workflow_run {
     enum audit_turn turn;
     char turn_word[LIMIT_ID_BYTES + 1];
     bool stuck;
+    bool awaits_meeting;     /* its discussion has not begun, because it needs a meeting */
     uint64_t quiet_ms;       /* the end of the latest quiet time of its discussion, or 0 */
     uint64_t review_moment;  /* audit_people.declarations when its latest round of reviews began */
     struct audit_poll *poll; /* the open poll of its vote, or NULL */
@@ -174,6 +176,7 @@ struct audit_meeting {
     char group[LIMIT_ID_BYTES + 1]; /* the group that meets, or "" */
     enum audit_origin origin;       /* of its times */
     struct audit_series series;
+    int64_t set_ms; /* when its regular times were last set */
     bool cancelled;
     struct audit_meeting *next;
 };
@@ -206,6 +209,7 @@ struct audit_rights {
     size_t withholding_count, withholding_capacity;
     struct audit_index meetings;
     struct audit_meeting *first_meeting;
+    struct audit_sittings sittings;
 };
 
 void audit_rights_open(struct audit_rights *rights, const struct audit_people *people,

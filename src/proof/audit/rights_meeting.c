@@ -1,4 +1,5 @@
 /* Checks commands about meetings. meeting_series.h calculates their times. */
+#include "proof/audit/constitution/convening.h"
 #include "proof/audit/rights.h"
 
 /* Later times are clamped to this value, so that no calculation overflows. */
@@ -211,6 +212,7 @@ static enum conclave_code call(const struct audit_action *action, struct slice i
     if (code == CONCLAVE_OK) {
         code = check_agenda(action);
     }
+    audit_convening_change(action, was, &draft);
     if (code != CONCLAVE_OK || was == NULL) {
         return code == CONCLAVE_OK ? add(action->rights, &draft) : code;
     }
@@ -227,7 +229,8 @@ enum conclave_code audit_meetings_adopt(const struct audit_action *adoption,
     action.origin = AUDIT_BY_FILE;
     for (struct audit_meeting *was = action.rights->first_meeting; was != NULL; was = was->next) {
         paged_enforce_limit(action.rights->heap);
-        was->cancelled |= was->origin == AUDIT_BY_FILE && !is_over(&action, &was->series);
+        was->cancelled |= was->origin == AUDIT_BY_FILE && !is_over(&action, &was->series) &&
+                          value_get(meetings, was->id) == NULL;
     }
     for (uint32_t i = 0; code == CONCLAVE_OK && i < value_pairs(meetings); i++) {
         action.body = value_at(meetings, i);
@@ -319,6 +322,9 @@ enum conclave_code audit_meeting_apply(const struct audit_action *action)
                    ? CONCLAVE_OK
                    : audit_action_wrong(action, "the meeting was over or cancelled");
     }
+    if (audit_action_is(action, "meeting.attend")) {
+        return audit_convening_attend(action, meeting);
+    }
     bool only_agenda = audit_action_is(action, "meeting.update") &&
                        value_pairs(action->body) == 2 && value_get(action->body, "agenda") != NULL;
     if (!only_agenda && meeting->origin > action->origin) {
@@ -330,14 +336,18 @@ enum conclave_code audit_meeting_apply(const struct audit_action *action)
     }
     struct audit_meeting changed = *meeting;
     changed.origin = only_agenda ? meeting->origin : action->origin;
-    enum conclave_code code = audit_action_is(action, "meeting.set-occurrence")
-                                  ? set_occurrence(action, &changed.series)
-                                  : apply_times(action, &changed.series);
+    bool is_single = audit_action_is(action, "meeting.set-occurrence");
+    enum conclave_code code = is_single ? set_occurrence(action, &changed.series)
+                                        : apply_times(action, &changed.series);
     if (code == CONCLAVE_OK) {
         code = check_agenda(action);
     }
-    if (code == CONCLAVE_OK) {
-        *meeting = changed;
+    if (code != CONCLAVE_OK) {
+        return code;
     }
-    return code;
+    if (!is_single) {
+        audit_convening_change(action, meeting, &changed);
+    }
+    *meeting = changed;
+    return is_single ? audit_convening_move(action, meeting) : CONCLAVE_OK;
 }

@@ -3,6 +3,7 @@
 
 #include "proof/audit/constitution/discussion.h"
 #include "proof/audit/constitution/review_roll.h"
+#include "proof/audit/constitution/convening.h"
 #include "proof/audit/core.h"
 #include "proof/audit/kinds.h"
 #include "proof/audit/route.h"
@@ -33,7 +34,8 @@ void audit_run_set_timer(struct audit *audit, struct audit_authorship *proposal)
     if (run->report_ms != 0) {
         timer_ms = sooner(timer_ms, run->report_ms);
     }
-    bool timed = run->state == AUDIT_RUN_ACTIVE && run->step.kind != AUDIT_STEP_VOTE;
+    bool timed = run->state == AUDIT_RUN_ACTIVE && run->step.kind != AUDIT_STEP_VOTE &&
+                 !run->awaits_meeting;
     audit_deadlines_set(&audit->rights.deadlines, &run->timer, timed ? timer_ms : AUDIT_NEVER);
 }
 
@@ -83,6 +85,7 @@ enum conclave_code audit_run_begin(struct audit *audit, struct audit_authorship 
     run->report_ms = run->step.report_ms == 0 ? 0 : run->since_ms + run->step.report_ms;
     run->reviews = (struct audit_reviews){.round = resumes ? kept_round : ++audit->rights.rounds,
                                           .revocations = audit->people.revocations};
+    audit_convening_begin(audit, proposal);
     audit_run_set_timer(audit, proposal);
     return resumes                            ? audit_reviews_count(audit, run)
            : audit_review_has_conditions(run) ? audit_review_roll_begin(audit, proposal)
@@ -126,7 +129,8 @@ enum conclave_code audit_run_find_obstacle(struct audit *audit, struct audit_aut
                           (decision == NULL ? 0 : decision->work.unfinished);
     switch (run->step.kind) {
     case AUDIT_STEP_DISCUSSION:
-        *obstacle = audit->times.now_ms < audit_step_least_ms(run)
+        *obstacle = run->awaits_meeting ? "ended before its meeting"
+                    : audit->times.now_ms < audit_step_least_ms(run)
                         ? "ended before its least time was over"
                     : audit_discussion_is_blocked(&audit->rights, proposal)
                         ? "ended while a concern was open"

@@ -1,5 +1,6 @@
 /* Compares the auditor's members, groups and proposals with the replayed state. See
  * constitution.h. */
+#include "proof/audit/constitution/convening.h"
 #include "proof/audit/core.h"
 
 void audit_touch(struct audit *audit, struct audit_person *person)
@@ -93,11 +94,16 @@ static enum conclave_code compare_person(struct audit *audit, const struct audit
 
 /* Returns true if something will move the proposal, or somebody is asked to. Deadlines are checked
  * for all proposals at once (audit_workflow_run_check_timers). */
-static bool makes_progress(const struct audit *audit, const struct audit_workflow_run *run,
+static bool makes_progress(const struct audit *audit, const struct audit_authorship *proposal,
                            const msgpack_object *step)
 {
+    const struct audit_workflow_run *run = &proposal->run;
     if (run->state != AUDIT_RUN_ACTIVE || run->step.kind != AUDIT_STEP_VOTE || run->file == NULL) {
         return true;
+    }
+    if (value_get(step, "meeting") != NULL && value_get(run->step.map, "meeting") != NULL) {
+        return audit_convening_lacks(audit, proposal) || audit->replay.next_due_ms != UINT64_MAX ||
+               audit->times.timers_lost;
     }
     /* A vote waits for a timer, or for a poll to end. Both are due at some time. */
     bool waits = run->poll != NULL || value_true(value_get(step, "waits"));
@@ -129,7 +135,7 @@ static enum conclave_code compare_shown(struct audit *audit,
                            "proposal \"%s\" left the step \"%s\" without an event", proposal->id,
                            run->step.name);
     }
-    return makes_progress(audit, run, step)
+    return makes_progress(audit, proposal, step)
                ? CONCLAVE_OK
                : audit_break(audit, AUDIT_INVARIANT_PROGRESS,
                              "the vote on proposal \"%s\" has no poll, waits for none, and is on "
@@ -211,6 +217,7 @@ enum conclave_code audit_compare_touched(struct audit *audit)
         proposal->touched = false;
         code = compare_proposal(audit, proposal);
     }
+    code = code == CONCLAVE_OK ? audit_convening_check(audit) : code;
     return code == CONCLAVE_OK ? check_terms(audit) : code;
 }
 

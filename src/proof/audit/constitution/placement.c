@@ -43,12 +43,19 @@ static bool same_delegation(const msgpack_object *one, const msgpack_object *oth
            value_true(value_get(one, "quorum")) == value_true(value_get(other, "quorum"));
 }
 
+/* Returns the notice that the step needs of a meeting, or UINT64_MAX if it needs no meeting. */
+static uint64_t notice_of(const struct audit_step *step)
+{
+    const msgpack_object *meeting = value_get(step->map, "meeting");
+    return meeting == NULL ? UINT64_MAX : value_u64(value_get(meeting, "notice"), 0);
+}
+
 static bool same_step(const struct audit_step *one, const struct audit_step *other)
 {
     return one->kind == other->kind && one->at_least_ms == other->at_least_ms &&
            one->within_ms == other->within_ms && one->approvals == other->approvals &&
            one->objections == other->objections && one->keeps_reviews == other->keeps_reviews &&
-           one->self_review == other->self_review &&
+           one->self_review == other->self_review && notice_of(one) == notice_of(other) &&
            value_u64(value_get(one->map, "quiet"), 0) ==
                value_u64(value_get(other->map, "quiet"), 0) &&
            same_names(value_get(one->map, "concerns"), value_get(other->map, "concerns")) &&

@@ -350,7 +350,7 @@ static void check(struct use *use)
         check_statement(use);
     } else if (is_about(use, "poll.")) {
         check_ending(use);
-    } else if (is_about(use, "meeting.")) {
+    } else if (is_about(use, "meeting.") && !is(use, "meeting.attend")) {
         check_meeting(use);
     } else if (is_about(use, "text.")) {
         need(use, "moderate", NO_GROUP);

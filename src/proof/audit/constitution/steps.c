@@ -3,6 +3,7 @@
  * condition or a deadline of the step, or an amendment. See constitution.h. */
 #include "proof/audit/constitution/discussion.h"
 #include "proof/audit/constitution/review_roll.h"
+#include "proof/audit/constitution/convening.h"
 #include "proof/audit/core.h"
 #include "proof/audit/route.h"
 #include "proof/audit/run.h"
@@ -432,7 +433,7 @@ static enum conclave_code follow_step(struct change *change)
 static enum conclave_code follow_late(struct change *change)
 {
     struct audit_workflow_run *run = change->run;
-    if (run->state != AUDIT_RUN_ACTIVE || run->late ||
+    if (run->state != AUDIT_RUN_ACTIVE || run->late || run->awaits_meeting ||
         change->audit->times.now_ms <= run->since_ms + run->step.within_ms) {
         return wrong(change->audit, change->proposal, AUDIT_INVARIANT_LEAST_TIME,
                      "was late before its deadline");
@@ -473,6 +474,9 @@ enum conclave_code audit_steps_follow(struct audit *audit, const struct audit_ev
     }
     if (event->type != AUDIT_EVENT_STEP) {
         return event->type == AUDIT_EVENT_LATE ? follow_late(&change) : CONCLAVE_OK;
+    }
+    if (ends_as(&change, "convened")) {
+        return audit_convening_follow(audit, proposal);
     }
     audit->constitution.turns -= run->turn != AUDIT_TURN_NONE;
     run->turn = AUDIT_TURN_NONE;

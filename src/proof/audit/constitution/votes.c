@@ -1,4 +1,5 @@
 /* Polls under a constitution: their rolls, and what their results do. See constitution.h. */
+#include "proof/audit/constitution/convening.h"
 #include "proof/audit/core.h"
 #include "proof/audit/poll_change.h"
 #include "proof/audit/roll.h"
@@ -194,6 +195,10 @@ static enum conclave_code open_vote(struct audit *audit, struct audit_authorship
     run->poll->extend_ms = value_u64(value_get(run->step.map, "extend"), 0);
     run->stuck = false;
     audit_touch_proposal(audit, proposal);
+    code = audit_convening_vote(audit, proposal);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
     return electorate.recused == NULL || run->poll->roll_heads >= 2
                ? CONCLAVE_OK
                : audit_break(audit, AUDIT_INVARIANT_ROLL,

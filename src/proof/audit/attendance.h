@@ -1,0 +1,57 @@
+/* Who has attended the occurrences of meetings, and who is therefore `present` in their votes. The
+ * auditor keeps every arrival and departure, and a poll remembers how many of them had happened
+ * when it stopped taking ballots. */
+#ifndef AUDIT_ATTENDANCE_H
+#define AUDIT_ATTENDANCE_H
+
+#include "proof/audit/index.h"
+
+struct audit_poll;
+struct audit_meeting;
+
+/* One occurrence of a meeting. */
+struct audit_sitting {
+    struct audit_sitting_key {
+        const struct audit_meeting *meeting;
+        int64_t at_ms;
+    } key;
+    int64_t moved_ms;              /* when it alone was last moved or restored, or 0 */
+    uint64_t changes;              /* arrivals and departures so far */
+    struct audit_index members;    /* the latest change of each member */
+    struct audit_presence *latest; /* owned: all changes, the latest first */
+    struct audit_poll *first_poll; /* those that changes may still reach */
+    struct audit_sitting *next;
+};
+
+/* A struct of zeros has no sittings. */
+struct audit_sittings {
+    struct audit_index all;
+    struct audit_sitting *first;
+    bool has_waited;  /* some discussion has had to wait for a meeting */
+    int64_t check_ms; /* when to check again that none waits during its meeting */
+};
+
+void audit_sittings_close(struct audit_sittings *sittings, struct paged *heap);
+
+/* Return the record of an occurrence. The first returns NULL if there is none. The second adds one
+ * then, and returns NULL if memory runs out. */
+struct audit_sitting *audit_sittings_find(const struct audit_sittings *sittings,
+                                          const struct audit_meeting *meeting, int64_t at_ms);
+struct audit_sitting *audit_sittings_take(struct audit_sittings *sittings, struct paged *heap,
+                                          const struct audit_meeting *meeting, int64_t at_ms);
+
+/* Returns true if the member has arrived and not left. */
+bool audit_sitting_has(const struct audit_sitting *sitting, uint32_t member);
+
+/* Records that an absent member arrives, or that a present one leaves. Errors: NO_MEMORY. */
+enum conclave_code audit_sitting_change(struct audit_sitting *sitting, struct paged *heap,
+                                        uint32_t member, uint64_t now_ms) MUST_USE;
+
+/* Records that a poll has opened during the sitting. */
+void audit_sitting_add_poll(struct audit_sitting *sitting, struct audit_poll *poll);
+
+/* Returns true if the poll opened during a meeting, and the member was at that meeting when the
+ * poll stopped taking ballots. */
+bool audit_poll_attends(const struct audit_poll *poll, uint32_t member);
+
+#endif

@@ -1,0 +1,243 @@
+/* See convening.h. */
+#include "proof/audit/constitution/convening.h"
+
+#include "proof/audit/core.h"
+#include "proof/audit/run.h"
+
+#define EARLY_MS INT64_C(1800000) /* how long before a meeting members can arrive */
+
+/* --- Notice --- */
+
+static bool is_same_zone(const struct audit_zone *one, const struct audit_zone *other)
+{
+    size_t count = one->change_count;
+    return strcmp(one->name, other->name) == 0 && count == other->change_count &&
+           memcmp(one->changes_ms, other->changes_ms, count * sizeof one->changes_ms[0]) == 0 &&
+           memcmp(one->offsets_ms, other->offsets_ms, (count + 1) * sizeof one->offsets_ms[0]) == 0;
+}
+
+void audit_convening_change(const struct audit_action *action, const struct audit_meeting *was,
+                            struct audit_meeting *meeting)
+{
+    const struct audit_series *now = &meeting->series;
+    const struct audit_series *before = was == NULL ? NULL : &was->series;
+    bool keeps = was != NULL && action->rights->constitution != NULL && !was->cancelled &&
+                 strcmp(was->group, meeting->group) == 0 && now->at_ms == before->at_ms &&
+                 now->local_ms == before->local_ms && now->repeat == before->repeat &&
+                 now->for_ms <= before->for_ms && now->exception_count == before->exception_count &&
+                 is_same_zone(&now->zone, &before->zone);
+    meeting->set_ms = keeps ? was->set_ms : (int64_t)action->time_ms;
+    action->rights->sittings.check_ms = 0;
+}
+
+enum conclave_code audit_convening_move(const struct audit_action *action,
+                                        struct audit_meeting *meeting)
+{
+    struct audit_rights *rights = action->rights;
+    const struct audit_series *series = &meeting->series;
+    int64_t day = audit_day_parse(value_bytes(value_get(action->body, "day")));
+    uint32_t place = audit_series_find(series, day);
+    int64_t at_ms = place < series->exception_count ? series->exceptions[place].moved_ms
+                                                    : audit_series_regular(series, day);
+    rights->sittings.check_ms = 0;
+    if (rights->constitution == NULL) {
+        meeting->set_ms = (int64_t)action->time_ms;
+    } else if (at_ms != 0) {
+        struct audit_sitting *sitting =
+            audit_sittings_take(&rights->sittings, rights->heap, meeting, at_ms);
+        if (sitting == NULL) {
+            return CONCLAVE_NO_MEMORY;
+        }
+        sitting->moved_ms = (int64_t)action->time_ms;
+    }
+    return CONCLAVE_OK;
+}
+
+/* Returns the beginning of the occurrence that is running or comes next, or INT64_MAX. */
+static int64_t current_of(const struct audit_meeting *meeting, int64_t now_ms)
+{
+    const struct audit_series *series = &meeting->series;
+    int64_t day;
+    if (meeting->cancelled) {
+        return INT64_MAX;
+    }
+    if (series->repeat != AUDIT_MEETING_ONCE) {
+        return audit_series_next(series, now_ms, &day);
+    }
+    return audit_series_ended(series, series->at_ms, now_ms) ? INT64_MAX : series->at_ms;
+}
+
+static bool has_notice(const struct audit_rights *rights, const struct audit_meeting *meeting,
+                       int64_t at_ms, int64_t notice_ms)
+{
+    const struct audit_sitting *sitting = audit_sittings_find(&rights->sittings, meeting, at_ms);
+    return meeting->series.for_ms != UINT64_MAX && meeting->set_ms <= at_ms - notice_ms &&
+           (sitting == NULL || sitting->moved_ms <= at_ms - notice_ms);
+}
+
+/* --- Attendance --- */
+
+enum conclave_code audit_convening_attend(const struct audit_action *action,
+                                          const struct audit_meeting *meeting)
+{
+    struct audit_rights *rights = action->rights;
+    int64_t at_ms = current_of(meeting, (int64_t)action->time_ms);
+    bool leaves = value_true(value_get(action->body, "leave"));
+    if (rights->constitution == NULL || at_ms - EARLY_MS > (int64_t)action->time_ms) {
+        return audit_action_wrong(action, "the meeting recorded no attendance then");
+    }
+    struct audit_sitting *sitting =
+        audit_sittings_take(&rights->sittings, rights->heap, meeting, at_ms);
+    if (sitting == NULL || audit_sitting_has(sitting, action->author->number) != leaves) {
+        return sitting == NULL ? CONCLAVE_NO_MEMORY : CONCLAVE_OK;
+    }
+    if (!leaves && meeting->group[0] != '\0' &&
+        !audit_groups_include(&rights->constitution->groups, slice_of_text(meeting->group),
+                              action->author, action->time_ms)) {
+        return audit_action_wrong(action, "the author was not in the group that met");
+    }
+    return audit_sitting_change(sitting, rights->heap, action->author->number, action->time_ms);
+}
+
+/* --- Steps --- */
+
+/* Returns the group that must meet for the present step, or an empty name for all members. */
+static struct slice group_of(const struct audit_authorship *proposal)
+{
+    struct audit_track_steps track;
+    const msgpack_object *by = NULL;
+    bool is_read = audit_file_steps(audit_steps_track(proposal), &track);
+    for (uint32_t i = is_read ? track.count : 0; i > 0; i--) {
+        const struct audit_step *step = &track.all[i - 1];
+        if (step->kind == AUDIT_STEP_VOTE && (by == NULL || i > proposal->run.place)) {
+            by = audit_file_by(step);
+        }
+    }
+    return value_names(by) == 1 && !value_lists_text(by, AUDIT_MEMBERS) ? value_name(by, 0)
+                                                                        : slice_of("", 0);
+}
+
+/* Returns the running meeting that the present step can use, or NULL. */
+static const struct audit_meeting *find(const struct audit *audit,
+                                        const struct audit_authorship *proposal, int64_t *at_ms)
+{
+    const msgpack_object *need = value_get(proposal->run.step.map, "meeting");
+    int64_t notice_ms = (int64_t)value_u64(value_get(need, "notice"), 0);
+    int64_t now_ms = (int64_t)audit->times.now_ms;
+    struct slice group = group_of(proposal);
+    const struct audit_meeting *found = NULL;
+    for (const struct audit_meeting *meeting = audit->rights.first_meeting; meeting != NULL;
+         meeting = meeting->next) {
+        paged_enforce_limit(audit->rights.heap);
+        int64_t begin_ms = slice_is_text(group, meeting->group) ? current_of(meeting, now_ms)
+                                                                : INT64_MAX;
+        if (begin_ms <= now_ms && has_notice(&audit->rights, meeting, begin_ms, notice_ms) &&
+            (found == NULL || begin_ms < *at_ms ||
+             (begin_ms == *at_ms && strcmp(meeting->id, found->id) < 0))) {
+            found = meeting;
+            *at_ms = begin_ms;
+        }
+    }
+    return found;
+}
+
+bool audit_convening_lacks(const struct audit *audit, const struct audit_authorship *proposal)
+{
+    int64_t at_ms = 0;
+    return value_get(proposal->run.step.map, "meeting") != NULL &&
+           find(audit, proposal, &at_ms) == NULL;
+}
+
+void audit_convening_begin(struct audit *audit, struct audit_authorship *proposal)
+{
+    struct audit_workflow_run *run = &proposal->run;
+    run->awaits_meeting = run->step.kind == AUDIT_STEP_DISCUSSION &&
+                          audit_convening_lacks(audit, proposal);
+    if (run->awaits_meeting) {
+        audit->rights.sittings.has_waited = true;
+    }
+}
+
+enum conclave_code audit_convening_follow(struct audit *audit, struct audit_authorship *proposal)
+{
+    struct audit_workflow_run *run = &proposal->run;
+    if (run->state != AUDIT_RUN_ACTIVE || !run->awaits_meeting ||
+        audit_convening_lacks(audit, proposal)) {
+        return audit_break(audit, AUDIT_INVARIANT_STEPS,
+                           "step \"%s\" of proposal \"%s\" began without a meeting that had notice",
+                           run->step.name, proposal->id);
+    }
+    if (run->file != audit->constitution.file &&
+        audit_place_is_outdated(&audit->constitution, proposal)) {
+        return audit_break(
+            audit, AUDIT_INVARIANT_STEPS,
+            "proposal \"%s\" went on, although an amendment had changed its track or policy",
+            proposal->id);
+    }
+    run->awaits_meeting = false;
+    run->since_ms = audit->times.now_ms;
+    run->quiet_ms = 0;
+    audit_run_set_timer(audit, proposal);
+    return CONCLAVE_OK;
+}
+
+enum conclave_code audit_convening_vote(struct audit *audit, struct audit_authorship *proposal)
+{
+    struct audit_rights *rights = &audit->rights;
+    int64_t at_ms = 0;
+    if (value_get(proposal->run.step.map, "meeting") == NULL) {
+        return CONCLAVE_OK;
+    }
+    const struct audit_meeting *meeting = find(audit, proposal, &at_ms);
+    if (meeting == NULL) {
+        return audit_break(audit, AUDIT_INVARIANT_STEPS,
+                           "poll \"%s\" opened without a meeting that had notice",
+                           proposal->run.poll->id);
+    }
+    struct audit_sitting *sitting =
+        audit_sittings_take(&rights->sittings, rights->heap, meeting, at_ms);
+    if (sitting != NULL) {
+        audit_sitting_add_poll(sitting, proposal->run.poll);
+    }
+    return sitting == NULL ? CONCLAVE_NO_MEMORY : CONCLAVE_OK;
+}
+
+/* Returns when a meeting next begins or ends. */
+static int64_t next_change(const struct audit_rights *rights, int64_t now_ms)
+{
+    int64_t soonest_ms = INT64_MAX;
+    for (const struct audit_meeting *meeting = rights->first_meeting; meeting != NULL;
+         meeting = meeting->next) {
+        paged_enforce_limit(rights->heap);
+        int64_t at_ms = current_of(meeting, now_ms);
+        if (at_ms <= now_ms) {
+            uint64_t for_ms = meeting->series.for_ms;
+            at_ms = for_ms == UINT64_MAX ? INT64_MAX : at_ms + (int64_t)for_ms;
+        }
+        soonest_ms = at_ms < soonest_ms ? at_ms : soonest_ms;
+    }
+    return soonest_ms;
+}
+
+enum conclave_code audit_convening_check(struct audit *audit)
+{
+    struct audit_sittings *sittings = &audit->rights.sittings;
+    uint64_t now_ms = audit->times.now_ms;
+    bool has_timer = audit->replay.next_due_ms <= now_ms + 1;
+    if (!sittings->has_waited || (int64_t)now_ms < sittings->check_ms || has_timer ||
+        audit->times.timers_lost || audit->times.was_set) {
+        return CONCLAVE_OK;
+    }
+    sittings->check_ms = next_change(&audit->rights, (int64_t)now_ms);
+    for (const struct audit_authorship *proposal = audit->rights.first_proposal; proposal != NULL;
+         proposal = proposal->next) {
+        paged_enforce_limit(audit->rights.heap);
+        if (proposal->run.state == AUDIT_RUN_ACTIVE && proposal->run.awaits_meeting &&
+            !audit_convening_lacks(audit, proposal)) {
+            return audit_break(audit, AUDIT_INVARIANT_PROGRESS,
+                               "step \"%s\" of proposal \"%s\" did not begin at its meeting",
+                               proposal->run.step.name, proposal->id);
+        }
+    }
+    return CONCLAVE_OK;
+}
