@@ -6,6 +6,7 @@
 #include "client/words/group.h"
 #include "client/words/name.h"
 #include "client/words/option.h"
+#include "client/words/review.h"
 #include "client/words/time.h"
 
 /* Returns the groups of a step of a constitution. A file has them in `by`, and an answer in `path`.
@@ -100,6 +101,7 @@ static const char *active_step(struct answer step, uint64_t now_ms)
         words_add(parts, words_count(scope, "step.approvals", answer_u64(step, "needed"), "have",
                                      words_number(step, "approvals")));
     }
+    words_add(parts, words_list_join(words_review_conditions(step, true), "; "));
     words_add(parts, unless_zero(step, "objections", "step.objections"));
     words_add(parts, unless_zero(step, "concerns", "step.concerns"));
     words_add(parts, unless_zero(step, "tasks", "step.tasks"));
@@ -113,7 +115,8 @@ static const char *active_step(struct answer step, uint64_t now_ms)
     if (answer_has(step, "waits")) {
         words_add(parts, words_say(scope, "step.queued"));
     }
-    if (due_ms > 0 && now_ms > 0) {
+    words_add(parts, words_step_earliest(step, now_ms));
+    if (due_ms > 0 && now_ms > 0 && !words_passes_by_silence(step)) {
         bool is_late = answer_has(step, "late") || due_ms < now_ms;
         words_add(parts, words_say(scope, is_late ? "time.was_due" : "time.due", "time",
                                    words_day(scope, due_ms, now_ms, true)));
@@ -141,6 +144,12 @@ static const char *waits_for_reviews(struct answer step)
     uint64_t approvals = answer_u64(step, "approvals");
     uint64_t needed = answer_u64(step, "needed");
     uint64_t objections = answer_u64(step, "objections");
+    if (answer_has(step, "conditions") || words_passes_by_silence(step)) {
+        return words_sentences(scope,
+                               words_say(scope, "waits.reviews", "reviewers", reviewers(step)),
+                               words_list_join(words_review_conditions(step, false), "; "),
+                               words_step_earliest(step, 0));
+    }
     return words_sentences(
         scope,
         words_count(scope, approvals == 0 ? "waits.approvals" : "waits.more_approvals",

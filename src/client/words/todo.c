@@ -27,6 +27,7 @@ const char *words_todo_detailed(struct answer item)
         {"meeting", "has begun", "todo.detailed.begun"},
         {"meeting", "has a new time", "todo.detailed.new_time"},
         {"review", "revised since your objection", "todo.detailed.revised"},
+        {"review", "passes unless somebody objects", "todo.detailed.silence"},
         {"review", "it lacks sponsors", "todo.detailed.sponsors"},
         {"review", "late, and you have objected", "todo.detailed.late"},
         {"applicant", "has not applied yet", "todo.detailed.not_applied"},

@@ -5,6 +5,7 @@
 #include "agents/quote.h"
 #include "agents/reading.h"
 #include "agents/shown.h"
+#include "client/words/review.h"
 #include "client/words/step.h"
 #include "common/json/convert.h"
 
@@ -34,6 +35,15 @@ static json_t *show_step(struct answer step)
     }
     quote_texts(shown, step, "why", QUOTE_SOMEBODY);
     quote_times(shown, step, "due report_due");
+    if (answer_has(step, "earliest")) {
+        quote_times(shown, step, "earliest");
+    }
+    if (words_passes_by_silence(step)) {
+        (void)json_object_set_new(shown, "passes_unless_somebody_objects", json_true());
+    }
+    if (answer_has(step, "conditions")) {
+        (void)json_object_set(shown, "conditions", words_review_conditions(step, false).json);
+    }
     for (size_t i = 0; i < sizeof numbers / sizeof numbers[0]; i++) {
         if (answer_u64(step, numbers[i]) > 0) {
             quote_numbers(shown, step, numbers[i]);

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 
 #include "client/words/step.h"
+#include "frame/own_clock.h"
 #include "frame/session.h"
 #include "proposals/consent.h"
 
@@ -37,9 +38,23 @@ static const char *review_line(const char *id, bool approves, struct answer resu
                         advances ? next : "");
 }
 
+/* Returns the line that reports a review under a constitution. Conditions and routes decide there
+ * what follows, so the line says where the proposal now stands. */
+static const char *bound_review_line(struct cli *cli, const char *id, bool approves)
+{
+    struct answer proposal = cli_ask(cli, "proposal.get", PARAMS(param_text("id", id)),
+                                     .is_fresh = true, .is_quiet = true);
+    return scope_join(
+        &cli->scope, ": ",
+        scope_format(&cli->scope, "you %s %s", approves ? "approved" : "objected to", id),
+        words_step(answer_at(proposal, "step"), own_clock_cluster_ms(cli)));
+}
+
 /* Shows the effects of the proposal. Under a constitution, sets `revision` to the one that was
- * shown, so that the review cannot count for a later one. Returns 0 if it may be signed. */
-static int confirm(struct cli *cli, const char *id, bool approves, uint64_t *revision)
+ * shown, so that the review cannot count for a later one. Sets `is_bound` to whether there is one.
+ * Returns 0 if it may be signed. */
+static int confirm(struct cli *cli, const char *id, bool approves, uint64_t *revision,
+                   bool *is_bound)
 {
     int status = session_load_key(cli);
     status = status == 0 ? session_connect(cli) : status;
@@ -52,8 +67,8 @@ static int confirm(struct cli *cli, const char *id, bool approves, uint64_t *rev
         return consent_unread(cli, cli->cluster.code);
     }
     uint64_t newest = answer_u64(proposal, "revision");
-    if (!words_step_is_bound(answer_at(proposal, "step")) ||
-        (*revision > 0 && *revision < newest)) {
+    *is_bound = words_step_is_bound(answer_at(proposal, "step"));
+    if (!*is_bound || (*revision > 0 && *revision < newest)) {
         return 0; /* the cluster refuses the review of an earlier revision */
     }
     if (*revision > newest) {
@@ -70,6 +85,7 @@ int proposal_review(struct cli *cli)
 {
     const char *id = args_word(&cli->args, 0);
     bool approves = args_given(&cli->args, "approve");
+    bool is_bound = false;
     uint64_t revision;
     if (approves == args_given(&cli->args, "object")) {
         return cli_usage(cli, "give either --approve or --object");
@@ -78,7 +94,7 @@ int proposal_review(struct cli *cli)
         return cli_usage(cli, "an objection needs --reason TEXT: say what should change");
     }
     int status = session_number(cli, "revision", 1, LIMIT_REVISIONS, 0, &revision);
-    status = status == 0 ? confirm(cli, id, approves, &revision) : status;
+    status = status == 0 ? confirm(cli, id, approves, &revision, &is_bound) : status;
     if (status != 0) {
         return status;
     }
@@ -87,5 +103,8 @@ int proposal_review(struct cli *cli)
         PARAMS(param_text("id", id), param_text("verdict", approves ? "approve" : "object"),
                param_text("reason", args_text(&cli->args, "reason")),
                param_if(revision > 0, param_number("revision", revision))));
+    if (is_bound && answer_has(reply, "result")) {
+        return cli_done(cli, reply, bound_review_line(cli, id, approves));
+    }
     return cli_done(cli, reply, review_line(id, approves, answer_at(reply, "result")));
 }

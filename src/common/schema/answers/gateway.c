@@ -41,6 +41,7 @@ const struct shape shapes_of_gateway[] = {
         F("use", LIST(TEXT), "Under a constitution: its authors, effects and managers"),
         F("effects", LIST(TEXT), "The sentences of `use` about its fixed effects")),
     GATEWAY("proposal_words", "",
+        MAY("conditions", LIST(TEXT), "How each condition of its review stands"),
         F("waits_for", TEXT, ""), F("effects", LIST(TEXT), "A line for each effect")),
     GATEWAY("constitution_words", "The parts of the file, by name.",
         F("groups", BY_KEY(OBJECT(F("size", TEXT, ""))), ""),

@@ -10,6 +10,7 @@ import { isManager, maySome, type Reader } from '../lib/reader.ts';
 import { useReviewers } from '../lib/reviewers.ts';
 import { awaitsPoll, phaseOf } from '../lib/steps.ts';
 import { deadlineOf } from '../lib/time.tsx';
+import { capital } from '../lib/words.ts';
 import { ProposalLink } from './links.tsx';
 import { Listed } from './listed.tsx';
 import { Status } from './parts.tsx';
@@ -81,9 +82,40 @@ function Ended({ proposal: { stage, standing, poll } }: Props) {
   );
 }
 
+/** Says how the conditions of a review stand, and when it passes by silence. */
+function ByConditions({ proposal, step }: Props & { step: Api.Step }) {
+  const time = deadlineOf(Number(step.earliest ?? 0));
+  return (
+    <Status tone={step.late ? 'warn' : ''} icon="clock">
+      <b>
+        {passesBySilence(step)
+          ? t('This passes on {time}, unless somebody objects.', { time })
+          : t('We are reviewing this.')}
+      </b>{' '}
+      {proposal.words?.conditions?.map((text) => `${capital(text)}. `)}
+      {!passesBySilence(step) && <Earliest step={step} />} {step.late && t('The review is late.')}
+    </Status>
+  );
+}
+
+const Earliest = ({ step }: { step: Api.Step }) => (
+  <>
+    {Number(step.earliest ?? 0) > Date.now() &&
+      t('It ends on {time} at the earliest.', { time: deadlineOf(Number(step.earliest)) })}
+  </>
+);
+
+const passesBySilence = (step: Api.Step) =>
+  step.earliest !== undefined &&
+  !step.sponsors &&
+  Number(step.approvals) >= Number(step.needed) &&
+  (step.conditions ?? []).every(({ met }) => met);
+
 /** Says how many approvals are missing, and names those who can give them. */
 function InReview({ proposal, reviews, reader, step }: Props & { step: Api.Step }) {
-  const authors = [proposal.author, ...proposal.history.map(({ author }) => author)];
+  const authors = step.self_review
+    ? []
+    : [proposal.author, ...proposal.history.map(({ author }) => author)];
   const hasReviewed = (id: string) =>
     reviews.some(
       (each) =>
@@ -108,7 +140,7 @@ function InReview({ proposal, reviews, reader, step }: Props & { step: Api.Step 
             { count: lacking },
           )}
         </b>{' '}
-        {t('Authors cannot review their own proposals.')}
+        {!step.self_review && t('Authors cannot review their own proposals.')}
       </Status>
     );
   }
@@ -128,7 +160,7 @@ function InReview({ proposal, reviews, reader, step }: Props & { step: Api.Step 
           { count },
         )}
       </b>{' '}
-      {names && tx('We are waiting for {names}.', { names })}{' '}
+      {names && tx('We are waiting for {names}.', { names })} <Earliest step={step} />{' '}
       {step.late && t('The review is late.')}
     </Status>
   );
@@ -178,7 +210,7 @@ function InDiscussion({ step }: { step: Api.Step }) {
     </Status>
   ) : (
     <Status icon="comment" action={action}>
-      <b>{t('We are discussing this.')}</b>
+      <b>{t('We are discussing this.')}</b> <Earliest step={step} />
     </Status>
   );
 }
@@ -217,7 +249,9 @@ function Phase(props: Props) {
         <b>{tx('This went back to {name} for a revision.', { name: <Name id={author} /> })}</b>
       </Status>
     );
-  if (step?.kind === 'review' && (!step.stuck || step.stuck === 'no_reviewers'))
+  const hasOwnRule = step?.kind === 'review' && (step.conditions || passesBySilence(step));
+  if (hasOwnRule && !step.stuck) return <ByConditions {...props} step={step} />;
+  if (step?.kind === 'review' && !hasOwnRule && (!step.stuck || step.stuck === 'no_reviewers'))
     return <InReview {...props} step={step} />;
   if (step?.stuck) return <Stuck {...props} step={step} />;
   if (step?.kind === 'discussion') return <InDiscussion step={step} />;

@@ -26,7 +26,7 @@ export const useTrack = ({ track, step }: Api.Proposal) =>
 
 /** Returns what a step takes, in a few words. */
 function costOf(step: TrackStep) {
-  if (step.kind === 'review')
+  if (step.kind === 'review' && Number(step.approvals) > 0)
     return t(
       { one: '{count} approval', other: '{count} approvals' },
       { count: Number(step.approvals) },

@@ -71,10 +71,13 @@ function Reviewers({ step }: { step: Api.ReviewStep }) {
   const reader = useReader();
   const reviewers = useReviewers(step);
   if (!reviewers) return null;
-  const count = Number(step.approvals) - reviewers.filter((id) => id !== reader.id).length;
+  const excluded = step.self_review ? undefined : reader.id;
+  const count = Number(step.approvals) - reviewers.filter((id) => id !== excluded).length;
   return (
     <small class={count > 0 ? 'wrong' : ''}>
-      {reviewers.includes(reader.id) && t('You cannot review your own proposal.')}{' '}
+      {!step.self_review &&
+        reviewers.includes(reader.id) &&
+        t('You cannot review your own proposal.')}{' '}
       {count > 0 &&
         t(
           {

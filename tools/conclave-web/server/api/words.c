@@ -15,6 +15,7 @@
 #include "client/words/option.h"
 #include "client/words/outcome.h"
 #include "client/words/result.h"
+#include "client/words/review.h"
 #include "client/words/rule.h"
 #include "client/words/step.h"
 #include "client/words/todo.h"
@@ -234,6 +235,9 @@ static void add_to_proposal(struct answer proposal)
 {
     struct answer words = begin_words(proposal);
     set_text(words, "waits_for", words_waits_for(proposal));
+    if (answer_has(proposal, "step.conditions")) {
+        set(words, "conditions", words_review_conditions(answer_at(proposal, "step"), false));
+    }
     set(words, "effects", words_effects(answer_at(proposal, "effects")));
 }
 

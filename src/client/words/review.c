@@ -1,0 +1,42 @@
+/* See review.h. */
+#include "client/words/review.h"
+
+#include "client/words/condition.h"
+#include "client/words/time.h"
+
+struct answer words_review_conditions(struct answer step, bool unmet)
+{
+    struct answer phrases = words_list(step.scope);
+    answer_foreach (condition, step, "conditions") {
+        if (!unmet || !answer_has(condition, "met")) {
+            words_add(phrases, words_condition(condition));
+        }
+    }
+    /* Zero support passes only by lazy consensus, whatever the conditions say. */
+    if (answer_has(step, "conditions") && !answer_has(step, "earliest") &&
+        answer_u64(step, "approvals") == 0 &&
+        !answer_has(words_first_unmet(answer_at(step, "conditions")), "")) {
+        words_add(phrases, words_say(step.scope, "step.needs_approval"));
+    }
+    return phrases;
+}
+
+bool words_passes_by_silence(struct answer step)
+{
+    return answer_is(step, "kind", "review") && answer_has(step, "earliest") &&
+           !answer_has(step, "sponsors") &&
+           answer_u64(step, "approvals") >= answer_u64(step, "needed") &&
+           !answer_has(words_first_unmet(answer_at(step, "conditions")), "");
+}
+
+const char *words_step_earliest(struct answer step, uint64_t now_ms)
+{
+    struct scope *scope = step.scope;
+    uint64_t earliest_ms = answer_u64(step, "earliest");
+    if (earliest_ms <= now_ms) {
+        return "";
+    }
+    return words_say(
+        scope, words_passes_by_silence(step) ? "step.by_silence" : "step.earliest", "time",
+        now_ms == 0 ? words_date(scope, earliest_ms) : words_deadline(scope, earliest_ms, now_ms));
+}
