@@ -100,6 +100,32 @@ struct audit_workflow_run {
     bool open_ballots;
 };
 
+enum audit_attaches {
+    AUDIT_ATTACHES_NOTHING,
+    AUDIT_ATTACHES_OPTION,
+    AUDIT_ATTACHES_AMENDMENT,
+    AUDIT_ATTACHES_MOTION
+};
+
+/* How a proposal is attached to another one (constitution/attached.h). */
+struct audit_attachment {
+    struct audit_authorship *main; /* NULL: it is not attached */
+    enum audit_attaches kind;
+    uint32_t revision;                  /* of the main proposal, when its own newest one was made */
+    uint64_t step_index;                /* of the log entry in which its present step began */
+    const struct audit_person *recused; /* from the main proposal, or NULL */
+    struct audit_authorship *earlier;   /* the next in the list audit_debate.newest */
+};
+
+/* The proposals that are attached to one. */
+struct audit_debate {
+    struct audit_authorship *newest;
+    uint32_t closed_until; /* those up to this number were attached to a step that has ended */
+    const struct audit_authorship *spared; /* its vote was open at the deadline, or NULL */
+    const struct audit_authorship *last_voted;
+    const struct audit_poll *last_poll;
+};
+
 /* A proposal, with its author, its reviews and its workflow run. */
 struct audit_authorship {
     char id[LIMIT_ID_BYTES + 1];
@@ -122,6 +148,8 @@ struct audit_authorship {
     struct audit_authorship *next_application;
     uint64_t moves; /* how often chairs have moved the proposal to another step */
     struct audit_workflow_run run;
+    struct audit_attachment attachment;
+    struct audit_debate debate;
     uint64_t concerns;      /* number of open concerns about the proposal */
     size_t last_concern;    /* the number of the latest comment that is a concern about it, or 0 */
     struct audit_work work; /* tasks on the proposal itself */

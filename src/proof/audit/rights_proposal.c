@@ -21,7 +21,10 @@ bool audit_is_undecided(const struct audit_rights *rights, const struct audit_au
 {
     const struct audit_matter *latest =
         audit_links_latest(rights->links, slice_of_text(proposal->id));
-    return !proposal->withdrawn && !proposal->rejected && (latest == NULL || !latest->in_force);
+    /* An attached proposal is never in force. */
+    bool is_enacted = proposal->attachment.main != NULL && proposal->accepted_by != NULL;
+    return !proposal->withdrawn && !proposal->rejected && !is_enacted &&
+           (latest == NULL || !latest->in_force);
 }
 
 /* --- Subjects --- */

@@ -1,6 +1,7 @@
 /* See run.h. */
 #include "proof/audit/run.h"
 
+#include "proof/audit/constitution/attached.h"
 #include "proof/audit/constitution/discussion.h"
 #include "proof/audit/constitution/review_roll.h"
 #include "proof/audit/constitution/convening.h"
@@ -34,8 +35,8 @@ void audit_run_set_timer(struct audit *audit, struct audit_authorship *proposal)
     if (run->report_ms != 0) {
         timer_ms = sooner(timer_ms, run->report_ms);
     }
-    bool timed = run->state == AUDIT_RUN_ACTIVE && run->step.kind != AUDIT_STEP_VOTE &&
-                 !run->awaits_meeting;
+    bool timed = run->state == AUDIT_RUN_ACTIVE && !audit_attached_is_qualified(proposal) &&
+                 run->step.kind != AUDIT_STEP_VOTE && !run->awaits_meeting;
     audit_deadlines_set(&audit->rights.deadlines, &run->timer, timed ? timer_ms : AUDIT_NEVER);
 }
 
@@ -48,7 +49,8 @@ struct audit_authorship *audit_run_find_forgotten(struct audit *audit)
         struct audit_authorship *proposal = first->owner;
         const struct audit_workflow_run *run = &proposal->run;
         /* No event tells of a timer that finds an open concern, and reports are not followed. */
-        bool had_to_end = run->step.kind == AUDIT_STEP_DISCUSSION &&
+        bool had_to_end = proposal->debate.newest == NULL &&
+                          run->step.kind == AUDIT_STEP_DISCUSSION &&
                           !audit_discussion_is_blocked(&audit->rights, proposal) &&
                           !audit->times.was_set;
         /* Under a constitution, a step whose timer is set aside becomes stuck. */
@@ -134,6 +136,8 @@ enum conclave_code audit_run_find_obstacle(struct audit *audit, struct audit_aut
                         ? "ended before its least time was over"
                     : audit_discussion_is_blocked(&audit->rights, proposal)
                         ? "ended while a concern was open"
+                    : audit_attached_holds(audit, proposal)
+                        ? "ended before an attached proposal was decided"
                         : NULL;
         return CONCLAVE_OK;
     case AUDIT_STEP_WORK:

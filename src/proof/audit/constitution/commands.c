@@ -1,5 +1,6 @@
 /* Checks and records the accepted commands and the effects of a cluster with a constitution. See
  * constitution.h. */
+#include "proof/audit/constitution/attached.h"
 #include "proof/audit/core.h"
 #include "proof/audit/replaced.h"
 #include "proof/audit/roll.h"
@@ -76,7 +77,7 @@ static enum conclave_code apply_to_proposal(struct audit_case *command)
         if (proposal->run.state != AUDIT_RUN_NONE) {
             audit_steps_turn(audit, proposal, AUDIT_TURN_WITHDRAW);
         }
-        return CONCLAVE_OK;
+        return audit_attached_check_unlocked(audit, proposal);
     }
     if (!is(command, "proposal.review") && !is(command, "proposal.transfer")) {
         return audit_managers_apply(command, proposal);

@@ -1,5 +1,6 @@
 /* Compares the auditor's members, groups and proposals with the replayed state. See
  * constitution.h. */
+#include "proof/audit/constitution/attached.h"
 #include "proof/audit/constitution/convening.h"
 #include "proof/audit/core.h"
 
@@ -135,7 +136,8 @@ static enum conclave_code compare_shown(struct audit *audit,
                            "proposal \"%s\" left the step \"%s\" without an event", proposal->id,
                            run->step.name);
     }
-    return makes_progress(audit, proposal, step)
+    return makes_progress(audit, proposal, step) ||
+                   value_true(value_get(value_get(shown, "attachment"), "queued"))
                ? CONCLAVE_OK
                : audit_break(audit, AUDIT_INVARIANT_PROGRESS,
                              "the vote on proposal \"%s\" has no poll, waits for none, and is on "
@@ -216,6 +218,7 @@ enum conclave_code audit_compare_touched(struct audit *audit)
         constitution->first_touched_proposal = proposal->next_touched;
         proposal->touched = false;
         code = compare_proposal(audit, proposal);
+        code = code == CONCLAVE_OK ? audit_attached_check_progress(audit, proposal) : code;
     }
     code = code == CONCLAVE_OK ? audit_convening_check(audit) : code;
     return code == CONCLAVE_OK ? check_terms(audit) : code;

@@ -15,6 +15,7 @@
  * terms.c         elections, and the ends of terms
  * placement.c     the track and the effects of a revision
  * steps.c         how proposals move along their tracks
+ * attached.c      amendments, motions and options that are attached to a proposal
  * managers.c      commands by which managers and authors move them
  * votes.c         polls, their rolls and their results
  * rolls.c         the comparison of a roll with that in the replayed state
@@ -146,6 +147,10 @@ enum conclave_code audit_terms_follow(struct audit *audit, const struct audit_ev
 enum conclave_code audit_place_revision(struct audit_case *command,
                                         struct audit_authorship *proposal) MUST_USE;
 
+/* Makes the text and the carried effects of an amendment the next revision of the proposal. */
+enum conclave_code audit_place_amendment(struct audit *audit, struct audit_authorship *proposal,
+                                         const struct audit_authorship *amendment) MUST_USE;
+
 /* Checks that the newest revision may be on this track of the file in force. */
 enum conclave_code audit_place_check(struct audit *audit, const struct audit_authorship *proposal,
                                      const char *id) MUST_USE;
@@ -193,6 +198,10 @@ const struct audit_person *audit_steps_recused(const struct audit *audit,
 
 /* Gives a new revision its turn. `starts`: it must begin at the first step of its track. */
 enum conclave_code audit_steps_revised(struct audit *audit, struct audit_authorship *proposal,
+                                       bool starts) MUST_USE;
+
+/* Like audit_steps_revised, for the revision that an attached amendment makes. */
+enum conclave_code audit_steps_amended(struct audit *audit, struct audit_authorship *proposal,
                                        bool starts) MUST_USE;
 
 /* Checks that the step ends if a command of this kind has met its conditions. `proposal` may be

@@ -68,19 +68,35 @@ bool audit_discussion_is_blocked(const struct audit_rights *rights,
     return false;
 }
 
-bool audit_discussion_stir(struct audit_rights *rights, struct audit_authorship *proposal,
-                           uint64_t now_ms)
+/* Keeps the discussion open for this long, but not past its deadline. Returns false if that has
+ * passed, or if the length is 0. */
+static bool keep_open(struct audit_rights *rights, struct audit_workflow_run *run, uint64_t now_ms,
+                      uint64_t for_ms)
 {
-    struct audit_workflow_run *run = &proposal->run;
     uint64_t deadline_ms = run->since_ms + run->step.within_ms;
-    uint64_t quiet_ms = run->file == NULL ? 0 : value_u64(value_get(run->step.map, "quiet"), 0);
-    if (run->state != AUDIT_RUN_ACTIVE || quiet_ms == 0 || now_ms > deadline_ms) {
+    if (run->state != AUDIT_RUN_ACTIVE || for_ms == 0 || now_ms > deadline_ms) {
         return false;
     }
-    uint64_t until_ms = quiet_ms < deadline_ms - now_ms ? now_ms + quiet_ms : deadline_ms;
+    uint64_t until_ms = for_ms < deadline_ms - now_ms ? now_ms + for_ms : deadline_ms;
     if (until_ms > audit_step_least_ms(run)) {
         run->quiet_ms = until_ms;
         audit_deadlines_set(&rights->deadlines, &run->timer, until_ms);
     }
     return true;
+}
+
+bool audit_discussion_stir(struct audit_rights *rights, struct audit_authorship *proposal,
+                           uint64_t now_ms)
+{
+    struct audit_workflow_run *run = &proposal->run;
+    return run->file != NULL &&
+           keep_open(rights, run, now_ms, value_u64(value_get(run->step.map, "quiet"), 0));
+}
+
+void audit_discussion_amended(struct audit_rights *rights, struct audit_authorship *proposal,
+                              uint64_t now_ms)
+{
+    if (!audit_discussion_stir(rights, proposal, now_ms)) {
+        (void)keep_open(rights, &proposal->run, now_ms, proposal->run.step.at_least_ms);
+    }
 }

@@ -21,6 +21,10 @@ bool audit_discussion_is_blocked(const struct audit_rights *rights,
 bool audit_discussion_stir(struct audit_rights *rights, struct audit_authorship *proposal,
                            uint64_t now_ms);
 
+/* Likewise after an attached amendment. Without `quiet`, it stays open for its least time. */
+void audit_discussion_amended(struct audit_rights *rights, struct audit_authorship *proposal,
+                              uint64_t now_ms);
+
 /* Returns the time before which the present step cannot be done. */
 static inline uint64_t audit_step_least_ms(const struct audit_workflow_run *run)
 {

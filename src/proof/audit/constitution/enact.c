@@ -1,4 +1,5 @@
 /* Checks that a proposal may be enacted, and runs its effects. See constitution.h. */
+#include "proof/audit/constitution/attached.h"
 #include "proof/audit/core.h"
 
 /* If the timer of a wait is later than this, the cluster was down, and nobody could object. */
@@ -76,6 +77,9 @@ enum conclave_code audit_enact(struct audit *audit, const struct audit_event *ev
     enum conclave_code code = check(audit, proposal, event);
     if (code == CONCLAVE_OK && proposal->effects != NULL) {
         code = audit_place_check_effects(audit, proposal, track);
+    }
+    if (code == CONCLAVE_OK && proposal->attachment.main != NULL) {
+        return audit_attached_enact(audit, proposal);
     }
     for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(proposal->effects); i++) {
         code = run_effect(audit, proposal, track, value_item(proposal->effects, i));

@@ -1,5 +1,6 @@
 /* Checks the track and the effects of a revision (docs/reference/CONSTITUTION.md, "Tracks"). See
  * constitution.h. */
+#include "proof/audit/constitution/attached.h"
 #include "proof/audit/constitution/copy.h"
 #include "proof/audit/core.h"
 #include "proof/audit/route.h"
@@ -59,6 +60,7 @@ static bool same_step(const struct audit_step *one, const struct audit_step *oth
            value_u64(value_get(one->map, "quiet"), 0) ==
                value_u64(value_get(other->map, "quiet"), 0) &&
            same_names(value_get(one->map, "concerns"), value_get(other->map, "concerns")) &&
+           same_names(value_get(one->map, "takes"), value_get(other->map, "takes")) &&
            same_names(value_get(one->map, "conditions"), value_get(other->map, "conditions")) &&
            one->sponsors == other->sponsors && strcmp(one->name, other->name) == 0 &&
            value_u64(value_get(one->map, "open_for"), 0) ==
@@ -144,7 +146,9 @@ static void pack_effects(struct audit *audit, const struct audit_authorship *pro
 {
     const struct audit_variables variables = {
         slice_of_text(audit->people.all[proposal->author]->id), slice_of_text(proposal->member)};
-    if (audit_file_fixes_effects(track)) {
+    if (proposal->attachment.main != NULL && audit_attached_kind(track) != AUDIT_ATTACHES_NOTHING) {
+        audit_attached_pack(packed, proposal, track, &variables, written);
+    } else if (audit_file_fixes_effects(track)) {
         pack_fixed(packed, track, &variables);
     } else if (value_count(written) > 0) {
         audit_pack(packed, written, NULL);
@@ -268,7 +272,7 @@ static const char *object_to_track(const struct audit *audit,
     }
     return !has_categories(track) && proposal->effects == NULL && !replaces
                ? "it has neither effects nor a repeal"
-               : NULL;
+               : audit_attached_object(audit, proposal, id, track);
 }
 
 enum conclave_code audit_place_check(struct audit *audit, const struct audit_authorship *proposal,
@@ -326,11 +330,32 @@ enum conclave_code audit_place_revision(struct audit_case *command,
     if (member != NULL && !value_copy_id(proposal->member, value_bytes(member))) {
         proposal->member[0] = '\0';
     }
-    enum conclave_code code = take_effects(audit, proposal, track, written);
+    enum conclave_code code = audit_attached_check_unlocked(audit, proposal);
+    code = code == CONCLAVE_OK ? audit_attached_place(command, proposal, track, &written) : code;
+    code = code == CONCLAVE_OK ? take_effects(audit, proposal, track, written) : code;
     code = code == CONCLAVE_OK ? audit_place_check(audit, proposal, id) : code;
     code = code == CONCLAVE_OK ? audit_steps_revised(audit, proposal, starts) : code;
     const struct audit_notice notice = {
         .kind = "amendment", .by = command->author->id, .proposal = proposal->id};
+    return code == CONCLAVE_OK && audit_file_amends(track) ? audit_expect_notice(audit, notice)
+                                                           : code;
+}
+
+enum conclave_code audit_place_amendment(struct audit *audit, struct audit_authorship *proposal,
+                                         const struct audit_authorship *amendment)
+{
+    const msgpack_object *track = audit_steps_track(proposal);
+    const msgpack_object carried = audit_attached_carried(amendment);
+    const struct audit_notice notice = {.kind = "amendment",
+                                        .by = audit->people.all[proposal->author]->id,
+                                        .proposal = proposal->id};
+    proposal->revision++;
+    memcpy(proposal->text_sha256, amendment->text_sha256, sizeof proposal->text_sha256);
+    enum conclave_code code = take_effects(audit, proposal, track, &carried);
+    if (code == CONCLAVE_OK) {
+        code = audit_steps_amended(audit, proposal,
+                                   audit_place_is_outdated(&audit->constitution, proposal));
+    }
     return code == CONCLAVE_OK && audit_file_amends(track) ? audit_expect_notice(audit, notice)
                                                            : code;
 }

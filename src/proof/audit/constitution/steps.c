@@ -1,6 +1,7 @@
 /* Checks how proposals move along their tracks under a constitution. Each event about a step needs
  * a cause: a turn that a command or a vote has given the proposal in the same part of the entry, a
  * condition or a deadline of the step, or an amendment. See constitution.h. */
+#include "proof/audit/constitution/attached.h"
 #include "proof/audit/constitution/discussion.h"
 #include "proof/audit/constitution/review_roll.h"
 #include "proof/audit/constitution/convening.h"
@@ -27,6 +28,9 @@ const msgpack_object *audit_steps_track(const struct audit_authorship *proposal)
 const struct audit_person *audit_steps_recused(const struct audit *audit,
                                                const struct audit_authorship *proposal)
 {
+    if (proposal->attachment.recused != NULL) {
+        return proposal->attachment.recused;
+    }
     return value_true(value_get(audit_steps_track(proposal), "recuse"))
                ? audit_people_find(&audit->people, slice_of_text(proposal->member))
                : NULL;
@@ -122,6 +126,22 @@ enum conclave_code audit_steps_revised(struct audit *audit, struct audit_authors
         proposal->run.begun[proposal->run.place] = 1;
     }
     return code;
+}
+
+enum conclave_code audit_steps_amended(struct audit *audit, struct audit_authorship *proposal,
+                                       bool starts)
+{
+    struct audit_workflow_run *run = &proposal->run;
+    struct audit_track_steps track;
+    enum conclave_code code = read_track(audit, proposal, &track);
+    if (code != CONCLAVE_OK || starts || audit_run_first_to_repeat(run, &track) != run->place) {
+        return code == CONCLAVE_OK ? audit_steps_revised(audit, proposal, starts) : code;
+    }
+    forget_votes(run);
+    run->begun[run->place] = 1;
+    audit_touch_proposal(audit, proposal);
+    audit_discussion_amended(&audit->rights, proposal, audit->times.now_ms);
+    return CONCLAVE_OK;
 }
 
 /* --- Beginning a step --- */
@@ -377,6 +397,9 @@ static enum conclave_code end_by_itself(struct change *change)
     if (run->state != AUDIT_RUN_ACTIVE) {
         return unfounded(change, "had ended already");
     }
+    if (audit_attached_is_released(change->proposal) && !ends_as(change, "done")) {
+        return leave(change, "late");
+    }
     uint32_t objected = audit_route(&change->track, run->place, "objected");
     if (!ends_as(change, "done") && !ends_as(change, "restarted") && audit_run_is_objected(run) &&
         (undecided || objected <= change->track.count)) {
@@ -399,6 +422,12 @@ static enum conclave_code end_by_itself(struct change *change)
 
 static enum conclave_code follow_step(struct change *change)
 {
+    if (ends_as(change, "withdrawn") && audit_attached_is_over(change->audit, change->proposal)) {
+        return stop(change, AUDIT_RUN_OVER);
+    }
+    if (ends_as(change, "returned") && audit_attached_is_outdated(change->proposal)) {
+        return stop(change, AUDIT_RUN_RETURNED);
+    }
     const struct audit_constitution *constitution = &change->audit->constitution;
     bool is_revised = change->turn == AUDIT_TURN_START || change->turn == AUDIT_TURN_GO_BACK;
     bool is_exposed_now = is_exposed(change) && change->turn != AUDIT_TURN_WITHDRAW &&
@@ -440,6 +469,9 @@ static enum conclave_code follow_late(struct change *change)
     }
     run->late = true;
     audit_run_set_timer(change->audit, change->proposal);
+    if (audit_attached_hold_late(change->audit, change->proposal)) {
+        return CONCLAVE_OK;
+    }
     /* A proposal that was accepted, or is in a poll of a chair, can only go to a step. */
     if (target_of(change->audit, change->proposal, "late") < AUDIT_TO_AUTHOR ||
         (run->file != NULL && audit_is_undecided(&change->audit->rights, change->proposal))) {
@@ -482,7 +514,10 @@ enum conclave_code audit_steps_follow(struct audit *audit, const struct audit_ev
     run->turn = AUDIT_TURN_NONE;
     run->followed = true;
     enum conclave_code code = read_track(audit, proposal, &change.track);
-    return code == CONCLAVE_OK ? follow_step(&change) : code;
+    const struct audit_step left = run->step;
+    code = code == CONCLAVE_OK ? follow_step(&change) : code;
+    audit_attached_note_step(audit, proposal, left.name, event);
+    return code;
 }
 
 /* --- Steps that had to end --- */
@@ -494,6 +529,12 @@ enum conclave_code audit_steps_relieve(struct audit *audit, struct audit_authors
     if (proposal == NULL || proposal->run.state != AUDIT_RUN_ACTIVE ||
         !audit_run_can_finish(&proposal->run, kind) ||
         audit_part_find(audit, AUDIT_EVENT_STEP, proposal->id) != NULL) {
+        return CONCLAVE_OK;
+    }
+    if (proposal->debate.newest != NULL &&
+        proposal->run.step.kind ==
+            AUDIT_STEP_DISCUSSION) { /* audit_attached_check_progress checks it */
+        audit_touch_proposal(audit, proposal);
         return CONCLAVE_OK;
     }
     /* The proposal must start again instead, which can also happen in a later entry. */

@@ -1,4 +1,5 @@
 /* Polls under a constitution: their rolls, and what their results do. See constitution.h. */
+#include "proof/audit/constitution/attached.h"
 #include "proof/audit/constitution/convening.h"
 #include "proof/audit/core.h"
 #include "proof/audit/poll_change.h"
@@ -226,10 +227,12 @@ static enum conclave_code follow_vote(struct audit *audit, struct slice id,
     }
     const char *objection = proposal == NULL ? "it is about no proposal"
                                              : object_to_poll(audit, proposal, shown);
-    return objection == NULL
-               ? open_vote(audit, proposal, id, shown)
-               : audit_break(audit, AUDIT_INVARIANT_STEPS,
-                             "the cluster opened poll \"%.*s\", but %s", SHOWN(id), objection);
+    if (objection != NULL) {
+        return audit_break(audit, AUDIT_INVARIANT_STEPS, "the cluster opened poll \"%.*s\", but %s",
+                           SHOWN(id), objection);
+    }
+    code = open_vote(audit, proposal, id, shown);
+    return code == CONCLAVE_OK ? audit_attached_vote(audit, proposal) : code;
 }
 
 enum conclave_code audit_votes_opened(struct audit *audit, const struct audit_event *event)
