@@ -13,10 +13,8 @@ static const char *measures(struct answer sum, uint64_t count)
     struct answer names = words_list(scope);
     answer_foreach (term, sum, "") {
         const char *measure = words_label(answer_text(term, "measure"));
-        bool is_known = words_id(scope, "measure.", scope_format(scope, "%s_other", measure));
-        const char *name =
-            is_known ? words_count(scope, scope_format(scope, "measure.%s", measure), count)
-                     : measure;
+        const char *id = words_id(scope, "measure.", measure);
+        const char *name = id == NULL ? measure : words_count(scope, id, count);
         if (answer_has(term, "group")) {
             name = words_say(scope, "condition.in_group", "measure", name, "group",
                              words_name(scope, WORDS_GROUP, answer_text(term, "group")));

@@ -9,6 +9,7 @@
 #include "common/schema/constitution.h"
 #include "governance/cluster/cluster.h"
 #include "governance/constitution/file_links.h"
+#include "governance/constitution/file_conditions.h"
 #include "governance/constitution/file_track.h"
 #include "governance/group/group.h"
 #include "governance/group/power.h"
@@ -69,6 +70,9 @@ static enum conclave_code adopt_policy(struct machine_context *context, struct a
         file_find(file->groups, policy.veto_class) == NULL) {
         place_text(&file->place, 2, "veto");
         return refuse(context, REFUSAL_FILE_GROUP_UNKNOWN, .group = policy.veto_class);
+    }
+    if (code == CONCLAVE_OK) {
+        code = file_check_conditions(context, file, id, &policy);
     }
     if (code == CONCLAVE_OK && policy.rule.has_experts) {
         code = check_experts(context, file, &policy);

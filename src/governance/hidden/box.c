@@ -118,9 +118,9 @@ enum conclave_code box_make_void(struct machine_context *context, struct poll *p
     if (code != CONCLAVE_OK || poll->hidden.round > 1) {
         return code;
     }
-    ballot_count_voter(poll, voter, false);
+    code = ballot_count_voter(context, poll, voter, false);
     key_of_u32_u32(&key, KEY_BALLOT, poll->number, voter->member);
-    return store_remove(context->transaction, &key);
+    return code == CONCLAVE_OK ? store_remove(context->transaction, &key) : code;
 }
 
 enum conclave_code box_load_void(struct kv_transaction *transaction, uint32_t poll, uint32_t member,

@@ -145,9 +145,9 @@ enum conclave_code hidden_cast(struct machine_context *context, const struct com
     if (is_first && poll->hidden.round > 1) {
         poll->hidden.revisions++;
     } else if (is_first) {
-        ballot_count_voter(poll, voter, true);
+        code = ballot_count_voter(context, poll, voter, true);
     }
     poll->dirty = true;
     *count = earlier.count + 1;
-    return save(context, poll, voter->member, body, *count);
+    return code == CONCLAVE_OK ? save(context, poll, voter->member, body, *count) : code;
 }

@@ -8,6 +8,7 @@
 #include "governance/hidden/unseal.h"
 #include "governance/poll/closing_lines.h"
 #include "governance/poll/first_count.h"
+#include "governance/poll/poll_conditions.h"
 #include "governance/state/events.h"
 
 static bool is_secret(const struct poll *poll)
@@ -142,7 +143,8 @@ static bool is_worth_counting(const struct poll *poll)
 {
     bool has_quorum = false;
     for (uint32_t i = 0; i < poll->question_count; i++) {
-        has_quorum = has_quorum || poll_quorum_missing(poll, i) == 0;
+        has_quorum = has_quorum ||
+                     (poll_quorum_missing(poll, i) == 0 && poll_conditions_may_be_quorate(poll, i));
     }
     return has_quorum && poll->voters >= poll->hidden.hiding.least;
 }

@@ -5,6 +5,7 @@
 #include "common/hidden/secret_choices.h"
 #include "governance/hidden/box.h"
 #include "governance/hidden/hidden.h"
+#include "governance/poll/poll_meter.h"
 
 enum conclave_code secret_tally_read(struct secret_tally *tally, const struct poll *poll,
                                      uint32_t ballots, struct slice packed)
@@ -92,6 +93,9 @@ static void count_sums(struct poll *poll, uint32_t question, const struct secret
             poll->sums[asked->contest].cast.votes[i] = totals.values[i] * weight;
         }
     }
+    if (poll->metered) {
+        poll_meter_take_sums(poll, question);
+    }
 }
 
 /* Puts the rankings that do not abstain into `rankings`, and returns their number. */
@@ -106,6 +110,9 @@ static uint32_t count_rankings(struct poll *poll, uint32_t question,
         enum tally_choice choice = secret_tally_ranking(tally, i, &rankings[count], &illegal);
         add_voters(poll, question, choice, 1);
         poll->hidden.illegal += illegal ? 1 : 0;
+        if (poll->metered) {
+            poll_meter_take_ranking(poll, question, choice, &rankings[count]);
+        }
         if (choice == TALLY_CHOSEN) {
             contest_add(sums, &contest, &rankings[count++], poll_equal_weight(poll));
         }

@@ -172,8 +172,9 @@ static enum conclave_code retire_first(struct machine_context *context, struct p
     for (uint32_t i = 0; i < poll->question_count; i++) {
         poll->hidden.changed[i] += ballot_same_answer(&first, revised, i) ? 0 : 1;
     }
-    ballot_count_answers(poll, voter, &first, false);
-    return ballot_save_first(context, poll->number, voter->member, &first);
+    code = ballot_count_answers(context, poll, voter, &first, false);
+    return code == CONCLAVE_OK ? ballot_save_first(context, poll->number, voter->member, &first)
+                               : code;
 }
 
 static enum conclave_code open_ballot(struct machine_context *context, struct poll *poll,
@@ -194,11 +195,10 @@ static enum conclave_code open_ballot(struct machine_context *context, struct po
     code = poll->hidden.round > 1 && !MUTANT(revision_counted_beside_first)
                ? retire_first(context, poll, &voter, &ballot)
                : CONCLAVE_OK;
-    if (code != CONCLAVE_OK) {
-        return code;
+    if (code == CONCLAVE_OK) {
+        code = ballot_count_answers(context, poll, &voter, &ballot, true);
     }
-    ballot_count_answers(poll, &voter, &ballot, true);
-    return ballot_save(context, poll->number, member, &ballot);
+    return code == CONCLAVE_OK ? ballot_save(context, poll->number, member, &ballot) : code;
 }
 
 /* Opens ballots until the timers of this entry have done their share of work. Returns NOT_FOUND if

@@ -5,20 +5,13 @@
 #include "common/schema/sitting.h"
 #include "governance/group/group.h"
 #include "governance/meeting/meeting_change.h"
-#include "governance/poll/poll.h"
+#include "governance/poll/poll_meter.h"
 #include "governance/state/body.h"
 #include "governance/state/daily.h"
 #include "governance/state/events.h"
 #include "governance/state/query.h"
 
 /* --- Polls --- */
-
-static enum conclave_code poll_meter_attend(struct machine_context *context, struct poll *poll,
-                                            uint32_t member, bool attends)
-{
-    (void)context, (void)poll, (void)member, (void)attends;
-    return CONCLAVE_OK;
-}
 
 static void poll_key(struct key *key, const struct sitting_id *id, uint32_t poll)
 {

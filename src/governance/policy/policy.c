@@ -2,6 +2,7 @@
 #include "governance/policy/policy.h"
 
 #include "common/base/state_version.h"
+#include "governance/policy/policy_conditions.h"
 #include "governance/policy/policy_parts.h"
 #include "governance/policy/policy_read.h"
 
@@ -43,7 +44,9 @@ struct policy_map {
     const msgpack_object *none;
     struct slice tie;
     struct slice by;
-    struct slice hidden; /* from STATE_VERSION_5 on */
+    /* From STATE_VERSION_5 on: */
+    struct slice hidden;
+    struct policy_condition_keys tests;
 };
 
 /* Refuses a field that the method does not have. */
@@ -208,7 +211,12 @@ static enum conclave_code parse_pass(struct machine_context *context, const stru
     } else if (rule->method == TALLY_RANKED && rule->has_none) {
         rule->pass = (struct tally_fraction){.numerator = 1, .denominator = 2};
     } else if (rule->method != TALLY_RANKED && rule->method != TALLY_STV) {
-        return refuse(context, REFUSAL_FIELD_MISSING, .field = slice_of_text("pass"));
+        if (map->tests.conditions == NULL || map->base.data != NULL) {
+            return refuse(context, REFUSAL_FIELD_MISSING, .field = slice_of_text("pass"));
+        }
+        policy->omits_pass = true;
+        rule->pass = (struct tally_fraction){.numerator = 0, .denominator = 1};
+        comparison = TALLY_AT_LEAST;
     }
     rule->comparison = (enum tally_comparison)comparison;
     bool is_low = rule->pass.numerator < rule->pass.denominator - rule->pass.numerator;
@@ -301,8 +309,15 @@ const char *policy_excluded(const struct policy *policy, enum hiding_mode mode)
     if (mode != HIDING_NONE && policy->early_close) {
         return "early_close";
     }
+    if (mode != HIDING_NONE && policy->close_when.size > 0) {
+        return "close_when";
+    }
     if (mode != HIDING_SECRET) {
         return NULL;
+    }
+    const struct policy_needs needs = policy_needs_of(policy);
+    if (needs.group_count > 0 || needs.affiliations) {
+        return needs.affiliations ? "conditions by affiliation" : "conditions in a group";
     }
     return policy->rule.has_veto                     ? "veto"
            : policy->rule.has_experts                ? "experts"
@@ -342,7 +357,7 @@ static enum conclave_code check_whole(struct machine_context *context, const str
 }
 
 #define FIELDS_SINCE_4 5u
-#define FIELDS_SINCE_5 1u
+#define FIELDS_SINCE_5 4u
 
 enum conclave_code policy_parse(struct machine_context *context, const msgpack_object *map,
                                 struct policy *policy)
@@ -370,13 +385,17 @@ enum conclave_code policy_parse(struct machine_context *context, const msgpack_o
         POLICY_FIELD(policy_map, "by", CODEC_STRING, false, by),
         /* FIELDS_SINCE_5: */
         POLICY_FIELD(policy_map, "hidden", CODEC_STRING, false, hidden),
+        POLICY_FIELD(policy_map, "conditions", CODEC_ANY, false, tests.conditions),
+        POLICY_FIELD(policy_map, "close_when", CODEC_STRING, false, tests.close_when),
+        POLICY_FIELD(policy_map, "min_open_ms", CODEC_U64, false, tests.min_open_ms),
     };
     size_t field_count = POLICY_COUNT_OF(fields) - (is_3 ? FIELDS_SINCE_4 : 0) -
                          (context->head.state_version < STATE_VERSION_5 ? FIELDS_SINCE_5 : 0);
     *policy = (struct policy){.rationale = RATIONALE_OPTIONAL,
                               .rationale_max = LIMIT_RATIONALE_BYTES,
                               .revote_allowed = true};
-    struct policy_map parts = {.min = UINT64_MAX, .max = UINT64_MAX, .most = UINT64_MAX};
+    struct policy_map parts = {
+        .min = UINT64_MAX, .max = UINT64_MAX, .most = UINT64_MAX, .tests.min_open_ms = UINT64_MAX};
     enum conclave_code code =
         codec_decode_map(map, fields, field_count, true, &parts, &context->error);
     if (code == CONCLAVE_OK) {
@@ -395,6 +414,9 @@ enum conclave_code policy_parse(struct machine_context *context, const msgpack_o
     }
     if (code == CONCLAVE_OK) {
         code = parse_conduct(context, &parts, policy);
+    }
+    if (code == CONCLAVE_OK) {
+        code = policy_read_conditions(context, &parts.tests, policy);
     }
     if (code == CONCLAVE_OK) {
         code = policy_read_hidden(context, parts.hidden, &policy->hidden);

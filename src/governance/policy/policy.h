@@ -7,6 +7,7 @@
 #ifndef GOVERNANCE_POLICY_H
 #define GOVERNANCE_POLICY_H
 
+#include "governance/policy/condition_map.h"
 #include "governance/policy/hiding.h"
 #include "governance/state/context.h"
 #include "governance/tally/tally.h"
@@ -32,10 +33,19 @@ struct policy {
     struct slice sections[LIMIT_SECTIONS];
     bool revote_allowed;
     bool early_close;
-    uint64_t min_open_ms;    /* the poll stays open at least this long; only if `early_close` */
+    uint64_t min_open_ms;    /* the poll stays open at least this long; see `close_when` too */
     bool by_required;        /* an AI model's ballot must name the model, in the key "by" */
     enum hiding_mode hidden; /* from STATE_VERSION_5 on: its polls hide at least this much */
+    /* Only under a constitution (policy_conditions.h): */
+    struct condition_list conditions;
+    bool omits_pass;         /* conditions take the place of `pass`, and rule.pass is >= 0/1 */
+    struct slice close_when; /* a condition that ends a poll after `min_open_ms`; empty: none */
 };
+
+static inline bool policy_has_conditions(const struct policy *policy)
+{
+    return policy->conditions.count > 0 || policy->close_when.size > 0;
+}
 
 /* Returns the key of the policy that a poll in this mode cannot have, or NULL. */
 const char *policy_excluded(const struct policy *policy, enum hiding_mode mode);
@@ -48,7 +58,8 @@ enum conclave_code policy_read_hidden(struct machine_context *context, struct sl
 enum conclave_code policy_parse(struct machine_context *context, const msgpack_object *map,
                                 struct policy *policy) MUST_USE;
 
-/* Writes the policy as a map, including defaults. policy_parse reads the same policy from it. */
+/* Writes the policy as a map, including defaults. policy_parse reads the same policy from it,
+ * unless it has conditions: answers have those in parsed form. */
 void policy_write(struct buffer *buffer, const struct policy *policy);
 
 /* Returns the name of a method: "yesno", "score", "approval", "ranked" or "stv". */

@@ -2,6 +2,7 @@
 #include "governance/policy/policy_parts.h"
 
 #include "governance/policy/policy_read.h"
+#include "governance/state/query.h"
 
 static const struct policy_name shares[] = {{"roll", TALLY_OF_ROLL},
                                             {"answered", TALLY_OF_ANSWERED}};
@@ -41,20 +42,48 @@ struct veto_map {
     const msgpack_object *revise;
 };
 
+static enum conclave_code parse_shares(struct machine_context *context, const struct veto_map *veto,
+                                       struct tally_rule *rule)
+{
+    const msgpack_object *items;
+    int share_of = 0;
+    enum conclave_code code = policy_read_name(context, "veto.share_of", shares,
+                                               POLICY_COUNT_OF(shares), veto->share_of, &share_of);
+    if (code == CONCLAVE_OK) {
+        code = policy_read_fraction(context, "veto.reject", veto->reject, 2, &rule->veto_reject,
+                                    &items);
+    }
+    if (code == CONCLAVE_OK) {
+        code = policy_read_fraction(context, "veto.revise", veto->revise, 2, &rule->veto_revise,
+                                    &items);
+    }
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    if (rule->veto_reject.numerator == 0 || rule->veto_revise.numerator == 0) {
+        return refuse(context, REFUSAL_POLICY_VETO_ZERO);
+    }
+    rule->veto_share_of = (enum tally_share_of)share_of;
+    return CONCLAVE_OK;
+}
+
 enum conclave_code policy_read_veto(struct machine_context *context, const msgpack_object *map,
                                     struct policy *policy)
 {
-    static const struct codec_field fields[] = {
+    /* A constitution can omit all three keys of the thresholds (policy_conditions.h). */
+    const bool has_shares = !has_constitution(context) ||
+                            query_map_value(map, "share_of") != NULL ||
+                            query_map_value(map, "reject") != NULL ||
+                            query_map_value(map, "revise") != NULL;
+    const struct codec_field fields[] = {
         POLICY_FIELD(veto_map, "class", CODEC_STRING, true, class),
         POLICY_FIELD(veto_map, "trigger", CODEC_ANY, true, trigger),
         POLICY_FIELD(veto_map, "justification", CODEC_U64, false, justification),
-        POLICY_FIELD(veto_map, "share_of", CODEC_STRING, true, share_of),
-        POLICY_FIELD(veto_map, "reject", CODEC_ARRAY, true, reject),
-        POLICY_FIELD(veto_map, "revise", CODEC_ARRAY, true, revise),
+        POLICY_FIELD(veto_map, "share_of", CODEC_STRING, has_shares, share_of),
+        POLICY_FIELD(veto_map, "reject", CODEC_ARRAY, has_shares, reject),
+        POLICY_FIELD(veto_map, "revise", CODEC_ARRAY, has_shares, revise),
     };
     struct veto_map veto = {0};
-    const msgpack_object *items;
-    int share_of = 0;
     enum conclave_code code =
         codec_decode_map(map, fields, POLICY_COUNT_OF(fields), true, &veto, &context->error);
     if (code == CONCLAVE_OK) {
@@ -67,28 +96,13 @@ enum conclave_code policy_read_veto(struct machine_context *context, const msgpa
         code = policy_read_number(context, "veto.justification", veto.justification,
                                   LIMIT_RATIONALE_BYTES, &policy->justification_min);
     }
-    if (code == CONCLAVE_OK) {
-        code = policy_read_name(context, "veto.share_of", shares, POLICY_COUNT_OF(shares),
-                                veto.share_of, &share_of);
+    policy->rule.veto_share_of = TALLY_OF_ROLL;
+    if (code == CONCLAVE_OK && has_shares) {
+        code = parse_shares(context, &veto, &policy->rule);
     }
-    if (code == CONCLAVE_OK) {
-        code = policy_read_fraction(context, "veto.reject", veto.reject, 2,
-                                    &policy->rule.veto_reject, &items);
-    }
-    if (code == CONCLAVE_OK) {
-        code = policy_read_fraction(context, "veto.revise", veto.revise, 2,
-                                    &policy->rule.veto_revise, &items);
-    }
-    if (code != CONCLAVE_OK) {
-        return code;
-    }
-    if (policy->rule.veto_reject.numerator == 0 || policy->rule.veto_revise.numerator == 0) {
-        return refuse(context, REFUSAL_POLICY_VETO_ZERO);
-    }
-    policy->rule.has_veto = true;
-    policy->rule.veto_share_of = (enum tally_share_of)share_of;
+    policy->rule.has_veto = code == CONCLAVE_OK;
     policy->veto_class = veto.class;
-    return CONCLAVE_OK;
+    return code;
 }
 
 struct experts_map {

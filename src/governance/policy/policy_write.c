@@ -29,7 +29,7 @@ static void write_veto(struct buffer *buffer, const struct policy *policy)
 {
     const struct tally_rule *rule = &policy->rule;
     codec_write_text(buffer, "veto");
-    codec_write_map(buffer, 6);
+    codec_write_map(buffer, tally_has_veto_shares(rule) ? 6 : 3);
     codec_write_text(buffer, "class");
     codec_write_string(buffer, policy->veto_class);
     codec_write_text(buffer, "trigger");
@@ -41,6 +41,9 @@ static void write_veto(struct buffer *buffer, const struct policy *policy)
         codec_write_u64(buffer, rule->trigger_score);
     }
     write_number(buffer, "justification", policy->justification_min);
+    if (!tally_has_veto_shares(rule)) {
+        return;
+    }
     write_name(buffer, "share_of", rule->veto_share_of == TALLY_OF_ROLL ? "roll" : "answered");
     write_fraction(buffer, "reject", rule->veto_reject, NULL);
     write_fraction(buffer, "revise", rule->veto_revise, NULL);
@@ -69,9 +72,11 @@ const char *policy_method_name(enum tally_method method)
     return method_names[method - TALLY_YESNO];
 }
 
-static bool has_pass(const struct tally_rule *rule)
+static bool has_pass(const struct policy *policy)
 {
-    return rule->method <= TALLY_APPROVAL || (rule->method == TALLY_RANKED && rule->has_none);
+    const struct tally_rule *rule = &policy->rule;
+    return !policy->omits_pass &&
+           (rule->method <= TALLY_APPROVAL || (rule->method == TALLY_RANKED && rule->has_none));
 }
 
 /* Returns whether to write the field `tie`. The methods `score` and `yesno` omit it if it has its
@@ -81,17 +86,20 @@ static bool has_tie(const struct tally_rule *rule)
     return rule->method >= TALLY_APPROVAL || rule->tie != TALLY_TIE_SAID;
 }
 
-static uint32_t count_method_pairs(const struct tally_rule *rule)
+static uint32_t count_method_pairs(const struct policy *policy)
 {
+    const struct tally_rule *rule = &policy->rule;
     static const uint32_t own_pairs[] = {
         [TALLY_YESNO] = 1, [TALLY_SCORE] = 2, [TALLY_APPROVAL] = 1, [TALLY_RANKED] = 2};
     uint32_t own = rule->method == TALLY_STV ? 0 : own_pairs[rule->method];
-    return 1 + own + (rule->most > 0 ? 1 : 0) + (has_pass(rule) ? 1 : 0) + (has_tie(rule) ? 1 : 0);
+    return 1 + own + (rule->most > 0 ? 1 : 0) + (has_pass(policy) ? 1 : 0) +
+           (has_tie(rule) ? 1 : 0);
 }
 
 /* Writes the pairs that depend on the method. */
-static void write_method(struct buffer *buffer, const struct tally_rule *rule)
+static void write_method(struct buffer *buffer, const struct policy *policy)
 {
+    const struct tally_rule *rule = &policy->rule;
     static const char *const bases[] = {"decisive", "cast", "eligible"};
     write_name(buffer, "method", policy_method_name(rule->method));
     if (rule->method == TALLY_YESNO || rule->method == TALLY_APPROVAL) {
@@ -107,7 +115,7 @@ static void write_method(struct buffer *buffer, const struct tally_rule *rule)
     if (rule->most > 0) {
         write_number(buffer, "most", rule->most);
     }
-    if (has_pass(rule)) {
+    if (has_pass(policy)) {
         write_fraction(buffer, "pass", rule->pass, rule->comparison == TALLY_GREATER ? ">" : ">=");
     }
     if (has_tie(rule)) {
@@ -115,22 +123,38 @@ static void write_method(struct buffer *buffer, const struct tally_rule *rule)
     }
 }
 
+static void write_conditions(struct buffer *buffer, const struct policy *policy)
+{
+    if (policy->conditions.count > 0) {
+        codec_write_text(buffer, "conditions");
+        condition_list_write(buffer, &policy->conditions, CONDITION_OF_VOTE);
+    }
+    if (policy->close_when.size > 0) {
+        const struct condition condition = condition_of(policy->close_when, CONDITION_OF_VOTE);
+        codec_write_text(buffer, "close_when");
+        condition_write(buffer, &condition, NULL);
+        write_number(buffer, "min_open_ms", policy->min_open_ms);
+    }
+}
+
 void policy_write(struct buffer *buffer, const struct policy *policy)
 {
     const struct tally_rule *rule = &policy->rule;
-    uint32_t pairs = 4 + count_method_pairs(rule); /* 4: title, for, rationale, revote */
+    uint32_t pairs = 4 + count_method_pairs(policy); /* 4: title, for, rationale, revote */
     pairs += policy->by_required ? 1 : 0;
     pairs += rule->quorum != TALLY_QUORUM_NONE ? 1 : 0;
     pairs += rule->has_veto ? 1 : 0;
     pairs += rule->has_experts ? 1 : 0;
     pairs += policy->hidden != HIDING_NONE ? 1 : 0;
     pairs += policy->early_close ? 1 : 0;
+    pairs += policy->conditions.count > 0 ? 1 : 0;
+    pairs += policy->close_when.size > 0 ? 2 : 0;
     codec_write_map(buffer, pairs);
     codec_write_text(buffer, "title");
     codec_write_string(buffer, policy->title);
     codec_write_text(buffer, "for");
     codec_write_string(buffer, policy->purpose);
-    write_method(buffer, rule);
+    write_method(buffer, policy);
     if (rule->quorum != TALLY_QUORUM_NONE) {
         write_fraction(buffer, "quorum", rule->quorum_share,
                        rule->quorum == TALLY_QUORUM_HEADS ? "heads" : "weight");
@@ -159,6 +183,7 @@ void policy_write(struct buffer *buffer, const struct policy *policy)
     if (policy->hidden != HIDING_NONE) {
         write_name(buffer, "hidden", hiding_name(policy->hidden));
     }
+    write_conditions(buffer, policy);
 }
 
 /* --- Records. The fields of an absent gate are stored as zeros. --- */
@@ -181,10 +206,14 @@ static struct tally_fraction decode_fraction(struct decoder *decoder)
  * state machine versions 2 and 3 never set it. */
 #define EXTENDED 0x80u
 
+/* The last byte of the extension has `by_required` in bit 0, `hidden` in the next two, and this
+ * flag: conditions follow. */
+#define WITH_CONDITIONS 0x08u
+
 static bool is_extended(const struct policy *policy)
 {
     return policy->rule.method >= TALLY_APPROVAL || policy->rule.tie != TALLY_TIE_SAID ||
-           policy->by_required || policy->hidden != HIDING_NONE;
+           policy->by_required || policy->hidden != HIDING_NONE || policy_has_conditions(policy);
 }
 
 static void encode_extension(struct buffer *buffer, const struct policy *policy)
@@ -194,7 +223,24 @@ static void encode_extension(struct buffer *buffer, const struct policy *policy)
     encode_u8(buffer, (uint8_t)rule->unranked);
     encode_u8(buffer, rule->has_none ? 1 : 0);
     encode_u8(buffer, (uint8_t)rule->tie);
-    encode_u8(buffer, (uint8_t)((policy->by_required ? 1u : 0u) | (unsigned)policy->hidden << 1));
+    encode_u8(buffer, (uint8_t)((policy->by_required ? 1u : 0u) | (unsigned)policy->hidden << 1 |
+                                (policy_has_conditions(policy) ? WITH_CONDITIONS : 0u)));
+    if (policy_has_conditions(policy)) {
+        condition_list_encode(buffer, &policy->conditions);
+        encode_u8(buffer, policy->omits_pass ? 1 : 0);
+        encode_slice(buffer, policy->close_when);
+    }
+}
+
+static void decode_conditions(struct decoder *decoder, struct policy *policy)
+{
+    struct condition condition;
+    struct condition_fault fault;
+    condition_list_decode(decoder, CONDITION_OF_VOTE, &policy->conditions);
+    policy->omits_pass = decode_u8(decoder) != 0;
+    policy->close_when = decode_slice(decoder);
+    decoder->failed |= policy->close_when.size > 0 &&
+                       !condition_parse(policy->close_when, CONDITION_OF_VOTE, &condition, &fault);
 }
 
 static void decode_extension(struct decoder *decoder, struct policy *policy)
@@ -204,10 +250,13 @@ static void decode_extension(struct decoder *decoder, struct policy *policy)
     rule->unranked = decode_u8(decoder);
     rule->has_none = decode_u8(decoder) != 0;
     rule->tie = decode_u8(decoder);
-    uint8_t flags = decode_u8(decoder); /* `by_required`, and above it `hidden` */
+    uint8_t flags = decode_u8(decoder);
     policy->by_required = (flags & 1u) != 0;
-    policy->hidden = flags >> 1;
+    policy->hidden = (flags & ~WITH_CONDITIONS) >> 1;
     decoder->failed |= policy->hidden > HIDING_SECRET;
+    if ((flags & WITH_CONDITIONS) != 0) {
+        decode_conditions(decoder, policy);
+    }
 }
 
 static void encode_rule(struct buffer *buffer, const struct tally_rule *rule, bool extended)

@@ -125,14 +125,16 @@ static enum conclave_code accept_ballot(struct machine_context *context,
                                         const struct roll_voter *voter,
                                         const struct ballot *earlier, const struct ballot *ballot)
 {
-    if (earlier != NULL) {
-        ballot_count_answers(poll, voter, earlier, MUTANT(revote_counted_twice));
-    } else {
-        ballot_count_voter(poll, voter, true);
-    }
-    ballot_count_answers(poll, voter, ballot, true);
+    enum conclave_code code = earlier != NULL ? ballot_count_answers(context, poll, voter, earlier,
+                                                                     MUTANT(revote_counted_twice))
+                                              : ballot_count_voter(context, poll, voter, true);
     poll->dirty = true;
-    enum conclave_code code = ballot_save(context, poll->number, voter->member, ballot);
+    if (code == CONCLAVE_OK) {
+        code = ballot_count_answers(context, poll, voter, ballot, true);
+    }
+    if (code == CONCLAVE_OK) {
+        code = ballot_save(context, poll->number, voter->member, ballot);
+    }
     uint32_t answered = 0;
     for (uint32_t i = 0; i < poll->question_count; i++) {
         answered += ballot_answers(&ballot->answers[i]) ? 1 : 0;

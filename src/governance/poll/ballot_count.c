@@ -1,6 +1,8 @@
 /* See ballot_count.h. */
 #include "governance/poll/ballot_count.h"
 
+#include "governance/poll/poll_meter.h"
+
 static struct tally_voter voter_at(const struct poll_question *question,
                                    const struct roll_voter *voter)
 {
@@ -11,8 +13,9 @@ static struct tally_voter voter_at(const struct poll_question *question,
                                                      0};
 }
 
-void ballot_count_answers(struct poll *poll, const struct roll_voter *voter,
-                          const struct ballot *ballot, bool adds)
+enum conclave_code ballot_count_answers(struct machine_context *context, struct poll *poll,
+                                        const struct roll_voter *voter, const struct ballot *ballot,
+                                        bool adds)
 {
     for (uint32_t i = 0; i < poll->question_count; i++) {
         const struct poll_question *question = &poll->questions[i];
@@ -29,6 +32,7 @@ void ballot_count_answers(struct poll *poll, const struct roll_voter *voter,
             poll->sums_dirty |= UINT64_C(1) << question->contest;
         }
     }
+    return poll->metered ? poll_meter_answers(context, poll, voter, ballot, adds) : CONCLAVE_OK;
 }
 
 static void change(uint64_t *sum, uint64_t amount, bool adds)
@@ -37,7 +41,8 @@ static void change(uint64_t *sum, uint64_t amount, bool adds)
     *sum = adds ? *sum + amount : *sum - amount;
 }
 
-void ballot_count_voter(struct poll *poll, const struct roll_voter *voter, bool adds)
+enum conclave_code ballot_count_voter(struct machine_context *context, struct poll *poll,
+                                      const struct roll_voter *voter, bool adds)
 {
     ASSERT(adds || poll->voters > 0);
     poll->voters = adds ? poll->voters + 1 : poll->voters - 1;
@@ -55,4 +60,5 @@ void ballot_count_voter(struct poll *poll, const struct roll_voter *voter, bool 
             change(&count->expert_heads, voter->expert_mask >> question->expert_label & 1u, adds);
         }
     }
+    return poll->metered ? poll_meter_voter(context, poll, voter, adds) : CONCLAVE_OK;
 }

@@ -6,11 +6,13 @@
 #include "governance/poll/roll.h"
 
 /* Adds the answers of a ballot, or removes those of an earlier one. */
-void ballot_count_answers(struct poll *poll, const struct roll_voter *voter,
-                          const struct ballot *ballot, bool adds);
+enum conclave_code ballot_count_answers(struct machine_context *context, struct poll *poll,
+                                        const struct roll_voter *voter, const struct ballot *ballot,
+                                        bool adds) MUST_USE;
 
 /* Adds a voter to the sums of members who have voted, at the voter's first ballot. Or removes a
  * voter whose hidden ballot has turned out void. */
-void ballot_count_voter(struct poll *poll, const struct roll_voter *voter, bool adds);
+enum conclave_code ballot_count_voter(struct machine_context *context, struct poll *poll,
+                                      const struct roll_voter *voter, bool adds) MUST_USE;
 
 #endif

@@ -3,11 +3,8 @@
 
 enum poll_absence poll_absence(const struct poll *poll)
 {
-    ASSERT(poll->question_count == 1 && poll->questions[0].option_count == 0);
-    const struct tally_rule *rule = &poll->questions[0].policy.rule;
-    const struct tally_parts parts = poll_question_parts(poll, 0);
-    const struct tally *cast = parts.cast;
-    struct tally_roll roll = poll_question_roll(poll, 0);
+    ASSERT(poll->question_count == 1);
+    const struct tally *cast = &poll->counts[0].tally;
     struct tally_verdict counted;
     struct tally_verdict without_absent;
     if (poll->state == POLL_STATE_CANCELLED) {
@@ -19,9 +16,8 @@ enum poll_absence poll_absence(const struct poll *poll)
     if (cast->yes_heads + cast->no_heads + cast->abstain_heads + cast->scored_heads == 0) {
         return ABSENCE_TOTAL;
     }
-    tally_decide_parts(&parts, rule, &roll, &counted);
-    roll.absent_halvings = TALLY_ABSENT_IGNORED;
-    tally_decide_parts(&parts, rule, &roll, &without_absent);
+    poll_verdict_now(poll, 0, &counted, NULL);
+    poll_verdict_if(poll, 0, TALLY_ABSENT_IGNORED, &without_absent, NULL);
     return counted.outcome != TALLY_PASSED && without_absent.outcome == TALLY_PASSED
                ? ABSENCE_DECIDED
                : ABSENCE_NONE;

@@ -6,7 +6,9 @@
 #include "governance/poll/carried_by.h"
 #include "governance/poll/closing_lines.h"
 #include "governance/poll/closing_voters.h"
+#include "governance/poll/poll_conditions.h"
 #include "governance/poll/poll_contest.h"
+#include "governance/poll/poll_meter.h"
 
 struct counting {
     struct poll *poll;
@@ -53,6 +55,33 @@ static enum conclave_code count_ballot(void *context, uint32_t at, struct slice 
     return code;
 }
 
+/* Adds the carried votes to the meters one by one, because the absent voters of one delegate can be
+ * in different groups. */
+static enum conclave_code carry_to_meters(struct kv_transaction *transaction,
+                                          struct counting *counting)
+{
+    const struct closing *closing = counting->closing;
+    uint32_t loaded = CARRY_TO_NOBODY;
+    enum conclave_code code = CONCLAVE_OK;
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < closing->voter_count; i++) {
+        const struct closing_voter *voter = &closing->voters[i];
+        const struct roll_voter absent = {
+            .member = voter->member, .weight = voter->weight, .veto_mask = voter->veto_mask};
+        if (closing->lines[i].result != CARRY_DONE) {
+            continue;
+        }
+        if (loaded != closing->lines[i].delegate) {
+            loaded = closing->lines[i].delegate;
+            code = ballot_load(transaction, counting->poll->number, closing->voters[loaded].member,
+                               &counting->ballot);
+        }
+        if (code == CONCLAVE_OK) {
+            code = poll_meter_carry(transaction, counting->poll, &absent, &counting->ballot);
+        }
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+}
+
 static enum conclave_code count_ballots(struct machine_context *context, struct poll *poll,
                                         struct closing *closing)
 {
@@ -64,6 +93,9 @@ static enum conclave_code count_ballots(struct machine_context *context, struct 
     counting->closing = closing;
     enum conclave_code code =
         closing_visit_ballots(context->transaction, poll, closing, count_ballot, counting);
+    if (code == CONCLAVE_OK && poll->metered && closing->lines != NULL) {
+        code = carry_to_meters(context->transaction, counting);
+    }
     memory_free(counting);
     return code;
 }
@@ -104,6 +136,7 @@ enum conclave_code closing_open(struct machine_context *context, struct poll *po
     *closing = (struct closing){0};
     if (poll->delegation_steps > 0) {
         poll->carried = (struct poll_carried){0};
+        poll_meter_clear_carried(poll);
     }
     enum conclave_code code = prepare_contests(poll, closing);
     if (code != CONCLAVE_OK || !reads || (poll->delegation_steps == 0 && !has_stv(poll))) {
@@ -164,7 +197,8 @@ enum conclave_code closing_decide(struct closing *closing, const struct poll *po
         *closing->result = (struct contest_result){0};
     }
     if (asked->policy.rule.method == TALLY_STV && closing->has_papers) {
-        struct contest contest = poll_contest(poll, question);
+        struct contest contest = poll_conditions_contest(
+            poll, question, poll_question_roll(poll, question).absent_halvings);
         code = stv_count(&contest, &closing->papers[asked->contest], closing->result);
     }
     if (code == CONCLAVE_OK) {

@@ -13,6 +13,7 @@
 struct closing_voter {
     uint32_t member;
     uint32_t weight;
+    uint64_t veto_mask; /* as in a roll_voter */
 };
 
 /* The effect of delegations on one member of the electorate. */

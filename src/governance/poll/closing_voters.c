@@ -8,8 +8,8 @@ static void add_voter(void *context, const struct roll_voter *voter)
 {
     struct closing *closing = context;
     if (voter->elector) {
-        closing->voters[closing->voter_count++] =
-            (struct closing_voter){.member = voter->member, .weight = voter->weight};
+        closing->voters[closing->voter_count++] = (struct closing_voter){
+            .member = voter->member, .weight = voter->weight, .veto_mask = voter->veto_mask};
     }
 }
 

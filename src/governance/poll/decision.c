@@ -7,6 +7,7 @@
 #include "governance/poll/closing.h"
 #include "governance/poll/contest_record.h"
 #include "governance/poll/in_force.h"
+#include "governance/poll/poll_conditions.h"
 #include "governance/poll/poll_pool.h"
 #include "governance/poll/poll_recent.h"
 #include "governance/poll/poll_subjects.h"
@@ -115,10 +116,10 @@ static void explain(const struct poll *poll, uint32_t i, const struct closing *c
                     const struct tally_verdict *verdict, char text[CONTEST_TEXT_BYTES])
 {
     const struct poll_question *question = &poll->questions[i];
-    if (question->option_count == 0) {
-        tally_explain(verdict, &question->policy.rule, text);
-    } else {
+    if (question->option_count > 0) {
         poll_explain(poll, i, closing->result, POLL_TEXT_STORED, text);
+    } else if (!poll_conditions_explain(poll, i, verdict, text)) {
+        tally_explain(verdict, &question->policy.rule, text);
     }
 }
 

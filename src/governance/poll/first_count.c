@@ -3,7 +3,9 @@
 
 #include "governance/poll/closing.h"
 #include "governance/poll/contest_record.h"
+#include "governance/poll/meter_store.h"
 #include "governance/poll/poll_contest.h"
+#include "governance/poll/poll_meter.h"
 #include "governance/poll/tally_record.h"
 
 #define FIRST_COUNT_VERSION 1u
@@ -32,6 +34,9 @@ static enum conclave_code save_question(struct machine_context *context, struct 
 {
     struct tally_verdict verdict;
     enum conclave_code code = closing_decide(closing, poll, question, &verdict);
+    if (code == CONCLAVE_OK && poll->metered) {
+        code = meter_save_first(context, poll, question);
+    }
     if (code != CONCLAVE_OK) {
         return code;
     }
@@ -57,6 +62,7 @@ enum conclave_code first_count_save(struct machine_context *context, struct poll
     closing_close(&closing, poll);
     /* The poll stays open, and its next count begins without carried votes. */
     poll->carried = (struct poll_carried){0};
+    poll_meter_clear_carried(poll);
     for (uint32_t i = 0; i < poll->contest_count; i++) {
         poll->sums[i].carried = (struct contest_sums){0};
     }
@@ -98,6 +104,9 @@ enum conclave_code first_count_load(struct kv_transaction *transaction, const st
     if (poll->questions[question].option_count > 0) {
         decode_options(&decoder, poll, question, count);
     }
-    return decoder_done(&decoder) && version == FIRST_COUNT_VERSION ? CONCLAVE_OK
-                                                                    : CONCLAVE_CORRUPT;
+    if (!decoder_done(&decoder) || version != FIRST_COUNT_VERSION) {
+        return CONCLAVE_CORRUPT;
+    }
+    return poll->metered ? meter_load_first(transaction, poll, question, &count->meter)
+                         : CONCLAVE_OK;
 }

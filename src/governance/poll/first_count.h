@@ -4,6 +4,7 @@
 #define GOVERNANCE_FIRST_COUNT_H
 
 #include "governance/poll/poll.h"
+#include "governance/tally/meter.h"
 
 /* The figures of one question. */
 struct first_count {
@@ -11,6 +12,7 @@ struct first_count {
     struct contest_result result; /* without options, only its verdict is set */
     contest_set withdrawn;
     struct poll_sums sums;
+    struct meter meter; /* only if the poll is metered */
 };
 
 /* Counts the opened ballots, and stores the figures of every question. */

@@ -2,6 +2,7 @@
 #include "governance/poll/poll.h"
 
 #include "common/base/memory.h"
+#include "governance/poll/meter_store.h"
 #include "governance/poll/poll_contest.h"
 #include "governance/poll/poll_record.h"
 #include "governance/poll/tally_record.h"
@@ -46,6 +47,7 @@ void poll_free(struct poll *poll)
         buffer_close(&poll->bytes);
         buffer_close(&poll->progress_bytes);
         memory_free(poll->sums);
+        memory_free(poll->meters);
         memory_free(poll);
     }
 }
@@ -57,7 +59,11 @@ void poll_clear(struct poll *poll)
     struct buffer progress_bytes = poll->progress_bytes;
     struct poll_sums *sums = poll->sums;
     uint32_t sums_capacity = poll->sums_capacity;
+    struct meter *meters = poll->meters;
+    uint32_t meter_capacity = poll->meter_capacity;
     memset(poll, 0, offsetof(struct poll, options));
+    poll->meters = meters;
+    poll->meter_capacity = meter_capacity;
     poll->bytes = bytes;
     poll->progress_bytes = progress_bytes;
     poll->sums = sums;
@@ -167,6 +173,23 @@ static void decode_changes(struct decoder *decoder, bool stored, struct poll *po
     }
 }
 
+/* Reads the conditions of the options, and finds out whether the poll needs meters. */
+static void decode_conditions(struct decoder *decoder, bool stored, struct poll *poll)
+{
+    poll->metered = false;
+    for (uint32_t i = 0; i < poll->option_count; i++) {
+        struct condition_list *conditions = &poll->options[i].conditions;
+        conditions->count = 0;
+        if (stored) {
+            condition_list_decode(decoder, CONDITION_OF_VOTE, conditions);
+        }
+        poll->metered = poll->metered || conditions->count > 0;
+    }
+    for (uint32_t i = 0; stored && i < poll->question_count; i++) {
+        poll->metered = poll->metered || policy_has_conditions(&poll->questions[i].policy);
+    }
+}
+
 void poll_encode(struct buffer *buffer, const struct poll *poll)
 {
     uint8_t version = poll_is_hidden(poll)         ? POLL_HIDDEN_VERSION
@@ -209,6 +232,9 @@ void poll_encode(struct buffer *buffer, const struct poll *poll)
         encode_u8(buffer, (uint8_t)poll->pool);
         encode_u32(buffer, poll->recused);
         encode_u32(buffer, poll->call);
+        for (uint32_t i = 0; i < poll->option_count; i++) {
+            condition_list_encode(buffer, &poll->options[i].conditions);
+        }
     }
     if (version > 4) {
         encode_changes(buffer, poll);
@@ -273,6 +299,7 @@ enum conclave_code poll_decode(struct poll *poll, struct slice record)
     poll->pool = version > 3 ? decode_u8(&decoder) : POLL_POOL_COMMON;
     poll->recused = version > 3 ? decode_u32(&decoder) : 0;
     poll->call = version > 3 ? decode_u32(&decoder) : 0;
+    decode_conditions(&decoder, version > 3, poll);
     decode_changes(&decoder, version > 4, poll);
     return decoder_done(&decoder) && poll->pool <= POLL_POOL_APPLICATION ? CONCLAVE_OK
                                                                          : CONCLAVE_CORRUPT;
@@ -378,6 +405,9 @@ enum conclave_code poll_load(struct kv_transaction *transaction, uint32_t number
     }
     if (code == CONCLAVE_OK) {
         code = poll_load_sums(transaction, poll);
+    }
+    if (code == CONCLAVE_OK && poll->metered) {
+        code = meters_load(transaction, poll);
     }
     poll->held = code == CONCLAVE_OK;
     return code;

@@ -50,6 +50,7 @@ struct poll_option {
     struct slice title;
     struct slice proposal; /* empty: none */
     uint32_t proposal_revision;
+    struct condition_list conditions; /* those of the option's track, beside the policy's */
 };
 
 /* A question as it was fixed when the poll opened. All slices point into poll.bytes. */
@@ -99,6 +100,8 @@ struct poll_carried {
     struct tally tallies[LIMIT_QUESTIONS];
 };
 
+struct meter;
+
 struct poll {
     /* Frozen when the poll opens. */
     uint32_t number;
@@ -111,8 +114,10 @@ struct poll {
     bool imported;
     struct slice imported_source;
     uint8_t imported_sha256[POLL_SHA256_BYTES];
-    struct labels electorate;  /* classes that may vote; empty: all active members */
-    uint32_t veto_class_count; /* distinct veto classes; each is one bit in a voter's veto_mask */
+    struct labels electorate; /* classes that may vote; empty: all active members */
+    /* Distinct veto classes, and groups that conditions name. Each is one bit in a voter's
+     * veto_mask. */
+    uint32_t veto_class_count;
     struct slice veto_classes[LIMIT_QUESTIONS];
     uint32_t domain_count; /* distinct expert domains; each is one bit in expert_mask */
     struct slice domains[LIMIT_QUESTIONS];
@@ -127,7 +132,8 @@ struct poll {
     /* `asked` is set; false if the poll opened under state machine version 2 or 3. */
     bool has_asked;
     uint8_t asked[POLL_SHA256_BYTES]; /* hash of the questions (poll_asked.c) */
-    /* The poll may close once it is settled: all its questions' policies allow that. */
+    /* The poll may close once it is settled: all its questions' policies allow that, by
+     * `early_close` or `close_when`. */
     bool early_close;
     uint64_t min_open_ms;
     uint32_t
@@ -164,10 +170,14 @@ struct poll {
     struct poll_count counts[LIMIT_QUESTIONS];
     struct poll_sums *sums;      /* one for each question with options */
     struct poll_carried carried; /* zeros while the poll is open */
+    struct meter *meters;        /* one for each question, if `metered` (poll_meter.h) */
 
     struct poll_hidden hidden; /* all zeros unless the poll is sealed or secret */
 
     /* Only in memory, not stored. */
+    bool metered; /* a policy or an option has conditions */
+    uint32_t meter_capacity;
+    const struct meter *first_meter; /* in a copy that shows a first round: used for its question */
     uint32_t sums_capacity;
     uint64_t sums_dirty; /* bit i: sums[i] must be written */
     bool held;           /* the struct holds a loaded poll; false: it is empty */
@@ -302,6 +312,10 @@ uint64_t poll_quorum_missing(const struct poll *poll, uint32_t question);
  * of a question with options, and may be NULL. */
 void poll_verdict_now(const struct poll *poll, uint32_t question, struct tally_verdict *verdict,
                       struct contest_result *result);
+
+/* Likewise, as if the absent voters were halved this often (struct tally_roll). */
+void poll_verdict_if(const struct poll *poll, uint32_t question, uint32_t absent_halvings,
+                     struct tally_verdict *verdict, struct contest_result *result);
 
 /* Writes the calculation behind the result of a question with options: as its decision stores it
  * (contest_explain), or as answers show it (contest_summarize). */

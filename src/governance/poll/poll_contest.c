@@ -2,6 +2,7 @@
 #include "governance/poll/poll_contest.h"
 
 #include "common/base/memory.h"
+#include "governance/poll/poll_conditions.h"
 #include "governance/poll/tally_record.h"
 
 #define CONTEST_VERSION 1u
@@ -37,14 +38,23 @@ uint32_t poll_option_find(const struct poll *poll, const struct poll_question *q
 void poll_verdict_now(const struct poll *poll, uint32_t question, struct tally_verdict *verdict,
                       struct contest_result *result)
 {
+    poll_verdict_if(poll, question, poll_question_roll(poll, question).absent_halvings, verdict,
+                    result);
+}
+
+void poll_verdict_if(const struct poll *poll, uint32_t question, uint32_t absent_halvings,
+                     struct tally_verdict *verdict, struct contest_result *result)
+{
     struct tally_roll roll = poll_question_roll(poll, question);
+    roll.absent_halvings = absent_halvings;
     const struct poll_question *asked = &poll->questions[question];
     const struct tally_parts parts = poll_question_parts(poll, question);
     if (asked->option_count == 0) {
         tally_decide_parts(&parts, &asked->policy.rule, &roll, verdict);
+        poll_conditions_decide(poll, question, absent_halvings, verdict);
         return;
     }
-    struct contest contest = poll_contest(poll, question);
+    struct contest contest = poll_conditions_contest(poll, question, absent_halvings);
     const struct poll_sums *sums = &poll->sums[asked->contest];
     const struct contest_parts contest_parts = {.tally = parts,
                                                 .cast = &sums->cast,
@@ -53,6 +63,7 @@ void poll_verdict_now(const struct poll *poll, uint32_t question, struct tally_v
     struct contest_result own = {0};
     result = result == NULL ? &own : result;
     contest_decide(&contest_parts, &contest, &roll, result);
+    poll_conditions_decide(poll, question, absent_halvings, &result->verdict);
     *verdict = result->verdict;
 }
 
@@ -60,9 +71,13 @@ void poll_explain(const struct poll *poll, uint32_t question, const struct conte
                   enum poll_text kind, char text[CONTEST_TEXT_BYTES])
 {
     const struct poll_question *asked = &poll->questions[question];
-    struct contest contest = poll_contest(poll, question);
+    struct contest contest =
+        poll_conditions_contest(poll, question, poll_question_roll(poll, question).absent_halvings);
     struct contest_sums sums = poll->sums[asked->contest].cast;
     struct slice ids[LIMIT_OPTIONS];
+    if (poll_conditions_explain(poll, question, &result->verdict, text)) {
+        return;
+    }
     contest_sum(&sums, &poll->sums[asked->contest].carried);
     for (uint32_t i = 0; i < asked->option_count; i++) {
         ids[i] = poll_options(poll, asked)[i].id;

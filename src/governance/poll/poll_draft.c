@@ -4,10 +4,12 @@
 #include "governance/poll/poll_draft.h"
 
 #include "common/base/state_version.h"
+#include "governance/policy/policy_conditions.h"
 #include "governance/policy/policy_store.h"
 #include "governance/poll/draft_options.h"
 #include "governance/poll/poll_asked.h"
 #include "governance/poll/poll_contest.h"
+#include "governance/poll/poll_meter.h"
 #include "governance/poll/poll_pool.h"
 #include "governance/poll/poll_recent.h"
 #include "governance/poll/poll_record.h"
@@ -17,7 +19,8 @@
 #include "governance/proposal/proposal.h"
 #include "governance/state/events.h"
 
-#define VOTERS_BESIDE_RECUSED 2u /* so that nobody decides alone about the recused member */
+#define AFFILIATION_ROLL_MOST 10000u /* voters of a poll whose conditions count affiliations */
+#define VOTERS_BESIDE_RECUSED 2u     /* so that nobody decides alone about the recused member */
 
 /* --- Checking --- */
 
@@ -53,7 +56,8 @@ enum conclave_code poll_draft_times(struct machine_context *context, struct poll
     return CONCLAVE_OK;
 }
 
-/* Returns the label's index in `labels`. Adds the label if it is new. */
+/* Returns the label's index in `labels`. Adds the label if it is new, or returns POLL_NO_LABEL if
+ * there is no room. */
 static uint8_t label_place(struct slice *labels, uint32_t *count, struct slice label)
 {
     for (uint32_t i = 0; i < *count; i++) {
@@ -61,7 +65,9 @@ static uint8_t label_place(struct slice *labels, uint32_t *count, struct slice l
             return (uint8_t)i;
         }
     }
-    ASSERT(*count < LIMIT_QUESTIONS);
+    if (*count == LIMIT_QUESTIONS) {
+        return POLL_NO_LABEL;
+    }
     labels[*count] = label;
     return (uint8_t)(*count)++;
 }
@@ -90,7 +96,13 @@ static enum conclave_code attach_policy(struct machine_context *context, struct 
         question->expert_label =
             label_place(poll->domains, &poll->domain_count, found.policy.expert_domain);
     }
-    return CONCLAVE_OK;
+    const struct policy_needs needs = policy_needs_of(&found.policy);
+    bool fits = !found.policy.rule.has_veto || question->veto_label != POLL_NO_LABEL;
+    for (uint32_t i = 0; fits && i < needs.group_count; i++) {
+        fits = label_place(poll->veto_classes, &poll->veto_class_count, needs.groups[i]) !=
+               POLL_NO_LABEL;
+    }
+    return fits ? CONCLAVE_OK : refuse(context, REFUSAL_POLL_GROUPS_MANY, .limit = LIMIT_QUESTIONS);
 }
 
 /* Refuses a proposal whose stage does not allow a vote. Copies the question's title and revision
@@ -158,6 +170,16 @@ static enum conclave_code check_unique(struct machine_context *context, const st
     return CONCLAVE_OK;
 }
 
+/* No count can prove an outcome settled if an option has conditions. */
+static bool may_close_early(const struct poll *poll, const struct poll_question *question)
+{
+    bool may = question->policy.early_close || question->policy.close_when.size > 0;
+    for (uint32_t i = 0; i < question->option_count; i++) {
+        may = may && poll_options(poll, question)[i].conditions.count == 0;
+    }
+    return may;
+}
+
 enum conclave_code poll_draft_question(struct machine_context *context, struct poll *poll,
                                        const struct poll_draft_question *body)
 {
@@ -189,12 +211,27 @@ enum conclave_code poll_draft_question(struct machine_context *context, struct p
     }
     if (code == CONCLAVE_OK) {
         const struct policy *policy = &question->policy;
-        poll->early_close = (poll->question_count == 0 || poll->early_close) && policy->early_close;
+        poll->early_close = (poll->question_count == 0 || poll->early_close) &&
+                            may_close_early(poll, question);
         poll->min_open_ms = policy->min_open_ms > poll->min_open_ms ? policy->min_open_ms
                                                                     : poll->min_open_ms;
         poll->question_count++;
     }
     return code;
+}
+
+/* Refuses a roll that is too large for reading the affiliation of each voter. */
+static enum conclave_code check_affiliations(struct machine_context *context,
+                                             const struct poll *poll)
+{
+    bool is_large = poll->roll_heads > AFFILIATION_ROLL_MOST && poll->pool != POLL_POOL_AMENDMENT;
+    for (uint32_t i = 0; is_large && i < poll->question_count; i++) {
+        if (policy_needs_of(&poll->questions[i].policy).affiliations) {
+            return refuse(context, REFUSAL_ROLL_TOO_LARGE, .got = poll->roll_heads,
+                          .limit = AFFILIATION_ROLL_MOST);
+        }
+    }
+    return CONCLAVE_OK;
 }
 
 enum conclave_code poll_draft_roll(struct machine_context *context, struct poll *poll,
@@ -210,6 +247,9 @@ enum conclave_code poll_draft_roll(struct machine_context *context, struct poll 
     /* An amendment must always be possible, also where the roll is too large for delegations. */
     if (poll->pool == POLL_POOL_AMENDMENT && poll->roll_heads > LIMIT_READ_ROLL) {
         poll->delegation_steps = 0;
+    }
+    if (code == CONCLAVE_OK) {
+        code = check_affiliations(context, poll);
     }
     return code == CONCLAVE_OK ? draft_check_roll(context, poll) : code;
 }
@@ -282,6 +322,9 @@ static enum conclave_code write_records(struct machine_context *context, struct 
     code = poll_decode(poll, buffer_slice(&context->record));
     if (code == CONCLAVE_OK) {
         code = roll_draft_write(context, poll, roll);
+    }
+    if (code == CONCLAVE_OK && poll->metered) {
+        code = poll_meter_open(context, poll);
     }
     if (code != CONCLAVE_OK) {
         return code;

@@ -1,8 +1,10 @@
 /* Manages the current poll while a batch is applied, and the keys of polls in POLL_STATE and
  * DUE. */
 #include "common/base/seeded.h"
+#include "governance/poll/meter_store.h"
 #include "governance/poll/poll.h"
 #include "governance/poll/poll_apply.h"
+#include "governance/poll/poll_conditions.h"
 #include "governance/poll/poll_contest.h"
 #include "governance/poll/poll_record.h"
 
@@ -161,6 +163,9 @@ enum conclave_code poll_hold(struct machine_context *context, struct slice id, s
 static bool is_settled(const struct poll *poll, uint32_t question)
 {
     const struct poll_question *asked = &poll->questions[question];
+    if (!asked->policy.early_close) {
+        return poll_conditions_close(poll, question);
+    }
     struct tally_roll roll = poll_question_roll(poll, question);
     struct tally_outstanding outstanding = poll_question_outstanding(poll, question);
     const struct tally *tally = &poll->counts[question].tally;
@@ -183,19 +188,25 @@ static bool all_settled(const struct poll *poll)
     return true;
 }
 
-/* Marks the current poll as settled if it is, and updates its due time. A settled poll stays
- * settled, because it has no revotes. It is due when its minimum open time has passed, but no later
- * than its deadline. */
+/* Marks the current poll as settled if it is, and updates its due time. It is then due when its
+ * minimum open time has passed, but no later than its deadline. With `early_close` it stays
+ * settled, because it has no revotes. With `close_when`, each ballot can change that. */
 static enum conclave_code note_settled(struct machine_context *context, struct poll *poll)
 {
-    if (poll->state != POLL_STATE_OPEN || !poll->early_close || poll->settled || poll_waits(poll) ||
-        !all_settled(poll)) {
+    if (poll->state != POLL_STATE_OPEN || !poll->early_close || (poll->settled && !poll->metered) ||
+        poll_waits(poll)) {
         return CONCLAVE_OK;
     }
-    poll->settled = true;
+    const bool was_settled = poll->settled;
+    poll->settled = all_settled(poll);
+    if (!poll->settled && !was_settled) {
+        return CONCLAVE_OK;
+    }
+    uint64_t latest_ms = was_settled ? poll_regular_due(poll) : poll->due_ms;
     uint64_t due_ms = poll->opened_at_ms + poll->min_open_ms;
     due_ms = due_ms > context->head.time_ms ? due_ms : context->head.time_ms;
-    return due_ms < poll->due_ms ? poll_move_due(context->transaction, poll, due_ms) : CONCLAVE_OK;
+    due_ms = poll->settled && due_ms < latest_ms ? due_ms : latest_ms;
+    return due_ms != poll->due_ms ? poll_move_due(context->transaction, poll, due_ms) : CONCLAVE_OK;
 }
 
 static enum conclave_code write_progress(struct machine_context *context, struct poll *poll)
@@ -207,6 +218,9 @@ static enum conclave_code write_progress(struct machine_context *context, struct
     enum conclave_code code = store_put(context->transaction, &key, &context->record);
     if (code == CONCLAVE_OK && poll_is_hidden(poll)) {
         code = poll_hidden_save(context, poll);
+    }
+    if (code == CONCLAVE_OK && poll->metered) {
+        code = meters_save(context, poll);
     }
     return code == CONCLAVE_OK ? poll_save_sums(context, poll) : code;
 }

@@ -3,6 +3,7 @@
 #include "governance/effect/effect_store.h"
 #include "governance/poll/decision.h"
 #include "governance/poll/first_count.h"
+#include "governance/poll/poll_conditions.h"
 #include "governance/poll/poll_note.h"
 #include "governance/poll/query_contest.h"
 #include "governance/poll/query_poll.h"
@@ -64,7 +65,9 @@ static enum conclave_code write_result(const struct query *query, struct buffer 
         poll_explain(poll, question, result, POLL_TEXT_SHOWN, text);
         shown = slice_of_text(text);
     } else if (stored.size == 0) {
-        tally_explain(&result->verdict, &asked->policy.rule, text);
+        if (!poll_conditions_explain(poll, question, &result->verdict, text)) {
+            tally_explain(&result->verdict, &asked->policy.rule, text);
+        }
         shown = slice_of_text(text);
     }
     write_verdict(buffer, &result->verdict, shown);
@@ -135,7 +138,8 @@ static enum conclave_code begin_tally(const struct query *query, struct buffer *
     struct tally_roll roll = poll_question_roll(poll, question);
     bool is_uncounted = poll->state != POLL_STATE_OPEN && poll_hides_answers(poll);
     codec_write_map(buffer, TALLY_PAIRS + query_count_binding(poll) + (poll->constitution > 0) +
-                                is_uncounted + (asked->option_count > 0 ? CONTEST_PAIRS : 0));
+                                is_uncounted + poll_conditions_have_pair(poll, question) +
+                                (asked->option_count > 0 ? CONTEST_PAIRS : 0));
     pair_string(buffer, "question", asked->id);
     pair_string(buffer, "title", asked->title);
     pair_string_or_nil(buffer, "proposal", asked->proposal);
@@ -155,6 +159,7 @@ static enum conclave_code begin_tally(const struct query *query, struct buffer *
     pair_u64(buffer, "weight", roll.weight);
     pair_u64(buffer, "veto_class", roll.veto_heads);
     pair_u64(buffer, "experts", roll.expert_heads);
+    poll_conditions_write(buffer, poll, question);
     query_write_carried(buffer, poll, question);
     pair_string_or_nil(buffer, "supersedes", asked->supersedes);
     enum conclave_code code =
@@ -213,6 +218,7 @@ enum conclave_code query_write_first_tally(const struct query *query, struct buf
     enum conclave_code code = first_count_load(query->transaction, poll, question, &view->count);
     if (code == CONCLAVE_OK) {
         fill_view(view, poll, question);
+        view->poll.first_meter = &view->count.meter;
         view->poll.state = POLL_STATE_CLOSED; /* so that the carried votes are shown */
         view->poll.questions[question].withdrawn = view->count.withdrawn;
         code = begin_tally(query, buffer, &view->poll, question);

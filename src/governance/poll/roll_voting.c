@@ -2,6 +2,7 @@
 #include "governance/poll/roll_voting.h"
 
 #include "governance/group/group.h"
+#include "governance/policy/policy_conditions.h"
 
 struct slice roll_expert_group(struct slice domain, uint8_t bytes[EXPERT_GROUP_BYTES])
 {
@@ -35,6 +36,10 @@ enum conclave_code roll_voting_lapsed(const struct machine_context *context,
     }
     if (code == CONCLAVE_OK && policy->rule.has_veto) {
         code = note_lapsed(context, policy->veto_class, lapsed);
+    }
+    const struct policy_needs needs = policy_needs_of(policy);
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < needs.group_count; i++) {
+        code = note_lapsed(context, needs.groups[i], lapsed);
     }
     if (code == CONCLAVE_OK && policy->rule.has_experts) {
         code = note_lapsed(context, roll_expert_group(policy->expert_domain, bytes), lapsed);

@@ -283,6 +283,7 @@ void contest_decide(const struct contest_parts *parts, const struct contest *con
         base.abstained += carried->abstain_weight;
     }
 #endif
+    base.roll = tally_counted_of(base.roll, base.answered + base.abstained, roll->absent_halvings);
     bool clear = true;
     if (rule->method == TALLY_RANKED) {
         result->passes = passing_ranks(contest, sums);

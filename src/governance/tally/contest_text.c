@@ -245,6 +245,7 @@ static void add_even_votes(struct text *text, const struct contest_result *resul
         uint64_t votes = has_none ? sums->pairs[i][contest->options] : sums->votes[i];
         uint64_t of = has_none ? votes + sums->pairs[contest->options][i] : result->of;
         if (votes > 0 && !contest_set_has(&result->passes, i) &&
+            !contest_set_has(&contest->withdrawn, i) &&
             tally_share_reaches(votes, of, rule->pass, rule->comparison)) {
             contest_set_add(&even, i);
         }

@@ -4,6 +4,7 @@
 #include <conclave/limits.h>
 
 #include "common/base/mutant.h"
+#include "governance/tally/condition.h"
 
 /* Applies the macro X to each field of struct tally. */
 #define FIGURES(X)      \
@@ -159,24 +160,17 @@ bool tally_share_reaches(uint64_t share, uint64_t of, struct tally_fraction frac
 {
     ASSERT(fraction.denominator > 0);
     ASSERT(comparison == TALLY_GREATER || comparison == TALLY_AT_LEAST);
-    if (of == 0) {
-        return false;
-    }
-    unsigned __int128 left = (unsigned __int128)share * fraction.denominator;
-    unsigned __int128 right = (unsigned __int128)of * fraction.numerator;
-    return comparison == TALLY_GREATER ? left > right : left >= right;
+    return of > 0 && condition_compare(share, (enum condition_comparison)comparison, fraction, of);
 }
 
-/* Returns how much of the roll's `total` counts, if `present` of it has answered. */
-static uint64_t counted_of(const struct tally_roll *roll, uint64_t total, uint64_t present)
+uint64_t tally_counted_of(uint64_t total, uint64_t present, uint32_t absent_halvings)
 {
-    if (roll->absent_halvings == 0) {
+    if (absent_halvings == 0) {
         return total;
     }
     ASSERT(present <= total);
-    return present + (roll->absent_halvings < TALLY_ABSENT_IGNORED
-                          ? (total - present) >> roll->absent_halvings
-                          : 0);
+    return present +
+           (absent_halvings < TALLY_ABSENT_IGNORED ? (total - present) >> absent_halvings : 0);
 }
 
 static void decide_support(const struct tally *tally, const struct tally_rule *rule,
@@ -192,8 +186,8 @@ static void decide_support(const struct tally *tally, const struct tally_rule *r
         if (rule->base == TALLY_CAST) {
             verdict->support_of += tally->abstain_weight;
         } else if (rule->base == TALLY_ELIGIBLE) {
-            verdict->support_of =
-                counted_of(roll, roll->weight, verdict->support_of + tally->abstain_weight);
+            verdict->support_of = tally_counted_of(
+                roll->weight, verdict->support_of + tally->abstain_weight, roll->absent_halvings);
         }
         /* With a pass share below one half, a minority may win, so a tie passes too. */
         tie_matters = (uint64_t)rule->pass.numerator * 2 >= rule->pass.denominator;
@@ -214,8 +208,8 @@ static void decide_quorum(const struct tally *tally, const struct tally_rule *ru
     ASSERT(heads <= roll->heads && weight <= roll->weight);
     bool by_weight = rule->quorum == TALLY_QUORUM_WEIGHT;
     verdict->quorum_have = by_weight ? weight : heads;
-    verdict->quorum_of =
-        counted_of(roll, by_weight ? roll->weight : roll->heads, verdict->quorum_have);
+    verdict->quorum_of = tally_counted_of(by_weight ? roll->weight : roll->heads,
+                                          verdict->quorum_have, roll->absent_halvings);
     verdict->quorum_met = rule->quorum == TALLY_QUORUM_NONE ||
                           tally_share_reaches(verdict->quorum_have, verdict->quorum_of,
                                               rule->quorum_share, TALLY_AT_LEAST);
@@ -245,6 +239,9 @@ static void decide_veto(const struct tally *tally, const struct tally_rule *rule
     verdict->veto_have = tally->veto_heads;
     bool of_roll = MUTANT(veto_always_of_roll) || rule->veto_share_of == TALLY_OF_ROLL;
     verdict->veto_of = of_roll ? roll->veto_heads : tally->veto_class_heads;
+    if (!tally_has_veto_shares(rule)) {
+        return;
+    }
     verdict->veto_rejects = tally_share_reaches(verdict->veto_have, verdict->veto_of,
                                                 rule->veto_reject, TALLY_AT_LEAST);
     verdict->veto_revises = !verdict->veto_rejects &&

@@ -83,7 +83,8 @@ struct tally_rule {
      * score_min..score_max. */
     uint32_t trigger_score;
     enum tally_share_of veto_share_of;
-    /* Vetoes from at least this share reject the question; above 0. */
+    /* Vetoes from at least this share reject the question; above 0. This share and the next are 0/0
+     * if only conditions count the vetoes (condition.h). */
     struct tally_fraction veto_reject;
     /* Vetoes from at least this share, but less than `veto_reject`, send the proposal back for
      * revision. Above 0, and at most `veto_reject`. */
@@ -93,6 +94,11 @@ struct tally_rule {
     uint32_t expert_objections; /* most objections allowed from experts; at most LIMIT_MEMBERS */
 };
 
+static inline bool tally_has_veto_shares(const struct tally_rule *rule)
+{
+    return rule->veto_reject.denominator > 0 || rule->veto_revise.denominator > 0;
+}
+
 /* The totals of a question's roll, which is frozen when the poll opens. */
 struct tally_roll {
     uint64_t heads;      /* number of members in the electorate */
@@ -101,8 +107,7 @@ struct tally_roll {
     /* Experts in the question's domain on the roll, also outside the electorate. */
     uint64_t expert_heads;
     /* In a further call, the quorum and the base count the absent heads and weight only after they
-     * were halved this often, rounded down. Only for a yesno or score question that cannot close
-     * early. */
+     * were halved this often, rounded down. Only for a question that cannot close early. */
     uint32_t absent_halvings;
 };
 
@@ -243,6 +248,9 @@ struct tally_outstanding {
  * ones. */
 bool tally_settled(const struct tally *tally, const struct tally_rule *rule,
                    const struct tally_roll *roll, const struct tally_outstanding *outstanding);
+
+/* Returns how much of a roll's `total` counts, if `present` of it has taken part. */
+uint64_t tally_counted_of(uint64_t total, uint64_t present, uint32_t absent_halvings);
 
 /* Returns true if share/of >= fraction, or > for TALLY_GREATER. Cross-multiplies with 128 bits.
  * Returns false if `of` is 0. */

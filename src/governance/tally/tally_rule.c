@@ -93,6 +93,9 @@ static const char *veto_fault(const struct tally_rule *rule)
     if (rule->veto_share_of != TALLY_OF_ROLL && rule->veto_share_of != TALLY_OF_ANSWERED) {
         return "the veto's share is neither of the roll nor of those who answered";
     }
+    if (!tally_has_veto_shares(rule)) {
+        return NULL;
+    }
     if (!fraction_valid(rule->veto_reject) || !fraction_valid(rule->veto_revise)) {
         return "a veto's threshold is not between 0 and 1 with a denominator of 1 to 1000000";
     }

@@ -119,7 +119,7 @@ static enum conclave_code add_track(struct kv_transaction *transaction, struct s
         }
         code = policy_load(transaction, step->policy, 0, &found);
         if (code == CONCLAVE_OK) {
-            add_quorums(quorums, &(struct condition_list){0});
+            add_quorums(quorums, &found.policy.conditions);
         }
     }
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;

@@ -31,7 +31,7 @@ static const struct form policy = MAP("",
     MAP("rationale", KEY("mode", TEXT), KEY("min", NUMBER), KEY("max", NUMBER), TEXTS("sections")),
     KEY("revote", TEXT), KEY("by", TEXT), KEY("hidden", TEXT),
     MAP("early_close", RENAMED("min_open", DURATION, "min_open_ms")),
-    KEY("conditions", LATER), KEY("close_when", LATER), KEY("min_open", LATER));
+    TEXTS("conditions"), KEY("close_when", TEXT), RENAMED("min_open", DURATION, "min_open_ms"));
 
 static const struct form step = MAP("",
     KEY("name", TEXT), KEY("kind", TEXT), TEXTS("by"), KEY("approvals", NUMBER),

@@ -33,7 +33,8 @@ const struct shape shapes_of_policies[] = {
         MAY("base", WORD("decisive, cast or eligible"),
             "Only yesno and approval; default `decisive`"),
         MAY("pass", TUPLE(FRACTION, ITEM("comparison", WORD("> or >="))),
-            "At most 1; denominator 1 to 10^6. Required, except for ranked (the share that "
+            "At most 1; denominator 1 to 10^6. Required, except with `conditions` and for "
+            "ranked (the share that "
             "prefers an option to `none`: at least 1/2, default `[1,2,\">\"]`). Not with stv"),
         MAY("most", NUMBER, "Only approval: options on one ballot, 1 to 32"),
         MAY("unranked", WORD("last or skip"), "Only ranked, and required there"),
@@ -45,9 +46,10 @@ const struct shape shapes_of_policies[] = {
             F("trigger", ONE_OF(OR(WORD("explicit")),
                                 OR(TUPLE(ITEM("by", WORD("score")), ITEM("at_most", NUMBER)))), ""),
             DEFAULTED("justification", NUMBER, "Least bytes; default 0"),
-            F("share_of", WORD("roll or answered"), ""),
-            F("reject", TUPLE(FRACTION), "A share of heads above 0"),
-            F("revise", TUPLE(FRACTION), "A share above 0, at most `reject`")), ""),
+            MAY("share_of", WORD("roll or answered"),
+                "Required with the next two, unless a condition counts the vetoes"),
+            MAY("reject", TUPLE(FRACTION), "A share of heads above 0"),
+            MAY("revise", TUPLE(FRACTION), "A share above 0, at most `reject`")), ""),
         MAY("experts", OBJECT(
             F("domain", TEXT, ""),
             F("approvals", NUMBER, "Needed"),
@@ -61,7 +63,11 @@ const struct shape shapes_of_policies[] = {
         MAY("by", WORD("optional or required"), "Whether models' ballots need `by`; version 4"),
         MAY("early_close", OBJECT(F("min_open_ms", NUMBER, "")),
             "Needs `final`. All questions of a poll must have it"),
-        MAY("hidden", WORD("sealed or secret"), "Its polls [hide ballots](HIDDEN.md); version 5")),
+        MAY("hidden", WORD("sealed or secret"), "Its polls [hide ballots](HIDDEN.md); version 5"),
+        MAY("conditions", LIST(ONE_OF(OR(TEXT), OR(NAMED("condition")))),
+            "This and the following: only in a constitution. Files have texts, answers maps"),
+        MAY("close_when", ONE_OF(OR(TEXT), OR(NAMED("condition"))), ""),
+        MAY("min_open_ms", NUMBER, "With `close_when`; default 0")),
     ALIAS("method", "", WORD("yesno, score, approval, ranked or stv")),
 
     BODY("track.put", F("track", NAMED("track_map"), "")),

@@ -1,0 +1,43 @@
+/* Keeps the meters of a poll (governance/tally/meter.h) in step with its ballots. If one question
+ * has conditions, poll->metered is set and every question has a meter. The functions here need such
+ * a poll, except for poll_meter_attend and poll_meter_clear_carried.
+ *
+ * The roll marks the voters of a group that a condition names just as it marks those of a veto
+ * class: the group is in poll->veto_classes. */
+#ifndef GOVERNANCE_POLL_METER_H
+#define GOVERNANCE_POLL_METER_H
+
+#include "governance/poll/ballot.h"
+#include "governance/poll/roll.h"
+
+/* Freezes the totals of a poll whose roll has just been written. */
+enum conclave_code poll_meter_open(struct machine_context *context, struct poll *poll) MUST_USE;
+
+/* Adds the answers of a ballot, or removes those of an earlier one. */
+enum conclave_code poll_meter_answers(struct machine_context *context, struct poll *poll,
+                                      const struct roll_voter *voter, const struct ballot *ballot,
+                                      bool adds) MUST_USE;
+
+/* Counts a voter as present at their first ballot, or takes that back if it is void. */
+enum conclave_code poll_meter_voter(struct machine_context *context, struct poll *poll,
+                                    const struct roll_voter *voter, bool adds) MUST_USE;
+
+/* Notes that a member attends the meeting of the current poll, or has left it. Does nothing if the
+ * member may not vote, if no condition counts `present`, or if the poll takes no more ballots. */
+enum conclave_code poll_meter_attend(struct machine_context *context, struct poll *poll,
+                                     uint32_t member, bool attends) MUST_USE;
+
+/* Counts a delegate's ballot for an absent voter. Carried votes have no vetoes, and no
+ * affiliations. */
+enum conclave_code poll_meter_carry(struct kv_transaction *transaction, struct poll *poll,
+                                    const struct roll_voter *absent, const struct ballot *ballot)
+    MUST_USE;
+void poll_meter_clear_carried(struct poll *poll);
+
+/* Add the answers to a question of a secret poll: all at once from its decrypted sums, or one
+ * decrypted ranking. */
+void poll_meter_take_sums(struct poll *poll, uint32_t question);
+void poll_meter_take_ranking(struct poll *poll, uint32_t question, enum tally_choice choice,
+                             const struct contest_answer *ranking);
+
+#endif
