@@ -171,11 +171,10 @@ enum conclave_code attached_close(struct machine_context *context, uint32_t main
     return code == CONCLAVE_OK ? attached_look_soon(context, main_number) : code;
 }
 
-enum conclave_code attached_revised(struct machine_context *context, uint32_t main_number)
+enum conclave_code attached_wake(struct machine_context *context, uint32_t main_number)
 {
     bool any = false;
-    enum conclave_code code =
-        attached_any(context->transaction, main_number, ATTACHED_AMENDMENTS, &any);
+    enum conclave_code code = attached_any(context->transaction, main_number, ATTACHED_OPEN, &any);
     return any ? attached_look_soon(context, main_number) : code;
 }
 

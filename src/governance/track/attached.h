@@ -75,8 +75,9 @@ enum conclave_code attached_look_soon(struct machine_context *context, uint32_t 
 enum conclave_code attached_close(struct machine_context *context, uint32_t main_number,
                                   uint32_t spared) MUST_USE;
 
-/* Reports a revision after which the discussion goes on. Amendments to the earlier one return. */
-enum conclave_code attached_revised(struct machine_context *context, uint32_t main_number) MUST_USE;
+/* Like attached_look_soon, if anything is attached. Called after a revision, which returns the
+ * amendments to the earlier one, and when a discussion begins at its meeting. */
+enum conclave_code attached_wake(struct machine_context *context, uint32_t main_number) MUST_USE;
 
 /* Sets `closed` to whether attached_close has ended the debate in which the run was attached. */
 enum conclave_code attached_is_closed(struct kv_transaction *transaction,

@@ -309,7 +309,7 @@ enum conclave_code workflow_revised_placed(struct machine_context *context,
         if (code == CONCLAVE_OK && !(MUTANT(revision_keeps_reviews) && run->state == RUN_ACTIVE)) {
             code = placement->by_amendment ? amended(&workflow) : revised(&workflow);
         }
-        code = code == CONCLAVE_OK ? attached_revised(context, proposal->number) : code;
+        code = code == CONCLAVE_OK ? attached_wake(context, proposal->number) : code;
     } else if (code == CONCLAVE_OK) {
         code = workflow_start(&workflow, placement, slice_of("", 0));
     }

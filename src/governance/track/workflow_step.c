@@ -338,6 +338,9 @@ enum conclave_code workflow_discussion_convene(struct workflow *workflow)
     run->due_ms = run->since_ms + workflow->version.track.steps[run->step].within_ms;
     enum conclave_code code = workflow_meeting_discuss(workflow);
     if (code == CONCLAVE_OK) {
+        code = attached_wake(workflow->context, run->number);
+    }
+    if (code == CONCLAVE_OK) {
         code = workflow_set_timer(workflow);
     }
     if (code == CONCLAVE_OK) {
