@@ -171,13 +171,15 @@ static bool add_body(struct facts *facts, struct answer report)
     struct answer rationales;
     struct answer insight;
     struct answer decided = compose_array(facts->scope);
+    struct answer unvoted = compose_array(facts->scope);
     struct answer superseded = compose_array(facts->scope);
     struct answer people = compose_array(facts->scope);
     struct answer polls = lists_polls(facts);
     if (!ballots_count(facts, &facts->periods[PERIOD_BEFORE]) ||
         !ballots_measure(facts, &facts->periods[PERIOD_NOW], &rationales, &insight) ||
-        !lists_add_decided(facts, decided) || !lists_add_superseded(facts, superseded) ||
-        !forecast_add(polls, facts->source) || !add_people(facts, people)) {
+        !lists_add_decided(facts, decided) || !lists_add_unvoted(facts, unvoted) ||
+        !lists_add_superseded(facts, superseded) || !forecast_add(polls, facts->source) ||
+        !add_people(facts, people)) {
         return false;
     }
     struct answer process = process_make(facts);
@@ -194,6 +196,9 @@ static bool add_body(struct facts *facts, struct answer report)
                        compose_value("activity", make_activity(facts)),
                        compose_value("people", people), compose_value("rationales", rationales),
                        compose_value("insight", insight), compose_value("process", process)));
+    if (answer_count(unvoted, "") > 0) {
+        compose_set(report, PARAMS(compose_value("unvoted", unvoted)));
+    }
     /* The summary and the alerts are made from the lists above. */
     compose_set(report, PARAMS(compose_value("summary", summary_make(facts, report)),
                                compose_value("alerts", alerts_make(facts, report)),

@@ -106,7 +106,8 @@ const char *words_force(struct answer decision)
         return "";
     }
     return words_say(decision.scope, answer_has(decision, "in_force") ? "outcome.in_force"
-                                     : answer_is(decision, "superseded_by", "")
+                                     : answer_is(decision, "superseded_by", "") &&
+                                             answer_is(decision, "replaced_by", "")
                                          ? "outcome.not_enacted"
                                          : "outcome.superseded");
 }

@@ -196,6 +196,9 @@ const char *words_waits_for(struct answer proposal)
     if (answer_is(proposal, "stage", "revision") || answer_is(step, "state", "returned")) {
         return words_sentence(scope, words_say(scope, "waits.revision", "author", author));
     }
+    if (answer_is(step, "state", "postponed")) {
+        return words_sentence(scope, words_say(scope, "waits.postponed"));
+    }
     if (answer_is(proposal, "stage", "rejected") || answer_is(proposal, "stage", "withdrawn") ||
         !(is_active || is_voting || answer_is(proposal, "stage", "submitted"))) {
         return "";

@@ -127,7 +127,8 @@
       .example = "{'poll': 'lunch', 'question': 'pizza'}") \
     Q(decision_list, DECISION_LIST, "decision.list", .path = "decisions", \
       .details = \
-          "`in_force` lists the decisions that passed and were not superseded, the newest first.", \
+          "`in_force` lists the decisions that passed and were not superseded, the newest first. " \
+          "`proposal.list` with `unvoted` has what is in force without a vote.", \
       .example = "{'limit': 4}") \
     Q(poll_get, POLL_GET, "poll.get", .path = "polls/{id}", .example = "{'id': 'lunch'}") \
     Q(poll_list, POLL_LIST, "poll.list", .path = "polls", \

@@ -77,6 +77,7 @@
     F(underway, FLAG, OPTIONAL, 0, 0, "Only proposals that are not decided, or being carried out") \
     F(since, TIME, OPTIONAL, 0, 0, "Only proposals that were submitted at this time or later") \
     F(until, TIME, OPTIONAL, 0, 0, "Only proposals that were submitted before this time") \
+    F(unvoted, FLAG, OPTIONAL, 0, 0, "Only proposals that are in force without a vote") \
     F(recent, FLAG, OPTIONAL, 0, 0, "Undecided proposals first, and the newest first") \
     F(main, ID, OPTIONAL, 0, 0, "Only proposals that are attached to this one, the oldest first")
 

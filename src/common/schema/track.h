@@ -97,6 +97,7 @@
     F(outcome, TEXT, REQUIRED, 0, 0, \
       "Under a constitution, the end whose route it took: done, objected, late, unopposed or the " \
       "outcome of its poll; or empty") \
+    F(next, ID, REQUIRED, 0, 0, "The step to which that route or a move led, or empty") \
     F(exhausted, FLAG, REQUIRED, 0, 0, "Whether that route led to a step without an attempt left")
 
 #define TRACK_GET(F) \

@@ -2,6 +2,7 @@
 #include "governance/effect/effect_store.h"
 #include "governance/proposal/proposal.h"
 #include "governance/proposal/query_standing.h"
+#include "governance/proposal/standing.h"
 #include "governance/proposal/underway.h"
 #include "governance/state/query.h"
 #include "governance/state/recent.h"
@@ -164,6 +165,7 @@ struct proposal_items {
     struct slice search; /* only proposals with this text; empty: all */
     int stage;           /* only proposals in this stage; 0: all */
     bool underway;       /* only proposals that are underway */
+    bool unvoted;        /* only proposals that are in force without a decision */
     uint64_t since_ms;   /* only proposals that were submitted at this time or later */
     uint64_t until_ms;   /* only proposals that were submitted before this time */
     struct reviewers_known reviewers;
@@ -201,6 +203,15 @@ static enum conclave_code is_found(const struct query *query, const struct propo
     return code;
 }
 
+static enum conclave_code is_unvoted(const struct query *query, struct slice id, bool *unvoted)
+{
+    struct standing standing;
+    enum conclave_code code = standing_load(query->transaction, id, &standing);
+    *unvoted = code == CONCLAVE_OK && !standing_has_decision(&standing) &&
+               standing.replaced_by[0] == '\0';
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
 static enum conclave_code write_proposal(const struct query *query, void *context, struct slice id,
                                          struct slice value, struct buffer *item)
 {
@@ -213,6 +224,9 @@ static enum conclave_code write_proposal(const struct query *query, void *contex
     bool wanted = code == CONCLAVE_OK && (items->stage == 0 || items->stage == (int)proposal.stage);
     if (wanted && items->underway) {
         code = underway_is(query->transaction, &proposal, &wanted);
+    }
+    if (code == CONCLAVE_OK && wanted && items->unvoted) {
+        code = is_unvoted(query, id, &wanted);
     }
     if (code == CONCLAVE_OK && wanted && items->search.size > 0) {
         code = is_found(query, &proposal, items->search, &wanted);
@@ -261,9 +275,11 @@ enum conclave_code query_proposal_list(const struct query *query)
                             "revision or withdrawn",
                             TEXT_ARGUMENTS(params.stage));
     }
+    stage = stage == 0 && params.unvoted ? PROPOSAL_ACCEPTED : stage;
     struct proposal_items items = {.search = params.search,
                                    .stage = stage,
                                    .underway = params.underway,
+                                   .unvoted = params.unvoted,
                                    .since_ms = params.since == SCHEMA_ABSENT ? 0 : params.since,
                                    .until_ms = params.until};
     const struct recent_range range = {RECENT_PROPOSALS, (uint32_t)stage, items.since_ms,

@@ -63,6 +63,26 @@ static struct slice step_name(const struct history *history, uint8_t step)
                                                     : slice_of("", 0);
 }
 
+/* Finds the step that followed a past one on the same version of its track, or gives "". */
+static enum conclave_code find_next(const struct query *query, const struct history *history,
+                                    uint32_t number, const struct past_step *past,
+                                    struct slice *name)
+{
+    const struct workflow_run *run = &history->run;
+    struct past_step next = {.step = run->step};
+    bool leads_on = (past->cause != 0 || (past->end == END_MOVED && run->constitution != 0)) &&
+                    (past->end == END_DONE || past->end == END_LATE || past->end == END_ROUTED ||
+                     past->end == END_MOVED);
+    *name = slice_of("", 0);
+    if (!leads_on || number == run->steps) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code =
+        past_step_load(query->transaction, history->proposal, number + 1, &next);
+    *name = step_name(history, next.step);
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code; /* it is the present step */
+}
+
 /* Writes the item of the step with this number in the history. */
 static enum conclave_code write_past(const struct query *query, struct history *history,
                                      uint32_t number, struct buffer *item)
@@ -78,6 +98,10 @@ static enum conclave_code write_past(const struct query *query, struct history *
                    : past_step_load(query->transaction, history->proposal, number, &past);
     if (code == CONCLAVE_OK) {
         code = workflow_run_track_at(query->transaction, run, number, &history->version);
+    }
+    struct slice next = slice_of("", 0);
+    if (code == CONCLAVE_OK) {
+        code = find_next(query, history, number, &past, &next);
     }
     bool has_reason = code == CONCLAVE_OK && past.why_index != 0 && query->log != NULL;
     if (has_reason) {
@@ -99,6 +123,7 @@ static enum conclave_code write_past(const struct query *query, struct history *
         .end = slice_of_text(step_end_name(past.end, past.cause)),
         .outcome =
             slice_of_text(past.cause == 0 ? "" : route_end_name((enum route_end)(past.cause - 1))),
+        .next = next,
         .exhausted = past.exhausted,
         .by = past.by,
         .why = why};

@@ -537,3 +537,8 @@ const struct audit_file *audit_first_file(const struct audit *audit)
 {
     return audit->constitution.first;
 }
+
+const struct audit_authorship *audit_first_proposal(const struct audit *audit)
+{
+    return audit->rights.first_proposal;
+}

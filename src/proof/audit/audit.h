@@ -32,6 +32,7 @@
 #include "common/auth/genesis.h"
 
 struct audit;
+struct audit_authorship;
 struct audit_file;
 
 #define AUDIT_FAULT_BYTES 320u
@@ -206,6 +207,9 @@ const struct audit_poll *audit_poll(const struct audit *audit, struct slice id);
  * or NULL. Each leads to the later ones. With `proof_only` there are none. */
 const struct audit_poll *audit_first_poll(const struct audit *audit);
 const struct audit_file *audit_first_file(const struct audit *audit);
+
+/* Likewise returns the newest proposal, which leads to the earlier ones (rights.h). */
+const struct audit_authorship *audit_first_proposal(const struct audit *audit);
 
 /* Returns the auditor's record of a question with its links to others (links.h), or NULL. */
 const struct audit_matter *audit_matter(const struct audit *audit, struct slice poll,

@@ -170,8 +170,9 @@ const struct agent_tool agent_governing[] = {
      .run = run_group},
     {.name = "proposal_manage",
      .title = "Manage a proposal",
-     .description = "The author can withdraw a proposal or repeat its vote. A manager of its track "
-                    "can also reject it, end a work step (move), or replace an author who left.",
+     .description =
+         "The author can withdraw a proposal, or repeat its vote or a postponed track. A manager "
+         "can also reject it, end a work step (move), or replace an author who left.",
      .source = "proposal.repeat",
      .fields = "id reason",
      .add_arguments = add_manage_arguments,

@@ -141,7 +141,7 @@ const struct agent_tool agent_reading[] = {
     {.name = "decision_list",
      .title = "List decisions",
      .description = "Lists what was decided. With `in_force`, only what holds today, the newest "
-                    "first.",
+                    "first. proposal_list with `unvoted` has what holds without a vote.",
      .source = "decision.list",
      .fields = "poll in_force since after limit",
      .run = reading_decision_list},
@@ -155,7 +155,7 @@ const struct agent_tool agent_reading[] = {
      .title = "List proposals",
      .description = "Lists proposals, with the present step on their way to a decision.",
      .source = "proposal.list",
-     .fields = "stage search underway after limit",
+     .fields = "stage search underway unvoted after limit",
      .run = reading_proposal_list},
     {.name = "proposal_get",
      .title = "Read a proposal",

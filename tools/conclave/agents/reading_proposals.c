@@ -8,6 +8,7 @@
 #include "client/words/review.h"
 #include "client/words/step.h"
 #include "common/json/convert.h"
+#include "proposals/way.h"
 
 #define REVIEWS_MAX 100u
 #define CHANGES_MAX 50u
@@ -30,7 +31,7 @@ static json_t *show_step(struct answer step)
     if (answer_has(step, "waits")) {
         quote_words(shown, step, "waits");
     }
-    if (words_author_repeats(step)) {
+    if (words_author_repeats(step) || answer_is(step, "state", "postponed")) {
         (void)json_object_set_new(shown, "author_can_repeat", json_true());
     }
     quote_texts(shown, step, "why", QUOTE_SOMEBODY);
@@ -66,6 +67,9 @@ static json_t *show_facts(struct agent *agent, struct answer proposal)
         quote_words(shown, proposal, "poll");
     }
     quote_words(shown, standing, "superseded_by");
+    if (answer_has(standing, "enacted")) {
+        (void)json_object_set_new(shown, "enacted_without_vote", json_true());
+    }
     return shown;
 }
 
@@ -153,6 +157,10 @@ void reading_proposal_get(struct agent *agent, const struct agent_tool *tool,
     quote_texts(shown, proposal, "category", reading_writer(proposal, "category"));
     quote_numbers(shown, proposal, "revision");
     quote_words(shown, proposal, "track replaces");
+    struct answer way = way_of(agent_source(agent, NULL), proposal);
+    if (answer_count(way, "") > 0) { /* the lines contain only ids */
+        (void)json_object_set(shown, "so_far", way.json);
+    }
     add_text(shown, proposal, convert_u64(call->arguments, "from"));
     agent_effects_add_seen(shown, answer_at(proposal, "effects"));
     if (agent_effects_show(agent, shown, answer_at(proposal, "effects"),

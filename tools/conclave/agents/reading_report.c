@@ -52,6 +52,14 @@ static json_t *show_decided(struct agent *agent, struct answer item, uint64_t in
     return shown;
 }
 
+static json_t *show_unvoted(struct agent *agent, struct answer item, uint64_t index)
+{
+    json_t *shown = json_object();
+    quote_words(shown, item, "id");
+    reading_add_title(agent, shown, item, answer_format(item, "proposal/{id}"), index);
+    return shown;
+}
+
 static json_t *show_open_poll(struct agent *agent, struct answer item, uint64_t index)
 {
     const char *subject = answer_format(item, "poll/{id}");
@@ -164,6 +172,8 @@ static json_t *show_report(struct agent *agent, struct answer report, uint64_t i
     json_t *shown = json_object();
     quote_times(shown, answer_at(report, "period"), "since until");
     copy_list(agent, shown, "decided", answer_at(report, "decided"), index, show_decided);
+    copy_list(agent, shown, "enacted_without_vote", answer_at(report, "unvoted"), index,
+              show_unvoted);
     copy_list(agent, shown, "open_polls", answer_at(report, "open.polls"), index, show_open_poll);
     copy_list(agent, shown, "open_proposals", answer_at(report, "open.proposals"), index,
               show_open_proposal);

@@ -119,13 +119,29 @@ static int is_written(const struct export *export, struct answer link, bool *wri
     return decision.json == NULL ? cli->status : 0;
 }
 
+/* Like is_written, for a proposal that has replaced a decision, perhaps without a vote. */
+static int is_enactment_written(const struct export *export, struct answer link, bool *written)
+{
+    struct scope scope = {.parent = link.scope};
+    struct answer proposal =
+        cli_ask(export->cli, "proposal.get",
+                PARAMS(param_text("id", answer_text(link, "")), param_flag("brief", true)),
+                .scope = &scope);
+    *written = answer_u64(proposal, "standing.enacted_index") < export->from;
+    scope_clear(&scope);
+    return proposal.json == NULL ? export->cli->status : 0;
+}
+
 /* Removes links to decisions that were made after the last exported entry. */
 static int drop_later_links(const struct export *export, struct answer decision)
 {
     struct answer upheld_by = answer_at(decision, "upheld_by");
     struct answer by = answer_at(decision, "superseded_by");
     bool written = true;
-    int status = answer_is(by, "", "") ? 0 : is_written(export, by, &written);
+    int status = !answer_is(by, "", "") ? is_written(export, by, &written)
+                 : !answer_is(decision, "replaced_by", "")
+                     ? is_enactment_written(export, answer_at(decision, "replaced_by"), &written)
+                     : 0;
     if (status == 0 && !written) {
         (void)json_object_set_new(decision.json, "superseded_by", json_null());
         (void)json_object_set_new(decision.json, "replaced_by", json_null());

@@ -4,6 +4,7 @@
 
 #include "common/base/plural.h"
 #include "proof/audit/constitution/file.h"
+#include "proof/audit/rights.h"
 #include "proof/verify_lines.h"
 
 #define NAMED_MOST 20u /* decisions of one version that the text names */
@@ -32,6 +33,23 @@ static struct decisions collect(struct scope *scope, struct paged *heap,
         }
     }
     return found;
+}
+
+/* Returns the ids of the proposals that followed this version, and were enacted without a vote. */
+static json_t *collect_unvoted(const struct verify *verify, struct scope *scope,
+                               const struct audit_file *file)
+{
+    json_t *ids = scope_json(scope, json_array());
+    for (const struct audit_authorship *proposal = audit_first_proposal(verify->audit);
+         proposal != NULL; proposal = proposal->next) {
+        paged_enforce_limit(verify->scratch.heap);
+        if (proposal->run.file == file && proposal->accepted_by != NULL &&
+            proposal->accepted_by->id[0] == '\0' &&
+            json_array_insert_new(ids, 0, json_string(proposal->id)) != 0) {
+            scope_fail(scope);
+        }
+    }
+    return ids;
 }
 
 static const char *title_of(struct scope *scope, const struct audit_file *file)
@@ -72,6 +90,8 @@ static void print_version(const struct verify *verify, struct scope *scope,
                  by_hand ? "applied by" : "enacted by proposal",
                  by_hand ? file->by : file->proposal, file->index);
     print_ids(output, decisions.binding, "decision", "decisions");
+    print_ids(output, collect_unvoted(verify, scope, file), "proposal enacted without a vote",
+              "proposals enacted without a vote");
     print_ids(output, decisions.straw, "result of a straw poll", "results of straw polls");
 }
 
@@ -127,12 +147,13 @@ static json_t *version_json(const struct verify *verify, struct scope *scope,
                             const struct audit_file *file, const struct audit_poll **poll)
 {
     const struct decisions decisions = collect(scope, verify->scratch.heap, poll, file->version);
-    return json_pack("{s:o, s:s, s:s, s:o, s:s?, s:s?, s:O, s:O}", "version",
+    return json_pack("{s:o, s:s, s:s, s:o, s:s?, s:s?, s:O, s:O, s:O}", "version",
                      number_json(file->version), "title", title_of(scope, file), "sha256",
                      scope_hex(scope, slice_of(file->sha256, sizeof file->sha256)), "index",
                      number_json(file->index), "by", file->by[0] == '\0' ? NULL : file->by,
                      "proposal", file->proposal[0] == '\0' ? NULL : file->proposal, "decisions",
-                     decisions.binding, "straw", decisions.straw);
+                     decisions.binding, "straw", decisions.straw, "unvoted",
+                     collect_unvoted(verify, scope, file));
 }
 
 json_t *verify_constitution_json(const struct verify *verify, const struct audit_summary *summary)

@@ -18,6 +18,7 @@
 #include "proposals/replaces.h"
 #include "proposals/standing.h"
 #include "proposals/task_print.h"
+#include "proposals/way.h"
 #include "frame/own_clock.h"
 
 /* Returns whether a file needs no conversion to be the proposal's body. The proposal then has the
@@ -240,7 +241,10 @@ static int run_list(struct cli *cli)
                                     .is_short = true,
                                     .is_recent = true,
                                     .rank = rank_of};
-    return listing_show(cli, &listing, PARAMS(param_text("stage", args_text(&cli->args, "stage"))));
+    return listing_show(
+        cli, &listing,
+        PARAMS(param_if(args_given(&cli->args, "unvoted"), param_flag("unvoted", true)),
+               param_text("stage", args_text(&cli->args, "stage"))));
 }
 
 static void print_history(const struct output *output, struct answer proposal)
@@ -283,6 +287,13 @@ static void print_step(struct cli *cli, struct answer proposal)
     output_field(&cli->output, "because", answer_text(proposal, "step.why"));
     if (!answer_is(proposal, "step.stuck", "")) {
         output_field(&cli->output, "", way_out(proposal));
+    }
+    if (answer_is(proposal, "step.state", "postponed")) {
+        output_field(&cli->output, "",
+                     answer_format(proposal, "to start it again: conclave proposal repeat {id}"));
+    }
+    answer_foreach (line, way_of(cli_source(cli), proposal), "") {
+        output_field(&cli->output, line_index == 0 ? "so far" : "", answer_text(line, ""));
     }
 }
 
@@ -376,6 +387,7 @@ static const struct args_option list_options[] = {
     {.name = "stage",
      .argument = "STAGE",
      .help = "submitted, voting, accepted, rejected, revision or withdrawn"},
+    {.name = "unvoted", .help = "Show only proposals that are in force without a vote"},
     LISTING_OPTIONS("Show all proposals", "Show only proposals submitted since this time"),
     LISTING_AFTER_OPTION,
     ARGS_END};

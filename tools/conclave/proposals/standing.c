@@ -43,6 +43,8 @@ const char *standing_text(struct answer proposal)
     if (answer_has(proposal, "standing") && !answer_is(proposal, "stage", "accepted")) {
         /* The proposal is still in force, although a new vote on it has changed its stage. */
         builder_add(&text, answer_format(proposal, "{stage}, in force"));
+    } else if (answer_is(proposal, "step.state", "postponed")) {
+        builder_add(&text, "postponed");
     } else {
         builder_add(&text, upheld > 0 ? "in force" : answer_text(proposal, "stage"));
     }
@@ -101,7 +103,10 @@ enum output_style standing_decision_style(struct answer decision)
 void standing_print(const struct output *output, struct answer proposal)
 {
     output_field(output, "stage", standing_text(proposal));
-    output_field(output, "decision", answer_text(proposal, "standing.decision"));
+    output_field(output, "decision",
+                 answer_has(proposal, "standing.enacted")
+                     ? answer_format(proposal, "enacted without a vote, {standing.enacted:time}")
+                     : answer_text(proposal, "standing.decision"));
     answer_foreach (id, proposal, "replaces") {
         output_field(output, id_index == 0 ? "replaces" : "", answer_text(id, ""));
     }

@@ -34,6 +34,42 @@ static struct recent_rank rank_of(struct answer decision)
     return (struct recent_rank){true, answer_u64(decision, "time"), answer_u64(decision, "index")};
 }
 
+/* Returns whether the cluster may have proposals in force without a vote. Nodes of earlier releases
+ * do not know the question, and have none. */
+static bool has_unvoted(struct cli *cli)
+{
+    struct answer cluster = cli_ask(cli, "cluster.get", .is_quiet = true);
+    if (!answer_has(cluster, "constitution")) {
+        return false;
+    }
+    struct pager proposals = pager_open(cli_source(cli), "id", "proposal.list",
+                                        PARAMS(param_flag("unvoted", true)), .is_quiet = true);
+    pager_foreach (proposal, &proposals) {
+        return proposal.json != NULL;
+    }
+    return false;
+}
+
+static int list_unvoted(struct cli *cli)
+{
+    static const struct listing_column unvoted[] = {
+        {"PROPOSAL", OUTPUT_LEFT, .template = "{id}"},
+        {"TRACK", OUTPUT_LEFT, .template = "{track}"},
+        {"TITLE", OUTPUT_SHRINK, .template = "{title}"},
+        {"ENACTED", OUTPUT_LEFT, .template = "{standing.enacted:time}"},
+        {0},
+    };
+    const struct listing listing = {.method = "proposal.list",
+                                    .cursor = "id",
+                                    .schema = "proposals",
+                                    .nothing = "no proposals",
+                                    .columns = unvoted,
+                                    .is_short = true,
+                                    .is_recent = true};
+    output_print(&cli->output, OUTPUT_PLAIN, "\nIn force without a vote:\n");
+    return listing_show(cli, &listing, PARAMS(param_flag("unvoted", true)));
+}
+
 static int run_list(struct cli *cli)
 {
     bool in_force = args_given(&cli->args, "in-force");
@@ -44,19 +80,23 @@ static int run_list(struct cli *cli)
     if (in_force && poll != NULL) {
         return cli_usage(cli, "--in-force lists decisions of all polls: leave out --poll");
     }
+    bool adds_unvoted = in_force && !cli->output.json && !args_given(&cli->args, "after") &&
+                        has_unvoted(cli);
     /* With --poll, show all decisions instead of only the latest, because a poll has few. With
      * --in-force, the query already returns the newest first. */
     const struct listing listing = {.method = "decision.list",
                                     .cursor = "id",
                                     .schema = "decisions",
-                                    .nothing = "no decisions",
+                                    .nothing = adds_unvoted ? "no decisions by a vote"
+                                                            : "no decisions",
                                     .columns = columns,
                                     .is_short = poll == NULL || args_given(&cli->args, "since"),
                                     .is_recent = !in_force,
                                     .rank = rank_of};
-    return listing_show(
+    int status = listing_show(
         cli, &listing,
         PARAMS(param_text("poll", poll), param_if(in_force, param_flag("in_force", true))));
+    return status == 0 && adds_unvoted ? list_unvoted(cli) : status;
 }
 
 static void print_roll_changes(const struct output *output, struct answer decision)

@@ -48,6 +48,10 @@ static const char *status_of(struct answer decision)
     if (!answer_is(decision, "superseded_by", "")) {
         return answer_format(decision, "superseded by {superseded_by}");
     }
+    if (!answer_is(decision, "replaced_by", "") &&
+        json_is_false(answer_at(decision, "in_force").json)) {
+        return answer_format(decision, "superseded by {replaced_by}");
+    }
     if (answer_has(decision, "straw")) {
         return "straw poll";
     }

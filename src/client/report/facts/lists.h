@@ -14,6 +14,9 @@ struct answer lists_tasks(const struct facts *facts) MUST_USE;
 bool lists_add_decided(const struct facts *facts, struct answer decided) MUST_USE;
 bool lists_add_superseded(const struct facts *facts, struct answer superseded) MUST_USE;
 
+/* Likewise adds the proposals that were enacted without a vote. */
+bool lists_add_unvoted(const struct facts *facts, struct answer unvoted) MUST_USE;
+
 /* Returns the title of the proposal that was decided, or of the question if it has no proposal. */
 const char *lists_title(const struct facts *facts, struct answer decision);
 

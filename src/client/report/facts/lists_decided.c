@@ -142,6 +142,24 @@ bool lists_add_decided(const struct facts *facts, struct answer decided)
     return good;
 }
 
+bool lists_add_unvoted(const struct facts *facts, struct answer unvoted)
+{
+    answer_foreach (event, facts->enacted, "") {
+        const char *id = answer_text(event, "proposal");
+        if (!facts_load_proposal(facts, id)) {
+            return false;
+        }
+        struct answer proposal = facts_proposal(facts, id);
+        if (answer_has(proposal, "standing.enacted")) {
+            compose_add(unvoted,
+                        PARAMS(param_text("id", id), compose_text_at("title", proposal, "title"),
+                               compose_text_at("track", proposal, "track"),
+                               compose_number_at("time", event, "time")));
+        }
+    }
+    return true;
+}
+
 /* --- Superseded decisions --- */
 
 /* Adds the decision `id` to `superseded` if the decision `by` superseded it, at `time_ms`. */
@@ -181,12 +199,34 @@ static bool add_all_superseded(const struct facts *facts, struct answer by, uint
     return good;
 }
 
+/* Adds the proposals that an enacted one replaced, if either of the two has no decision. */
+static bool add_unvoted_superseded(const struct facts *facts, struct answer by, uint64_t time_ms,
+                                   struct answer superseded)
+{
+    answer_foreach (replaced, by, "replaces") {
+        if (!facts_load_proposal(facts, answer_text(replaced, ""))) {
+            return false;
+        }
+        struct answer old = facts_proposal(facts, answer_text(replaced, ""));
+        if (answer_has(by, "standing.enacted") || answer_has(old, "standing.enacted")) {
+            compose_add(superseded,
+                        PARAMS(compose_text_at("id", old, "id"),
+                               compose_text_at("title", old, "title"),
+                               compose_text_at("by", by, "id"), param_number("time", time_ms),
+                               compose_text_at("by_title", by, "title")));
+        }
+    }
+    return true;
+}
+
 /* Under a constitution a decision supersedes others when its proposal is enacted, which can be in a
  * later period than its vote. */
 static bool add_enacted(const struct facts *facts, struct answer event, struct answer superseded)
 {
     const char *proposal = answer_text(event, "proposal");
-    if (!facts_load_proposal(facts, proposal)) {
+    if (!facts_load_proposal(facts, proposal) ||
+        !add_unvoted_superseded(facts, facts_proposal(facts, proposal), answer_u64(event, "time"),
+                                superseded)) {
         return false;
     }
     const char *id = answer_text(facts_proposal(facts, proposal), "standing.decision");

@@ -64,9 +64,11 @@ static const char *state_of(struct answer proposal)
 {
     struct scope *scope = proposal.scope;
     if (awaits_enactment(proposal)) {
-        return words_say(scope, "step.awaits_enactment");
+        return words_say(scope, answer_is(proposal, "stage", "voting")
+                                    ? "step.awaits_enactment"
+                                    : "step.awaits_enactment_unvoted");
     }
-    if (has_running_step(proposal)) {
+    if (has_running_step(proposal) || answer_is(proposal, "step.state", "postponed")) {
         const char *step = words_step(answer_at(proposal, "step"), 0);
         const char *later = answer_text(proposal, "standing.superseded_by");
         return later[0] == '\0'

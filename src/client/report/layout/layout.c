@@ -102,6 +102,16 @@ static void write_imported(struct layout *layout, uint64_t imported, uint64_t pa
         phrase_number(layout->scope, passed), imported == 1 ? "it" : "them");
 }
 
+static void write_unvoted_item(struct layout *layout, struct answer proposal)
+{
+    const char *facts = scope_format(layout->scope, "enacted without a vote on %s",
+                                     layout_day(layout, proposal, "time"));
+    const struct layout_item item = {.title = answer_text(proposal, "title"),
+                                     .id = answer_text(proposal, "id"),
+                                     .details = {facts}};
+    layout->form->item(layout, &item);
+}
+
 static void write_decided(struct layout *layout)
 {
     uint64_t imported = 0;
@@ -121,7 +131,11 @@ static void write_decided(struct layout *layout)
     layout_keep_order(&choice);
     layout_write_list(layout, &choice, write_decision);
     layout_write_rest(layout, &choice, "decisions with the most votes");
-    if (choice.count == 0) {
+    struct layout_choice unvoted = layout_choose(answer_at(layout->report, "unvoted"), NULL);
+    if (unvoted.count > 0) {
+        layout_write_list(layout, &unvoted, write_unvoted_item);
+        layout_write_rest(layout, &unvoted, "that were enacted first");
+    } else if (choice.count == 0) {
         layout_paragraph(layout, "Nothing was decided in this period.");
     }
     choice = layout_choose(straw, votes_of);

@@ -42,8 +42,9 @@ const char *summary_decided(const struct facts *facts, struct answer report)
     const struct counts *counts = &facts->periods[PERIOD_NOW];
     struct answer first = first_vote(report);
     struct builder text = builder_begin(facts->scope);
+    size_t unvoted = answer_count(report, "unvoted");
     if (first.json == NULL) {
-        builder_add(&text, "Nothing was decided");
+        builder_add(&text, unvoted > 0 ? "No vote ended" : "Nothing was decided");
     } else if (counts->decisions == 1) {
         const char *end = words_vote_ended(title_of(first), answer_text(first, "outcome"),
                                            answer_at(first, "winners"));
@@ -57,6 +58,10 @@ const char *summary_decided(const struct facts *facts, struct answer report)
         builder_format(&text,
                        "%" PRIu64 " votes ended: %" PRIu64 " passed, and %" PRIu64 " did not",
                        counts->decisions, counts->passed, counts->decisions - counts->passed);
+    }
+    if (unvoted > 0) {
+        builder_format(&text, "; %s enacted without a vote",
+                       phrase_count(facts->scope, unvoted, "proposal was", "proposals were"));
     }
     if (counts->straw > 0) {
         builder_format(&text, "; %s nobody",

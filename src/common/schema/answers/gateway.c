@@ -43,6 +43,7 @@ const struct shape shapes_of_gateway[] = {
     GATEWAY("proposal_words", "",
         MAY("conditions", LIST(TEXT), "How each condition of its review stands"),
         F("waits_for", TEXT, ""), F("effects", LIST(TEXT), "A line for each effect")),
+    GATEWAY("past_step_words", "", F("route", TEXT, "Why it went where it went, or empty")),
     GATEWAY("constitution_words", "The parts of the file, by name.",
         F("groups", BY_KEY(OBJECT(F("size", TEXT, ""))), ""),
         F("powers", BY_KEY(OBJECT(F("allows", TEXT, ""), F("holders", TEXT, ""))), ""),

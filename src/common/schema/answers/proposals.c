@@ -25,7 +25,7 @@ const struct shape shapes_of_proposals[] = {
     ANSWER("proposal.reviews", PAGE(NAMED("review"))),
     ANSWER("proposal.steps", PAGE(NAMED("past_step"))),
     SHAPE("review", "", ITEM_OF("proposal.reviews")),
-    SHAPE("past_step", "", ITEM_OF("proposal.steps")),
+    SHAPE("past_step", "", ITEM_OF("proposal.steps"), WORDS("past_step_words")),
 
     SHAPE("proposal", "",
         F("id", ID, ""),

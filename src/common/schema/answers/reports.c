@@ -18,6 +18,9 @@ const struct shape shapes_of_reports[] = {
         F("cluster", TEXT, ""),
         F("summary", LIST(TEXT), "Five sentences"),
         F("decided", LIST(NAMED("report_decision")), "The oldest first"),
+        MAY("unvoted", LIST(OBJECT(
+            F("id", ID, ""), F("title", TEXT, ""), F("track", ID, ""), N("time", ""))),
+          "Proposals that were enacted without a vote, if there are any"),
         F("superseded", LIST(OBJECT(
             F("id", TEXT, ""), F("title", TEXT, ""), F("by", TEXT, ""), N("time", ""),
             MAY("by_title", TEXT, "Under a constitution, where `by` can be of an earlier period"))),

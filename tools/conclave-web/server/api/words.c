@@ -16,6 +16,7 @@
 #include "client/words/outcome.h"
 #include "client/words/result.h"
 #include "client/words/review.h"
+#include "client/words/route.h"
 #include "client/words/rule.h"
 #include "client/words/step.h"
 #include "client/words/todo.h"
@@ -241,6 +242,11 @@ static void add_to_proposal(struct answer proposal)
     set(words, "effects", words_effects(answer_at(proposal, "effects")));
 }
 
+static void add_to_past_step(struct answer past)
+{
+    set_text(begin_words(past), "route", words_sentence(past.scope, words_route(past)));
+}
+
 static void add_to_group(struct answer group)
 {
     struct answer words = begin_words(group);
@@ -297,6 +303,7 @@ static const struct worded_query {
     {"track.list", add_to_track},
     {"proposal.get", add_to_proposal},
     {"proposal.list", add_to_proposal},
+    {"proposal.steps", add_to_past_step},
     {"constitution.get", add_to_constitution},
     {"cluster.get", add_to_cluster},
     {"group.get", add_to_group},

@@ -1,0 +1,63 @@
+/* See route.h. */
+#include "client/words/route.h"
+
+#include "client/words/name.h"
+
+static const char *step_name(struct answer past, const char *path)
+{
+    return words_of_name(past.scope, words_label(answer_text(past, path)));
+}
+
+static const char *result_of(struct answer past)
+{
+    struct scope *scope = past.scope;
+    if (!answer_is(past, "next", "")) {
+        return words_say(scope, "route.to_step", "step", step_name(past, "next"));
+    }
+    if (answer_has(past, "exhausted") && answer_is(past, "end", "rejected")) {
+        return words_say(scope, "route.exhausted");
+    }
+    const char *end = words_lookup(scope, "route.to.", answer_text(past, "end"), "");
+    return end[0] != '\0' ? end : words_say(scope, "route.to_end");
+}
+
+static const char *cause_of(struct answer past)
+{
+    const char *outcome = answer_text(past, "outcome");
+    if (answer_is(past, "outcome", "done")) {
+        return words_lookup(past.scope, "route.done.", answer_text(past, "kind"), "");
+    }
+    /* Only a motion moves or postpones a proposal without a route, and without anybody's hand. */
+    if (outcome[0] == '\0' && answer_is(past, "by", "") &&
+        (answer_is(past, "end", "moved") || answer_is(past, "end", "postponed"))) {
+        return words_say(past.scope, "route.motion");
+    }
+    return words_lookup(past.scope, "route.end.", outcome, "");
+}
+
+const char *words_route(struct answer past)
+{
+    const char *cause = cause_of(past);
+    return cause[0] == '\0'
+               ? ""
+               : words_say(past.scope, "route.so", "cause", cause, "result", result_of(past));
+}
+
+struct answer words_way(struct answer items)
+{
+    struct scope *scope = items.scope;
+    struct answer lines = words_list(scope);
+    bool is_straight = true;
+    answer_foreach (past, items, "") {
+        const char *route = words_route(past);
+        const char *end = answer_text(past, "end");
+        is_straight = is_straight && (route[0] == '\0' || answer_is(past, "end", "done"));
+        if (end[0] != '\0') {
+            words_add(lines, words_say(scope, "route.line", "step", step_name(past, "step"), "text",
+                                       route[0] != '\0' ? route
+                                                        : words_lookup(scope, "route.to.", end,
+                                                                       words_label(end))));
+        }
+    }
+    return is_straight ? words_list(scope) : lines;
+}

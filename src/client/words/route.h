@@ -1,0 +1,16 @@
+/* Says how the steps of a proposal ended, and where that led (docs/reference/ROUTES.md). Each
+ * `past` is an item of proposal.steps. */
+#ifndef WORDS_ROUTE_H
+#define WORDS_ROUTE_H
+
+#include "client/words/words.h"
+
+/* Returns "the vote failed, so it went to the step appeal". Returns "" for the present step, and if
+ * the step took no route. */
+const char *words_route(struct answer past);
+
+/* Returns a line for each of these items that has ended: "vote: the vote failed, so it was
+ * rejected". Returns an empty list if every step has simply succeeded. */
+struct answer words_way(struct answer items);
+
+#endif
