@@ -2,6 +2,7 @@
  * author could escape a manager by giving the manager's id as a reason. */
 #include "governance/effect/effect.h"
 #include "governance/effect/effect_kind.h"
+#include "governance/group/absence.h"
 #include "governance/group/group.h"
 #include "governance/state/query.h"
 
@@ -64,6 +65,32 @@ static void add_groups(const struct effect *effect, const struct labels *labels,
     }
 }
 
+/* Sets `named` if the effect names a group in which the member is inactive. Otherwise managers
+ * could pause in their group to reject its recall. */
+static enum conclave_code names_paused(struct kv_transaction *transaction,
+                                       const struct effect *effect, const struct member *member,
+                                       bool *named)
+{
+    enum conclave_code code = CONCLAVE_OK;
+    for (size_t i = 0; i < COUNT(GROUP_FIELDS); i++) {
+        msgpack_object_array values = values_of(effect, GROUP_FIELDS[i]);
+        for (uint32_t j = 0; code == CONCLAVE_OK && !*named && j < values.size; j++) {
+            struct slice name;
+            struct group group;
+            struct absence absence = {0};
+            code = codec_get_string(&values.ptr[j], &name) == CONCLAVE_OK
+                       ? group_load(transaction, name, &group)
+                       : CONCLAVE_NOT_FOUND;
+            if (code == CONCLAVE_OK) {
+                code = absence_load(transaction, &group, member->number, &absence);
+            }
+            code = code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+            *named = absence.inactive;
+        }
+    }
+    return code;
+}
+
 enum conclave_code effects_name(struct kv_transaction *transaction, struct slice packed,
                                 const struct member *member, uint64_t now_ms, bool *named)
 {
@@ -77,14 +104,16 @@ enum conclave_code effects_name(struct kv_transaction *transaction, struct slice
         return code;
     }
     const msgpack_object_array *effects = &tree.root.via.array;
-    for (uint32_t i = 0; !*named && i < effects->size && effect_read(&effects->ptr[i], &effect);
+    for (uint32_t i = 0; code == CONCLAVE_OK && !*named && i < effects->size &&
+                         effect_read(&effects->ptr[i], &effect);
          i++) {
         *named = names_member(&effect, member->id);
         add_groups(&effect, &member->classes, &classes);
         add_groups(&effect, &member->roles, &roles);
+        code = names_paused(transaction, &effect, member, named);
     }
     codec_tree_close(&tree);
-    if (!*named) {
+    if (code == CONCLAVE_OK && !*named) {
         code = groups_include(transaction, &classes, member, now_ms, named);
     }
     if (code == CONCLAVE_OK && !*named) {

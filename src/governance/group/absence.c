@@ -3,10 +3,11 @@
 
 #define ABSENCE_VERSION 1u
 
-#define ABSENCE(FIELD)  \
-    FIELD(U8, inactive) \
-    FIELD(U32, missed)  \
-    FIELD(U64, since_ms)
+#define ABSENCE(FIELD)   \
+    FIELD(U8, inactive)  \
+    FIELD(U32, missed)   \
+    FIELD(U64, since_ms) \
+    FIELD(U64, until_ms)
 RECORD_FUNCTIONS(absence, ABSENCE)
 
 enum conclave_code absence_load(struct kv_transaction *transaction, const struct group *group,

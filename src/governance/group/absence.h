@@ -12,6 +12,7 @@ struct absence {
     uint8_t inactive;
     uint32_t missed;   /* votes in a row */
     uint64_t since_ms; /* when the first of them opened, or when the holder became inactive */
+    uint64_t until_ms; /* the deadline of the last of them */
 };
 
 /* Loads the record, which is all zeros if the holder is active and took part in the last vote. */

@@ -159,6 +159,18 @@ enum conclave_code group_next(struct kv_transaction *transaction, struct scan *s
     return code == CONCLAVE_OK ? decode(name, value, group) : code;
 }
 
+enum conclave_code group_load_numbered(struct kv_transaction *transaction, uint32_t number,
+                                       struct group *group)
+{
+    struct scan scan;
+    enum conclave_code code;
+    group_scan(&scan);
+    do {
+        code = group_next(transaction, &scan, group);
+    } while (code == CONCLAVE_OK && group->number != number);
+    return code;
+}
+
 /* --- Counters --- */
 
 enum conclave_code group_totals_load(struct kv_transaction *transaction,

@@ -52,6 +52,10 @@ enum conclave_code group_load(struct kv_transaction *transaction, struct slice n
                               struct group *group) MUST_USE;
 enum conclave_code group_save(struct machine_context *context, const struct group *group) MUST_USE;
 
+/* Likewise by its number, which reads all groups. */
+enum conclave_code group_load_numbered(struct kv_transaction *transaction, uint32_t number,
+                                       struct group *group) MUST_USE;
+
 /* Loads a group as group_load does, and refuses an unknown name. */
 enum conclave_code group_named(struct machine_context *context, struct slice name,
                                struct group *group) MUST_USE;

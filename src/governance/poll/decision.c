@@ -3,6 +3,7 @@
 
 #include "common/base/mutant.h"
 #include "common/base/state_version.h"
+#include "governance/group/missed.h"
 #include "governance/hidden/hidden.h"
 #include "governance/poll/closing.h"
 #include "governance/poll/contest_record.h"
@@ -287,6 +288,9 @@ enum conclave_code decision_close(struct machine_context *context, struct poll *
     }
     if (code == CONCLAVE_OK) {
         code = straw_ended(context, poll);
+    }
+    if (code == CONCLAVE_OK && by != POLL_BY_CANCEL && end->uncounted != TALLY_NOT_OPENED) {
+        code = missed_count(context, poll);
     }
     if (code == CONCLAVE_OK) {
         code = decide_all(context, poll, end, decisions);

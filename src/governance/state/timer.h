@@ -20,6 +20,8 @@ enum timer_kind {
     TIMER_SWEEP,    /* proposals must be brought under a new constitution; `number` is 0 */
     TIMER_VOTES,    /* votes that wait may be able to open; `number` is 0 */
     TIMER_REVIEWS,  /* open reviews must be counted again; `number` is 0 */
+    TIMER_ABSENCE,  /* holders of the group with this number have missed too many votes */
+    TIMER_ELECTION, /* an election of the group with this number must begin, or has ended */
     TIMER_RECOVERY, /* the wait of the recovery of the member with this number */
     TIMER_CEREMONY, /* a stage in the making of the key of the poll with this number */
     TIMER_UNSEAL,   /* the next sealed ballots of the poll with this number can be opened */
@@ -44,6 +46,7 @@ enum timer_kind {
     H(TIMER_VOTES, track_timer_votes)       \
     H(TIMER_REVIEWS, track_timer_reviews)   \
     H(TIMER_MEETINGS, track_timer_meetings) \
+    H(TIMER_ABSENCE, group_timer_absence)   \
     H(TIMER_RECOVERY, recovery_timer)       \
     H(TIMER_CEREMONY, ceremony_timer)       \
     H(TIMER_UNSEAL, unseal_timer)

@@ -27,7 +27,7 @@ enum conclave_code audit_settle(struct audit *audit, const struct audit_poll *po
     enum conclave_code code = audit_links_settle(&audit->links, poll);
     if (code == CONCLAVE_OK && poll->constitution > 0) {
         audit_votes_settle(audit, poll);
-        return CONCLAVE_OK;
+        return audit_absences_count(audit, poll);
     }
     for (unsigned q = 0; code == CONCLAVE_OK && q < poll->question_count; q++) {
         const struct audit_question *question = &poll->questions[q];

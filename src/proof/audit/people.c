@@ -3,6 +3,7 @@
 
 #include "common/auth/auth.h"
 #include "common/base/mutant.h"
+#include "proof/audit/constitution/affiliations.h"
 
 #define PEOPLE_FIRST_CAPACITY 64u
 
@@ -23,6 +24,12 @@ static void person_free(struct paged *heap, struct audit_person *person)
 void audit_people_close(struct audit_people *people)
 {
     audit_index_close(&people->by_id, people->heap);
+    audit_index_close(&people->affiliations, people->heap);
+    while (people->first_declaration != NULL) {
+        struct audit_declaration *declaration = people->first_declaration;
+        people->first_declaration = declaration->next;
+        paged_free(people->heap, declaration);
+    }
     for (size_t i = 0; i < people->count; i++) {
         person_free(people->heap, people->all[i]);
     }

@@ -92,6 +92,7 @@ struct audit_person {
 
     /* Only under a constitution, where classes and roles no longer count: */
     struct audit_labels groups;
+    const struct audit_declaration *declared;   /* the latest affiliation, or NULL */
     const struct audit_authorship *application; /* the latest proposal as an applicant, or NULL */
     bool touched;                               /* in the list audit_constitution.first_touched */
     struct audit_person *next_touched;
@@ -112,7 +113,11 @@ struct audit_people {
     /* The members that existed when the chair with this number, alone, turned it off. */
     size_t still_confirmed;
     uint32_t turned_off_by;
-    struct audit_trustees trustees; /* those that are named for later polls */
+    /* constitution/affiliations.h. A copy of the register reads the records of the original. */
+    uint64_t declarations;
+    struct audit_declaration *first_declaration; /* owned */
+    struct audit_index affiliations;             /* the first declaration of each */
+    struct audit_trustees trustees;              /* those that are named for later polls */
 };
 
 void audit_people_close(struct audit_people *people);

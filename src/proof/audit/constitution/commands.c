@@ -127,6 +127,9 @@ static enum conclave_code record(struct audit_case *command)
     if (audit_kind_begins(kind, "group.") || audit_changes_member(kind)) {
         return audit_holders_apply(command);
     }
+    if (is(command, "member.affiliate")) {
+        return audit_caps_affiliate(command);
+    }
     if (is(command, "poll.open")) {
         return audit_votes_open_straw(command);
     }

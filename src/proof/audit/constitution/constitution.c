@@ -72,8 +72,11 @@ static enum conclave_code follow_member(struct audit *audit, const struct audit_
                            event->member);
     }
     audit_touch(audit, person);
-    return event->type == AUDIT_EVENT_GROUP && by_term ? audit_terms_follow(audit, event)
-                                                       : CONCLAVE_OK;
+    if (event->type != AUDIT_EVENT_GROUP || !by_term) {
+        return CONCLAVE_OK;
+    }
+    return strcmp(event->word, "absent") == 0 ? audit_absences_follow(audit, event)
+                                              : audit_terms_follow(audit, event);
 }
 
 static enum conclave_code follow_adoption(struct audit *audit, const struct audit_event *event)

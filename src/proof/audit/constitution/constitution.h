@@ -13,6 +13,8 @@
  * powers.c        who may do what by hand, and what a track lets its effects do
  * holders.c       commands that change members and groups
  * terms.c         elections, and the ends of terms
+ * caps.c          affiliations, and the caps of groups
+ * absences.c      holders who become inactive
  * placement.c     the track and the effects of a revision
  * steps.c         how proposals move along their tracks
  * attached.c      amendments, motions and options that are attached to a proposal
@@ -137,8 +139,55 @@ enum conclave_code audit_holder_add(struct audit *audit, struct audit_group *gro
 enum conclave_code audit_terms_elect(struct audit *audit, struct audit_group *group,
                                      const msgpack_object *members) MUST_USE;
 
+/* Returns the seat at stake that an election gives to the member: their own, or else a vacant one,
+ * and of several the one that ends first. Returns NULL if there is none. */
+struct audit_seat *audit_terms_choose(const struct audit_group *group,
+                                      const struct audit_person *person,
+                                      const struct audit_stake *stake);
+
+/* Gives the member that seat, at once or at the end of its term. */
+enum conclave_code audit_terms_seat(struct audit *audit, struct audit_group *group,
+                                    struct audit_person *person, const struct audit_stake *stake)
+    MUST_USE;
+
 /* Checks the event of a timer that a term has ended or begun. */
 enum conclave_code audit_terms_follow(struct audit *audit, const struct audit_event *event)
+    MUST_USE;
+
+/* --- caps.c --- */
+
+/* Sets the cap from the value in a file, which may be NULL. */
+void audit_cap_read(struct audit_group *group, const msgpack_object *cap);
+
+/* Expects a notice if a change has just broken the cap. */
+enum conclave_code audit_cap_follow(struct audit *audit, struct audit_group *group) MUST_USE;
+
+/* Returns true if the cap has room for the person, by the affiliations at `moment`. `stake` is NULL
+ * for an addition. In an election, the holders of the seats at stake do not count. */
+bool audit_cap_allows(struct audit *audit, struct audit_group *group,
+                      const struct audit_person *person, const struct audit_stake *stake,
+                      uint64_t moment);
+
+/* Records a fault unless the cap has room now. */
+enum conclave_code audit_cap_check(struct audit *audit, struct audit_group *group,
+                                   const struct audit_person *person,
+                                   const struct audit_stake *stake) MUST_USE;
+
+/* Checks and applies an accepted member.affiliate. */
+enum conclave_code audit_caps_affiliate(struct audit_case *command) MUST_USE;
+
+/* --- absences.c --- */
+
+/* Checks and applies an accepted group.pause or group.return. */
+enum conclave_code audit_absences_apply(struct audit_case *command, struct audit_group *group)
+    MUST_USE;
+
+/* Records who has missed a poll that has just ended. */
+enum conclave_code audit_absences_count(struct audit *audit, const struct audit_poll *poll)
+    MUST_USE;
+
+/* Checks the event of a timer that a holder has missed too many votes. */
+enum conclave_code audit_absences_follow(struct audit *audit, const struct audit_event *event)
     MUST_USE;
 
 /* --- placement.c --- */

@@ -14,6 +14,7 @@ void audit_groups_close(struct audit_groups *groups)
         groups->first = group->next;
         paged_free(groups->heap, group->joined);
         paged_free(groups->heap, group->seats);
+        paged_free(groups->heap, group->absences);
         paged_free(groups->heap, group);
     }
 }
@@ -61,8 +62,12 @@ static enum conclave_code copy_group(struct audit_groups *groups, const struct a
     made->seat_capacity = group->seat_count + 1;
     made->joined = paged_allocate(groups->heap, made->joined_capacity, sizeof *made->joined);
     made->seats = paged_allocate(groups->heap, made->seat_capacity, sizeof *made->seats);
-    if (made->joined == NULL || made->seats == NULL) {
+    made->absences = paged_allocate(groups->heap, group->absence_count + 1, sizeof *made->absences);
+    if (made->joined == NULL || made->seats == NULL || made->absences == NULL) {
         return CONCLAVE_NO_MEMORY;
+    }
+    for (size_t i = 0; i < group->absence_count; i++) {
+        made->absences[i] = group->absences[i];
     }
     for (size_t i = 0; i < group->joined_count; i++) {
         made->joined[i] = group->joined[i];
@@ -105,6 +110,61 @@ bool audit_group_has(const struct audit_group *group, const struct audit_person 
     return audit_labels_have(&person->groups, "", slice_of_text(group->name));
 }
 
+/* Returns the index of the first absence of this member or a later one. */
+static size_t absence_place(const struct audit_group *group, uint32_t member)
+{
+    size_t low = 0;
+    for (size_t high = group->absence_count; low < high;) {
+        size_t middle = low + (high - low) / 2;
+        if (group->absences[middle].member < member) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    return low;
+}
+
+struct audit_holder_absence *audit_absence_find(const struct audit_group *group, uint32_t member)
+{
+    size_t at = absence_place(group, member);
+    return at < group->absence_count && group->absences[at].member == member ? &group->absences[at]
+                                                                             : NULL;
+}
+
+struct audit_holder_absence *audit_absence_make(const struct audit_groups *groups,
+                                                struct audit_group *group, uint32_t member)
+{
+    struct audit_holder_absence *all = audit_absence_find(group, member);
+    if (all != NULL) {
+        return all;
+    }
+    size_t at = absence_place(group, member);
+    all = paged_resize(groups->heap, group->absences, (group->absence_count + 1) * sizeof *all);
+    if (all == NULL) {
+        return NULL;
+    }
+    memmove(&all[at + 1], &all[at], (group->absence_count++ - at) * sizeof *all);
+    all[at] = (struct audit_holder_absence){.member = member};
+    group->absences = all;
+    return &all[at];
+}
+
+void audit_absence_clear(struct audit_group *group, uint32_t member)
+{
+    struct audit_holder_absence *absence = audit_absence_find(group, member);
+    if (absence != NULL) {
+        size_t later = --group->absence_count - (size_t)(absence - group->absences);
+        memmove(absence, absence + 1, later * sizeof *absence);
+    }
+}
+
+bool audit_group_has_place(const struct audit_group *group, const struct audit_person *person)
+{
+    const struct audit_holder_absence *absence = audit_absence_find(group, person->number);
+    return audit_group_has(group, person) || (absence != NULL && absence->inactive);
+}
+
 static int compare_numbers(uint64_t one, uint64_t other)
 {
     return one < other ? -1 : one > other;
@@ -125,7 +185,7 @@ void audit_group_tidy(const struct audit_groups *groups, struct audit_group *gro
         uint32_t number = group->joined[i];
         paged_enforce_limit(groups->heap);
         if ((kept == 0 || group->joined[kept - 1] != number) &&
-            audit_group_has(group, groups->people->all[number])) {
+            audit_group_has_place(group, groups->people->all[number])) {
             group->joined[kept++] = number;
         }
     }
@@ -170,23 +230,42 @@ enum conclave_code audit_group_join(struct audit_groups *groups, struct audit_gr
         return CONCLAVE_NO_MEMORY;
     }
     labels->items = items;
+    group->taken += !audit_group_has_place(group, person);
+    audit_absence_clear(group, person->number);
     memcpy(labels->items[labels->count++], group->name, sizeof labels->items[0]);
     group->joined[group->joined_count++] = person->number;
-    group->taken++;
     group->active += person->active;
     return CONCLAVE_OK;
 }
 
-void audit_group_leave(struct audit_group *group, struct audit_person *person)
+static void take_name(struct audit_group *group, struct audit_person *person)
 {
     for (uint32_t i = 0; i < person->groups.count; i++) {
         if (strcmp(person->groups.items[i], group->name) == 0) {
             remove_label(&person->groups, i);
-            group->taken--;
             group->active -= person->active;
             return;
         }
     }
+}
+
+void audit_group_leave(struct audit_group *group, struct audit_person *person)
+{
+    group->taken -= audit_group_has_place(group, person);
+    audit_absence_clear(group, person->number);
+    take_name(group, person);
+}
+
+enum conclave_code audit_group_pause(const struct audit_groups *groups, struct audit_group *group,
+                                     struct audit_person *person)
+{
+    struct audit_holder_absence *absence = audit_absence_make(groups, group, person->number);
+    if (absence == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    absence->inactive = true;
+    take_name(group, person);
+    return CONCLAVE_OK;
 }
 
 /* --- Holders --- */
@@ -243,7 +322,9 @@ bool audit_groups_can_vote(const struct audit_groups *groups, struct slice name,
     }
     uint64_t holders = group->active;
     for (size_t i = 0; is_overdue(group, now_ms) && i < group->seat_count; i++) {
-        holders -= has_lapsed(group, &group->seats[i], now_ms) && group->seats[i].holder->active;
+        const struct audit_seat *seat = &group->seats[i];
+        holders -= has_lapsed(group, seat, now_ms) && seat->holder->active &&
+                   audit_group_has(group, seat->holder);
     }
     return 2 * holders > group->seat_limit;
 }
@@ -296,6 +377,13 @@ struct audit_seat *audit_seat_promised(const struct audit_group *group,
         }
     }
     return NULL;
+}
+
+bool audit_seat_at_stake(const struct audit_seat *seat, const struct audit_stake *stake)
+{
+    bool ends = seat->until_ms <= stake->until_ms ||
+                (stake->last_quarter && seat->until_ms <= stake->until_ms + seat->length_ms / 4);
+    return seat->successor == NULL && (ends || (stake->vacant && seat->holder == NULL));
 }
 
 uint64_t audit_seat_due_ms(const struct audit_group *group, const struct audit_seat *seat)

@@ -1,6 +1,7 @@
 /* The auditor's own groups: their holders, seats and terms (docs/reference/CONSTITUTION.md,
  * "Groups"). The groups of a member are in `audit_person.groups`, apart from classes and roles. A
- * suspended member stays in them, but does not count. */
+ * suspended member stays in them, but does not count. An inactive holder has a place in the
+ * group, but not its name in that list. */
 #ifndef AUDIT_GROUPS_H
 #define AUDIT_GROUPS_H
 
@@ -16,13 +17,32 @@ struct audit_seat {
     bool announced;                 /* a notice has told that its holder made way for `successor` */
 };
 
+/* The seats that an election fills, unless they have a successor. */
+struct audit_stake {
+    bool vacant;       /* those that are vacant */
+    uint64_t until_ms; /* those whose term ends by then */
+    bool last_quarter; /* those that are in the last quarter of their term by then */
+};
+
+/* A holder who is inactive, or has missed the latest votes. */
+struct audit_holder_absence {
+    uint32_t member;
+    bool inactive;
+    uint64_t missed, from_ms, until_ms;
+};
+
 struct audit_group {
     char name[LIMIT_ID_BYTES + 1];
     bool in_force;
     bool in_roles;       /* member.update names it in `roles`, not in `classes` */
     uint64_t seat_limit; /* 0: none */
     uint64_t term_ms, holdover_ms;
-    uint64_t taken, active; /* number of its members, and of the active ones */
+    uint64_t cap, cap_of; /* 0: there is no cap, and it is no fraction */
+    bool cap_broken, pause;
+    uint64_t inactive_after;
+    struct audit_holder_absence *absences; /* owned; by member number */
+    size_t absence_count;
+    uint64_t taken, active; /* number of its holders, and of those who count */
     /* Owned; the member numbers of all who have joined since audit_group_tidy. */
     uint32_t *joined;
     size_t joined_count, joined_capacity;
@@ -59,7 +79,20 @@ struct audit_group *audit_groups_find(const struct audit_groups *groups, struct 
 /* Returns true if the person can be in groups: is active or suspended. */
 bool audit_groups_take(const struct audit_person *person);
 
+/* Return true if the person is a holder: not an inactive one, and any one. */
 bool audit_group_has(const struct audit_group *group, const struct audit_person *person);
+bool audit_group_has_place(const struct audit_group *group, const struct audit_person *person);
+
+/* Find, find or add, and remove the absence of a holder. The first two return NULL if there is
+ * none, and if memory runs out. */
+struct audit_holder_absence *audit_absence_find(const struct audit_group *group, uint32_t member);
+struct audit_holder_absence *audit_absence_make(const struct audit_groups *groups,
+                                                struct audit_group *group, uint32_t member);
+void audit_absence_clear(struct audit_group *group, uint32_t member);
+
+/* Makes a holder inactive. audit_group_join undoes that. Errors: NO_MEMORY. */
+enum conclave_code audit_group_pause(const struct audit_groups *groups, struct audit_group *group,
+                                     struct audit_person *person) MUST_USE;
 
 /* Leaves in `joined` exactly the present members of the group, in the order of admission. */
 void audit_group_tidy(const struct audit_groups *groups, struct audit_group *group);
@@ -91,6 +124,8 @@ struct audit_seat *audit_seat_held(const struct audit_group *group,
                                    const struct audit_person *person);
 struct audit_seat *audit_seat_promised(const struct audit_group *group,
                                        const struct audit_person *person);
+
+bool audit_seat_at_stake(const struct audit_seat *seat, const struct audit_stake *stake);
 
 /* Returns the time after which the seat must change hands, or AUDIT_NEVER. */
 uint64_t audit_seat_due_ms(const struct audit_group *group, const struct audit_seat *seat);

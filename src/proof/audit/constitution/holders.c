@@ -13,21 +13,26 @@ enum conclave_code audit_holder_join(struct audit *audit, struct audit_group *gr
                            "\"%s\" joined the group \"%s\" without being a member", person->id,
                            group->name);
     }
-    if (group->seat_limit > 0 && group->taken >= group->seat_limit) {
+    bool is_small = group->cap > 0 || group->inactive_after > 0;
+    uint64_t most = group->seat_limit > 0 ? group->seat_limit : is_small ? LIMIT_SEATS : UINT64_MAX;
+    if (group->taken >= most && !audit_group_has_place(group, person)) {
         return audit_break(audit, AUDIT_INVARIANT_SEATS,
                            "\"%s\" joined the group \"%s\", which had no vacant seat", person->id,
                            group->name);
     }
     audit_touch(audit, person);
-    return audit_group_join(&audit->constitution.groups, group, person);
+    enum conclave_code code = audit_group_join(&audit->constitution.groups, group, person);
+    return code == CONCLAVE_OK ? audit_cap_follow(audit, group) : code;
 }
 
-enum conclave_code audit_holder_add(struct audit *audit, struct audit_group *group,
-                                    struct audit_person *person)
+/* Adds a member without regard to the cap, or brings an inactive holder back. */
+static enum conclave_code add(struct audit *audit, struct audit_group *group,
+                              struct audit_person *person)
 {
     struct audit_seat *longest = NULL;
-    if (audit_group_has(group, person)) {
-        return CONCLAVE_OK;
+    if (audit_group_has_place(group, person)) {
+        return audit_group_has(group, person) ? CONCLAVE_OK
+                                              : audit_holder_join(audit, group, person);
     }
     for (size_t i = 0; group->term_ms > 0 && i < group->seat_count; i++) {
         struct audit_seat *seat = &group->seats[i];
@@ -47,9 +52,18 @@ enum conclave_code audit_holder_add(struct audit *audit, struct audit_group *gro
     return audit_holder_join(audit, group, person);
 }
 
+enum conclave_code audit_holder_add(struct audit *audit, struct audit_group *group,
+                                    struct audit_person *person)
+{
+    enum conclave_code code = audit_group_has_place(group, person)
+                                  ? CONCLAVE_OK
+                                  : audit_cap_check(audit, group, person, NULL);
+    return code == CONCLAVE_OK ? add(audit, group, person) : code;
+}
+
 /* Takes the group, its seat and the next term from a member. */
-static void remove_holder(struct audit *audit, struct audit_group *group,
-                          struct audit_person *person)
+static enum conclave_code remove_holder(struct audit *audit, struct audit_group *group,
+                                        struct audit_person *person)
 {
     struct audit_seat *held = audit_seat_held(group, person);
     struct audit_seat *promised = audit_seat_promised(group, person);
@@ -61,6 +75,7 @@ static void remove_holder(struct audit *audit, struct audit_group *group,
     }
     audit_group_leave(group, person);
     audit_touch(audit, person);
+    return audit_cap_follow(audit, group);
 }
 
 static enum conclave_code find_person(struct audit *audit, struct slice id,
@@ -123,7 +138,10 @@ static enum conclave_code define(struct audit *audit, struct slice name, const m
     group->seat_limit = value_u64(value_get(map, "seats"), 0);
     group->term_ms = value_u64(value_get(map, "term"), 0);
     group->holdover_ms = value_u64(value_get(map, "holdover"), 0);
-    return CONCLAVE_OK;
+    group->pause = value_true(value_get(map, "pause"));
+    group->inactive_after = value_u64(value_get(map, "inactive_after"), 0);
+    audit_cap_read(group, value_get(map, "cap"));
+    return audit_cap_follow(audit, group);
 }
 
 /* Begins a term for the holders who have none, and in the seats that are new. */
@@ -154,7 +172,7 @@ static enum conclave_code seat_initial(struct audit *audit, struct audit_group *
         struct audit_person *person;
         code = find_person(audit, value_bytes(value_pairs(item) > 0 ? value_get(item, "id") : item),
                            &person);
-        code = code == CONCLAVE_OK ? audit_holder_add(audit, group, person) : code;
+        code = code == CONCLAVE_OK ? add(audit, group, person) : code;
         struct audit_seat *seat = code == CONCLAVE_OK ? audit_seat_held(group, person) : NULL;
         if (seat != NULL) {
             seat->until_ms = value_u64(value_get(item, "until"), seat->until_ms);
@@ -198,16 +216,21 @@ enum conclave_code audit_holders_adopt(struct audit *audit, const struct audit_f
 
 /* --- group.* --- */
 
-static void remove_all(struct audit *audit, struct audit_group *group)
+static enum conclave_code remove_all(struct audit *audit, struct audit_group *group)
 {
+    enum conclave_code code = CONCLAVE_OK;
     audit_group_tidy(&audit->constitution.groups, group);
-    for (size_t i = 0; i < group->joined_count; i++) {
-        remove_holder(audit, group, audit->people.all[group->joined[i]]);
+    while (code == CONCLAVE_OK && group->joined_count > 0) {
+        code = remove_holder(audit, group, audit->people.all[group->joined[0]]);
+        audit_group_tidy(&audit->constitution.groups, group);
     }
+    return code;
 }
 
-static enum conclave_code apply_to_group(struct audit *audit, const struct envelope *envelope)
+static enum conclave_code apply_to_group(struct audit_case *command)
 {
+    struct audit *audit = command->audit;
+    const struct envelope *envelope = command->envelope;
     struct slice name = value_bytes(value_get(envelope->body, "group"));
     const msgpack_object *members = value_get(envelope->body, "members");
     struct audit_group *group = audit_groups_find(&audit->constitution.groups, name);
@@ -217,15 +240,19 @@ static enum conclave_code apply_to_group(struct audit *audit, const struct envel
         return audit_break(audit, AUDIT_INVARIANT_CAUSE, "there was no group \"%.*s\"",
                            SHOWN(name));
     }
+    if (slice_is_text(envelope->kind, "group.pause") ||
+        slice_is_text(envelope->kind, "group.return")) {
+        return audit_absences_apply(command, group);
+    }
     bool elects = slice_is_text(envelope->kind, "group.elect") && group->term_ms > 0;
     if (removes && value_true(value_get(envelope->body, "all"))) {
-        remove_all(audit, group);
+        code = remove_all(audit, group);
     }
     for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(members); i++) {
         struct audit_person *person;
         code = find_person(audit, value_name(members, i), &person);
         if (code == CONCLAVE_OK && removes) {
-            remove_holder(audit, group, person);
+            code = remove_holder(audit, group, person);
         } else if (code == CONCLAVE_OK && !elects) {
             code = audit_holder_add(audit, group, person);
         }
@@ -297,7 +324,7 @@ static enum conclave_code update_groups(struct audit *audit, struct audit_person
         if (joins) {
             code = audit_holder_add(audit, group, person);
         } else if (leaves || !slice_is_text(envelope->kind, "member.admit")) {
-            remove_holder(audit, group, person);
+            code = remove_holder(audit, group, person);
         }
         audit_seats_settle(groups, group);
     }
@@ -323,7 +350,7 @@ enum conclave_code audit_holders_apply(struct audit_case *command)
     struct audit *audit = command->audit;
     const struct envelope *envelope = command->envelope;
     if (audit_kind_begins(envelope->kind, "group.")) {
-        return apply_to_group(audit, envelope);
+        return apply_to_group(command);
     }
     struct slice id = value_bytes(value_get(envelope->body, "id"));
     struct audit_person *person = audit_people_find(&audit->people, id);

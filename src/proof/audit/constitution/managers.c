@@ -14,8 +14,8 @@ static bool is_named(const struct audit_constitution *constitution, const msgpac
            audit_groups_include_any(&constitution->groups, managers, person, now_ms);
 }
 
-/* Returns true if an effect names the person, or a group that the person holds. Free text, such as
- * a reason, names nobody. */
+/* Returns true if an effect names the person, or a group that the person holds, also as an
+ * inactive holder. Free text, such as a reason, names nobody. */
 static bool is_concerned(const struct audit_groups *groups, const msgpack_object *effect,
                          const struct audit_person *person, uint64_t now_ms)
 {
@@ -26,11 +26,14 @@ static bool is_concerned(const struct audit_groups *groups, const msgpack_object
                  value_is(value_get(body, "owner"), person->id) ||
                  (audit_kind_begins(value_key(effect, 0), "member.") &&
                   value_is(value_get(body, "id"), person->id));
-    for (uint32_t i = 0; !named && i < person->groups.count; i++) {
-        struct slice group = slice_of_text(person->groups.items[i]);
-        for (size_t j = 0; j < sizeof fields / sizeof fields[0]; j++) {
-            named = named || (value_lists(value_get(body, fields[j]), group) &&
-                              audit_groups_include(groups, group, person, now_ms));
+    for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++) {
+        const msgpack_object *names = value_get(body, fields[i]);
+        for (uint32_t j = 0; !named && j < value_names(names); j++) {
+            const struct audit_group *group = audit_groups_find(groups, value_name(names, j));
+            named = group != NULL &&
+                    (audit_group_has(group, person)
+                         ? audit_groups_include(groups, value_name(names, j), person, now_ms)
+                         : audit_group_has_place(group, person));
         }
     }
     return named;

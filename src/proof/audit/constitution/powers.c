@@ -336,7 +336,9 @@ static void check(struct use *use)
         check_update(use);
     } else if (is(use, "member.revoke") || is(use, "member.remove-key")) {
         check_keys(use);
-    } else if (is_about(use, "group.")) {
+    } else if (is(use, "member.affiliate") && is_effect(use)) {
+        need(use, "membership", NO_GROUP);
+    } else if (is_about(use, "group.") && !is(use, "group.pause") && !is(use, "group.return")) {
         check_group(use);
     } else if (is(use, "poll.open")) {
         check_opening(use);

@@ -8,11 +8,14 @@ static enum conclave_code expect_notice(struct audit *audit)
     return audit_expect_notice(audit, (struct audit_notice){.kind = "term"});
 }
 
-static void end_term(struct audit *audit, struct audit_group *group, struct audit_seat *seat)
+static enum conclave_code end_term(struct audit *audit, struct audit_group *group,
+                                   struct audit_seat *seat)
 {
     audit_touch(audit, seat->holder);
     audit_group_leave(group, seat->holder);
     seat->holder = NULL;
+    enum conclave_code code = expect_notice(audit);
+    return code == CONCLAVE_OK ? audit_cap_follow(audit, group) : code;
 }
 
 /* Gives the member a whole term in a seat that is vacant or their own. A member who `succeeds` one
@@ -30,32 +33,36 @@ static enum conclave_code begin_term(struct audit *audit, struct audit_group *gr
                                 .until_ms = from_ms + group->term_ms,
                                 .length_ms = group->term_ms};
     audit_touch(audit, person);
-    return audit_group_has(group, person) ? CONCLAVE_OK
-           : succeeds ? audit_group_join(&audit->constitution.groups, group, person)
-                      : audit_holder_join(audit, group, person);
+    if (audit_group_has(group, person)) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = succeeds
+                                  ? audit_group_join(&audit->constitution.groups, group, person)
+                                  : audit_holder_join(audit, group, person);
+    return code == CONCLAVE_OK ? audit_cap_follow(audit, group) : code;
 }
 
 /* --- Elections --- */
 
-static bool in_last_quarter(const struct audit_seat *seat, uint64_t now_ms)
-{
-    return seat->until_ms <= now_ms + seat->length_ms / 4;
-}
-
-/* Returns the seat that an election gives to the member: their own, or a vacant one, or one in the
- * last quarter of its term; of several the one that ends first. Returns NULL if there is none. */
-static struct audit_seat *choose_seat(const struct audit_group *group,
-                                      const struct audit_person *person, uint64_t now_ms)
+struct audit_seat *audit_terms_choose(const struct audit_group *group,
+                                      const struct audit_person *person,
+                                      const struct audit_stake *stake)
 {
     struct audit_seat *own = audit_seat_held(group, person);
     struct audit_seat *best = NULL;
-    if (own != NULL && (own->successor == NULL || !in_last_quarter(own, now_ms))) {
-        return in_last_quarter(own, now_ms) ? own : NULL;
+    if (own != NULL && !audit_seat_at_stake(&(struct audit_seat){.holder = own->holder,
+                                                                 .until_ms = own->until_ms,
+                                                                 .length_ms = own->length_ms},
+                                            stake)) {
+        return NULL; /* the member's term goes on */
+    }
+    if (own != NULL && own->successor == NULL) {
+        return own;
     }
     for (size_t i = 0; i < group->seat_count; i++) {
         struct audit_seat *seat = &group->seats[i];
         bool vacant = seat->holder == NULL;
-        if (seat->successor == NULL && (vacant || in_last_quarter(seat, now_ms)) &&
+        if (audit_seat_at_stake(seat, stake) &&
             (best == NULL ||
              (vacant == (best->holder == NULL) ? seat->until_ms < best->until_ms : vacant))) {
             best = seat;
@@ -64,14 +71,11 @@ static struct audit_seat *choose_seat(const struct audit_group *group,
     return best;
 }
 
-static enum conclave_code elect(struct audit *audit, struct audit_group *group,
-                                struct audit_person *person)
+enum conclave_code audit_terms_seat(struct audit *audit, struct audit_group *group,
+                                    struct audit_person *person, const struct audit_stake *stake)
 {
     uint64_t now_ms = audit->times.now_ms;
-    if (audit_seat_promised(group, person) != NULL) {
-        return CONCLAVE_OK;
-    }
-    struct audit_seat *seat = choose_seat(group, person, now_ms);
+    struct audit_seat *seat = audit_terms_choose(group, person, stake);
     if (seat == NULL || !audit_groups_take(person)) {
         return audit_break(audit, AUDIT_INVARIANT_SEATS,
                            "\"%s\" was elected to the group \"%s\", in which no seat was open to "
@@ -82,12 +86,23 @@ static enum conclave_code elect(struct audit *audit, struct audit_group *group,
         seat->successor = person;
         return CONCLAVE_OK;
     }
-    enum conclave_code code = seat->holder == NULL ? CONCLAVE_OK : expect_notice(audit);
     bool succeeds = seat->holder != NULL && seat->holder != person;
-    if (succeeds) {
-        end_term(audit, group, seat);
-    }
+    enum conclave_code code = succeeds                 ? end_term(audit, group, seat)
+                              : seat->holder == person ? expect_notice(audit)
+                                                       : CONCLAVE_OK;
     return code == CONCLAVE_OK ? begin_term(audit, group, seat, person, now_ms, succeeds) : code;
+}
+
+static enum conclave_code elect(struct audit *audit, struct audit_group *group,
+                                struct audit_person *person)
+{
+    const struct audit_stake stake = {
+        .vacant = true, .until_ms = audit->times.now_ms, .last_quarter = true};
+    if (audit_seat_promised(group, person) != NULL) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = audit_cap_check(audit, group, person, &stake);
+    return code == CONCLAVE_OK ? audit_terms_seat(audit, group, person, &stake) : code;
 }
 
 enum conclave_code audit_terms_elect(struct audit *audit, struct audit_group *group,
@@ -99,7 +114,7 @@ enum conclave_code audit_terms_elect(struct audit *audit, struct audit_group *gr
     /* Holders come first, so that newcomers do not take their seats. */
     for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(members); i++) {
         struct audit_person *person = audit_people_find(&audit->people, value_name(members, i));
-        was_holder[i] = audit_group_has(group, person);
+        was_holder[i] = audit_group_has_place(group, person);
         code = was_holder[i] ? elect(audit, group, person) : CONCLAVE_OK;
     }
     for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(members); i++) {
@@ -127,10 +142,12 @@ static enum conclave_code hand_over(struct audit *audit, struct audit_group *gro
     struct audit_seat *held = audit_seat_held(group, person);
     struct audit_seat *promised = audit_seat_promised(group, person);
     bool ends = strcmp(event->word, "ended") == 0;
-    if (ends && is_due(audit, group, held) && held != promised) {
-        end_term(audit, group, held);
+    /* A holder who was elected again loses the seat only if inactive, for lack of room. */
+    if (ends && is_due(audit, group, held) &&
+        (held != promised || !audit_group_has(group, person))) {
+        held->successor = held == promised ? NULL : held->successor;
         held->announced = held->successor != NULL;
-        return expect_notice(audit);
+        return end_term(audit, group, held);
     }
     *caused = (ends || strcmp(event->word, "seated") == 0) && is_due(audit, group, promised) &&
               (promised->holder == NULL || promised->holder == person);

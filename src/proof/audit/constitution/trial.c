@@ -169,8 +169,10 @@ static enum conclave_code try_amendment(const struct audit_case *effect, struct 
         /* A new group also concerns labels that are no groups. */
         const struct audit_group *group =
             audit_groups_find(&trial->constitution.groups, value_key(groups, i));
-        fits = group != NULL && (value_get(value_at(groups, i), "seats") == NULL ||
-                                 group->taken + group->seat_count <= LIMIT_SEATS);
+        const msgpack_object *map = value_at(groups, i);
+        bool is_small = value_get(map, "seats") != NULL || value_get(map, "cap") != NULL ||
+                        value_get(map, "inactive_after") != NULL;
+        fits = group != NULL && (!is_small || group->taken + group->seat_count <= LIMIT_SEATS);
     }
     for (uint32_t i = 0; fits && i < value_pairs(meetings); i++) { /* log time can be set back */
         fits = value_u64(value_get(value_at(meetings, i), "at"), 0) <=
