@@ -40,7 +40,8 @@ enum conclave_code attached_follow_main(struct workflow *workflow, bool *moved)
     struct refusal why;
     bool closed = false;
     *moved = false;
-    if (!attached_is_in(run, ATTACHED_OPEN) && !attached_is_in(run, ATTACHED_OPTIONS)) {
+    if (run->attaches == ATTACHES_NONE ||
+        (!attached_is_in(run, ATTACHED_OPEN) && !attached_is_in(run, ATTACHED_OPTIONS))) {
         return CONCLAVE_OK;
     }
     enum conclave_code code = attached_is_closed(workflow->context->transaction, run, &closed);
