@@ -20,6 +20,7 @@
 #include "governance/proposal/proposal.h"
 #include "governance/state/events.h"
 #include "governance/state/query.h"
+#include "governance/track/slate.h"
 
 /* Record version 2 adds the result of a question with options. */
 #define DECISION_VERSION 2u
@@ -210,6 +211,9 @@ static enum conclave_code decide(struct machine_context *context, const struct p
         closing->result->verdict = verdict;
     }
     code = write_decision(context, poll, i, closing, &verdict);
+    if (code == CONCLAVE_OK && poll_has_slate(question)) {
+        code = slate_counted(context, poll, closing->result);
+    }
     if (code == CONCLAVE_OK && question->supersedes.size > 0) {
         code = supersede_settle(context, poll, question, verdict.outcome);
     }

@@ -50,6 +50,8 @@ enum conclave_code decision_enact(struct machine_context *context, struct slice 
     }
     if (code == CONCLAVE_OK) {
         ASSERT(poll->constitution > 0 && !poll_is_straw(poll) && poll->question_count == 1);
+        poll->questions[0].proposal = proposal; /* a rival text may have won */
+        poll->questions[0].proposal_revision = revision;
         code = in_force_decided(context, poll, &poll->questions[0], TALLY_PASSED);
     }
     if (code == CONCLAVE_OK) {

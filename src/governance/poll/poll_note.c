@@ -1,6 +1,9 @@
 /* See poll_note.h. */
 #include "governance/poll/poll_note.h"
 
+#include "governance/poll/poll_subjects.h"
+#include "governance/track/option.h"
+
 #define NOTE_VERSION 1u
 
 #define POLL_NOTE(FIELD) \
@@ -157,7 +160,11 @@ enum conclave_code poll_options_write(const struct query *query, const struct po
         bool withdrawn = contest_set_has(&question->withdrawn, i);
         struct poll_note note;
         code = poll_note_load(query->transaction, poll->number, NOTE_OPTION, item, &note);
-        codec_write_map(buffer, 4u + (note.text.size > 0) + (note.member.size > 0) + withdrawn);
+        /* Many decisions must fit into a page, so only an open poll has all effects. */
+        bool acts = poll_has_slate(question) && poll->state == POLL_STATE_OPEN &&
+                    note.member.size == 0;
+        codec_write_map(buffer, (acts ? 2u : 0u) + 4u + (note.text.size > 0) +
+                                    (note.member.size > 0) + withdrawn);
         pair_string(buffer, "id", option->id);
         pair_string(buffer, "title", option->title);
         pair_string_or_nil(buffer, "proposal", option->proposal);
@@ -167,6 +174,9 @@ enum conclave_code poll_options_write(const struct query *query, const struct po
         }
         if (note.member.size > 0) {
             pair_string(buffer, "member", note.member);
+        }
+        if (code == CONCLAVE_OK && acts) {
+            code = option_write_effects(query, option, question->proposal, buffer);
         }
         if (code == CONCLAVE_OK && withdrawn) {
             codec_write_text(buffer, "withdrawn");

@@ -3,6 +3,35 @@
 
 #include "common/base/mutant.h"
 #include "governance/poll/decision.h"
+#include "governance/poll/poll_note.h"
+
+enum conclave_code poll_find_chosen(struct kv_transaction *transaction, const struct poll *poll,
+                                    uint32_t question, struct poll_question *subject,
+                                    bool *is_chosen)
+{
+    struct decision decision;
+    struct poll_note note;
+    *subject = poll->questions[question];
+    *is_chosen = false;
+    if (!poll_has_slate(subject) || poll->state != POLL_STATE_CLOSED) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = decision_load(transaction, poll->id, subject->id, &decision);
+    if (code != CONCLAVE_OK || decision.verdict.outcome != TALLY_PASSED) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+    }
+    if (decision.leader_count == 0 || decision.leaders[0] >= subject->option_count) {
+        return CONCLAVE_CORRUPT;
+    }
+    const struct poll_option *winner = &poll_options(poll, subject)[decision.leaders[0]];
+    code = poll_note_load(transaction, poll->number, NOTE_OPTION, decision.leaders[0], &note);
+    *is_chosen = code == CONCLAVE_OK && note.member.size == 0;
+    if (*is_chosen) {
+        subject->proposal = winner->proposal;
+        subject->proposal_revision = winner->proposal_revision;
+    }
+    return code;
+}
 
 bool poll_next_option(const struct poll *poll, const struct poll_question *asked, uint32_t *option,
                       struct poll_question *question)

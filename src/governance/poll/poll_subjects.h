@@ -8,6 +8,17 @@
 #include "governance/poll/poll.h"
 #include "governance/proposal/proposal.h"
 
+static inline bool poll_has_slate(const struct poll_question *question)
+{
+    return question->option_count > 0 && question->proposal.size > 0;
+}
+
+/* Sets `subject` to a copy of a question. If a text has won the vote on a slate, the copy has that
+ * text's proposal and revision, and `is_chosen` is set. */
+enum conclave_code poll_find_chosen(struct kv_transaction *transaction, const struct poll *poll,
+                                    uint32_t question, struct poll_question *subject,
+                                    bool *is_chosen) MUST_USE;
+
 /* Iterates over the proposals that a poll votes on. Begin with `next` = 0. Sets `question` to a
  * copy of the proposal's question. If the proposal is an option, the copy has the option's
  * `proposal` and `proposal_revision`. Returns false at the end. */

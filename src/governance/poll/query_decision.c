@@ -5,6 +5,7 @@
 #include "governance/poll/decision.h"
 #include "governance/poll/in_force.h"
 #include "governance/poll/poll_note.h"
+#include "governance/poll/poll_subjects.h"
 #include "governance/poll/query_contest.h"
 #include "governance/poll/query_poll.h"
 #include "governance/poll/roll_change.h"
@@ -150,8 +151,13 @@ static enum conclave_code write_pairs(const struct query *query, struct buffer *
     if (code == CONCLAVE_OK) {
         code = query_write_delegation(query, buffer, poll);
     }
+    struct poll_question subject;
+    bool is_chosen;
     if (code == CONCLAVE_OK) {
-        code = write_links(query, buffer, slice_of(id, size), question->proposal);
+        code = poll_find_chosen(query->transaction, poll, decision->question, &subject, &is_chosen);
+    }
+    if (code == CONCLAVE_OK) {
+        code = write_links(query, buffer, slice_of(id, size), subject.proposal);
     }
     if (code == CONCLAVE_OK && poll->constitution > 0) {
         code = write_binding(query, buffer, poll, slice_of(id, size));
@@ -169,10 +175,13 @@ static enum conclave_code find_enactment(const struct query *query, const struct
     struct standing standing;
     struct slice accepted_in;
     struct slice question;
-    enum conclave_code code =
-        poll->constitution == 0
-            ? CONCLAVE_NOT_FOUND
-            : standing_load(query->transaction, poll->questions[0].proposal, &standing);
+    struct poll_question subject;
+    bool is_chosen;
+    enum conclave_code code = poll->constitution == 0 ? CONCLAVE_NOT_FOUND
+                                                      : poll_find_chosen(query->transaction, poll,
+                                                                         0, &subject, &is_chosen);
+    code = code == CONCLAVE_OK ? standing_load(query->transaction, subject.proposal, &standing)
+                               : code;
     bool enacted = code == CONCLAVE_OK &&
                    decision_id_split(slice_of_text(standing.decision), &accepted_in, &question) &&
                    slice_equal(accepted_in, id);

@@ -5,9 +5,11 @@
 #include "governance/poll/first_count.h"
 #include "governance/poll/poll_conditions.h"
 #include "governance/poll/poll_note.h"
+#include "governance/poll/poll_subjects.h"
 #include "governance/poll/query_contest.h"
 #include "governance/poll/query_poll.h"
 #include "governance/proposal/query_standing.h"
+#include "governance/track/option.h"
 #include "common/schema/poll.h"
 
 #define TALLY_PAIRS   21u
@@ -115,18 +117,31 @@ static void write_figures(struct buffer *buffer, const struct poll *poll, uint32
     pair_u64(buffer, "left_out", poll_hides_answers(poll) ? 0 : poll->cast_heads - answers);
 }
 
-/* Writes what the question is under a constitution, and the effects that a yes is for. */
+/* Writes what the question replaces. Under a constitution, also writes what it is, and the effects
+ * that a yes is for. The options of a slate have their own, until one of them is chosen. */
 static enum conclave_code write_effects(const struct query *query, struct buffer *buffer,
-                                        const struct poll *poll, const struct poll_question *asked)
+                                        const struct poll *poll, const struct poll_question *asked,
+                                        bool is_chosen)
 {
-    struct slice effects = {0};
+    struct slice proposal = poll_has_slate(asked) && !is_chosen ? slice_of("", 0) : asked->proposal;
+    struct buffer effects;
     enum conclave_code code =
-        asked->proposal.size == 0
-            ? CONCLAVE_OK
-            : effects_load(query->transaction, asked->proposal, asked->proposal_revision, &effects);
+        query_write_replaces(query, buffer, proposal, asked->proposal_revision);
+    if (poll->constitution == 0) {
+        return code;
+    }
+    buffer_init(&effects, KV_VALUE_BYTES);
+    if (code == CONCLAVE_OK && proposal.size > 0) {
+        code = option_effects(query->transaction, proposal, asked->proposal_revision,
+                              slice_equal(proposal, asked->id), &effects);
+    }
     query_write_binding(buffer, poll);
     codec_write_text(buffer, "effects");
-    effects_write(buffer, effects);
+    effects_write(buffer, buffer_slice(&effects));
+    if (is_chosen) {
+        pair_bool(buffer, "chosen", true);
+    }
+    buffer_close(&effects);
     return code;
 }
 
@@ -134,11 +149,16 @@ static enum conclave_code write_effects(const struct query *query, struct buffer
 static enum conclave_code begin_tally(const struct query *query, struct buffer *buffer,
                                       const struct poll *poll, uint32_t question)
 {
-    const struct poll_question *asked = &poll->questions[question];
+    struct poll_question subject;
+    const struct poll_question *asked = &subject;
+    bool is_chosen;
+    enum conclave_code code =
+        poll_find_chosen(query->transaction, poll, question, &subject, &is_chosen);
     struct tally_roll roll = poll_question_roll(poll, question);
     bool is_uncounted = poll->state != POLL_STATE_OPEN && poll_hides_answers(poll);
     codec_write_map(buffer, TALLY_PAIRS + query_count_binding(poll) + (poll->constitution > 0) +
-                                is_uncounted + poll_conditions_have_pair(poll, question) +
+                                is_uncounted + is_chosen +
+                                poll_conditions_have_pair(poll, question) +
                                 (asked->option_count > 0 ? CONTEST_PAIRS : 0));
     pair_string(buffer, "question", asked->id);
     pair_string(buffer, "title", asked->title);
@@ -162,12 +182,7 @@ static enum conclave_code begin_tally(const struct query *query, struct buffer *
     poll_conditions_write(buffer, poll, question);
     query_write_carried(buffer, poll, question);
     pair_string_or_nil(buffer, "supersedes", asked->supersedes);
-    enum conclave_code code =
-        query_write_replaces(query, buffer, asked->proposal, asked->proposal_revision);
-    if (code == CONCLAVE_OK && poll->constitution > 0) {
-        code = write_effects(query, buffer, poll, asked);
-    }
-    return code;
+    return code == CONCLAVE_OK ? write_effects(query, buffer, poll, asked, is_chosen) : code;
 }
 
 /* --- Hidden polls --- */

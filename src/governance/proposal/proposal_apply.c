@@ -11,6 +11,7 @@
 #include "governance/state/daily.h"
 #include "governance/state/events.h"
 #include "governance/track/attached.h"
+#include "governance/track/option.h"
 #include "governance/track/placement.h"
 #include "governance/track/workflow.h"
 #include "common/schema/proposal.h"
@@ -261,7 +262,12 @@ enum conclave_code proposal_load_editable(struct machine_context *context,
     if (code != CONCLAVE_OK) {
         return code;
     }
-    bool author = slice_equal(proposal->author, command->envelope->author);
+    bool declines = false;
+    code = option_check_change(context, command, proposal, &declines);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    bool author = declines || slice_equal(proposal->author, command->envelope->author);
     role_set roles = (role_set)(command->author_roles | (author ? ROLE_SET(ROLE_AUTHOR) : 0u));
     if (!role_allows(command->rule, roles, false)) {
         return refuse(context,
@@ -430,6 +436,9 @@ enum conclave_code proposal_apply_withdraw(struct machine_context *context,
         ASSERT(proposal_may_move(was, PROPOSAL_WITHDRAWN));
         proposal.stage = PROPOSAL_WITHDRAWN;
         code = proposal_save(context, &proposal, was);
+    }
+    if (code == CONCLAVE_OK) {
+        code = option_withdrawn(context, command, &proposal);
     }
     if (code == CONCLAVE_OK) {
         code = workflow_withdrawn(context, proposal.number);

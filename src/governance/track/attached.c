@@ -55,6 +55,15 @@ void attached_scan(struct scan *scan, uint32_t main_number, enum attached_list l
     scan_begin(scan, &prefix);
 }
 
+void attached_scan_author(struct scan *scan, uint32_t main_number, uint32_t author, bool options)
+{
+    attached_scan(scan, main_number, ATTACHED_OF_AUTHOR);
+    struct key prefix = scan->prefix;
+    key_u32(&prefix, author);
+    key_u8(&prefix, options ? 1 : 0);
+    scan_begin(scan, &prefix);
+}
+
 enum conclave_code attached_first(struct kv_transaction *transaction, uint32_t main_number,
                                   enum attached_list list, struct workflow_run *run)
 {
@@ -79,6 +88,9 @@ static void entry_key(struct key *key, enum attached_list list, const struct wor
     key_u8(key, (uint8_t)list);
     if (list == ATTACHED_OF_AUTHOR) {
         key_u32(key, run->author);
+        key_u8(key, run->attaches == ATTACHES_OPTION ? 1 : 0);
+    } else if (list == ATTACHED_OPTIONS) {
+        key_u32(key, MUTANT(earliest_options_stand) ? 0 : ~run->sponsors);
     } else if (list == ATTACHED_QUEUE) {
         key_u8(key, run->attaches == ATTACHES_MOVE && !MUTANT(motions_wait_in_line) ? 0 : 1);
     } else if (list == ATTACHED_AMENDMENTS) {
@@ -96,14 +108,13 @@ static unsigned lists_of(const struct workflow_run *run)
         return IN(ATTACHED_ALL);
     }
     if (active && run->attaches == ATTACHES_OPTION && run->kind == STEP_ENACT) {
-        return IN(ATTACHED_ALL) | IN(ATTACHED_OPTIONS);
+        return IN(ATTACHED_ALL) | IN(ATTACHED_OF_AUTHOR) | IN(ATTACHED_OPTIONS);
     }
     bool pending = active && run->stuck == STUCK_NOT && (run->kind != STEP_REVIEW || run->step > 0);
     bool votes = pending && run->kind == STEP_VOTE;
     bool in_poll = votes && run->poll.size > 0;
-    unsigned lists = IN(ATTACHED_ALL);
+    unsigned lists = IN(ATTACHED_ALL) | IN(ATTACHED_OF_AUTHOR);
     lists |= in_poll ? 0 : IN(ATTACHED_OPEN);
-    lists |= run->attaches == ATTACHES_OPTION ? 0 : IN(ATTACHED_OF_AUTHOR);
     lists |= pending ? IN(ATTACHED_PENDING) : 0;
     lists |= votes && run->has_turn == 0 ? IN(ATTACHED_QUEUE) : 0;
     lists |= pending && run->has_turn != 0 ? IN(ATTACHED_TURN) : 0;
@@ -192,11 +203,12 @@ enum conclave_code attached_check_unlocked(struct machine_context *context, uint
     struct workflow_run run;
     struct workflow_run attached;
     enum conclave_code code = workflow_run_load(context->transaction, main_number, NULL, &run);
-    if (code != CONCLAVE_OK || run.state != RUN_ACTIVE || run.kind != STEP_DISCUSSION ||
-        MUTANT(main_author_unlocked)) {
+    if (code != CONCLAVE_OK || !attached_can_lock(&run) || MUTANT(main_author_unlocked)) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    code = attached_first(context->transaction, main_number, ATTACHED_PENDING, &attached);
+    code = run.kind == STEP_DISCUSSION
+               ? attached_first(context->transaction, main_number, ATTACHED_PENDING, &attached)
+               : CONCLAVE_NOT_FOUND;
     if (code == CONCLAVE_NOT_FOUND) {
         code = attached_first(context->transaction, main_number, ATTACHED_OPTIONS, &attached);
     }

@@ -28,12 +28,12 @@ struct workflow;
 enum attached_list {
     ATTACHED_ALL,
     ATTACHED_OPEN,       /* undecided, except those in an open poll or in ATTACHED_OPTIONS */
-    ATTACHED_OF_AUTHOR,  /* undecided amendments and motions; grouped by author */
+    ATTACHED_OF_AUTHOR,  /* undecided; grouped by author, and by whether they are options */
     ATTACHED_PENDING,    /* they have their sponsors, so the discussion waits for them */
     ATTACHED_QUEUE,      /* their votes wait for their turn; motions are the first group */
     ATTACHED_TURN,       /* the one whose turn it is, from its vote until it is enacted */
     ATTACHED_AMENDMENTS, /* those that can return; grouped by the revision that they amend */
-    ATTACHED_OPTIONS,    /* options that have reached `enact`, and wait there for the ballot */
+    ATTACHED_OPTIONS,    /* qualified options (option.h); those with more sponsors come first */
     ATTACHED_LISTS
 };
 
@@ -42,6 +42,9 @@ enum attached_list {
 /* Starts a scan of a list of the proposal with the number `main_number`. workflow_run_next reads
  * it. */
 void attached_scan(struct scan *scan, uint32_t main_number, enum attached_list list);
+
+/* Starts a scan of one author's undecided options, or amendments and motions. */
+void attached_scan_author(struct scan *scan, uint32_t main_number, uint32_t author, bool options);
 
 /* Reads the first workflow run of a list, or returns NOT_FOUND. The slices point into the store. */
 enum conclave_code attached_first(struct kv_transaction *transaction, uint32_t main_number,
@@ -83,8 +86,15 @@ enum conclave_code attached_wake(struct machine_context *context, uint32_t main_
 enum conclave_code attached_is_closed(struct kv_transaction *transaction,
                                       const struct workflow_run *run, bool *closed) MUST_USE;
 
-/* Refuses to revise or withdraw a proposal in a discussion, if something that is attached to it has
- * its sponsors. */
+/* Returns whether attached proposals can lock this one. After its discussion only options can,
+ * which would be lost with it, and only as long as it needs no help to go on. */
+static inline bool attached_can_lock(const struct workflow_run *run)
+{
+    return run->state == RUN_ACTIVE && (run->kind == STEP_DISCUSSION || run->stuck == STUCK_NOT);
+}
+
+/* Refuses to revise or withdraw a proposal that is under way, if something that is attached to it
+ * has its sponsors. */
 enum conclave_code attached_check_unlocked(struct machine_context *context, uint32_t main_number)
     MUST_USE;
 

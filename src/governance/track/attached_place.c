@@ -3,6 +3,7 @@
 #include "common/codec/object.h"
 #include "governance/effect/effect.h"
 #include "governance/track/attached.h"
+#include "governance/track/option.h"
 #include "governance/track/placement.h"
 #include "governance/track/workflow_step.h"
 
@@ -105,10 +106,7 @@ static enum conclave_code check_only_one(struct machine_context *context,
 {
     struct scan scan;
     struct workflow_run other;
-    attached_scan(&scan, main_number, ATTACHED_OF_AUTHOR);
-    struct key prefix = scan.prefix;
-    key_u32(&prefix, request->author);
-    scan_begin(&scan, &prefix);
+    attached_scan_author(&scan, main_number, request->author, false);
     enum conclave_code code = workflow_run_next(context->transaction, &scan, &other);
     if (code == CONCLAVE_OK && !slice_equal(other.id, request->proposal)) {
         return refuse(context, REFUSAL_ATTACHED_ALREADY, .proposal = request->main,
@@ -246,7 +244,7 @@ static enum conclave_code join(struct slice fixed, struct slice carried,
 
 static enum conclave_code check_request(struct machine_context *context,
                                         const struct placement_request *request,
-                                        const struct track *track,
+                                        const struct track *track, struct slice fixed,
                                         const struct placement *placement)
 {
     bool carries = request->effects != NULL && request->effects->via.array.size > 0;
@@ -254,8 +252,9 @@ static enum conclave_code check_request(struct machine_context *context,
         return refuse(context, REFUSAL_ATTACHED_CARRIES_NOTHING,
                       .track = slice_of_text(placement->track));
     }
-    return track->attaches == ATTACHES_OPTION ? CONCLAVE_OK
-                                              : check_only_one(context, request, placement->main);
+    return track->attaches == ATTACHES_OPTION
+               ? option_check(context, placement->main, request, fixed)
+               : check_only_one(context, request, placement->main);
 }
 
 enum conclave_code attached_make_effects(struct machine_context *context,
@@ -275,7 +274,7 @@ enum conclave_code attached_make_effects(struct machine_context *context,
                             request->member, NULL, &fixed);
     }
     if (code == CONCLAVE_OK) {
-        code = check_request(context, request, track, placement);
+        code = check_request(context, request, track, buffer_slice(&fixed), placement);
     }
     if (code == CONCLAVE_OK) {
         code = make_carried(&opened, request, track->attaches, &carried);

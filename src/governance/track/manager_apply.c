@@ -4,6 +4,7 @@
 #include "governance/poll/poll_request.h"
 #include "governance/state/body.h"
 #include "governance/track/manager.h"
+#include "governance/track/option.h"
 #include "governance/track/reviewers.h"
 #include "governance/track/workflow_step.h"
 #include "common/schema/track.h"
@@ -171,7 +172,8 @@ static enum conclave_code check_rejection(const struct workflow *workflow,
     }
     /* A late timer gives a manager no more time. */
     uint64_t now_ms = context->head.time_ms;
-    enum conclave_code code = workflow_wait_is_void(workflow, &is_void);
+    enum conclave_code code = option_check_unfixed(context, run);
+    code = code == CONCLAVE_OK ? workflow_wait_is_void(workflow, &is_void) : code;
     bool has_closed = false;
     if (code == CONCLAVE_OK && under_vote && run->kind == STEP_VOTE) {
         code = has_closed_hidden(workflow, &has_closed);

@@ -8,6 +8,7 @@
 #include "governance/policy/policy_store.h"
 #include "governance/state/share.h"
 #include "governance/track/attached.h"
+#include "governance/track/option.h"
 #include "governance/track/track_store.h"
 #include "governance/track/workflow_run.h"
 
@@ -302,11 +303,15 @@ static enum conclave_code check_content(struct search *search)
     const struct track *track = &search->version.track;
     const struct replaces *replaces = search->request->replaces;
     struct slice id = slice_of_text(placement->track);
-    if (replaces->count > 0 && (placement->of_applicant || track->effects.size > 0)) {
+    bool is_option = track->attaches == ATTACHES_OPTION && placement->main != 0;
+    if (replaces->count > 0 &&
+        (placement->of_applicant || (track->effects.size > 0 && !is_option))) {
         return refuse(context, REFUSAL_TRACK_REPLACES_NOTHING, .track = id);
     }
     enum conclave_code code =
-        placement_check_replaces(context, id, slice_of_text(placement->category), replaces);
+        is_option
+            ? option_check_replaces(context, placement->main, replaces)
+            : placement_check_replaces(context, id, slice_of_text(placement->category), replaces);
     if (code == CONCLAVE_OK) {
         code = make_effects(search);
     }

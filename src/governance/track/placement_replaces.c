@@ -27,6 +27,24 @@ static enum conclave_code find_owner(struct kv_transaction *transaction,
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
 }
 
+/* Loads an accepted proposal. For a rival text, loads the main proposal instead, whose track and
+ * category have decided it. */
+static enum conclave_code load_decided(struct kv_transaction *transaction, struct slice id,
+                                       struct proposal *proposal)
+{
+    struct workflow_run run;
+    enum conclave_code code = proposal_load(transaction, id, proposal);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    code = workflow_run_load(transaction, proposal->number, NULL, &run);
+    if (code != CONCLAVE_OK || run.main == 0) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    code = workflow_run_load(transaction, run.main, NULL, &run);
+    return code == CONCLAVE_OK ? proposal_load(transaction, run.id, proposal) : code;
+}
+
 static enum conclave_code check_replaced(struct machine_context *context, struct slice track,
                                          struct slice category, struct slice id)
 {
@@ -34,7 +52,7 @@ static enum conclave_code check_replaced(struct machine_context *context, struct
     struct track_version version;
     struct constitution constitution;
     struct slice owner = slice_of("", 0);
-    enum conclave_code code = proposal_load(context->transaction, id, &replaced);
+    enum conclave_code code = load_decided(context->transaction, id, &replaced);
     if (code == CONCLAVE_OK) {
         code = find_owner(context->transaction, &replaced, &owner, &version);
     }

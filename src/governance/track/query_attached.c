@@ -1,7 +1,6 @@
 /* See query_attached.h. */
 #include "governance/track/query_attached.h"
 
-#include "governance/effect/effect.h"
 #include "governance/track/attached.h"
 
 static const char *const kind_names[] = {
@@ -16,8 +15,9 @@ static enum conclave_code write_kind(struct buffer *buffer, const struct track *
     if (code != CONCLAVE_OK) {
         return code;
     }
-    pair_text(buffer, "kind",
-              effects_have_member(&effects.root) ? "nomination" : kind_names[track->attaches]);
+    const msgpack_object *option = query_map_value(&effects.root.via.array.ptr[0], "option.add");
+    bool nominates = option != NULL && query_map_value(option, "member") != NULL;
+    pair_text(buffer, "kind", nominates ? "nomination" : kind_names[track->attaches]);
     pair_string_or_nil(buffer, "to", track->move_to);
     codec_tree_close(&effects);
     return CONCLAVE_OK;
@@ -117,7 +117,8 @@ static enum conclave_code write_debate(const struct query *query, const struct w
     }
     codec_write_map(buffer, 3);
     pair_string_or_nil(buffer, "waits_for", discusses ? awaited : slice_of("", 0));
-    pair_bool(buffer, "locked", discusses && (awaited.size > 0 || has_options));
+    pair_bool(buffer, "locked",
+              (discusses && awaited.size > 0) || (has_options && attached_can_lock(run)));
     return code == CONCLAVE_OK ? write_takes(transaction, &takes, buffer) : code;
 }
 

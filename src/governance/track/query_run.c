@@ -2,6 +2,7 @@
 #include "governance/group/group.h"
 #include "governance/policy/condition_map.h"
 #include "governance/state/query.h"
+#include "governance/track/option.h"
 #include "governance/track/review.h"
 #include "governance/track/query_meeting_steps.h"
 #include "governance/track/reviewers.h"
@@ -207,15 +208,23 @@ enum conclave_code workflow_write(const struct query *query, struct reviewers_kn
         run.stuck = STUCK_NOT;
         run.poll = proposal->poll;
     }
+    struct buffer option;
+    uint32_t option_count = 0;
+    buffer_init(&option, LIMIT_PAGE_BYTES);
+    code = option_write_step(transaction, &run, &option, &option_count);
     pair_string(buffer, "track", run.track);
     codec_write_text(buffer, "step");
     write_step(buffer, &run, &counts,
-               step != NULL ? STEP_BOUND_PAIRS + count_demands(&run, step)
+               step != NULL ? option_count + STEP_BOUND_PAIRS + count_demands(&run, step)
                : is_older   ? 1
                             : 0);
-    if (step != NULL) {
+    if (option_count > 0) {
+        codec_write_raw(buffer, buffer_slice(&option));
+    }
+    buffer_close(&option);
+    if (code == CONCLAVE_OK && step != NULL) {
         code = write_bound(transaction, buffer, &run, &version.track);
-    } else if (is_older) {
+    } else if (code == CONCLAVE_OK && is_older) {
         code = write_new_managers(transaction, buffer, &run);
     }
     if (code == CONCLAVE_OK && run.awaits_meeting != 0) {

@@ -8,6 +8,7 @@
 #include "governance/state/events.h"
 #include "governance/state/timer.h"
 #include "governance/track/authors.h"
+#include "governance/track/option.h"
 #include "governance/track/review_sweep.h"
 #include "governance/track/reviewers.h"
 #include "governance/track/workflow_step.h"
@@ -573,6 +574,17 @@ static enum conclave_code apply_review(struct workflow *workflow, const struct c
     return code;
 }
 
+/* Applies the review of an option that has qualified. It only changes the number of sponsors. */
+static enum conclave_code sponsor(struct workflow *workflow, const struct command *command,
+                                  const struct review *review)
+{
+    struct workflow_run *run = &workflow->run;
+    run->approvals = run->sponsors;
+    enum conclave_code code = emit_review(workflow, command->envelope->author, review);
+    write_result(workflow, run);
+    return code == CONCLAVE_OK ? workflow_run_save(workflow->context, run) : code;
+}
+
 enum conclave_code proposal_apply_review(struct machine_context *context,
                                          const struct command *command)
 {
@@ -585,17 +597,24 @@ enum conclave_code proposal_apply_review(struct machine_context *context,
         return code;
     }
     code = workflow_open_named(&workflow, context, body.id, &proposal);
+    bool sponsors = code == CONCLAVE_OK && option_is_qualified(&workflow.run);
     if (code == CONCLAVE_OK) {
-        code = check_reviewer(&workflow, command, &proposal);
+        code = sponsors ? option_check_sponsor(&workflow, command)
+                        : check_reviewer(&workflow, command, &proposal);
     }
     if (code == CONCLAVE_OK) {
         code = check_review(context, &body, &proposal, &review);
     }
-    if (code == CONCLAVE_OK) {
+    if (code == CONCLAVE_OK && !sponsors) {
         code = mark_on_roll(&workflow, command->author, review.verdict);
     }
     if (code == CONCLAVE_OK) {
-        code = apply_review(&workflow, command, &review);
+        code = option_reviewed(&workflow, command->author, review.revision,
+                               review.verdict == REVIEW_APPROVE);
+    }
+    if (code == CONCLAVE_OK) {
+        code = sponsors ? sponsor(&workflow, command, &review)
+                        : apply_review(&workflow, command, &review);
     }
     workflow_close(&workflow);
     return code;

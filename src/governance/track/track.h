@@ -21,6 +21,7 @@
  * application.c     proposals whose vote admits their author
  * transfer.c        proposals that get another author
  * track_timer.c     what happens when a step's time is over
+ * option.c          rival texts and candidates; slate.h has the votes on them
  * review.c          proposal.review
  */
 #ifndef GOVERNANCE_TRACK_H

@@ -9,6 +9,7 @@
 #include "governance/state/events.h"
 #include "governance/state/share.h"
 #include "governance/track/attached.h"
+#include "governance/track/option.h"
 #include "governance/track/workflow_step.h"
 #include "common/schema/proposal.h"
 
@@ -61,22 +62,19 @@ static enum conclave_code carry_out(struct workflow *workflow, const struct prop
                                     uint64_t *count)
 {
     struct machine_context *context = workflow->context;
-    struct slice stored = {0};
     struct buffer effects;
     struct codec_tree tree = {0};
     *count = 0;
+    buffer_init(&effects, KV_VALUE_BYTES);
     enum conclave_code code = decision_check_enact(context, proposal->id, proposal->revision);
     if (code == CONCLAVE_OK) {
-        code = effects_load(context->transaction, proposal->id, proposal->revision, &stored);
+        code = option_effects(context->transaction, proposal->id, proposal->revision,
+                              proposal->number == workflow->run.number, &effects);
     }
-    if (code != CONCLAVE_OK || stored.size == 0) {
-        return code;
+    if (code == CONCLAVE_OK && effects.size > 0) {
+        code = codec_parse(&tree, buffer_slice(&effects));
     }
-    buffer_init(&effects, KV_VALUE_BYTES);
-    buffer_append(&effects, stored.data, stored.size);
-    code = effects.status == CONCLAVE_OK ? codec_parse(&tree, buffer_slice(&effects))
-                                         : effects.status;
-    if (code == CONCLAVE_OK) {
+    if (code == CONCLAVE_OK && effects.size > 0) {
         *count = tree.root.via.array.size;
         code = within_track(workflow, proposal, buffer_slice(&effects), decision, function);
     }
@@ -93,6 +91,19 @@ enum conclave_code workflow_check_enact(struct workflow *workflow, const struct 
                : carry_out(workflow, proposal, slice_of("", 0), effects_check, &count);
 }
 
+/* Ends a proposal whose rival text was enacted in its place. */
+static enum conclave_code give_way(struct workflow *workflow, struct slice rival)
+{
+    refusal_pack(&workflow->run.why, REFUSAL_OPTION_OTHER_WON,
+                 &(struct refusal_details){.proposal = rival});
+    enum conclave_code code =
+        proposal_put_stage(workflow->context, workflow->run.id, PROPOSAL_REJECTED);
+    return code == CONCLAVE_OK
+               ? workflow_stop(workflow, &(struct departure){.end = END_REJECTED}, RUN_REJECTED)
+               : code;
+}
+
+/* Enacts the workflow run's own proposal, or the rival text that has won its vote. */
 static enum conclave_code enact(struct workflow *workflow, const struct proposal *proposal)
 {
     struct machine_context *context = workflow->context;
@@ -100,7 +111,7 @@ static enum conclave_code enact(struct workflow *workflow, const struct proposal
                                            .revision = proposal->revision};
     struct slice poll = workflow->run.passed;
     uint8_t bytes[SUPERSEDE_ID_BYTES]; /* the question has the id of its proposal */
-    struct slice decision = poll.size > 0 ? supersede_id(poll, proposal->id, bytes)
+    struct slice decision = poll.size > 0 ? supersede_id(poll, workflow->run.id, bytes)
                                           : slice_of("", 0);
     /* An attached proposal is never in force, because it only changes an undecided one. */
     bool is_attached = workflow->run.main != 0;
@@ -124,6 +135,10 @@ static enum conclave_code enact(struct workflow *workflow, const struct proposal
     }
     if (code == CONCLAVE_OK && is_attached) {
         code = attached_enact(workflow, proposal);
+    }
+    code = code == CONCLAVE_OK ? slate_end(workflow, true) : code;
+    if (code == CONCLAVE_OK && proposal->number != workflow->run.number) {
+        return give_way(workflow, proposal->id);
     }
     workflow->run.admits = 0;
     workflow->run.attaches = ATTACHES_NONE;
@@ -167,7 +182,7 @@ enum conclave_code workflow_enact(struct workflow *workflow)
         return workflow_repeat(workflow, &(struct departure){.end = END_RESTARTED});
     }
     buffer_init(&copy, KV_VALUE_BYTES);
-    code = workflow_proposal_copy(workflow, &copy, &proposal);
+    code = slate_load_winner(workflow, &copy, &proposal);
     if (code == CONCLAVE_OK) {
         code = enact(workflow, &proposal);
     }

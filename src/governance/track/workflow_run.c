@@ -47,6 +47,7 @@ RECORD_FUNCTIONS(workflow_run, RUN_FIELDS)
     FIELD(U32, constitution)   \
     FIELD(U32, main)           \
     FIELD(U32, main_revision)  \
+    FIELD(U32, sponsors)       \
     FIELD(U8, attaches)        \
     FIELD(U8, has_turn)        \
     FIELD(U8, attached_lists)  \

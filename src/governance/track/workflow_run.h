@@ -118,6 +118,7 @@ struct workflow_run {
     /* Only for an attached proposal (attached.h). */
     uint32_t main;          /* the number of its main proposal; 0: it is not attached */
     uint32_t main_revision; /* the newest revision of that when this one was last placed */
+    uint32_t sponsors;      /* of an option: the members who approve its newest revision */
     uint8_t attaches;       /* enum track_attaches; ATTACHES_NONE once it is enacted */
     uint8_t has_turn;       /* 1: its vote may open */
     uint8_t attached_lists; /* bit i: it is in the list i (enum attached_list) */

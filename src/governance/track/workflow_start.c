@@ -5,6 +5,7 @@
 #include "governance/state/daily.h"
 #include "governance/state/share.h"
 #include "governance/track/attached.h"
+#include "governance/track/option.h"
 #include "governance/track/placement.h"
 #include "governance/track/workflow.h"
 #include "governance/track/workflow_step.h"
@@ -54,7 +55,8 @@ static enum conclave_code take_placement(struct workflow *workflow,
     run->main = placement->main;
     run->main_revision = placement->main_revision;
     run->attaches = (uint8_t)workflow->version.track.attaches;
-    return code;
+    code = code == CONCLAVE_OK ? slate_release(workflow) : code;
+    return code == CONCLAVE_OK ? option_record(workflow) : code;
 }
 
 enum conclave_code workflow_start(struct workflow *workflow, const struct placement *placement,
@@ -297,6 +299,9 @@ enum conclave_code workflow_revised_placed(struct machine_context *context,
     enum conclave_code code = workflow_open(&workflow, context, proposal->number);
     if (code == CONCLAVE_OK) {
         code = announce(context, proposal, placement);
+    }
+    if (code == CONCLAVE_OK) {
+        code = option_set_sponsors(&workflow, 0);
     }
     /* Another recused member starts the track again, because that member may have reviewed. */
     bool is_same = code == CONCLAVE_OK && !recategorized && run->constitution != 0 &&

@@ -7,6 +7,7 @@
 #include "governance/state/share.h"
 #include "governance/state/timer.h"
 #include "governance/track/attached.h"
+#include "governance/track/option.h"
 #include "governance/track/review.h"
 #include "governance/track/step_counts.h"
 #include "governance/track/workflow.h"
@@ -252,7 +253,12 @@ enum conclave_code workflow_stop(struct workflow *workflow, const struct departu
     run->report_ms = 0;
     run->asked_ms = 0;
     code = workflow_run_save(workflow->context, run);
-    return code == CONCLAVE_OK ? emit_step(workflow, run->name, departure) : code;
+    code = code == CONCLAVE_OK ? emit_step(workflow, run->name, departure) : code;
+    if (code != CONCLAVE_OK || run->constitution == 0) {
+        return code;
+    }
+    return state == RUN_RETURNED || state == RUN_POSTPONED ? slate_release(workflow)
+                                                           : slate_end(workflow, false);
 }
 
 enum conclave_code workflow_emit_stuck(const struct workflow *workflow)
@@ -394,6 +400,12 @@ enum conclave_code workflow_enter(struct workflow *workflow, uint32_t to,
     }
     if (code == CONCLAVE_OK) {
         code = emit_step(workflow, from, departure);
+    }
+    if (code == CONCLAVE_OK && track->steps[to].takes.count > 0) {
+        code = slate_reopen(workflow);
+    }
+    if (code == CONCLAVE_OK && option_is_qualified(run)) {
+        code = workflow_with_run(workflow->context, run->main, workflow_discussion_stirred);
     }
     if (code != CONCLAVE_OK) {
         return code;

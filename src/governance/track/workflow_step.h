@@ -8,6 +8,7 @@
 #include "governance/track/track_store.h"
 
 struct placement;
+struct poll_request;
 
 /* The poll of a vote step that is beginning. */
 struct workflow_vote {
@@ -19,6 +20,7 @@ struct workflow_vote {
     bool waits_turn;    /* it is attached, and must wait for its turn */
     bool returns;       /* the proposal could not be enacted, so it returns to its author */
     bool lacks_meeting; /* it must wait for a meeting */
+    bool is_skipped;    /* it is unopposed, or has no candidate */
     struct refusal why;
     struct sitting_id sitting; /* only for a step with `meeting` (workflow_meeting_find) */
 };
@@ -188,6 +190,10 @@ enum conclave_code workflow_resume(struct workflow *workflow, const struct comma
  * refusal only if `by_chair` on a track that is not of a constitution, and then writes nothing. */
 enum conclave_code workflow_vote_open(struct workflow *workflow, const struct track_step *step,
                                       bool by_chair) MUST_USE;
+
+/* Opens the poll of a vote step, and notes it in workflow->vote. A refusal writes nothing. */
+enum conclave_code workflow_open_poll(struct workflow *workflow, struct poll_request *request)
+    MUST_USE;
 
 /* Copies workflow->vote to the workflow run, and puts a vote that waits into its queue. */
 enum conclave_code workflow_vote_begin(struct workflow *workflow) MUST_USE;

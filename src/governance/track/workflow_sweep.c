@@ -7,6 +7,7 @@
 #include "governance/state/timer.h"
 #include "governance/track/attached.h"
 #include "governance/track/manager.h"
+#include "governance/track/option.h"
 #include "governance/track/placement.h"
 #include "governance/track/review_sweep.h"
 #include "governance/track/workflow_step.h"
@@ -195,6 +196,11 @@ enum conclave_code workflow_follow_constitution(struct workflow *workflow, bool 
     enum conclave_code code = attached_follow_main(workflow, moved);
     if (code != CONCLAVE_OK || *moved ||
         workflow->run.constitution == workflow->context->head.constitution) {
+        return code;
+    }
+    bool is_fixed = false; /* the vote on such an option has opened */
+    code = option_is_fixed(workflow->context->transaction, &workflow->run, &is_fixed);
+    if (code != CONCLAVE_OK || is_fixed) {
         return code;
     }
     buffer_init(&copy, KV_VALUE_BYTES);

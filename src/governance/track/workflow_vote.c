@@ -4,6 +4,7 @@
 #include "governance/poll/poll_request.h"
 #include "governance/state/timer.h"
 #include "governance/track/manager.h"
+#include "governance/track/option.h"
 #include "governance/track/placement.h"
 #include "governance/track/workflow_meeting.h"
 #include "governance/track/workflow_step.h"
@@ -58,7 +59,7 @@ static enum conclave_code make_request(const struct workflow *workflow,
     return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
 }
 
-static enum conclave_code open_poll(struct workflow *workflow, struct poll_request *request)
+enum conclave_code workflow_open_poll(struct workflow *workflow, struct poll_request *request)
 {
     struct workflow_vote *vote = &workflow->vote;
     uint64_t closes_ms = workflow->context->head.time_ms + request->open_for_ms;
@@ -96,7 +97,7 @@ static enum conclave_code open_plain(struct workflow *workflow, const struct tra
     }
     code = make_request(workflow, step, &proposal, &request);
     request.by_chair = by_chair;
-    return code == CONCLAVE_OK ? open_poll(workflow, &request) : code;
+    return code == CONCLAVE_OK ? workflow_open_poll(workflow, &request) : code;
 }
 
 /* --- The queue --- */
@@ -212,7 +213,7 @@ static enum conclave_code open_bound(struct workflow *workflow, const struct tra
     if (code == CONCLAVE_OK && !vote->waits) {
         code = check_enactable(workflow, &proposal);
         vote->returns = code != CONCLAVE_OK;
-        code = code == CONCLAVE_OK ? open_poll(workflow, &request) : code;
+        code = code == CONCLAVE_OK ? slate_open_vote(workflow, step, &request) : code;
     }
     buffer_close(&copy);
     if (code != CONCLAVE_OK && !store_failed(code)) {
@@ -239,7 +240,10 @@ enum conclave_code workflow_vote_open(struct workflow *workflow, const struct tr
                                                     : queue_first(workflow->context->transaction,
                                                                   pool_of(workflow), &first);
     workflow->vote.waits = code == CONCLAVE_OK;
-    return code == CONCLAVE_NOT_FOUND ? open_bound(workflow, step) : code;
+    code = code == CONCLAVE_NOT_FOUND ? open_bound(workflow, step) : code;
+    /* The command that begins a step never ends it, so the timer of the queue does that. */
+    workflow->vote.waits = workflow->vote.waits || workflow->vote.is_skipped;
+    return code;
 }
 
 /* Returns whether a poll was refused only because its ballots would be sealed or secret. */
@@ -301,6 +305,9 @@ static enum conclave_code open_waiting(struct workflow *workflow)
     }
     if (code != CONCLAVE_OK || moved) {
         return code;
+    }
+    if (workflow->vote.is_skipped) {
+        return slate_skip_vote(workflow);
     }
     if (workflow->vote.waits) {
         struct machine_context *context = workflow->context;

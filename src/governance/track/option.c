@@ -1,0 +1,358 @@
+/* See option.h. */
+#include "governance/track/option.h"
+
+#include "common/base/mutant.h"
+#include "governance/effect/effect_store.h"
+#include "governance/member/member.h"
+#include "governance/state/query.h"
+#include "governance/track/attached.h"
+#include "governance/track/placement.h"
+#include "governance/track/slate.h"
+
+/* The records of the key space OPTION. */
+enum option_part {
+    OPTION_SPONSOR = 1, /* option u32, revision u32, member u32: empty */
+    OPTION_NOMINATION,  /* main proposal u32, member id: number of the latest nomination u32 */
+    OPTION_DECLINED     /* main proposal u32, member id: empty */
+};
+
+static void option_key(struct key *key, enum option_part part, uint32_t proposal)
+{
+    key_begin(key, KEY_OPTION);
+    key_u8(key, (uint8_t)part);
+    key_u32(key, proposal);
+}
+
+static void candidate_key(struct key *key, enum option_part part, uint32_t main_number,
+                          const char *candidate)
+{
+    option_key(key, part, main_number);
+    key_bytes(key, slice_of_text(candidate));
+}
+
+/* --- What an option is --- */
+
+/* Reads the candidate from the first of an option's effects. */
+static enum conclave_code read_candidate(struct slice effects, char candidate[LIMIT_ID_BYTES + 1])
+{
+    struct codec_tree tree;
+    struct slice id = slice_of("", 0);
+    enum conclave_code code = codec_parse(&tree, effects);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NO_MEMORY ? code : CONCLAVE_CORRUPT;
+    }
+    bool has_first = tree.root.type == MSGPACK_OBJECT_ARRAY && tree.root.via.array.size > 0;
+    const msgpack_object *body =
+        has_first ? query_map_value(&tree.root.via.array.ptr[0], "option.add") : NULL;
+    const msgpack_object *member = body == NULL ? NULL : query_map_value(body, "member");
+    if (member != NULL &&
+        (codec_get_string(member, &id) != CONCLAVE_OK || id.size > LIMIT_ID_BYTES)) {
+        code = CONCLAVE_CORRUPT;
+        id.size = 0;
+    }
+    memcpy(candidate, id.data, id.size);
+    candidate[id.size] = '\0';
+    codec_tree_close(&tree);
+    return code;
+}
+
+enum conclave_code option_candidate(struct kv_transaction *transaction, struct slice option,
+                                    char candidate[LIMIT_ID_BYTES + 1])
+{
+    struct proposal proposal;
+    struct slice effects;
+    candidate[0] = '\0';
+    enum conclave_code code = proposal_load(transaction, option, &proposal);
+    if (code == CONCLAVE_OK) {
+        code = effects_load(transaction, option, proposal.revision, &effects);
+    }
+    code = code == CONCLAVE_OK ? read_candidate(effects, candidate) : code;
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+}
+
+enum conclave_code option_effects(struct kv_transaction *transaction, struct slice proposal,
+                                  uint32_t revision, bool is_main, struct buffer *effects)
+{
+    struct slice stored;
+    enum conclave_code code = effects_load(transaction, proposal, revision, &stored);
+    if (code != CONCLAVE_OK || stored.size == 0) {
+        return code;
+    }
+    if (!is_main) {
+        return attached_carried(stored, effects);
+    }
+    buffer_append(effects, stored.data, stored.size);
+    return effects->status;
+}
+
+enum conclave_code option_is_fixed(struct kv_transaction *transaction,
+                                   const struct workflow_run *run, bool *is_fixed)
+{
+    struct slate slate;
+    *is_fixed = false;
+    if (!option_is_qualified(run)) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = slate_load(transaction, run->main, &slate);
+    *is_fixed = code == CONCLAVE_OK && slate_find(&slate, run->id) < slate.count;
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+static enum conclave_code refuse_closed(struct machine_context *context, uint32_t main_number)
+{
+    struct workflow_run run;
+    enum conclave_code code = workflow_run_load(context->transaction, main_number, NULL, &run);
+    return code == CONCLAVE_OK ? refuse(context, REFUSAL_OPTIONS_CLOSED, .proposal = run.id)
+           : code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT
+                                        : code;
+}
+
+enum conclave_code option_check_unfixed(struct machine_context *context,
+                                        const struct workflow_run *run)
+{
+    bool is_fixed;
+    enum conclave_code code = option_is_fixed(context->transaction, run, &is_fixed);
+    return is_fixed && !MUTANT(option_leaves_ballot) ? refuse_closed(context, run->main) : code;
+}
+
+/* --- Adding an option --- */
+
+/* Refuses the request if its author has one undecided option for each seat, apart from this one. */
+static enum conclave_code check_share(struct machine_context *context, uint32_t main_number,
+                                      const struct placement_request *request)
+{
+    struct kv_transaction *transaction = context->transaction;
+    struct workflow_run run;
+    struct track_version version;
+    struct scan scan;
+    uint32_t seats = 0;
+    enum conclave_code code = workflow_run_load(transaction, main_number, NULL, &run);
+    code = code == CONCLAVE_OK ? track_load(transaction, run.track, run.version, NULL, &version)
+                               : code;
+    code = code == CONCLAVE_OK ? slate_count_seats(transaction, main_number, &version.track, &seats)
+                               : code;
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+    }
+    attached_scan_author(&scan, main_number, request->author, true);
+    for (uint32_t count = 0; count < seats + (MUTANT(extra_option_allowed) ? 1u : 0u);) {
+        code = workflow_run_next(transaction, &scan, &run);
+        if (code != CONCLAVE_OK) {
+            return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+        }
+        count += slice_equal(run.id, request->proposal) ? 0 : 1;
+    }
+    return refuse(context, REFUSAL_OPTIONS_OF_MEMBER_FULL, .proposal = request->main,
+                  .limit = seats);
+}
+
+/* Refuses a candidate whom another nomination names. One that waits for a revision does not count,
+ * because its author might never revise it. */
+static enum conclave_code check_once(struct machine_context *context, uint32_t main_number,
+                                     struct slice own, const char *candidate)
+{
+    struct key key;
+    struct workflow_run other;
+    uint32_t number;
+    char named[LIMIT_ID_BYTES + 1];
+    candidate_key(&key, OPTION_NOMINATION, main_number, candidate);
+    enum conclave_code code = store_get_u32(context->transaction, &key, &number);
+    code = code == CONCLAVE_OK ? workflow_run_load(context->transaction, number, NULL, &other)
+                               : code;
+    if (code != CONCLAVE_OK || other.state != RUN_ACTIVE || slice_equal(other.id, own)) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    code = option_candidate(context->transaction, other.id, named);
+    return code == CONCLAVE_OK && strcmp(named, candidate) == 0 && !MUTANT(candidate_stands_twice)
+               ? refuse(context, REFUSAL_CANDIDATE_NOMINATED, .member = slice_of_text(candidate),
+                        .proposal = other.id)
+               : code;
+}
+
+static enum conclave_code check_candidate(struct machine_context *context, uint32_t main_number,
+                                          const struct placement_request *request,
+                                          const char *candidate)
+{
+    struct slice id = slice_of_text(candidate);
+    struct member member;
+    struct key key;
+    uint32_t number;
+    bool key_ended;
+    bool declined = false;
+    enum conclave_code code = member_find(context->transaction, id, &number, &key_ended);
+    code = code == CONCLAVE_OK ? member_load(context->transaction, number, &member) : code;
+    if (code == CONCLAVE_NOT_FOUND || (code == CONCLAVE_OK && member.status != MEMBER_ACTIVE)) {
+        return refuse(context, REFUSAL_CANDIDATE_NOT_ACTIVE, .member = id);
+    }
+    candidate_key(&key, OPTION_DECLINED, main_number, candidate);
+    code = code == CONCLAVE_OK ? store_has(context->transaction, &key, &declined) : code;
+    if (code == CONCLAVE_OK && declined && number != request->author) {
+        return refuse(context, REFUSAL_CANDIDATE_DECLINED, .member = id, .proposal = request->main);
+    }
+    return code == CONCLAVE_OK ? check_once(context, main_number, request->proposal, candidate)
+                               : code;
+}
+
+enum conclave_code option_check(struct machine_context *context, uint32_t main_number,
+                                const struct placement_request *request, struct slice effects)
+{
+    char candidate[LIMIT_ID_BYTES + 1];
+    enum conclave_code code = read_candidate(effects, candidate);
+    if (code == CONCLAVE_OK && candidate[0] != '\0') {
+        code = check_candidate(context, main_number, request, candidate);
+    }
+    return code == CONCLAVE_OK ? check_share(context, main_number, request) : code;
+}
+
+enum conclave_code option_check_replaces(struct machine_context *context, uint32_t main_number,
+                                         const struct replaces *replaces)
+{
+    struct workflow_run run;
+    struct track_version version;
+    struct proposal proposal;
+    enum conclave_code code = workflow_run_load(context->transaction, main_number, NULL, &run);
+    if (code == CONCLAVE_OK) {
+        code = track_load(context->transaction, run.track, run.version, NULL, &version);
+    }
+    code = code == CONCLAVE_OK ? proposal_load(context->transaction, run.id, &proposal) : code;
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+    }
+    const struct track *track = &version.track;
+    return replaces->count > 0 && (track->effects.size > 0 || track->elects_group.size > 0)
+               ? refuse(context, REFUSAL_TRACK_REPLACES_NOTHING, .track = run.track)
+               : placement_check_replaces(context, run.track, proposal.category, replaces);
+}
+
+enum conclave_code option_set_sponsors(struct workflow *workflow, uint32_t sponsors)
+{
+    struct workflow_run *run = &workflow->run;
+    enum conclave_code code = run->sponsors == sponsors ? CONCLAVE_OK
+                                                        : attached_unindex(workflow->context, run);
+    run->sponsors = sponsors;
+    return code;
+}
+
+enum conclave_code option_record(struct workflow *workflow)
+{
+    const struct workflow_run *run = &workflow->run;
+    char candidate[LIMIT_ID_BYTES + 1];
+    struct key key;
+    if (run->attaches != ATTACHES_OPTION) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = option_candidate(workflow->context->transaction, run->id, candidate);
+    if (code != CONCLAVE_OK || candidate[0] == '\0') {
+        return code;
+    }
+    candidate_key(&key, OPTION_NOMINATION, run->main, candidate);
+    return store_put_u32(workflow->context->transaction, &key, run->number);
+}
+
+/* --- Withdrawing --- */
+
+/* Loads the workflow run and the candidate of a proposal. Returns NOT_FOUND if it is no option. */
+static enum conclave_code load_option(struct machine_context *context,
+                                      const struct proposal *proposal, struct workflow_run *run,
+                                      char candidate[LIMIT_ID_BYTES + 1])
+{
+    enum conclave_code code =
+        has_constitution(context)
+            ? workflow_run_load(context->transaction, proposal->number, NULL, run)
+            : CONCLAVE_NOT_FOUND;
+    if (code != CONCLAVE_OK || run->attaches != ATTACHES_OPTION) {
+        return code == CONCLAVE_OK ? CONCLAVE_NOT_FOUND : code;
+    }
+    return option_candidate(context->transaction, proposal->id, candidate);
+}
+
+enum conclave_code option_check_change(struct machine_context *context,
+                                       const struct command *command,
+                                       const struct proposal *proposal, bool *declines)
+{
+    struct workflow_run run;
+    char candidate[LIMIT_ID_BYTES + 1];
+    *declines = false;
+    enum conclave_code code = load_option(context, proposal, &run, candidate);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    bool is_candidate = slice_is_text(command->envelope->author, candidate);
+    *declines = is_candidate && slice_is_text(command->envelope->kind, "proposal.withdraw");
+    code = option_check_unfixed(context, &run);
+    /* Others could not nominate the candidate, so the author must not drop them at the last moment.
+     */
+    if (code == CONCLAVE_OK && candidate[0] != '\0' && !is_candidate && run.sponsors > 0 &&
+        run.state == RUN_ACTIVE && run.author == command->author) {
+        return refuse(context, REFUSAL_CANDIDATE_SPONSORED, .member = slice_of_text(candidate),
+                      .proposal = proposal->id);
+    }
+    return code;
+}
+
+enum conclave_code option_withdrawn(struct machine_context *context, const struct command *command,
+                                    const struct proposal *proposal)
+{
+    struct workflow_run run;
+    char candidate[LIMIT_ID_BYTES + 1];
+    struct key key;
+    enum conclave_code code = load_option(context, proposal, &run, candidate);
+    if (code != CONCLAVE_OK || !slice_is_text(command->envelope->author, candidate)) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    candidate_key(&key, OPTION_DECLINED, run.main, candidate);
+    return store_put_empty(context->transaction, &key);
+}
+
+/* --- Sponsors --- */
+
+enum conclave_code option_check_sponsor(const struct workflow *workflow,
+                                        const struct command *command)
+{
+    struct machine_context *context = workflow->context;
+    const struct workflow_run *run = &workflow->run;
+    struct slate slate;
+    struct member member;
+    bool may = false;
+    if (run->author == command->author) {
+        return refuse(context, REFUSAL_REVIEW_OWN, .proposal = run->id);
+    }
+    if (run->recused == command->author) {
+        return refuse(context, REFUSAL_REVIEW_RECUSED, .proposal = run->id);
+    }
+    enum conclave_code code = slate_load(context->transaction, run->main, &slate);
+    if (code != CONCLAVE_NOT_FOUND) {
+        return code == CONCLAVE_OK ? refuse_closed(context, run->main) : code;
+    }
+    code = member_load(context->transaction, command->author, &member);
+    if (code == CONCLAVE_OK) {
+        code = placement_may_submit(context->transaction, &workflow->version.track, &member,
+                                    context->head.time_ms, &may);
+    }
+    return code == CONCLAVE_OK && !may ? refuse(context, REFUSAL_OPTION_NOT_FOR_SPONSOR,
+                                                .member = member.id, .track = run->track)
+                                       : code;
+}
+
+enum conclave_code option_reviewed(struct workflow *workflow, uint32_t member, uint32_t revision,
+                                   bool approves)
+{
+    struct kv_transaction *transaction = workflow->context->transaction;
+    const struct workflow_run *run = &workflow->run;
+    struct key key;
+    bool sponsored = false;
+    if (run->attaches != ATTACHES_OPTION || run->author == member) {
+        return CONCLAVE_OK;
+    }
+    option_key(&key, OPTION_SPONSOR, run->number);
+    key_u32(&key, revision);
+    key_u32(&key, member);
+    enum conclave_code code = store_has(transaction, &key, &sponsored);
+    if (code != CONCLAVE_OK || (sponsored == approves && !MUTANT(sponsor_counts_twice))) {
+        return code;
+    }
+    code = approves ? store_put_empty(transaction, &key) : store_remove(transaction, &key);
+    return code == CONCLAVE_OK
+               ? option_set_sponsors(workflow, approves ? run->sponsors + 1 : run->sponsors - 1)
+               : code;
+}

@@ -1,0 +1,387 @@
+/* Draws up the slate of a proposal, opens the votes on it, and ends its options. See slate.h. */
+#include <stdio.h>
+
+#include "common/base/mutant.h"
+#include "common/hidden/terms.h"
+#include "governance/member/member.h"
+#include "governance/policy/policy_store.h"
+#include "governance/poll/poll_request.h"
+#include "governance/state/timer.h"
+#include "governance/track/attached.h"
+#include "governance/track/option.h"
+#include "governance/track/slate.h"
+
+static bool is_election(const struct track *track)
+{
+    return track->elects_group.size > 0;
+}
+
+enum conclave_code slate_count_seats(struct kv_transaction *transaction, uint32_t proposal,
+                                     const struct track *track, uint32_t *seats)
+{
+    *seats = 1;
+    (void)transaction;
+    (void)proposal;
+    (void)track;
+    return CONCLAVE_OK;
+}
+
+/* --- Drawing up --- */
+
+/* Returns how many options a secret ballot can have under this rule. */
+static uint32_t count_secret_places(const struct tally_rule *rule)
+{
+    uint32_t worth[TERMS_DIGITS_MAX];
+    const struct terms_question question = {.min = rule->score_min, .max = rule->score_max};
+    if (rule->method == TALLY_SCORE) {
+        return (LIMIT_SECRET_CELLS - 1) / terms_digits(&question, worth);
+    }
+    return rule->method == TALLY_RANKED ? LIMIT_SECRET_RANKED - rule->has_none
+           : rule->method == TALLY_STV  ? LIMIT_SECRET_RANKED
+                                        : LIMIT_OPTIONS;
+}
+
+enum conclave_code slate_count_places(struct kv_transaction *transaction, const struct track *track,
+                                      struct slice category, uint32_t *places)
+{
+    *places = LIMIT_OPTIONS;
+    for (uint32_t i = 0; i < track->step_count; i++) {
+        const struct track_step *step = &track->steps[i];
+        struct policy_version found;
+        enum conclave_code code =
+            step->kind == STEP_VOTE
+                ? policy_load(transaction, track_policy_for(step, category), 0, &found)
+                : CONCLAVE_NOT_FOUND;
+        if (store_failed(code)) {
+            return code;
+        }
+        if (code == CONCLAVE_OK &&
+            (step->hiding.mode == HIDING_SECRET || found.policy.hidden == HIDING_SECRET)) {
+            uint32_t most = count_secret_places(&found.policy.rule);
+            *places = most < *places ? most : *places;
+        }
+    }
+    return CONCLAVE_OK;
+}
+
+static void copy_id(char to[LIMIT_ID_BYTES + 1], struct slice id)
+{
+    ASSERT(id.size <= LIMIT_ID_BYTES);
+    memcpy(to, id.data, id.size);
+    to[id.size] = '\0';
+}
+
+/* Adds an option to the slate, which stays in the order of submission. `numbers` has the numbers of
+ * its proposals. */
+static void insert(struct slate *slate, uint32_t *numbers, uint32_t number,
+                   const struct slate_option *option)
+{
+    uint32_t place = slate->count++;
+    for (; place > 0 && numbers[place - 1] > number; place--) {
+        numbers[place] = numbers[place - 1];
+        slate->options[place] = slate->options[place - 1];
+    }
+    numbers[place] = number;
+    slate->options[place] = *option;
+}
+
+/* Draws up the slate from the proposal's own text and the options with the most sponsors. */
+static enum conclave_code draw_up(const struct workflow *workflow, struct slate *slate)
+{
+    struct kv_transaction *transaction = workflow->context->transaction;
+    const struct track *track = &workflow->version.track;
+    uint32_t numbers[LIMIT_OPTIONS];
+    uint32_t seats = 1;
+    uint32_t places = 0;
+    struct proposal proposal;
+    struct slate_option option = {.proposal = ""};
+    struct workflow_run run;
+    struct scan scan;
+    if (!is_election(track)) {
+        copy_id(option.proposal, workflow->run.id);
+        insert(slate, numbers, workflow->run.number, &option);
+    }
+    enum conclave_code code = slate_count_seats(transaction, workflow->run.number, track, &seats);
+    code = code == CONCLAVE_OK ? workflow_proposal(workflow, &proposal) : code;
+    code = code == CONCLAVE_OK ? slate_count_places(transaction, track, proposal.category, &places)
+                               : code;
+    attached_scan(&scan, workflow->run.number, ATTACHED_OPTIONS);
+    while (code == CONCLAVE_OK && slate->count < places &&
+           (code = workflow_run_next(transaction, &scan, &run)) == CONCLAVE_OK) {
+        copy_id(option.proposal, run.id);
+        code = option_candidate(transaction, run.id, option.candidate);
+        insert(slate, numbers, run.number, &option);
+    }
+    slate->constitution = workflow->context->head.constitution;
+    slate->ranked = slate->to = slate->count;
+    slate->seats = (uint8_t)(seats < slate->count ? seats : slate->count);
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+/* Loads the slate, or draws it up for the first vote. Writes nothing. */
+static enum conclave_code prepare(const struct workflow *workflow, struct slate *slate)
+{
+    enum conclave_code code =
+        slate_load(workflow->context->transaction, workflow->run.number, slate);
+    return code == CONCLAVE_NOT_FOUND ? draw_up(workflow, slate) : code;
+}
+
+/* --- The poll --- */
+
+struct ballot_paper {
+    struct poll_choice choice;
+    char ids[LIMIT_OPTIONS][LIMIT_ID_BYTES + 1];
+};
+
+static const char *name_of(const struct slate_option *option)
+{
+    return option->candidate[0] != '\0' ? option->candidate : option->proposal;
+}
+
+static bool is_taken(const struct slate *slate, const char *id)
+{
+    bool taken = false;
+    for (uint32_t i = 0; !taken && i < slate->count; i++) {
+        taken = strcmp(name_of(&slate->options[i]), id) == 0;
+    }
+    return taken;
+}
+
+/* Gives an option the id of its candidate or its proposal. An id that is an answer gets a number.
+ */
+static void choose_id(const struct slate *slate, const char *name, char id[LIMIT_ID_BYTES + 1])
+{
+    copy_id(id, slice_of_text(name));
+    if (strcmp(name, "none") != 0 && strcmp(name, "abstain") != 0) {
+        return;
+    }
+    for (unsigned number = 1; is_taken(slate, id); number++) {
+        (void)snprintf(id, LIMIT_ID_BYTES + 1, "%.8s-%u", name, number);
+    }
+}
+
+/* Uses the candidate's name as the title, so that no nomination can disguise them. */
+static enum conclave_code name_candidate(struct kv_transaction *transaction, struct slice id,
+                                         struct poll_option *option)
+{
+    struct member member;
+    uint32_t number;
+    bool key_ended;
+    enum conclave_code code = member_find(transaction, id, &number, &key_ended);
+    code = code == CONCLAVE_OK ? member_load(transaction, number, &member) : code;
+    option->title = code == CONCLAVE_OK && member.name.size > 0 ? member.name : id;
+    return code;
+}
+
+static enum conclave_code add_conditions(struct kv_transaction *transaction, uint32_t proposal,
+                                         struct poll_option *option)
+{
+    struct workflow_run run;
+    struct track_version version;
+    enum conclave_code code = workflow_run_load(transaction, proposal, NULL, &run);
+    code = code == CONCLAVE_OK ? track_load(transaction, run.track, run.version, NULL, &version)
+                               : code;
+    if (code == CONCLAVE_OK && !MUTANT(option_conditions_dropped)) {
+        _Static_assert(sizeof option->conditions.texts == sizeof version.track.conditions,
+                       "a track has as many conditions as an option");
+        option->conditions.count = version.track.condition_count;
+        memcpy(option->conditions.texts, version.track.conditions, sizeof option->conditions.texts);
+    }
+    return code;
+}
+
+/* Describes an option for the poll. The slices point into the store and into `from`. The options of
+ * a casting vote have met their conditions already. */
+static enum conclave_code describe(struct kv_transaction *transaction,
+                                   const struct slate_option *from, bool is_casting,
+                                   struct poll_option *option)
+{
+    struct proposal proposal;
+    enum conclave_code code = proposal_load(transaction, slice_of_text(from->proposal), &proposal);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    option->title = proposal.title;
+    option->proposal = proposal.id;
+    option->proposal_revision = proposal.revision;
+    if (from->candidate[0] != '\0') {
+        code = name_candidate(transaction, slice_of_text(from->candidate), option);
+    }
+    return code == CONCLAVE_OK && !is_casting ? add_conditions(transaction, proposal.number, option)
+                                              : code;
+}
+
+static enum conclave_code print_paper(struct kv_transaction *transaction, const struct slate *slate,
+                                      struct ballot_paper *paper)
+{
+    struct poll_choice *choice = &paper->choice;
+    enum conclave_code code = CONCLAVE_OK;
+    choice->count = (uint32_t)(slate->to - slate->from);
+    choice->seats = slate->seats;
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < choice->count; i++) {
+        const struct slate_option *option = &slate->options[slate->from + i];
+        choose_id(slate, name_of(option), paper->ids[i]);
+        choice->options[i] = (struct poll_option){.id = slice_of_text(paper->ids[i])};
+        choice->candidates[i] = slice_of_text(option->candidate);
+        code = describe(transaction, option, slate->casting != 0, &choice->options[i]);
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+}
+
+/* Sets `has` to whether the question needs options. A text without rivals needs none, if the policy
+ * can decide about it alone. */
+static enum conclave_code needs_options(const struct workflow *workflow, struct slice policy_id,
+                                        const struct slate *slate, bool *has)
+{
+    struct policy_version found;
+    enum conclave_code code = policy_load(workflow->context->transaction, policy_id, 0, &found);
+    bool is_alone = slate->count == 1 &&
+                    slice_is_text(workflow->run.id, slate->options[0].proposal);
+    *has = !is_alone || (code == CONCLAVE_OK && found.policy.rule.method > TALLY_SCORE);
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code; /* opening refuses an unknown policy */
+}
+
+static bool is_skipped(const struct slate *slate, const struct track_step *step)
+{
+    bool is_unopposed = slate->to - slate->from <=
+                        slate->seats + (MUTANT(rival_overlooked) ? 1 : 0);
+    return slate->count == 0 ||
+           (is_unopposed && step_route_written(step, ROUTE_UNOPPOSED) != ROUTE_DEFAULT);
+}
+
+enum conclave_code slate_open_vote(struct workflow *workflow, const struct track_step *step,
+                                   struct poll_request *request)
+{
+    struct machine_context *context = workflow->context;
+    struct slate slate;
+    struct ballot_paper paper;
+    bool has_options = false;
+    enum conclave_code code = prepare(workflow, &slate);
+    workflow->vote.is_skipped = code == CONCLAVE_OK && is_skipped(&slate, step);
+    if (code != CONCLAVE_OK || workflow->vote.is_skipped) {
+        return code;
+    }
+    code = needs_options(workflow, request->policy, &slate, &has_options);
+    if (code != CONCLAVE_OK || !has_options) {
+        return code == CONCLAVE_OK ? workflow_open_poll(workflow, request) : code;
+    }
+    code = print_paper(context->transaction, &slate, &paper);
+    request->choice = &paper.choice;
+    code = code == CONCLAVE_OK ? workflow_open_poll(workflow, request) : code;
+    request->choice = NULL;
+    slate.decided = 0;
+    return code == CONCLAVE_OK ? slate_save(context, workflow->run.number, &slate) : code;
+}
+
+enum conclave_code slate_skip_vote(struct workflow *workflow)
+{
+    struct workflow_run *run = &workflow->run;
+    struct slate slate;
+    enum conclave_code code = prepare(workflow, &slate);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    if (slate.count == 0) {
+        refusal_pack(&run->why, REFUSAL_OPTIONS_NONE_STANDS,
+                     &(struct refusal_details){.proposal = run->id});
+        return workflow_route(workflow, ROUTE_REJECT, &(struct departure){.end = END_REJECTED});
+    }
+    slate_decide(&slate, (uint32_t)(slate.to - slate.from));
+    code = slate_save(workflow->context, run->number, &slate);
+    return code == CONCLAVE_OK ? workflow_leave(workflow, ROUTE_UNOPPOSED) : code;
+}
+
+/* --- The end --- */
+
+enum conclave_code slate_load_winner(const struct workflow *workflow, struct buffer *copy,
+                                     struct proposal *proposal)
+{
+    struct kv_transaction *transaction = workflow->context->transaction;
+    struct slate slate;
+    enum conclave_code code = slate_load(transaction, workflow->run.number, &slate);
+    if (store_failed(code)) {
+        return code;
+    }
+    const struct slate_option *first = &slate.options[0];
+    bool text_won = slate.decided != 0 && first->candidate[0] == '\0' && !MUTANT(main_text_enacted);
+    code = proposal_load_copy(
+        transaction, text_won ? slice_of_text(first->proposal) : workflow->run.id, copy, proposal);
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+}
+
+static enum conclave_code end_run(struct workflow *option, struct slice main_id, bool is_chosen)
+{
+    if (is_chosen) {
+        return workflow_stop(option, &(struct departure){.end = END_DONE}, RUN_DONE);
+    }
+    refusal_pack(&option->run.why, REFUSAL_OPTION_NOT_CHOSEN,
+                 &(struct refusal_details){.proposal = main_id});
+    return workflow_stop(option, &(struct departure){.end = END_REJECTED}, RUN_REJECTED);
+}
+
+/* Accepts or rejects an option. A rival text that has won is accepted already. */
+static enum conclave_code end_option(const struct workflow *workflow, struct slice id,
+                                     bool is_chosen)
+{
+    struct machine_context *context = workflow->context;
+    enum proposal_stage stage = is_chosen ? PROPOSAL_ACCEPTED : PROPOSAL_REJECTED;
+    struct proposal proposal;
+    struct workflow option;
+    enum conclave_code code = proposal_load(context->transaction, id, &proposal);
+    if (code == CONCLAVE_OK && proposal.stage != stage) {
+        code = proposal_put_stage(context, id, stage);
+    }
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+    }
+    code = workflow_open(&option, context, proposal.number);
+    code = code == CONCLAVE_OK ? end_run(&option, workflow->run.id, is_chosen) : code;
+    workflow_close(&option);
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+}
+
+enum conclave_code slate_end(struct workflow *workflow, bool is_enacted)
+{
+    struct machine_context *context = workflow->context;
+    struct slate slate;
+    enum conclave_code code = slate_load(context->transaction, workflow->run.number, &slate);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    code = slate_remove(context, workflow->run.number);
+    contest_set chosen = is_enacted && slate.decided != 0 ? slate.chosen : CONTEST_SET_EMPTY;
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < slate.count; i++) {
+        struct slice id = slice_of_text(slate.options[i].proposal);
+        if (!slice_equal(id, workflow->run.id)) {
+            code = end_option(workflow, id, contest_set_has(&chosen, i));
+        }
+    }
+    timer_add_load(context, slate.count);
+    return code;
+}
+
+enum conclave_code slate_release(struct workflow *workflow)
+{
+    struct machine_context *context = workflow->context;
+    struct slate slate;
+    enum conclave_code code = slate_load(context->transaction, workflow->run.number, &slate);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    code = slate_remove(context, workflow->run.number);
+    /* The sweep has skipped the options if the constitution has changed meanwhile. */
+    return code == CONCLAVE_OK && slate.constitution != context->head.constitution
+               ? workflow_sweep_again(context)
+               : code;
+}
+
+enum conclave_code slate_reopen(struct workflow *workflow)
+{
+    struct slate slate;
+    enum conclave_code code =
+        slate_load(workflow->context->transaction, workflow->run.number, &slate);
+    if (code != CONCLAVE_OK || slate.decided != 0) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    return slate_release(workflow);
+}
