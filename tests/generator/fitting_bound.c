@@ -161,6 +161,8 @@ static bool track_presence(struct draft *draft, const char *field, unsigned *per
                  {"managers", {3, 70, 70, 60, 30, 30, 60, 50, 0}},
                  {"from", {60, 20, 20, 20, 20, 20, 10, 20, 0}},
                  {"repeal", {5, 25, 10, 0, 0, 0, 0, 0, 0}},
+                 {"routes", {8, 50, 50, 40, 10, 25, 25, 25, 0}},
+                 {"attempts", {5, 25, 25, 25, 10, 10, 10, 10, 0}},
                  {"policies", {5, 50, 30, 0, 0, 0, 0, 0, 0}}};
     for (size_t i = 0; i < COUNT_OF(table); i++) {
         if (same(table[i].field, field)) {
@@ -228,6 +230,8 @@ bool bound_list_size(struct draft *draft, uint32_t *size)
                                            : sizes[0] + below(draft, sizes[1] - sizes[0]);
     } else if (same(draft->owner, "file_track steps")) {
         *size = draft->place.vote + 1 + (draft->plain ? 0 : below(draft, 3));
+    } else if (same(draft->owner, "routes")) {
+        *size = 1u + chance(&draft->random, 30);
     } else if (same(draft->owner, "initial")) {
         *size = 1 + below(draft, 4);
     } else if (same(draft->owner, "may") && draft->place.entry != FOR_AMENDMENTS) {
@@ -248,6 +252,10 @@ static enum step choose_step(struct draft *draft)
     static const enum step before[] = {A_REVIEW, A_REVIEW, A_DISCUSSION, A_DISCUSSION};
     static const enum step after[] = {A_WORK, A_WORK, A_REVIEW, A_DISCUSSION};
     if (draft->position == draft->place.vote) {
+        bool may_lack_vote = !draft->plain && draft->place.entry != FOR_AMENDMENTS;
+        return may_lack_vote && chance(&draft->random, 15) ? A_REVIEW : A_VOTE;
+    }
+    if (draft->position < draft->place.vote && chance(&draft->random, 20)) {
         return A_VOTE;
     }
     if (draft->position < draft->place.vote) {
@@ -260,7 +268,9 @@ static enum step choose_step(struct draft *draft)
 bool bound_alternative(struct draft *draft, const char *part, size_t *chosen)
 {
     if (same(part, "file_step")) {
-        *chosen = choose_step(draft);
+        draft->place.step = draft->position;
+        draft->place.step_kind = choose_step(draft);
+        *chosen = draft->place.step_kind;
     } else if (same(part, "objections") && keeps_amendable(draft)) {
         *chosen = 0;
     } else if (same(part, "policy") && is_in(draft, FILES_POLICIES) &&
@@ -392,6 +402,31 @@ static void append_allowed(struct draft *draft, struct buffer *text)
     }
 }
 
+/* Appends one of the likely ends of the step that is being written. */
+static void append_end(struct draft *draft, struct buffer *text)
+{
+    static const char *const of_votes[] = {"failed", "failed",      "no_quorum",       "no_quorum",
+                                           "passed", "to_revision", "rejected_by_veto"};
+    static const char *const of_others[] = {"late", "done", "late", "objected", "objected"};
+    size_t others = draft->place.step_kind == A_REVIEW ? COUNT_OF(of_others) : 3;
+    fitting_append(text, "%s",
+                   draft->place.step_kind == A_VOTE ? PICK(of_votes)
+                                                    : of_others[below(draft, others)]);
+}
+
+/* Appends the target of a route, which is on the same side of `enact` as its step. */
+static void append_target(struct draft *draft, struct buffer *text)
+{
+    static const char *const others[] = {"author", "reject", "postpone", "postpone", "enact"};
+    if (draft->place.step > draft->place.vote) {
+        fitting_append(text, "s%" PRIu32, draft->place.step);
+    } else if (chance(&draft->random, 45)) {
+        fitting_append(text, "%s", PICK(others));
+    } else {
+        fitting_append(text, "s%" PRIu32, below(draft, draft->place.vote + 1));
+    }
+}
+
 static bool names_member(const struct draft *draft, const struct schema_field *field)
 {
     return field->type == SCHEMA_ID &&
@@ -415,6 +450,10 @@ static bool append_in_file(struct draft *draft, const struct schema_field *field
         fitting_append(text, "technical");
     } else if (same(name, "category")) {
         append_category(draft, text);
+    } else if (same(draft->owner, "routes")) {
+        (same(name, "end") ? append_end : append_target)(draft, text);
+    } else if (same(draft->owner, "file_step") && same(name, "name") && !draft->full) {
+        fitting_append(text, "s%" PRIu32, draft->place.step);
     } else if (same(name, "allowed")) {
         append_allowed(draft, text);
     } else if (same(name, "policy")) {

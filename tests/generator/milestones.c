@@ -41,6 +41,8 @@ void milestones_note_event(struct history *history, const struct batch_parts *pa
     } else if (value_is(type, "notice.added")) {
         milestones[MILESTONE_FURTHER_CALL] += value_is(kind, "call");
     } else if (value_is(type, "proposal.step")) {
+        milestones[MILESTONE_DETOUR] += value_is(end, "failed") || value_is(end, "no_quorum");
+        milestones[MILESTONE_POSTPONEMENT] += value_is(end, "postponed");
         /* Revisions, and the wait of `enact`, also restart steps. */
         milestones[MILESTONE_SWEEP] += parts->command_count == 0 && !value_is(kind, "enact") &&
                                        (value_is(end, "restarted") || value_is(end, "withdrawn"));

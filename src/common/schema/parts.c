@@ -42,6 +42,8 @@
 
 #define GROUP MUST("group", TEXT, 1, LIMIT_LABEL_BYTES)
 #define FILE_LATE MAY_WORD("late", "remind, escalate, return, next or reject")
+#define FILE_ROUTES MAY("routes", MAP, 0, 0), MAY("attempts", NUMBER, 1, FILE_ATTEMPTS)
+#define FILE_ATTEMPTS 20
 #define FILE_NAMES 16 /* in a list of groups, powers or tracks */
 #define FILE_POWER(name_) MUST(name_, TEXT, 1, sizeof "meetings:" - 1 + LIMIT_LABEL_BYTES)
 #define FILE_SECTION(name_, ...) PAIRS_OF(name_, 0, LIMIT_CONSTITUTION_ITEMS, __VA_ARGS__)
@@ -93,19 +95,27 @@ static const struct schema_part parts[] = {
     MAP_OF("file_step", MUST("name", NEW_ID, 0, 0), MUST_WORD("kind", "vote"),
            MAY("by", LIST, 0, 0), MUST("policy", ID, 0, 0), MAY("policies", MAP, 0, 0),
            MUST("open_for", NUMBER, 1, LIMIT_STEP_MS), MAY("classes", LABELS, 0, LIMIT_CLASSES),
-           MAY("delegation", MAP, 0, 0), MAY("extend", NUMBER, 0, LIMIT_STEP_MS), HIDING),
+           MAY("delegation", MAP, 0, 0), MAY("extend", NUMBER, 0, LIMIT_STEP_MS), HIDING,
+           FILE_ROUTES),
     MAP_OF("file_step", MUST("name", NEW_ID, 0, 0), MUST_WORD("kind", "review"),
            MUST("by", LIST, 0, 0), MUST("approvals", NUMBER, 1, LIMIT_APPROVALS),
            MAY("objections", MAP, 0, 0), MUST("within", NUMBER, 1, LIMIT_STEP_MS),
-           MAY("keep_reviews", FLAG, 0, 0), FILE_LATE),
+           MAY("keep_reviews", FLAG, 0, 0), FILE_LATE,
+           FILE_ROUTES),
     MAP_OF("file_step", MUST("name", NEW_ID, 0, 0), MUST_WORD("kind", "discussion"),
            MUST("at_least", NUMBER, 0, LIMIT_STEP_MS),
-           MUST("at_most", NUMBER, 1, LIMIT_STEP_MS), FILE_LATE),
+           MUST("at_most", NUMBER, 1, LIMIT_STEP_MS), FILE_LATE,
+           FILE_ROUTES),
     MAP_OF("file_step", MUST("name", NEW_ID, 0, 0), MUST_WORD("kind", "work"),
            MUST("within", NUMBER, 1, LIMIT_STEP_MS),
-           MAY("report_every", NUMBER, LIMIT_REPORT_LEAST_MS, LIMIT_STEP_MS), FILE_LATE),
+           MAY("report_every", NUMBER, LIMIT_REPORT_LEAST_MS, LIMIT_STEP_MS), FILE_LATE,
+           FILE_ROUTES),
     MAP_OF("file_step", MUST("name", NEW_ID, 0, 0), MUST_WORD("kind", "enact"),
            MAY("after", NUMBER, 0, LIMIT_STEP_MS)),
+    PAIRS_OF("routes", 0, 9,
+             MUST_WORD("end", "done, objected, late, passed, failed, no_quorum, rejected_by_veto, "
+                              "to_revision, experts_missing, tied, not_opened or unopposed"),
+             MUST("target", ID, 0, 0)),
     ITEMS_OF("file_step by", 1, LIMIT_CLASSES, GROUP),
     VALUE_OF("file_step by", GROUP),
     VALUE_OF("objections", MUST_WORD("ignore", "ignore")),
