@@ -7,6 +7,7 @@
 #include "generator/ballots.h"
 #include "generator/fitting_bound.h"
 #include "generator/fitting_hidden.h"
+#include "generator/fitting_reviews.h"
 #include "governance/cluster/signers.h"
 
 #define COUNT_OF(array_) (sizeof(array_) / sizeof((array_)[0]))
@@ -116,7 +117,8 @@ static const struct range *find(const struct range *table, size_t count, const s
 unsigned fitting_presence(struct draft *draft, const struct schema_field *field)
 {
     unsigned percent;
-    if (hiding_presence(draft, field, &percent) || bound_presence(draft, field, &percent)) {
+    if (hiding_presence(draft, field, &percent) || reviewing_presence(draft, field, &percent) ||
+        bound_presence(draft, field, &percent)) {
         return percent;
     }
     if (same(field->name, "local") && draft->local_ms != 0) {
@@ -198,7 +200,7 @@ static uint64_t choose_number(struct draft *draft, const struct schema_field *fi
     const struct range *range = find(ranges, COUNT_OF(ranges), draft, field);
     const char *topic = numbered_topic(draft, field);
     uint64_t number;
-    if (hiding_number(draft, field, &number)) {
+    if (hiding_number(draft, field, &number) || reviewing_number(draft, field, &number)) {
         return number;
     }
     if (range != NULL) {

@@ -15,6 +15,8 @@
 #include "governance/state/set_pack.h"
 #include "governance/state/set_reader.h"
 #include "governance/task/task_record.h"
+#include "governance/track/concerns.h"
+#include "governance/track/review_roll.h"
 #include "governance/track/track_store.h"
 #include "governance/track/workflow_step.h"
 
@@ -128,6 +130,25 @@ static enum conclave_code load_roll_change(const struct record *record)
 static enum conclave_code load_shared_roll(const struct record *record)
 {
     return expect(record->value.size >= 29 && (record->value.size - 29) % 8 == 0);
+}
+
+static enum conclave_code load_review_roll(const struct record *record)
+{
+    struct review_roll roll;
+    return review_roll_load(record->transaction, load_be32(record->rest.data),
+                            record->rest.data[sizeof(uint32_t)], &roll);
+}
+
+static enum conclave_code load_concern(const struct record *record)
+{
+    return expect(record->value.size == 32); /* a hash */
+}
+
+static enum conclave_code load_concern_counts(const struct record *record)
+{
+    uint64_t count;
+    return concerns_count(record->transaction, load_be32(record->rest.data),
+                          &(struct labels){.count = 0}, &count);
 }
 
 static enum conclave_code load_open_roll(const struct record *record)
@@ -340,6 +361,9 @@ enum conclave_code loaders_load(struct kv_transaction *transaction, struct slice
         [KEY_COMMENT_WAITING] = load_number,
         [KEY_SHARE] = load_share,
         [KEY_SHARE_ITEM] = load_share_item,
+        [KEY_REVIEW_ROLL] = load_review_roll,
+        [KEY_CONCERN] = load_concern,
+        [KEY_CONCERN_COUNT] = load_concern_counts,
         [KEY_DISCUSSED] = load_number,
         [KEY_GROUP] = load_groups,
         [KEY_SEATS] = load_groups,
