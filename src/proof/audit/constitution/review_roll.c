@@ -2,6 +2,7 @@
 #include "proof/audit/constitution/review_roll.h"
 
 #include "proof/audit/condition.h"
+#include "proof/audit/constitution/affiliations.h"
 #include "proof/audit/core.h"
 #include "proof/audit/notes.h"
 
@@ -77,7 +78,7 @@ static void describe(const struct audit *audit, const struct demands *demands,
 {
     memset(reviewer, 0, sizeof *reviewer); /* also the padding, which is stored */
     reviewer->weight = person->weight;
-    (void)moment;
+    reviewer->affiliation = audit_affiliation_at(person, moment);
     for (uint32_t i = 0; i < demands->places; i++) {
         struct slice group = demands->terms[i].term->group;
         if (group.size == 0 ||
@@ -154,7 +155,7 @@ enum conclave_code audit_review_roll_begin(struct audit *audit, struct audit_aut
     if (!read_demands(&proposal->run.step, &demands)) {
         return CONCLAVE_BAD_REQUEST;
     }
-    proposal->run.review_moment = 0;
+    proposal->run.review_moment = audit->people.declarations;
     enum conclave_code code = demands.freezes && !is_too_large(audit, proposal)
                                   ? freeze(audit, proposal, &demands)
                                   : CONCLAVE_OK;
