@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "client/words/group.h"
+#include "client/words/meeting.h"
 #include "client/words/name.h"
 #include "client/words/option.h"
 #include "client/words/review.h"
@@ -112,6 +113,10 @@ static const char *active_step(struct answer step, uint64_t now_ms)
     if (answer_u64(step, "call") > 1) {
         words_add(parts, words_say(scope, "step.call", "call", words_number(step, "call")));
     }
+    if (answer_has(step, "meeting")) {
+        words_add(parts,
+                  words_say(scope, "meeting.step_waits", "meeting", words_awaited_meeting(step)));
+    }
     if (answer_has(step, "waits")) {
         words_add(parts, words_say(scope, "step.queued"));
     }
@@ -163,6 +168,9 @@ static const char *waits_for_reviews(struct answer step)
 static const char *waits_in_step(struct answer step, const char *author)
 {
     struct scope *scope = step.scope;
+    if (answer_has(step, "meeting")) {
+        return words_awaited_meeting(step);
+    }
     if (words_option_step(step)[0] != '\0') {
         return words_option_step(step);
     }

@@ -109,28 +109,36 @@ static const char *weekday(struct scope *scope, struct tm local)
     return words_lookup(scope, "date.weekday.", scope_format(scope, "%d", day), "");
 }
 
-const char *words_clock(struct scope *scope, uint64_t time_ms)
+const char *words_clock_of(struct scope *scope, struct tm local)
 {
-    struct tm local = local_time(time_ms);
     return scope_format(scope, "%02d:%02d", local.tm_hour, local.tm_min);
 }
 
-/* Fills a message with the parts of a date. */
-static const char *say_date(struct scope *scope, const char *id, uint64_t time_ms)
+const char *words_clock(struct scope *scope, uint64_t time_ms)
 {
-    struct tm local = local_time(time_ms);
+    return words_clock_of(scope, local_time(time_ms));
+}
+
+/* Fills a message with the parts of a date. */
+static const char *say_date(struct scope *scope, const char *id, struct tm local)
+{
     const char *month = scope_format(scope, "%d", local.tm_mon + 1);
     return words_say(scope, id, "weekday", weekday(scope, local), "day",
                      scope_format(scope, "%d", local.tm_mday), "month",
                      words_lookup(scope, "date.month.", month, ""), "year",
                      scope_format(scope, "%ld", local.tm_year + 1900L), "clock",
-                     words_clock(scope, time_ms), "zone",
+                     words_clock_of(scope, local), "zone",
                      local.tm_zone == NULL ? "" : local.tm_zone);
+}
+
+const char *words_date_of(struct scope *scope, struct tm local)
+{
+    return say_date(scope, "date.full", local);
 }
 
 const char *words_date(struct scope *scope, uint64_t time_ms)
 {
-    return say_date(scope, "date.full", time_ms);
+    return words_date_of(scope, local_time(time_ms));
 }
 
 const char *words_day(struct scope *scope, uint64_t time_ms, uint64_t now_ms, bool has_clock)
@@ -139,7 +147,7 @@ const char *words_day(struct scope *scope, uint64_t time_ms, uint64_t now_ms, bo
     struct tm local = local_time(time_ms);
     int64_t distance = day_number(local) - day_number(local_time(now_ms));
     if (distance == 0 && has_clock) {
-        return say_date(scope, "date.today_at", time_ms);
+        return say_date(scope, "date.today_at", local);
     }
     if (distance >= -1 && distance <= 1) {
         return words_say(scope, near[distance + 1]);
@@ -162,7 +170,7 @@ static const char *deadline_day(struct scope *scope, uint64_t due_ms, uint64_t n
                                                : weekday(scope, due);
     }
     return say_date(scope, due.tm_year == tomorrow.tm_year ? "date.this_year" : "date.other_year",
-                    due_ms);
+                    due);
 }
 
 const char *words_deadline(struct scope *scope, uint64_t due_ms, uint64_t now_ms)

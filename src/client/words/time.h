@@ -3,6 +3,8 @@
 #ifndef WORDS_TIME_H
 #define WORDS_TIME_H
 
+#include <time.h>
+
 #include "client/words/words.h"
 
 /* Returns a duration without rounding, in the largest unit that divides it: "90 days". */
@@ -35,5 +37,9 @@ const char *words_date(struct scope *scope, uint64_t time_ms);
 
 /* Returns the time of day: "17:00". */
 const char *words_clock(struct scope *scope, uint64_t time_ms);
+
+/* Like words_date and words_clock, for a local time in any zone. */
+const char *words_date_of(struct scope *scope, struct tm local);
+const char *words_clock_of(struct scope *scope, struct tm local);
 
 #endif

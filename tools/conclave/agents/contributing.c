@@ -116,6 +116,14 @@ static void run_withdraw(struct agent *agent, const struct agent_tool *tool,
     }
 }
 
+/* --- Meetings --- */
+
+static void run_attend(struct agent *agent, const struct agent_tool *tool,
+                       const struct mcp_call *call, struct mcp_result *result)
+{
+    run_command(agent, tool, call, "attend", "{id}", (struct outbox_call){.stands = NULL}, result);
+}
+
 /* --- Comments --- */
 
 static bool comment_stands(struct agent *agent, const struct outbox_call *call, struct answer reply,
@@ -376,6 +384,14 @@ const struct agent_tool agent_contributing[] = {
      .signs = true,
      .replaces = true,
      .run = reviewing_run},
+    {.name = "meeting_attend",
+     .title = "Attend a meeting",
+     .description = "Says that you are at a running meeting, which counts for its quorum.",
+     .source = "meeting.attend",
+     .fields = "id leave",
+     .signs = true,
+     .replaces = true,
+     .run = run_attend},
     {.name = "task_add",
      .title = "Add a task",
      .description = "Adds a task that carries out a decision, a proposal or what a meeting agreed "

@@ -99,6 +99,7 @@ void reading_run_list(struct agent *agent, const struct agent_tool *tool,
     T(group_list)        \
     T(notice_list)       \
     T(comment_list)      \
+    T(meeting_get)       \
     T(task_list)         \
     T(task_get)          \
     T(report_get)        \

@@ -5,6 +5,7 @@
 #include "agents/quote.h"
 #include "agents/reading.h"
 #include "agents/shown.h"
+#include "client/words/meeting.h"
 #include "client/words/review.h"
 #include "client/words/step.h"
 #include "common/json/convert.h"
@@ -34,6 +35,7 @@ static json_t *show_step(struct answer step)
     if (words_author_repeats(step) || answer_is(step, "state", "postponed")) {
         (void)json_object_set_new(shown, "author_can_repeat", json_true());
     }
+    reading_add_words(shown, "waits_for_meeting", words_awaited_meeting(step));
     quote_texts(shown, step, "why", QUOTE_SOMEBODY);
     quote_times(shown, step, "due report_due");
     if (answer_has(step, "earliest")) {

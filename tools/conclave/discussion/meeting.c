@@ -8,6 +8,7 @@
 #include "discussion/meeting_agenda.h"
 #include "discussion/meeting_clock.h"
 #include "discussion/meeting_occurrence.h"
+#include "discussion/meeting_sitting.h"
 #include "discussion/meeting_topics.h"
 #include "discussion/thread.h"
 #include "frame/commands.h"
@@ -353,6 +354,7 @@ static void print_head(struct cli *cli, struct answer meeting, bool has_notes)
     if (answer_count(topics, "") == 0) {
         output_print(output, OUTPUT_DIM, "  none; conclave meeting agenda %s proposes one\n", id);
     }
+    meeting_sitting_print(cli, id);
     output_print(output, OUTPUT_BOLD, "\nNotes\n");
     if (!has_notes) {
         output_print(output, OUTPUT_DIM, "  none; conclave comment add meeting/%s writes some\n",
@@ -475,6 +477,13 @@ static const struct args_option occurrences_options[] = {
     {.name = "after", .argument = "DAY", .help = "Start after this day, such as 2027-01-14"},
     ARGS_END};
 
+static const struct args_option minutes_options[] = {
+    {.name = "format",
+     .argument = "FORM",
+     .help = "markdown or html (default: by the name of --out, else markdown)"},
+    {.name = "out", .argument = "FILE", .help = "Write to this file, and replace it as a whole"},
+    ARGS_END};
+
 static const struct args_option skip_options[] = {REASON_OPTION, ARGS_END};
 
 static const struct args_option move_options[] = {
@@ -556,6 +565,33 @@ static const struct command meeting_commands[] = {
      .options = agenda_options,
      .words_max = 1,
      .run = meeting_agenda_run},
+    {.verb = "attend",
+     .summary = "Say that you are at a meeting",
+     .usage = "ID",
+     .details = "Only under a constitution, from 30 minutes before the meeting until its end. You "
+                "count as present in its votes until you leave.",
+     .examples = "conclave meeting attend weekly\n",
+     .words_min = 1,
+     .words_max = 1,
+     .run = meeting_attend_run},
+    {.verb = "leave",
+     .summary = "Say that you leave a meeting before its end",
+     .usage = "ID",
+     .examples = "conclave meeting leave weekly\n",
+     .words_min = 1,
+     .words_max = 1,
+     .run = meeting_leave_run},
+    {.verb = "minutes",
+     .summary = "Write the minutes of a meeting from the record",
+     .usage = "ID [DAY] [--format FORM] [--out FILE]",
+     .details = "Attendance, agenda, motions, amendments and results of the occurrence on DAY, or "
+                "of the latest one. The HTML is one file that prints well.",
+     .examples = "conclave meeting minutes weekly\n"
+                 "conclave meeting minutes weekly 2027-01-12 --out minutes.html\n",
+     .options = minutes_options,
+     .words_min = 1,
+     .words_max = 2,
+     .run = meeting_minutes_run},
     {.verb = "list",
      .summary = "List the coming meetings, the soonest first",
      .usage = "[--all | --since TIME] [--limit N]",
@@ -571,5 +607,6 @@ static const struct command meeting_commands[] = {
      .run = run_show},
 };
 
-const struct command_group cli_group_meeting = {"meeting", "Call meetings and plan their agendas",
+const struct command_group cli_group_meeting = {"meeting",
+                                                "Call and attend meetings, and write their minutes",
                                                 meeting_commands, COMMANDS_COUNT(meeting_commands)};

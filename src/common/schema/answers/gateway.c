@@ -78,6 +78,9 @@ const struct shape shapes_of_gateway[] = {
         F("reason", WORD("not_stored or after_end"), "")),
 
     GATEWAY("calendar", "", F("items", LIST(NAMED("calendar_item")), "")),
+    GATEWAY("sitting_words", "",
+        F("present", TEXT, ""),
+        F("quorum", LIST(TEXT), "A sentence for each quorum")),
     GATEWAY("calendar_item", "A meeting or a deadline.",
         F("uid", TEXT, ""),
         F("title", TEXT, ""),

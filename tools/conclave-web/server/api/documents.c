@@ -6,6 +6,7 @@
 #include "client/calendar/calendar.h"
 #include "client/constitution/planner.h"
 #include "client/report/insight/insight.h"
+#include "client/report/minutes/minutes.h"
 #include "client/report/period.h"
 #include "client/report/report.h"
 #include "client/report/timezone.h"
@@ -21,6 +22,41 @@
 static void fail(struct api_job *job, const char *problem)
 {
     job_refuse(job, CONCLAVE_BAD_REQUEST, problem);
+}
+
+/* Returns whether the parameters `format` and `zone` are valid. If not, fails the job. */
+static bool check_layout(struct api_job *job, const char *format, const char *zone)
+{
+    if (strcmp(format, "json") != 0 && strcmp(format, "html") != 0 &&
+        strcmp(format, "markdown") != 0) {
+        fail(job, "the format is json, html or markdown");
+        return false;
+    }
+    if (zone[0] != '\0' && !timezone_known(zone)) {
+        fail(job, "the zone is not a time zone that this gateway knows, such as Europe/Berlin, nor "
+                  "an offset such as -03:30");
+        return false;
+    }
+    return true;
+}
+
+typedef void document_writer(struct answer document, struct buffer *buffer);
+
+/* Answers with a document, which is missing if it could not be made. */
+static void answer_in_format(struct api_job *job, struct answer document, const char *format,
+                             document_writer *write_html, document_writer *write_markdown)
+{
+    if (document.json == NULL) {
+        job->code = job->code == CONCLAVE_OK ? CONCLAVE_NO_MEMORY : job->code;
+    } else if (strcmp(format, "html") == 0) {
+        job->type = "text/html; charset=utf-8";
+        write_html(document, &job->answer);
+    } else if (strcmp(format, "markdown") == 0) {
+        job->type = "text/markdown; charset=utf-8";
+        write_markdown(document, &job->answer);
+    } else {
+        job_answer_json(job, document);
+    }
 }
 
 /* --- reports?period=week&format=html&zone=Europe/Berlin --- */
@@ -54,14 +90,7 @@ static void make_report(struct api_job *job, struct conclave_client *client)
     const char *zone = format + strlen(format) + 1;
     struct source *source = job_source(job, client);
     struct report_period period;
-    if (strcmp(format, "json") != 0 && strcmp(format, "html") != 0 &&
-        strcmp(format, "markdown") != 0) {
-        fail(job, "the format is json, html or markdown");
-        return;
-    }
-    if (zone[0] != '\0' && !timezone_known(zone)) {
-        fail(job, "the zone is not a time zone that this gateway knows, such as Europe/Berlin, nor "
-                  "an offset such as -03:30");
+    if (!check_layout(job, format, zone)) {
         return;
     }
     struct answer cluster = source_ask(source, "cluster.get");
@@ -75,18 +104,8 @@ static void make_report(struct api_job *job, struct conclave_client *client)
                   "in order, such as 2026-12-01..2026-12-15");
         return;
     }
-    struct answer report = report_make(source, &period);
-    if (report.json == NULL) {
-        job->code = job->code == CONCLAVE_OK ? CONCLAVE_NO_MEMORY : job->code;
-    } else if (strcmp(format, "html") == 0) {
-        job->type = "text/html; charset=utf-8";
-        report_write_html(report, &job->answer);
-    } else if (strcmp(format, "markdown") == 0) {
-        job->type = "text/markdown; charset=utf-8";
-        report_write_markdown(report, &job->answer);
-    } else {
-        job_answer_json(job, report);
-    }
+    answer_in_format(job, report_make(source, &period), format, report_write_html,
+                     report_write_markdown);
 }
 
 /* --- insights?poll=lunch --- */
@@ -100,6 +119,27 @@ static void make_insight(struct api_job *job, struct conclave_client *client)
         return;
     }
     job_answer_json(job, insight_make(source, poll, 0));
+}
+
+/* --- minutes?meeting=weekly&at=1799776800000&format=html&zone=Europe/Berlin --- */
+
+static void make_minutes(struct api_job *job, struct conclave_client *client)
+{
+    const char *meeting = (const char *)job->params.data;
+    const char *at = meeting + strlen(meeting) + 1;
+    const char *format = at + strlen(at) + 1;
+    const char *zone = format + strlen(format) + 1;
+    struct meeting_minutes_request request = {meeting, 0, zone[0] == '\0' ? NULL : zone};
+    if (meeting[0] == '\0' || !decimal_parse_u64(at, &request.at_ms)) {
+        fail(job, "name a meeting and perhaps the beginning of an occurrence, such as "
+                  "minutes?meeting=weekly&at=1799776800000");
+        return;
+    }
+    if (!check_layout(job, format, zone)) {
+        return;
+    }
+    answer_in_format(job, meeting_minutes_make(job_source(job, client), &request), format,
+                     meeting_minutes_write_html, meeting_minutes_write_markdown);
 }
 
 /* --- plan?proposal=P-7&revision=2 --- */
@@ -221,6 +261,12 @@ static const struct document documents[] = {
      false,
      make_report},
     {"insights", {"poll"}, {""}, UPSTREAM_REPORTS, false, make_insight},
+    {"minutes",
+     {"meeting", "at", "format", "zone"},
+     {"", "0", "json", ""},
+     UPSTREAM_REPORTS,
+     false,
+     make_minutes},
     {"plan", {"proposal", "revision"}, {"", "0"}, UPSTREAM_REPORTS, false, make_plan},
     {"packed", {"of", "version"}, {"", "0"}, UPSTREAM_QUERIES, false, make_packed},
     {"calendar", {"member", "format"}, {"", "ics"}, UPSTREAM_REPORTS, false, make_calendar},

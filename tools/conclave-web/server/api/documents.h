@@ -8,8 +8,8 @@
 
 struct document {
     const char *path;
-    const char *parameters[4]; /* ends with NULL */
-    const char *defaults[3];   /* the values of missing parameters */
+    const char *parameters[5]; /* ends with NULL */
+    const char *defaults[4];   /* the values of missing parameters */
     enum upstream_lane lane;
     bool shows_nodes; /* shows the state of nodes, not of the log */
     /* Makes the document on a thread of upstream.h: appends it to job->answer, or sets job->code

@@ -20,7 +20,7 @@ struct openapi_route {
     const char *path; /* below /api/v1/; NULL: the end of the table */
     const char *summary;
     const char *details;
-    struct openapi_parameter parameters[4];
+    struct openapi_parameter parameters[5];
     const char *shape;    /* shape of the route's JSON answer (common/schema/shape.h), or NULL */
     const char *types[3]; /* the other media types of its answer, up to a NULL */
 };

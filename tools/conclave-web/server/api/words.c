@@ -11,6 +11,7 @@
 #include "client/words/figures.h"
 #include "client/words/group.h"
 #include "client/words/hidden.h"
+#include "client/words/meeting.h"
 #include "client/words/notice.h"
 #include "client/words/option.h"
 #include "client/words/outcome.h"
@@ -258,6 +259,13 @@ static void add_to_group(struct answer group)
     set(words, "powers", powers);
 }
 
+static void add_to_sitting(struct answer sitting)
+{
+    struct answer words = begin_words(sitting);
+    set_text(words, "present", words_capital(words.scope, words_present(sitting)));
+    set_sentences(words, "quorum", words_meeting_quorums(sitting), "");
+}
+
 static void add_to_notice(struct answer notice)
 {
     struct answer words = begin_words(notice);
@@ -308,6 +316,7 @@ static const struct worded_query {
     {"cluster.get", add_to_cluster},
     {"group.get", add_to_group},
     {"group.list", add_to_group},
+    {"meeting.sitting", add_to_sitting},
     {"notice.list", add_to_notice},
     {"tally", add_to_poll},
     {"todo", add_to_todo},

@@ -1,0 +1,269 @@
+/* See minutes.h. */
+#include "client/report/minutes/minutes.h"
+
+#include <string.h>
+
+#include "client/answer/pager.h"
+#include "client/report/compose.h"
+#include "client/report/minutes/minutes_parts.h"
+#include "client/report/timezone.h"
+#include "client/words/catalogue.h"
+#include "client/words/name.h"
+#include "client/words/time.h"
+
+#define ATTENDEES_MOST 2000u
+#define BUSINESS_MOST  500u
+#define NOTES_MOST     200u
+#define QUOTE_BYTES    2000u
+
+/* --- Shared parts --- */
+
+struct answer minute_taker_list(struct minute_taker *taker, const char *method, const char *cursor,
+                                const struct param *params, uint64_t most)
+{
+    struct answer items = compose_array(taker->scope);
+    struct pager pager = pager_open(taker->source, cursor, method, params, .may_be_archived = true);
+    pager.wanted = most + 1;
+    if (taker->has_failed) {
+        return items;
+    }
+    pager_foreach (item, &pager) {
+        if (answer_count(items, "") == most) {
+            taker->is_cut = true;
+        } else {
+            compose_add_value(items, item);
+        }
+    }
+    taker->is_cut = taker->is_cut || pager.code == CONCLAVE_ARCHIVED;
+    taker->has_failed = pager.code != CONCLAVE_OK && pager.code != CONCLAVE_ARCHIVED;
+    return items;
+}
+
+const char *minute_taker_time(const struct minute_taker *taker, uint64_t time_ms)
+{
+    struct tm local = timezone_clock(taker->zone, time_ms);
+    return timezone_day(taker->zone, time_ms) ==
+                   timezone_day(taker->zone, answer_u64(taker->sitting, "at"))
+               ? words_clock_of(taker->scope, local)
+               : words_date_of(taker->scope, local);
+}
+
+struct answer minute_taker_quote(struct scope *scope, const char *text)
+{
+    struct answer lines = words_list(scope);
+    size_t size = strnlen(text, QUOTE_BYTES);
+    while (size > 0 && ((uint8_t)text[size] & 0xc0u) == 0x80u) { /* inside a character */
+        size--;
+    }
+    for (const char *at = scope_copy(scope, slice_of(text, size)); *at != '\0';) {
+        size_t line_size = strcspn(at, "\r\n");
+        if (strspn(at, " \t") < line_size) {
+            words_add(lines, scope_copy(scope, slice_of(at, line_size)));
+        }
+        at += line_size + strspn(at + line_size, "\r\n");
+    }
+    words_add(lines, text[size] == '\0' ? "" : "[…]");
+    return lines;
+}
+
+/* Reads a list about the sitting. */
+static struct answer list_of_sitting(struct minute_taker *taker, const char *method, uint64_t most)
+{
+    return minute_taker_list(taker, method, "id",
+                             PARAMS(param_text("id", answer_text(taker->sitting, "meeting")),
+                                    param_number("at", answer_u64(taker->sitting, "at"))),
+                             most);
+}
+
+/* --- The heading --- */
+
+static struct answer facts_of(const struct minute_taker *taker)
+{
+    struct scope *scope = taker->scope;
+    struct answer sitting = taker->sitting;
+    struct answer facts = words_list(scope);
+    const char *begin =
+        words_date_of(scope, timezone_clock(taker->zone, answer_u64(sitting, "at")));
+    const char *group = answer_text(sitting, "group");
+    uint64_t until_ms = answer_u64(sitting, "until");
+    bool has_end = until_ms != UINT64_MAX && until_ms > answer_u64(sitting, "at");
+    words_add(facts, has_end ? words_say(scope, "minutes.when", "begin", begin, "end",
+                                         minute_taker_time(taker, until_ms))
+                             : begin);
+    words_add(facts, answer_text(sitting, "place"));
+    words_add(facts, words_capital(scope, group[0] == '\0'
+                                              ? words_say(scope, "minutes.of_members")
+                                              : words_say(scope, "minutes.of_group", "group",
+                                                          words_name(scope, WORDS_GROUP, group))));
+    return facts;
+}
+
+/* --- The sections --- */
+
+static struct answer add_section(struct answer sections, const char *id, const char *heading,
+                                 const char *text)
+{
+    struct scope *scope = sections.scope;
+    struct answer section = compose_object(
+        scope, PARAMS(param_text("id", id), param_text("heading", words_capital(scope, heading)),
+                      param_text("text", words_sentence(scope, text))));
+    compose_add_value(sections, section);
+    return section;
+}
+
+static const char *attendee_of(const struct minute_taker *taker, struct answer attendee)
+{
+    struct scope *scope = taker->scope;
+    uint64_t arrived_ms = answer_u64(attendee, "arrived");
+    uint64_t left_ms = answer_u64(attendee, "left");
+    const char *from = minute_taker_time(taker, arrived_ms);
+    bool is_late = arrived_ms > answer_u64(taker->sitting, "at") &&
+                   strcmp(from, minute_taker_time(taker, answer_u64(taker->sitting, "at"))) != 0;
+    return words_note(scope, answer_text(attendee, answer_is(attendee, "name", "") ? "id" : "name"),
+                      words_commas(scope,
+                                   is_late ? words_say(scope, "minutes.from", "time", from) : "",
+                                   left_ms == 0 ? ""
+                                                : words_say(scope, "minutes.until", "time",
+                                                            minute_taker_time(taker, left_ms))));
+}
+
+static void add_attendance(struct minute_taker *taker, struct answer sections)
+{
+    struct scope *scope = taker->scope;
+    struct answer names = words_list(scope);
+    struct answer attendees = list_of_sitting(taker, "meeting.attendance", ATTENDEES_MOST);
+    compose_sort(attendees, "", "name");
+    answer_foreach (attendee, attendees, "") {
+        words_add(names, attendee_of(taker, attendee));
+    }
+    struct answer section = add_section(
+        sections, "attendance", words_say(scope, "minutes.attendance"),
+        words_say(scope, "minutes.attended", "have", words_number(taker->sitting, "attended"), "of",
+                  words_number(taker->sitting, "invited")));
+    compose_set(section, PARAMS(compose_value("names", names)));
+}
+
+static void add_agenda(const struct minute_taker *taker, struct answer sections)
+{
+    struct scope *scope = taker->scope;
+    struct answer topics = words_list(scope);
+    answer_foreach (topic, taker->sitting, "agenda") {
+        const char *title = words_subject(scope, answer_text(topic, ""));
+        words_add(topics, title == NULL ? answer_text(topic, "") : title);
+    }
+    answer_foreach (waiting, taker->sitting, "waiting") {
+        const char *topic = answer_format(waiting, "proposal/{proposal}");
+        if (answer_has(waiting, "has_notice") &&
+            !answer_contains(taker->sitting, "agenda", topic)) {
+            words_add(topics,
+                      words_say(scope, "text.title", "title", answer_text(waiting, "title")));
+        }
+    }
+    if (answer_count(topics, "") > 0) {
+        compose_set(add_section(sections, "agenda", words_say(scope, "minutes.agenda"), ""),
+                    PARAMS(compose_value("topics", topics)));
+    }
+}
+
+static void add_motions(struct minute_taker *taker, struct answer sections)
+{
+    struct scope *scope = taker->scope;
+    struct answer motions =
+        minute_taker_motions(taker, list_of_sitting(taker, "meeting.business", BUSINESS_MOST));
+    const char *text = answer_count(motions, "") > 0 ? "" : words_say(scope, "minutes.no_motions");
+    compose_set(add_section(sections, "motions", words_say(scope, "minutes.motions"), text),
+                PARAMS(compose_value("motions", motions)));
+}
+
+/* The notes are the comments on the meeting that were written during the occurrence. */
+static void add_notes(struct minute_taker *taker, struct answer sections)
+{
+    struct scope *scope = taker->scope;
+    struct answer entries = compose_array(scope);
+    struct pager notes =
+        pager_open(taker->source, "comment", "comment.list",
+                   PARAMS(param_text("on", answer_format(taker->sitting, "meeting/{meeting}")),
+                          param_number("since", answer_u64(taker->sitting, "at"))),
+                   .may_be_archived = true);
+    notes.wanted = taker->has_failed ? 0 : NOTES_MOST + 1;
+    pager_foreach (note, &notes) {
+        uint64_t time_ms = answer_u64(note, "time");
+        if (time_ms >= answer_u64(taker->sitting, "until") ||
+            answer_count(entries, "") == NOTES_MOST) {
+            taker->is_cut = taker->is_cut || time_ms < answer_u64(taker->sitting, "until");
+            break;
+        }
+        struct answer kept = answer_keep(scope, note);
+        const char *text = answer_has(kept, "body") ? answer_text(kept, "body")
+                                                    : words_say(scope, "minutes.hidden_note");
+        compose_add(entries, PARAMS(param_number("time", time_ms),
+                                    param_text("clock", minute_taker_time(taker, time_ms)),
+                                    param_text("text", words_name(scope, WORDS_MEMBER,
+                                                                  answer_text(kept, "author"))),
+                                    compose_value("quote", minute_taker_quote(scope, text)),
+                                    compose_value("lines", words_list(scope))));
+    }
+    taker->is_cut = taker->is_cut || notes.code == CONCLAVE_ARCHIVED;
+    taker->has_failed = taker->has_failed ||
+                        (notes.code != CONCLAVE_OK && notes.code != CONCLAVE_ARCHIVED);
+    if (answer_count(entries, "") > 0) {
+        compose_set(add_section(sections, "notes", words_say(scope, "minutes.notes"), ""),
+                    PARAMS(compose_value("entries", entries)));
+    }
+}
+
+/* --- The whole --- */
+
+/* Finds the sitting and the time zone. Returns false after a failure. */
+static bool begin(struct minute_taker *taker, const struct meeting_minutes_request *request)
+{
+    const struct param id = param_text("id", request->meeting);
+    struct answer meeting = source_ask(taker->source, "meeting.get", PARAMS(id));
+    uint64_t at_ms = request->at_ms;
+    if (meeting.json == NULL) {
+        return false;
+    }
+    if (at_ms == 0) {
+        struct answer latest =
+            source_ask(taker->source, "meeting.sittings", PARAMS(id, param_number("limit", 1)));
+        if (latest.json == NULL) {
+            return false;
+        }
+        at_ms = answer_u64(latest, "items.0.at");
+    }
+    const char *zone = answer_text(meeting, "zone.name");
+    taker->zone = zone[0] != '\0' && timezone_known(zone) ? zone : request->zone;
+    taker->sitting =
+        source_ask(taker->source, "meeting.sitting", PARAMS(id, param_number("at", at_ms)));
+    return taker->sitting.json != NULL;
+}
+
+struct answer meeting_minutes_make(struct source *source,
+                                   const struct meeting_minutes_request *request)
+{
+    struct scope *scope = source->scope;
+    struct minute_taker taker = {.source = source, .scope = scope};
+    struct answer sections = compose_array(scope);
+    if (!begin(&taker, request)) {
+        return answer_borrow(scope, NULL);
+    }
+    add_attendance(&taker, sections);
+    add_agenda(&taker, sections);
+    add_motions(&taker, sections);
+    add_notes(&taker, sections);
+    bool is_over = answer_is(taker.sitting, "state", "over");
+    const char *foot = words_sentences(
+        scope, taker.is_cut ? words_say(scope, "minutes.cut") : "",
+        words_say(scope, "minutes.source", "meeting", answer_text(taker.sitting, "meeting")));
+    struct answer minutes = compose_object(
+        scope, PARAMS(compose_text_at("meeting", taker.sitting, "meeting"),
+                      compose_number_at("at", taker.sitting, "at"), param_flag("final", is_over),
+                      param_text("language", catalogue_find("language")),
+                      param_text("kind",
+                                 words_capital(scope, words_say(scope, is_over ? "minutes.kind"
+                                                                               : "minutes.draft"))),
+                      compose_text_at("title", taker.sitting, "title"),
+                      compose_value("facts", facts_of(&taker)), compose_value("sections", sections),
+                      param_text("foot", foot)));
+    return taker.has_failed || scope->failed ? answer_borrow(scope, NULL) : minutes;
+}

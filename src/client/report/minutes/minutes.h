@@ -1,0 +1,33 @@
+/* The minutes of one occurrence of a meeting, made from the cluster's record.
+ *
+ * Minutes are one JSON object of finished sentences, in the language of the thread
+ * (client/words). Markdown, HTML and the web page only lay it out, so all have the same contents.
+ * common/schema/answers/reports.c describes the object. Texts of members in it are not escaped.
+ *
+ * minutes.c           the heading, the attendance, the agenda and the notes
+ * minutes_motion.c    each motion with its amendments, votes and result
+ * minutes_write.c     Markdown and HTML
+ */
+#ifndef REPORT_MINUTES_H
+#define REPORT_MINUTES_H
+
+#include "client/answer/source.h"
+
+struct meeting_minutes_request {
+    const char *meeting;
+    uint64_t at_ms; /* when the occurrence began; 0: the latest one that has a record */
+    /* The reader's time zone (timezone.h). The meeting's own zone comes first, if it has one. */
+    const char *zone;
+};
+
+/* Makes the minutes, in the scope of the source. Returns a missing answer if a query failed, which
+ * the source has reported, or if memory ran out, which sets `failed` in the scope. */
+struct answer meeting_minutes_make(struct source *source,
+                                   const struct meeting_minutes_request *request) MUST_USE;
+
+/* Append the minutes to `buffer`. The HTML is one page that needs no network, and is styled for
+ * paper. If memory runs out, the status of `buffer` is an error. */
+void meeting_minutes_write_markdown(struct answer minutes, struct buffer *buffer);
+void meeting_minutes_write_html(struct answer minutes, struct buffer *buffer);
+
+#endif

@@ -1,0 +1,336 @@
+/* The motions in minutes. A motion is a proposal whose discussion or vote began in the sitting,
+ * together with the proposals that were attached to it. Its result is what this sitting made of it,
+ * so later meetings do not change the minutes. */
+#include <string.h>
+
+#include "client/answer/fields.h"
+#include "client/report/compose.h"
+#include "client/report/minutes/minutes_parts.h"
+#include "client/words/effect.h"
+#include "client/words/figures.h"
+#include "client/words/name.h"
+#include "client/words/outcome.h"
+
+#define REVIEWS_MOST  1000u
+#define STEPS_MOST    5000u
+#define ATTACHED_MOST 500u
+/* How long after the last vote a step that ends still counts as its consequence. */
+#define CONSEQUENCE_MS 60000u
+
+struct motion {
+    struct minute_taker *taker;
+    struct answer proposal; /* in the revision with which it came up */
+    struct answer entries;
+    struct answer voted;       /* the ids of the attached proposals that came to a vote */
+    uint64_t revision;         /* the latest one whose text the entries show */
+    uint64_t step;             /* the number of its latest step that began in the sitting, or 0 */
+    struct answer poll;        /* of that step, or missing */
+    uint64_t first_ms, end_ms; /* when its business began, and when its last consequence is due */
+};
+
+/* Returns a revision of a proposal, or the newest for 0. Its text is missing if it is archived. */
+static struct answer ask_proposal(struct minute_taker *taker, const char *id, uint64_t revision)
+{
+    struct answer found = answer_borrow(taker->scope, NULL);
+    for (int brief = 0; brief <= 1 && !taker->has_failed && found.json == NULL; brief++) {
+        found = source_ask(taker->source, "proposal.get",
+                           PARAMS(param_text("id", id), param_number("revision", revision),
+                                  param_flag("brief", brief == 1)),
+                           .may_be_archived = brief == 0);
+        taker->is_cut = taker->is_cut || brief == 1;
+        taker->has_failed = found.json == NULL &&
+                            (brief == 1 || taker->source->code != CONCLAVE_ARCHIVED);
+    }
+    return found;
+}
+
+/* Says who submitted a proposal, and who had approved its first review by `until_ms`. */
+static const char *movers_of(struct minute_taker *taker, struct answer proposal, uint64_t until_ms)
+{
+    struct scope *scope = taker->scope;
+    const char *author = answer_text(proposal, "history.0.author");
+    struct answer ids = words_list(scope);
+    struct answer names = words_list(scope);
+    struct answer reviews = minute_taker_list(taker, "proposal.reviews", "id",
+                                              PARAMS(param_text("id", answer_text(proposal, "id"))),
+                                              REVIEWS_MOST);
+    answer_foreach (review, reviews, "") {
+        const char *member = answer_text(review, "member");
+        if (answer_is(review, "verdict", "approve") && answer_u64(review, "time") <= until_ms &&
+            answer_is(review, "step", answer_text(reviews, "0.step")) &&
+            !answer_contains(ids, "", member)) {
+            words_add(ids, member);
+            words_add(names, words_name(scope, WORDS_MEMBER, member));
+        }
+    }
+    return words_commas(scope,
+                        author[0] == '\0' ? ""
+                                          : words_say(scope, "minutes.moved", "name",
+                                                      words_name(scope, WORDS_MEMBER, author)),
+                        answer_count(names, "") == 0
+                            ? ""
+                            : words_say(scope, "minutes.seconded", "names", words_and(names)));
+}
+
+/* Returns the effects of a proposal as sentences. The first effect of an attached proposal only
+ * says what kind it is. */
+static struct answer effects_of(struct answer proposal)
+{
+    struct answer lines = words_list(proposal.scope);
+    bool skips_first = answer_has(proposal, "attachment") && !answer_has(proposal, "attachment.to");
+    answer_foreach (effect, proposal, "effects") {
+        if (effect_index > 0 || !skips_first) {
+            words_add(lines,
+                      words_sentence(proposal.scope, words_say(proposal.scope, "minutes.effect",
+                                                               "effect", words_effect(effect))));
+        }
+    }
+    return lines;
+}
+
+/* Appends an entry, and returns its list of lines. `quoted` is a proposal, or is missing. */
+static struct answer add_entry(struct motion *motion, uint64_t time_ms, const char *text,
+                               struct answer quoted)
+{
+    struct scope *scope = motion->taker->scope;
+    struct answer lines = effects_of(quoted);
+    compose_add(
+        motion->entries,
+        PARAMS(param_number("time", time_ms),
+               param_text("clock", minute_taker_time(motion->taker, time_ms)),
+               param_text("text", words_sentence(scope, text)),
+               compose_value("quote", minute_taker_quote(scope, answer_text(quoted, "body"))),
+               compose_value("lines", lines)));
+    return lines;
+}
+
+/* --- Votes --- */
+
+static const char *outcome_of(struct answer poll)
+{
+    return answer_is(poll, "state", "open") ? "" : answer_text(poll, "questions.0.verdict.outcome");
+}
+
+/* Adds the figures and the conditions of a vote. An open vote has none, because they can change. */
+static void add_figures(struct answer lines, struct answer poll)
+{
+    struct scope *scope = lines.scope;
+    struct answer tally = answer_at(poll, "questions.0");
+    if (!answer_is(poll, "state", "closed")) {
+        return;
+    }
+    if (answer_is(tally, "method", "yesno") && !answer_has(tally, "uncounted")) {
+        words_add(lines, words_sentence(scope, words_say(scope, "minutes.count", "yes",
+                                                         words_number(tally, "yes.0"), "no",
+                                                         words_number(tally, "no.0"), "abstain",
+                                                         words_number(tally, "abstain.0"))));
+    }
+    if (answer_u64(poll, "delegation.carried.0") > 0) {
+        words_add(lines,
+                  words_sentence(scope, words_say(scope, "minutes.proxies", "heads",
+                                                  words_number(poll, "delegation.carried.0"))));
+    }
+    answer_foreach (line, words_arithmetic((struct words_question){tally, true, WORDS_TITLES}),
+                    "") {
+        words_add(lines, words_sentence(scope, answer_text(line, "")));
+    }
+}
+
+static struct answer ask_poll(struct motion *motion, struct answer item)
+{
+    struct minute_taker *taker = motion->taker;
+    if (taker->has_failed) {
+        return answer_borrow(taker->scope, NULL);
+    }
+    struct answer poll =
+        source_ask(taker->source, "poll.get", PARAMS(param_text("id", answer_text(item, "poll"))));
+    uint64_t end_ms = answer_u64(poll, "closed_at") + CONSEQUENCE_MS;
+    taker->has_failed = poll.json == NULL;
+    motion->end_ms = end_ms > motion->end_ms ? end_ms : motion->end_ms;
+    return poll;
+}
+
+static const char *verdict_of(struct answer poll)
+{
+    return outcome_of(poll)[0] == '\0' ? words_say(poll.scope, "minutes.vote_open")
+                                       : words_outcome(poll.scope, outcome_of(poll));
+}
+
+/* --- Entries --- */
+
+static const char *attached_title(struct answer attached, const char *verdict)
+{
+    struct scope *scope = attached.scope;
+    const char *kind = answer_text(attached, "attachment.kind");
+    return words_say(scope, "minutes.attached", "kind",
+                     words_lookup(scope, "minutes.attached_kind.", kind, kind), "title",
+                     answer_text(attached, "title"), "verdict", verdict);
+}
+
+static void add_attached_vote(struct motion *motion, struct answer item, struct answer attached)
+{
+    struct scope *scope = motion->taker->scope;
+    struct answer poll = ask_poll(motion, item);
+    uint64_t time_ms = answer_u64(item, "time");
+    struct answer lines =
+        add_entry(motion, time_ms, attached_title(attached, verdict_of(poll)), attached);
+    words_add(lines, words_sentence(scope, movers_of(motion->taker, attached, time_ms)));
+    add_figures(lines, poll);
+    words_add(motion->voted, answer_text(attached, "id"));
+}
+
+/* Adds a step of the motion itself. It quotes the text again if that has changed. */
+static void add_own_step(struct motion *motion, struct answer item, struct answer proposal)
+{
+    struct scope *scope = motion->taker->scope;
+    bool is_vote = !answer_is(item, "poll", "");
+    bool is_changed = answer_u64(item, "revision") != motion->revision;
+    motion->revision = answer_u64(item, "revision");
+    motion->step = answer_u64(item, "step");
+    motion->poll = is_vote ? ask_poll(motion, item) : answer_borrow(scope, NULL);
+    const char *text =
+        !is_vote ? words_say(scope, is_changed ? "minutes.debate_revised" : "minutes.debate")
+                 : words_say(scope, is_changed ? "minutes.vote_amended" : "minutes.vote", "verdict",
+                             verdict_of(motion->poll));
+    add_figures(add_entry(motion, answer_u64(item, "time"), text,
+                          is_changed ? proposal : answer_borrow(scope, NULL)),
+                motion->poll);
+}
+
+/* Adds the proposals that were attached during the sitting, and had no vote in it. */
+static void add_unvoted(struct motion *motion)
+{
+    struct minute_taker *taker = motion->taker;
+    struct answer all = minute_taker_list(
+        taker, "proposal.list", "id",
+        PARAMS(param_text("main", answer_text(motion->proposal, "id"))), ATTACHED_MOST);
+    answer_foreach (listed, all, "") {
+        uint64_t time_ms = answer_u64(listed, "time");
+        uint64_t until_ms = answer_u64(taker->sitting, "until");
+        if (time_ms < answer_u64(taker->sitting, "at") || time_ms >= until_ms ||
+            answer_contains(motion->voted, "", answer_text(listed, "id"))) {
+            continue;
+        }
+        struct answer attached = ask_proposal(taker, answer_text(listed, "id"), 1);
+        const char *verdict = words_say(taker->scope, "minutes.not_voted");
+        words_add(add_entry(motion, time_ms, attached_title(attached, verdict), attached),
+                  words_sentence(taker->scope, movers_of(taker, attached, until_ms)));
+    }
+}
+
+/* --- The result --- */
+
+/* Says what became of a motion that has passed its vote. `enact` is the step after that vote. */
+static const char *enactment_of(const struct motion *motion, struct answer enact, const char **tone)
+{
+    struct scope *scope = motion->taker->scope;
+    if (answer_is(enact, "end", "done")) {
+        *tone = "good";
+        return words_say(scope, "minutes.carried_out", "time",
+                         minute_taker_time(motion->taker, answer_u64(enact, "until")));
+    }
+    bool waits = answer_is(enact, "end", "") || answer_is(enact, "end", "restarted");
+    *tone = waits ? "good" : "bad";
+    return words_say(scope, waits ? "minutes.awaits_enactment" : "minutes.not_carried_out");
+}
+
+/* Returns the index of the motion's last step in the sitting. If only attached proposals came up,
+ * that is the step in which they found it. */
+static size_t last_step_of(const struct motion *motion, struct answer steps)
+{
+    size_t last = 0;
+    answer_foreach (step, steps, "") {
+        last = answer_u64(step, "since") <= motion->first_ms ? step_index : last;
+    }
+    return motion->step > 0 ? (size_t)motion->step - 1 : last;
+}
+
+static const char *result_of(const struct motion *motion, const char **tone)
+{
+    struct minute_taker *taker = motion->taker;
+    struct scope *scope = taker->scope;
+    struct answer steps = minute_taker_list(
+        taker, "proposal.steps", "id",
+        PARAMS(param_text("id", answer_text(motion->proposal, "id"))), STEPS_MOST);
+    size_t last = last_step_of(motion, steps);
+    struct answer step = answer_item(steps, last);
+    struct answer next = answer_item(steps, last + 1);
+    const char *end = answer_text(step, "end");
+    *tone = "plain";
+    if (end[0] == '\0' || answer_u64(step, "until") > motion->end_ms ||
+        strcmp(end, "repeated") == 0 || strcmp(end, "revised") == 0) {
+        return words_say(scope, answer_is(taker->sitting, "state", "over") ? "minutes.undecided"
+                                                                           : "minutes.pending");
+    }
+    const char *id = words_id(scope, "minutes.end.", end);
+    if (id != NULL) {
+        *tone = strcmp(end, "rejected") == 0 ? "bad" : "warn";
+        return words_say(scope, id);
+    }
+    return answer_is(next, "kind", "enact")
+               ? enactment_of(motion, next, tone)
+               : words_say(scope, "minutes.goes_on", "step",
+                           words_of_name(scope, answer_text(next, "step")));
+}
+
+/* --- Motions --- */
+
+/* `items` has the motion's items of meeting.business, each with its proposal in `shown`. */
+static struct answer motion_of(struct minute_taker *taker, const char *id, struct answer items)
+{
+    struct scope *scope = taker->scope;
+    struct answer first = answer_item(items, 0);
+    struct motion motion = {.taker = taker,
+                            .proposal = answer_at(first, "shown"),
+                            .entries = compose_array(scope),
+                            .voted = words_list(scope),
+                            .revision = answer_u64(first, "revision"),
+                            .first_ms = answer_u64(first, "time"),
+                            .end_ms = answer_u64(taker->sitting, "until")};
+    if (!answer_is(first, "proposal", id)) {
+        motion.revision = answer_u64(first, "shown.attachment.revision");
+        motion.proposal = ask_proposal(taker, id, motion.revision);
+    }
+    answer_foreach (item, items, "") {
+        if (answer_is(item, "proposal", id)) {
+            add_own_step(&motion, item, answer_at(item, "shown"));
+        } else if (!answer_is(item, "poll", "")) {
+            add_attached_vote(&motion, item, answer_at(item, "shown"));
+        }
+    }
+    add_unvoted(&motion);
+    compose_sort(motion.entries, "time", "");
+    const char *tone;
+    const char *result = words_sentence(scope, result_of(&motion, &tone));
+    const char *movers = words_sentence(scope, movers_of(taker, motion.proposal, motion.first_ms));
+    return compose_object(
+        scope,
+        PARAMS(
+            param_text("proposal", id), compose_text_at("title", motion.proposal, "title"),
+            param_text("movers", movers),
+            compose_value("quote", minute_taker_quote(scope, answer_text(motion.proposal, "body"))),
+            compose_value("lines", effects_of(motion.proposal)),
+            compose_value("entries", motion.entries), param_text("result", result),
+            param_text("tone", tone)));
+}
+
+struct answer minute_taker_motions(struct minute_taker *taker, struct answer business)
+{
+    struct answer by_motion = compose_object(taker->scope, NULL);
+    struct answer motions = compose_array(taker->scope);
+    answer_foreach (item, business, "") {
+        struct answer shown =
+            ask_proposal(taker, answer_text(item, "proposal"), answer_u64(item, "revision"));
+        const char *id = answer_has(shown, "attachment") ? answer_text(shown, "attachment.main")
+                                                         : answer_text(item, "proposal");
+        if (answer_field(by_motion, id).json == NULL) {
+            compose_set(by_motion, PARAMS(compose_value(id, compose_array(taker->scope))));
+        }
+        compose_set(item, PARAMS(compose_value("shown", shown)));
+        compose_add_value(answer_field(by_motion, id), item);
+    }
+    answer_foreach_field (id, items, by_motion, "") {
+        compose_add_value(motions, motion_of(taker, id, items));
+    }
+    return motions;
+}

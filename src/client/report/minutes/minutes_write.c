@@ -1,0 +1,202 @@
+/* Writes minutes as Markdown and as HTML. Every text is escaped, because most contain words of
+ * members. See minutes.h. */
+#include <string.h>
+
+#include "client/report/layout/escape.h"
+#include "client/report/minutes/minutes.h"
+
+/* The markup before and after a text, or around a list of them. */
+struct markup {
+    const char *before, *after;
+};
+
+/* The markup of a list of texts. Each text is escaped, and stands inside `each`. */
+struct list_markup {
+    struct markup around, each;
+};
+
+/* A format. One walk over the minutes serves both, so that they cannot differ in their contents. */
+struct format {
+    void (*escape)(struct buffer *out, const char *text);
+    struct markup kind, title, section, heading, paragraph, foot;
+    struct markup motion, motion_title, entries, entry, clock, entry_text, result;
+    struct list_markup facts, names, topics, quote, lines, entry_quote, entry_lines;
+};
+
+static const struct format markdown = {
+    .escape = escape_markdown,
+    .kind = {"# ", ": "},
+    .title = {"", "\n"},
+    .heading = {"\n## ", "\n"},
+    .paragraph = {"\n", "\n"},
+    .foot = {"\n---\n\n", "\n"},
+    .motion_title = {"\n### ", "\n"},
+    .entry = {"\n- ", ""},
+    .clock = {"**", "** "},
+    .entry_text = {"", "\n"},
+    .result = {"\n**", "**\n"},
+    .facts = {{"\n", ""}, {"- ", "\n"}},
+    .names = {{"\n", ""}, {"- ", "\n"}},
+    .topics = {{"\n", ""}, {"1. ", "\n"}},
+    .quote = {{"", ""}, {"\n> ", "\n"}},
+    .lines = {{"", ""}, {"\n", "\n"}},
+    .entry_quote = {{"", ""}, {"\n  > ", "\n"}},
+    .entry_lines = {{"\n", ""}, {"  - ", "\n"}},
+};
+
+static const struct format html = {
+    .escape = escape_html,
+    .kind = {"<p class=\"kind\">", "</p>\n"},
+    .title = {"<h1 dir=\"auto\">", "</h1>\n"},
+    .section = {"<section>\n", "</section>\n"},
+    .heading = {"<h2>", "</h2>\n"},
+    .paragraph = {"<p>", "</p>\n"},
+    .foot = {"<p class=\"foot\">", "</p>\n"},
+    .motion = {"<article>\n", "</article>\n"},
+    .motion_title = {"<h3><bdi>", "</bdi></h3>\n"},
+    .entries = {"<ul class=\"entries\">\n", "</ul>\n"},
+    .entry = {"<li>", "</li>\n"},
+    .clock = {"<span class=\"clock\">", "</span>"},
+    .entry_text = {"<p class=\"what\">", "</p>"},
+    .result = {"<p class=\"result\">", "</p>\n"},
+    .facts = {{"<ul class=\"facts\">\n", "</ul>\n"}, {"<li><bdi>", "</bdi></li>\n"}},
+    .names = {{"<ul class=\"names\">\n", "</ul>\n"}, {"<li><bdi>", "</bdi></li>\n"}},
+    .topics = {{"<ol>\n", "</ol>\n"}, {"<li><bdi>", "</bdi></li>\n"}},
+    .quote = {{"<blockquote>", "</blockquote>\n"}, {"<p dir=\"auto\">", "</p>"}},
+    .lines = {{"", ""}, {"<p>", "</p>\n"}},
+    .entry_quote = {{"<blockquote>", "</blockquote>"}, {"<p dir=\"auto\">", "</p>"}},
+    .entry_lines = {{"", ""}, {"<p class=\"detail\">", "</p>"}},
+};
+
+static const char style[] =
+    "body{margin:0 auto;max-width:44rem;padding:2.5rem 1.25rem;background:#fff;color:#1c2330;"
+    "font:1rem/1.45 Charter,\"Bitstream Charter\",Georgia,serif;overflow-wrap:anywhere}\n"
+    "h1{font-size:2rem;line-height:1.2;margin:0 0 .5rem}\n"
+    "h2{font-size:1.25rem;margin:1.75rem 0 .5rem;border-bottom:1px solid #8290a2}\n"
+    "h3{font-size:1.0625rem;margin:1.25rem 0 .25rem}\n"
+    "section{counter-reset:motion}h3::before{counter-increment:motion;"
+    "content:counter(motion) \". \"}\n"
+    "p{margin:0 0 .25rem}ul{list-style:none;margin:0;padding:0}ol{margin:0}\n"
+    ".kind{font-weight:600}.kind,.facts,.clock,.detail,.foot{color:#49525f}\n"
+    ".names{columns:13rem}.names li{break-inside:avoid}\n"
+    "blockquote{margin:.375rem 0;padding-inline-start:.75rem;"
+    "border-inline-start:2px solid #8290a2}\n"
+    ".entries li{display:grid;grid-template-columns:3.5rem minmax(0,1fr);margin:.5rem 0}\n"
+    ".entries li>:not(.clock){grid-column:2}.clock{font-variant-numeric:tabular-nums}\n"
+    ".detail,.foot{font-size:.875rem}.detail{margin:0}.result{font-weight:700}\n"
+    ".foot{margin-top:2rem;padding-top:.5rem;border-top:1px solid #8290a2}\n"
+    "@page{margin:20mm;@bottom-center{content:counter(page) \" / \" counter(pages);"
+    "font:9pt Georgia,serif}}\n"
+    "@media print{html{font-size:10.5pt}body{padding:0;max-width:none}"
+    "h2,h3,h3+p{break-after:avoid}.entries li{break-inside:avoid}.result{break-before:avoid}}\n";
+
+struct writer {
+    const struct format *format;
+    struct buffer *out;
+};
+
+static void put(const struct writer *writer, const char *markup)
+{
+    if (markup != NULL) {
+        buffer_append(writer->out, markup, strlen(markup));
+    }
+}
+
+/* Writes the text at `path`, unless it is empty. */
+static void put_text(const struct writer *writer, struct markup markup, struct answer from,
+                     const char *path)
+{
+    if (answer_text(from, path)[0] != '\0') {
+        put(writer, markup.before);
+        writer->format->escape(writer->out, answer_text(from, path));
+        put(writer, markup.after);
+    }
+}
+
+/* Writes the list of texts at `path`, unless it is empty. */
+static void put_list(const struct writer *writer, const struct list_markup *markup,
+                     struct answer from, const char *path)
+{
+    if (answer_count(from, path) == 0) {
+        return;
+    }
+    put(writer, markup->around.before);
+    answer_foreach (text, from, path) {
+        put_text(writer, markup->each, text, "");
+    }
+    put(writer, markup->around.after);
+}
+
+static void put_entries(const struct writer *writer, struct answer from)
+{
+    const struct format *format = writer->format;
+    if (answer_count(from, "entries") == 0) {
+        return;
+    }
+    put(writer, format->entries.before);
+    answer_foreach (entry, from, "entries") {
+        put(writer, format->entry.before);
+        put_text(writer, format->clock, entry, "clock");
+        put_text(writer, format->entry_text, entry, "text");
+        put_list(writer, &format->entry_quote, entry, "quote");
+        put_list(writer, &format->entry_lines, entry, "lines");
+        put(writer, format->entry.after);
+    }
+    put(writer, format->entries.after);
+}
+
+static void put_motion(const struct writer *writer, struct answer motion)
+{
+    const struct format *format = writer->format;
+    put(writer, format->motion.before);
+    put_text(writer, format->motion_title, motion, "title");
+    put_text(writer, format->paragraph, motion, "movers");
+    put_list(writer, &format->quote, motion, "quote");
+    put_list(writer, &format->lines, motion, "lines");
+    put_entries(writer, motion);
+    put_text(writer, format->result, motion, "result");
+    put(writer, format->motion.after);
+}
+
+static void put_minutes(const struct writer *writer, struct answer minutes)
+{
+    const struct format *format = writer->format;
+    put_text(writer, format->kind, minutes, "kind");
+    put_text(writer, format->title, minutes, "title");
+    put_list(writer, &format->facts, minutes, "facts");
+    answer_foreach (section, minutes, "sections") {
+        put(writer, format->section.before);
+        put_text(writer, format->heading, section, "heading");
+        put_text(writer, format->paragraph, section, "text");
+        put_list(writer, &format->names, section, "names");
+        put_list(writer, &format->topics, section, "topics");
+        answer_foreach (motion, section, "motions") {
+            put_motion(writer, motion);
+        }
+        put_entries(writer, section);
+        put(writer, format->section.after);
+    }
+    put_text(writer, format->foot, minutes, "foot");
+}
+
+void meeting_minutes_write_markdown(struct answer minutes, struct buffer *buffer)
+{
+    put_minutes(&(struct writer){&markdown, buffer}, minutes);
+}
+
+void meeting_minutes_write_html(struct answer minutes, struct buffer *buffer)
+{
+    const struct writer writer = {&html, buffer};
+    put_text(&writer, (struct markup){"<!DOCTYPE html>\n<html lang=\"", "\" dir=\"auto\">\n"},
+             minutes, "language");
+    put(&writer, "<head>\n<meta charset=\"utf-8\">\n"
+                 "<meta http-equiv=\"Content-Security-Policy\" "
+                 "content=\"default-src 'none'; style-src 'unsafe-inline'\">\n"
+                 "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n");
+    put_text(&writer, (struct markup){"<title>", ": "}, minutes, "kind");
+    put_text(&writer, (struct markup){"", "</title>\n<style>\n"}, minutes, "title");
+    put(&writer, style);
+    put(&writer, "</style>\n</head>\n<body>\n<main>\n");
+    put_minutes(&writer, minutes);
+    put(&writer, "</main>\n</body>\n</html>\n");
+}

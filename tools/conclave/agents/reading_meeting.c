@@ -1,0 +1,74 @@
+/* The tool meeting_get. See reading.h. */
+#include "agents/quote.h"
+#include "agents/reading.h"
+#include "client/words/meeting.h"
+
+#define BUSINESS_MOST 50u
+
+static json_t *show_agenda(struct answer sitting)
+{
+    json_t *topics = json_array();
+    answer_foreach (topic, sitting, "agenda") {
+        (void)json_array_append_new(
+            topics, quote_text(topic.scope, answer_text(topic, ""), QUOTE_SOMEBODY));
+    }
+    return topics;
+}
+
+static json_t *show_waiting(struct answer sitting)
+{
+    json_t *items = json_array();
+    answer_foreach (waiting, sitting, "waiting") {
+        json_t *shown = json_object();
+        quote_words(shown, waiting, "proposal kind has_notice");
+        (void)json_array_append_new(items, shown);
+    }
+    return items;
+}
+
+static json_t *show_business(const struct agent *agent, struct answer page)
+{
+    json_t *items = json_array();
+    answer_foreach (item, page, "items") {
+        json_t *shown = json_object();
+        quote_times(shown, item, "time");
+        quote_words(shown, item, "proposal");
+        if (agent_sees_poll(agent, answer_text(item, "poll"))) {
+            quote_words(shown, item, "poll");
+        }
+        (void)json_array_append_new(items, shown);
+    }
+    return items;
+}
+
+void reading_meeting_get(struct agent *agent, const struct agent_tool *tool,
+                         const struct mcp_call *call, struct mcp_result *result)
+{
+    struct param fields = agent_fields(agent, tool, call->arguments);
+    struct answer sitting = agent_ask(agent, result, tool->source, PARAMS(fields));
+    if (sitting.json == NULL) {
+        return;
+    }
+    uint64_t count = answer_u64(sitting, "business");
+    uint64_t skipped = count > BUSINESS_MOST ? count - BUSINESS_MOST : 0;
+    struct answer business =
+        agent_ask(agent, result, "meeting.business",
+                  PARAMS(param_text("id", answer_text(sitting, "meeting")),
+                         param_number("at", answer_u64(sitting, "at")),
+                         param_text("after", scope_number(sitting.scope, skipped)),
+                         param_number("limit", BUSINESS_MOST)),
+                  .since_index = answer_u64(sitting, "index"));
+    if (business.json == NULL) {
+        return;
+    }
+    json_t *shown = json_object();
+    quote_words(shown, sitting, "meeting state group");
+    quote_texts(shown, sitting, "title place", QUOTE_SOMEBODY);
+    quote_times(shown, sitting, "at until");
+    quote_numbers(shown, sitting, "invited present");
+    (void)json_object_set(shown, "quorum", words_meeting_quorums(sitting).json);
+    (void)json_object_set_new(shown, "agenda", show_agenda(sitting));
+    (void)json_object_set_new(shown, "waiting", show_waiting(sitting));
+    (void)json_object_set_new(shown, "taken_up", show_business(agent, business));
+    result->value = shown;
+}
