@@ -272,9 +272,11 @@ static void add_option(const struct view *view, json_t *shown, const struct show
         add_proposal(view, option, piece->option);
         quote_words(option, piece->option, "member");
         quote_words(option, piece->option, "replaces");
-        /* A failure is in view->result. */
-        (void)agent_effects_show(view->agent, option, answer_at(piece->option, "effects"),
-                                 is_open(view->poll), view->result);
+        if (!agent_effects_show(view->agent, option, answer_at(piece->option, "effects"),
+                                is_open(view->poll), view->result)) {
+            json_decref(option);
+            return;
+        }
         quote_texts(option, piece->option, "description", answer_text(view->poll, "author"));
         if (answer_has(piece->option, "withdrawn")) {
             (void)json_object_set_new(option, "withdrawn", json_true());
