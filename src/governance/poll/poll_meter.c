@@ -152,7 +152,8 @@ enum conclave_code poll_meter_attend(struct machine_context *context, struct pol
     bool attended = attends;
     bool has_voted = false;
     if (!poll->metered || poll->state != POLL_STATE_OPEN || poll_awaits_trustees(poll) ||
-        context->head.time_ms > poll->closes_at_ms || !counts_present(poll)) {
+        poll->hidden.round > 1 || context->head.time_ms > poll->closes_at_ms ||
+        !counts_present(poll)) {
         return CONCLAVE_OK;
     }
     enum conclave_code code = roll_find(context->transaction, poll->roll, member, &voter);

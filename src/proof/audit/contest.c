@@ -111,7 +111,8 @@ static uint32_t add_up(const struct audit_roll *roll, const struct audit_rule *r
 
 /* --- Who may win --- */
 
-static uint64_t base_of(const struct audit_rule *rule, const struct audit_figures *figures)
+static uint64_t base_of(const struct audit_roll *roll, const struct audit_rule *rule,
+                        const struct audit_figures *figures)
 {
     uint64_t answered = figures->scored[1] + figures->carried.scored[1];
     if (rule->method == AUDIT_METHOD_SCORE) {
@@ -120,9 +121,10 @@ static uint64_t base_of(const struct audit_rule *rule, const struct audit_figure
     if (rule->method != AUDIT_METHOD_APPROVAL || rule->base == AUDIT_BASE_DECISIVE) {
         return answered;
     }
+    uint64_t cast = answered + figures->abstain[1] + figures->carried.abstain[1];
     return rule->base == AUDIT_BASE_CAST
-               ? answered + figures->abstain[1] + figures->carried.abstain[1]
-               : figures->roll_weight;
+               ? cast
+               : audit_counted_of(roll->halvings, figures->roll_weight, cast);
 }
 
 static bool may_win(const struct audit_rule *rule, const struct audit_contest *contest,
@@ -240,7 +242,7 @@ static void count(const struct audit_roll *roll, const struct audit_rule *rule,
 {
     *result = (struct audit_result){0};
     uint32_t ranked = add_up(roll, rule, contest, question, rest, result);
-    result->of = base_of(rule, &result->figures);
+    result->of = base_of(roll, rule, &result->figures);
     for (uint32_t i = 0; i < contest->options; i++) {
         result->passes |= may_win(rule, contest, result, i, ranked) ? 1u << i : 0;
     }

@@ -103,13 +103,6 @@ bool audit_count_passes(const struct audit_rule *rule, uint64_t have, uint64_t o
     return rule->at_least ? side >= 0 : side > 0;
 }
 
-/* Returns how much of the roll's `total` counts, if `present` of it has answered. */
-static uint64_t counted_of(const struct audit_roll *roll, uint64_t total, uint64_t present)
-{
-    return present +
-           (roll->halvings < AUDIT_HALVINGS_ALL ? (total - present) >> roll->halvings : 0);
-}
-
 bool audit_count_quorate(const struct audit_roll *roll, const struct audit_rule *rule,
                          struct audit_figures *figures)
 {
@@ -121,8 +114,8 @@ bool audit_count_quorate(const struct audit_roll *roll, const struct audit_rule 
         figures->quorum[0] += carried->yes[by] + carried->no[by] + carried->abstain[by] +
                               carried->scored[by];
     }
-    figures->quorum[1] =
-        counted_of(roll, by == 1 ? figures->roll_weight : figures->roll_heads, figures->quorum[0]);
+    figures->quorum[1] = audit_counted_of(
+        roll->halvings, by == 1 ? figures->roll_weight : figures->roll_heads, figures->quorum[0]);
     return rule->quorum == AUDIT_QUORUM_NONE || reaches(figures->quorum, rule->quorum_share);
 }
 
@@ -132,6 +125,9 @@ const char *audit_count_vetoed(const struct audit_rule *rule, struct audit_figur
         return NULL;
     }
     figures->veto[1] = rule->veto_of_roll ? figures->roll_veto_class : figures->veto_answered;
+    if (rule->reject.numerator == 0) {
+        return NULL;
+    }
     return reaches(figures->veto, rule->reject)   ? REJECTED
            : reaches(figures->veto, rule->revise) ? TO_REVISION
                                                   : NULL;
@@ -160,7 +156,7 @@ static bool supported(const struct audit_roll *roll, const struct audit_rule *ru
         figures->support[1] = rule->base == AUDIT_BASE_DECISIVE ? yes + no
                               : rule->base == AUDIT_BASE_CAST
                                   ? cast
-                                  : counted_of(roll, figures->roll_weight, cast);
+                                  : audit_counted_of(roll->halvings, figures->roll_weight, cast);
     }
     return audit_count_passes(rule, figures->support[0], figures->support[1], no);
 }
@@ -266,6 +262,20 @@ void audit_count(const struct audit_roll *roll, const struct audit_rule *rule, u
 {
     audit_count_answers(roll, rule, question, AUDIT_REST_SILENT, figures);
     figures->outcome = decide(roll, rule, figures);
+}
+
+const char *audit_count_against(const struct audit_roll *roll, const struct audit_rule *rule,
+                                const struct audit_figures *figures)
+{
+    struct audit_figures all = *figures;
+    const uint64_t whole[2] = {all.roll_heads, all.roll_weight};
+    uint64_t *against = rule->method == AUDIT_METHOD_SCORE ? all.scored : all.no;
+    for (unsigned by = 0; by < 2; by++) {
+        against[by] = whole[by] - all.yes[by] - all.abstain[by];
+    }
+    all.score_sum += (all.scored[1] - figures->scored[1]) * rule->min;
+    all.veto_answered = all.roll_veto_class;
+    return decide(roll, rule, &all);
 }
 
 bool audit_count_settled(const struct audit_roll *roll, const struct audit_rule *rule,

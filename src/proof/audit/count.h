@@ -61,6 +61,12 @@ struct audit_voter {
 
 #define AUDIT_HALVINGS_ALL 64u /* so many leave nobody */
 
+/* Returns how much of `total` counts, if `present` of it has taken part and the rest is halved. */
+static inline uint64_t audit_counted_of(uint32_t halvings, uint64_t total, uint64_t present)
+{
+    return present + (halvings < AUDIT_HALVINGS_ALL ? (total - present) >> halvings : 0);
+}
+
 struct audit_roll {
     struct audit_voter *voters; /* sorted by member number */
     size_t count;
@@ -109,6 +115,11 @@ void audit_count(const struct audit_roll *roll, const struct audit_rule *rule, u
 /* Returns true if no further ballot can change the outcome. */
 bool audit_count_settled(const struct audit_roll *roll, const struct audit_rule *rule,
                          unsigned question);
+
+/* Returns the outcome if all who have not answered said no, or gave the lowest score, without a
+ * veto. `figures` are those of audit_count. */
+const char *audit_count_against(const struct audit_roll *roll, const struct audit_rule *rule,
+                                const struct audit_figures *figures);
 
 /* --- Shared with contest.c --- */
 

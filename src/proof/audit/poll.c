@@ -3,6 +3,7 @@
 
 #include "proof/audit/figures.h"
 #include "proof/audit/hidden/hidden.h"
+#include "proof/audit/measures.h"
 #include "proof/audit/notes.h"
 #include "proof/audit/roll.h"
 
@@ -14,6 +15,7 @@ static void poll_free(struct paged *heap, struct audit_poll *poll)
         paged_free(heap, poll->questions[q].options);
     }
     audit_hidden_free(heap, poll->hidden);
+    paged_free(heap, poll->circles);
     paged_free(heap, poll->questions);
     paged_free(heap, poll->groups.items);
     paged_free(heap, poll);
@@ -213,6 +215,7 @@ static enum conclave_code begin(struct audit_polls *polls, const struct audit_po
     enum conclave_code code = read_poll(polls->heap, poll, policies, moment, body, error);
     if (code == CONCLAVE_OK && electorate != NULL) {
         code = take_electorate(polls->heap, poll, electorate);
+        code = code == CONCLAVE_OK ? audit_circles_freeze(polls, poll, electorate) : code;
         code = code == CONCLAVE_OK ? audit_roll_freeze_groups(polls, poll, electorate) : code;
     } else if (code == CONCLAVE_OK) {
         code = audit_roll_freeze(polls, poll, body, moment.rules);
@@ -253,8 +256,8 @@ enum conclave_code audit_polls_begin_bound(struct audit_polls *polls,
 static enum audit_absence find_absence(const struct audit_poll *poll,
                                        const struct audit_sheet *sheet)
 {
-    struct audit_roll present = sheet->roll;
-    struct audit_figures figures;
+    struct audit_sheet present = *sheet;
+    struct audit_result result = {.leader_count = 0};
     if (poll->state == AUDIT_POLL_CANCELLED || strcmp(poll->questions[0].outcome, "passed") == 0) {
         return AUDIT_ABSENCE_NONE;
     }
@@ -263,11 +266,11 @@ static enum audit_absence find_absence(const struct audit_poll *poll,
                    ? AUDIT_ABSENCE_TOTAL
                    : AUDIT_ABSENCE_DECISIVE;
     }
-    present.halvings = AUDIT_HALVINGS_ALL;
-    audit_count(&present, &poll->questions[0].rule, 0, &figures);
-    return figures.answers == 0                     ? AUDIT_ABSENCE_TOTAL
-           : strcmp(figures.outcome, "passed") == 0 ? AUDIT_ABSENCE_DECISIVE
-                                                    : AUDIT_ABSENCE_NONE;
+    present.roll.halvings = AUDIT_HALVINGS_ALL;
+    audit_sheet_count(&present, poll, 0, &result);
+    return result.figures.answers == 0                     ? AUDIT_ABSENCE_TOTAL
+           : strcmp(result.figures.outcome, "passed") == 0 ? AUDIT_ABSENCE_DECISIVE
+                                                           : AUDIT_ABSENCE_NONE;
 }
 
 /* Counts a question, and stores the count in `space` until its published decision is compared. */
@@ -412,7 +415,8 @@ static enum conclave_code find_settled(const struct audit_polls *polls,
     *settled = time_ms >= poll->cast_ms;
     for (unsigned q = 0; *settled && q < poll->question_count; q++) {
         const struct audit_rule *rule = &poll->questions[q].rule;
-        *settled = rule->early && rule->final && time_ms >= poll->opened_ms + rule->min_open_ms;
+        *settled = rule->early && (rule->final || rule->close_when != NULL) &&
+                   time_ms >= poll->opened_ms + rule->min_open_ms;
         if (*settled) {
             code = audit_sheet_load(&sheet, polls, poll, q);
             *settled = code == CONCLAVE_OK && audit_sheet_settled(&sheet, poll, q);

@@ -19,12 +19,14 @@
 #define SHOWN(text) (int)((text).size < 80 ? (text).size : 80), (const char *)(text).data
 
 struct audit_authorship;
+struct audit_circles;
 struct audit_hidden;
 
 struct audit_option {
     char id[LIMIT_ID_BYTES + 1];
     char proposal[LIMIT_ID_BYTES + 1];    /* "": none */
     const struct audit_person *candidate; /* or NULL */
+    const msgpack_object *conditions; /* those of its track, in the constitution's file; or NULL */
 };
 
 struct audit_question {
@@ -92,6 +94,7 @@ struct audit_poll {
     struct audit_labels groups;              /* those that vote; none: all members */
     uint64_t roll_heads, roll_weight;        /* of the electors */
     uint32_t call;                           /* from 2 on, a further call of an amendment */
+    struct audit_circles *circles;           /* owned (measures.h) */
     enum audit_absence absence;              /* set when a vote closes */
 
     /* Only for a vote that opened during a meeting (attendance.h): */

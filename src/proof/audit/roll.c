@@ -4,6 +4,7 @@
 #include <stdio.h>
 
 #include "proof/audit/hidden/hidden.h"
+#include "proof/audit/measures.h"
 #include "proof/audit/notes.h"
 #include "common/base/sha256.h"
 
@@ -19,9 +20,10 @@ struct run {
     uint32_t member; /* member number of the first voter */
     uint16_t count, elector;
     uint64_t weight, vetoer, expert;
+    uint64_t groups; /* those that conditions name (measures.h) */
 };
 
-_Static_assert(sizeof(struct run) == 32, "no padding");
+_Static_assert(sizeof(struct run) == 40, "no padding");
 
 /* Returns the run at a byte offset. Stored values are not aligned. */
 static struct run run_at(struct slice runs, size_t offset)
@@ -80,7 +82,7 @@ static bool continues(const struct run *run, const struct run *place)
     return run->count > 0 && place->member == run->member + run->count &&
            place->member % CHUNK_MEMBERS != 0 && place->elector == run->elector &&
            place->weight == run->weight && place->vetoer == run->vetoer &&
-           place->expert == run->expert;
+           place->expert == run->expert && place->groups == run->groups;
 }
 
 /* Adds a voter to the current run, or appends that run and begins the next. */
@@ -220,7 +222,8 @@ static struct run place_in_groups(const struct audit_poll *poll,
     struct run place = {.member = person->number,
                         .count = 1,
                         .weight = person->weight,
-                        .elector = audit_roll_elects(electorate, person)};
+                        .elector = audit_roll_elects(electorate, person),
+                        .groups = audit_circles_of(poll, electorate, person)};
     for (unsigned q = 0; q < poll->question_count; q++) {
         place.vetoer |= (uint64_t)(place.elector && holds(electorate, gates->veto[q], person)) << q;
         place.expert |= (uint64_t)holds(electorate, gates->experts[q], person) << q;
@@ -371,6 +374,9 @@ static void load_chunk(void *context, uint32_t chunk, struct slice runs)
             voters[i] = first;
             voters[i].member += i;
         }
+        for (uint32_t i = 0; loading->sheet->standings != NULL && i < run.count; i++) {
+            loading->sheet->standings[roll->count + i].groups = run.groups;
+        }
         roll->count += run.count;
     }
 }
@@ -425,6 +431,12 @@ static enum conclave_code allocate_sheet(const struct loading *loading,
         heap, NULL, (loading->ballots_max * loading->questions + 1) * sizeof *sheet->answers);
     sheet->marks = paged_resize(
         heap, NULL, (loading->ballots_max * loading->contests + 1) * sizeof *sheet->marks);
+    if (audit_measures_needed(loading->poll)) {
+        sheet->standings = paged_resize(heap, NULL, (voter_count + 1) * sizeof *sheet->standings);
+        if (sheet->standings == NULL) {
+            return CONCLAVE_NO_MEMORY;
+        }
+    }
     return sheet->roll.voters == NULL || sheet->answers == NULL || sheet->marks == NULL
                ? CONCLAVE_NO_MEMORY
                : CONCLAVE_OK;
@@ -453,6 +465,9 @@ enum conclave_code audit_sheet_load(struct audit_sheet *sheet, const struct audi
         code =
             audit_notes_each(polls->store, AUDIT_SPACE_BALLOT, poll->number, load_ballot, &loading);
     }
+    if (code == CONCLAVE_OK && sheet->standings != NULL) {
+        audit_measures_prepare(sheet, polls, poll);
+    }
     if (code == CONCLAVE_OK && poll->delegation_steps > 0 && poll->state == AUDIT_POLL_CLOSED &&
         poll->uncounted == NULL) {
         follow_delegations(sheet, polls, poll);
@@ -465,6 +480,7 @@ void audit_sheet_close(struct audit_sheet *sheet)
     paged_free(sheet->roll.heap, sheet->roll.voters);
     paged_free(sheet->roll.heap, sheet->answers);
     paged_free(sheet->roll.heap, sheet->marks);
+    paged_free(sheet->roll.heap, sheet->standings);
     *sheet = (struct audit_sheet){0};
 }
 
@@ -481,17 +497,20 @@ static struct audit_contest contest_on(const struct audit_sheet *sheet,
 void audit_sheet_count(const struct audit_sheet *sheet, const struct audit_poll *poll,
                        unsigned question, struct audit_result *result)
 {
-    const struct audit_contest contest = contest_on(sheet, poll, question);
+    struct audit_contest contest = contest_on(sheet, poll, question);
     const struct audit_rule *rule = &poll->questions[question].rule;
     unsigned place = question - sheet->first;
     bool cancelled = poll->state == AUDIT_POLL_CANCELLED;
     if (contest.options > 0) {
+        contest.withdrawn |= audit_measures_drop(sheet, poll, question);
         audit_contest_count(&sheet->roll, rule, &contest, place,
                             cancelled || poll->uncounted != NULL, result);
-        return;
+    } else {
+        audit_count(&sheet->roll, rule, place, &result->figures);
     }
-    audit_count(&sheet->roll, rule, place, &result->figures);
-    result->figures.outcome = cancelled ? "cancelled" : result->figures.outcome;
+    result->figures.outcome =
+        cancelled ? "cancelled"
+                  : audit_measures_outcome(sheet, poll, question, result->figures.outcome);
 }
 
 bool audit_sheet_settled(const struct audit_sheet *sheet, const struct audit_poll *poll,
@@ -500,6 +519,14 @@ bool audit_sheet_settled(const struct audit_sheet *sheet, const struct audit_pol
     const struct audit_contest contest = contest_on(sheet, poll, question);
     const struct audit_rule *rule = &poll->questions[question].rule;
     unsigned place = question - sheet->first;
+    if (rule->close_when != NULL) {
+        return audit_measures_close(sheet, poll, question);
+    }
+    for (uint32_t i = 0; i < contest.options; i++) {
+        if (poll->questions[question].options[i].conditions != NULL) {
+            return false;
+        }
+    }
     return contest.options == 0 ? audit_count_settled(&sheet->roll, rule, place)
                                 : audit_contest_settled(&sheet->roll, rule, &contest, place);
 }

@@ -64,6 +64,8 @@ struct audit_sheet {
     unsigned first_contest; /* number of questions with options before `first` */
     struct audit_answer *answers;
     struct audit_marks *marks;
+    struct audit_standing
+        *standings; /* one for each voter, or NULL without conditions (measures.h) */
 };
 
 /* Loads a sheet with this question, unless `sheet` has it already, and with as many of the
@@ -77,7 +79,8 @@ void audit_sheet_close(struct audit_sheet *sheet);
 void audit_sheet_count(const struct audit_sheet *sheet, const struct audit_poll *poll,
                        unsigned question, struct audit_result *result);
 
-/* Returns true if no further ballot can change the outcome of a question on the sheet. */
+/* Returns true if no further ballot can change the outcome of a question on the sheet, or if its
+ * `close_when` ends it. */
 bool audit_sheet_settled(const struct audit_sheet *sheet, const struct audit_poll *poll,
                          unsigned question);
 

@@ -1,6 +1,8 @@
 /* Reads the policies from the log. */
 #include "proof/audit/rule.h"
 
+#include "proof/audit/condition.h"
+
 #define POLICIES_FIRST_CAPACITY 32u
 
 #define OPEN_WITHIN_MS (7 * UINT64_C(86400000))
@@ -102,7 +104,7 @@ static bool read_veto(struct audit_rule *rule, const msgpack_object *veto)
     rule->veto_explicit = value_is(trigger, "explicit");
     rule->veto_score = value_u64(value_item(trigger, 1), 0);
     rule->justification_bytes = value_u64(value_get(veto, "justification"), 0);
-    rule->veto_of_roll = value_is(value_get(veto, "share_of"), "roll");
+    rule->veto_of_roll = !value_is(value_get(veto, "share_of"), "answered");
     rule->reject = share_of(value_get(veto, "reject"));
     rule->revise = share_of(value_get(veto, "revise"));
     return copy_label(rule->veto_class, value_get(veto, "class"));
@@ -225,6 +227,30 @@ static bool read_rule(struct audit_rule *rule, const msgpack_object *map)
     return read_veto(rule, value_get(map, "veto")) && read_experts(rule, value_get(map, "experts"));
 }
 
+/* Reads the keys that only the policies of a constitution have. Returns false if a condition is
+ * malformed. */
+static bool read_conditions(struct audit_rule *rule, const msgpack_object *map)
+{
+    struct audit_condition condition;
+    rule->conditions = value_get(map, "conditions");
+    rule->close_when = value_get(map, "close_when");
+    bool valid = value_count(rule->conditions) <= AUDIT_CONDITIONS &&
+                 (!rule->early || (rule->conditions == NULL && rule->close_when == NULL));
+    for (uint32_t i = 0; valid && i < value_count(rule->conditions); i++) {
+        valid =
+            audit_condition_parse(value_bytes(value_item(rule->conditions, i)), false, &condition);
+    }
+    if (rule->conditions != NULL && value_get(map, "pass") == NULL && !rule->none) {
+        rule->at_least = true; /* any support above zero is enough */
+    }
+    if (rule->close_when != NULL) {
+        rule->early = true;
+        rule->min_open_ms = value_u64(value_get(map, "min_open_ms"), 0);
+        valid = valid && audit_condition_parse(value_bytes(rule->close_when), false, &condition);
+    }
+    return valid;
+}
+
 static enum conclave_code grow(struct audit_policies *policies)
 {
     if (policies->count < policies->capacity) {
@@ -276,7 +302,8 @@ enum conclave_code audit_policies_read(struct audit_policies *policies, struct p
     for (uint32_t i = 0; i < count; i++) {
         struct audit_policy *policy = &policies->all[policies->count++];
         if (!value_copy_id(policy->id, value_key(map, i)) ||
-            !read_rule(&policy->rule, value_at(map, i))) {
+            !read_rule(&policy->rule, value_at(map, i)) ||
+            !read_conditions(&policy->rule, value_at(map, i))) {
             return CONCLAVE_BAD_REQUEST;
         }
     }
@@ -286,6 +313,11 @@ enum conclave_code audit_policies_read(struct audit_policies *policies, struct p
 static bool same_share(struct audit_share one, struct audit_share other)
 {
     return one.numerator * other.denominator == other.numerator * one.denominator;
+}
+
+static bool same_value(const msgpack_object *one, const msgpack_object *other)
+{
+    return one == NULL || other == NULL ? one == other : msgpack_object_equal(*one, *other);
 }
 
 bool audit_rule_equal(const struct audit_rule *one, const struct audit_rule *other)
@@ -298,7 +330,9 @@ bool audit_rule_equal(const struct audit_rule *one, const struct audit_rule *oth
            SAME(veto_of_roll) && SAME(veto_score) && same_share(one->reject, other->reject) &&
            same_share(one->revise, other->revise) && SAME(experts) &&
            strcmp(one->domain, other->domain) == 0 && SAME(approvals) && SAME(objections) &&
-           SAME(final) && SAME(early) && SAME(min_open_ms) && SAME(mode);
+           SAME(final) && SAME(early) && SAME(min_open_ms) && SAME(mode) &&
+           same_value(one->conditions, other->conditions) &&
+           same_value(one->close_when, other->close_when);
 #undef SAME
 }
 

@@ -70,15 +70,17 @@ struct audit_rule {
     bool veto, veto_explicit, veto_of_roll;
     char veto_class[LIMIT_LABEL_BYTES + 1];
     uint64_t veto_score, justification_bytes;
-    struct audit_share reject, revise;
+    struct audit_share reject, revise; /* 0/1 if only conditions count the vetoes */
     bool experts;
     char domain[LIMIT_LABEL_BYTES + 1];
     uint64_t approvals, objections;
     bool final; /* revotes are not allowed */
-    bool early; /* the poll closes when it is settled */
+    bool early; /* the poll closes when it is settled, or by `close_when` */
     uint64_t min_open_ms;
     enum audit_mode mode;
     struct audit_rationale rationale;
+    /* An array of texts, and a text. They point into a constitution's file, or are NULL. */
+    const msgpack_object *conditions, *close_when;
 };
 
 struct audit_policy {

@@ -197,8 +197,9 @@ enum conclave_code audit_hidden_compare(struct audit *audit, const struct audit_
 enum conclave_code audit_secret_check(const struct audit *audit, const struct audit_poll *poll,
                                       struct codec_error *error) MUST_USE;
 
-/* Returns true if the closed poll has enough ballots to be decrypted. */
-bool audit_secret_is_counted(const struct audit_poll *poll);
+/* Sets `counted` to whether the closed poll has enough ballots to be decrypted. */
+enum conclave_code audit_secret_is_counted(struct audit *audit, const struct audit_poll *poll,
+                                           bool *counted) MUST_USE;
 
 /* Returns true if so many ballots give a question its quorum, and sets the figures of that. */
 bool audit_secret_quorate(const struct audit_poll *poll, unsigned question, uint64_t ballots,

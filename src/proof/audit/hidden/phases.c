@@ -315,8 +315,10 @@ static enum conclave_code close_round(struct audit *audit, struct audit_poll *po
     if (hidden->settings.mode == AUDIT_SEALED) {
         return hidden->voters == 0 ? audit_hidden_decide(audit, poll) : CONCLAVE_OK;
     }
-    return audit_secret_is_counted(poll)
-               ? CONCLAVE_OK
+    bool is_counted = false;
+    code = audit_secret_is_counted(audit, poll, &is_counted);
+    return code != CONCLAVE_OK || is_counted
+               ? code
                : audit_hidden_end_uncounted(audit, poll, "no_quorum", slice_of("", 0));
 }
 

@@ -8,7 +8,7 @@
 #include "common/hidden/secret_ballot.h"
 #include "common/hidden/secret_result.h"
 #include "proof/audit/core.h"
-#include "proof/audit/roll.h"
+#include "proof/audit/measures.h"
 
 /* --- Rules for the poll --- */
 
@@ -20,7 +20,7 @@ enum conclave_code audit_secret_check(const struct audit *audit, const struct au
     for (unsigned q = 0; q < poll->question_count; q++) {
         const struct audit_rule *rule = &poll->questions[q].rule;
         betrays = betrays || rule->veto || rule->experts || rule->wants_provenance ||
-                  rule->rationale.required;
+                  rule->rationale.required || audit_measures_name_voters(rule);
     }
     enum conclave_code code = audit_sheet_load(&sheet, &audit->polls, poll, 0);
     for (size_t i = 0; code == CONCLAVE_OK && i < sheet.roll.count; i++) {
@@ -38,14 +38,43 @@ enum conclave_code audit_secret_check(const struct audit *audit, const struct au
     return code;
 }
 
-bool audit_secret_is_counted(const struct audit_poll *poll)
+/* Loads a sheet on which the members with an encrypted ballot count as present. */
+static enum conclave_code load_turnout(struct audit *audit, const struct audit_poll *poll,
+                                       unsigned question, struct audit_sheet *sheet)
 {
-    bool quorate = false;
-    for (unsigned q = 0; q < poll->question_count; q++) {
-        uint64_t quorum[2];
-        quorate = quorate || audit_secret_quorate(poll, q, poll->hidden->voters, quorum);
+    struct audit_hidden_ballot cast;
+    struct buffer note;
+    struct slice ballot;
+    buffer_init(&note, KV_VALUE_BYTES);
+    enum conclave_code code = audit_sheet_load(sheet, &audit->polls, poll, question);
+    for (size_t i = 0; code == CONCLAVE_OK && i < sheet->roll.count; i++) {
+        struct audit_standing *standing = &sheet->standings[i];
+        uint32_t member = audit_roll_at(&sheet->roll, standing->place)->member;
+        code = audit_hidden_read(audit, poll, member, &cast, &note, &ballot);
+        standing->attends = standing->attends || code == CONCLAVE_OK;
+        code = code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
     }
-    return quorate && poll->hidden->voters >= poll->hidden->settings.least;
+    buffer_close(&note);
+    return code;
+}
+
+enum conclave_code audit_secret_is_counted(struct audit *audit, const struct audit_poll *poll,
+                                           bool *counted)
+{
+    struct audit_sheet sheet = {0};
+    enum conclave_code code = CONCLAVE_OK;
+    bool quorate = false;
+    for (unsigned q = 0; code == CONCLAVE_OK && !quorate && q < poll->question_count; q++) {
+        uint64_t quorum[2];
+        quorate = audit_secret_quorate(poll, q, poll->hidden->voters, quorum);
+        if (quorate && audit_measures_needed(poll)) {
+            code = load_turnout(audit, poll, q, &sheet);
+            quorate = code == CONCLAVE_OK && audit_measures_may_be_quorate(&sheet, poll, q);
+        }
+    }
+    audit_sheet_close(&sheet);
+    *counted = quorate && poll->hidden->voters >= poll->hidden->settings.least;
+    return code;
 }
 
 bool audit_secret_quorate(const struct audit_poll *poll, unsigned question, uint64_t ballots,

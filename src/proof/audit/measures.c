@@ -1,0 +1,426 @@
+/* See measures.h. */
+#include "proof/audit/measures.h"
+
+#include <stdlib.h>
+
+#include "proof/audit/attendance.h"
+#include "proof/audit/condition.h"
+#include "proof/audit/constitution/affiliations.h"
+
+/* Parses a condition of a rule. `close_when` comes after the others. Returns false at the end. The
+ * rules of a file have only valid conditions. */
+static bool condition_at(const struct audit_rule *rule, uint32_t index,
+                         struct audit_condition *condition)
+{
+    const msgpack_object *text = index == value_count(rule->conditions)
+                                     ? rule->close_when
+                                     : value_item(rule->conditions, index);
+    return text != NULL && audit_condition_parse(value_bytes(text), false, condition);
+}
+
+static const struct audit_term *term_at(const struct audit_condition *condition, unsigned index)
+{
+    return index < AUDIT_TERMS ? &condition->left.terms[index]
+                               : &condition->right.terms[index - AUDIT_TERMS];
+}
+
+bool audit_measures_name_voters(const struct audit_rule *rule)
+{
+    struct audit_condition condition;
+    bool names = false;
+    for (uint32_t i = 0; condition_at(rule, i, &condition); i++) {
+        for (unsigned j = 0; j < 2 * AUDIT_TERMS; j++) {
+            names = names || term_at(&condition, j)->group.size > 0;
+        }
+        names = names || condition.unit == AUDIT_BY_AFFILIATION;
+    }
+    return names;
+}
+
+/* --- Opening --- */
+
+static unsigned find_circle(const struct audit_circles *circles, struct slice name)
+{
+    unsigned index = 0;
+    while (index < circles->count && !slice_equal(circles->groups[index].name, name)) {
+        index++;
+    }
+    return index;
+}
+
+static uint64_t seats_of(const struct audit_groups *groups, struct slice name)
+{
+    const struct audit_group *group = audit_groups_find(groups, name);
+    return group == NULL ? 0 : group->seat_limit;
+}
+
+static bool add_circles(struct audit_circles *circles, const struct audit_electorate *electorate,
+                        const struct audit_condition *condition)
+{
+    for (unsigned i = 0; i < 2 * AUDIT_TERMS; i++) {
+        struct slice name = term_at(condition, i)->group;
+        if (name.size == 0 || find_circle(circles, name) < circles->count) {
+            continue;
+        }
+        if (circles->count == AUDIT_CIRCLES) {
+            return false;
+        }
+        circles->groups[circles->count].name = name;
+        circles->groups[circles->count].seats = seats_of(electorate->groups, name);
+        circles->groups[circles->count++].votes =
+            audit_groups_can_vote(electorate->groups, name, electorate->now_ms);
+    }
+    return true;
+}
+
+enum conclave_code audit_circles_freeze(const struct audit_polls *polls, struct audit_poll *poll,
+                                        const struct audit_electorate *electorate)
+{
+    struct audit_circles circles = {.declarations = polls->people->declarations};
+    struct audit_condition condition;
+    bool all_have_seats = true;
+    for (uint32_t i = 0; i < electorate->voting.count; i++) {
+        uint64_t seats = seats_of(electorate->groups, slice_of_text(electorate->voting.items[i]));
+        all_have_seats = all_have_seats && seats > 0;
+        circles.seats = all_have_seats ? circles.seats + seats : 0;
+    }
+    for (unsigned q = 0; q < poll->question_count; q++) {
+        for (uint32_t i = 0; condition_at(&poll->questions[q].rule, i, &condition); i++) {
+            if (!add_circles(&circles, electorate, &condition)) {
+                return CONCLAVE_BAD_REQUEST;
+            }
+        }
+    }
+    /* Only the groups in use are kept, because the auditor holds all polls. */
+    size_t bytes = offsetof(struct audit_circles, groups) +
+                   circles.count * sizeof circles.groups[0];
+    poll->circles = paged_allocate(polls->heap, 1, bytes);
+    if (poll->circles == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    memcpy(poll->circles, &circles, bytes);
+    return CONCLAVE_OK;
+}
+
+uint64_t audit_circles_of(const struct audit_poll *poll, const struct audit_electorate *electorate,
+                          const struct audit_person *person)
+{
+    uint64_t groups = 0;
+    for (unsigned i = 0; i < poll->circles->count; i++) {
+        bool holds = poll->circles->groups[i].votes &&
+                     audit_groups_include(electorate->groups, poll->circles->groups[i].name, person,
+                                          electorate->now_ms);
+        groups |= (uint64_t)holds << i;
+    }
+    return groups;
+}
+
+/* --- Sheets --- */
+
+bool audit_measures_needed(const struct audit_poll *poll)
+{
+    bool needed = false;
+    for (unsigned q = 0; poll->circles != NULL && q < poll->question_count; q++) {
+        const struct audit_question *question = &poll->questions[q];
+        needed = needed || question->rule.conditions != NULL || question->rule.close_when != NULL;
+        for (uint32_t i = 0; i < question->contest.options; i++) {
+            needed = needed || question->options[i].conditions != NULL;
+        }
+    }
+    return needed;
+}
+
+static int by_affiliation(const void *one, const void *other)
+{
+    const struct audit_standing *first = one;
+    const struct audit_standing *second = other;
+    return first->affiliation != second->affiliation
+               ? (first->affiliation < second->affiliation ? -1 : 1)
+               : (first->place > second->place) - (first->place < second->place);
+}
+
+void audit_measures_prepare(struct audit_sheet *sheet, const struct audit_polls *polls,
+                            const struct audit_poll *poll)
+{
+    for (uint32_t i = 0; i < sheet->roll.count; i++) {
+        uint32_t member = audit_roll_at(&sheet->roll, i)->member;
+        struct audit_standing *standing = &sheet->standings[i];
+        paged_enforce_limit(polls->heap);
+        standing->place = i;
+        standing->attends = audit_poll_attends(poll, member);
+        standing->affiliation =
+            audit_affiliation_at(polls->people->all[member], poll->circles->declarations);
+    }
+    qsort(sheet->standings, sheet->roll.count, sizeof *sheet->standings, by_affiliation);
+}
+
+/* --- Measuring --- */
+
+/* A count of one option, or of a question without options. */
+struct count {
+    const struct audit_sheet *sheet;
+    const struct audit_poll *poll;
+    unsigned question;
+    uint32_t option;
+    bool with_carried;
+    bool missing_say_no;
+    bool only_turnout; /* conditions that count answers are taken as met */
+};
+
+/* What one voter adds to the measures, with a weight of 1. */
+struct part {
+    uint64_t yes, no, abstain, veto, score, max_score, present, answered;
+};
+
+static void read_option(const struct count *count, const struct audit_marks *marks,
+                        struct part *part)
+{
+    const struct audit_question *question = &count->poll->questions[count->question];
+    const struct audit_rule *rule = &question->rule;
+    uint16_t value = marks->values[count->option];
+    uint16_t none = marks->values[question->contest.options];
+    if (rule->method == AUDIT_METHOD_SCORE) {
+        part->score = value;
+        part->max_score = rule->max;
+    } else if (!rule->none || (value == 0) != (none == 0)) {
+        bool is_compared = !rule->none || !rule->skips_unranked;
+        part->yes = is_compared && value != 0;
+        part->no = is_compared && value == 0;
+    } else {
+        part->yes = value < none;
+        part->no = value > none;
+    }
+}
+
+static struct part part_of(const struct count *count, const struct audit_standing *standing,
+                           bool with_carried)
+{
+    const struct audit_sheet *sheet = count->sheet;
+    const struct audit_question *question = &count->poll->questions[count->question];
+    const struct audit_voter *voter = audit_roll_at(&sheet->roll, standing->place);
+    const struct audit_voter *by = voter->answers != NULL ? voter
+                                   : with_carried         ? voter->delegate
+                                                          : NULL;
+    struct audit_answer answer = {.choice = AUDIT_LEFT_OUT};
+    if (by != NULL) {
+        answer = by->answers[count->question - sheet->first];
+    }
+    if (answer.choice == AUDIT_LEFT_OUT && count->missing_say_no) {
+        answer.choice = question->rule.method == AUDIT_METHOD_SCORE ? AUDIT_SCORE : AUDIT_NO;
+        answer.score = (uint16_t)question->rule.min;
+    }
+    struct part part = {.yes = answer.choice == AUDIT_YES,
+                        .no = answer.choice == AUDIT_NO,
+                        .abstain = answer.choice == AUDIT_ABSTAIN,
+                        .veto = answer.veto && by == voter,
+                        .score = answer.choice == AUDIT_SCORE ? answer.score : 0,
+                        .max_score = answer.choice == AUDIT_SCORE ? question->rule.max : 0,
+                        .present = by != NULL || standing->attends || count->missing_say_no,
+                        .answered = answer.choice != AUDIT_LEFT_OUT};
+    if (question->contest.options > 0 && part.answered) {
+        const struct audit_marks *marks =
+            &by->marks[question->contest.number - sheet->first_contest];
+        part.veto = by == voter && audit_set_has(marks->vetoes, count->option);
+        if (answer.choice == AUDIT_CHOSEN) {
+            read_option(count, marks, &part);
+        }
+    }
+    return part;
+}
+
+static uint64_t pick(const struct part *part, struct slice name)
+{
+    return slice_is_text(name, "yes")         ? part->yes
+           : slice_is_text(name, "no")        ? part->no
+           : slice_is_text(name, "abstain")   ? part->abstain
+           : slice_is_text(name, "veto")      ? part->veto
+           : slice_is_text(name, "score")     ? part->score
+           : slice_is_text(name, "max_score") ? part->max_score
+           : slice_is_text(name, "present")   ? part->present
+           : slice_is_text(name, "answered")  ? part->answered
+                                              : 1;
+}
+
+/* Adds up a field of struct part over the voters in a group. Any other name counts every voter. */
+static uint64_t add_up(const struct count *count, struct slice name, struct slice group,
+                       enum audit_unit unit)
+{
+    const struct audit_sheet *sheet = count->sheet;
+    const unsigned circle = find_circle(count->poll->circles, group);
+    uint64_t total = 0;
+    uint64_t counted = UINT64_MAX; /* the affiliation that was counted last */
+    for (size_t i = 0; i < sheet->roll.count; i++) {
+        const struct audit_standing *standing = &sheet->standings[i];
+        const struct audit_voter *voter = audit_roll_at(&sheet->roll, standing->place);
+        bool is_in = group.size == 0 || (circle < count->poll->circles->count &&
+                                         (standing->groups >> circle & 1) != 0);
+        if (!voter->elector || !is_in) {
+            continue;
+        }
+        const struct part part =
+            part_of(count, standing, count->with_carried && unit != AUDIT_BY_AFFILIATION);
+        uint64_t value = pick(&part, name);
+        if (unit != AUDIT_BY_AFFILIATION) {
+            total += value * (unit == AUDIT_BY_WEIGHT ? voter->weight : 1);
+        } else if (value > 0 && standing->affiliation != counted) {
+            total++;
+            counted = standing->affiliation;
+        }
+    }
+    return total;
+}
+
+static uint64_t measure(const void *context, const struct audit_term *term, enum audit_unit unit)
+{
+    const struct count *count = context;
+    const struct audit_circles *circles = count->poll->circles;
+    const uint32_t halvings = count->sheet->roll.halvings;
+    const bool is_seats = slice_is_text(term->measure, "seats");
+    const bool is_missing = slice_is_text(term->measure, "missing");
+    uint64_t total = add_up(count, term->measure, term->group, unit);
+    if (!is_seats && !is_missing && !slice_is_text(term->measure, "roll")) {
+        return total;
+    }
+    unsigned circle = find_circle(circles, term->group);
+    uint64_t seats = circle < circles->count ? circles->groups[circle].seats : circles->seats;
+    uint64_t present = add_up(count, slice_of_text("present"), term->group, unit);
+    total = audit_counted_of(halvings, is_seats && seats > total ? seats : total, present);
+    return total - (is_missing ? add_up(count, slice_of_text("answered"), term->group, unit) : 0);
+}
+
+/* --- Testing --- */
+
+static uint64_t heads_of(const struct count *count, const char *name)
+{
+    return measure(count, &(struct audit_term){.measure = slice_of_text(name)}, AUDIT_BY_HEADS);
+}
+
+/* Returns whether this is a further call in which all voters who count are in favour. */
+static bool is_waived(struct count count)
+{
+    const struct audit_rule *rule = &count.poll->questions[count.question].rule;
+    if (count.sheet->roll.halvings == 0) {
+        return false;
+    }
+    count.with_carried = true;
+    uint64_t roll = heads_of(&count, "roll");
+    return roll > 0 && heads_of(&count, "veto") == 0 &&
+           (rule->method == AUDIT_METHOD_SCORE ? heads_of(&count, "score") == roll * rule->max
+                                               : heads_of(&count, "yes") == roll);
+}
+
+static bool counts_answers(const struct audit_condition *condition)
+{
+    static const char *const names[] = {"yes",   "no",        "abstain", "veto",
+                                        "score", "max_score", "missing"};
+    bool counts = false;
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        counts = counts || audit_condition_has(condition, names[i]);
+    }
+    return counts;
+}
+
+/* Returns the outcome of the first condition in the list that is not met, or NULL. Tests either
+ * those of the quorum, or the others. */
+static const char *first_unmet(struct count count, const msgpack_object *list, bool of_quorum)
+{
+    struct audit_condition condition;
+    count.with_carried = !of_quorum || count.sheet->roll.carried_in_quorum;
+    for (uint32_t i = 0; condition_at(&(struct audit_rule){.conditions = list}, i, &condition);
+         i++) {
+        if ((strcmp(condition.outcome, "no_quorum") == 0) == of_quorum &&
+            !(count.only_turnout && counts_answers(&condition)) &&
+            !audit_condition_met(&condition, measure, &count, NULL)) {
+            return condition.outcome;
+        }
+    }
+    return NULL;
+}
+
+/* Returns the outcome that the conditions give to one option, or NULL if it meets them all. */
+static const char *judge(const struct count *count)
+{
+    const struct audit_question *question = &count->poll->questions[count->question];
+    const msgpack_object *own =
+        question->options != NULL ? question->options[count->option].conditions : NULL;
+    const char *outcome = NULL;
+    for (unsigned i = 0; outcome == NULL && i < 4; i++) {
+        outcome = first_unmet(*count, i % 2 == 0 ? question->rule.conditions : own, i < 2);
+    }
+    return outcome != NULL && is_waived(*count) ? NULL : outcome;
+}
+
+/* Returns the outcome that the conditions give to the question, or NULL if some option meets them,
+ * or none stands. */
+static const char *judge_all(struct count count)
+{
+    const struct audit_contest *contest = &count.poll->questions[count.question].contest;
+    const char *common = NULL;
+    for (count.option = 0; count.option == 0 || count.option < contest->options; count.option++) {
+        if (audit_set_has(contest->withdrawn, count.option)) {
+            continue;
+        }
+        const char *outcome = judge(&count);
+        if (outcome == NULL) {
+            return NULL;
+        }
+        common = common == NULL || strcmp(common, outcome) == 0 ? outcome : "failed";
+    }
+    return common;
+}
+
+uint32_t audit_measures_drop(const struct audit_sheet *sheet, const struct audit_poll *poll,
+                             unsigned question)
+{
+    struct count count = {.sheet = sheet, .poll = poll, .question = question};
+    uint32_t dropped = 0;
+    for (; sheet->standings != NULL && count.option < poll->questions[question].contest.options;
+         count.option++) {
+        dropped |= judge(&count) != NULL ? 1u << count.option : 0;
+    }
+    return dropped;
+}
+
+static const char *correct(const struct count *count, const char *outcome)
+{
+    const char *own = count->sheet->standings != NULL ? judge_all(*count) : NULL;
+    bool comes_first = strcmp(outcome, "no_quorum") == 0 ||
+                       strcmp(outcome, "rejected_by_veto") == 0 ||
+                       strcmp(outcome, "to_revision") == 0;
+    return own != NULL && (!comes_first || strcmp(own, "no_quorum") == 0) ? own : outcome;
+}
+
+const char *audit_measures_outcome(const struct audit_sheet *sheet, const struct audit_poll *poll,
+                                   unsigned question, const char *outcome)
+{
+    return correct(&(struct count){.sheet = sheet, .poll = poll, .question = question}, outcome);
+}
+
+bool audit_measures_may_be_quorate(const struct audit_sheet *sheet, const struct audit_poll *poll,
+                                   unsigned question)
+{
+    const struct count count = {
+        .sheet = sheet, .poll = poll, .question = question, .only_turnout = true};
+    return poll->call > 1 || strcmp(correct(&count, "passed"), "no_quorum") != 0;
+}
+
+bool audit_measures_close(const struct audit_sheet *sheet, const struct audit_poll *poll,
+                          unsigned question)
+{
+    const struct audit_rule *rule = &poll->questions[question].rule;
+    struct count count = {.sheet = sheet, .poll = poll, .question = question};
+    struct audit_condition condition;
+    struct audit_figures figures;
+    if (poll->questions[question].contest.options > 0 ||
+        !condition_at(&(struct audit_rule){.close_when = rule->close_when}, 0, &condition) ||
+        !audit_condition_met(&condition, measure, &count, NULL)) {
+        return false;
+    }
+    audit_count(&sheet->roll, rule, question - sheet->first, &figures);
+    if (strcmp(correct(&count, figures.outcome), "passed") != 0) {
+        return poll->delegation_steps == 0;
+    }
+    count.missing_say_no = true;
+    const char *outcome = audit_count_against(&sheet->roll, rule, &figures);
+    return strcmp(correct(&count, outcome), "passed") == 0;
+}
