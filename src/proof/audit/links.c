@@ -149,8 +149,10 @@ static enum conclave_code begin_question(struct audit_links *links, const msgpac
     if (code == CONCLAVE_OK) {
         code = follow_proposal(links, matter);
     }
-    return code == CONCLAVE_OK ? begin_options(links, matter, value_get(question, "options"))
-                               : code;
+    /* The vote of a track has a proposal and options, and decides only about the former. */
+    return code == CONCLAVE_OK && proposal.size == 0
+               ? begin_options(links, matter, value_get(question, "options"))
+               : code;
 }
 
 enum conclave_code audit_links_begin(struct audit_links *links, const msgpack_object *body)
@@ -318,4 +320,19 @@ enum conclave_code audit_links_enact(struct audit_links *links, const char *prop
     enum conclave_code code = audit_index_put(&links->by_proposal, links->heap, enacted,
                                               slice_of_text(enacted->proposal));
     return code == CONCLAVE_OK ? settle_matter(links, enacted, "passed") : code;
+}
+
+enum conclave_code audit_links_enact_rival(struct audit_links *links, struct audit_matter *question,
+                                           const char *rival)
+{
+    struct audit_matter *matter = paged_allocate(links->heap, 1, sizeof *matter);
+    if (matter == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    *matter = (struct audit_matter){.question = question, .next = links->first};
+    links->first = question->next_option = matter;
+    question->in_force = true;
+    (void)snprintf(matter->proposal, sizeof matter->proposal, "%s", rival);
+    enum conclave_code code = follow_proposal(links, matter);
+    return code == CONCLAVE_OK ? settle_matter(links, matter, "passed") : code;
 }

@@ -94,6 +94,10 @@ enum conclave_code audit_links_settle(struct audit_links *links, const struct au
 enum conclave_code audit_links_enact(struct audit_links *links, const char *proposal,
                                      struct audit_matter **matter) MUST_USE;
 
+/* Likewise for a rival text that has won this question. */
+enum conclave_code audit_links_enact_rival(struct audit_links *links, struct audit_matter *question,
+                                           const char *rival) MUST_USE;
+
 /* Adds a vote that upheld the decision, up to AUDIT_UPHELD_MAX. Errors: NO_MEMORY. */
 enum conclave_code audit_links_uphold(const struct audit_links *links, struct audit_matter *matter,
                                       const struct audit_matter *by) MUST_USE;

@@ -51,11 +51,13 @@ struct audit_poll *audit_polls_find(const struct audit_polls *polls, struct slic
 
 /* --- Opening --- */
 
-/* Returns false if the question's policy does not allow these options and seats. */
-static bool fits_rule(const struct audit_rule *rule, uint32_t options, uint64_t seats)
+/* Returns false if the question's policy does not allow these options and seats. The vote of a
+ * track can have as many seats as options under any method. */
+static bool fits_rule(const struct audit_rule *rule, uint32_t options, uint64_t seats,
+                      bool of_track)
 {
     bool gates = rule->veto || rule->experts;
-    uint32_t most = rule->method == AUDIT_METHOD_STV ? options - 1 : options;
+    uint32_t most = rule->method == AUDIT_METHOD_STV && !of_track ? options - 1 : options;
     return rule->method != AUDIT_METHOD_YESNO && options >= 1 && options <= LIMIT_OPTIONS &&
            seats >= 1 && seats <= most && (seats == 1 || !gates);
 }
@@ -70,7 +72,8 @@ static enum conclave_code read_options(struct paged *heap, struct audit_poll *po
     if (options == NULL) {
         return question->rule.method > AUDIT_METHOD_SCORE ? CONCLAVE_BAD_REQUEST : CONCLAVE_OK;
     }
-    if (!fits_rule(&question->rule, count, seats)) {
+    if (!fits_rule(&question->rule, count, seats,
+                   value_bytes(value_get(map, "proposal")).size > 0)) {
         return CONCLAVE_BAD_REQUEST;
     }
     question->options = paged_allocate(heap, count, sizeof *question->options);
@@ -290,6 +293,7 @@ static enum conclave_code decide(const struct audit_polls *polls, const struct a
         }
     }
     question->outcome = result.figures.outcome;
+    question->ranking = audit_rank(&question->contest, &result);
     question->winners = 0;
     for (uint32_t i = 0; i < result.leader_count; i++) {
         question->winners |= 1u << result.leaders[i];

@@ -12,6 +12,7 @@
 #include "proof/audit/constitution/groups.h"
 #include "proof/audit/contest.h"
 #include "proof/audit/people.h"
+#include "proof/audit/ranking.h"
 #include "common/base/buffer.h"
 #include "common/kv/kv.h"
 
@@ -38,7 +39,8 @@ struct audit_question {
     struct audit_option *options; /* owned, in the listed order; NULL: the question has none */
     const char *outcome;          /* the outcome's name, a static string; set when the poll ends */
     uint32_t winners; /* bit mask of the options that lead before quorum, vetoes and reviews */
-    bool published;   /* the published decision has been compared with this count */
+    struct audit_ranking ranking; /* set when the poll ends */
+    bool published;               /* the published decision has been compared with this count */
 };
 
 enum audit_poll_state {

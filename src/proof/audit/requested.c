@@ -122,6 +122,26 @@ static void write_hiding(struct buffer *body, const struct audit_hiding *hiding)
     codec_write_u64(body, hiding->second_ms);
 }
 
+/* Writes the two fields `options` and `winners`. A text has the title of its proposal. */
+static void write_options(struct buffer *body, const msgpack_object *question)
+{
+    static const char *const fields[] = {"id", "proposal", "member", "title"};
+    const msgpack_object *options = value_get(question, "options");
+    codec_write_text(body, "winners");
+    codec_write_u64(body, value_u64(value_get(question, "seats"), 0));
+    codec_write_text(body, "options");
+    codec_write_array(body, value_count(options));
+    for (uint32_t i = 0; i < value_count(options); i++) {
+        const msgpack_object *option = value_item(options, i);
+        uint32_t count = value_get(option, "member") != NULL ? 4 : 2;
+        codec_write_map(body, count);
+        for (uint32_t j = 0; j < count; j++) {
+            codec_write_text(body, fields[j]);
+            codec_write_string(body, value_bytes(value_get(option, fields[j])));
+        }
+    }
+}
+
 /* Converts the poll from the replayed state into the body of a poll.open that would open it. */
 static void write_body(struct buffer *body, const msgpack_object *poll)
 {
@@ -151,7 +171,11 @@ static void write_body(struct buffer *body, const msgpack_object *poll)
     }
     codec_write_text(body, "questions");
     codec_write_array(body, 1);
-    codec_write_map(body, 3);
+    bool has_options = value_get(question, "options") != NULL;
+    codec_write_map(body, has_options ? 5 : 3);
+    if (has_options) {
+        write_options(body, question);
+    }
     codec_write_text(body, "id");
     codec_write_string(body, value_bytes(value_get(question, "question")));
     codec_write_text(body, "proposal");

@@ -25,6 +25,7 @@ void audit_rights_close(struct audit_rights *rights)
         struct audit_authorship *next = rights->first_proposal->next;
         paged_free(rights->heap, rights->first_proposal->former);
         paged_free(rights->heap, rights->first_proposal->title);
+        paged_free(rights->heap, rights->first_proposal->slate);
         paged_free(rights->heap, rights->first_proposal->effects);
         paged_free(rights->heap, rights->first_proposal);
         rights->first_proposal = next;

@@ -14,6 +14,8 @@
 #include "proof/audit/links.h"
 #include "proof/audit/tracks.h"
 
+struct audit_slate;
+
 /* The reviews that count in a proposal's present step (reviews.c). */
 struct audit_reviews {
     uint32_t round;       /* a new number whenever the count of reviews restarts */
@@ -114,6 +116,8 @@ struct audit_attachment {
     uint32_t revision;                  /* of the main proposal, when its own newest one was made */
     uint64_t step_index;                /* of the log entry in which its present step began */
     const struct audit_person *recused; /* from the main proposal, or NULL */
+    uint32_t sponsors;                  /* of an option's newest revision */
+    bool declined;                      /* the candidate has withdrawn this nomination */
     struct audit_authorship *earlier;   /* the next in the list audit_debate.newest */
 };
 
@@ -150,7 +154,8 @@ struct audit_authorship {
     struct audit_workflow_run run;
     struct audit_attachment attachment;
     struct audit_debate debate;
-    uint64_t concerns;      /* number of open concerns about the proposal */
+    struct audit_slate *slate; /* owned (constitution/slate.h), or NULL */
+    uint64_t concerns;         /* number of open concerns about the proposal */
     size_t last_concern;    /* the number of the latest comment that is a concern about it, or 0 */
     struct audit_work work; /* tasks on the proposal itself */
     const struct audit_matter *accepted_by; /* the decision that accepted it, or NULL */
@@ -315,6 +320,9 @@ enum conclave_code audit_rights_hash_asked(const struct audit_rights *rights, st
                                            const msgpack_object *body, uint8_t sha256[32]) MUST_USE;
 
 struct audit_authorship *audit_authorship_find(const struct audit_rights *rights, struct slice id);
+/* Returns the id of the member whom the proposal nominates. It is empty for other proposals. */
+struct slice audit_candidate(const struct audit_authorship *proposal);
+
 bool audit_was_author(const struct audit_authorship *proposal, const struct audit_person *person);
 
 /* Returns true if the proposal is neither accepted, rejected nor withdrawn. */

@@ -8,6 +8,12 @@ struct audit_authorship *audit_authorship_find(const struct audit_rights *rights
     return audit_index_find(&rights->proposals, id);
 }
 
+struct slice audit_candidate(const struct audit_authorship *proposal)
+{
+    const msgpack_object *adds = value_get(value_item(proposal->effects, 0), "option.add");
+    return value_bytes(value_get(adds, "member"));
+}
+
 bool audit_was_author(const struct audit_authorship *proposal, const struct audit_person *person)
 {
     bool was = proposal->author == person->number;
@@ -271,9 +277,10 @@ enum conclave_code audit_proposal_apply(const struct audit_action *action)
     }
     const struct audit_person *author = action->rights->people->all[proposal->author];
     bool has_left = !audit_contributes(author) && !author->suspended;
+    bool declines = withdraws && slice_is_text(audit_candidate(proposal), action->author->id);
     if (transfers && has_left && audit_action_by_manager(action, proposal)) {
         action->rights->managed = proposal;
-    } else if (author != action->author && !audit_action_by_chair(action)) {
+    } else if (author != action->author && !declines && !audit_action_by_chair(action)) {
         return audit_action_wrong(action, "proposal \"%s\" was somebody else's", proposal->id);
     }
     /* The proposal's stage must be `submitted` or `revision`. */

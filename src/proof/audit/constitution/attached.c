@@ -1,6 +1,7 @@
 /* See attached.h. */
 #include "proof/audit/constitution/attached.h"
 
+#include "proof/audit/constitution/slate.h"
 #include "proof/audit/core.h"
 #include "proof/audit/route.h"
 #include "proof/audit/run.h"
@@ -213,9 +214,10 @@ const char *audit_attached_object(const struct audit *audit,
         (kind == AUDIT_ATTACHES_MOTION || value_get(audit_steps_track(target), "may") == NULL)) {
         return "it carries effects that the main track does not allow";
     }
-    return kind != AUDIT_ATTACHES_OPTION && has_other_of_author(audit, proposal)
-               ? "its author had attached another one"
-               : NULL;
+    if (kind == AUDIT_ATTACHES_OPTION) {
+        return audit_option_object(audit, proposal);
+    }
+    return has_other_of_author(audit, proposal) ? "its author had attached another one" : NULL;
 }
 
 static bool locks(const struct audit *audit, const struct audit_authorship *attached)
@@ -226,8 +228,9 @@ static bool locks(const struct audit *audit, const struct audit_authorship *atta
 enum conclave_code audit_attached_check_unlocked(struct audit *audit,
                                                  const struct audit_authorship *proposal)
 {
-    const struct audit_authorship *lock =
-        is_at(proposal, AUDIT_STEP_DISCUSSION) ? find(audit, proposal, locks) : NULL;
+    bool is_under_way = is_at(proposal, AUDIT_STEP_DISCUSSION) ||
+                        (proposal->run.state == AUDIT_RUN_ACTIVE && !proposal->run.stuck);
+    const struct audit_authorship *lock = is_under_way ? find(audit, proposal, locks) : NULL;
     return lock == NULL ? CONCLAVE_OK
                         : audit_break(audit, AUDIT_INVARIANT_STEPS,
                                       "proposal \"%s\" was revised or withdrawn, although \"%s\" "

@@ -1,6 +1,7 @@
 /* Checks and records the accepted commands and the effects of a cluster with a constitution. See
  * constitution.h. */
 #include "proof/audit/constitution/attached.h"
+#include "proof/audit/constitution/slate.h"
 #include "proof/audit/core.h"
 #include "proof/audit/replaced.h"
 #include "proof/audit/roll.h"
@@ -82,8 +83,12 @@ static enum conclave_code apply_to_proposal(struct audit_case *command)
     if (!is(command, "proposal.review") && !is(command, "proposal.transfer")) {
         return audit_managers_apply(command, proposal);
     }
-    enum conclave_code code =
-        conclude(command, audit_reviews_apply(command), AUDIT_INVARIANT_STEPS);
+    /* The review of a qualified option only sponsors it. */
+    bool reviews = is(command, "proposal.review");
+    enum conclave_code code = reviews ? audit_option_review(command, proposal) : CONCLAVE_OK;
+    if (code == CONCLAVE_OK && !(reviews && audit_attached_is_qualified(proposal))) {
+        code = conclude(command, audit_reviews_apply(command), AUDIT_INVARIANT_STEPS);
+    }
     return code == CONCLAVE_OK && is(command, "proposal.transfer")
                ? check_transfer(command, proposal)
                : code;
@@ -164,6 +169,9 @@ enum conclave_code audit_bound_command(struct audit_case *command)
     enum conclave_code code = audit_powers_check(command);
     if (code == CONCLAVE_OK && command->enacted != NULL) {
         code = audit_trustees_guard(&action);
+    }
+    if (code == CONCLAVE_OK && audit_kind_begins(command->envelope->kind, "proposal.")) {
+        code = audit_option_check_command(command);
     }
     /* A straw poll names no proposal, which audit_votes_open_straw checks. */
     if (code == CONCLAVE_OK && !is(command, "poll.open")) {

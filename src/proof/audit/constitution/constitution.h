@@ -209,6 +209,17 @@ enum conclave_code audit_place_check_effects(struct audit *audit,
                                              const struct audit_authorship *proposal,
                                              const msgpack_object *track) MUST_USE;
 
+struct audit_stand_in {
+    struct audit_authorship proposal;
+    msgpack_object effects;
+};
+
+/* Returns a copy of a main proposal with the id, author and effects of the rival text that has
+ * beaten it, for the checks of an enactment. */
+const struct audit_authorship *audit_place_stand_in(const struct audit_authorship *beaten,
+                                                    const struct audit_authorship *rival,
+                                                    struct audit_stand_in *stand_in);
+
 /* Checks that a proposal on this track may replace those that the newest revision names. */
 enum conclave_code audit_place_check_replaces(struct audit *audit,
                                               const struct audit_authorship *proposal,

@@ -1,5 +1,6 @@
 /* Checks that a proposal may be enacted, and runs its effects. See constitution.h. */
 #include "proof/audit/constitution/attached.h"
+#include "proof/audit/constitution/slate.h"
 #include "proof/audit/core.h"
 
 /* If the timer of a wait is later than this, the cluster was down, and nobody could object. */
@@ -63,6 +64,38 @@ static enum conclave_code check(struct audit *audit, const struct audit_authorsh
     return CONCLAVE_OK;
 }
 
+/* Enacts a rival text in the place of its main proposal, and within the rights of that one's track.
+ */
+static enum conclave_code enact_rival(struct audit *audit, struct audit_authorship *rival,
+                                      const struct audit_event *event)
+{
+    struct audit_authorship *beaten = rival->attachment.main;
+    const msgpack_object *track =
+        audit_file_track(audit->constitution.file, slice_of_text(beaten->run.track));
+    struct audit_stand_in stand_in;
+    if (audit_slate_rival(beaten) != rival || beaten->run.passed == NULL) {
+        return audit_break(audit, AUDIT_INVARIANT_STEPS,
+                           "the option \"%s\" was enacted without having won a vote", rival->id);
+    }
+    const struct audit_authorship *proposal = audit_place_stand_in(beaten, rival, &stand_in);
+    enum conclave_code code = check(audit, proposal, event);
+    if (code == CONCLAVE_OK && proposal->effects != NULL) {
+        code = audit_place_check_effects(audit, proposal, track);
+    }
+    for (uint32_t i = 0; code == CONCLAVE_OK && i < value_count(proposal->effects); i++) {
+        code = run_effect(audit, rival, track, value_item(proposal->effects, i));
+    }
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    audit->summary.enacted++;
+    audit->constitution.enacted_index = audit->summary.last_index;
+    rival->accepted_by = beaten->run.passed;
+    audit_slate_end(audit, beaten, true);
+    audit_steps_turn(audit, beaten, AUDIT_TURN_REJECT);
+    return audit_links_enact_rival(&audit->links, beaten->run.passed, rival->id);
+}
+
 enum conclave_code audit_enact(struct audit *audit, const struct audit_event *event)
 {
     struct audit_authorship *proposal =
@@ -70,6 +103,14 @@ enum conclave_code audit_enact(struct audit *audit, const struct audit_event *ev
     if (proposal == NULL) {
         return audit_break(audit, AUDIT_INVARIANT_STEPS,
                            "proposal \"%s\" was enacted before it was submitted", event->subject);
+    }
+    if (proposal->attachment.kind == AUDIT_ATTACHES_OPTION) {
+        return enact_rival(audit, proposal, event);
+    }
+    if (audit_slate_rival(proposal) != NULL) {
+        return audit_break(audit, AUDIT_INVARIANT_STEPS,
+                           "proposal \"%s\" was enacted, although \"%s\" had won its vote",
+                           proposal->id, audit_slate_rival(proposal)->id);
     }
     /* The track in force now must allow the effects, also after one of them has amended it. */
     const msgpack_object *track =
@@ -92,6 +133,7 @@ enum conclave_code audit_enact(struct audit *audit, const struct audit_event *ev
     struct audit_matter *matter = proposal->run.passed;
     code = audit_links_enact(&audit->links, proposal->id, &matter);
     proposal->accepted_by = matter;
+    audit_slate_end(audit, proposal, true);
     (void)audit_steps_leave(audit, proposal, "done");
     return code;
 }

@@ -210,7 +210,33 @@ enum conclave_code audit_place_check_effects(struct audit *audit,
                              proposal->id);
 }
 
+const struct audit_authorship *audit_place_stand_in(const struct audit_authorship *beaten,
+                                                    const struct audit_authorship *rival,
+                                                    struct audit_stand_in *stand_in)
+{
+    struct audit_authorship *proposal = &stand_in->proposal;
+    struct buffer packed;
+    *proposal = *beaten;
+    stand_in->effects = audit_attached_carried(rival);
+    memcpy(proposal->id, rival->id, sizeof proposal->id);
+    proposal->author = rival->author;
+    proposal->revision = rival->revision;
+    proposal->effects = value_count(&stand_in->effects) > 0 ? &stand_in->effects : NULL;
+    buffer_init(&packed, 2 * LIMIT_COMMAND_BYTES);
+    audit_pack(&packed, &stand_in->effects, NULL);
+    hash_revision(proposal->text_sha256, buffer_slice(&packed), proposal->sha256);
+    buffer_close(&packed);
+    return proposal;
+}
+
 /* --- Tracks --- */
+
+/* Returns the proposal whose track and category decide about this one. */
+static const struct audit_authorship *decider_of(const struct audit_authorship *proposal)
+{
+    return proposal->attachment.kind == AUDIT_ATTACHES_OPTION ? proposal->attachment.main
+                                                              : proposal;
+}
 
 /* Returns true if a proposal with this category, on the track `id`, may replace `old`. */
 static bool may_replace(const struct audit_file *file, const struct audit_authorship *old,
@@ -235,11 +261,13 @@ enum conclave_code audit_place_check_replaces(struct audit *audit,
 {
     const struct audit_proposal *links =
         audit_index_find(&audit->links.proposals, slice_of_text(proposal->id));
+    const struct audit_authorship *decider = decider_of(proposal);
+    id = decider == proposal ? id : decider->run.track;
     for (uint32_t i = 0; links != NULL && i < links->replaces_count; i++) {
         const struct audit_authorship *old =
             audit_authorship_find(&audit->rights, slice_of_text(links->replaces[i]));
-        if (old == NULL ||
-            !may_replace(audit->constitution.file, old, category_of(proposal), slice_of_text(id))) {
+        if (old == NULL || !may_replace(audit->constitution.file, decider_of(old),
+                                        category_of(decider), slice_of_text(id))) {
             return audit_break(audit, AUDIT_INVARIANT_STEPS,
                                "proposal \"%s\" cannot replace \"%s\" on the track \"%s\"",
                                proposal->id, links->replaces[i], id);
@@ -267,7 +295,9 @@ static const char *object_to_track(const struct audit *audit,
     if (author->weight < value_u64(value_get(track, "min_weight"), 0)) {
         return "its author has too little weight";
     }
-    if (replaces && (author->applies || audit_file_fixes_effects(track))) {
+    const msgpack_object *decides =
+        decider_of(proposal) == proposal ? track : audit_steps_track(decider_of(proposal));
+    if (replaces && (author->applies || audit_file_fixes_effects(decides))) {
         return "an application or a proposal with fixed effects replaces nothing";
     }
     return !has_categories(track) && proposal->effects == NULL && !replaces

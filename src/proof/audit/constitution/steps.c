@@ -5,6 +5,7 @@
 #include "proof/audit/constitution/discussion.h"
 #include "proof/audit/constitution/review_roll.h"
 #include "proof/audit/constitution/convening.h"
+#include "proof/audit/constitution/slate.h"
 #include "proof/audit/core.h"
 #include "proof/audit/route.h"
 #include "proof/audit/run.h"
@@ -96,8 +97,10 @@ static enum conclave_code unfounded(const struct change *change, const char *tex
 /* --- Revisions --- */
 
 /* Forgets the votes on earlier revisions. */
-static void forget_votes(struct audit_workflow_run *run)
+static void forget_votes(const struct audit *audit, struct audit_authorship *proposal)
 {
+    struct audit_workflow_run *run = &proposal->run;
+    audit_slate_release(audit, proposal);
     run->passed = NULL;
     run->voted = false;
     memset(run->begun, 0, sizeof run->begun);
@@ -110,7 +113,7 @@ enum conclave_code audit_steps_revised(struct audit *audit, struct audit_authors
                                        bool starts)
 {
     struct audit_track_steps track;
-    forget_votes(&proposal->run);
+    forget_votes(audit, proposal);
     audit_touch_proposal(audit, proposal);
     if (starts || proposal->run.state == AUDIT_RUN_POSTPONED) {
         audit_steps_turn(audit, proposal, AUDIT_TURN_START);
@@ -137,7 +140,7 @@ enum conclave_code audit_steps_amended(struct audit *audit, struct audit_authors
     if (code != CONCLAVE_OK || starts || audit_run_first_to_repeat(run, &track) != run->place) {
         return code == CONCLAVE_OK ? audit_steps_revised(audit, proposal, starts) : code;
     }
-    forget_votes(run);
+    forget_votes(audit, proposal);
     run->begun[run->place] = 1;
     audit_touch_proposal(audit, proposal);
     audit_discussion_amended(&audit->rights, proposal, audit->times.now_ms);
@@ -162,7 +165,10 @@ static enum conclave_code go_to(struct change *change, uint32_t place)
     }
     run->stuck = false;
     run->lack = AUDIT_LACK_POLL;
-    return audit_run_begin(change->audit, change->proposal, &change->track, place);
+    enum conclave_code code =
+        audit_run_begin(change->audit, change->proposal, &change->track, place);
+    audit_slate_note_step(change->audit, change->proposal);
+    return code;
 }
 
 static enum conclave_code stop(struct change *change, enum audit_workflow_run_state state)
@@ -175,6 +181,10 @@ static enum conclave_code stop(struct change *change, enum audit_workflow_run_st
     change->proposal->withdrawn = state == AUDIT_RUN_OVER;
     change->proposal->rejected = state == AUDIT_RUN_REJECTED;
     audit_run_stop(change->audit, change->proposal, state);
+    if (state == AUDIT_RUN_OVER || state == AUDIT_RUN_REJECTED) {
+        audit_slate_end(change->audit, change->proposal, false);
+    }
+    audit_slate_release(change->audit, change->proposal);
     return CONCLAVE_OK;
 }
 
@@ -235,7 +245,7 @@ static enum conclave_code start(struct change *change)
     change->proposal->admits = false; /* from now on only an effect admits its author */
     struct audit_person *author = change->audit->people.all[change->proposal->author];
     author->application = author->applies ? change->proposal : author->application;
-    forget_votes(run);
+    forget_votes(change->audit, change->proposal);
     code = read_track(change->audit, change->proposal, &change->track);
     return code == CONCLAVE_OK ? attempt(change, 0) : code;
 }
@@ -289,7 +299,7 @@ static bool is_exposed(const struct change *change)
         audit_links_latest(&change->audit->links, slice_of_text(change->proposal->id));
     return change->run->file != change->audit->constitution.file &&
            audit_is_undecided(&change->audit->rights, change->proposal) && !change->run->voted &&
-           (latest == NULL || latest->decided);
+           (latest == NULL || latest->decided) && !audit_option_is_fixed(change->proposal);
 }
 
 /* Follows a turn that a command, a vote or an enactment has given the proposal. */
@@ -354,15 +364,20 @@ static enum conclave_code fail_trial(struct change *change)
 {
     bool enacts = change->run->step.kind == AUDIT_STEP_ENACT;
     bool may_fail = enacts && parts_is_aside(&change->audit->replay.parts, change->event->part);
+    struct audit_stand_in rival;
+    const struct audit_authorship *tried =
+        enacts && audit_slate_rival(change->proposal) != NULL
+            ? audit_place_stand_in(change->proposal, audit_slate_rival(change->proposal), &rival)
+            : change->proposal;
     enum conclave_code code = may_fail ? CONCLAVE_OK
-                                       : audit_trial(change->audit, change->proposal,
+                                       : audit_trial(change->audit, tried,
                                                      enacts ? AUDIT_TRIAL_ENACT : AUDIT_TRIAL_VOTE,
                                                      &may_fail);
     if (code != CONCLAVE_OK) {
         return code;
     }
     return may_fail ? stop(change, AUDIT_RUN_RETURNED)
-           : change->proposal->effects == NULL
+           : tried->effects == NULL
                ? unfounded(change, "ended without a reason")
                : wrong(change->audit, change->proposal, AUDIT_INVARIANT_EFFECTS,
                        "returned it to its author, although it could be enacted");
@@ -389,6 +404,24 @@ static enum conclave_code finish(struct change *change)
                  is_early ? AUDIT_INVARIANT_LEAST_TIME : AUDIT_INVARIANT_STEPS, obstacle);
 }
 
+/* Returns true if the event can be that of a vote which was not held. */
+static bool is_skipped(const struct change *change)
+{
+    return audit_slate_is_skipped(change->audit, change->proposal) &&
+           (!ends_as(change, "returned") ||
+            audit_route(&change->track, change->run->place, "unopposed") == AUDIT_TO_AUTHOR);
+}
+
+static enum conclave_code skip_vote(struct change *change)
+{
+    enum conclave_code code = audit_slate_skip(change->audit, change->proposal);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    return change->proposal->slate == NULL ? stop_as(change, "rejected", AUDIT_RUN_REJECTED)
+                                           : leave(change, "unopposed");
+}
+
 /* Follows a step that has ended by its own conditions or deadline. */
 static enum conclave_code end_by_itself(struct change *change)
 {
@@ -404,6 +437,9 @@ static enum conclave_code end_by_itself(struct change *change)
     if (!ends_as(change, "done") && !ends_as(change, "restarted") && audit_run_is_objected(run) &&
         (undecided || objected <= change->track.count)) {
         return leave(change, "objected");
+    }
+    if (run->step.kind == AUDIT_STEP_VOTE && is_tried(change) && is_skipped(change)) {
+        return skip_vote(change);
     }
     if (ends_as(change, "returned") && undecided && is_tried(change)) {
         return fail_trial(change);

@@ -1,6 +1,7 @@
 /* Polls under a constitution: their rolls, and what their results do. See constitution.h. */
 #include "proof/audit/constitution/attached.h"
 #include "proof/audit/constitution/convening.h"
+#include "proof/audit/constitution/slate.h"
 #include "proof/audit/core.h"
 #include "proof/audit/poll_change.h"
 #include "proof/audit/roll.h"
@@ -232,6 +233,9 @@ static enum conclave_code follow_vote(struct audit *audit, struct slice id,
                            SHOWN(id), objection);
     }
     code = open_vote(audit, proposal, id, shown);
+    if (code == CONCLAVE_OK) {
+        code = audit_slate_open(audit, proposal, value_item(value_get(shown, "questions"), 0));
+    }
     return code == CONCLAVE_OK ? audit_attached_vote(audit, proposal) : code;
 }
 
@@ -297,6 +301,7 @@ void audit_votes_settle(struct audit *audit, const struct audit_poll *poll)
         audit_authorship_find(&audit->rights, slice_of_text(matter->proposal));
     proposal->run.poll = NULL;
     audit_touch_proposal(audit, proposal);
+    audit_slate_count(proposal, poll);
     if (matter->passed) {
         proposal->run.passed = matter;
         proposal->run.voted = true;

@@ -1,0 +1,279 @@
+/* Checks which options each ballot has, and how the options end. See slate.h. */
+#include "proof/audit/constitution/slate.h"
+
+#include "proof/audit/constitution/attached.h"
+#include "proof/audit/constitution/discussion.h"
+#include "proof/audit/core.h"
+
+static bool is_election(const struct audit_authorship *proposal)
+{
+    return value_get(audit_steps_track(proposal), "elects") != NULL;
+}
+
+uint32_t audit_slate_seats(const struct audit_authorship *proposal)
+{
+    (void)proposal;
+    return 1;
+}
+
+/* --- Drawing up --- */
+
+/* Returns the rule of a vote step in the file in force, or NULL. */
+static const struct audit_rule *rule_of(const struct audit *audit,
+                                        const struct audit_authorship *proposal,
+                                        const msgpack_object *step)
+{
+    const struct audit_policy *policy = audit_policies_find(
+        &audit->constitution.file->policies,
+        audit_policy_of(step, slice_of(proposal->category, proposal->category_size)));
+    return policy == NULL ? NULL : &policy->rule;
+}
+
+/* Returns how many options fit into a secret ballot. A score takes one cell for each binary digit,
+ * and one more cell says whether the voter abstains. */
+static uint32_t secret_room(const struct audit_rule *rule)
+{
+    uint32_t digits = 0;
+    for (uint64_t range = rule->max - rule->min; range > 0; range /= 2) {
+        digits++;
+    }
+    bool ranks = rule->method == AUDIT_METHOD_RANKED || rule->method == AUDIT_METHOD_STV;
+    return ranks ? LIMIT_SECRET_RANKED - (rule->method == AUDIT_METHOD_RANKED && rule->none)
+           : rule->method == AUDIT_METHOD_SCORE && digits > 0 ? (LIMIT_SECRET_CELLS - 1) / digits
+                                                              : LIMIT_OPTIONS;
+}
+
+/* Returns how many options fit into every vote of the proposal's track. */
+static uint32_t room_of(const struct audit *audit, const struct audit_authorship *proposal)
+{
+    const msgpack_object *steps = value_get(audit_steps_track(proposal), "steps");
+    uint32_t room = LIMIT_OPTIONS;
+    for (uint32_t i = 0; i < value_count(steps); i++) {
+        const msgpack_object *step = value_item(steps, i);
+        const struct audit_rule *rule =
+            value_is(value_get(step, "kind"), "vote") ? rule_of(audit, proposal, step) : NULL;
+        if (rule != NULL && audit_hiding_read(step, rule->mode).mode == AUDIT_SECRET &&
+            secret_room(rule) < room) {
+            room = secret_room(rule);
+        }
+    }
+    return room;
+}
+
+static bool is_listed(const struct audit_slate *slate, const struct audit_authorship *option)
+{
+    bool listed = false;
+    for (uint32_t i = 0; i < slate->count; i++) {
+        listed = listed || slate->options[i] == option;
+    }
+    return listed;
+}
+
+/* Returns the qualified option with the most sponsors that the slate lacks, or NULL. */
+static struct audit_authorship *find_next(const struct audit *audit,
+                                          const struct audit_authorship *proposal,
+                                          const struct audit_slate *slate)
+{
+    struct audit_authorship *best = NULL;
+    for (struct audit_authorship *each = proposal->debate.newest; each != NULL;
+         each = each->attachment.earlier) {
+        paged_enforce_limit(audit->rights.heap);
+        if (audit_attached_is_qualified(each) && !is_listed(slate, each) &&
+            (best == NULL || each->attachment.sponsors >= best->attachment.sponsors)) {
+            best = each;
+        }
+    }
+    return best;
+}
+
+/* Returns the proposal's slate, or that which its first vote must have. */
+static struct audit_slate slate_of(const struct audit *audit, struct audit_authorship *proposal)
+{
+    if (proposal->slate != NULL) {
+        return *proposal->slate;
+    }
+    struct audit_slate slate = {.options = {proposal}, .count = !is_election(proposal)};
+    uint32_t room = room_of(audit, proposal);
+    struct audit_authorship *next;
+    while (slate.count < room && (next = find_next(audit, proposal, &slate)) != NULL) {
+        uint32_t place = slate.count++;
+        for (; place > 0 && slate.options[place - 1]->number > next->number; place--) {
+            slate.options[place] = slate.options[place - 1];
+        }
+        slate.options[place] = next;
+    }
+    uint32_t seats = audit_slate_seats(proposal);
+    slate.passed = slate.running = slate.count;
+    slate.seats = seats < slate.count ? seats : slate.count;
+    return slate;
+}
+
+static enum conclave_code keep(const struct audit *audit, struct audit_authorship *proposal,
+                               const struct audit_slate *slate)
+{
+    if (proposal->slate == NULL) {
+        proposal->slate = paged_allocate(audit->rights.heap, 1, sizeof *proposal->slate);
+    }
+    if (proposal->slate == NULL) {
+        return CONCLAVE_NO_MEMORY;
+    }
+    *proposal->slate = *slate;
+    return CONCLAVE_OK;
+}
+
+/* --- Votes --- */
+
+static bool is_unopposed(const struct audit_authorship *proposal, const struct audit_slate *slate)
+{
+    return slate->running <= slate->seats &&
+           value_get(value_get(proposal->run.step.map, "routes"), "unopposed") != NULL;
+}
+
+static bool is_shown_as(const struct audit_authorship *option, const msgpack_object *shown)
+{
+    struct slice candidate = audit_candidate(option);
+    struct slice name = candidate.size > 0 ? candidate : slice_of_text(option->id);
+    struct slice id = value_bytes(value_get(shown, "id"));
+    bool is_answer = slice_is_text(name, "none") || slice_is_text(name, "abstain");
+    return value_is(value_get(shown, "proposal"), option->id) &&
+           value_u64(value_get(shown, "proposal_revision"), 0) == option->revision &&
+           slice_equal(value_bytes(value_get(shown, "member")), candidate) &&
+           slice_equal(id, name) != is_answer;
+}
+
+/* Returns what is wrong with the options of a question, or NULL. */
+static const char *object_to_ballot(const struct audit_authorship *proposal,
+                                    const struct audit_slate *slate, const msgpack_object *shown)
+{
+    const msgpack_object *options = value_get(shown, "options");
+    if (slate->count == 0 || is_unopposed(proposal, slate)) {
+        return "needed no vote";
+    }
+    if (options == NULL) {
+        return slate->count == 1 && slate->options[0] == proposal ? NULL : "lacks its options";
+    }
+    bool same = value_count(options) == slate->running;
+    for (uint32_t i = 0; same && i < slate->running; i++) {
+        same = is_shown_as(slate->options[slate->won + i], value_item(options, i));
+    }
+    return !same                                                     ? "has other options"
+           : value_u64(value_get(shown, "seats"), 0) != slate->seats ? "has other seats"
+                                                                     : NULL;
+}
+
+enum conclave_code audit_slate_open(struct audit *audit, struct audit_authorship *proposal,
+                                    const msgpack_object *shown)
+{
+    struct audit_slate slate = slate_of(audit, proposal);
+    const char *objection = object_to_ballot(proposal, &slate, shown);
+    if (objection != NULL) {
+        return audit_break(audit, AUDIT_INVARIANT_STEPS,
+                           "by its sponsors and earlier votes, the ballot of proposal \"%s\" %s",
+                           proposal->id, objection);
+    }
+    if (value_get(shown, "options") == NULL) {
+        return CONCLAVE_OK;
+    }
+    struct audit_question *question = &proposal->run.poll->questions[0];
+    for (uint32_t i = 0; !slate.is_casting && i < slate.running; i++) {
+        question->options[i].conditions =
+            value_get(audit_steps_track(slate.options[i]), "conditions");
+    }
+    slate.is_decided = false;
+    return keep(audit, proposal, &slate);
+}
+
+static void decide(struct audit_slate *slate, uint32_t more)
+{
+    slate->running = slate->seats = slate->won + more;
+    slate->won = 0;
+    slate->is_casting = false;
+    slate->is_decided = true;
+    slate->chosen = (uint32_t)((UINT64_C(1) << slate->running) - 1);
+}
+
+bool audit_slate_is_skipped(const struct audit *audit, struct audit_authorship *proposal)
+{
+    const struct audit_slate slate = slate_of(audit, proposal);
+    return slate.count == 0 || is_unopposed(proposal, &slate);
+}
+
+enum conclave_code audit_slate_skip(const struct audit *audit, struct audit_authorship *proposal)
+{
+    struct audit_slate slate = slate_of(audit, proposal);
+    decide(&slate, slate.running);
+    return slate.count == 0 ? CONCLAVE_OK : keep(audit, proposal, &slate);
+}
+
+void audit_slate_note_step(struct audit *audit, struct audit_authorship *proposal)
+{
+    if (audit_attached_is_qualified(proposal)) {
+        audit_discussion_stir(&audit->rights, proposal->attachment.main, audit->times.now_ms);
+    }
+    if (proposal->slate != NULL && !proposal->slate->is_decided &&
+        value_names(value_get(proposal->run.step.map, "takes")) > 0) {
+        audit_slate_release(audit, proposal);
+    }
+}
+
+void audit_slate_count(struct audit_authorship *proposal, const struct audit_poll *poll)
+{
+    const struct audit_question *question = &poll->questions[0];
+    const struct audit_ranking *ranking = &question->ranking;
+    struct audit_slate *slate = proposal->slate;
+    bool passed = strcmp(question->outcome, "passed") == 0;
+    if (question->contest.options == 0 || !(passed || strcmp(question->outcome, "tied") == 0)) {
+        return;
+    }
+    ASSERT(slate != NULL && slate->running == question->contest.options);
+    const struct audit_slate before = *slate;
+    for (uint32_t i = 0; i < before.running; i++) {
+        slate->options[before.won + i] = before.options[before.won + ranking->order[i]];
+    }
+    slate->passed = before.is_casting ? before.passed : ranking->passed;
+    if (passed) {
+        decide(slate, ranking->seated);
+        return;
+    }
+    slate->won += ranking->seated;
+    slate->seats -= ranking->seated;
+    slate->running = ranking->tied;
+    slate->is_casting = true;
+}
+
+/* --- The end --- */
+
+struct audit_authorship *audit_slate_rival(const struct audit_authorship *proposal)
+{
+    const struct audit_slate *slate = proposal->slate;
+    return slate != NULL && slate->is_decided && slate->options[0] != proposal &&
+                   !is_election(proposal)
+               ? slate->options[0]
+               : NULL;
+}
+
+void audit_slate_end(struct audit *audit, struct audit_authorship *proposal, bool is_enacted)
+{
+    static const struct audit_matter never_in_force;
+    const struct audit_slate *slate = proposal->slate;
+    for (uint32_t i = 0; slate != NULL && i < slate->count; i++) {
+        struct audit_authorship *option = slate->options[i];
+        if (option == proposal) {
+            continue;
+        }
+        if (is_enacted && slate->is_decided && audit_set_has(slate->chosen, i)) {
+            option->accepted_by = option->accepted_by != NULL ? option->accepted_by
+                                                              : &never_in_force;
+            (void)audit_steps_leave(audit, option, "done");
+        } else {
+            audit_steps_turn(audit, option, AUDIT_TURN_REJECT);
+        }
+    }
+    audit_slate_release(audit, proposal);
+}
+
+void audit_slate_release(const struct audit *audit, struct audit_authorship *proposal)
+{
+    paged_free(audit->rights.heap, proposal->slate);
+    proposal->slate = NULL;
+}

@@ -1,0 +1,73 @@
+/* Checks rival texts and candidates, and the votes that choose among them
+ * (docs/reference/OPTIONS.md). Functions that return a code behave as in constitution.h.
+ *
+ * options.c  adding, sponsoring and withdrawing an option
+ * slate.c    which options each ballot must have, and how they end */
+#ifndef AUDIT_SLATE_H
+#define AUDIT_SLATE_H
+
+#include "proof/audit/rights.h"
+
+struct audit;
+struct audit_case;
+
+/* The options of a proposal from its first vote on, in the order of the latest count. */
+struct audit_slate {
+    struct audit_authorship *options[LIMIT_OPTIONS];
+    uint32_t count;
+    uint32_t passed;  /* the first ones have not failed in a vote */
+    uint32_t won;     /* the first ones have a seat, and are not on the next ballot */
+    uint32_t running; /* the next ones are */
+    uint32_t seats;   /* of the next ballot */
+    bool is_casting;
+    bool is_decided; /* the running ones have won, and `won` is 0 */
+    uint32_t chosen; /* bit i: options[i] is accepted when the proposal is enacted */
+};
+
+/* --- options.c --- */
+
+/* Returns true if the proposal is an option on a slate. */
+bool audit_option_is_fixed(const struct audit_authorship *proposal);
+
+/* Returns why the option cannot be added or revised, or NULL. */
+const char *audit_option_object(const struct audit *audit, const struct audit_authorship *option);
+
+/* Checks an accepted command about any proposal, before it changes the proposal's text. */
+enum conclave_code audit_option_check_command(struct audit_case *command) MUST_USE;
+
+/* Records whether the author of an accepted review sponsors the proposal, if that is an option. */
+enum conclave_code audit_option_review(struct audit_case *command,
+                                       struct audit_authorship *proposal) MUST_USE;
+
+/* --- slate.c --- */
+
+/* Returns the number of winners in the first vote on the proposal. */
+uint32_t audit_slate_seats(const struct audit_authorship *proposal);
+
+/* Checks the options of the question that `shown` describes, in a poll which has just opened. */
+enum conclave_code audit_slate_open(struct audit *audit, struct audit_authorship *proposal,
+                                    const msgpack_object *shown) MUST_USE;
+
+/* Returns true if the present vote is not to be held: it is unopposed, or has no candidate. */
+bool audit_slate_is_skipped(const struct audit *audit, struct audit_authorship *proposal);
+
+/* Lets the options of such a vote win. Without any, the proposal gets no slate. */
+enum conclave_code audit_slate_skip(const struct audit *audit, struct audit_authorship *proposal)
+    MUST_USE;
+
+/* Records what follows for options when any proposal has begun a step. */
+void audit_slate_note_step(struct audit *audit, struct audit_authorship *proposal);
+
+/* Records the result of the proposal's poll. */
+void audit_slate_count(struct audit_authorship *proposal, const struct audit_poll *poll);
+
+/* Returns the rival text that has won the vote on the proposal, or NULL. */
+struct audit_authorship *audit_slate_rival(const struct audit_authorship *proposal);
+
+/* Requires that the options of a decided proposal end in the current part. */
+void audit_slate_end(struct audit *audit, struct audit_authorship *proposal, bool is_enacted);
+
+/* Forgets the slate of a proposal that goes back before its vote. */
+void audit_slate_release(const struct audit *audit, struct audit_authorship *proposal);
+
+#endif
