@@ -7,16 +7,9 @@
 #include <cmocka.h>
 
 #include "common/base/state_version.h"
-#include "support/constitution.h"
+#include "support/file_cases.h"
 
 static struct machine_fixture fixture;
-
-/* A change of the small file, and its refusal. `reason` NULL: the file is valid. */
-struct file_case {
-    const char *reason;
-    const char *place; /* joined with dots */
-    const char *patch;
-};
 
 #define GROUPS           "'groups':{'board':{},'clerk':{'seats':1},'jury':{'seats':3}}"
 #define VOTE             CONSTITUTION_VOTE
@@ -44,60 +37,6 @@ struct file_case {
 #define POWERS(powers_)              \
     "{" GROUPS ",'powers':{" powers_ \
     "},'tracks':{'amend':{'steps':[" VOTE_WITH("'by':['jury']") "]}}}"
-
-static void join_place(const json_t *place, char *text, size_t size)
-{
-    text[0] = '\0';
-    for (size_t i = 0; i < json_array_size(place); i++) {
-        const json_t *part = json_array_get(place, i);
-        size_t used = strlen(text);
-        if (json_is_string(part)) {
-            (void)snprintf(text + used, size - used, "%s%s", i > 0 ? "." : "",
-                           json_string_value(part));
-        } else {
-            (void)snprintf(text + used, size - used, ".%lld", json_integer_value(part));
-        }
-    }
-}
-
-/* Takes over `file`. Returns false, and prints why, if its refusal is not the expected one. */
-static bool is_refused_as(json_t *file, const char *reason, const char *place)
-{
-    char found[256];
-    const char *body = constitution_body(&fixture, file);
-    json_t *answer = machine_ask(&fixture, "constitution.check", "%s", body);
-    const json_t *refusal = json_object_get(answer, "refusal");
-    const char *message = json_string_value(json_object_get(refusal, "message"));
-    const char *name = json_string_value(json_object_get(refusal, "reason"));
-    join_place(json_object_get(refusal, "place"), found, sizeof found);
-    bool same = reason == NULL || name == NULL
-                    ? reason == name
-                    : strcmp(name, reason) == 0 && strcmp(found, place) == 0;
-    if (!same) {
-        print_error("expected %s at %s, got %s at %s: %s\n", reason != NULL ? reason : "none",
-                    reason != NULL ? place : "", name != NULL ? name : "none", found,
-                    message != NULL ? message : "");
-    } else if (reason != NULL) {
-        assert_string_equal(machine_refused(&fixture,
-                                            json_string_value(machine_at(refusal, "code")), "chair",
-                                            "constitution.apply", "%s", body),
-                            message);
-    }
-    json_decref(answer);
-    return same;
-}
-
-static void expect_cases(const struct file_case *cases, size_t count)
-{
-    size_t wrong = 0;
-    for (size_t i = 0; i < count; i++) {
-        wrong += !is_refused_as(constitution_file("%s", cases[i].patch), cases[i].reason,
-                                cases[i].place);
-    }
-    assert_int_equal(wrong, 0);
-    machine_ask_refused(&fixture, CONCLAVE_NOT_FOUND, "constitution.get", "{}");
-}
-#define EXPECT_CASES(cases_) expect_cases(cases_, sizeof(cases_) / sizeof((cases_)[0]))
 
 /* clang-format off */
 static void the_outline(void **state)
@@ -191,21 +130,6 @@ static void every_hidden_vote_can_open(void **state)
     EXPECT_CASES(cases);
 }
 
-static void keys_of_later_releases(void **state)
-{
-    static const struct file_case cases[] = {
-        {"file_key_unsupported", "groups.g.cap", "{'groups':{'g':{'cap':2}}}"},
-        {"file_key_unsupported", "policies.majority.conditions",
-         POLICY("'pass':null,'conditions':['yes > no']")},
-        {"file_key_unsupported", "tracks.motion.elects", MOTION("'elects':{}")},
-        {"file_key_unsupported", "tracks.motion.steps.0.attempts",
-         STEPS(VOTE_WITH("'attempts':2"))},
-        {"file_key_unsupported", "tracks.motion.steps.0.routes", STEPS(VOTE_WITH("'routes':{}"))},
-    };
-    (void)state;
-    EXPECT_CASES(cases);
-}
-
 static void every_name_exists(void **state)
 {
     static const struct file_case cases[] = {
@@ -246,7 +170,7 @@ static void every_policy_and_review_can_pass(void **state)
         {"policy_never_passes", "policies.majority", POLICY("'pass':[1,1,'>']")},
         {"file_expert_seats", "policies.legal.experts", EXPERTS("1") "}"},
         {NULL, NULL, EXPERTS("2") "}"},
-        {"step_policy_options", "tracks.amend.steps.0.policy", POLICY("'method':'approval'")},
+        {"file_policy_options", "tracks.amend.steps.0.policy", POLICY("'method':'approval'")},
         {"file_review_seats", "tracks.motion.steps.0.approvals",
          STEPS("{'name':'r','kind':'review','by':['clerk','jury'],'approvals':5,'within':9},"
                VOTE)},
@@ -293,7 +217,7 @@ static void nothing_is_enacted_without_a_vote(void **state)
         {"file_enact_place", "tracks.motion.steps.0", STEPS(ENACT("e") "," VOTE)},
         {"file_enact_place", "tracks.motion.steps.2", STEPS(VOTE "," ENACT("e") "," ENACT("f"))},
         {"file_enact_name", "tracks.motion.steps.1.name", STEPS(VOTE "," WORK("enact"))},
-        {"step_second_vote", "tracks.motion.steps.1",
+        {NULL, NULL,
          STEPS(VOTE ",{'name':'again','kind':'vote','policy':'majority','open_for':9}")},
         {"file_reject_enacted", "tracks.motion.steps.1.late", STEPS(VOTE "," TALK("reject"))},
         {NULL, NULL, STEPS(VOTE "," TALK("reject") "," ENACT("e"))},
@@ -414,9 +338,10 @@ static void a_section_has_256_entries(void **state)
     };
     (void)state;
     for (size_t i = 0; i < sizeof sections / sizeof sections[0]; i++) {
-        assert_true(is_refused_as(filled(sections[i][0], sections[i][1], 256), NULL, NULL));
-        assert_true(is_refused_as(filled(sections[i][0], sections[i][1], 257), "file_section_large",
-                                  sections[i][0]));
+        assert_true(
+            file_is_refused_as(&fixture, filled(sections[i][0], sections[i][1], 256), NULL, NULL));
+        assert_true(file_is_refused_as(&fixture, filled(sections[i][0], sections[i][1], 257),
+                                       "file_section_large", sections[i][0]));
     }
 }
 
@@ -428,8 +353,8 @@ static void a_file_has_64_kib(void **state)
     buffer_init(&packed, LIMIT_CONSTITUTION_BYTES);
     machine_pack(&packed, file);
     int longest = 1000 + 65536 - (int)packed.size;
-    assert_true(
-        is_refused_as(constitution_file("{'text':'%0*d'}", longest + 1, 0), "file_large", ""));
+    assert_true(file_is_refused_as(&fixture, constitution_file("{'text':'%0*d'}", longest + 1, 0),
+                                   "file_large", ""));
     constitution_put(&fixture, "chair", constitution_file("{'text':'%0*d'}", longest, 0));
     json_decref(file);
     buffer_close(&packed);
@@ -511,7 +436,6 @@ int main(void)
         TEST(the_outline),
         TEST(hidden_votes_need_trustees),
         TEST(every_hidden_vote_can_open),
-        TEST(keys_of_later_releases),
         TEST(every_name_exists),
         TEST(every_policy_and_review_can_pass),
         TEST(the_keys_of_a_track),

@@ -1,6 +1,8 @@
 /* Checks the three rules that keep a constitution open to amendment
  * (docs/reference/CONSTITUTION.md). */
-#include "proof/audit/constitution/file.h"
+#include "proof/audit/condition.h"
+#include "proof/audit/constitution/ways.h"
+#include "proof/audit/route.h"
 
 /* Returns true if everybody in the groups `part` belongs to the groups `whole`, whoever holds
  * them. */
@@ -19,33 +21,108 @@ static bool is_within(const msgpack_object *part, const msgpack_object *whole)
 
 /* --- Rule 1: nobody can hold up an amendment --- */
 
-static const char *object_to_amending(const msgpack_object *track,
-                                      const struct audit_track_steps *steps,
-                                      const msgpack_object *voters)
+static bool leads_on(const struct audit_track_steps *steps, uint32_t place, const char *end)
 {
-    if (value_names(value_get(track, "managers")) > 0) {
-        return "the amending track has managers";
+    uint32_t target = audit_route(steps, place, end);
+    return target > place && target < steps->count;
+}
+
+static bool can_be_objected(const struct audit_step *review)
+{
+    const msgpack_object *texts = value_get(review->map, "conditions");
+    bool can = texts == NULL;
+    for (uint32_t i = 0; i < value_names(texts); i++) {
+        struct audit_condition condition;
+        can |= !audit_condition_parse(value_name(texts, i), true, &condition) ||
+               audit_condition_has(&condition, "object");
     }
-    if (!is_within(voters, audit_file_from(track))) {
-        return "not all voters of the amending track may submit";
-    }
-    for (uint32_t i = 0; steps->all[i].kind != AUDIT_STEP_ENACT; i++) {
-        const struct audit_step *step = &steps->all[i];
-        if (step->kind == AUDIT_STEP_REVIEW &&
-            ((!step->sponsors && value_get(step->map, "routes") == NULL) ||
-             !is_within(audit_file_by(step), voters))) {
-            return "a review of the amending track does more than collect sponsors among its "
-                   "voters";
+    return can && !review->sponsors;
+}
+
+static const char *object_to_review(const struct audit_track_steps *steps, uint32_t place,
+                                    const msgpack_object *voters)
+{
+    const struct audit_step *step = &steps->all[place];
+    bool only_collects = step->sponsors && value_get(step->map, "conditions") == NULL;
+    bool hands_on = leads_on(steps, place, "late") &&
+                    (!can_be_objected(step) || leads_on(steps, place, "objected"));
+    return is_within(audit_file_by(step), voters) && (only_collects || hands_on)
+               ? NULL
+               : "a review of the amending track does more than collect sponsors among its voters";
+}
+
+/* A move must lead on, and a new text must be voted on by the voters of the amendment. */
+static const char *object_to_taken(const struct audit_file *file,
+                                   const struct audit_track_steps *steps, uint32_t place,
+                                   const msgpack_object *voters)
+{
+    const msgpack_object *takes = value_get(steps->all[place].map, "takes");
+    for (uint32_t i = 0; i < value_names(takes); i++) {
+        const msgpack_object *taken = audit_file_track(file, value_name(takes, i));
+        uint32_t target = audit_ways_move(taken, steps);
+        struct audit_track_steps own;
+        if (target != AUDIT_TO_NOWHERE && (target <= place || target >= steps->count)) {
+            return "a motion can stop every amendment";
         }
-        if (step->kind == AUDIT_STEP_DISCUSSION &&
-            (step->within_ms == 0 || step->late != AUDIT_LATE_GOES_ON)) {
-            return "a discussion of the amending track may never end";
+        if (audit_file_fixed(taken, "proposal.amend") == NULL) {
+            continue;
         }
-        if (step->kind == AUDIT_STEP_WORK) {
-            return "the amending track waits for work";
+        uint32_t vote = audit_file_steps(taken, &own) ? audit_steps_find(&own, AUDIT_STEP_VOTE)
+                                                      : own.count;
+        if (vote == own.count || !is_within(voters, audit_file_by(&own.all[vote]))) {
+            return "amendments can be rewritten without their voters";
         }
     }
     return NULL;
+}
+
+static const char *object_to_step(const struct audit_file *file,
+                                  const struct audit_track_steps *steps, uint32_t place,
+                                  const msgpack_object *voters)
+{
+    const struct audit_step *step = &steps->all[place];
+    const bool votes = step->kind == AUDIT_STEP_VOTE;
+    if (value_get(step->map, "meeting") != NULL) {
+        return "the amending track waits for a meeting";
+    }
+    if (!leads_on(steps, place, votes ? "passed" : "done") ||
+        (votes && audit_route(steps, place, "no_quorum") != AUDIT_TO_NOWHERE)) {
+        return "a route can stop every amendment";
+    }
+    switch (step->kind) {
+    case AUDIT_STEP_REVIEW:
+        return object_to_review(steps, place, voters);
+    case AUDIT_STEP_DISCUSSION:
+        return step->within_ms == 0 || !leads_on(steps, place, "late")
+                   ? "a discussion of the amending track may never end"
+                   : object_to_taken(file, steps, place, voters);
+    case AUDIT_STEP_WORK:
+        return "the amending track waits for work";
+    default:
+        return NULL;
+    }
+}
+
+static const char *object_to_amending(const struct audit_file *file, const msgpack_object *track,
+                                      const struct audit_track_steps *steps)
+{
+    uint32_t vote = audit_steps_find(steps, AUDIT_STEP_VOTE);
+    if (vote == steps->count) {
+        return "the amending track has no vote";
+    }
+    const msgpack_object *voters = audit_file_by(&steps->all[vote]);
+    if (value_names(value_get(track, "managers")) > 0) {
+        return "the amending track has managers";
+    }
+    if (!is_within(voters, audit_file_from(track)) ||
+        value_u64(value_get(track, "min_weight"), 0) > 1) {
+        return "not all voters of the amending track may submit";
+    }
+    const char *objection = NULL;
+    for (uint32_t i = 0; objection == NULL && steps->all[i].kind != AUDIT_STEP_ENACT; i++) {
+        objection = object_to_step(file, steps, i, voters);
+    }
+    return objection;
 }
 
 /* --- Rule 2: nobody chooses the voters who could not change the rules anyway --- */
@@ -74,7 +151,7 @@ static const char *object_to_packing(const struct audit_file *file, const msgpac
     return NULL;
 }
 
-/* --- Rule 3: every name exists, every policy can pass, every track has a vote --- */
+/* --- Rule 3: every name exists, every policy can pass, nothing is enacted unasked --- */
 
 static bool has_group(const struct audit_file *file, struct slice name)
 {
@@ -111,21 +188,20 @@ static const char *object_to_track(const struct audit_file *file, const msgpack_
     if (!audit_file_steps(track, steps)) {
         return "the steps of a track are malformed";
     }
-    uint32_t vote = audit_steps_find(steps, AUDIT_STEP_VOTE);
-    if (audit_steps_find(steps, AUDIT_STEP_ENACT) == 0 &&
-        audit_file_fixed(track, "option.add") == NULL) {
-        return "a track enacts proposals without a vote";
-    }
     bool exist = has_groups(file, audit_file_from(track), false) &&
                  has_groups(file, value_get(track, "managers"), true) &&
-                 (vote == steps->count || has_policies(file, &steps->all[vote]));
+                 has_groups(file, value_get(value_get(track, "elects"), "group"), false);
     for (uint32_t i = 0; i < steps->count; i++) {
-        exist = exist && has_groups(file, audit_file_by(&steps->all[i]), false);
+        const struct audit_step *step = &steps->all[i];
+        exist = exist && has_groups(file, audit_file_by(step), false) &&
+                has_groups(file, value_get(step->map, "concerns"), false) &&
+                (step->kind != AUDIT_STEP_VOTE || has_policies(file, step));
     }
     for (uint32_t i = 0; i < value_names(repeal); i++) {
         exist = exist && audit_file_track(file, value_name(repeal, i)) != NULL;
     }
-    return exist ? NULL : "a track names a group, policy or track that does not exist";
+    return exist ? audit_ways_object(file, track, steps)
+                 : "a track names a group, policy or track that does not exist";
 }
 
 static const char *object_to_names(const struct audit_file *file, struct slice *name)
@@ -158,7 +234,7 @@ static const char *object_to_names(const struct audit_file *file, struct slice *
 const char *audit_file_object(const struct audit_file *file, struct slice *name)
 {
     const msgpack_object *tracks = value_get(file->map, "tracks");
-    const msgpack_object *voters = NULL; /* of the amending track */
+    struct audit_track_steps amending = {.count = 0};
     const char *objection = object_to_names(file, name);
     for (uint32_t i = 0; objection == NULL && i < value_pairs(tracks); i++) {
         const msgpack_object *track = value_at(tracks, i);
@@ -168,15 +244,20 @@ const char *audit_file_object(const struct audit_file *file, struct slice *name)
         if (objection != NULL || !audit_file_amends(track)) {
             continue;
         }
-        if (voters != NULL) {
+        if (amending.count > 0) {
             return "it has two amending tracks";
         }
-        voters = audit_file_by(&steps.all[audit_steps_find(&steps, AUDIT_STEP_VOTE)]);
-        objection = object_to_amending(track, &steps, voters);
+        amending = steps;
+        objection = object_to_amending(file, track, &steps);
     }
-    if (objection == NULL && voters == NULL) {
+    if (objection == NULL && amending.count == 0) {
         *name = slice_of_text("tracks");
         return "it has no amending track";
     }
-    return objection != NULL ? objection : object_to_packing(file, voters, name);
+    for (uint32_t i = 0; objection == NULL && i < amending.count; i++) {
+        if (amending.all[i].kind == AUDIT_STEP_VOTE) {
+            objection = object_to_packing(file, audit_file_by(&amending.all[i]), name);
+        }
+    }
+    return objection;
 }

@@ -42,7 +42,8 @@ static void files_must_be_amendable(void **state)
         {"'powers':{'polls':['nobody']}", "does not exist"},
         {"'tracks':{'motion':{'managers':['nobody']}}", "does not exist"},
         {"'policies':{'majority':{'pass':[1,1,'>']}}", "never pass"},
-        {MOTION(REVIEW), "without a vote"},
+        {MOTION(REVIEW), NULL},
+        {MOTION(""), "without a passed vote"},
     };
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
