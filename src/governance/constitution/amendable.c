@@ -199,14 +199,13 @@ static uint64_t measure_narrow_loss(const void *context, const struct condition_
     }
 }
 
-static bool needs_majority(const struct tally_rule *rule, const msgpack_object *conditions)
+static bool needs_majority(const struct policy *policy)
 {
-    bool needs = rule->pass.numerator > 0 &&
-                 2 * (uint64_t)rule->pass.numerator >= rule->pass.denominator;
-    for (uint32_t i = 0; conditions != NULL && i < conditions->via.array.size; i++) {
-        const msgpack_object_str *text = &conditions->via.array.ptr[i].via.str;
+    const struct tally_rule *rule = &policy->rule;
+    bool needs = 2 * (uint64_t)rule->pass.numerator >= rule->pass.denominator;
+    for (uint32_t i = 0; i < policy->conditions.count; i++) {
         const struct condition condition =
-            condition_of(slice_of(text->ptr, text->size), CONDITION_OF_VOTE);
+            condition_of(policy->conditions.texts[i], CONDITION_OF_VOTE);
         struct condition_figures figures;
         const struct condition_term *term;
         bool is_of_all = condition.unit != CONDITION_AFFILIATIONS;
@@ -220,7 +219,7 @@ static bool needs_majority(const struct tally_rule *rule, const msgpack_object *
 }
 
 /* Sets `decides` to whether each proposal of `taken` needs a majority of the voters of `vote`. */
-static enum conclave_code majority_decides(struct machine_context *context, const struct file *file,
+static enum conclave_code majority_decides(struct machine_context *context,
                                            const struct track_step *vote, const struct track *taken,
                                            bool *decides)
 {
@@ -235,17 +234,14 @@ static enum conclave_code majority_decides(struct machine_context *context, cons
         return CONCLAVE_OK;
     }
     struct policy_version found;
-    const struct slice policy = taken->steps[first].policy;
-    const msgpack_object *conditions =
-        file_find(file_find(file->policies, policy), slice_of_text("conditions"));
-    enum conclave_code code = policy_load(context->transaction, policy, 0, &found);
-    *decides = code == CONCLAVE_OK && needs_majority(&found.policy.rule, conditions);
+    enum conclave_code code =
+        policy_load(context->transaction, taken->steps[first].policy, 0, &found);
+    *decides = code == CONCLAVE_OK && needs_majority(&found.policy);
     return code;
 }
 
-enum conclave_code amendable_check_taken(struct machine_context *context, const struct file *file,
-                                         const struct track *track, uint32_t from, struct slice id,
-                                         const struct track *taken)
+enum conclave_code amendable_check_taken(struct machine_context *context, const struct track *track,
+                                         uint32_t from, struct slice id, const struct track *taken)
 {
     const struct slice step = track->steps[from].name;
     uint32_t vote = track_find_vote(track);
@@ -259,7 +255,7 @@ enum conclave_code amendable_check_taken(struct machine_context *context, const 
         return CONCLAVE_OK;
     }
     bool decides;
-    enum conclave_code code = majority_decides(context, file, &track->steps[vote], taken, &decides);
+    enum conclave_code code = majority_decides(context, &track->steps[vote], taken, &decides);
     return code == CONCLAVE_OK && !decides
                ? refuse(context, REFUSAL_AMENDING_REWRITTEN, .step = step, .value = id)
                : code;

@@ -12,8 +12,8 @@ enum conclave_code amendable_check(struct machine_context *context, struct file 
 
 /* Refuses a track `taken` with whose proposals a few members could stop or rewrite every amendment.
  * The discussion `from` of the amending track takes it under the name `id`. */
-enum conclave_code amendable_check_taken(struct machine_context *context, const struct file *file,
-                                         const struct track *track, uint32_t from, struct slice id,
-                                         const struct track *taken) MUST_USE;
+enum conclave_code amendable_check_taken(struct machine_context *context, const struct track *track,
+                                         uint32_t from, struct slice id, const struct track *taken)
+    MUST_USE;
 
 #endif

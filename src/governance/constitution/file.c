@@ -297,22 +297,6 @@ static void refine_place(struct file *file, enum refusal_reason reason,
     }
 }
 
-/* Returns whether the key is reserved for a feature that this release does not have. */
-static bool is_reserved(struct slice key)
-{
-    static const char *const keys[] = {
-        "attempts",       "cap",     "close_when", "concerns", "conditions", "elects",
-        "inactive_after", "meeting", "min_weight", "pause",    "quiet",      "routes",
-        "self_review",    "takes",
-    };
-    for (size_t i = 0; i < COUNT_OF(keys); i++) {
-        if (slice_is_text(key, keys[i])) {
-            return true;
-        }
-    }
-    return false;
-}
-
 enum conclave_code file_explain(struct machine_context *context, struct file *file,
                                 enum conclave_code code)
 {
@@ -328,11 +312,7 @@ enum conclave_code file_explain(struct machine_context *context, struct file *fi
     }
     parsed = refusal_unpack(&tree.root, &details);
     ASSERT(parsed == CONCLAVE_OK); /* refusal_pack has packed the details */
-    struct slice key = last_key(details.field);
     refine_place(file, refusal.reason, &details);
-    if (refusal.reason == REFUSAL_FIELD_UNKNOWN && is_reserved(key)) {
-        code = refuse(context, REFUSAL_FILE_KEY_UNSUPPORTED, .field = key);
-    }
     codec_tree_close(&tree);
     return code;
 }

@@ -59,8 +59,8 @@ const msgpack_object *file_find(const msgpack_object *map, struct slice key);
  * empty list stands for all members. */
 uint64_t file_seats(const struct file *file, const struct labels *groups);
 
-/* Improves the refusal in context->error, and returns its code: moves the place to the field or
- * name that the refusal is about, and explains keys that this release does not support. */
+/* Moves the place to the field or name that the refusal in context->error is about. Returns the
+ * code of the refusal. */
 enum conclave_code file_explain(struct machine_context *context, struct file *file,
                                 enum conclave_code code) MUST_USE;
 

@@ -145,7 +145,7 @@ static enum conclave_code check_taken(struct linking *linking, uint32_t from, st
         code = check_voters(linking, from, id, taken);
     }
     return code == CONCLAVE_OK && track->amends
-               ? amendable_check_taken(context, linking->file, track, from, id, taken)
+               ? amendable_check_taken(context, track, from, id, taken)
                : code;
 }
 

@@ -1,6 +1,7 @@
 /* See ways.h. */
 #include "governance/constitution/ways.h"
 
+#include "governance/constitution/file_conditions.h"
 #include "governance/constitution/file_track.h"
 #include "governance/policy/condition_map.h"
 #include "governance/policy/policy_store.h"
@@ -129,7 +130,7 @@ enum support {
 struct arrival {
     enum support support;
     bool has_options;
-    /* The end that explains a lack of support. */
+    /* The step and the end that explain a lack of support. ROUTE_ENDS stands for a move. */
     uint32_t cause;
     enum route_end cause_end;
 };
@@ -213,6 +214,7 @@ static void visit(struct walk *walk, uint32_t index, struct arrival arrival)
     follow_routes(walk, index, arrival);
     if (arrival.cause == ways->track->step_count && ways->moved[index] != 0) {
         arrival.cause = index;
+        arrival.cause_end = ROUTE_ENDS;
     }
     for (uint32_t next = 0; next <= ways->enact; next++) {
         if ((ways->moved[index] & WAYS_STEP(next)) != 0) {
@@ -229,6 +231,11 @@ static enum conclave_code refuse_way(struct machine_context *context, struct fil
         file_place_step(file, step, "takes");
         return refuse(context, REFUSAL_FILE_WAY_UNCHOSEN, .step = step->name);
     }
+    if (fault->cause_end == ROUTE_ENDS) {
+        file_place_step(file, step, "takes");
+        return refuse(context, REFUSAL_FILE_WAY_UNDECIDED, .step = step->name,
+                      .state = slice_of_text("moved"));
+    }
     if (step->keep_reviews && fault->cause_end == ROUTE_DONE) {
         file_place_step(file, step, "keep_reviews");
         return refuse(context, REFUSAL_FILE_WAY_KEPT, .step = step->name);
@@ -238,19 +245,28 @@ static enum conclave_code refuse_way(struct machine_context *context, struct fil
                   .state = slice_of_text(route_end_name(fault->cause_end)));
 }
 
-/* Refuses a policy that cannot count what the vote puts to the voters. Scores can count both. */
-static enum conclave_code check_method(struct machine_context *context,
+/* Refuses a policy that cannot count what the vote puts to the voters, or that needs more voters
+ * than their groups have seats. Scores can count one proposal as well as several options. */
+static enum conclave_code check_policy(struct machine_context *context, const struct file *file,
                                        const struct track_step *step, struct slice id,
                                        bool has_options)
 {
     struct policy_version found;
+    const struct policy *policy = &found.policy;
     enum conclave_code code = policy_load(context->transaction, id, 0, &found);
-    if (code == CONCLAVE_OK && has_options && found.policy.rule.method == TALLY_YESNO) {
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    if (has_options && policy->rule.method == TALLY_YESNO) {
         return refuse(context, REFUSAL_FILE_POLICY_SINGLE, .step = step->name, .policy = id);
     }
-    return code == CONCLAVE_OK && !has_options && found.policy.rule.method > TALLY_SCORE
-               ? refuse(context, REFUSAL_FILE_POLICY_OPTIONS, .step = step->name, .policy = id)
-               : code;
+    if (!has_options && policy->rule.method > TALLY_SCORE) {
+        return refuse(context, REFUSAL_FILE_POLICY_OPTIONS, .step = step->name, .policy = id);
+    }
+    uint64_t seats = policy->conditions.count > 0 ? file_seats(file, &step->classes) : UINT64_MAX;
+    return seats == UINT64_MAX ? CONCLAVE_OK
+                               : file_check_conditions_pass(context, file, id, &policy->rule,
+                                                            &policy->conditions, seats);
 }
 
 static enum conclave_code check_vote(struct machine_context *context, struct file *file,
@@ -266,9 +282,9 @@ static enum conclave_code check_vote(struct machine_context *context, struct fil
         }
     }
     file_place_step(file, step, NULL);
-    enum conclave_code code = check_method(context, step, step->policy, has_options);
+    enum conclave_code code = check_policy(context, file, step, step->policy, has_options);
     for (uint32_t i = 0; code == CONCLAVE_OK && i < step->policy_count; i++) {
-        code = check_method(context, step, step->policies[i].policy, has_options);
+        code = check_policy(context, file, step, step->policies[i].policy, has_options);
     }
     return code;
 }

@@ -198,7 +198,7 @@ static void a_move_skips_no_review_or_vote(void **state)
          MOVED("r", TALK(TAKES) "," VOTE("v", ROUTE("passed", "enact")) "," REVIEW("r", "") ","
                ENACT)},
         /* Each of two steps can be avoided, but not both. */
-        {"!file_way_undecided", M "0",
+        {"!file_way_undecided", M "0.takes",
          MOVED("enact", TALK(TAKES ROUTE("done", "v")) "," REVIEW("r", ROUTE("done", "enact")) ","
                VOTE("v", ""))},
     };
@@ -223,6 +223,9 @@ static void policies_fit_the_options(void **state)
          WITH_SIDE("motion", TALK(TAKES) "," CHOICE("v", ""), ADDS_TEXT, VOTE("v", ""))},
         {"file_takes_kind", M "0.takes.0",
          WITH_SIDE("motion", TALK(TAKES) "," CHOICE("v", ""), NOMINATES, "")},
+        {"condition_never", M "0.policy",
+         "{'groups':{'jury':{'seats':3}},'policies':{'four':{'method':'yesno','conditions':"
+         "['yes >= 4']}},'tracks':{" TRACK("motion", "", BALLOT("v", "four", ",'by':['jury']")) "}}"},
         {"file_option_conditions", "tracks.motion.conditions",
          FILE_OF(TRACK("motion", "'conditions':['yes > no'],", VOTE("v", "")))},
         {"condition_of_option", "tracks.side.conditions.0",

@@ -106,6 +106,10 @@ bool form_of_command(const char *kind, struct form table[SCHEMA_FIELDS_MAX + 1])
         ASSERT(count < SCHEMA_FIELDS_MAX);
         table[count++] = form_of_field(field);
     }
+    /* These two are effects, but not commands. */
+    if (strcmp(kind, "option.add") == 0) {
+        table[count++] = (struct form)KEY("member", TEXT);
+    }
     table[count] = (struct form){.key = NULL};
-    return command != NULL;
+    return command != NULL || count > 0 || strcmp(kind, "proposal.amend") == 0;
 }

@@ -21,8 +21,7 @@ enum form_type {
     FORM_NAMED,  /* a map from names to values of the form `inner` */
     FORM_LIST,   /* a list of values of the form `inner`, or one such value */
     FORM_HOLDER, /* a member's id, or a map with the keys in `inner` */
-    FORM_EFFECT, /* a map from a kind of command to its body */
-    FORM_LATER   /* a key that this release does not support */
+    FORM_EFFECT  /* a map from a kind of command to its body */
 };
 
 struct form {

@@ -25,7 +25,6 @@ struct reading {
     struct buffer *packed;
     struct scope *scope;
     struct problems *problems;
-    json_t *later; /* the set of unsupported keys that have been reported */
     bool is_json;
 };
 
@@ -219,10 +218,8 @@ static void refuse_key(struct reading *reading, const struct form *table, struct
     struct builder all = builder_begin(reading->scope);
     for (const struct form *row = table; row->key != NULL; row++) {
         ASSERT(count < KEYS_MAX);
-        if (row->type != FORM_LATER) {
-            keys[count++] = row->key;
-            builder_add_item(&all, ", ", row->key);
-        }
+        keys[count++] = row->key;
+        builder_add_item(&all, ", ", row->key);
     }
     const char *near = nearest_word(value.key, keys, count);
     const char *advice =
@@ -233,18 +230,6 @@ static void refuse_key(struct reading *reading, const struct form *table, struct
             : scope_format(reading->scope, "check its indentation, or use one of %s", all.text);
     problems_add(reading->problems, value.node->key_line, "\"%.100s\" is not a key here: %s",
                  value.key, advice);
-}
-
-/* Reports only the first use of each unsupported key. */
-static void refuse_later(struct reading *reading, struct value value)
-{
-    if (json_object_get(reading->later, value.key) == NULL) {
-        (void)json_object_set_new(reading->later, value.key, json_true());
-        problems_add(reading->problems, value.node->key_line,
-                     "this release does not support `%s` yet: remove it everywhere, and write the "
-                     "rule into `text` instead",
-                     value.key);
-    }
 }
 
 /* Packs one pair of a FORM_MAP. */
@@ -277,10 +262,6 @@ static void pack_command(struct reading *reading, struct value value)
                          "%s needs a list item of its own: put a hyphen before it", value.key);
         }
         pack(reading, &(const struct form){.type = FORM_MAP, .inner = fields}, value);
-        return;
-    }
-    if (strcmp(value.key, "option.add") == 0 || strcmp(value.key, "proposal.amend") == 0) {
-        refuse_later(reading, value);
         return;
     }
     size_t count;
@@ -350,9 +331,7 @@ static void pack(struct reading *reading, const struct form *form, struct value 
                : read_number(reading, node, &number) ? FORM_NUMBER
                                                      : FORM_TEXT;
     }
-    if (type == FORM_LATER) {
-        refuse_later(reading, value);
-    } else if (type == FORM_LIST) {
+    if (type == FORM_LIST) {
         pack_list(reading, form->type == FORM_ANY ? form : form->inner, value);
     } else if (type == FORM_MAP || type == FORM_NAMED || type == FORM_EFFECT) {
         pack_map(reading, form, value);
@@ -385,11 +364,8 @@ void rules_file_close(struct rules_file *draft)
 bool rules_file_parse(struct rules_file *draft, struct scope *scope, struct problems *problems)
 {
     ASSERT(draft != NULL && scope != NULL && problems != NULL);
-    struct reading reading = {.tree = &draft->tree,
-                              .packed = &draft->packed,
-                              .scope = scope,
-                              .problems = problems,
-                              .later = scope_json(scope, json_object())};
+    struct reading reading = {
+        .tree = &draft->tree, .packed = &draft->packed, .scope = scope, .problems = problems};
     saved_text_use_line_feeds(&draft->text);
     if (!map_file_read_tree(&draft->tree, &draft->text, &reading.is_json, problems)) {
         return false;

@@ -103,8 +103,6 @@ static void all_mistakes_are_reported_with_their_lines(void **state)
             .problems,
         "1: title: a list does not fit: write a text, in quotes if it has a colon or brackets\n"
         "3: min: \"0.5\" does not fit: write a whole number, such as 2\n"
-        "3: this release does not support `close_when` yet: remove it everywhere, and write the "
-        "rule into `text` instead\n"
         "4: \"two\" is not a key here: if it is part of a text with a comma, put quotes around the "
         "text\n"
         "6: recuse: \"yes\" does not fit: write true or false\n"
