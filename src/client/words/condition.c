@@ -101,3 +101,42 @@ struct answer words_first_unmet(struct answer conditions)
     }
     return answer_borrow(conditions.scope, NULL);
 }
+
+const char *words_condition_sentence(struct answer condition)
+{
+    struct scope *scope = condition.scope;
+    const char *text = words_condition_rule(condition);
+    const char *id = words_id(scope, "condition.else.", answer_text(condition, "else"));
+    return words_sentence(scope, id == NULL ? text : words_say(scope, id, "rule", text));
+}
+
+/* --- Tallies --- */
+
+struct answer words_tally_conditions(struct answer tally)
+{
+    struct answer list = words_list(tally.scope);
+    answer_foreach (condition, tally, "conditions") {
+        words_add(list, words_condition(condition));
+    }
+    return list;
+}
+
+const char *words_conditions_reason(struct answer tally)
+{
+    const char *outcome = answer_text(tally, "verdict.outcome");
+    answer_foreach (condition, tally, "conditions") {
+        if (answer_is(condition, "else", outcome) && answer_has(condition, "have") &&
+            !answer_has(condition, "met")) {
+            return words_condition(condition);
+        }
+    }
+    if (!answer_has(tally, "conditions") || answer_has(tally, "rule.pass")) {
+        return "";
+    }
+    if (answer_is(tally, "verdict.outcome", "passed")) {
+        return words_list_join(words_tally_conditions(tally), "; ");
+    }
+    return answer_is(tally, "verdict.outcome", "failed")
+               ? words_say(tally.scope, "condition.no_support")
+               : "";
+}

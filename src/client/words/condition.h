@@ -15,4 +15,14 @@ const char *words_condition(struct answer condition);
 /* Returns the first condition of a list whose figures do not meet it, or a missing value. */
 struct answer words_first_unmet(struct answer conditions);
 
+/* Returns the rule of a vote's condition as a sentence, with its `else`. */
+const char *words_condition_sentence(struct answer condition);
+
+/* Returns a list with words_condition for each condition of a tally. */
+struct answer words_tally_conditions(struct answer tally);
+
+/* Says how the conditions have led to the outcome of a question without options. Returns "" if
+ * another key of its policy has decided. */
+const char *words_conditions_reason(struct answer tally);
+
 #endif

@@ -2,6 +2,7 @@
 #include "client/words/figures.h"
 
 #include "client/answer/phrase.h"
+#include "client/words/condition.h"
 #include "client/words/count.h"
 #include "client/words/hidden.h"
 #include "client/words/result.h"
@@ -71,6 +72,10 @@ const char *words_vetoes(struct answer tally)
     if (!answer_has(tally, "rule.veto") || words_uncounted(tally)[0] != '\0') {
         return "";
     }
+    if (!answer_has(tally, "rule.veto.reject")) {
+        return words_say(scope, "figures.vetoed", "number", words_number(tally, "verdict.veto.0"),
+                         "of", words_number(tally, "verdict.veto.1"), "class", class);
+    }
     if (answer_u64(tally, "verdict.veto.1") == 0) {
         bool of_answers = answer_is(tally, "rule.veto.share_of", "answered");
         return words_say(scope, of_answers ? "figures.no_vetoer_answered" : "figures.no_vetoers",
@@ -115,6 +120,9 @@ static const char *sums(struct words_question question)
     if (ids.count > FIGURES_SHOWN) {
         items =
             words_count(scope, "figures.more_options", ids.count - FIGURES_SHOWN, "items", items);
+    }
+    if (!answer_has(tally, "rule.pass")) {
+        return items;
     }
     return words_say(scope, result_is(tally, "score") ? "figures.sums" : "figures.approvals",
                      "items", items, "of", words_number(tally, "result.of"), "needed",
@@ -171,7 +179,10 @@ struct answer words_arithmetic(struct words_question question)
     }
     words_add(list, words_turnout(tally));
     words_add(list, words_vetoes(tally));
-    words_add(list, result_has_options(tally) ? "" : words_support(tally));
+    words_add_all(list, words_tally_conditions(tally));
+    words_add(list, result_has_options(tally) || !answer_has(tally, "rule.pass")
+                        ? ""
+                        : words_support(tally));
     words_add(list, words_experts(tally));
     if (result_has_options(tally)) {
         words_add_all(list, words_result(question));

@@ -1,6 +1,7 @@
 /* See formula.h. */
 #include "client/words/formula.h"
 
+#include "client/words/condition.h"
 #include "client/words/count.h"
 #include "client/words/share.h"
 
@@ -89,6 +90,9 @@ const char *words_formula(struct answer policy)
     words_add(parts, method(policy));
     words_add(parts, setting(policy, "tie", "listed", "formula.tie_listed"));
     words_add(parts, threshold(policy));
+    answer_foreach (condition, policy, "conditions") {
+        words_add(parts, answer_text(condition, answer_has(condition, "text") ? "text" : ""));
+    }
     if (answer_has(quorum, "")) {
         words_add(parts, words_say(scope, "formula.quorum", "share",
                                    of_quorum(quorum, words_fraction(quorum))));
@@ -119,20 +123,20 @@ static const char *comparison(struct answer tally, const char *have, const char 
                       answer_is(share, "2", ">") ? ">" : ">=", words_fraction(share));
 }
 
-static struct condition simple_condition(const char *name, const char *text, bool holds,
-                                         const char *note)
+static struct formula_test simple_condition(const char *name, const char *text, bool holds,
+                                            const char *note)
 {
-    return (struct condition){name, {{text, holds, holds}}, 1, note};
+    return (struct formula_test){name, {{text, holds, holds}}, 1, note};
 }
 
-static struct condition veto_condition(struct answer tally)
+static struct formula_test veto_condition(struct answer tally)
 {
     struct scope *scope = tally.scope;
     bool rejects = answer_has(tally, "verdict.veto_rejects");
     bool revises = rejects || answer_has(tally, "verdict.veto_revises");
     const char *reject = comparison(tally, "verdict.veto", "rule.veto.reject");
     const char *revise = comparison(tally, "verdict.veto", "rule.veto.revise");
-    return (struct condition){
+    return (struct formula_test){
         .name = "veto",
         .parts = {{words_say(scope, "formula.rejects", "share", reject), rejects, !rejects},
                   {words_say(scope, "formula.revises", "share", revise), revises, !revises}},
@@ -140,7 +144,7 @@ static struct condition veto_condition(struct answer tally)
         .note = words_say(scope, "formula.class", "class", answer_text(tally, "rule.veto.class"))};
 }
 
-static struct condition experts_condition(struct answer tally)
+static struct formula_test experts_condition(struct answer tally)
 {
     const char *text = words_say(tally.scope, "formula.reviews", "approvals",
                                  words_number(tally, "verdict.approvals"), "needed",
@@ -152,7 +156,7 @@ static struct condition experts_condition(struct answer tally)
                                       answer_text(tally, "rule.experts.domain")));
 }
 
-size_t words_conditions(struct answer tally, struct condition conditions[CONDITIONS_MAX])
+size_t words_conditions(struct answer tally, struct formula_test conditions[FORMULA_TESTS])
 {
     ASSERT(conditions != NULL);
     size_t count = 0;
@@ -162,10 +166,17 @@ size_t words_conditions(struct answer tally, struct condition conditions[CONDITI
         conditions[count++] =
             simple_condition("quorum", text, answer_has(tally, "verdict.quorum_met"), "");
     }
-    if (answer_has(tally, "rule.veto")) {
+    if (answer_has(tally, "rule.veto.reject")) {
         conditions[count++] = veto_condition(tally);
     }
-    if (!result_has_options(tally)) {
+    answer_foreach (condition, tally, "conditions") {
+        if (answer_has(condition, "have") && count + 2 < FORMULA_TESTS) {
+            conditions[count++] = simple_condition("condition", answer_text(condition, "text"),
+                                                   answer_has(condition, "met"),
+                                                   words_condition(condition));
+        }
+    }
+    if (!result_has_options(tally) && answer_has(tally, "rule.pass")) {
         conditions[count++] = simple_condition(
             "support", comparison(tally, "verdict.support", "rule.pass"),
             answer_has(tally, "verdict.passes"), measure(answer_at(tally, "rule")));

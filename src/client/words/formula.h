@@ -5,12 +5,12 @@
 
 #include "client/words/words.h"
 
-#define CONDITIONS_MAX 4u
+#define FORMULA_TESTS 12u /* four keys of a policy, and eight conditions */
 
 /* A condition of a question, with the numbers of its tally. */
-struct condition {
-    const char *name; /* "quorum", "veto", "support" or "experts" */
-    struct condition_part {
+struct formula_test {
+    const char *name; /* "quorum", "veto", "condition", "support" or "experts" */
+    struct formula_part {
         const char *text; /* "4/5 >= 1/2 of heads" */
         bool holds;
         bool good; /* this part counts in favour of passing the question */
@@ -24,7 +24,7 @@ const char *words_formula(struct answer policy);
 
 /* Writes the conditions of a question, in the order in which they are checked. Returns their
  * number. */
-size_t words_conditions(struct answer tally, struct condition conditions[CONDITIONS_MAX]);
+size_t words_conditions(struct answer tally, struct formula_test conditions[FORMULA_TESTS]);
 
 /* Returns one of the three message ids, depending on the policy's field `base`. */
 const char *words_by_base(struct answer policy, const char *decisive, const char *cast,

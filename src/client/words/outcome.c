@@ -1,6 +1,7 @@
 /* See outcome.h. */
 #include "client/words/outcome.h"
 
+#include "client/words/condition.h"
 #include "client/words/count.h"
 #include "client/words/figures.h"
 #include "client/words/hidden.h"
@@ -39,6 +40,9 @@ const char *words_reason(struct words_question question)
     }
     if (result_has_options(tally)) {
         return words_winners(question);
+    }
+    if (words_conditions_reason(tally)[0] != '\0') {
+        return words_conditions_reason(tally);
     }
     if (answer_is(outcome, "", "no_quorum")) {
         return words_turnout(tally);

@@ -1,8 +1,10 @@
 /* Says which options won. See result.h. */
 #include "client/words/result.h"
 
+#include <string.h>
 #include <strings.h>
 
+#include "client/words/condition.h"
 #include "client/words/count.h"
 #include "client/words/hidden.h"
 #include "client/words/result_parts.h"
@@ -25,7 +27,7 @@ static const char *failure(struct words_question question)
         text = words_say(scope, "result.no_votes");
     } else if (has_sums(tally)) {
         const char *id = result_is(tally, "score") ? "result.lacks_points" : "result.lacks_votes";
-        text = words_count(scope, id, result_needed(tally));
+        text = words_count(scope, id, result_needed(tally) > 0 ? result_needed(tally) : 1);
     } else if (result_is(tally, "ranked") && answer_has(tally, "none")) {
         text = words_say(scope, "result.none_wins", "none", words_option(question, RESULT_NONE));
     } else {
@@ -62,6 +64,7 @@ static const char *explain_passed(struct answer tally, const char *text)
     uint64_t seats = answer_u64(tally, "seats");
     bool is_score = result_is(tally, "score");
     if (has_sums(tally) && answer_count(tally, "options") != winners &&
+        answer_count(tally, "dropped") == 0 && result_needed(tally) > 0 &&
         words_tie_note(tally)[0] == '\0') {
         text = answer_count(tally, "result.passes") > winners
                    ? words_say(scope, is_score ? "result.most_points" : "result.most_votes", "text",
@@ -71,6 +74,39 @@ static const char *explain_passed(struct answer tally, const char *text)
     }
     return seats > winners ? words_count(scope, "result.open_seats", seats - winners, "text", text)
                            : text;
+}
+
+/* Returns whether conditions have dropped options, and no other one may win. */
+static bool fails_by_conditions(struct answer tally)
+{
+    bool is_too_few = answer_has(tally, "rule.quorum") && !answer_has(tally, "verdict.quorum_met");
+    return answer_count(tally, "dropped") > 0 && answer_count(tally, "result.passes") == 0 &&
+           !is_too_few;
+}
+
+/* Says why options were dropped. Those with the same reason share a line. */
+static struct answer drops(struct words_question question)
+{
+    struct answer tally = question.tally;
+    struct answer dropped = answer_at(tally, "dropped");
+    struct answer reasons = words_list(tally.scope);
+    struct answer lines = words_list(tally.scope);
+    answer_foreach (option, tally, "options") {
+        const char *reason = words_condition(answer_field(dropped, answer_text(option, "id")));
+        if (reason[0] == '\0' || answer_contains(reasons, "", reason)) {
+            continue;
+        }
+        struct answer ids = words_list(tally.scope);
+        answer_foreach (other, tally, "options") {
+            const char *id = answer_text(other, "id");
+            words_add(ids,
+                      strcmp(words_condition(answer_field(dropped, id)), reason) == 0 ? id : "");
+        }
+        words_add(reasons, reason);
+        words_add(lines, words_count(tally.scope, "result.dropped", answer_count(ids, ""),
+                                     "options", words_options(question, ids), "reason", reason));
+    }
+    return lines;
 }
 
 /* Says which options won or lead, or why none does. Returns "" for a question that is tied or
@@ -89,6 +125,9 @@ static const char *ending(struct words_question question)
     }
     if (result_is(tally, "stv") && !question.is_final) {
         return words_say(scope, "result.stv_open");
+    }
+    if (fails_by_conditions(tally)) {
+        return words_say(scope, "result.all_dropped");
     }
     if (answer_is(outcome, "", "failed")) {
         return failure(question);
@@ -148,6 +187,7 @@ struct answer words_result(struct words_question question)
     if (words_uncounted(question.tally)[0] != '\0') {
         return list;
     }
+    words_add_all(list, drops(question));
     if (result_is(question.tally, "ranked")) {
         words_add_ranked(list, question);
     }
@@ -166,6 +206,9 @@ const char *words_mark(struct words_question question, const char *id)
         if (answer_is(option, "id", id) && answer_has(option, "withdrawn")) {
             return words_say(tally.scope, "result.mark_withdrawn");
         }
+    }
+    if (answer_has(answer_field(answer_at(tally, "dropped"), id), "")) {
+        return words_say(tally.scope, "result.mark_dropped");
     }
     if (!answer_contains(tally, "result.leading", id)) {
         return "";

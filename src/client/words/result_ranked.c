@@ -198,7 +198,8 @@ static void add_out(struct answer list, struct words_question question)
     struct answer unranked = words_list(tally.scope);
     answer_foreach (option, tally, "options") {
         const char *id = answer_text(option, "id");
-        if (!answer_contains(tally, "result.passes", id) && !answer_has(option, "withdrawn")) {
+        if (!answer_contains(tally, "result.passes", id) && !answer_has(option, "withdrawn") &&
+            !answer_has(answer_field(answer_at(tally, "dropped"), id), "")) {
             words_add(is_ranked(tally, id) ? ranked : unranked, id);
         }
     }

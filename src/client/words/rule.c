@@ -1,6 +1,7 @@
 /* See rule.h. */
 #include "client/words/rule.h"
 
+#include "client/words/condition.h"
 #include "client/words/count.h"
 #include "client/words/formula.h"
 #include "client/words/share.h"
@@ -37,12 +38,17 @@ static const char *approval(const struct rule *rule)
 
 static const char *scores(const struct rule *rule)
 {
-    return words_sentences(
-        rule->scope,
-        words_say(rule->scope, "rule.scale", "min", words_number(rule->policy, "min"), "max",
-                  words_number(rule->policy, "max")),
-        words_say(rule->scope, rule->has_options ? "rule.scores_win" : "rule.average", "least",
-                  words_least_score(rule->policy)));
+    const char *scale = words_say(rule->scope, "rule.scale", "min",
+                                  words_number(rule->policy, "min"), "max",
+                                  words_number(rule->policy, "max"));
+    if (!answer_has(rule->policy, "pass")) {
+        return words_sentences(rule->scope, scale,
+                               rule->has_options ? words_say(rule->scope, "rule.most_points") : "");
+    }
+    return words_sentences(rule->scope, scale,
+                           words_say(rule->scope,
+                                     rule->has_options ? "rule.scores_win" : "rule.average",
+                                     "least", words_least_score(rule->policy)));
 }
 
 static const char *support(const struct rule *rule)
@@ -67,6 +73,9 @@ static const char *support(const struct rule *rule)
         pass = pass.json != NULL ? pass : answer_own(scope, json_pack("[sss]", "1", "2", ">"));
         return words_sentences(scope, words_say(scope, "rule.ranked"),
                                words_say(scope, wins, "least", words_least(pass)));
+    }
+    if (pass.json == NULL) {
+        return ""; /* the conditions say it */
     }
     const char *id = is_all(pass) ? words_by_base(policy, "rule.all_yes.decisive",
                                                   "rule.all_yes.cast", "rule.all_yes.eligible")
@@ -127,6 +136,18 @@ static const char *ties(const struct rule *rule)
 
 /* --- Conditions --- */
 
+static const char *conditions(const struct rule *rule)
+{
+    struct answer list = words_list(rule->scope);
+    if (rule->has_options && answer_has(rule->policy, "conditions")) {
+        words_add(list, sentence(rule, "rule.each_option"));
+    }
+    answer_foreach (condition, rule->policy, "conditions") {
+        words_add(list, words_condition_sentence(condition));
+    }
+    return words_list_join(list, " ");
+}
+
 static const char *quorum(const struct rule *rule)
 {
     struct answer share = answer_at(rule->policy, "quorum");
@@ -145,6 +166,9 @@ static const char *veto_thresholds(struct answer veto, const char *class)
     const char *id = answer_is(veto, "share_of", "roll") ? "rule.veto_rejects_roll"
                                                          : "rule.veto_rejects_answered";
     struct answer reject = answer_at(veto, "reject");
+    if (reject.json == NULL) {
+        return "";
+    }
     const char *share = is_all(reject) ? words_say(veto.scope, "share.all") : words_share(reject);
     const char *text = words_say(veto.scope, id, "share", share, "class", class);
     bool is_same = answer_u64(veto, "reject.0") * answer_u64(veto, "revise.1") ==
@@ -179,7 +203,8 @@ static const char *vetoes(const struct rule *rule)
         words_say(scope, rule->has_options ? "rule.veto_option" : "rule.veto", "class", class),
         bytes == 0 ? "" : words_count(scope, "rule.veto_reason", bytes),
         veto_thresholds(veto, class),
-        rule->has_options ? words_say(scope, "rule.veto_winner") : "");
+        rule->has_options && answer_has(veto, "reject") ? words_say(scope, "rule.veto_winner")
+                                                        : "");
 }
 
 static const char *experts(const struct rule *rule)
@@ -251,6 +276,15 @@ static const char *models(const struct rule *rule)
 
 static const char *early_close(const struct rule *rule)
 {
+    if (answer_has(rule->policy, "close_when")) {
+        uint64_t least_ms = answer_u64(rule->policy, "min_open_ms");
+        return words_sentences(
+            rule->scope,
+            words_say(rule->scope, least_ms > 0 ? "rule.close_when_after" : "rule.close_when",
+                      "rule", words_condition_rule(answer_at(rule->policy, "close_when")), "length",
+                      words_length(rule->scope, least_ms)),
+            words_say(rule->scope, "rule.close_safely"));
+    }
     if (!answer_has(rule->policy, "early_close")) {
         return "";
     }
@@ -274,6 +308,7 @@ static const struct {
     const char *(*describe)(const struct rule *rule);
 } topics[] = {
     {"count", support},
+    {"conditions", conditions},
     {"weights", weights},
     {"seats", seats},
     {"none of these", none_of_these},
@@ -353,6 +388,9 @@ const char *words_needed(struct answer policy)
 {
     struct scope *scope = policy.scope;
     struct answer pass = answer_at(policy, "pass");
+    if (pass.json == NULL) {
+        return "";
+    }
     if (answer_is(policy, "method", "approval")) {
         const char *id = words_by_base(policy, "needed.approvals.decisive", "needed.approvals.cast",
                                        "needed.approvals.eligible");

@@ -106,14 +106,14 @@ static void print_answers(const struct output *output, struct answer tally)
 /* Prints the conditions of the rule, such as "57/100 >= 60/100: no", one a line. */
 static void print_conditions(const struct output *output, struct answer tally)
 {
-    struct condition conditions[CONDITIONS_MAX];
+    struct formula_test conditions[FORMULA_TESTS];
     size_t count = words_conditions(tally, conditions);
     for (size_t i = 0; i < count; i++) {
-        const struct condition *condition = &conditions[i];
+        const struct formula_test *condition = &conditions[i];
         size_t column = COUNT_TEXT;
         count_name(output, condition->name);
         for (size_t j = 0; j < condition->part_count; j++) {
-            const struct condition_part *part = &condition->parts[j];
+            const struct formula_part *part = &condition->parts[j];
             const char *verdict =
                 words_say(tally.scope, part->holds ? "count.holds" : "count.fails");
             column += text_width(part->text) + strlen("; : ") + text_width(verdict);

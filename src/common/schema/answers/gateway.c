@@ -22,6 +22,7 @@ const struct shape shapes_of_gateway[] = {
         F("stages", LIST(TEXT), ""),
         F("marks", BY_KEY(TEXT), "What each option has achieved, such as `won`"),
         F("needed", TEXT, "The label of the threshold"),
+        MAY("conditions", LIST(TEXT), "How each condition of the tally stands"),
         F("vetoes", TEXT, ""),
         F("experts", TEXT, ""),
         F("effects", LIST(TEXT), "A line for each effect of its proposal"),

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "client/answer/fields.h"
+#include "client/words/condition.h"
 #include "client/words/catalogue.h"
 #include "client/words/count.h"
 #include "client/words/delegation.h"
@@ -107,6 +108,9 @@ static void add_to_tally(struct words_question question)
     }
     set(words, "marks", marks);
     set_text(words, "needed", words_needed(policy));
+    if (answer_has(tally, "conditions")) {
+        set_sentences(words, "conditions", words_tally_conditions(tally), "");
+    }
     set_sentence(words, "vetoes", words_vetoes(tally));
     set_sentence(words, "experts", words_experts(tally));
     set(words, "effects", words_effects(answer_at(tally, "effects")));
