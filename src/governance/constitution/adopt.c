@@ -11,6 +11,7 @@
 #include "governance/constitution/file_links.h"
 #include "governance/constitution/file_conditions.h"
 #include "governance/constitution/file_track.h"
+#include "governance/group/election_plan.h"
 #include "governance/group/group.h"
 #include "governance/group/power.h"
 #include "governance/meeting/meeting_adopt.h"
@@ -144,7 +145,10 @@ static enum conclave_code adopt_track(struct machine_context *context, struct ad
     }
     place_entry(&file->place, "tracks", id);
     place_text(&file->place, 2, "categories");
-    return track_adopt(context, id, adoption->author, &track);
+    code = track_adopt(context, id, adoption->author, &track);
+    return code == CONCLAVE_OK && track.elects_group.size > 0
+               ? election_plan_adopt(context, track.elects_group, id, track.elects_before_ms)
+               : code;
 }
 
 static enum conclave_code check_default_category(struct machine_context *context, struct file *file)
@@ -230,6 +234,9 @@ static enum conclave_code adopt_sections(struct machine_context *context, struct
         return code;
     }
     code = adopt_policies(context, adoption);
+    if (code == CONCLAVE_OK) {
+        code = election_plans_reset(context);
+    }
     if (code == CONCLAVE_OK) {
         code = adopt_tracks(context, adoption);
     }

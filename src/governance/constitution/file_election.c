@@ -80,6 +80,10 @@ enum conclave_code file_election_check(struct machine_context *context, struct f
     for (uint32_t i = 0; code == CONCLAVE_OK && i < track->step_count; i++) {
         if (track->steps[i].kind == STEP_VOTE) {
             code = check_vote(context, file, track, &track->steps[i]);
+        } else if (track->steps[i].kind == STEP_DISCUSSION && i < track_find_enact(track) &&
+                   track_route(track, i, ROUTE_LATE) >= track->step_count) {
+            file_place_step(file, &track->steps[i], "late");
+            code = refuse(context, REFUSAL_ELECTION_DISCUSSION, .step = track->steps[i].name);
         }
     }
     return code;

@@ -63,3 +63,30 @@ enum conclave_code group_has_place(struct kv_transaction *transaction, const str
     *has_place = *has_place || absence.inactive;
     return code;
 }
+
+enum conclave_code absences_write_inactive(struct kv_transaction *transaction, uint32_t member,
+                                           struct buffer *answer)
+{
+    struct scan scan;
+    struct group group;
+    struct buffer names;
+    uint32_t count = 0;
+    enum conclave_code code = CONCLAVE_OK;
+    group_scan(&scan);
+    buffer_init(&names, KV_VALUE_BYTES);
+    while (code == CONCLAVE_OK && (code = group_next(transaction, &scan, &group)) == CONCLAVE_OK) {
+        struct absence absence;
+        code = absence_load(transaction, &group, member, &absence);
+        if (absence.inactive) {
+            codec_write_text(&names, group.name);
+            count++;
+        }
+    }
+    codec_write_array(answer, count);
+    if (count > 0) {
+        codec_write_raw(answer, buffer_slice(&names));
+    }
+    code = code == CONCLAVE_NOT_FOUND ? names.status : code;
+    buffer_close(&names);
+    return code;
+}

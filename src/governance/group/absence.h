@@ -31,4 +31,8 @@ enum conclave_code absences_clear(struct machine_context *context, const struct 
 enum conclave_code group_has_place(struct kv_transaction *transaction, const struct group *group,
                                    const struct member *member, bool *has_place) MUST_USE;
 
+/* Writes the names of the groups in which the member is inactive, as a packed array. */
+enum conclave_code absences_write_inactive(struct kv_transaction *transaction, uint32_t member,
+                                           struct buffer *answer) MUST_USE;
+
 #endif

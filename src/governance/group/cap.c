@@ -280,7 +280,7 @@ static bool has_successor(const struct seats *seats)
 
 /* `stake` is NULL for an addition. */
 static enum conclave_code check(struct holders *holders, const struct member *member,
-                                const struct stake *stake, uint64_t moment)
+                                const struct stake *stake, uint64_t moment, uint32_t alike)
 {
     struct machine_context *context = holders->context;
     const struct group *group = &holders->group;
@@ -302,7 +302,7 @@ static enum conclave_code check(struct holders *holders, const struct member *me
         code = count_next(holders, member, own.number, stake, moment, &next);
     }
     uint32_t limit = cap_limit(group, counts.taken + 1) + (MUTANT(cap_one_too_high) ? 1u : 0u);
-    return code == CONCLAVE_OK && (present >= limit || next >= limit)
+    return code == CONCLAVE_OK && (present + alike >= limit || next + alike >= limit)
                ? refuse(context, REFUSAL_GROUP_CAP_REACHED, .member = member->id,
                         .group = group_name(group), .limit = limit)
                : code;
@@ -310,11 +310,11 @@ static enum conclave_code check(struct holders *holders, const struct member *me
 
 enum conclave_code cap_check_addition(struct holders *holders, const struct member *member)
 {
-    return check(holders, member, NULL, AFFILIATION_NOW);
+    return check(holders, member, NULL, AFFILIATION_NOW, 0);
 }
 
 enum conclave_code cap_check_election(struct holders *holders, const struct member *member,
-                                      const struct stake *stake, uint64_t moment)
+                                      const struct stake *stake, uint64_t moment, uint32_t alike)
 {
-    return check(holders, member, stake, moment);
+    return check(holders, member, stake, moment, alike);
 }

@@ -37,8 +37,10 @@ enum conclave_code cap_check_addition(struct holders *holders, const struct memb
     MUST_USE;
 
 /* Refuses to elect a member who would break the cap. The holders of the seats at stake do not
- * count, because they leave unless they are elected too. Affiliations are those at `moment`. */
+ * count, because they leave unless they are elected too. Affiliations are those at `moment`.
+ * `alike` counts other winners with the same affiliation who have no seat yet. */
 enum conclave_code cap_check_election(struct holders *holders, const struct member *member,
-                                      const struct stake *stake, uint64_t moment) MUST_USE;
+                                      const struct stake *stake, uint64_t moment, uint32_t alike)
+    MUST_USE;
 
 #endif

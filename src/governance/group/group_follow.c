@@ -1,6 +1,7 @@
 /* Keeps the counters, bitmaps and seats of groups in step with the records of members. Every change
  * of a member passes through groups_follow (group.h). */
 #include "governance/group/absence.h"
+#include "governance/group/election_plan.h"
 #include "governance/group/group.h"
 #include "governance/group/holder.h"
 
@@ -35,9 +36,13 @@ static enum conclave_code recount_group(struct machine_context *context, struct 
     bool has = group_has(&group, after);
     int active = (has && after->status == MEMBER_ACTIVE) - (had && before->status == MEMBER_ACTIVE);
     /* A holder who pauses or returns keeps the place, although the label changes. */
-    return had || has
+    code = had || has
                ? holder_count(context, &group, after, absence.inactive ? 0 : has - had, active)
                : CONCLAVE_OK;
+    /* A new status can decide whether the group can vote. holders_end follows other changes. */
+    return code == CONCLAVE_OK && before->status != after->status
+               ? election_plan_follow(context, &group, NULL)
+               : code;
 }
 
 /* Recounts each group that the member joins or leaves, and all groups of a member whose status

@@ -148,7 +148,7 @@ enum conclave_code holder_elect(struct holders *holders, const struct member *me
                       .group = group_name(&holders->group),
                       .time = own->until_ms - own->term_ms / 4);
     }
-    code = cap_check_election(holders, member, &stake, AFFILIATION_NOW);
+    code = cap_check_election(holders, member, &stake, AFFILIATION_NOW, 0);
     return code == CONCLAVE_OK ? holder_take_seat(holders, member, &stake) : code;
 }
 

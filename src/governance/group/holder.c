@@ -5,6 +5,7 @@
 #include "common/schema/group.h"
 #include "governance/group/absence.h"
 #include "governance/group/cap.h"
+#include "governance/group/election_plan.h"
 #include "governance/group/group.h"
 #include "governance/state/events.h"
 
@@ -26,8 +27,12 @@ enum conclave_code holders_begin(struct holders *holders, struct machine_context
 enum conclave_code holders_end(struct holders *holders, enum conclave_code code)
 {
     buffer_close(&holders->record);
-    return code == CONCLAVE_OK ? seats_save(holders->context, &holders->group, &holders->seats)
-                               : code;
+    if (code == CONCLAVE_OK) {
+        code = seats_save(holders->context, &holders->group, &holders->seats);
+    }
+    return code == CONCLAVE_OK
+               ? election_plan_follow(holders->context, &holders->group, &holders->seats)
+               : code;
 }
 
 enum conclave_code holders_find(struct holders *holders, struct slice id, struct member *member)
@@ -114,6 +119,9 @@ enum conclave_code holder_changed(struct holders *holders, struct slice member, 
 static enum conclave_code make_room(struct holders *holders, struct slice member,
                                     struct labels *labels)
 {
+    if (labels->count < (holders->group.in_roles ? LIMIT_ROLES : LIMIT_CLASSES)) {
+        return CONCLAVE_OK;
+    }
     for (uint32_t i = 0; i < labels->count; i++) {
         bool exists;
         enum conclave_code code =
@@ -130,6 +138,13 @@ static enum conclave_code make_room(struct holders *holders, struct slice member
                   .limit = labels->count, .group = group_name(&holders->group));
 }
 
+enum conclave_code holder_check_labels(struct holders *holders, const struct member *member)
+{
+    struct labels labels = *group_labels(&holders->group, member);
+    return group_has(&holders->group, member) ? CONCLAVE_OK
+                                              : make_room(holders, member->id, &labels);
+}
+
 enum conclave_code holder_join(struct holders *holders, const struct member *member,
                                const char *change, uint64_t until_ms)
 {
@@ -137,9 +152,7 @@ enum conclave_code holder_join(struct holders *holders, const struct member *mem
     ASSERT(member_may_hold(member) && !group_has(group, member));
     struct member after = *member;
     struct labels *labels = group->in_roles ? &after.roles : &after.classes;
-    enum conclave_code code = labels->count < (group->in_roles ? LIMIT_ROLES : LIMIT_CLASSES)
-                                  ? CONCLAVE_OK
-                                  : make_room(holders, member->id, labels);
+    enum conclave_code code = make_room(holders, member->id, labels);
     if (code != CONCLAVE_OK) {
         return code;
     }

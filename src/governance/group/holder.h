@@ -33,6 +33,10 @@ enum conclave_code holder_check_status(struct holders *holders, const struct mem
 /* Refuses if the group has no place for another holder. */
 enum conclave_code holders_check_room(struct holders *holders) MUST_USE;
 
+/* Refuses a member who has no room for the group's label, as holder_join would. */
+enum conclave_code holder_check_labels(struct holders *holders, const struct member *member)
+    MUST_USE;
+
 /* Gives the group's label to the member. Labels that are no groups give way if the list is full.
  * The caller assigns the seat. `change` and `until_ms` are for the event. */
 enum conclave_code holder_join(struct holders *holders, const struct member *member,

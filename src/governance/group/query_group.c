@@ -1,16 +1,23 @@
 /* group.get, group.list and group.holders. Without a constitution, they show the classes and roles
  * of the members as groups, and need a census for that. */
+#include <stdio.h>
+
 #include "common/base/state_version.h"
 #include "common/schema/group.h"
 #include "governance/group/census.h"
+#include "governance/group/absence.h"
+#include "governance/group/cap.h"
+#include "governance/group/election_plan.h"
 #include "governance/group/group.h"
 #include "governance/group/power.h"
 #include "governance/group/seats.h"
+#include "governance/member/affiliation.h"
 #include "governance/member/query_member.h"
 #include "governance/state/head.h"
+#include "governance/track/election.h"
 
-#define GROUP_PAIRS  8u
-#define HOLDER_PAIRS 6u
+#define GROUP_PAIRS  14u
+#define HOLDER_PAIRS 9u
 
 /* What the three queries read. */
 struct view {
@@ -76,6 +83,48 @@ static void pair_u64_or_nil(struct buffer *buffer, const char *key, uint64_t val
 
 /* --- Groups --- */
 
+static enum conclave_code write_cap(struct kv_transaction *transaction, const struct group *group,
+                                    struct buffer *buffer)
+{
+    struct group_counts counts = {0};
+    bool broken = false;
+    enum conclave_code code = CONCLAVE_OK;
+    if (group->cap > 0) {
+        code = group_counts_load(transaction, group, &counts);
+        code = code == CONCLAVE_OK ? cap_is_broken(transaction, group, &broken) : code;
+    }
+    if (group->cap_of > 0) {
+        char fraction[sizeof "4294967295/4294967295"];
+        snprintf(fraction, sizeof fraction, "%u/%u", group->cap, group->cap_of);
+        pair_text(buffer, "cap", fraction);
+    } else {
+        pair_u64_or_nil(buffer, "cap", group->cap);
+    }
+    pair_u64_or_nil(buffer, "most_alike", group->cap == 0 ? 0 : cap_limit(group, counts.taken));
+    pair_bool(buffer, "over_cap", broken);
+    return code;
+}
+
+static enum conclave_code write_election(struct kv_transaction *transaction,
+                                         const struct group *group, struct buffer *buffer)
+{
+    struct election_plan plan;
+    char id[LIMIT_ID_BYTES + 1];
+    enum conclave_code code = election_plan_load(transaction, group->number, &plan);
+    codec_write_text(buffer, "election");
+    if (code != CONCLAVE_OK || plan.track[0] == '\0') {
+        codec_write_nil(buffer);
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    codec_write_map(buffer, 3);
+    pair_text(buffer, "track", plan.track);
+    pair_string_or_nil(buffer, "proposal",
+                       plan.running == 0 ? slice_of("", 0)
+                                         : election_id(id, group->name, plan.count));
+    pair_u64_or_nil(buffer, "next", plan.timer_ms == SEATS_NEVER ? 0 : plan.timer_ms);
+    return CONCLAVE_OK;
+}
+
 static enum conclave_code write_pairs(struct view *view, const struct group *group,
                                       struct buffer *buffer)
 {
@@ -95,6 +144,10 @@ static enum conclave_code write_pairs(struct view *view, const struct group *gro
     pair_u64_or_nil(buffer, "seats", group->seats);
     pair_u64_or_nil(buffer, "term", group->term_ms);
     pair_u64_or_nil(buffer, "holdover", group->holdover_ms);
+    code = code == CONCLAVE_OK ? write_cap(transaction, group, buffer) : code;
+    pair_bool(buffer, "pause", group->pause);
+    pair_u64_or_nil(buffer, "inactive_after", group->inactive_after);
+    code = code == CONCLAVE_OK ? write_election(transaction, group, buffer) : code;
     pair_bool(buffer, "can_vote", size.can_vote);
     codec_write_text(buffer, "powers");
     return code == CONCLAVE_OK ? powers_write_given(transaction, group_name(group), buffer) : code;
@@ -185,12 +238,21 @@ enum conclave_code query_group_list(const struct query *query)
 /* --- Holders --- */
 
 /* `seat` is NULL for a holder without a term. */
-static enum conclave_code write_holder(const struct query *query, uint32_t number,
-                                       const struct seat *seat, struct buffer *item)
+static enum conclave_code write_holder(const struct query *query, const struct group *group,
+                                       uint32_t number, const struct seat *seat,
+                                       struct buffer *item)
 {
     struct member holder;
     struct member successor = {0};
+    struct absence absence;
+    struct affiliation affiliation;
     enum conclave_code code = member_load(query->transaction, number, &holder);
+    if (code == CONCLAVE_OK) {
+        code = absence_load(query->transaction, group, number, &absence);
+    }
+    if (code == CONCLAVE_OK) {
+        code = affiliation_load(query->transaction, number, AFFILIATION_NOW, &affiliation);
+    }
     if (code == CONCLAVE_OK && seat != NULL && seat->successor != 0) {
         code = member_load(query->transaction, seat->successor, &successor);
     }
@@ -199,7 +261,10 @@ static enum conclave_code write_holder(const struct query *query, uint32_t numbe
         pair_string(item, "id", holder.id);
         pair_string(item, "name", holder.name);
         pair_u64(item, "weight", holder.weight);
-        pair_bool(item, "active", holder.status == MEMBER_ACTIVE);
+        pair_bool(item, "active", holder.status == MEMBER_ACTIVE && !absence.inactive);
+        pair_u64_or_nil(item, "inactive_since", absence.inactive ? absence.since_ms : 0);
+        pair_u64(item, "missed", absence.missed);
+        pair_string_or_nil(item, "affiliation", affiliation.text);
         pair_u64_or_nil(item, "until", seat == NULL ? 0 : seat->until_ms);
         pair_string_or_nil(item, "successor", successor.id);
     }
@@ -230,7 +295,7 @@ static enum conclave_code fill_holders(const struct view *view, const struct gro
         if (page_full(page)) {
             break;
         }
-        code = write_holder(view->query, number, seat, &page->item);
+        code = write_holder(view->query, group, number, seat, &page->item);
         if (code == CONCLAVE_OK && !page_claim_item(page)) {
             break;
         }

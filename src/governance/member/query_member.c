@@ -1,5 +1,6 @@
 /* member.get and member.list. */
 #include "governance/group/group.h"
+#include "governance/group/absence.h"
 #include "governance/group/power.h"
 #include "governance/member/affiliation.h"
 #include "governance/member/invitation.h"
@@ -155,6 +156,10 @@ static enum conclave_code write_held(const struct query *query, const struct mem
         code = groups_write_held(query->transaction, member, now_ms, query->answer);
     }
     if (code == CONCLAVE_OK) {
+        codec_write_text(query->answer, "inactive_in");
+        code = absences_write_inactive(query->transaction, member->number, query->answer);
+    }
+    if (code == CONCLAVE_OK) {
         codec_write_text(query->answer, "powers");
         code = powers_write_held(query->transaction, member, now_ms, query->answer);
     }
@@ -180,7 +185,7 @@ enum conclave_code query_member_get(const struct query *query)
     bool bound;
     code = groups_in_force(query->transaction, &bound);
     bool is_trustee = member.status == MEMBER_TRUSTEE;
-    query_begin_shape(query, MEMBER_PAIRS + (bound ? 5u : 2u) + (is_trustee ? 1u : 0u));
+    query_begin_shape(query, MEMBER_PAIRS + (bound ? 6u : 2u) + (is_trustee ? 1u : 0u));
     if (code == CONCLAVE_OK && is_trustee) {
         struct trustee trustee;
         code = trustee_load(query->transaction, number, &trustee);

@@ -64,6 +64,11 @@ enum conclave_code proposal_revision_load(struct kv_transaction *transaction, ui
 enum conclave_code proposal_load_copy(struct kv_transaction *transaction, struct slice id,
                                       struct buffer *copy, struct proposal *proposal) MUST_USE;
 
+/* Stores a proposal of the cluster itself, which has no author and an empty body. The caller has
+ * set its free id and its title. Sets all other fields. */
+enum conclave_code proposal_insert_own(struct machine_context *context, struct proposal *proposal)
+    MUST_USE;
+
 /* Adds all earlier proposals to the index RECENT, when version 4 comes into force. */
 enum conclave_code proposal_recent_begin(struct machine_context *context) MUST_USE;
 

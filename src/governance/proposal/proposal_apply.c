@@ -11,6 +11,7 @@
 #include "governance/state/daily.h"
 #include "governance/state/events.h"
 #include "governance/track/attached.h"
+#include "governance/track/election.h"
 #include "governance/track/option.h"
 #include "governance/track/placement.h"
 #include "governance/track/workflow.h"
@@ -188,6 +189,33 @@ static enum conclave_code insert(struct machine_context *context, const struct c
     return code;
 }
 
+enum conclave_code proposal_insert_own(struct machine_context *context, struct proposal *proposal)
+{
+    const struct slice none = slice_of("", 0);
+    *proposal = (struct proposal){.number = ++context->head.proposals,
+                                  .id = proposal->id,
+                                  .author = none,
+                                  .title = proposal->title,
+                                  .category = none,
+                                  .stage = PROPOSAL_SUBMITTED,
+                                  .stage_before = PROPOSAL_SUBMITTED,
+                                  .revision = 1,
+                                  .index = context->index,
+                                  .time_ms = context->head.time_ms,
+                                  .poll = none};
+    struct proposal_revision revision = {.title = proposal->title,
+                                         .category = none,
+                                         .author = none,
+                                         .member = none,
+                                         .index = proposal->index,
+                                         .time_ms = proposal->time_ms};
+    crypto_hash_sha256(revision.body_sha256, none.data, 0);
+    hash_revision(&revision, none);
+    memcpy(proposal->sha256, revision.sha256, PROPOSAL_SHA256_BYTES);
+    enum conclave_code code = proposal_revision_save(context, proposal->number, 1, &revision);
+    return code == CONCLAVE_OK ? proposal_save(context, proposal, 0) : code;
+}
+
 enum conclave_code proposal_apply_submit(struct machine_context *context,
                                          const struct command *command)
 {
@@ -207,6 +235,9 @@ enum conclave_code proposal_apply_submit(struct machine_context *context,
         decode(context, command, fields, sizeof fields / sizeof fields[0], 2, 3, &body);
     if (code == CONCLAVE_OK) {
         code = check_id(context, "id", body.id);
+    }
+    if (code == CONCLAVE_OK) {
+        code = election_check_id(context, body.id);
     }
     if (code == CONCLAVE_OK) {
         code = check_text(context, "title", body.title, 1, LIMIT_TITLE_BYTES);

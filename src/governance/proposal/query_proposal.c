@@ -7,11 +7,12 @@
 #include "governance/state/query.h"
 #include "governance/state/recent.h"
 #include "governance/text/withheld.h"
+#include "governance/track/election.h"
 #include "governance/track/query_attached.h"
 #include "governance/track/workflow.h"
 #include "common/schema/proposal.h"
 
-#define PROPOSAL_PAIRS (14u + STANDING_PAIRS + ATTACHED_PAIRS + WORKFLOW_PAIRS)
+#define PROPOSAL_PAIRS (15u + STANDING_PAIRS + ATTACHED_PAIRS + WORKFLOW_PAIRS)
 
 static enum conclave_code load_revision(const struct query *query, const struct proposal *proposal,
                                         uint32_t number, struct proposal_revision *revision)
@@ -49,6 +50,8 @@ static enum conclave_code write_pairs(const struct query *query, struct reviewer
     effects_write(buffer, effects);
     pair_string_or_nil(buffer, "member", revision.member);
     code = query_write_standing(query, buffer, proposal);
+    code = code == CONCLAVE_OK ? election_write(query->transaction, proposal->number, buffer)
+                               : code;
     code = code == CONCLAVE_OK ? attached_write(query, proposal, buffer) : code;
     return code == CONCLAVE_OK ? workflow_write(query, known, proposal, buffer) : code;
 }
@@ -60,6 +63,10 @@ static enum conclave_code write_body(const struct query *query,
     codec_write_text(query->answer, "body");
     if (brief || query->log == NULL) {
         codec_write_nil(query->answer);
+        return CONCLAVE_OK;
+    }
+    if (revision->author.size == 0) { /* no command has submitted an election */
+        codec_write_text(query->answer, "");
         return CONCLAVE_OK;
     }
     struct buffer bytes;

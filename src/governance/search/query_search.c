@@ -138,7 +138,9 @@ static enum conclave_code visit_proposal(struct search *search, struct slice id)
     begin(search, proposal.title, NOBODY);
     match_add_id(&search->match, id);
     (void)match_add(&search->match, proposal.category, NOBODY);
-    code = add_logged(search, revision.body_index, revision.body_position);
+    if (revision.author.size > 0) { /* an election has no text */
+        code = add_logged(search, revision.body_index, revision.body_position);
+    }
     finish(search, "proposal", id, proposal.title, slice_of("", 0));
     return code;
 }

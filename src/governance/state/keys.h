@@ -141,7 +141,8 @@
  *   SEATS           group u32                   its seats that have a term       seats.c
  *   ABSENCE         group u32, member u32       missed votes, or inactivity      absence.c
  *   CAP             group u32                   its holders by affiliation       cap.c
- *   ELECTION        group u32                   its track, running election      election.c
+ *   ELECTION_PLAN   group u32                   its track, its next election     election_plan.c
+ *   ELECTION        proposal u32                its group and seats              election.c
  *   AFFILIATION     member u32, ~moment u64     a declared affiliation           affiliation.c
  *   AFFILIATION_NAME  folded text               its number u32 (none: latest)    affiliation.c
  *   POWER           name                        its groups, a track that has it  power.c
@@ -285,6 +286,7 @@ enum key_space {
     KEY_CAP = 0x83,
     KEY_ABSENCE = 0x84,
     KEY_ELECTION = 0x85,
+    KEY_ELECTION_PLAN = 0x8e,
     KEY_AFFILIATION = 0x86,
     KEY_AFFILIATION_NAME = 0x87,
     KEY_POWER = 0x8a,

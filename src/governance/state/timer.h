@@ -47,6 +47,7 @@ enum timer_kind {
     H(TIMER_REVIEWS, track_timer_reviews)   \
     H(TIMER_MEETINGS, track_timer_meetings) \
     H(TIMER_ABSENCE, group_timer_absence)   \
+    H(TIMER_ELECTION, election_timer)       \
     H(TIMER_RECOVERY, recovery_timer)       \
     H(TIMER_CEREMONY, ceremony_timer)       \
     H(TIMER_UNSEAL, unseal_timer)

@@ -6,6 +6,7 @@
 #include "governance/member/member.h"
 #include "governance/state/query.h"
 #include "governance/track/attached.h"
+#include "governance/track/election.h"
 #include "governance/track/placement.h"
 #include "governance/track/slate.h"
 
@@ -129,8 +130,7 @@ static enum conclave_code check_share(struct machine_context *context, uint32_t 
     enum conclave_code code = workflow_run_load(transaction, main_number, NULL, &run);
     code = code == CONCLAVE_OK ? track_load(transaction, run.track, run.version, NULL, &version)
                                : code;
-    code = code == CONCLAVE_OK ? slate_count_seats(transaction, main_number, &version.track, &seats)
-                               : code;
+    code = code == CONCLAVE_OK ? election_seats(transaction, main_number, &seats) : code;
     if (code != CONCLAVE_OK) {
         return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
     }
@@ -184,6 +184,7 @@ static enum conclave_code check_candidate(struct machine_context *context, uint3
     if (code == CONCLAVE_NOT_FOUND || (code == CONCLAVE_OK && member.status != MEMBER_ACTIVE)) {
         return refuse(context, REFUSAL_CANDIDATE_NOT_ACTIVE, .member = id);
     }
+    code = code == CONCLAVE_OK ? election_check_candidate(context, main_number, &member) : code;
     candidate_key(&key, OPTION_DECLINED, main_number, candidate);
     code = code == CONCLAVE_OK ? store_has(context->transaction, &key, &declined) : code;
     if (code == CONCLAVE_OK && declined && number != request->author) {

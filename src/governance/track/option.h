@@ -77,10 +77,6 @@ enum conclave_code option_effects(struct kv_transaction *transaction, struct sli
 
 /* --- slate_vote.c --- */
 
-/* Sets `seats` to the number of winners in the first vote on a proposal. */
-enum conclave_code slate_count_seats(struct kv_transaction *transaction, uint32_t proposal,
-                                     const struct track *track, uint32_t *seats) MUST_USE;
-
 /* Sets `places` to the most options that a proposal of this category can have on its slate. A
  * secret ballot holds fewer than others, and a surplus of options must not keep it from opening. */
 enum conclave_code slate_count_places(struct kv_transaction *transaction, const struct track *track,

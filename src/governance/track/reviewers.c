@@ -327,7 +327,8 @@ static enum conclave_code count_excluded(const struct reviewers *reviewers,
     if (reviewers->self_review) {
         return run->recused == 0 ? CONCLAVE_OK : count_one(reviewers, run->recused, count);
     }
-    enum conclave_code code = count_one(reviewers, run->author, count);
+    enum conclave_code code = /* an election has no author */
+        run->author == 0 ? CONCLAVE_OK : count_one(reviewers, run->author, count);
     if (code == CONCLAVE_OK && run->recused != 0 && run->recused != run->author) {
         code = count_one(reviewers, run->recused, count);
     }

@@ -8,22 +8,13 @@
 #include "governance/poll/poll_request.h"
 #include "governance/state/timer.h"
 #include "governance/track/attached.h"
+#include "governance/track/election.h"
 #include "governance/track/option.h"
 #include "governance/track/slate.h"
 
 static bool is_election(const struct track *track)
 {
     return track->elects_group.size > 0;
-}
-
-enum conclave_code slate_count_seats(struct kv_transaction *transaction, uint32_t proposal,
-                                     const struct track *track, uint32_t *seats)
-{
-    *seats = 1;
-    (void)transaction;
-    (void)proposal;
-    (void)track;
-    return CONCLAVE_OK;
 }
 
 /* --- Drawing up --- */
@@ -101,7 +92,7 @@ static enum conclave_code draw_up(const struct workflow *workflow, struct slate 
         copy_id(option.proposal, workflow->run.id);
         insert(slate, numbers, workflow->run.number, &option);
     }
-    enum conclave_code code = slate_count_seats(transaction, workflow->run.number, track, &seats);
+    enum conclave_code code = election_seats(transaction, workflow->run.number, &seats);
     code = code == CONCLAVE_OK ? workflow_proposal(workflow, &proposal) : code;
     code = code == CONCLAVE_OK ? slate_count_places(transaction, track, proposal.category, &places)
                                : code;

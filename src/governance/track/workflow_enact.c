@@ -9,6 +9,7 @@
 #include "governance/state/events.h"
 #include "governance/state/share.h"
 #include "governance/track/attached.h"
+#include "governance/track/election.h"
 #include "governance/track/option.h"
 #include "governance/track/workflow_step.h"
 #include "common/schema/proposal.h"
@@ -119,6 +120,9 @@ static enum conclave_code enact(struct workflow *workflow, const struct proposal
     enum conclave_code code =
         is_attached ? attached_check_enact(workflow, proposal)
                     : carry_out(workflow, proposal, decision, effects_run, &event.effects);
+    if (code == CONCLAVE_OK && workflow_run_is_election(&workflow->run)) {
+        code = election_enact(context, &workflow->run);
+    }
     if (code != CONCLAVE_OK) {
         return store_failed(code) ? code : workflow_send_back(workflow, &context->error.refusal);
     }

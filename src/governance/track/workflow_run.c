@@ -3,6 +3,7 @@
 
 #include "common/base/state_version.h"
 #include "governance/track/attached.h"
+#include "governance/track/election.h"
 
 #define RUN_VERSION        1u
 #define RUN_VERSION_5      2u /* state machine version 5 adds RUN_FIELDS_5 and the refusal */
@@ -239,7 +240,8 @@ enum conclave_code workflow_run_save(struct machine_context *context, struct wor
     }
     struct key key;
     key_of_u32(&key, KEY_RUN, run->number);
-    return store_put(context->transaction, &key, &context->record);
+    code = store_put(context->transaction, &key, &context->record);
+    return code == CONCLAVE_OK ? election_follow(context, run) : code;
 }
 
 enum conclave_code workflow_run_transfer(struct machine_context *context, struct workflow_run *run,

@@ -6,6 +6,7 @@
 #include "governance/effect/effect_store.h"
 #include "governance/state/timer.h"
 #include "governance/track/attached.h"
+#include "governance/track/election.h"
 #include "governance/track/manager.h"
 #include "governance/track/option.h"
 #include "governance/track/placement.h"
@@ -146,10 +147,10 @@ static enum conclave_code restart(struct workflow *workflow, const struct propos
     return code;
 }
 
-static enum conclave_code withdraw(struct workflow *workflow)
+static enum conclave_code withdraw(struct workflow *workflow, enum refusal_reason reason)
 {
     struct machine_context *context = workflow->context;
-    refusal_pack(&workflow->run.why, REFUSAL_TRACK_NOT_IN_CONSTITUTION,
+    refusal_pack(&workflow->run.why, reason,
                  &(struct refusal_details){.track = workflow->run.track});
     enum conclave_code code = proposal_put_stage(context, workflow->run.id, PROPOSAL_WITHDRAWN);
     return code == CONCLAVE_OK
@@ -167,7 +168,7 @@ static enum conclave_code follow(struct workflow *workflow, const struct proposa
     enum conclave_code code = track_load(transaction, run->track, 0, NULL, &version);
     if (code == CONCLAVE_NOT_FOUND) {
         *moved = true;
-        return withdraw(workflow);
+        return withdraw(workflow, REFUSAL_TRACK_NOT_IN_CONSTITUTION);
     }
     if (code != CONCLAVE_OK || proposal->stage == PROPOSAL_REVISION ||
         run->state == RUN_POSTPONED) {
@@ -180,6 +181,9 @@ static enum conclave_code follow(struct workflow *workflow, const struct proposa
     }
     *moved = run->constitution == 0 || run->version != version.version ||
              run->policy_version != policy_version;
+    if (*moved && workflow_run_is_election(run)) { /* its seats and nominations may not fit */
+        return withdraw(workflow, REFUSAL_ELECTION_OUTDATED);
+    }
     if (*moved) {
         /* A restart checks the proposal's effects, which cannot be done inside another effect. The
          * sweep has not reached the proposal, and will restart it. */

@@ -12,6 +12,7 @@ const struct shape shapes_of_members[] = {
         F("spares", LIST(NAMED("spare_key")), "The spare keys in force"),
         MAY("in_service", FLAG, "Of a trustee: it is named, or a poll still needs it"),
         MAY("affiliation", NULLABLE(TEXT), "Under a constitution: such as the employer"),
+        MAY("inactive_in", LIST(TEXT), "Under a constitution: groups, as an inactive holder"),
         MAY("groups", LIST(TEXT), "Under a constitution: the groups that the member holds now"),
         MAY("powers", LIST(TEXT), "Under a constitution: what the member may do by hand")),
     ANSWER("member.list", PAGE(NAMED("member"))),

@@ -1,0 +1,186 @@
+/* See election_plan.h. */
+#include "governance/group/election_plan.h"
+
+#include "governance/group/group.h"
+#include "governance/group/group_term.h"
+#include "governance/state/timer.h"
+
+#define PLAN_VERSION 1u
+
+#define ELECTION_PLAN(FIELD)  \
+    FIELD(U64, before_ms)     \
+    FIELD(U32, count)         \
+    FIELD(U32, running)       \
+    FIELD(U8, refills)        \
+    FIELD(U8, fruitless)      \
+    FIELD(U64, not_before_ms) \
+    FIELD(U64, timer_ms)
+RECORD_FUNCTIONS(election_plan, ELECTION_PLAN)
+
+enum conclave_code election_plan_load(struct kv_transaction *transaction, uint32_t group,
+                                      struct election_plan *plan)
+{
+    struct key key;
+    struct slice value;
+    key_of_u32(&key, KEY_ELECTION_PLAN, group);
+    *plan = (struct election_plan){.timer_ms = SEATS_NEVER};
+    enum conclave_code code = store_get(transaction, &key, &value);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    struct decoder decoder = decoder_of(value);
+    uint8_t version = decode_u8(&decoder);
+    election_plan_decode(&decoder, plan);
+    struct slice track = decode_slice(&decoder);
+    if (!decoder_done(&decoder) || version != PLAN_VERSION || track.size >= sizeof plan->track) {
+        return CONCLAVE_CORRUPT;
+    }
+    memcpy(plan->track, track.data, track.size);
+    return CONCLAVE_OK;
+}
+
+enum conclave_code election_plan_save(struct machine_context *context, uint32_t group,
+                                      const struct election_plan *plan)
+{
+    struct key key;
+    key_of_u32(&key, KEY_ELECTION_PLAN, group);
+    struct buffer *record = record_begin(context, PLAN_VERSION);
+    election_plan_encode(record, plan);
+    encode_slice(record, slice_of_text(plan->track));
+    return store_put(context->transaction, &key, record);
+}
+
+/* --- The next election --- */
+
+/* Returns the first end of a term that needs a successor. If an amendment has lowered `seats`, the
+ * terms that end first need none. */
+static uint64_t first_end_ms(const struct group *group, const struct seats *seats)
+{
+    uint32_t surplus = seats->count > group->seats ? seats->count - group->seats : 0;
+    for (uint32_t i = 0; group->term_ms > 0 && i < seats->count; i++) {
+        if (seats->items[i].successor == 0 && surplus-- == 0) {
+            return seats->items[i].until_ms;
+        }
+    }
+    return SEATS_NEVER;
+}
+
+enum conclave_code election_count_seats(struct kv_transaction *transaction,
+                                        const struct group *group, const struct seats *seats,
+                                        const struct stake *stake, uint32_t *count)
+{
+    struct group_counts counts = {0};
+    if (group->term_ms > 0) {
+        *count = seats_count_at_stake(group, seats, stake);
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = group_counts_load(transaction, group, &counts);
+    *count = stake->vacant && counts.taken < group->seats ? group->seats - counts.taken : 0;
+    return code;
+}
+
+enum conclave_code election_plan_due(struct kv_transaction *transaction,
+                                     const struct election_plan *plan, const struct group *group,
+                                     const struct seats *seats, uint64_t now_ms,
+                                     struct election_due *due)
+{
+    struct group_size size = {0};
+    uint32_t vacant = 0;
+    *due = (struct election_due){.time_ms = SEATS_NEVER};
+    if (plan->track[0] == '\0' || plan->running != 0) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = group_size(transaction, group_name(group), now_ms, &size);
+    if (code == CONCLAVE_OK && (!size.can_vote || plan->refills)) {
+        code = election_count_seats(transaction, group, seats, &(struct stake){.vacant = true},
+                                    &vacant);
+    }
+    uint64_t end_ms = first_end_ms(group, seats);
+    if (vacant > 0 || end_ms <= plan->before_ms + plan->not_before_ms) {
+        due->time_ms = plan->not_before_ms;
+    } else if (end_ms != SEATS_NEVER) {
+        due->time_ms = end_ms - plan->before_ms;
+    }
+    /* A term whose own election would begin while this one runs is at stake, too. */
+    due->stake = (struct stake){.vacant = vacant > 0, .until_ms = now_ms + 2 * plan->before_ms};
+    return code == CONCLAVE_OK
+               ? election_count_seats(transaction, group, seats, &due->stake, &due->seats)
+               : code;
+}
+
+static enum conclave_code move_timer(struct machine_context *context, const struct group *group,
+                                     const struct seats *seats, struct election_plan *plan)
+{
+    const uint64_t now_ms = context->head.time_ms;
+    struct election_due due;
+    enum conclave_code code =
+        election_plan_due(context->transaction, plan, group, seats, now_ms, &due);
+    if (due.time_ms < now_ms) { /* further changes must not put off a timer that is due */
+        due.time_ms = plan->timer_ms < now_ms ? plan->timer_ms : now_ms;
+    }
+    if (code == CONCLAVE_OK && plan->timer_ms != SEATS_NEVER) {
+        code = timer_clear(context, plan->timer_ms, TIMER_ELECTION, group->number);
+    }
+    plan->timer_ms = due.time_ms;
+    plan->refills = plan->refills && due.stake.vacant;
+    if (code == CONCLAVE_OK && plan->timer_ms != SEATS_NEVER) {
+        code = timer_set(context, plan->timer_ms, TIMER_ELECTION, group->number);
+    }
+    return code == CONCLAVE_OK ? election_plan_save(context, group->number, plan) : code;
+}
+
+enum conclave_code election_plan_follow(struct machine_context *context, const struct group *group,
+                                        const struct seats *seats)
+{
+    struct election_plan plan;
+    struct seats loaded;
+    enum conclave_code code = election_plan_load(context->transaction, group->number, &plan);
+    if (code != CONCLAVE_OK || plan.running != 0) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+    }
+    code = seats == NULL ? seats_load(context->transaction, group, &loaded) : CONCLAVE_OK;
+    return code == CONCLAVE_OK ? move_timer(context, group, seats == NULL ? &loaded : seats, &plan)
+                               : code;
+}
+
+/* --- Adoption --- */
+
+enum conclave_code election_plans_reset(struct machine_context *context)
+{
+    struct scan scan;
+    struct group group;
+    enum conclave_code code;
+    group_scan(&scan);
+    while ((code = group_next(context->transaction, &scan, &group)) == CONCLAVE_OK) {
+        struct election_plan plan;
+        code = election_plan_load(context->transaction, group.number, &plan);
+        plan.track[0] = '\0';
+        if (code == CONCLAVE_OK) {
+            code = election_plan_save(context, group.number, &plan);
+        }
+        if (code != CONCLAVE_OK && code != CONCLAVE_NOT_FOUND) {
+            return code;
+        }
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+enum conclave_code election_plan_adopt(struct machine_context *context, struct slice name,
+                                       struct slice track, uint64_t before_ms)
+{
+    struct group group;
+    struct election_plan plan;
+    ASSERT(track.size > 0 && track.size < sizeof plan.track);
+    enum conclave_code code = group_named(context, name, &group);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    code = election_plan_load(context->transaction, group.number, &plan);
+    memcpy(plan.track, track.data, track.size);
+    plan.track[track.size] = '\0';
+    plan.before_ms = before_ms;
+    if (code == CONCLAVE_OK || code == CONCLAVE_NOT_FOUND) {
+        code = election_plan_save(context, group.number, &plan);
+    }
+    return code == CONCLAVE_OK ? election_plan_follow(context, &group, NULL) : code;
+}

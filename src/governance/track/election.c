@@ -1,0 +1,277 @@
+/* The records of elections, and the timer that begins and ends them. See election.h. */
+#include "governance/track/election.h"
+
+#include <stdio.h>
+
+#include "common/base/mutant.h"
+#include "common/codec/utf8.h"
+#include "governance/group/election_plan.h"
+#include "governance/member/affiliation.h"
+#include "governance/notice/notice.h"
+#include "governance/state/timer.h"
+#include "governance/track/placement.h"
+#include "governance/track/workflow.h"
+#include "governance/track/workflow_step.h"
+
+#define ELECTION_VERSION 1u
+
+/* From the start of one election to that of the next, at least a day passes. Each election in a row
+ * that seats nobody doubles this, up to 32 days. */
+#define PAUSE_MS       (UINT64_C(24) * 3600 * 1000)
+#define DOUBLINGS_MOST 5u
+
+/* The ids of elections have room for six digits, which last for 2,700 years. */
+#define ELECTIONS_MOST 999999u
+
+#define ELECTION(FIELD)        \
+    FIELD(U32, group_number)   \
+    FIELD(U32, seats)          \
+    FIELD(U64, stake.until_ms) \
+    FIELD(U64, moment)         \
+    FIELD(U32, skipped)        \
+    FIELD(U32, seated)
+RECORD_FUNCTIONS(election, ELECTION)
+
+enum conclave_code election_load(struct kv_transaction *transaction, uint32_t proposal,
+                                 struct election *election)
+{
+    struct key key;
+    struct slice value;
+    key_of_u32(&key, KEY_ELECTION, proposal);
+    *election = (struct election){0};
+    enum conclave_code code = store_get(transaction, &key, &value);
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    struct decoder decoder = decoder_of(value);
+    uint8_t version = decode_u8(&decoder);
+    election_decode(&decoder, election);
+    election->stake.vacant = decode_u8(&decoder) != 0;
+    for (uint32_t bits = election->seated | election->skipped; bits != 0; bits &= bits - 1) {
+        election->members[__builtin_ctz(bits)] = decode_u32(&decoder);
+    }
+    struct slice group = decode_slice(&decoder);
+    if (!decoder_done(&decoder) || version != ELECTION_VERSION ||
+        group.size >= sizeof election->group) {
+        return CONCLAVE_CORRUPT;
+    }
+    memcpy(election->group, group.data, group.size);
+    return CONCLAVE_OK;
+}
+
+enum conclave_code election_save(struct machine_context *context, uint32_t proposal,
+                                 const struct election *election)
+{
+    struct key key;
+    key_of_u32(&key, KEY_ELECTION, proposal);
+    struct buffer *record = record_begin(context, ELECTION_VERSION);
+    election_encode(record, election);
+    encode_u8(record, election->stake.vacant ? 1 : 0);
+    for (uint32_t bits = election->seated | election->skipped; bits != 0; bits &= bits - 1) {
+        encode_u32(record, election->members[__builtin_ctz(bits)]);
+    }
+    encode_slice(record, slice_of_text(election->group));
+    return store_put(context->transaction, &key, record);
+}
+
+enum conclave_code election_seats(struct kv_transaction *transaction, uint32_t proposal,
+                                  uint32_t *seats)
+{
+    struct election election;
+    enum conclave_code code = election_load(transaction, proposal, &election);
+    *seats = code == CONCLAVE_OK ? election.seats : 1;
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}
+
+/* --- Ids --- */
+
+struct slice election_id(char id[LIMIT_ID_BYTES + 1], const char *group, uint32_t number)
+{
+    int size = snprintf(id, LIMIT_ID_BYTES + 1, ELECTION_ID_PREFIX "%s.%u", group, number);
+    ASSERT(size > 0 && size <= (int)LIMIT_ID_BYTES);
+    return slice_of(id, (size_t)size);
+}
+
+enum conclave_code election_check_id(struct machine_context *context, struct slice id)
+{
+    const struct slice prefix = slice_of_text(ELECTION_ID_PREFIX);
+    bool is_reserved = has_constitution(context) && id.size >= prefix.size;
+    for (size_t i = 0; is_reserved && i < prefix.size; i++) {
+        is_reserved = slice_lower_case(id.data[i]) == prefix.data[i];
+    }
+    return is_reserved ? refuse(context, REFUSAL_ELECTION_ID_RESERVED, .proposal = id)
+                       : CONCLAVE_OK;
+}
+
+/* --- Beginning an election --- */
+
+static enum conclave_code place(struct kv_transaction *transaction,
+                                const struct election_plan *plan, struct placement *placement)
+{
+    struct track_version version;
+    enum conclave_code code =
+        track_load(transaction, slice_of_text(plan->track), 0, NULL, &version);
+    if (code != CONCLAVE_OK) {
+        return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+    }
+    memcpy(placement->track, plan->track, sizeof placement->track);
+    placement->version = version.version;
+    return placement_policy_version(transaction, &version.track, slice_of("", 0),
+                                    &placement->policy_version);
+}
+
+static enum conclave_code submit(struct machine_context *context, const struct group *group,
+                                 const struct election_plan *plan, struct slice id)
+{
+    char text[sizeof "Election: " + LIMIT_TITLE_BYTES];
+    int size = snprintf(text, sizeof text, "Election: %s",
+                        group->title[0] != '\0' ? group->title : group->name);
+    struct proposal proposal = {
+        .id = id,
+        .title = codec_utf8_whole(
+            slice_of(text, size < (int)LIMIT_TITLE_BYTES ? (size_t)size : LIMIT_TITLE_BYTES))};
+    const struct notice notice = {
+        .kind = NOTICE_ELECTION, .proposal = id, .group = group_name(group)};
+    struct placement placement;
+    placement_open(&placement);
+    enum conclave_code code = place(context->transaction, plan, &placement);
+    if (code == CONCLAVE_OK) {
+        code = notice_add(context, &notice);
+    }
+    if (code == CONCLAVE_OK) {
+        code = proposal_insert_own(context, &proposal);
+    }
+    if (code == CONCLAVE_OK) {
+        code = workflow_begin_placed(context, &proposal, 0, &placement);
+    }
+    placement_close(&placement);
+    return code;
+}
+
+static enum conclave_code begin(struct machine_context *context, const struct group *group,
+                                struct election_plan *plan, const struct election_due *due)
+{
+    char text[LIMIT_ID_BYTES + 1];
+    struct proposal other;
+    const struct slice id = election_id(text, group->name, ++plan->count);
+    enum conclave_code code = proposal_load(context->transaction, id, &other);
+    if (code != CONCLAVE_NOT_FOUND) { /* a proposal from before the constitution has this id */
+        return code == CONCLAVE_OK ? election_plan_save(context, group->number, plan) : code;
+    }
+    struct election election = {.group_number = group->number,
+                                .seats = due->seats < LIMIT_OPTIONS ? due->seats : LIMIT_OPTIONS,
+                                .stake = due->stake,
+                                .moment = AFFILIATION_NOW};
+    memcpy(election.group, group->name, sizeof election.group);
+    plan->running = context->head.proposals + 1;
+    plan->refills = due->stake.vacant;
+    plan->timer_ms = SEATS_NEVER;
+    code = election_plan_save(context, group->number, plan);
+    if (code == CONCLAVE_OK) {
+        code = election_save(context, plan->running, &election);
+    }
+    return code == CONCLAVE_OK ? submit(context, group, plan, id) : code;
+}
+
+static enum conclave_code begin_if_due(struct machine_context *context, const struct group *group,
+                                       struct election_plan *plan)
+{
+    const uint64_t now_ms = context->head.time_ms;
+    struct seats seats;
+    struct election_due due;
+    enum conclave_code code = seats_load(context->transaction, group, &seats);
+    if (code == CONCLAVE_OK) {
+        code = election_plan_due(context->transaction, plan, group, &seats, now_ms, &due);
+    }
+    if (code != CONCLAVE_OK || plan->count == ELECTIONS_MOST) {
+        return code;
+    }
+    if (due.time_ms < now_ms + (MUTANT(election_too_early) ? PAUSE_MS * 300 : 0)) {
+        ASSERT(due.seats > 0 || MUTANT(election_too_early));
+        code = begin(context, group, plan, &due);
+    }
+    return code == CONCLAVE_OK ? election_plan_follow(context, group, &seats) : code;
+}
+
+/* --- Ending an election --- */
+
+static bool is_stalled(const struct workflow_run *run)
+{
+    return run->state != RUN_ACTIVE || run->stuck != STUCK_NOT ||
+           (run->late != 0 && run->kind != STEP_DISCUSSION);
+}
+
+enum conclave_code election_follow(struct machine_context *context, const struct workflow_run *run)
+{
+    struct election election;
+    if (!workflow_run_is_election(run)) {
+        return CONCLAVE_OK;
+    }
+    enum conclave_code code = election_load(context->transaction, run->number, &election);
+    if (code == CONCLAVE_OK && run->poll.size > 0 && election.moment == AFFILIATION_NOW) {
+        election.moment = affiliation_moment(context);
+        code = election_save(context, run->number, &election);
+    }
+    if (code == CONCLAVE_OK && is_stalled(run)) {
+        code = timer_set(context, context->head.time_ms, TIMER_ELECTION, election.group_number);
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_CORRUPT : code;
+}
+
+/* Rejects the running election if it has stalled. If it is over, lets the plan go on. */
+static enum conclave_code supervise(struct workflow *workflow, struct election_plan *plan)
+{
+    struct machine_context *context = workflow->context;
+    struct proposal proposal;
+    struct election election;
+    enum conclave_code code = workflow_proposal(workflow, &proposal);
+    if (code == CONCLAVE_OK) {
+        code = election_load(context->transaction, plan->running, &election);
+    }
+    if (code != CONCLAVE_OK) {
+        return code;
+    }
+    bool is_undecided = !proposal_stage_decided(proposal.stage) &&
+                        proposal.stage != PROPOSAL_WITHDRAWN;
+    if (is_undecided && !is_stalled(&workflow->run)) {
+        return CONCLAVE_OK;
+    }
+    plan->running = 0;
+    /* Only an amendment withdraws an election, which then starts again at once. */
+    if (proposal.stage != PROPOSAL_WITHDRAWN) {
+        uint32_t fruitless = election.seated != 0 ? 0 : plan->fruitless + 1u;
+        plan->fruitless = (uint8_t)(fruitless < DOUBLINGS_MOST ? fruitless : DOUBLINGS_MOST);
+        plan->not_before_ms = proposal.time_ms + (PAUSE_MS << plan->fruitless);
+    }
+    code = election_plan_save(context, election.group_number, plan);
+    if (code != CONCLAVE_OK || !is_undecided) {
+        return code;
+    }
+    code = proposal_put_stage(context, workflow->run.id, PROPOSAL_REJECTED);
+    return code == CONCLAVE_OK
+               ? workflow_stop(workflow, &(struct departure){.end = END_REJECTED}, RUN_REJECTED)
+               : code;
+}
+
+enum conclave_code election_timer(struct machine_context *context, uint32_t number)
+{
+    struct election_plan plan;
+    struct group group;
+    enum conclave_code code = election_plan_load(context->transaction, number, &plan);
+    bool was_running = plan.running != 0;
+    if (code == CONCLAVE_OK && was_running) {
+        struct workflow workflow;
+        code = workflow_open(&workflow, context, plan.running);
+        code = code == CONCLAVE_OK ? supervise(&workflow, &plan) : code;
+        workflow_close(&workflow);
+    }
+    if (code == CONCLAVE_OK) {
+        code = group_load_numbered(context->transaction, number, &group);
+    }
+    timer_add_load(context, TIMER_LOAD_MOST / 16);
+    if (code == CONCLAVE_OK) {
+        code = was_running ? election_plan_follow(context, &group, NULL)
+                           : begin_if_due(context, &group, &plan);
+    }
+    return code == CONCLAVE_NOT_FOUND ? CONCLAVE_OK : code;
+}

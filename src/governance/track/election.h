@@ -1,0 +1,70 @@
+/* Elections: proposals that the cluster itself submits, on a track with `elects`. They have no
+ * author, so their run.author is 0, and no text and no effects. Their candidates are options.
+ *
+ * Nobody can revise, repeat or reject an election. So its timer rejects one that would wait for
+ * that, and begins another for the seats that are still to be filled (group/election_plan.h).
+ *
+ * election.c       the record, and the timer that begins and ends elections
+ * election_seat.c  who can stand, and seating the winners */
+#ifndef GOVERNANCE_ELECTION_H
+#define GOVERNANCE_ELECTION_H
+
+#include "governance/group/seats.h"
+#include "governance/track/workflow_run.h"
+
+/* The ids of elections are this prefix, the group, a full stop and a number. */
+#define ELECTION_ID_PREFIX "election."
+
+struct election {
+    char group[LIMIT_LABEL_BYTES + 1];
+    uint32_t group_number;
+    uint32_t seats; /* 1 to LIMIT_OPTIONS; fixed at the submission, like `stake` */
+    struct stake stake;
+    /* The cap counts the affiliations of this moment, at which the first vote opened. Otherwise a
+     * holder could declare that of a winner afterwards, to keep the winner out. */
+    uint64_t moment;
+    /* From the enactment on: the ranking as far as it was used, and a bit for each of its members
+     * who was seated, or was skipped for the next one. */
+    uint32_t members[LIMIT_OPTIONS];
+    uint32_t seated, skipped;
+};
+
+static inline bool workflow_run_is_election(const struct workflow_run *run)
+{
+    return run->author == 0;
+}
+
+/* Returns NOT_FOUND if the proposal with this number is no election. */
+enum conclave_code election_load(struct kv_transaction *transaction, uint32_t proposal,
+                                 struct election *election) MUST_USE;
+enum conclave_code election_save(struct machine_context *context, uint32_t proposal,
+                                 const struct election *election) MUST_USE;
+
+/* Sets `seats` to the number of winners of a proposal: 1 unless it is an election. */
+enum conclave_code election_seats(struct kv_transaction *transaction, uint32_t proposal,
+                                  uint32_t *seats) MUST_USE;
+
+/* Writes the id of the election with this number in a group, and returns it. */
+struct slice election_id(char id[LIMIT_ID_BYTES + 1], const char *group, uint32_t number);
+
+/* Refuses an id of the form that elections have, so that no member can imitate one. */
+enum conclave_code election_check_id(struct machine_context *context, struct slice id) MUST_USE;
+
+/* Follows a run that has just been saved. Does nothing unless it is an election. */
+enum conclave_code election_follow(struct machine_context *context, const struct workflow_run *run)
+    MUST_USE;
+
+/* Refuses a candidate who cannot get a seat in this election, for another reason than the cap. */
+enum conclave_code election_check_candidate(struct machine_context *context, uint32_t proposal,
+                                            const struct member *member) MUST_USE;
+
+/* Seats the winners of an election that is being enacted. Refuses only if the file no longer lets
+ * its track elect the group, and then writes nothing. */
+enum conclave_code election_enact(struct machine_context *context, const struct workflow_run *run)
+    MUST_USE;
+
+/* Writes the pair `election` of a proposal in an answer. It is nil for other proposals. */
+enum conclave_code election_write(struct kv_transaction *transaction, uint32_t proposal,
+                                  struct buffer *buffer) MUST_USE;
+
+#endif
